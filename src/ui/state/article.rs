@@ -50,15 +50,16 @@ pub(crate) fn pass_page_key(model: &mut Model, direction: Direction) -> bool {
         (Direction::Back, false) => (notes::find(model, direction).is_some(), "PageUp"),
     };
     if !is_used {
-        pass_key(model, key);
+        post(model, "key", json!({ "key": key }));
     }
     !is_used
 }
 
-/// Gives the article a key that the page has no use for.
-pub(crate) fn pass_key(model: &mut Model, key: &str) {
-    if model.screen.embedded {
-        post(model, "key", json!({ "key": key }));
+/// Passes Escape on to the article if it has nothing to close.
+pub(crate) fn pass_escape(model: &mut Model) {
+    let has_selection = model.selection.is_some() || model.asked.is_some();
+    if model.screen.embedded && !has_selection && model.screen.dialog.is_none() {
+        post(model, "key", json!({ "key": "Escape" }));
     }
 }
 

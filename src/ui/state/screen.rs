@@ -174,9 +174,8 @@ pub(crate) fn escape(model: &mut Model) {
     } else if screen.parting {
         screen.parting = false;
     } else {
-        if let (None, None) = (model.selection.take(), model.asked.take()) {
-            super::article::pass_key(model, "Escape");
-        }
+        model.selection = None;
+        model.asked = None;
         model.errands.push(SideEffect::LeaveLine);
     }
 }

@@ -251,7 +251,10 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::ChangeTheme => screen::change_theme(model),
         Msg::Look(look) => screen::apply_preferences(model, look),
         Msg::DarkSystem(dark) => model.screen.dark_system = dark,
-        Msg::Escape => screen::escape(model),
+        Msg::Escape => {
+            article::pass_escape(model);
+            screen::escape(model);
+        }
         Msg::Act(action) => stage::press_button(model, action),
         Msg::StartOver => guide::start_over(model),
         Msg::LeaveScenario => scenario::leave(model),

@@ -16,7 +16,7 @@ use crate::ui::state::lesson::link::Link;
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
-use crate::ui::state::run::sharing;
+use crate::ui::state::notice::Notice;
 
 pub use crate::ui::state::types::lesson_preview::{LessonPreview, PreviewMsg};
 
@@ -96,7 +96,8 @@ fn show_preview(model: &mut Model, report: Option<&str>) {
     let value: Value = report.and_then(|report| serde_json::from_str(report).ok()).unwrap_or_default();
     if let Some(why) = value["refusal"].as_str().filter(|_| model.drafts.is_some()) {
         close(model);
-        return sharing::show_error(model, format!("This lesson can't be opened. {why}."));
+        model.notice = Some(Notice { text: format!("This lesson can't be opened. {why}."), offer: None });
+        return;
     }
     let Some(drafts) = &mut model.drafts else { return };
     let drafts = Rc::make_mut(drafts);

@@ -273,7 +273,7 @@ fn apply_options(model: &mut Model, options: Options) {
     assignment::lock(model, options.locks);
 }
 
-pub(crate) fn show_error(model: &mut Model, text: String) {
+fn show_error(model: &mut Model, text: String) {
     // Also set the dialog's status, because a dialog may cover the notice.
     model.runs.said.clone_from(&text);
     model.notice = Some(Notice { text, offer: None });

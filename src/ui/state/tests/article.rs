@@ -62,7 +62,7 @@ fn a_script_that_is_too_long_or_too_much_work_is_refused() {
         assert_eq!(notice(&model), "By line 2, the script takes more than 100000 events. Shorten it.");
     }
     let many = script(&"run 300s\n".repeat(500));
-    assert!(notice(&many).starts_with("By line 2,"), "{}", notice(&many));
+    assert!(notice(&many).starts_with("By line 4,"), "{}", notice(&many));
     assert_eq!(
         notice(&script(&"run until leader within 300s\n".repeat(500))),
         "",
