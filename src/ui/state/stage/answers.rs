@@ -6,7 +6,7 @@ use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{EventId, Outcome};
 use crate::sim::fate::Fate;
-use crate::sim::statement::Statement;
+use crate::sim::statement::{ClientId, Statement};
 use crate::store::{Command, Kind, Response, text};
 use crate::story::Scene;
 use crate::story::saved::SavedEntries;
@@ -164,14 +164,14 @@ fn reopened_request(cluster: &Cluster, statement: &Statement, event: EventId) ->
         let calls = client.open.iter().chain(client.closed.iter().rev().map(|call| &**call));
         calls.take(MAX_RECENT_COMMANDS).find(|call| call.invoked_in == event)
     });
-    Some(call.map_or_else(Answer::default, of_call))
+    Some(call.map_or_else(Answer::default, |call| of_call(cluster, *client, call)))
 }
 
 fn request_or_refusal(cluster: &Cluster, line: &line::Line) -> Option<Answer> {
     match &line.words {
         LineContent::Answer { whose: Some((client, sequence)), .. } => {
             let call = cluster.clients.get(client).and_then(|client| client.call(*sequence));
-            Some(call.map_or_else(|| pending(phrase!("result.none")), of_call))
+            Some(call.map_or_else(|| pending(phrase!("result.none")), |call| of_call(cluster, *client, call)))
         }
         LineContent::Refused(why) | LineContent::Error(why) => {
             Some(Answer { detail: why.clone(), ..result(phrase!("result.refused")) })
@@ -181,7 +181,7 @@ fn request_or_refusal(cluster: &Cluster, line: &line::Line) -> Option<Answer> {
 }
 
 /// Describes a request. "Not saved" is said only of what can no longer happen.
-fn of_call(call: &Call) -> Answer {
+fn of_call(cluster: &Cluster, client: ClientId, call: &Call) -> Answer {
     let command = &call.operation.command;
     let Some(end) = &call.end else {
         let is_saved = call.applied.is_some() && !command.reads_only();
@@ -198,6 +198,10 @@ fn of_call(call: &Call) -> Answer {
             Answer { detail: phrase!("result.unheard").to_string(), ..result(phrase!("result.saved")) }
         }
         (_, Some(Fate::CannotHappen)) => failed(phrase!("result.gone")),
+        // The simulator doesn't look for a fate when the last copy was in a message.
+        _ if call.is_unknown() && !cluster.is_replay() && !cluster.holds_request(client, call.sequence) => {
+            failed(phrase!("result.gone"))
+        }
         _ if call.is_unknown() => pending(phrase!("result.none")),
         (Outcome::Answered(response), None) => of_response(command, response),
         (Outcome::Unknown, None) => failed(phrase!("result.silent", s = call.asked)),
