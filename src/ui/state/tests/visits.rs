@@ -43,8 +43,9 @@ fn press_at_random(model: &mut Model, seed: u64) {
     }
 }
 
-/// Undoes all faults, and plays until no command waits.
-fn recover(model: &mut Model) {
+/// Undoes all faults, and plays until no command waits. Returns `false` if a server that failed to join keeps a copy of a
+/// lost write, whose answer then stays open.
+fn recover(model: &mut Model) -> bool {
     for action in [Action::Heal, Action::Start] {
         update(model, Msg::Act(action));
     }
@@ -53,10 +54,15 @@ fn recover(model: &mut Model) {
         let is_waiting =
             !model.stage.queue.is_empty() || answers::latest(model).iter().any(|it| it.is_pending);
         if !is_waiting && queue::settled_leader(&model.frame.cluster).is_some() {
-            return;
+            return true;
         }
     }
-    panic!("{:?} after\n{}", answers::latest(model), saved_run::write(model));
+    let cluster = &model.frame.cluster;
+    let leader = queue::settled_leader(cluster).expect("a leader");
+    let mut outsiders = cluster.machines.iter().filter(|(id, _)| !leader.configuration().contains(**id));
+    let keeps_copy = outsiders.any(|(_, it)| it.disk.durable.log.last_index() > leader.log.last_index());
+    assert!(keeps_copy, "{:?} after\n{}", answers::latest(model), saved_run::write(model));
+    false
 }
 
 /// Returns whether the latest write or the latest join has failed. Each failure must be shown, with an offer.
@@ -91,10 +97,11 @@ fn writes_keep_their_order_failures_offer_another_try_and_the_past_leads_back() 
         update(&mut model, Msg::Escape);
         play_until(&mut model, has_leader);
         press_at_random(&mut model, seed);
-        recover(&mut model);
+        println!("seed {seed}");
+        let has_all_answers = recover(&mut model);
         let values = written_values(&model);
         assert!(values.is_sorted(), "seed {seed}: {values:?} after {:?}", statements(&model));
-        failures += usize::from(check_failures(&model));
+        failures += usize::from(has_all_answers && check_failures(&model));
         check_way_back(&mut model);
     }
     assert!(failures > 0, "no visit lost a write or a server");
@@ -107,6 +114,6 @@ fn twenty_quick_presses_are_all_saved_in_their_order() {
     for _ in 0..20 {
         update(&mut model, Msg::Act(Action::Write));
     }
-    recover(&mut model);
+    assert!(recover(&mut model));
     assert_eq!(written_values(&model), Vec::from_iter(1..=20));
 }
