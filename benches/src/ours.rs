@@ -67,7 +67,7 @@ impl Ours {
         for effect in effects.drain(..) {
             match effect {
                 Effect::Persist(number, write) => {
-                    disk.write(&write);
+                    disk.write_owned(write);
                     written = Some(number);
                 }
                 Effect::Send { to, message, .. } => self.messages.push_back((id, to, message)),

@@ -161,4 +161,13 @@ impl Durable {
             }
         }
     }
+
+    /// Carries out a write that is no longer needed. Its entries are moved, which is quicker than copying them.
+    pub fn write_owned(&mut self, mut write: Write) {
+        let entries = write.entries.as_mut().map(|(_, entries)| std::mem::take(entries));
+        self.write(&write);
+        for entry in entries.unwrap_or_default() {
+            self.log.append(entry);
+        }
+    }
 }

@@ -71,7 +71,7 @@ impl Disk {
         let done = before.max(now + self.rng.within(time));
         let done = if self.fault == Some(DiskFault::Full) { NEVER } else { done };
         if done <= now && self.pending.is_empty() {
-            self.durable.write(&write);
+            self.durable.write_owned(write);
         } else {
             self.pending.push_back(PendingWrite { id, write, began: now, done, began_in: event });
         }
