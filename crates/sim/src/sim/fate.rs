@@ -14,9 +14,9 @@ use super::event::{EventDetail, Outcome};
 use super::machine::InboxItem;
 use super::packet::Body;
 use super::statement::ClientId;
-use crate::raft::Index;
 use crate::raft::log::{Entry, Payload};
 use crate::raft::message::Message;
+use crate::raft::{Index, Term};
 use crate::store::wire::client_and_sequence;
 use crate::store::{Code, Response};
 
@@ -105,7 +105,7 @@ impl Cluster {
         if gone.is_empty() {
             return;
         }
-        for asked in self.pending_requests() {
+        for asked in self.pending_requests(Term(0)) {
             gone.remove(&asked);
         }
         for (client, sequence) in gone {
@@ -121,15 +121,24 @@ impl Cluster {
             .is_some_and(|call| call.applied.is_some() || self.holds_request(id, call.sequence))
     }
 
+    /// Whether a copy of a request is left that a leader could commit. Terms never decrease along a log, so an entry
+    /// that is older than the last applied one can't follow it.
+    #[doc(hidden)] // internal
+    pub fn can_commit_request(&self, id: ClientId, sequence: u64) -> bool {
+        let servers = self.machines.values().filter_map(|machine| Some(&machine.host.as_ref()?.server));
+        let applied_term = servers.filter_map(|server| server.log.term(server.last_applied)).max();
+        self.pending_requests(applied_term.unwrap_or_default()).any(|asked| asked == (id.0, sequence))
+    }
+
     /// Whether a request is in a message, an unapplied entry or a pending write.
     #[doc(hidden)] // internal
     pub fn holds_request(&self, id: ClientId, sequence: u64) -> bool {
-        self.pending_requests().any(|asked| asked == (id.0, sequence))
+        self.pending_requests(Term(0)).any(|asked| asked == (id.0, sequence))
     }
 
-    /// Returns the requests in messages, unapplied entries and pending writes, possibly with repeats. That also
-    /// covers messages that wait for a disk.
-    fn pending_requests(&self) -> impl Iterator<Item = RequestKey> {
+    /// Returns the requests in messages, and in unapplied entries and pending writes from `min_term` on, possibly with
+    /// repeats. That also covers messages that wait for a disk.
+    fn pending_requests(&self, min_term: Term) -> impl Iterator<Item = RequestKey> {
         let flying = self.network.in_flight.values().map(|flight| &flight.packet.body);
         let bodies = flying
             .chain(self.machines.values().flat_map(|machine| &machine.inbox).filter_map(queued_message));
@@ -142,9 +151,9 @@ impl Cluster {
         let writes = writes.flat_map(move |(from, entries)| unapplied(*from, entries, applied));
         let logs = disks.map(|disk| &disk.durable.log).chain(hosts.map(|host| &host.server.log));
         let logs = logs.flat_map(move |log| log.from(log.first_index().max(applied.next())));
-        bodies
-            .flat_map(move |body| requests_in_message(body, applied))
-            .chain(writes.chain(logs).filter_map(request_in_entry))
+        bodies.flat_map(move |body| requests_in_message(body, applied)).chain(
+            writes.chain(logs).filter(move |entry| entry.term >= min_term).filter_map(request_in_entry),
+        )
     }
 }
 

@@ -198,8 +198,11 @@ fn of_call(cluster: &Cluster, client: ClientId, call: &Call) -> Answer {
             Answer { detail: phrase!("result.unheard").to_string(), ..result(phrase!("result.saved")) }
         }
         (_, Some(Fate::CannotHappen)) => failed(phrase!("result.gone")),
-        // The simulator doesn't look for a fate when the last copy was in a message.
-        _ if call.is_unknown() && !cluster.is_replay() && !cluster.holds_request(client, call.sequence) => {
+        // The simulator keeps the fate open while any copy is left, even on a server that is no member.
+        _ if call.is_unknown()
+            && !cluster.is_replay()
+            && !cluster.can_commit_request(client, call.sequence) =>
+        {
             failed(phrase!("result.gone"))
         }
         _ if call.is_unknown() => pending(phrase!("result.none")),

@@ -43,9 +43,8 @@ fn press_at_random(model: &mut Model, seed: u64) {
     }
 }
 
-/// Undoes all faults, and plays until no command waits. Returns `false` if a server that failed to join keeps a copy of a
-/// lost write, whose answer then stays open.
-fn recover(model: &mut Model) -> bool {
+/// Undoes all faults, and plays until no command waits.
+fn recover(model: &mut Model) {
     for action in [Action::Heal, Action::Start] {
         update(model, Msg::Act(action));
     }
@@ -54,15 +53,10 @@ fn recover(model: &mut Model) -> bool {
         let is_waiting =
             !model.stage.queue.is_empty() || answers::latest(model).iter().any(|it| it.is_pending);
         if !is_waiting && queue::settled_leader(&model.frame.cluster).is_some() {
-            return true;
+            return;
         }
     }
-    let cluster = &model.frame.cluster;
-    let leader = queue::settled_leader(cluster).expect("a leader");
-    let mut outsiders = cluster.machines.iter().filter(|(id, _)| !leader.configuration().contains(**id));
-    let keeps_copy = outsiders.any(|(_, it)| it.disk.durable.log.last_index() > leader.log.last_index());
-    assert!(keeps_copy, "{:?} after\n{}", answers::latest(model), saved_run::write(model));
-    false
+    panic!("{:?} after\n{}", answers::latest(model), saved_run::write(model));
 }
 
 /// Returns whether the latest write or the latest join has failed. Each failure must be shown, with an offer.
@@ -97,11 +91,10 @@ fn writes_keep_their_order_failures_offer_another_try_and_the_past_leads_back() 
         update(&mut model, Msg::Escape);
         play_until(&mut model, has_leader);
         press_at_random(&mut model, seed);
-        println!("seed {seed}");
-        let has_all_answers = recover(&mut model);
+        recover(&mut model);
         let values = written_values(&model);
         assert!(values.is_sorted(), "seed {seed}: {values:?} after {:?}", statements(&model));
-        failures += usize::from(has_all_answers && check_failures(&model));
+        failures += usize::from(check_failures(&model));
         check_way_back(&mut model);
     }
     assert!(failures > 0, "no visit lost a write or a server");
@@ -114,6 +107,6 @@ fn twenty_quick_presses_are_all_saved_in_their_order() {
     for _ in 0..20 {
         update(&mut model, Msg::Act(Action::Write));
     }
-    assert!(recover(&mut model));
+    recover(&mut model);
     assert_eq!(written_values(&model), Vec::from_iter(1..=20));
 }
