@@ -13,8 +13,8 @@ use crate::{installed, npm, page, tools};
 /// The seeds for `raftarium fuzz` in every test run.
 const FUZZ_SEEDS: &str = "0..2000";
 
-/// The accessibility journeys that run after Firefox, so that both browsers finish at about the same time.
-const AXE_IN_BACKGROUND: [&str; 2] = ["axe::the_desktop_layout", "axe::the_presenter_view"];
+/// The journeys that a second Chromium runs after Firefox, with axe's, so that both finish at about the same time.
+const IN_BACKGROUND: [&str; 2] = ["deployment::", "screens::"];
 
 /// The tiers to run.
 #[derive(Debug, PartialEq, Eq)]
@@ -163,14 +163,13 @@ fn test_journeys(sections: &mut Sections, browser: &Browser, is_optimized: bool)
             .left_out
             .push("free play in WebKit, which needs Debian's webkit2gtk-driver, xvfb and xauth"),
     }
-    if let Some(axe) = tools::install_axe()? {
-        let mut second = journeys::in_chromium(browser, RELEASE_FOLDER)?;
-        beside.push(journeys::in_one_browser(second.args(AXE_IN_BACKGROUND).env("RAFTARIUM_AXE", &axe)));
-        journeys::skip(&mut chromium, &AXE_IN_BACKGROUND).env("RAFTARIUM_AXE", axe);
-    } else {
-        sections.left_out.push("axe, which needs npm on the path");
-        journeys::skip(&mut chromium, &[AXE]);
+    let mut second = journeys::in_chromium(browser, RELEASE_FOLDER)?;
+    match tools::install_axe()? {
+        Some(axe) => _ = second.arg(AXE).env("RAFTARIUM_AXE", axe),
+        None => sections.left_out.push("axe, which needs npm on the path"),
     }
+    beside.push(journeys::in_one_browser(second.args(IN_BACKGROUND)));
+    journeys::skip(journeys::skip(&mut chromium, &IN_BACKGROUND), &[AXE]);
     if !is_optimized {
         sections.left_out.push("the size limits, which need wasm-opt");
         journeys::skip(&mut chromium, &["bytes"]);
@@ -180,7 +179,7 @@ fn test_journeys(sections: &mut Sections, browser: &Browser, is_optimized: bool)
         run(&mut journeys::in_one_browser(&chromium))
     });
     sections.run_section(
-        "Beside them: the main ones in Firefox, free play in WebKit, then axe in Chromium",
+        "Beside them: the main ones in Firefox, free play in WebKit, then a second Chromium",
         || beside?.wait(),
     );
     Ok(())
