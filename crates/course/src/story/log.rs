@@ -4,6 +4,8 @@
 mod columns;
 mod labels;
 
+use std::collections::BTreeSet;
+
 use super::saved::{SavedEntries, Status, highest_index, log_of as log};
 use super::sides::sides;
 use super::standing::{is_old_leader, outsider_label};
@@ -51,7 +53,8 @@ pub struct LogGroup {
     pub rows: Vec<LogLine>,
     /// The number of columns under the brace "saved". Every entry in them is saved.
     pub saved: usize,
-    /// What the last entry of the most up-to-date log waits for; empty if it is saved.
+    /// What the last entry of the most up-to-date log waits for. If it is saved: how far saved entries go on after the
+    /// brace, or empty.
     pub waiting: String,
 }
 
@@ -209,11 +212,11 @@ impl<'a> Builder<'a> {
         let mut rows: Vec<LogLine> =
             servers.iter().map(|id| self.row(*id, columns, receipts.contains(id))).collect();
         rows.sort_by_key(|row| row.servers[0]);
-        LogGroup {
-            rows,
-            saved: columns.iter().take_while(is_braced).count(),
-            waiting: waiting.as_ref().map_or_else(String::new, Phrase::to_string),
-        }
+        let saved = columns.iter().take_while(is_braced).count();
+        // One log with a doomed entry ends the brace, so saved entries after it are named.
+        let last_saved = || columns[saved..].iter().rfind(|it| logs().any(|log| is_saved(log, it.index)));
+        let waiting = waiting.or_else(|| last_saved().map(|it| phrase!("log.saved.until", index = it.index)));
+        LogGroup { rows, saved, waiting: waiting.as_ref().map_or_else(String::new, Phrase::to_string) }
     }
 
     /// Returns what the last entry of a group waits for, and the voters whose receipt for it the leader has.
@@ -235,16 +238,21 @@ impl<'a> Builder<'a> {
             Some(progress) => progress.match_index >= index,
             None => *id == server.id && machine.disk.durable.log.term(index) == Some(term),
         };
-        // A joint configuration needs both majorities, so the one that lacks more is named.
         let configuration = server.configuration();
-        let sets = [&configuration.voters].into_iter().chain(&configuration.outgoing);
-        let counts =
-            sets.map(|voters| (voters.iter().filter(|id| has_receipt(id)).count(), majority(voters.len())));
-        let (n, needed) = counts.max_by_key(|(n, needed)| needed.saturating_sub(*n)).unwrap_or_default();
+        let count = |voters: &BTreeSet<ServerId>| voters.iter().filter(|id| has_receipt(id)).count();
+        let is_short = |voters: &BTreeSet<ServerId>| count(voters) < majority(voters.len());
+        let share = |voters: &BTreeSet<ServerId>| format!("{}/{}", count(voters), voters.len());
         let receipts = configuration.all_voters().into_iter().filter(has_receipt).collect();
-        // After a change of voters, the leader counts again only at its next receipt.
-        let waiting =
-            if n < needed { phrase!("log.receipts", n = n, needed = needed) } else { phrase!("log.unsaved") };
+        let waiting = match (&configuration.outgoing, &configuration.voters) {
+            (Some(old), new) if is_short(old) || is_short(new) => {
+                phrase!("log.receipts.joint", old = share(old), new = share(new))
+            }
+            (None, voters) if is_short(voters) => {
+                phrase!("log.receipts", n = count(voters), needed = majority(voters.len()))
+            }
+            // After a change of voters, the leader counts again only at its next receipt.
+            _ => phrase!("log.unsaved"),
+        };
         (Some(waiting), receipts)
     }
 

@@ -130,7 +130,7 @@ fn copies_do_not_save_a_write_but_receipts_do() {
 #[test]
 fn a_doomed_entry_is_never_under_the_brace() {
     let cluster = after("partition S1 | S2 S3\nSET x 1\nsettle\ntimeout S2\nsettle\nheal");
-    let expected = ["S1 []a [x = 1]s", "S2 []a []a", "S3 []c []c", "1 saved; "];
+    let expected = ["S1 []a [x = 1]s", "S2 []a []a", "S3 []c []c", "1 saved; also saved: up to 2"];
     assert_eq!(log(&cluster, ROOM), expected);
 }
 
@@ -211,6 +211,7 @@ fn a_change_of_members_reads_the_same_in_the_log_of_the_new_server() {
 fn a_joint_configuration_names_both_groups() {
     let cluster = after("set changes=book membership=joint\nreconfigure S2 S3");
     assert_eq!(log(&cluster, ROOM)[0], "S1 []a [S1–3 → S2,3]s ✓");
+    assert_eq!(log(&cluster, ROOM)[3], "1 saved; old 1/3, new 0/2");
 }
 
 #[test]

@@ -204,10 +204,10 @@ pub fn duplicate_outline() -> Html {
     html! { <circle class="copied" r="20" stroke-width="1.2" /> }
 }
 
-/// Draws the pause sign of a held message.
+/// Draws the pause sign of a held message, below it because its name may be above.
 pub fn held_badge() -> Html {
     html! {
-        <g transform="translate(0 -22)">
+        <g transform="translate(0 20)">
             <path d="M-3-4V4M3-4V4" class="paper-line" stroke-width="6" />
             <path d="M-3-4V4M3-4V4" class="ink-line" stroke-width="2.6" />
         </g>
