@@ -28,16 +28,23 @@ const corePlugin = {
   },
 };
 
-async function bundle() {
-  const options = { bundle: true, minify: true, format: 'esm', target: 'es2022', write: false };
+async function compile(format, commonJs) {
+  const options = { bundle: true, minify: true, format, target: 'es2022', write: false, plugins: [corePlugin] };
   const entryPoints = [path.join(here, 'src/index.ts')];
-  const [{ text }] = (await build({ ...options, entryPoints, external: ['node:*'], plugins: [corePlugin] }))
-    .outputFiles;
+  return (await build({ ...options, entryPoints, define: { COMMON_JS: commonJs } })).outputFiles[0].text;
+}
+
+async function bundle() {
+  const banner = `/*! Raftarium ${version}, MIT OR Apache-2.0 */\n`;
+  const text = await compile('esm', 'undefined');
   // Minifying drops the comments that keep bundlers from following the file agent's import.
   const parts = text.split(/\bimport\((?=[\w$]+\))/);
   if (parts.length !== 2) throw new Error(`expected one dynamic import, found ${parts.length - 1}`);
   const code = parts.join('import(/* webpackIgnore: true */ /* @vite-ignore */ ');
-  writeFileSync(path.join(packageFolder, 'raftarium.js'), `/*! Raftarium ${version}, MIT OR Apache-2.0 */\n${code}`);
+  writeFileSync(path.join(packageFolder, 'raftarium.js'), banner + code);
+  // Under another name, bundlers don't take `module.require` for an import.
+  const common = `'use strict';const ownModule=module;${await compile('cjs', 'ownModule')}`;
+  writeFileSync(path.join(packageFolder, 'raftarium.cjs'), banner + common.replace(/\bimport\([\w$]+\)/, 'void 0'));
 }
 
 function declare() {
@@ -45,10 +52,12 @@ function declare() {
   const tsc = path.join(here, 'node_modules/typescript/bin/tsc');
   const flags = ['--noEmit', 'false', '--declaration', '--emitDeclarationOnly', '--outDir', all];
   execFileSync(process.execPath, [tsc, '--project', here, ...flags], { stdio: 'inherit' });
-  mkdirSync(path.join(packageFolder, 'types/agents'), { recursive: true });
-  for (const name of DECLARATIONS) {
-    copyFileSync(path.join(all, `${name}.d.ts`), path.join(packageFolder, `types/${name}.d.ts`));
+  for (const folder of ['types', 'types/commonjs'].map((name) => path.join(packageFolder, name))) {
+    mkdirSync(path.join(folder, 'agents'), { recursive: true });
+    for (const name of DECLARATIONS) copyFileSync(path.join(all, `${name}.d.ts`), path.join(folder, `${name}.d.ts`));
   }
+  // TypeScript takes a declaration's kind of module from the nearest manifest.
+  writeFileSync(path.join(packageFolder, 'types/commonjs/package.json'), '{ "type": "commonjs" }\n');
 }
 
 function describe() {
@@ -59,10 +68,21 @@ function describe() {
     keywords: ['raft', 'consensus', 'replication', 'leader-election', 'webassembly'],
     license: 'MIT OR Apache-2.0',
     type: 'module',
-    main: './raftarium.js',
+    main: './raftarium.cjs',
+    module: './raftarium.js',
     types: './types/index.d.ts',
     exports: {
-      '.': { types: './types/index.d.ts', default: './raftarium.js' },
+      '.': {
+        // Bundlers, and versions of Node.js that can require an ES module, keep to one copy.
+        require: {
+          types: './types/commonjs/index.d.ts',
+          module: './raftarium.js',
+          'module-sync': './raftarium.js',
+          default: './raftarium.cjs',
+        },
+        types: './types/index.d.ts',
+        default: './raftarium.js',
+      },
       './package.json': './package.json',
     },
     sideEffects: false,

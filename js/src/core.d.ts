@@ -13,9 +13,11 @@ declare module 'raftarium:core' {
   /** What the core throws, and gives as the reason of a refusal. */
   export type Failure = [reason: import('./error.js').RaftErrorReason, message: string];
 
+  export type Member = [id: Key, lag: number | null];
+
   /** The events, each with its arguments. */
   export interface Handlers {
-    write(record: string, isWhole: boolean, term: number, vote: Key | null, last: number): void;
+    write(records: string[], isWhole: boolean, term: number, vote: Key | null, last: number): void;
     send(
       packet: string,
       to: Key,
@@ -30,8 +32,17 @@ declare module 'raftarium:core' {
     snapshotDue(): void;
     done(ticket: number): void;
     refused(ticket: number, failure: Failure): void;
-    status(role: 1 | 2 | 3, leader: Key | null, voters: Key[], learners: Key[]): void;
-    notice(text: string, isFatal: boolean): void;
+    status(
+      role: 1 | 2 | 3,
+      leader: Key | null,
+      voters: Member[],
+      learners: Member[],
+      term: number,
+      commitIndex: number,
+      cluster: string | null,
+    ): void;
+    /** Any severity but `log` and `warning` is the reason of an error that stops the node. */
+    notice(text: string, severity: 'log' | 'warning' | 'damaged' | 'conflict'): void;
   }
 
   /** One node. Times are microseconds. */
@@ -43,6 +54,9 @@ declare module 'raftarium:core' {
       minTimeout: number,
       maxTimeout: number,
       snapshotEvery: number,
+      maxCommandBytes: number,
+      joins: boolean,
+      recovers: boolean,
       records: string[],
       seed: number,
       now: number,
@@ -56,6 +70,8 @@ declare module 'raftarium:core' {
     wish(id: Key, isMember: boolean): void;
     addNode(ticket: number, id: Key): void;
     removeNode(ticket: number, id: Key): void;
+    transferLeadership(ticket: number, to: Key | undefined): void;
+    status(): Parameters<Handlers['status']>;
     written(): void;
     writeFailed(): void;
     snapshot(state: string): void;

@@ -2,11 +2,23 @@
 
 import { Core, type Handlers } from 'raftarium:core';
 import { RaftError, toError } from './error.js';
+import { loadModule } from './node-modules.js';
 import type { Settings } from './options.js';
 import { Requests } from './requests.js';
 
 /** Returns the time in microseconds. */
 export const now = (): number => performance.now() * 1000;
+
+/** Draws the seed of a start. Programs may seed `Math.random`, and two starts must never share a session. */
+export async function drawSeed(): Promise<number> {
+  // Node.js 18 has no global `crypto`.
+  const source = globalThis.crypto ?? (await loadModule('crypto')).webcrypto;
+  const [high, low] = source.getRandomValues(new Uint32Array(2));
+  return (high >>> 11) * 2 ** 32 + low;
+}
+
+/** What one start begins with. */
+export type Start = { key: string; records: string[]; seed: number; recovers: boolean };
 
 /** What carries out the core's events. `fail` is called if one of the others throws. */
 export type Host = Omit<Handlers, 'done' | 'refused'> & { fail(error: RaftError): void };
@@ -21,10 +33,10 @@ export class Driver {
   #timer: ReturnType<typeof setTimeout> | undefined;
   #wakeAt = Infinity;
 
-  constructor(key: string, settings: Settings, records: string[], host: Host) {
-    const { founders, heartbeat, minTimeout, maxTimeout, snapshotEvery } = settings;
+  constructor({ key, records, seed, recovers }: Start, settings: Settings, host: Host) {
+    const { founders, heartbeat, minTimeout, maxTimeout, snapshotEvery, maxCommandBytes, joins } = settings;
     const times = [heartbeat * 1000, minTimeout * 1000, maxTimeout * 1000] as const;
-    this.#core = new Core(key, founders, ...times, snapshotEvery, records, Math.random() * 2 ** 53, now());
+    this.#core = new Core(key, founders, ...times, snapshotEvery, maxCommandBytes, joins, recovers, records, seed, now());
     this.#handlers = {
       ...host,
       done: (ticket) => this.requests.resolve(ticket),
@@ -48,6 +60,10 @@ export class Driver {
     return this.requests.add(ticket, signal);
   }
 
+  status(): Parameters<Handlers['status']> | undefined {
+    return this.#core?.status();
+  }
+
   /** Carries out the core's events. It must not be called by one of their handlers. */
   readonly poll = (): void => {
     this.#isPollQueued = false;
@@ -61,11 +77,12 @@ export class Driver {
   };
 
   /** Ends the timer and the open requests, and frees the core. */
-  stop(): void {
+  stop(cause?: RaftError): void {
     const core = this.#core;
     this.#core = undefined;
     clearTimeout(this.#timer);
-    this.requests.rejectAll(new RaftError('unknown', 'the node has stopped; the request may still take effect'));
+    const message = `the node has stopped; the request may still take effect${cause ? `: ${cause.message}` : ''}`;
+    this.requests.rejectAll(new RaftError('unknown', message, cause));
     try {
       core?.free();
     } catch {

@@ -1,6 +1,7 @@
 // Turns ids and commands into the text that the core takes.
 
-import { RaftError, wrapError } from './error.js';
+import { describe, RaftError } from './error.js';
+import { describeJsonChange, findJsonChange } from './json-changes.js';
 import type { RaftNodeId } from './types.js';
 
 /** More characters than any command, message or id may have. */
@@ -22,10 +23,20 @@ export function fromKey(key: string | null): RaftNodeId | null {
   return key === null ? null : JSON.parse(key);
 }
 
-export function toCommand(data: unknown): string {
+export function toJson(data: unknown): string {
+  return JSON.stringify(data) ?? 'null';
+}
+
+/** Returns a command as JSON. It calls `warn` if that changes the command, and throws if it fails. */
+export function toCommand(data: unknown, warn: (message: string) => void): string {
+  let problem: string | undefined;
   try {
-    return clip(JSON.stringify(data) ?? 'null');
+    const change = findJsonChange(data);
+    problem = change && describeJsonChange('command', change);
+    const text = clip(toJson(data));
+    if (problem) warn(`${problem}; the nodes apply what JSON makes of it`);
+    return text;
   } catch (error) {
-    throw wrapError('invalid', 'a command must be JSON', error);
+    throw new RaftError('invalid', `a command must be JSON: ${problem ?? describe(error)}`, error);
   }
 }

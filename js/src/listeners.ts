@@ -5,10 +5,10 @@ import type { RaftEventType, RaftMessageType } from './types.js';
 
 type Subscription = { listener: (message: never) => unknown };
 
-/** How long `logRarely` doesn't repeat a line, in milliseconds. */
+/** How long `logRarely` and `warn` don't repeat a line, in milliseconds. */
 const QUIET_TIME = 10_000;
 
-/** The maximum number of lines that `logRarely` writes in that time. */
+/** The maximum number of lines that they write in that time. */
 const MAX_RARE_LINES = 100;
 
 export class Listeners {
@@ -16,6 +16,7 @@ export class Listeners {
   readonly #byType = new Map<string, Subscription[]>();
   readonly #recentLines = new Set<string>();
   #quietUntil = 0;
+  readonly #warnedOnce = new Set<string>();
 
   add(type: string, listener: Subscription['listener']): () => void {
     const subscription = { listener };
@@ -61,13 +62,31 @@ export class Listeners {
 
   /** Logs a line unless it was logged lately. Every heartbeat may cause it again. */
   logRarely(message: string): void {
+    if (this.#isNew(message)) this.log(message);
+  }
+
+  /** Logs a line that the programmer should see, on the console if nobody listens, unless it was logged lately. */
+  readonly warn = (message: string): void => {
+    if (!this.#isNew(message)) return;
+    if (!this.has('log')) console.warn(`raftarium: ${message}`);
+    this.log(message);
+  };
+
+  /** Warns of something that may be intended. */
+  warnOnce(message: string): void {
+    if (this.#warnedOnce.has(message) || this.#warnedOnce.size >= MAX_RARE_LINES) return;
+    this.#warnedOnce.add(message);
+    this.warn(message);
+  }
+
+  #isNew(message: string): boolean {
     if (performance.now() >= this.#quietUntil) {
       this.#recentLines.clear();
       this.#quietUntil = performance.now() + QUIET_TIME;
     }
-    if (this.#recentLines.has(message) || this.#recentLines.size >= MAX_RARE_LINES) return;
+    if (this.#recentLines.has(message) || this.#recentLines.size >= MAX_RARE_LINES) return false;
     this.#recentLines.add(message);
-    this.log(message);
+    return true;
   }
 
   /** Reports an error to `log` and `error`, or to the console if nobody listens. */

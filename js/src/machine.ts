@@ -1,61 +1,147 @@
 // The program's state machine, and the newest command, which is raftq's data.
+//
+// Commands are kept as text, and each user parses its own copy. A snapshot is `[last command, state]`, without the state
+// at a node that has no state machine.
 
-import { wrapError } from './error.js';
+import { describe, RaftError, wrapError } from './error.js';
+import { describeJsonChange, findJsonChange } from './json-changes.js';
+import type { Listeners } from './listeners.js';
 import type { Newest } from './storage.js';
 import type { RaftStateMachine } from './types.js';
 
+/** The size of a snapshot above which it is skipped. In base64 it must fit into a string, of 2²⁹ characters in V8. */
+const MAX_SNAPSHOT_BYTES = 256 << 20;
+
+/** The length of a snapshot above which no more are taken on trial. */
+const MAX_TRIAL_LENGTH = 1 << 20;
+
 export class Machine {
-  newest: Newest = { data: {}, applied: 0 };
+  newest: Newest = { command: '{}', applied: 0 };
   readonly #program: RaftStateMachine | undefined;
+  readonly #listeners: Listeners;
   /** The last applied command. While the log is applied again after a start, it is older than `newest`. */
   #lastCommand = '{}';
-  /** The snapshot from before the first start. */
-  #emptySnapshot: string | undefined;
+  /** What `getData` has returned for a command. */
+  #data: { of: Newest; value: unknown } | undefined;
+  /** Makes the state machine as it was before the first start. */
+  #empty: (() => void) | undefined;
+  /** The number of commands applied since the start, and the number at which the next trial snapshot is due. */
+  #applied = 0;
+  #nextTrial = 1;
+  /** Whether this node has no state machine, but has seen the snapshot of one. */
+  #lacksState = false;
 
-  constructor(program: RaftStateMachine | undefined) {
+  constructor(program: RaftStateMachine | undefined, listeners: Listeners) {
     this.#program = program;
+    this.#listeners = listeners;
   }
 
   /** Prepares for a start, at which the log is applied again. */
   reset(newest: Newest): void {
-    if (this.#emptySnapshot === undefined) this.#emptySnapshot = this.snapshot();
-    else this.restore(0, this.#emptySnapshot);
-    this.newest = newest;
+    if (this.#empty) this.#empty();
+    else this.#empty = this.#saveEmptyState();
+    [this.newest, this.#lastCommand, this.#applied, this.#nextTrial] = [newest, '{}', 0, 1];
   }
 
-  apply(index: number, command: string): { data: unknown; result: unknown } {
-    const data = JSON.parse(command);
-    this.#remember(index, command, data);
-    try {
-      return { data, result: checkSynchronous(this.#program?.apply(data, index)) };
-    } catch (error) {
-      throw wrapError('state-machine', `stateMachine.apply failed at index ${index}`, error);
-    }
+  getData(): unknown {
+    if (this.#data?.of !== this.newest) this.#data = { of: this.newest, value: JSON.parse(this.newest.command) };
+    return this.#data.value;
   }
 
-  snapshot(): string {
+  /** Applies a command, and returns the result. */
+  apply(index: number, command: string): unknown {
+    this.#remember(index, command);
+    const result = this.#call(`apply failed at index ${index}`, (program) => program.apply(JSON.parse(command), index));
+    // The first real snapshot may be thousands of commands away, where no test of the program gets.
+    if (++this.#applied === this.#nextTrial && this.#program) this.#trySnapshot();
+    return result;
+  }
+
+  /** Returns a snapshot. If it can't be stored whole, it reports why and returns `undefined`. */
+  snapshot(): string | undefined {
     try {
-      return `[${this.#lastCommand},${JSON.stringify(checkSynchronous(this.#program?.snapshot())) ?? 'null'}]`;
+      if (this.#lacksState) throw new Error('other nodes have a stateMachine, and this one has none');
+      const state = this.#program && this.#encode(this.#takeState());
+      return state ? `[${this.#lastCommand},${state}]` : `[${this.#lastCommand}]`;
     } catch (error) {
-      throw wrapError('state-machine', 'stateMachine.snapshot failed', error);
+      this.#listeners.report(wrapError('snapshot', 'a snapshot was skipped, and the log keeps growing', error));
+      return undefined;
     }
   }
 
   /** Restores a snapshot, and returns its last command. */
   restore(index: number, snapshot: string): unknown {
-    const [data, state] = JSON.parse(snapshot);
-    this.#remember(index, JSON.stringify(data), data);
-    try {
-      checkSynchronous(this.#program?.restore(state));
-    } catch (error) {
-      throw wrapError('state-machine', 'stateMachine.restore failed', error);
+    const parts = JSON.parse(snapshot);
+    if (this.#program && parts.length < 2) {
+      const remedy = 'Give every node the same stateMachine, and empty the storage of those that ran without';
+      throw new RaftError('state-machine', `the snapshot at index ${index} has no state machine's state. ${remedy}`);
     }
-    return data;
+    this.#lacksState = !this.#program && (parts[1] ?? null) !== null;
+    this.#remember(index, JSON.stringify(parts[0]));
+    this.#call('restore failed', (program) => program.restore(parts[1]));
+    if (snapshot.length > MAX_TRIAL_LENGTH) this.#nextTrial = 0;
+    return parts[0];
   }
 
-  #remember(index: number, command: string, data: unknown): void {
+  #saveEmptyState(): () => void {
+    const state = this.#takeState();
+    let copy: () => unknown;
+    try {
+      const text = this.#encode(state);
+      copy = () => JSON.parse(text);
+    } catch (error) {
+      this.#warnOfSnapshots(error);
+      const clone = tryToClone(state);
+      copy = () => (clone ? structuredClone(clone.value) : raise(error));
+    }
+    return () => this.#call('restore failed', (program) => program.restore(copy()));
+  }
+
+  /** Takes a snapshot only to check it, after 1, 2, 4 and so on commands. */
+  #trySnapshot(): void {
+    try {
+      this.#nextTrial *= this.#encode(this.#takeState()).length > MAX_TRIAL_LENGTH ? 0 : 2;
+    } catch (error) {
+      this.#warnOfSnapshots(error);
+    }
+  }
+
+  #warnOfSnapshots(error: unknown): void {
+    this.#listeners.warn(`snapshots will be skipped: ${describe(error)}`);
+  }
+
+  #takeState(): unknown {
+    const state = this.#call('snapshot failed', (program) => program.snapshot());
+    // A state machine whose `restore` takes nothing has no state to return.
+    return state === undefined && !this.#program?.restore.length ? null : state;
+  }
+
+  /** Returns a state as JSON, and throws if something would be lost. */
+  #encode(state: unknown): string {
+    const change = findJsonChange(state);
+    const problem = change && describeJsonChange('stateMachine.snapshot()', change);
+    if (change?.isLoss) throw new Error(problem);
+    if (problem) this.#listeners.warnOnce(problem);
+    const text = JSON.stringify(state);
+    // A character takes at most three bytes.
+    const bytes = text.length * 3 > MAX_SNAPSHOT_BYTES / 2 ? new Blob([text]).size : 0;
+    const size = `the state has ${bytes >> 20} MiB, and a snapshot may have ${MAX_SNAPSHOT_BYTES >> 20} MiB`;
+    if (bytes > MAX_SNAPSHOT_BYTES) throw new Error(size);
+    if (bytes > MAX_SNAPSHOT_BYTES / 2) this.#listeners.warn(`${size}: it is nearing the limit`);
+    return text;
+  }
+
+  #call(failure: string, call: (program: RaftStateMachine) => unknown): unknown {
+    try {
+      return this.#program && checkSynchronous(call(this.#program));
+    } catch (error) {
+      throw wrapError('state-machine', `stateMachine.${failure}`, error);
+    }
+  }
+
+  #remember(index: number, command: string): void {
     this.#lastCommand = command;
-    if (index >= this.newest.applied) this.newest = { data, applied: index };
+    if (index >= this.newest.applied) this.newest = { command, applied: index };
   }
 }
 
@@ -64,4 +150,16 @@ function checkSynchronous(result: unknown): unknown {
   if (typeof (result as PromiseLike<unknown> | null | undefined)?.then !== 'function') return result;
   (result as PromiseLike<unknown>).then(undefined, () => {});
   throw new Error('it returned a promise, but must be synchronous');
+}
+
+function tryToClone(value: unknown): { value: unknown } | undefined {
+  try {
+    return { value: structuredClone(value) };
+  } catch {
+    return undefined;
+  }
+}
+
+function raise(error: unknown): never {
+  throw error;
 }

@@ -1,17 +1,23 @@
 // One node over all its starts: joins the core to the storage, the state machine and the listeners.
 
-import type { Core, Handlers } from 'raftarium:core';
+import type { Core, Handlers, Member } from 'raftarium:core';
 import { Directory } from './directory.js';
-import { Driver, type Host, now } from './driver.js';
+import { drawSeed, Driver, type Host, now } from './driver.js';
 import { RaftError, toError } from './error.js';
-import { fromKey, toCommand, toKey } from './json.js';
+import { fromKey, toKey } from './json.js';
 import { Listeners } from './listeners.js';
 import { Machine } from './machine.js';
 import { SENT, senderOf, unwrap, wrap } from './messages.js';
 import type { Settings } from './options.js';
 import { Storage } from './storage.js';
-import { type RaftMessage, type RaftNode, type RaftNodeId, RaftRole } from './types.js';
+import { type RaftMessage, type RaftNode, type RaftNodeId, RaftRole, type RaftStatus } from './types.js';
 import { loadCore } from './wasm.js';
+
+/** The status of a node that doesn't run. */
+const STOPPED: Parameters<Handlers['status']> = [RaftRole.FOLLOWER, null, [], [], 0, 0, null];
+
+/** How long a start may wait for the storage before that is reported, in milliseconds. */
+const MAX_SILENT_START = 10_000;
 
 export class Node {
   readonly listeners = new Listeners();
@@ -22,9 +28,11 @@ export class Node {
   role = RaftRole.FOLLOWER;
   leader: RaftNodeId | null = null;
   readonly #settings: Settings;
-  readonly #storage: Storage;
+  readonly storage: Storage;
   #key = '';
   #voterCount = 0;
+  /** The leader and the term of the latest `leaderChanged`. */
+  #announced = '';
   /** The data that raftq has stored, until it is proposed. */
   #initial: string | undefined;
   /** `undefined` unless the node runs. */
@@ -38,26 +46,41 @@ export class Node {
 
   constructor(settings: Settings) {
     this.#settings = settings;
-    this.#storage = new Storage(settings.persistAgent);
-    this.machine = new Machine(settings.stateMachine);
+    this.storage = new Storage(settings.persistAgent);
+    this.machine = new Machine(settings.stateMachine, this.listeners);
   }
 
   /** Starts from what is stored. A node that runs is stopped first. */
-  async start(self: RaftNode): Promise<void> {
+  async start(self: RaftNode, recovers = false): Promise<void> {
     const key = toKey(self?.id);
     this.#stop();
-    [this.self, this.#key, this.#failure] = [self, key, undefined];
+    [this.self, this.#key, this.#failure, this.#announced] = [self, key, undefined, ''];
     this.directory.setOwnKey(key);
-    const starting = (this.#starting = this.#load(this.#stops));
+    const starting = (this.#starting = this.#load(this.#stops, recovers));
     try {
       await starting;
     } catch (error) {
       const failure = toError('the node did not start', error);
-      if (this.#starting === starting) this.#failure = failure;
+      if (this.#starting === starting) {
+        this.#failure = failure;
+        await this.storage.close();
+      }
       throw failure;
     } finally {
       if (this.#starting === starting) this.#starting = undefined;
     }
+  }
+
+  /** Starts as the only voter of a new cluster, and resolves when that is stored. */
+  async recover(self: RaftNode): Promise<void> {
+    await this.start(self, true);
+    await this.request((core, ticket) => core.read(ticket));
+  }
+
+  status(): RaftStatus {
+    const [role, leader, voters, learners, term, commitIndex, cluster] = this.#driver?.status() ?? STOPPED;
+    const name = (members: Member[]) => members.map(([key, lag]) => ({ id: JSON.parse(key), lag }));
+    return { cluster, role, term, leader: fromKey(leader), commitIndex, voters: name(voters), learners: name(learners) };
   }
 
   /** Steps down, and resolves when the whole state is stored again or that has failed. */
@@ -67,7 +90,7 @@ export class Node {
     // An earlier write may be under way.
     for (let write = 0; write < 2; write++) {
       this.#driver?.poll();
-      await this.#storage.idle;
+      await this.storage.idle;
     }
   }
 
@@ -77,7 +100,7 @@ export class Node {
     if (this.#driver) this.listeners.log('raft is gracefully destroying itself!');
     this.listeners.remove([]);
     this.#stop();
-    await this.#storage.flush(this.self, this.machine.newest);
+    await this.storage.close(this.machine.newest);
   }
 
   /** Handles a greeting or a goodbye. */
@@ -109,32 +132,38 @@ export class Node {
     throw new RaftError('not-running', `the node is not running: ${why}`, this.#failure);
   }
 
-  async #load(stops: number): Promise<void> {
-    await loadCore();
-    const { records, newest } = await this.#storage.load(this.self);
-    if (stops !== this.#stops) throw new RaftError('not-running', 'the node was stopped while it started');
+  async #load(stops: number, recovers: boolean): Promise<void> {
+    const checkStops = () => {
+      if (stops !== this.#stops) throw new RaftError('not-running', 'the node was stopped while it started');
+    };
+    const [seed] = await Promise.all([drawSeed(), loadCore()]);
+    checkStops();
+    const loading = this.storage.load(this.self);
+    const hangs = 'the start waits for the storage: restore, or a write of the last start, hangs';
+    const timer = setTimeout(() => this.listeners.warn(hangs), MAX_SILENT_START);
+    const { records, newest } = await loading.finally(() => clearTimeout(timer));
+    checkStops();
+    this.#settings.warnings.forEach(this.listeners.warn);
     this.machine.reset(newest);
     const driver: Driver = new Driver(
-      this.#key,
+      { key: this.#key, records, seed, recovers },
       this.#settings,
-      records,
       this.#host(() => driver),
     );
     this.#driver = driver;
     this.#repeatGreetings();
-    const stored = toCommand(newest.data);
-    this.#initial = newest.applied === 0 && stored !== '{}' ? stored : undefined;
+    this.#initial = newest.applied === 0 && newest.command !== '{}' ? newest.command : undefined;
     if (this.#settings.founders.length > 0) this.#proposeInitial();
     this.listeners.log('raft started');
     driver.poll();
     if (this.#failure) throw this.#failure;
   }
 
-  #stop(): void {
+  #stop(cause?: RaftError): void {
     this.#stops++;
-    this.#driver?.stop();
+    this.#driver?.stop(cause);
     this.#driver = this.#starting = undefined;
-    this.#setStatus(RaftRole.FOLLOWER, null, [], []);
+    this.#setStatus(...STOPPED);
   }
 
   /**
@@ -187,23 +216,29 @@ export class Node {
       write: (...write) => this.#write(driver(), write),
       send: (...send) => this.#send(send),
       apply: (index, command, ticket) => {
-        const { data, result } = this.machine.apply(index, command);
+        const result = this.machine.apply(index, command);
         if (ticket !== null) driver().requests.resolve(ticket, { committed: true, index, result });
-        this.listeners.emit('committed', { index, data });
+        if (this.listeners.has('committed')) this.listeners.emit('committed', { index, data: JSON.parse(command) });
       },
       restore: (index, snapshot) => {
         this.listeners.emit('restored', { index, data: this.machine.restore(index, snapshot) });
       },
-      snapshotDue: () => driver().use((core) => core.snapshot(this.machine.snapshot())),
+      snapshotDue: () => {
+        const snapshot = this.machine.snapshot();
+        if (snapshot) driver().use((core) => core.snapshot(snapshot));
+      },
       status: (...status) => this.#setStatus(...status),
-      notice: (text, isFatal) => (isFatal ? this.#fail(new RaftError('damaged', text)) : this.listeners.log(text)),
+      notice: (text, severity) => {
+        if (severity === 'log') this.listeners.log(text);
+        else if (severity === 'warning') this.listeners.warn(text);
+        else this.#fail(new RaftError(severity, text));
+      },
       fail: (error) => this.#fail(error),
     };
   }
 
-  #write(driver: Driver, [raft, isWhole, term, vote, last]: Parameters<Handlers['write']>): void {
-    const record = { term, votedFor: fromKey(vote), last, raft };
-    this.#storage.write(this.self, record, isWhole, this.machine.newest, (error) => {
+  #write(driver: Driver, [records, isWhole, term, vote, last]: Parameters<Handlers['write']>): void {
+    this.storage.write({ term, votedFor: fromKey(vote), last, records, isWhole }, this.machine.newest, (error) => {
       driver.use((core) => (error ? core.writeFailed() : core.written()));
       if (error) this.listeners.report(error);
     });
@@ -216,20 +251,27 @@ export class Node {
     this.listeners.emit(SENT[kind], message);
   }
 
-  #setStatus(role: RaftRole, leader: string | null, voters: string[], learners: string[]): void {
+  #setStatus(...[role, leader, voters, learners, term]: Parameters<Handlers['status']>): void {
     [this.leader, this.#voterCount] = [fromKey(leader), voters.length];
-    this.directory.setMembers([...voters, ...learners]);
+    this.directory.setMembers([...voters, ...learners].map(([key]) => key));
     if (voters.length > 1) this.#proposeInitial();
-    if (role === this.role) return;
+    if (role !== this.role) this.#setRole(role);
+    if (this.leader === null || this.#announced === `${term} ${leader}`) return;
+    this.#announced = `${term} ${leader}`;
+    this.listeners.emit('leaderChanged', { leader: this.leader, term });
+  }
+
+  #setRole(role: RaftRole): void {
     this.role = role;
-    if (role === RaftRole.CANDIDATE) this.listeners.log(`election started between ${voters.length - 1} nodes`);
+    if (role === RaftRole.CANDIDATE) this.listeners.log(`election started between ${this.#voterCount - 1} nodes`);
     this.listeners.log(`node become ${RaftRole[role]}`);
     this.listeners.emit('roleChanged', role);
   }
 
   #fail(error: RaftError): void {
     this.#failure = error;
-    this.#stop();
+    this.#stop(error);
+    void this.storage.close();
     this.listeners.report(error);
   }
 }

@@ -7,6 +7,18 @@ import type { RaftOptions } from './types.js';
 /** The longest delay that `setTimeout` takes, in milliseconds. */
 const MAX_TIME = 2 ** 31 - 1;
 
+const OPTIONS: (keyof RaftOptions)[] = [
+  'persistAgent',
+  'cluster',
+  'join',
+  'stateMachine',
+  'heartbeat',
+  'minimumElectionTime',
+  'maximumElectionTime',
+  'snapshotEvery',
+  'maxCommandBytes',
+];
+
 export type Settings = ReturnType<typeof toSettings>;
 
 export function toSettings(options: RaftOptions) {
@@ -27,7 +39,12 @@ export function toSettings(options: RaftOptions) {
   check(Array.isArray(cluster), 'cluster must be an array of ids');
   if (stateMachine) checkFunctions('stateMachine', stateMachine, ['apply', 'snapshot', 'restore']);
   const founders: string[] = cluster.map(toKey);
-  return { persistAgent, stateMachine, founders, heartbeat, minTimeout, maxTimeout, snapshotEvery };
+  const maxCommandBytes = toNumber(options.maxCommandBytes) ?? Infinity;
+  check(maxCommandBytes >= 1, 'maxCommandBytes must be a number from 1');
+  const unknown = Object.keys(options).filter((name) => !(OPTIONS as string[]).includes(name));
+  const warnings = unknown.map((name) => `the option "${name}" is unknown and ignored; there are ${OPTIONS.join(', ')}`);
+  const limits = { heartbeat, minTimeout, maxTimeout, snapshotEvery, maxCommandBytes };
+  return { persistAgent, stateMachine, founders, joins: Boolean(options.join), warnings, ...limits };
 }
 
 export function checkFunctions<T>(name: string, value: T, functions: (keyof T & string)[]): void {

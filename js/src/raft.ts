@@ -17,6 +17,7 @@ import type {
   RaftRequestOptions,
   RaftRole,
   RaftStartResult,
+  RaftStatus,
 } from './types.js';
 
 /**
@@ -47,7 +48,7 @@ export class Raft<Command = any, Result = any> {
    * no majority. A command whose signal aborts may still be applied.
    */
   async propose(command: Command, options?: RaftRequestOptions): Promise<Result> {
-    const text = toCommand(command);
+    const text = this.#toCommand(command);
     const applied = await this.#node.request((core, ticket) => core.propose(ticket, text), signalOf(options));
     return (applied as { result: Result }).result;
   }
@@ -74,6 +75,33 @@ export class Raft<Command = any, Result = any> {
     this.#node.directory.forget(key);
   }
 
+  /**
+   * Makes a voter the leader, from any node, and resolves when this node knows that. Without an id, it makes sure that
+   * this node doesn't lead.
+   */
+  async transferLeadership(id?: RaftNodeId, options?: RaftRequestOptions): Promise<void> {
+    const key = id === undefined ? undefined : toKey(id);
+    try {
+      await this.#node.request((core, ticket) => core.transferLeadership(ticket, key), signalOf(options));
+    } catch (error) {
+      if (!(error instanceof RaftError) || !key) throw error;
+      throw new RaftError(error.reason, `the transfer to node ${key} failed: ${error.message}`, error.cause);
+    }
+  }
+
+  /**
+   * Starts this node, instead of `serviceStarted`, as the only voter of a new cluster with its stored data. Use it once,
+   * when a majority is lost for good. The new cluster refuses the old nodes.
+   */
+  recover(node: RaftNode): Promise<void> {
+    return this.#node.recover(node);
+  }
+
+  /** Returns the term, the leader, the commit index and the members, as this node knows them. */
+  status(): RaftStatus {
+    return this.#node.status();
+  }
+
   /** Takes a message of another node. It never throws: if it refuses the message, it reports and returns the error. */
   receive(message: RaftMessage): RaftError | undefined {
     const error = this.#receive(message);
@@ -95,10 +123,12 @@ export class Raft<Command = any, Result = any> {
     type: Type,
     message: RaftMessageType<Command>[Type],
   ): Promise<RaftDispatchResult<Type, Result>> {
+    // The data is taken before a listener can change it.
+    const replicating = type === 'replicateData' ? this.#replicate(message as Command) : undefined;
     const listening = this.#node.listeners.emit(type, message as RaftMessageType[Type]);
     let outcome: unknown;
     try {
-      const handling = this.#handle(type, message as never);
+      const handling = replicating ?? this.#handle(type, message as never);
       if (handling) outcome = await handling;
     } catch (error) {
       this.#node.listeners.report(toError(`${type} failed`, error));
@@ -124,7 +154,7 @@ export class Raft<Command = any, Result = any> {
 
   /** Returns the newest committed command that this node knows, and `{}` at first. */
   getData(): Command {
-    return this.#node.machine.newest.data as Command;
+    return this.#node.machine.getData() as Command;
   }
 
   /** Returns the leader's id, or `null` if this node knows of none. */
@@ -148,10 +178,14 @@ export class Raft<Command = any, Result = any> {
 
   #handle(type: RaftEventType, message: never): Promise<unknown> | void {
     if (RECEIVED.has(type)) return this.#receiveEvent(message);
-    if (type === 'replicateData') return this.#replicate(message);
     if (type === 'ackNode') return this.#node.greet(message);
     if (type === 'serviceStarted') return this.#start(message);
     if (type === 'serviceCrashed') return this.#crash(message);
+  }
+
+  #toCommand(command: Command): string {
+    this.#node.storage.checkRoom();
+    return toCommand(command, this.#node.listeners.warn);
   }
 
   #receive(message: RaftMessage): RaftError | undefined {
@@ -172,12 +206,12 @@ export class Raft<Command = any, Result = any> {
 
   async #replicate(data: Command): Promise<RaftReplicateResult<Result>> {
     try {
-      const text = toCommand(data);
+      const text = this.#toCommand(data);
       return (await this.#node.request((core, ticket) => core.proposeHere(ticket, text))) as never;
     } catch (thrown) {
       const error = toError('replicateData failed', thrown);
-      if (error.reason === 'invalid') this.#node.listeners.report(error);
-      const reason = error.reason === 'internal' ? 'unknown' : error.reason;
+      if (error.reason === 'invalid' || error.reason === 'full') this.#node.listeners.report(error);
+      const reason = error.reason === 'internal' ? 'unknown' : error.reason === 'full' ? 'busy' : error.reason;
       return { committed: false, reason: reason as never, leader: this.getLeader() };
     }
   }

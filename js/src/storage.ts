@@ -1,18 +1,32 @@
-// Translates between the core's records and the program's persist agent.
+// Translates between the core's records and the program's persist agent, and holds the agent's lock.
 
 import { RaftError, wrapError } from './error.js';
+import { toJson } from './json.js';
 import { checkFunctions } from './options.js';
 import type { RaftNode, RaftPersistAgent, RaftPersistentData, RaftRecord } from './types.js';
 
-/** The newest applied command and its index. At index 0 it is `{}`, or the data that raftq stored. */
-export type Newest = { data: unknown; applied: number };
+/** The newest applied command as JSON, and its index. At index 0 it is `{}`, or the data that raftq stored. */
+export type Newest = { command: string; applied: number };
+
+/** One write of the core. A large one comes as several records. */
+export type Write = Omit<RaftRecord, 'raft'> & { records: string[]; isWhole: boolean };
+
+/** The stored bytes from which a node takes no more commands. A start needs several times that of WebAssembly's 4 GiB. */
+const MAX_STORED_BYTES = 512 << 20;
+
+const RAFTQ_FIELDS = ['term', 'votedFor', 'data'];
 
 export class Storage {
-  /** Resolves when the latest write has ended, in whichever way. */
+  /** Resolves when the latest load or write has ended, in whichever way. */
   idle: Promise<unknown> = Promise.resolve();
   readonly #agent: RaftPersistAgent;
+  /** Returns the node of the latest load. It is shared with listeners, and must keep its id. */
+  #node!: () => RaftNode;
+  #unlock: (() => unknown) | undefined;
   /** The records that an agent without `append` gets again with each write. */
   #records: string[] = [];
+  /** The size of the snapshot and the log. */
+  #bytes = 0;
   /** What such an agent has stored last; `undefined` before the first write and after a failed one. */
   #stored: RaftPersistentData | undefined;
 
@@ -20,63 +34,109 @@ export class Storage {
     this.#agent = agent;
   }
 
-  /** Returns a node's records, and its newest data. */
-  async load(node: RaftNode): Promise<{ records: string[]; newest: Newest }> {
+  /** Takes the lock, and returns a node's records and its newest data. */
+  load(node: RaftNode): Promise<{ records: string[]; newest: Newest }> {
     checkFunctions('persistAgent', this.#agent, ['persist', 'restore']);
-    await this.idle;
-    this.#stored = undefined;
-    const [state = {}, ...appended] = [(await this.#restore(node)) ?? []].flat() as Partial<RaftPersistentData>[];
-    const records = readRecords(state, appended);
-    return { records, newest: { data: 'data' in state ? state.data : {}, applied: state.applied ?? 0 } };
+    const { id } = node;
+    return this.#enqueue(async () => {
+      await this.#releaseLock();
+      [this.#stored, this.#node] = [undefined, () => (node.id === id ? node : { ...node, id })];
+      this.#unlock = await attempt('lock', () => this.#agent.lock?.(this.#node()));
+      const restored = await attempt('restore', () => this.#agent.restore(this.#node()));
+      const [state = {}, ...appended] = [restored ?? []].flat() as Partial<RaftPersistentData>[];
+      const records = readRecords(state, appended);
+      return { records, newest: { command: 'data' in state ? toJson(state.data) : '{}', applied: state.applied ?? 0 } };
+    });
   }
 
-  /** Stores a record, and calls `done` with the error if that fails. */
-  write(node: RaftNode, record: RaftRecord, isWhole: boolean, newest: Newest, done: (error?: RaftError) => void): void {
+  /** Stores a write, and calls `done` with the error if that fails. */
+  write({ records, isWhole, ...fields }: Write, newest: Newest, done: (error?: RaftError) => void): void {
+    this.#bytes = records.reduce((sum, record) => sum + (record.length * 3) / 4, isWhole ? 0 : this.#bytes);
     const appends = !isWhole && this.#agent.append !== undefined;
-    if (!appends) this.#records = isWhole ? [record.raft] : [...this.#records, record.raft];
-    const [{ term, votedFor, last }, { data, applied }] = [record, newest];
-    const state = { term, votedFor, data, applied, last, raft: this.#records };
     const store = async () => {
       this.#stored = undefined;
       try {
-        if (appends) await this.#agent.append?.(node, record);
-        else await this.#agent.persist(node, state);
+        if (appends) for (const raft of records) await this.#agent.append?.(this.#node(), { ...fields, raft });
+        else await this.#persist({ ...fields, raft: isWhole ? records : [...this.#records, ...records] }, newest);
       } catch (error) {
         return done(wrapError('storage', `${appends ? 'append' : 'persist'} failed`, error));
       }
-      if (!this.#agent.append) this.#stored = state;
       done();
     };
     this.idle = store();
   }
 
-  /** Brings raftq's `data` up to date after the last write. A command is applied after the write that holds it. */
-  flush(node: RaftNode, { data, applied }: Newest): Promise<unknown> {
-    const store = async () => {
-      const stored = this.#stored;
-      this.#stored = undefined;
-      if (stored && applied > (stored.applied ?? 0)) await this.#agent.persist(node, { ...stored, data, applied });
-    };
-    // The log holds the command, so a failure loses nothing.
-    return (this.idle = this.idle.then(store).catch(() => {}));
+  /** Throws if so much is stored that more commands could keep the node from starting again. */
+  checkRoom(): void {
+    if (this.#bytes <= MAX_STORED_BYTES) return;
+    const remedy = 'no command is taken until a snapshot succeeds';
+    throw new RaftError('full', `the snapshot and the log exceed ${MAX_STORED_BYTES >> 20} MiB: ${remedy}`);
   }
 
-  async #restore(node: RaftNode) {
-    try {
-      return await this.#agent.restore(node);
-    } catch (error) {
-      throw error instanceof RaftError ? error : wrapError('storage', 'restore failed', error);
-    }
+  /**
+   * Releases the lock after the last write. First it brings raftq's `data` up to date, because a command is applied after
+   * the write that holds it.
+   */
+  close(newest?: Newest): Promise<unknown> {
+    const flush = async () => {
+      const stored = this.#stored;
+      if (stored && newest && newest.applied > (stored.applied ?? 0)) await this.#persist(stored, newest);
+    };
+    return this.#enqueue(async () => {
+      // The log holds the command, so a failure loses nothing.
+      await flush().catch(() => {});
+      this.#stored = undefined;
+      await this.#releaseLock();
+    });
+  }
+
+  async #persist(fields: Omit<RaftPersistentData, 'data'>, { command, applied }: Newest): Promise<void> {
+    const { term, votedFor, last, raft = [] } = fields;
+    const state = { term, votedFor, data: JSON.parse(command), applied, last, raft };
+    await this.#agent.persist(this.#node(), state);
+    if (!this.#agent.append) [this.#records, this.#stored] = [raft, state];
+  }
+
+  #enqueue<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.idle.then(work);
+    this.idle = result.catch(() => {});
+    return result;
+  }
+
+  async #releaseLock(): Promise<void> {
+    const unlock = this.#unlock;
+    this.#unlock = undefined;
+    // If it stays locked, the next start reports that.
+    if (typeof unlock === 'function') await attempt('unlock', unlock).catch(() => {});
+  }
+}
+
+async function attempt<T>(name: string, call: () => T): Promise<Awaited<T>> {
+  try {
+    return await call();
+  } catch (error) {
+    throw error instanceof RaftError ? error : wrapError('storage', `${name} failed`, error);
   }
 }
 
 /** Returns the records of what `restore` returned. There are none for a new node, and in a state that raftq stored. */
 function readRecords(state: Partial<RaftPersistentData>, appended: { raft?: unknown }[]): string[] {
-  if (typeof state === 'object' && state !== null) {
-    if (!('raft' in state) && !('last' in state) && appended.length === 0) return [];
+  const kind = Object.prototype.toString.call(state).slice('[object '.length, -1);
+  if (kind === 'Object') {
+    if (appended.length === 0 && hasNoLog(state)) return [];
     const first = Array.isArray(state.raft) ? state.raft : [];
     const records = [...first, ...appended.map((record) => record?.raft)];
     if (first.length > 0 && records.every((record) => typeof record === 'string')) return records;
   }
-  throw new RaftError('damaged', 'the stored state is damaged: restore must return what was stored');
+  const found = kind === 'Object' ? `an object with the fields [${Object.keys(state).slice(0, 8)}]` : `a ${kind}`;
+  const remedy = 'restore must return what was stored, parsed and whole, or undefined for a new node';
+  throw new RaftError('damaged', `the stored state is damaged or not recognised: it begins with ${found}; ${remedy}`);
+}
+
+/** Whether a state is `{}` or raftq's. That may have further fields, such as a row's key, if it has all of its own. */
+function hasNoLog(state: object): boolean {
+  if (['raft', 'last', 'applied'].some((field) => field in state)) return false;
+  const fields = Object.keys(state);
+  if (!('term' in state)) return fields.length === 0 && !Object.getPrototypeOf(Object.getPrototypeOf(state) ?? state);
+  return fields.every((field) => RAFTQ_FIELDS.includes(field)) || RAFTQ_FIELDS.every((field) => field in state);
 }

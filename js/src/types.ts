@@ -8,7 +8,7 @@ import type { RaftError } from './error.js';
 export type RaftNodeId = string | number;
 
 /** A node. In `ackNode`, a `time` that is zero or missing says goodbye. Other fields are passed on as they are. */
-export type RaftNode = { id: RaftNodeId; time?: number };
+export type RaftNode = { id: RaftNodeId; time?: number; [field: string]: any };
 
 export enum RaftRole {
   CANDIDATE = 1,
@@ -16,11 +16,11 @@ export enum RaftRole {
   LEADER = 3,
 }
 
-/** The replicated state. All three functions are synchronous and deterministic. If one throws, the node stops. */
+/** The replicated state. All three functions are synchronous and deterministic. If `apply` or `restore` throws, the node stops. */
 export interface RaftStateMachine<Command = any, Result = any, State = any> {
   /** Applies a committed command. `propose` resolves to the result. */
   apply(command: Command, index: number): Result;
-  /** Returns the whole state, as a value that JSON can hold. */
+  /** Returns the whole state, as a value that JSON can hold. It changes nothing, and may be called at any time. */
   snapshot(): State;
   /** Replaces the whole state. */
   restore(state: State): unknown;
@@ -53,12 +53,16 @@ export interface RaftPersistAgent {
   append?(node: RaftNode, record: RaftRecord): Promise<unknown> | unknown;
   /** Returns what is stored. It must reject if that exists but can't be read. */
   restore(node: RaftNode): Promise<RaftStored> | RaftStored;
+  /** Keeps other users from the node's storage until the returned function is called. It rejects if there is one. */
+  lock?(node: RaftNode): Promise<() => unknown> | (() => unknown);
 }
 
 export type RaftOptions<Command = any, Result = any> = {
   persistAgent: RaftPersistAgent;
   /** The founders. Every node gets the same list. Without it, nodes find each other by `ackNode`. */
   cluster?: readonly RaftNodeId[];
+  /** Whether the cluster exists already. A node without a stored state then never founds one, and waits for a leader. */
+  join?: boolean;
   stateMachine?: RaftStateMachine<Command, Result>;
   /** Milliseconds between a leader's heartbeats. The default is 100. */
   heartbeat?: number;
@@ -68,6 +72,23 @@ export type RaftOptions<Command = any, Result = any> = {
   maximumElectionTime?: number;
   /** The number of commands between snapshots. The default is 10,000 if the agent has `append`, and else 64. */
   snapshotEvery?: number;
+  /** The largest command that this node accepts, in bytes of JSON. The default and the maximum are 16 MiB. */
+  maxCommandBytes?: number;
+};
+
+/** A member. `lag` is the number of entries that it lacks; only the leader knows that of other nodes. */
+export type RaftMember = { id: RaftNodeId; lag: number | null };
+
+/** A node's own view of its cluster, which may be out of date. */
+export type RaftStatus = {
+  /** The identity of the cluster; `null` until this node has founded or joined one, and while it doesn't run. */
+  cluster: string | null;
+  role: RaftRole;
+  term: number;
+  leader: RaftNodeId | null;
+  commitIndex: number;
+  voters: RaftMember[];
+  learners: RaftMember[];
 };
 
 export type RaftqOptions = RaftOptions &
@@ -110,6 +131,7 @@ export type RaftMessageType<Command = any> = {
   committed: { index: number; data: Command };
   restored: { index: number; data: Command };
   roleChanged: RaftRole;
+  leaderChanged: { leader: RaftNodeId; term: number };
   log: RaftLogBody;
   error: RaftError;
 };

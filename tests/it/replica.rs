@@ -4,6 +4,7 @@ mod faults;
 mod formats;
 mod judge;
 mod members;
+mod mistakes;
 mod requests;
 mod storage;
 mod world;

@@ -14,12 +14,12 @@ use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 use crate::raft::{Micros, Time};
 use crate::replica::{FormatError, Goal, Kind, Packet, Record, Replica, Settings};
-use event::JsEvent;
+use event::{JsEvent, Pieces};
 use failure::Failure;
 
 /// One node. Its methods throw a [`Failure`].
 #[wasm_bindgen]
-pub struct Core(Replica);
+pub struct Core(Replica, Pieces);
 
 #[wasm_bindgen]
 impl Core {
@@ -35,6 +35,9 @@ impl Core {
         min_timeout: f64,
         max_timeout: f64,
         snapshot_every: f64,
+        max_command_bytes: f64,
+        joins: bool,
+        recovers: bool,
         records: Vec<String>,
         seed: f64,
         now: f64,
@@ -43,12 +46,15 @@ impl Core {
             .founders(founders)
             .heartbeat(Micros(heartbeat as u64))
             .election_timeout(Micros(min_timeout as u64), Micros(max_timeout as u64))
-            .snapshot_every(snapshot_every as u64);
+            .snapshot_every(snapshot_every as u64)
+            .max_command_bytes(max_command_bytes as usize);
+        let settings = if joins { settings.join() } else { settings };
         let mut decoded = Vec::new();
-        for text in &records {
-            decoded.push(Record::from_bytes(&decode(text)?)?);
+        for text in records {
+            decoded.push(Record::from_bytes(&decode(&text)?)?);
         }
-        Ok(Core(Replica::start(id, settings, &decoded, seed as u64, Time(now as u64))?))
+        let start = if recovers { Replica::recover } else { Replica::start };
+        Ok(Core(start(id, settings, &decoded, seed as u64, Time(now as u64))?, Pieces::default()))
     }
 
     pub fn receive(&mut self, packet: &str, now: f64) -> Result<(), Failure> {
@@ -93,6 +99,16 @@ impl Core {
         self.0.remove_node(ticket as u64, id);
     }
 
+    #[wasm_bindgen(js_name = transferLeadership)]
+    pub fn transfer_leadership(&mut self, ticket: f64, to: Option<String>) {
+        self.0.transfer_leadership(ticket as u64, to.as_deref());
+    }
+
+    /// Returns the arguments of the event `status`, as of now.
+    pub fn status(&self) -> JsValue {
+        to_js(&event::describe_status(&self.0.status()))
+    }
+
     pub fn written(&mut self) {
         self.0.written();
     }
@@ -117,7 +133,8 @@ impl Core {
 
     /// Returns the events as an array, or `undefined` if there are none.
     pub fn poll(&mut self, now: f64) -> JsValue {
-        let events: Vec<JsEvent> = self.0.poll(Time(now as u64)).into_iter().map(JsEvent::from).collect();
+        let events = self.0.poll(Time(now as u64)).into_iter();
+        let events: Vec<JsEvent> = events.map(|event| JsEvent::new(event, &mut self.1)).collect();
         if events.is_empty() { JsValue::UNDEFINED } else { to_js(&events) }
     }
 }

@@ -16,11 +16,13 @@
 //!    Packets may be lost, repeated and reordered. They aren't authenticated, so accept them only from your own nodes.
 //! 4. **Apply.** Give each [`Event::Apply`] to the state machine, which must be deterministic.
 //! 5. **Snapshot and restore.** Answer [`Event::SnapshotDue`] with [`snapshot`](Replica::snapshot) before the next
-//!    poll. At [`Event::Restore`], replace the state machine's state.
+//!    poll. If you can't save the whole state, don't answer: the log stays, and the event comes again later. At
+//!    [`Event::Restore`], replace the state machine's state.
 //! 6. **Read.** The state machine may lag. For a current answer call [`read`](Replica::read), and wait for
 //!    [`Event::Read`].
 //! 7. **Restart** with an empty state machine, the stored records in their order, and a new random seed. Never start
-//!    two nodes with one id, or one from an older copy of its records.
+//!    two nodes with one id, or one from an older copy of its records. Lock the storage, as with `File::try_lock`.
+//! 8. **Log** each [`Event::Notice`]. After one that [is fatal](Notice::is_fatal), end the node and keep its records.
 
 mod error;
 mod event;
@@ -45,7 +47,10 @@ mod sessions;
 
 mod disks;
 mod founding;
+mod history;
 mod members;
+mod stalls;
+mod transfer;
 mod waiting;
 
 pub use error::{FormatError, IdError, ReceiveError, Refusal, StartError};

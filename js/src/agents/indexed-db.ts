@@ -1,12 +1,16 @@
 // Storage in IndexedDB, for pages and workers. A node's rows have the keys [id, 0] for the state, then [id, 1] and so on.
 
+import { RaftError } from '../error.js';
 import type { RaftNode, RaftPersistAgent } from '../types.js';
 
 const STORE = 'records';
 
+/** How long a start waits for the lock, in milliseconds. A page that is reloaded needs a moment to release it. */
+const MAX_LOCK_WAIT = 1000;
+
 /**
  * Returns an agent that keeps each node's state in the database with this name. Each write is one transaction that is
- * flushed to the disk. Only one tab or worker at a time may run a node; a Web Lock can ensure that.
+ * flushed to the disk. A node doesn't start while another tab or worker runs it.
  */
 export function indexedDbAgent(name = 'raftarium'): Required<RaftPersistAgent> {
   let opened: Promise<IDBDatabase> | undefined;
@@ -26,10 +30,27 @@ export function indexedDbAgent(name = 'raftarium'): Required<RaftPersistAgent> {
   }
 
   return {
+    lock: (node) => lock(name, node),
     persist: (node, state) => transact('readwrite', (store) => replaceRows(store, node, state)),
     append: (node, record) => transact('readwrite', (store) => addRow(store, node, record)),
     restore: (node) => transact('readonly', (store) => store.getAll(rowsOf(node))),
   };
+}
+
+/** Takes a Web Lock, which the browser releases when the tab ends. Resolves to a function that releases it earlier. */
+function lock(name: string, { id }: RaftNode): Promise<() => void> {
+  const what = `node ${JSON.stringify(id)} of the database ${JSON.stringify(name)}`;
+  if (!globalThis.navigator?.locks) {
+    console.warn(`${what} can't be locked, because Web Locks need HTTPS or localhost: never run it in two tabs`);
+    return Promise.resolve(() => {});
+  }
+  const signal = AbortSignal.timeout(MAX_LOCK_WAIT);
+  return new Promise((resolve, reject) => {
+    const hold = () => new Promise<void>((release) => resolve(release));
+    navigator.locks.request(`raftarium: ${what}`, { signal }, hold).catch((error) => {
+      reject(signal.aborted ? new RaftError('locked', `${what} is already running in this or another tab`) : error);
+    });
+  });
 }
 
 /** Opens the database. `forget` is called when the connection can't be used any more. */

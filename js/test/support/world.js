@@ -49,7 +49,9 @@ class World {
 
   constructor() {
     let seed = 1;
-    Math.random = () => (seed = (seed * 48271) % 2147483647) / 2147483647;
+    const random = (Math.random = () => (seed = (seed * 48271) % 2147483647) / 2147483647);
+    const getRandomValues = (numbers) => numbers.map(() => random() * 2 ** 32);
+    Object.defineProperty(globalThis, 'crypto', { value: { getRandomValues }, configurable: true });
     Object.defineProperty(performance, 'now', { value: () => this.clock.now, configurable: true });
     Object.assign(globalThis, { setTimeout: this.clock.setTimeout, clearTimeout: this.clock.clearTimeout });
   }

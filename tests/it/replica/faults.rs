@@ -79,7 +79,7 @@ fn one_node_at_a_time_may_lose_its_state() {
 }
 
 /// Runs a scenario with each seed, and returns their number. The runs must have done some work.
-fn for_each_seed(mut run: impl FnMut(u64) -> World) -> usize {
+pub fn for_each_seed(mut run: impl FnMut(u64) -> World) -> usize {
     let range = std::env::var("REPLICA_SEEDS").unwrap_or_else(|_| "0..100".into());
     let (first, end) = range.split_once("..").expect("REPLICA_SEEDS has the form 0..100");
     let (mut runs, mut successes) = (0, 0);
@@ -93,7 +93,7 @@ fn for_each_seed(mut run: impl FnMut(u64) -> World) -> usize {
     runs
 }
 
-fn stormy_world(nodes: usize, founders: usize, seed: u64) -> World {
+pub fn stormy_world(nodes: usize, founders: usize, seed: u64) -> World {
     let mut world = World::new(nodes, settings(founders).snapshot_every(1 + seed % 23), seed);
     world.weather = Weather {
         loss: world.below(25),
@@ -106,7 +106,7 @@ fn stormy_world(nodes: usize, founders: usize, seed: u64) -> World {
 }
 
 /// Mixes requests and faults. `also` is called for a node at its start, and now and then.
-fn cause_faults(world: &mut World, steps: u64, also: impl Fn(&mut World, usize)) {
+pub fn cause_faults(world: &mut World, steps: u64, also: impl Fn(&mut World, usize)) {
     for _ in 0..steps {
         let pause = world.below(40);
         world.run(pause);
@@ -146,7 +146,7 @@ fn change_a_member(world: &mut World, node: usize) {
     world.request(node, |replica, ticket| call(replica, ticket, id));
 }
 
-fn end_faults(world: &mut World) {
+pub fn end_faults(world: &mut World) {
     (world.weather, world.cut) = Default::default();
     for node in 0..world.nodes.len() {
         if world.nodes[node].replica.is_none() {
@@ -156,7 +156,7 @@ fn end_faults(world: &mut World) {
 }
 
 /// Ends the faults, waits for late copies and removals to expire, and makes all nodes voters. All requests must finish.
-fn recover(world: &mut World) {
+pub fn recover(world: &mut World) {
     end_faults(world);
     world.run(4000);
     for node in world.running_nodes() {

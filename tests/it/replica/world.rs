@@ -66,6 +66,8 @@ pub struct World {
     pub outcomes: BTreeMap<u64, Result<(), Refusal>>,
     /// The size of each command, at least 8 bytes.
     pub command_bytes: usize,
+    /// Whether the judge watches. It knows one history for each cluster, so a test that causes two turns it off.
+    pub is_judged: bool,
     /// Every packet that was sent.
     pub sent: Vec<Vec<u8>>,
     /// The packets under way, by their time of arrival and a serial number, as positions in `sent`.
@@ -94,6 +96,7 @@ impl World {
             now: Time(0),
             outcomes: BTreeMap::new(),
             command_bytes: 8,
+            is_judged: true,
             sent: Vec::new(),
             network: BTreeMap::new(),
             judge: Judge::default(),
@@ -135,8 +138,13 @@ impl World {
 
     /// Starts a node again without its stored state.
     pub fn wipe(&mut self, node: usize) {
+        self.start_from(node, Vec::new());
+    }
+
+    /// Starts a node again from another disk, such as an old copy of its own.
+    pub fn start_from(&mut self, node: usize, disk: Vec<Vec<u8>>) {
         self.kill(node);
-        self.nodes[node].disk.clear();
+        self.nodes[node].disk = disk;
         self.start(node);
     }
 
@@ -313,7 +321,9 @@ impl World {
             Event::Send { packet, .. } => self.send(&packet),
             Event::Apply { index, data, ticket } => {
                 let command = u64::from_le_bytes(data[..8].try_into().unwrap());
-                self.judge.apply(node.cluster, &node.list, index.0, command);
+                if self.is_judged {
+                    self.judge.apply(node.cluster, &node.list, index.0, command);
+                }
                 node.list.push(command);
                 assert_eq!(ticket, node.open.get(&command).copied());
                 ticket.into_iter().for_each(|ticket| self.finish(number, ticket, Ok(())));
@@ -321,7 +331,9 @@ impl World {
             Event::Restore { index, data } => {
                 let commands = data.chunks(self.command_bytes).map(|bytes| bytes[..8].try_into().unwrap());
                 (node.list, node.restores) = (commands.map(u64::from_le_bytes).collect(), node.restores + 1);
-                self.judge.restore(node.cluster, &node.list, index.0);
+                if self.is_judged {
+                    self.judge.restore(node.cluster, &node.list, index.0);
+                }
             }
             Event::SnapshotDue => {
                 let state: Vec<u8> =
@@ -330,7 +342,9 @@ impl World {
                 self.replica(number).snapshot(&state);
             }
             Event::Read { ticket } => {
-                self.judge.end_read(ticket, node.cluster, &node.list);
+                if self.is_judged {
+                    self.judge.end_read(ticket, node.cluster, &node.list);
+                }
                 self.finish(number, ticket, Ok(()));
             }
             Event::Changed { ticket } => self.finish(number, ticket, Ok(())),

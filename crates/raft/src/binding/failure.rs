@@ -35,7 +35,7 @@ impl From<IdError> for Failure {
 impl From<StartError> for Failure {
     fn from(error: StartError) -> Failure {
         let reason = match error {
-            StartError::Timing | StartError::Id(_) => "invalid",
+            StartError::Timing | StartError::Id(_) | StartError::NothingToRecover => "invalid",
             StartError::OtherNode(_) => "foreign",
             StartError::OutOfOrder(_) => "damaged",
         };
@@ -60,8 +60,16 @@ impl From<Refusal> for Failure {
         let reason = match refusal {
             Refusal::NotLeader => "not-leader",
             Refusal::Busy => "busy",
-            Refusal::TooLarge | Refusal::LastVoter | Refusal::Id(_) => "invalid",
-            Refusal::LeadershipLost | Refusal::Expired => "unknown",
+            Refusal::TooLarge
+            | Refusal::AboveLimit { .. }
+            | Refusal::LastVoter
+            | Refusal::NotVoter
+            | Refusal::Id(_) => "invalid",
+            Refusal::LeadershipLost | Refusal::Expired | Refusal::NotTransferred | Refusal::Stopped => {
+                "unknown"
+            }
+            Refusal::Foreign => "foreign",
+            Refusal::EarlierRelease => "version",
             Refusal::ResultLost => "result-lost",
             Refusal::Replaced => "replaced",
         };

@@ -90,6 +90,33 @@ impl Commands {
         Some(proposal.ticket)
     }
 
+    /// Whether the oldest command of `propose` was sent, and may be the one with these bytes.
+    pub fn has_sent(&self, data: &[u8]) -> bool {
+        let oldest = self.open.front().filter(|_| self.numbered > 0);
+        oldest.is_some_and(|open| open.kind == Kind::Cancelled || *open.data.0 == *data)
+    }
+
+    /// Returns the highest number that was sent.
+    pub fn last_sent(&self) -> u64 {
+        self.done + self.numbered as u64
+    }
+
+    /// Returns the number and the size of the oldest command of `propose`.
+    pub fn oldest(&self) -> Option<(u64, usize)> {
+        self.open.front().map(|open| (self.done + 1, open.data.0.len()))
+    }
+
+    /// Numbers the open commands from 1 again, for another session.
+    pub fn renumber(&mut self) {
+        (self.done, self.numbered, self.sent) = (0, 0, 0);
+    }
+
+    /// Ends all commands, and returns their tickets.
+    pub fn take_tickets(&mut self) -> Vec<u64> {
+        let Commands { open, direct, .. } = std::mem::take(self);
+        open.into_iter().filter_map(|open| open.ticket).chain(direct).collect()
+    }
+
     /// Ends the oldest command of `propose_here`, and returns its ticket.
     pub fn finish_direct(&mut self) -> Option<u64> {
         self.direct.pop_front()
@@ -108,7 +135,7 @@ impl Replica {
     /// Appends a command if this node leads. Unlike [`propose`](Replica::propose) it is never repeated, so it is
     /// refused when the node stops leading.
     pub fn propose_here(&mut self, ticket: u64, command: &[u8]) {
-        match check_size(command).and_then(|()| self.append(DIRECT, Header::Direct.join(command))) {
+        match self.check_size(command).and_then(|()| self.append(DIRECT, Header::Direct.join(command))) {
             Ok(()) => self.commands.direct.push_back(ticket),
             Err(reason) => self.refuse(ticket, reason),
         }
@@ -116,7 +143,7 @@ impl Replica {
 
     pub(crate) fn propose_as(&mut self, kind: Kind, ticket: u64, command: &[u8]) {
         self.needs_poll = true;
-        match check_size(command) {
+        match self.check_size(command) {
             Err(reason) => self.refuse(ticket, reason),
             Ok(()) if self.commands.open.len() >= MAX_OPEN_REQUESTS => self.refuse(ticket, Refusal::Busy),
             Ok(()) => {
@@ -134,7 +161,8 @@ impl Replica {
         if !self.server.is_leader() {
             return Err(Refusal::NotLeader);
         }
-        if self.server.log.last_index().0.saturating_sub(self.server.commit_index.0) >= MAX_UNCOMMITTED {
+        let uncommitted = self.server.log.last_index().0.saturating_sub(self.server.commit_index.0);
+        if uncommitted >= MAX_UNCOMMITTED || self.is_transferring() {
             return Err(Refusal::Busy);
         }
         self.step(Input::Propose { request, command });
@@ -226,8 +254,12 @@ impl Replica {
                 .queue(Effect::Reject { request: DIRECT, why: Rejection::LeadershipLost { leader: None } });
         }
     }
-}
 
-fn check_size(command: &[u8]) -> Result<(), Refusal> {
-    if command.len() > MAX_COMMAND_BYTES { Err(Refusal::TooLarge) } else { Ok(()) }
+    fn check_size(&self, command: &[u8]) -> Result<(), Refusal> {
+        match self.settings.max_command_bytes {
+            _ if command.len() > MAX_COMMAND_BYTES => Err(Refusal::TooLarge),
+            limit if command.len() > limit => Err(Refusal::AboveLimit { bytes: command.len(), limit }),
+            _ => Ok(()),
+        }
+    }
 }

@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 
 use super::commands::UNANSWERED;
 use super::content::Header;
+use super::history::Mark;
 use super::packet::{Body, Envelope};
 use super::peers::{ME, Peers};
 use super::{Event, IdError, NodeId, Notice, Replica};
@@ -66,6 +67,12 @@ impl Peers {
         peers.map(|peer| KnownDisk::new(&peer.id, peer.disk.accepted, peer.disk.index)).collect()
     }
 
+    /// Returns the applied marks that are kept.
+    pub fn marks(&self) -> impl Iterator<Item = Mark> {
+        let peers = self.numbers().map(|number| &self[number]);
+        peers.filter_map(|peer| Mark::from_disk(&peer.id, peer.disk.accepted, peer.disk.index))
+    }
+
     /// Accepts a disk number unless a later one is known. Returns whether it did.
     pub fn learn_disk(&mut self, known: &KnownDisk) -> Result<bool, IdError> {
         let node = self.number(&known.node)?;
@@ -96,6 +103,13 @@ impl Replica {
     /// Whether this node lacks entries that are committed. In Raft it would lose every election anyway.
     pub(super) fn lacks_committed_entries(&self) -> bool {
         self.server.log.last_index() < self.known_commit
+    }
+
+    /// Whether this node is a voter, and the log has its disk number. The leader logs a new number only while the node
+    /// is a learner, so a node that lost its state has then been promoted again.
+    pub(super) fn votes_with_own_disk(&self) -> bool {
+        let disk = &self.peers[ME].disk;
+        disk.accepted == self.disk && disk.index > Index(0) && self.server.configuration().is_voter(ME)
     }
 
     fn see_disk(&mut self, from: ServerId, number: u64) {
@@ -172,5 +186,6 @@ impl Replica {
         self.peers[node].disk.appended = Default::default();
         self.members_are_settled = false;
         self.writes.add_disks();
+        self.refresh_mark();
     }
 }

@@ -39,6 +39,8 @@ pub enum StartError {
     OtherNode(NodeId),
     /// The record at this position, counted from zero, doesn't continue those before it.
     OutOfOrder(usize),
+    /// [`Replica::recover`](super::Replica::recover) got the records of no cluster.
+    NothingToRecover,
 }
 
 /// What was wrong with a packet. The node goes on.
@@ -71,12 +73,24 @@ pub enum Refusal {
     ResultLost,
     /// No leader confirmed the removal within ten election timeouts. It may have happened all the same.
     Expired,
-    /// The opposite change of the same node was asked for later.
+    /// The opposite change of the same node, or another transfer, was asked for later.
     Replaced,
     /// The node is the cluster's last voter.
     LastVoter,
     /// The id can't be used.
     Id(IdError),
+    /// The command is larger than [`Settings::max_command_bytes`](super::Settings::max_command_bytes).
+    AboveLimit { bytes: usize, limit: usize },
+    /// The node to add keeps another cluster.
+    Foreign,
+    /// The target of a transfer isn't a voter, or there is no other voter.
+    NotVoter,
+    /// The target of a transfer, or the leader, runs a release without transfers.
+    EarlierRelease,
+    /// The target of a transfer didn't become leader within three election timeouts.
+    NotTransferred,
+    /// This node has stopped after a [fatal](super::Notice::is_fatal) notice. The request may still take effect.
+    Stopped,
 }
 
 impl Display for FormatError {
@@ -111,6 +125,7 @@ impl Display for StartError {
             ),
             StartError::Id(error) => error.fmt(f),
             StartError::OtherNode(id) => write!(f, "the stored state belongs to node {id}"),
+            StartError::NothingToRecover => f.write_str("this node has no stored cluster to recover from"),
             StartError::OutOfOrder(position) => {
                 write!(
                     f,
@@ -141,9 +156,21 @@ impl Display for Refusal {
             Refusal::LeadershipLost => "this node stopped leading; the command may still be applied",
             Refusal::ResultLost => "the command was applied, but its result is lost in a snapshot",
             Refusal::Expired => "no leader confirmed the removal within ten election timeouts",
-            Refusal::Replaced => "the opposite change was asked for later",
+            Refusal::Replaced => "the opposite change or another transfer was asked for later",
             Refusal::LastVoter => "the last voter can't be removed",
             Refusal::Id(error) => return error.fmt(f),
+            Refusal::AboveLimit { bytes, limit } => {
+                return write!(f, "the command has {bytes} bytes, above the limit of {limit} that was set");
+            }
+            Refusal::Foreign => {
+                "the node belongs to another cluster; to add it, move its stored state away and start it with `join`"
+            }
+            Refusal::NotVoter => "only another voter can take the leadership over",
+            Refusal::EarlierRelease => {
+                "the target or the leader runs an earlier release, which has no transfer; upgrade it first"
+            }
+            Refusal::NotTransferred => "the target did not take over within three election timeouts",
+            Refusal::Stopped => "the node has stopped; the request may still take effect",
         })
     }
 }

@@ -4,7 +4,7 @@ use std::fmt::{self, Display, Formatter};
 
 use super::item::Members;
 use super::{NodeId, Packet, Record, Refusal};
-use crate::raft::Index;
+use crate::raft::{Index, Micros, Term};
 
 /// Something to do or to know. A *ticket* is the number that the caller gave a request.
 #[derive(Clone, Debug)]
@@ -23,11 +23,11 @@ pub enum Event {
     SnapshotDue,
     /// The state machine now holds everything that was committed before the call of [`read`](super::Replica::read).
     Read { ticket: u64 },
-    /// The change of members is committed.
+    /// The change of members is committed, or the leadership is transferred.
     Changed { ticket: u64 },
     /// The request ends without a result.
     Refused { ticket: u64, reason: Refusal },
-    /// The role, the leader or the members have changed. The first poll reports them too.
+    /// The role or the members have changed, or there is a new leader or none. The first poll reports them too.
     Status(Status),
     /// Something for the log.
     Notice(Notice),
@@ -48,6 +48,9 @@ pub struct Status {
     pub(super) role: Role,
     pub(super) leader: Option<NodeId>,
     pub(super) members: Members,
+    pub(super) term: Term,
+    pub(super) commit_index: Index,
+    pub(super) lags: Vec<(NodeId, u64)>,
 }
 
 impl Status {
@@ -75,6 +78,21 @@ impl Status {
     pub fn learners(&self) -> &[NodeId] {
         &self.members.learners
     }
+
+    /// Returns the latest term that this node has seen.
+    pub fn term(&self) -> Term {
+        self.term
+    }
+
+    /// Returns the index up to which this node knows its log to be committed.
+    pub fn commit_index(&self) -> Index {
+        self.commit_index
+    }
+
+    /// Returns the number of entries that a member lacks. The leader knows that of all, and others only of themselves.
+    pub fn lag(&self, id: &str) -> Option<u64> {
+        self.lags.iter().find(|(member, _)| **member == *id).map(|(_, lag)| *lag)
+    }
 }
 
 /// Something that an operator should know. It prints as a sentence.
@@ -93,6 +111,33 @@ pub enum Notice {
     WaitsForFounding,
     /// The committed entry or snapshot at this index can't be read. The node applies nothing more.
     Unreadable(Index),
+    /// This node's history conflicts with that of the named one, which prevails. This node has stopped.
+    Conflict(NodeId),
+    /// The log has a command of this node's session that it didn't send, because a seed was repeated. It has stopped.
+    SessionReused,
+    /// The named node has another history. Its packets are dropped, and this node goes on.
+    OtherHistory(NodeId),
+    /// The listed founders aren't those of the stored cluster. The node stays in that one.
+    OtherFounders,
+    /// The heartbeat isn't shorter than the shortest election timeout.
+    SlowHeartbeat,
+    /// A write has been under way for this long. A leader steps down, unless it is the only voter.
+    WriteOverdue(Micros),
+    /// A follower has confirmed nothing after `held` for five election timeouts. The last data for it had `bytes`.
+    FollowerStuck { node: NodeId, held: Index, bytes: usize, is_silent: bool },
+    /// A follower no longer has all entries up to `held`, which it had confirmed. The leader sends them again.
+    LostEntries { node: NodeId, held: Index },
+    /// The leader is alive, but hasn't answered for five election timeouts. `bytes` is zero for a read.
+    Unanswered { leader: NodeId, bytes: usize },
+    /// This node's requests have waited for five election timeouts, because it doesn't vote yet.
+    WaitsToVote,
+}
+
+impl Notice {
+    /// Whether the node can't go on.
+    pub fn is_fatal(&self) -> bool {
+        matches!(self, Notice::Unreadable(_) | Notice::Conflict(_) | Notice::SessionReused)
+    }
 }
 
 impl Display for Notice {
@@ -118,6 +163,49 @@ impl Display for Notice {
             Notice::Unreadable(index) => {
                 write!(f, "the committed data at index {index} can't be read; nothing more is applied")
             }
+            Notice::Conflict(id) => write!(
+                f,
+                "this node has stopped: its history conflicts with that of node {id}, because nodes were started \
+                 empty or from old copies. Its stored state is kept, and may have commands that the cluster lacks. \
+                 To rejoin, move that state away and start with `join`"
+            ),
+            Notice::SessionReused => f.write_str(
+                "this node has stopped: an earlier start had the same random seed. Start it with a new one",
+            ),
+            Notice::OtherHistory(id) => {
+                write!(f, "node {id} has another history, because nodes were started empty or from old copies")
+            }
+            Notice::OtherFounders => f.write_str(
+                "the list of founders differs from that of the stored cluster, in which this node stays. Empty nodes \
+                 with this list would found a second cluster: restore the list, and add nodes one by one instead",
+            ),
+            Notice::SlowHeartbeat => f.write_str(
+                "the heartbeat isn't shorter than the shortest election timeout, so leaders will keep changing",
+            ),
+            Notice::WriteOverdue(time) => {
+                write!(f, "a write to this node's storage hangs: it has taken over {} ms", time.0 / 1000)
+            }
+            Notice::FollowerStuck { node, held, bytes, is_silent } => {
+                let (state, hint) = match is_silent {
+                    true => ("doesn't answer", "it may be down or cut off, or its disk may hang"),
+                    false => ("answers, but is stuck", "the transport may drop messages of that size"),
+                };
+                write!(f, "node {node} {state} after entry {held}; its last data had {bytes} bytes, and {hint}")
+            }
+            Notice::LostEntries { node, held } => write!(
+                f,
+                "node {node} has lost entries up to {held} that it had confirmed, and gets them again; its storage \
+                 drops writes, or it was started from an old copy"
+            ),
+            Notice::Unanswered { leader, bytes: 0 } => {
+                write!(f, "the leader {leader} doesn't answer a read; messages to it may be lost")
+            }
+            Notice::Unanswered { leader, bytes } => write!(
+                f,
+                "the leader {leader} doesn't commit a command of {bytes} bytes; the transport may drop messages of \
+                 that size"
+            ),
+            Notice::WaitsToVote => f.write_str("requests wait until this node has caught up and votes"),
         }
     }
 }

@@ -4,6 +4,9 @@
 //! them too (D 4.4 begins with a single founder). Listed founders all write the same entry. Without a list, the nodes
 //! ask each other first, which Raft doesn't cover: nodes that can't reach each other may found two clusters, which then
 //! stay apart.
+//!
+//! The lower 48 bits of an identity are the hash of the listed founders, or else random. A single founder adds 16 random
+//! bits above them, because it would found the same cluster again whenever it starts empty.
 
 use super::content::Header;
 use super::disks::Disk;
@@ -13,25 +16,66 @@ use super::machine::Machine;
 use super::members::Goal;
 use super::packet::{Body, Envelope};
 use super::peers::ME;
-use super::{IdError, NodeId, ReceiveError, Replica};
+use super::{Event, IdError, NodeId, Notice, ReceiveError, Record, Replica, Settings, StartError};
 use crate::raft::{Configuration, Durable, Entry, Index, Input, Payload, ServerId, Term, Time};
 
+/// The bits of an identity that the founders determine.
+const LIST_BITS: u64 = (1 << 48) - 1;
+
+/// The upper bits of a cluster that [`Replica::recover`] has founded. It has no list of founders.
+const RECOVERED: u64 = !LIST_BITS;
+
 impl Replica {
+    /// Starts a survivor as the only voter of a new cluster, after a majority was lost for good.
+    ///
+    /// The cluster has all entries of these records, also unconfirmed ones, and a new identity, so it refuses the old
+    /// nodes. That lasts once the first [`Event::Write`] is stored; from then on use [`start`](Replica::start).
+    ///
+    /// # Errors
+    /// Those of `start`, or if the records are of no cluster.
+    pub fn recover(
+        id: &str,
+        settings: Settings,
+        records: &[Record],
+        seed: u64,
+        now: Time,
+    ) -> Result<Replica, StartError> {
+        let mut replica = Replica::start(id, settings.join(), records, seed, now)?;
+        if replica.cluster == 0 {
+            return Err(StartError::NothingToRecover);
+        }
+        let (mut durable, mut alone) = (replica.server.durable(), Configuration::default());
+        (durable.current_term, durable.voted_for) = (durable.current_term.next(), None);
+        alone.voters.insert(ME);
+        let payload = Payload::Configuration(alone.into());
+        durable.log.append(Entry { term: durable.current_term, stamp: Time(0), payload });
+        (replica.cluster, replica.known_commit) = (RECOVERED | replica.random.token(), Index(0));
+        // They describe the old cluster.
+        replica.events.clear();
+        replica.replace_server(&durable);
+        Ok(replica)
+    }
+
     /// Goes on in the stored cluster, or founds the listed one.
-    pub(super) fn enter_first_cluster(&mut self) -> Result<(), IdError> {
+    pub(super) fn enter_first_cluster(&mut self, is_new: bool) -> Result<(), IdError> {
         let members = Members { voters: self.settings.founders.clone(), learners: Vec::new() };
         let founders = self.peers.number_members(&members)?;
-        if self.cluster == 0 && founders.is_voter(ME) {
-            // A sum doesn't depend on the order. Hashing twice keeps similar ids from adding up to the same sum.
-            let hashes =
-                founders.voters.iter().map(|node| hash(&hash(self.peers[*node].id.as_bytes()).to_be_bytes()));
-            let cluster = hashes.fold(0, u64::wrapping_add) >> 16;
-            self.enter_cluster(cluster.max(1), Some(Payload::Configuration(founders)));
+        // A sum doesn't depend on the order. Hashing twice keeps similar ids from adding up to the same sum.
+        let hashes =
+            founders.voters.iter().map(|node| hash(&hash(self.peers[*node].id.as_bytes()).to_be_bytes()));
+        let listed = (hashes.fold(0, u64::wrapping_add) >> 16).max(1);
+        if self.cluster == 0 && founders.is_voter(ME) && !self.settings.joins {
+            let founding = if founders.voters.len() == 1 { 1 + self.random.token() % 0xfffe } else { 0 };
+            self.enter_cluster(founding << 48 | listed, Some(Payload::Configuration(founders)));
             return Ok(());
         }
-        if self.session.start > 1 {
-            // The count of starts must be stored before a command carries it.
+        if !is_new {
+            // The number of this start must be stored before a command carries it.
             self.writes.start_over();
+        }
+        if !founders.voters.is_empty() && (1..RECOVERED).contains(&self.cluster) && !self.has_list_of(listed)
+        {
+            self.emit(Event::Notice(Notice::OtherFounders));
         }
         self.report_status();
         Ok(())
@@ -63,7 +107,7 @@ impl Replica {
     }
 
     /// Compares the sender's cluster with this node's, and joins it if this node has to yield. Returns whether the
-    /// packet is for the cluster that this node is in now.
+    /// packet is for the cluster that this node is in now, or for another founding of it.
     pub(super) fn meet(&mut self, from: ServerId, envelope: &Envelope) -> Result<bool, ReceiveError> {
         if matches!(envelope.body, Body::Hello) {
             self.writes.hold(from, Body::HelloReply);
@@ -75,15 +119,22 @@ impl Replica {
         }
         self.peers[from].new_until = Time(0);
         self.found_at = self.now + self.settings.max_timeout;
-        if envelope.cluster == self.cluster {
+        if self.has_list_of(envelope.cluster) {
             return Ok(true);
         }
         match (self.yields_to(&envelope.from, envelope.is_firm), envelope.body.invites()) {
             (true, true) => self.enter_cluster(envelope.cluster, None),
-            (false, _) if envelope.is_firm => return Err(ReceiveError::Foreign(envelope.from.clone())),
+            (false, _) if envelope.is_firm => {
+                self.refuse_foreign(from);
+                return Err(ReceiveError::Foreign(envelope.from.clone()));
+            }
             _ => return Ok(false),
         }
         Ok(true)
+    }
+
+    fn has_list_of(&self, cluster: u64) -> bool {
+        self.cluster != 0 && (self.cluster ^ cluster) & LIST_BITS == 0
     }
 
     fn yields_to(&mut self, other: &NodeId, is_other_firm: bool) -> bool {
@@ -102,7 +153,7 @@ impl Replica {
     }
 
     /// Starts over in a cluster, with an empty log or with its founders as the first entry.
-    fn enter_cluster(&mut self, cluster: u64, founders: Option<Payload>) {
+    pub(super) fn enter_cluster(&mut self, cluster: u64, founders: Option<Payload>) {
         let mut durable = Durable::new(Configuration::default());
         (durable.current_term, durable.voted_for) =
             (self.server.current_term.max(Term(1)), self.server.voted_for);
@@ -110,9 +161,9 @@ impl Replica {
             durable.log.append(Entry { term: Term(1), stamp: Time(0), payload });
         }
         (self.cluster, self.disk, self.machine) = (cluster, self.random.token(), Machine::default());
-        self.known_commit = Index(0);
+        (self.known_commit, self.mark, self.has_voted) = (Index(0), Default::default(), false);
         for node in self.peers.numbers() {
-            self.peers[node].disk = Disk::default();
+            (self.peers[node].disk, self.peers[node].history) = (Disk::default(), None);
             if self.peers[node].is_greeted && self.peers[node].wish.is_none() {
                 self.add_wish(node, Goal::Member, None);
             }
@@ -122,7 +173,7 @@ impl Replica {
 }
 
 /// Whether an entry holds a caller's command.
-fn holds_data(entry: &Entry) -> bool {
+pub(super) fn holds_data(entry: &Entry) -> bool {
     let Payload::Command(command) = &entry.payload else { return false };
     !matches!(Header::split(command), Some((Header::Disk { .. }, _)))
 }

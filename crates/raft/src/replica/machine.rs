@@ -15,6 +15,9 @@ use crate::raft::{Effect, Index, Input, Payload};
 /// The size of the applied entries at which a snapshot is due, however few they are.
 const MAX_LOG_BYTES: usize = 16 << 20;
 
+/// The size of the applied entries from which a snapshot no longer waits for them to be as large as the last one.
+const MAX_DEFERRED_BYTES: usize = 128 << 20;
+
 /// What a snapshot holds before the caller's bytes. Its encoding is part of the format.
 type SnapshotHeader = (Sessions, Vec<KnownDisk>);
 
@@ -73,8 +76,9 @@ impl Replica {
         let (commands, bytes) = (self.machine.commands_since_snapshot, self.machine.bytes_since_snapshot);
         let last_size = self.server.snapshot.as_ref().map_or(0, |snapshot| snapshot.data.len());
         let is_enough = commands >= self.settings.snapshot_every || bytes >= MAX_LOG_BYTES;
-        self.machine.is_snapshot_due =
-            is_enough && commands > 0 && bytes >= last_size && !self.machine.is_halted;
+        // While the log is applied again after a start, a later mark may have replaced one that the snapshot needs.
+        let is_possible = commands > 0 && !self.machine.is_halted && self.machine.applied >= self.mark.index;
+        self.machine.is_snapshot_due = is_enough && is_possible && bytes >= last_size.min(MAX_DEFERRED_BYTES);
         if self.machine.is_snapshot_due {
             (self.machine.commands_since_snapshot, self.machine.bytes_since_snapshot) = (0, 0);
             self.emit(Event::SnapshotDue);
@@ -84,7 +88,7 @@ impl Replica {
     pub(super) fn run_state_machine(&mut self) {
         for effect in std::mem::take(&mut self.machine.effects) {
             match effect {
-                _ if self.machine.is_halted => {}
+                _ if self.machine.is_halted || self.is_stopped => {}
                 Effect::Apply { index, entry, request } => {
                     self.machine.applied = index;
                     if let Payload::Command(command) = &entry.payload {
@@ -117,6 +121,12 @@ impl Replica {
                     return;
                 }
                 let is_own = session == self.session && *node == *self.peers[ME].id;
+                if is_own && kind != Kind::Cancelled && !self.commands.has_sent(data) {
+                    return self.stop(Notice::SessionReused);
+                }
+                if session.storage == self.session.storage && !is_own {
+                    self.renew_replaced_session();
+                }
                 let ticket = if is_own { self.commands.finish_up_to(number).flatten() } else { None };
                 if kind == Kind::Command || kind == Kind::Initial && !self.machine.has_data {
                     self.deliver(data, ticket);
@@ -145,10 +155,22 @@ impl Replica {
         disks.iter().for_each(|known| self.accept_disk(known));
         self.emit(Event::Restore { index: prefix.index, data: state.to_vec() });
         let covered = self.machine.sessions.applied(&self.peers[ME].id, self.session);
+        if covered > self.commands.last_sent() {
+            return self.stop(Notice::SessionReused);
+        }
+        self.renew_replaced_session();
         while let Some(finished) = self.commands.finish_up_to(covered) {
             if let Some(ticket) = finished {
                 self.refuse(ticket, Refusal::ResultLost);
             }
+        }
+    }
+
+    /// Takes another session if the log has a later start of this node, which happens after a start from an old copy.
+    fn renew_replaced_session(&mut self) {
+        if self.machine.sessions.is_replaced(&self.peers[ME].id, self.session) {
+            self.session.storage = self.random.token();
+            self.commands.renumber();
         }
     }
 

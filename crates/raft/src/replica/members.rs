@@ -110,13 +110,29 @@ impl Replica {
         self.peers[node].wish.get_or_insert(Wish { goal, token: 0, expires_at, tickets: Vec::new() })
     }
 
-    fn end_wish(&mut self, node: ServerId, outcome: Result<(), Refusal>) {
+    pub(super) fn end_wish(&mut self, node: ServerId, outcome: Result<(), Refusal>) {
         for ticket in self.peers[node].wish.take().map_or_else(Vec::new, |wish| wish.tickets) {
             match outcome {
                 Ok(()) => self.emit(Event::Changed { ticket }),
                 Err(reason) => self.refuse(ticket, reason),
             }
         }
+    }
+
+    /// Refuses the requests to add a node that keeps another cluster, and removes the learner that they have caused.
+    pub(super) fn refuse_foreign(&mut self, node: ServerId) {
+        if self.is_being_added(node) {
+            self.end_wish(node, Err(Refusal::Foreign));
+            self.peers[node].is_greeted = false;
+            self.add_wish(node, Goal::Removed, None);
+        }
+    }
+
+    fn is_being_added(&self, node: ServerId) -> bool {
+        let is_asked_for = |wish: &Wish| wish.goal == Goal::Voter && !wish.tickets.is_empty();
+        node != ME
+            && self.peers[node].wish.as_ref().is_some_and(is_asked_for)
+            && !self.server.configuration().is_voter(node)
     }
 
     /// Removes a ticket from its wish, and drops the wish with its last ticket.
@@ -137,6 +153,10 @@ impl Replica {
         }
         for node in self.peers.numbers() {
             self.manage_member(node);
+            if is_tick && self.is_being_added(node) {
+                // A node of another cluster answers nothing else.
+                self.writes.hold(node, Body::Hello);
+            }
         }
         if is_tick && !self.server.is_leader() {
             self.send_wishes();

@@ -2,9 +2,9 @@
 
 use super::packet::{Body, Envelope};
 use super::peers::ME;
-use super::{Event, IdError, Packet, ReceiveError, Replica};
+use super::{Event, IdError, Notice, Packet, ReceiveError, Replica};
 use crate::raft::message::RequestVote;
-use crate::raft::{Input, Message, ServerId, Time};
+use crate::raft::{Input, Message, Micros, ServerId, Time};
 
 /// The maximum size of the entries, commands or snapshot chunk in one packet. In base64 that stays below the 100 kB
 /// that Express accepts by default.
@@ -46,8 +46,11 @@ impl Replica {
         if envelope.to != self.peers[ME].id || envelope.from == envelope.to {
             return Err(ReceiveError::Misdirected(envelope.to));
         }
+        if self.is_stopped {
+            return Ok(());
+        }
         let from = self.peers.number(&envelope.from)?;
-        if self.peers[from].received.insert(envelope.number) {
+        if self.peers[from].received.insert(envelope.number & u64::from(u32::MAX)) {
             return self.accept(from, envelope, now);
         }
         let sender = envelope.from.clone();
@@ -61,7 +64,11 @@ impl Replica {
     fn accept(&mut self, from: ServerId, envelope: Envelope, now: Time) -> Result<(), ReceiveError> {
         self.advance_clock(now);
         self.needs_poll = true;
-        if !self.meet(from, &envelope)? || !self.check_disks(from, &envelope) {
+        self.peers[from].is_earlier_release = Some(envelope.fingerprint().is_none());
+        if !self.meet(from, &envelope)?
+            || !self.check_history(from, &envelope)
+            || !self.check_disks(from, &envelope)
+        {
             return Ok(());
         }
         self.peers[from].heard_at = self.now;
@@ -75,13 +82,24 @@ impl Replica {
             Body::RequestVoteReply(reply) => Message::RequestVoteReply(reply),
             Body::PreVote(request) => Message::PreVote(RequestVote { candidate_id: from, ..request }),
             Body::PreVoteReply(reply) => Message::PreVoteReply(reply),
+            Body::AppendEntries(request) if self.overwrites_committed(&request) => {
+                self.stop(Notice::Conflict(self.peers.id(from)));
+                return Ok(());
+            }
             Body::AppendEntries(request) => request.into_message(from, &mut self.peers)?,
-            Body::AppendEntriesReply(reply) => Message::AppendEntriesReply(reply),
+            Body::AppendEntriesReply(reply) => {
+                self.check_lost_entries(from, &reply);
+                Message::AppendEntriesReply(reply)
+            }
             Body::InstallSnapshot(request) => request.into_message(from, &mut self.peers)?,
             Body::InstallSnapshotReply(reply) => Message::InstallSnapshotReply(reply),
             Body::ReadIndex(request) => Message::ReadIndex(request),
             Body::ReadIndexReply(reply) => Message::ReadIndexReply(reply),
-            Body::Hello | Body::HelloReply => return Ok(()),
+            Body::TimeoutNow(order) => Message::TimeoutNow(order),
+            Body::Transfer { term, to } if term == self.server.current_term => {
+                return self.peers.number(&to).map(|to| self.begin_transfer(to));
+            }
+            Body::Hello | Body::HelloReply | Body::History { .. } | Body::Transfer { .. } => return Ok(()),
             Body::Commands(batch) => {
                 self.append_batch(from, &batch);
                 return Ok(());
@@ -95,6 +113,15 @@ impl Replica {
 
     /// Sends a message of the core, at once or after the writes that it depends on.
     pub(super) fn send_message(&mut self, to: ServerId, message: Message) {
+        if let Message::InstallSnapshot(request) = &message {
+            // The core repeats a chunk with every round of reads, which would flood the way to a node that is down.
+            let (chunk, last) =
+                ((request.last_included_index, request.offset), &mut self.peers[to].last_chunk);
+            if last.0 == chunk && self.now < last.1 {
+                return;
+            }
+            *last = (chunk, self.now + Micros(self.settings.heartbeat.0 / 2));
+        }
         match Body::from_message(message, &self.peers) {
             // A leader's term is stored already, and it counts itself only for stored entries (D 10.2.1).
             // A configuration waits all the same: a demoted voter of an earlier release starts no election, so if only
@@ -116,10 +143,13 @@ impl Replica {
 
     fn send_now(&mut self, to: ServerId, body: Body) {
         self.peers[to].sent += 1;
+        if let Some(bytes) = body.data_bytes() {
+            self.peers[to].last_data_bytes = bytes;
+        }
         let envelope = Envelope {
             from: self.peers.id(ME),
             to: self.peers.id(to),
-            number: self.peers[to].sent,
+            number: Envelope::number(self.peers[to].sent, self.mark.fingerprint()),
             cluster: self.cluster,
             disk: self.disk,
             receiver_disk: self.peers[to].disk.seen,

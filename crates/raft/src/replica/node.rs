@@ -7,13 +7,16 @@ use rand_pcg::Pcg32;
 
 use super::commands::Commands;
 use super::encoding::hash;
+use super::history::Mark;
 use super::machine::Machine;
 use super::peers::{ME, Peers};
 use super::reads::Reads;
 use super::sessions::Session;
+use super::stalls::Stall;
 use super::storage::{Stored, Writes};
+use super::transfer::Handover;
 use super::waiting::Waiting;
-use super::{Event, Record, Refusal, Role, Settings, StartError, Status};
+use super::{Event, Notice, Record, Refusal, Role, Settings, StartError, Status};
 use crate::raft::note::Note;
 use crate::raft::{
     Durable, Effect, Index, Input, Micros, RandomSource, Rules, Server, ServerId, Term, Time, server,
@@ -28,6 +31,7 @@ use crate::raft::{
 /// - The core's server numbers never leave the node, so the nodes needn't agree on them.
 /// - Each index is applied at most once between two starts, in order.
 /// - Each ticket gets at most one event.
+/// - No packet from another history reaches the core, and a node that has stopped writes and sends nothing.
 pub struct Replica {
     pub(super) settings: Settings,
     pub(super) server: Server,
@@ -44,6 +48,13 @@ pub struct Replica {
     pub(super) session: Session,
     /// The highest commit index that another node has reported. It is stored with the entries.
     pub(super) known_commit: Index,
+    /// The latest applied mark.
+    pub(super) mark: Mark,
+    /// The latest term in which this node has appended a mark.
+    pub(super) marked_term: Term,
+    /// Whether this node has been a voter with its present disk. Its requests wait until then.
+    pub(super) has_voted: bool,
+    pub(super) is_stopped: bool,
     /// Whether this node will never give its cluster up.
     pub(super) is_firm: bool,
     /// The earliest time at which this node may found a cluster.
@@ -54,11 +65,14 @@ pub struct Replica {
     pub(super) machine: Machine,
     pub(super) commands: Commands,
     pub(super) reads: Reads,
+    pub(super) handover: Option<Handover>,
     pub(super) waiting: Waiting,
+    pub(super) stalled_write: Stall,
+    pub(super) stalled_requests: Stall,
     /// The leader that the open requests were sent to, and its term.
     pub(super) asked_leader: Option<(ServerId, Term)>,
-    /// The role and the leader of the latest [`Event::Status`].
-    reported: (Role, Option<ServerId>),
+    /// The role, and the leader with its term, of the latest [`Event::Status`].
+    reported: (Role, Option<(ServerId, Term)>),
     /// When the periodic work is due.
     tick_at: Time,
     /// Whether something has happened that the next poll must handle.
@@ -84,25 +98,32 @@ impl Replica {
         let mut peers = Peers::new(id, random.token())?;
         let Stored { durable, cluster, disk, session, known_commit } = Stored::read(records, &mut peers)?;
         let is_new = records.is_empty();
-        let storage = if is_new { random.token() } else { session.storage };
+        let session = session.next(&mut random);
         let origin = Micros(random.token() >> 8);
         let now = now + origin;
         let mut replica = Replica {
             server: Server::new(ME, &durable, options, Rules::default(), !is_new, now, &mut random),
-            is_firm: !settings.founders.is_empty(),
+            mark: Mark::default(),
+            marked_term: Term(0),
+            has_voted: false,
+            is_stopped: false,
+            is_firm: !settings.founders.is_empty() || settings.joins,
             found_at: now + settings.min_timeout,
             members_are_settled: false,
             writes: Writes::default(),
             machine: Machine::new(durable.snapshot),
             commands: Commands::default(),
             reads: Reads::default(),
+            handover: None,
             waiting: Waiting::since(now),
+            stalled_write: Stall::default(),
+            stalled_requests: Stall::default(),
             asked_leader: None,
             reported: (Role::Follower, None),
             tick_at: now,
             needs_poll: true,
             events: Vec::new(),
-            session: Session { storage, start: session.start + 1 },
+            session,
             settings,
             peers,
             random,
@@ -112,7 +133,11 @@ impl Replica {
             disk,
             known_commit,
         };
-        replica.enter_first_cluster()?;
+        replica.refresh_mark();
+        replica.enter_first_cluster(is_new)?;
+        if replica.settings.heartbeat >= replica.settings.min_timeout {
+            replica.emit(Event::Notice(Notice::SlowHeartbeat));
+        }
         Ok(replica)
     }
 
@@ -120,6 +145,9 @@ impl Replica {
     #[must_use = "the events must be carried out"]
     pub fn poll(&mut self, now: Time) -> Vec<Event> {
         self.advance_clock(now);
+        if self.is_stopped {
+            return self.refuse_all();
+        }
         if self.server.next_deadline().is_some_and(|deadline| deadline <= self.now) {
             self.handle_deadline();
         }
@@ -128,13 +156,18 @@ impl Replica {
             self.tick_at = self.now + self.settings.heartbeat;
             self.try_founding();
             self.report_waiting();
+            self.report_stalls();
         }
         self.run_state_machine();
         self.manage_members(is_tick);
+        self.manage_handover(is_tick);
         self.send_requests();
         self.announce_commit();
         // A leader without followers has answered its reads already.
         self.run_state_machine();
+        if self.is_stopped {
+            return self.refuse_all();
+        }
         self.ask_for_snapshot();
         self.release_held();
         self.begin_write();
@@ -145,13 +178,18 @@ impl Replica {
     /// Returns when [`poll`](Replica::poll) is due, on the caller's clock. That time may have passed.
     pub fn next_deadline(&self) -> Time {
         let timer = self.server.next_deadline().map_or(self.tick_at, |deadline| deadline.min(self.tick_at));
+        let timer = if self.is_stopped { self.now + self.settings.max_timeout } else { timer };
         let deadline = if self.needs_poll { self.now } else { timer };
         Time(deadline.0.saturating_sub(self.origin.0))
     }
 
-    /// Returns the role, the leader and the members, as this node knows them.
+    /// Returns the role, the term, the leader and the members, as this node knows them.
     pub fn status(&self) -> Status {
+        let members = self.server.configuration().members().into_iter();
         Status {
+            term: self.server.current_term,
+            commit_index: self.server.commit_index,
+            lags: members.filter_map(|node| Some((self.peers.id(node), self.lag(node)?))).collect(),
             cluster: (self.cluster != 0).then_some(self.cluster),
             role: self.role(),
             leader: self.server.leader().map(|leader| self.peers.id(leader)),
@@ -159,9 +197,10 @@ impl Replica {
         }
     }
 
-    /// Stops waiting for a request of `propose`, `read`, `add_node` or `remove_node`. Its ticket gets no event. What
-    /// has been sent already may still be carried out.
+    /// Stops waiting for a request other than `propose_here`. Its ticket gets no event. What has been sent already may
+    /// still be carried out.
     pub fn cancel(&mut self, ticket: u64) {
+        self.handover.take_if(|handover| handover.ticket == ticket);
         if !self.commands.cancel(ticket) && !self.reads.cancel(ticket) {
             self.cancel_wish(ticket);
         }
@@ -175,6 +214,19 @@ impl Replica {
         // The state machine keeps its state, so a snapshot of it must not be ahead of the new server.
         (self.server.commit_index, self.server.last_applied) = (committed, committed);
         self.server.election_deadline = self.server.election_deadline + self.settings.max_timeout;
+    }
+
+    /// Stops for good, because going on could confirm or overwrite the wrong data.
+    pub(super) fn stop(&mut self, reason: Notice) {
+        self.is_stopped = true;
+        self.emit(Event::Notice(reason));
+        self.server.role = server::Role::Follower { leader: None };
+        self.report_status();
+    }
+
+    /// Makes the next poll do the periodic work.
+    pub(super) fn tick_now(&mut self) {
+        (self.tick_at, self.needs_poll) = (self.now, true);
     }
 
     pub(super) fn advance_clock(&mut self, now: Time) {
@@ -195,9 +247,10 @@ impl Replica {
                 }
             }
         }
-        if has_new_members || self.reported != (self.role(), self.server.leader()) {
+        if has_new_members || self.reported != (self.role(), self.leadership()) {
             self.report_status();
         }
+        self.append_mark();
         self.needs_poll = true;
     }
 
@@ -212,7 +265,7 @@ impl Replica {
     }
 
     pub(super) fn report_status(&mut self) {
-        self.reported = (self.role(), self.server.leader());
+        self.reported = (self.role(), self.leadership());
         self.members_are_settled = false;
         self.emit(Event::Status(self.status()));
     }
@@ -224,6 +277,17 @@ impl Replica {
 
     pub(super) fn refuse(&mut self, ticket: u64, reason: Refusal) {
         self.emit(Event::Refused { ticket, reason });
+    }
+
+    /// Refuses the open requests of a node that has stopped, and returns the events.
+    fn refuse_all(&mut self) -> Vec<Event> {
+        let mut tickets = self.commands.take_tickets();
+        tickets.extend(self.reads.take_tickets());
+        tickets.extend(self.handover.take().map(|handover| handover.ticket));
+        tickets.into_iter().for_each(|ticket| self.refuse(ticket, Refusal::Stopped));
+        self.peers.numbers().for_each(|node| self.end_wish(node, Err(Refusal::Stopped)));
+        self.needs_poll = false;
+        std::mem::take(&mut self.events)
     }
 
     fn handle_deadline(&mut self) {
@@ -239,11 +303,23 @@ impl Replica {
 
     /// Sends new commands and reads to the leader, and all open ones to a new leader.
     fn send_requests(&mut self) {
-        let Some(leader) = self.server.leader() else { return };
-        let current = Some((leader, self.server.current_term));
-        let is_new_leader = std::mem::replace(&mut self.asked_leader, current) != current;
+        self.has_voted = self.has_voted || self.server.is_leader() || self.votes_with_own_disk();
+        let Some((leader, term)) = self.leadership().filter(|_| self.has_voted) else { return };
+        let is_new_leader = self.asked_leader.replace((leader, term)) != Some((leader, term));
         self.send_commands(leader, is_new_leader);
         self.send_reads(is_new_leader);
+    }
+
+    fn leadership(&self) -> Option<(ServerId, Term)> {
+        self.server.leader().map(|leader| (leader, self.server.current_term))
+    }
+
+    fn lag(&self, node: ServerId) -> Option<u64> {
+        let last = self.server.log.last_index();
+        if node == ME {
+            return Some(self.known_commit.0.saturating_sub(last.0));
+        }
+        self.server.progress(node).map(|progress| last.0.saturating_sub(progress.match_index.0))
     }
 
     fn role(&self) -> Role {

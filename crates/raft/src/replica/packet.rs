@@ -4,13 +4,14 @@ use serde::{Deserialize, Serialize};
 
 use super::commands::Batch;
 use super::encoding::{Blob, check_numbers, seal, unseal};
+use super::history::History;
 use super::item::{Item, Members};
 use super::members::Request;
 use super::network::MAX_BATCH_BYTES;
 use super::peers::Peers;
 use super::{FormatError, IdError, MAX_PACKET_BYTES, NodeId};
 use crate::raft::message::{AppendEntries, AppendEntriesReply, InstallSnapshot, InstallSnapshotReply};
-use crate::raft::message::{ReadIndex, ReadIndexReply, RequestVote, VoteReply};
+use crate::raft::message::{ReadIndex, ReadIndexReply, RequestVote, TimeoutNow, VoteReply};
 use crate::raft::{Index, Message, ServerId, Term};
 
 /// A message between two nodes. It names its sender and its receiver.
@@ -22,7 +23,8 @@ pub struct Packet(pub(crate) Box<Envelope>);
 pub(crate) struct Envelope {
     pub from: NodeId,
     pub to: NodeId,
-    /// Counts the sender's packets to this receiver.
+    /// Counts the sender's packets to this receiver, in its lower half. If the highest bit is set, the sender reads
+    /// every kind of [`Body`], and the 31 bits between are its fingerprint. Earlier releases count in 49 bits.
     pub number: u64,
     /// The sender's cluster; zero if it has none yet.
     pub cluster: u64,
@@ -58,6 +60,18 @@ pub(crate) enum Body {
     Wishes(Vec<Request>),
     /// Those of the wishes that a committed configuration fulfils.
     WishesReply(Vec<Request>),
+    // Earlier releases can't read the rest, so it is sent only to nodes whose packets have a fingerprint.
+    /// The sender's history. Unless it is a reply, it asks for the receiver's.
+    History {
+        history: History,
+        is_reply: bool,
+    },
+    /// Asks the leader of this term to hand over.
+    Transfer {
+        term: Term,
+        to: NodeId,
+    },
+    TimeoutNow(TimeoutNow),
 }
 
 /// [`AppendEntries`] with ids.
@@ -115,6 +129,18 @@ impl Packet {
     }
 }
 
+impl Envelope {
+    /// Returns the `number` for a count and a fingerprint.
+    pub(super) fn number(count: u64, fingerprint: u32) -> u64 {
+        1 << 63 | u64::from(fingerprint) << 32 | count & u64::from(u32::MAX)
+    }
+
+    /// Returns the fingerprint of the sender's history; `None` if it runs an earlier release.
+    pub(super) fn fingerprint(&self) -> Option<u32> {
+        Some(self.number.checked_sub(1 << 63)? >> 32).map(|bits| bits as u32)
+    }
+}
+
 impl Body {
     /// Translates a message of the core; `None` for one that a replica never causes.
     pub(super) fn from_message(message: Message, peers: &Peers) -> Option<Body> {
@@ -129,7 +155,7 @@ impl Body {
             Message::InstallSnapshotReply(reply) => Body::InstallSnapshotReply(reply),
             Message::ReadIndex(request) => Body::ReadIndex(request),
             Message::ReadIndexReply(reply) => Body::ReadIndexReply(reply),
-            Message::TimeoutNow(_) => return None,
+            Message::TimeoutNow(order) => Body::TimeoutNow(order),
         })
     }
 
@@ -144,9 +170,14 @@ impl Body {
             Body::InstallSnapshotReply(reply) => reply.term,
             Body::ReadIndex(request) => request.term,
             Body::ReadIndexReply(reply) => reply.term,
-            Body::Hello | Body::HelloReply | Body::Commands(_) | Body::Wishes(_) | Body::WishesReply(_) => {
-                Term(0)
-            }
+            Body::TimeoutNow(order) => order.term,
+            Body::Hello
+            | Body::HelloReply
+            | Body::Commands(_)
+            | Body::Wishes(_)
+            | Body::WishesReply(_)
+            | Body::History { .. }
+            | Body::Transfer { .. } => Term(0),
         }
     }
 
@@ -157,6 +188,15 @@ impl Body {
             Body::InstallSnapshot(request) => request.last_included_index.0.max(request.offset),
             Body::Commands(batch) => batch.first,
             _ => 0,
+        }
+    }
+
+    /// Returns the size of its entries or its chunk; `None` if it has neither.
+    pub(super) fn data_bytes(&self) -> Option<usize> {
+        match self {
+            Body::AppendEntries(request) => request.items.iter().map(Item::size).reduce(|a, b| a + b),
+            Body::InstallSnapshot(request) => Some(request.data.0.len()),
+            _ => None,
         }
     }
 
@@ -191,6 +231,11 @@ impl Append {
         }
         let AppendEntries { term, prev_log_index, prev_log_term, leader_commit, round, number, .. } = request;
         Append { term, prev_log_index, prev_log_term, items, leader_commit, round, number }
+    }
+
+    /// Returns the index and the term of each entry.
+    pub(super) fn terms(&self) -> impl Iterator<Item = (Index, Term)> {
+        (self.prev_log_index.0 + 1..).map(Index).zip(self.items.iter().map(|item| item.term))
     }
 
     pub(super) fn changes_members(&self) -> bool {

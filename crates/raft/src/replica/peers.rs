@@ -7,10 +7,12 @@ use std::ops::{Index, IndexMut};
 
 use super::commands::Appended;
 use super::disks::Disk;
+use super::history::KnownHistory;
 use super::members::Wish;
 use super::network::ReplayWindow;
+use super::stalls::Stall;
 use super::{IdError, MAX_ID_BYTES, MAX_IDS, NodeId};
-use crate::raft::{ServerId, Time};
+use crate::raft::{Index as LogIndex, ServerId, Time};
 
 /// Every node's number for itself.
 pub(super) const ME: ServerId = ServerId(1);
@@ -32,6 +34,17 @@ pub(super) struct Peer {
     pub wish: Option<Wish>,
     /// Its latest command that this node appended as leader.
     pub appended: Appended,
+    /// Whether its latest packet was from a release without histories and transfers; `None` before the first.
+    pub is_earlier_release: Option<bool>,
+    pub history: Option<KnownHistory>,
+    /// Its progress, while this node leads.
+    pub stall: Stall,
+    /// Since when it refuses entries that it has confirmed; `None` if it doesn't.
+    pub refuses_since: Option<Time>,
+    /// The size of the latest entries or snapshot chunk sent to it.
+    pub last_data_bytes: usize,
+    /// The snapshot's index and the offset of the latest chunk sent to it, and when that may be repeated.
+    pub last_chunk: ((LogIndex, u64), Time),
 }
 
 /// All known nodes, indexed by their number.

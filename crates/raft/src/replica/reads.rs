@@ -23,6 +23,16 @@ impl Reads {
         let position = self.open.iter().position(|(_, open)| *open == ticket);
         position.and_then(|position| self.open.remove(position)).is_some()
     }
+
+    /// Returns the first question of the oldest read.
+    pub fn oldest(&self) -> Option<u64> {
+        self.open.front().map(|(question, _)| *question)
+    }
+
+    /// Ends all reads, and returns their tickets.
+    pub fn take_tickets(&mut self) -> impl Iterator<Item = u64> {
+        self.open.drain(..).map(|(_, ticket)| ticket)
+    }
 }
 
 impl Replica {

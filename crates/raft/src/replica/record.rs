@@ -50,6 +50,30 @@ impl Record {
         self.0.base.is_some()
     }
 
+    /// Removes the entries that follow the first `max_bytes`, and returns them as the next record, if there are any.
+    /// The caller must raise the serial numbers of all later records by one.
+    #[cfg(feature = "js")]
+    pub(crate) fn split_off(&mut self, max_bytes: usize) -> Option<Record> {
+        let changes = &mut *self.0;
+        let snapshot = changes.base.as_ref().and_then(|base| base.snapshot.as_ref());
+        let mut bytes = snapshot.map_or(0, |snapshot| snapshot.0.len());
+        let kept = changes.items.iter().position(|item| {
+            let is_full = bytes >= max_bytes;
+            bytes += item.size();
+            is_full
+        })?;
+        Some(Record(Box::new(Changes {
+            serial: (changes.serial.0, changes.serial.1 + 1),
+            vote: changes.vote.clone(),
+            base: None,
+            // They may name any of the entries, so they are stored last.
+            disks: std::mem::take(&mut changes.disks),
+            first: Index(changes.first.0 + kept as u64),
+            items: changes.items.split_off(kept),
+            ..*changes
+        })))
+    }
+
     /// Encodes it, with a version and a checksum.
     pub fn to_bytes(&self) -> Vec<u8> {
         seal(&*self.0)

@@ -1,15 +1,20 @@
 //! Recognises copies of commands, so that each is applied once and in order (D 6.3).
 //!
 //! The dissertation's clients register through the log. Here a session needs no registration, because a random
-//! number in the node's storage and its count of starts identify it. A later start replaces the earlier one.
+//! number in the node's storage and a number that grows at each start identify it. A later start replaces the earlier
+//! one.
 
 use serde::{Deserialize, Serialize};
 
 use super::NodeId;
+use super::node::Random;
 
 /// The maximum number of sessions of one node. It gets another when it loses its storage, and packets of the earlier
 /// one may still be under way.
 const MAX_SESSIONS_PER_NODE: usize = 8;
+
+/// The number of a start from which a node draws another storage number, so that records can still hold it.
+const MAX_START: u64 = 1 << 51;
 
 /// One start of a node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -17,8 +22,18 @@ pub(crate) struct Session {
     /// Drawn at a start without records. Unlike the disk number, it stays when the node changes its cluster: it may
     /// come back to one that has its commands.
     pub storage: u64,
-    /// The number of starts with that storage, this one included.
+    /// Grows at each start with that storage; zero before the first.
     pub start: u64,
+}
+
+impl Session {
+    /// Returns the session of the next start. The step is random, so that two starts from copies of one state differ.
+    pub(super) fn next(self, random: &mut Random) -> Session {
+        match self.start {
+            1..MAX_START => Session { start: self.start + 1 + (random.token() >> 16), ..self },
+            _ => Session { storage: random.token(), start: 1 },
+        }
+    }
 }
 
 /// The last applied command of each session. It is replicated: every node has the same at the same index.
@@ -60,6 +75,13 @@ impl Sessions {
     /// Returns the number of a session's last applied command; zero if there is none.
     pub fn applied(&self, node: &str, session: Session) -> u64 {
         self.rows_of(node).1.iter().find(|row| row.session == session).map_or(0, |row| row.applied)
+    }
+
+    /// Whether a later start has replaced a session, so that none of its commands will be applied.
+    pub fn is_replaced(&self, node: &str, session: Session) -> bool {
+        let is_later =
+            |row: &Row| row.session.storage == session.storage && row.session.start > session.start;
+        self.rows_of(node).1.iter().any(is_later)
     }
 
     /// Returns a node's rows, and where they begin.

@@ -1,7 +1,7 @@
 //! The settings of a replica.
 
 use super::network::MAX_BATCH_BYTES;
-use super::{NodeId, StartError};
+use super::{MAX_COMMAND_BYTES, NodeId, StartError};
 use crate::raft::{Micros, Options};
 
 /// The settings of a node. All nodes of a cluster should have the same.
@@ -16,6 +16,8 @@ pub struct Settings {
     pub(super) min_timeout: Micros,
     pub(super) max_timeout: Micros,
     pub(super) snapshot_every: u64,
+    pub(super) max_command_bytes: usize,
+    pub(super) joins: bool,
 }
 
 impl Default for Settings {
@@ -26,6 +28,8 @@ impl Default for Settings {
             min_timeout: Micros::millis(300),
             max_timeout: Micros::millis(600),
             snapshot_every: 10_000,
+            max_command_bytes: MAX_COMMAND_BYTES,
+            joins: false,
         }
     }
 }
@@ -36,6 +40,19 @@ impl Settings {
     pub fn founders(mut self, ids: impl IntoIterator<Item = impl Into<NodeId>>) -> Settings {
         self.founders = ids.into_iter().map(Into::into).collect();
         self
+    }
+
+    /// Keeps a node without records from founding a cluster, even if it is listed. It waits for a leader instead.
+    ///
+    /// Use it whenever the cluster exists already. An emptied founder can't tell that by itself.
+    pub fn join(self) -> Settings {
+        Settings { joins: true, ..self }
+    }
+
+    /// Lowers the size of the largest command that this node accepts, to what the transport carries. A command in the
+    /// log can't be taken back, and one that never gets through blocks all later ones.
+    pub fn max_command_bytes(self, max_command_bytes: usize) -> Settings {
+        Settings { max_command_bytes, ..self }
     }
 
     /// Sets the time between a leader's heartbeats. The default is 100 ms.
@@ -50,7 +67,8 @@ impl Settings {
 
     /// Sets the number of commands between snapshots. The default is 10,000.
     ///
-    /// A snapshot comes earlier after 16 MiB of commands. It always waits until they are as large as the last snapshot.
+    /// A snapshot comes earlier after 16 MiB of commands. It waits until they are as large as the last snapshot, or
+    /// have 128 MiB.
     pub fn snapshot_every(self, snapshot_every: u64) -> Settings {
         Settings { snapshot_every, ..self }
     }

@@ -59,6 +59,11 @@ impl Writes {
         self.held.clear();
     }
 
+    /// Returns the number of the write that is under way.
+    pub fn under_way(&self) -> Option<u64> {
+        (self.begun > self.done).then_some(self.begun)
+    }
+
     /// Holds a packet until all changes so far are stored.
     pub fn hold(&mut self, to: ServerId, body: Body) {
         if self.held.len() == MAX_HELD_PACKETS {
