@@ -1,13 +1,14 @@
 // Lets the libraries take turns, each measurement in a process of its own, and prints a table.
 //
-//   cargo xtask bench library [failover]
+//   cargo xtask bench library [failover|size]
 
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { libraries } from './libraries.js';
 
 const isFailover = process.argv[2] === 'failover';
-if (process.argv.length > (isFailover ? 3 : 2)) throw new Error('the only argument is "failover"');
+if (process.argv[2] === 'size') process.exit((await import('./size.js')).measureSizes());
+if (process.argv.length > (isFailover ? 3 : 2)) throw new Error('the only argument is "failover" or "size"');
 const [workloads, rounds] = isFailover ? [['failover'], 11] : [['1', '64'], 5];
 const names = Object.keys(libraries);
 

@@ -62,7 +62,7 @@ export class Node {
     } catch (error) {
       const failure = toError('the node did not start', error);
       if (this.#starting === starting) {
-        this.#failure = failure;
+        [this.#failure, this.#starting] = [failure, undefined];
         await this.storage.close();
       }
       throw failure;

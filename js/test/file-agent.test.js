@@ -5,7 +5,7 @@ import { appendFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import files from 'node:fs/promises';
 import path from 'node:path';
 import { test } from 'node:test';
-import { fileAgent } from 'raftarium';
+import { fileAgent, Raft } from 'raftarium';
 import { newFolder } from './support/tools.js';
 
 const node = { id: 'a' };
@@ -72,6 +72,40 @@ test('a file is flushed before it replaces the old one, and its folder afterward
   await agent.append(node, { n: 3 });
   const folderFlush = process.platform === 'win32' ? [] : [['sync', 2]];
   assert.deepEqual(flushes, [['datasync', 1], ...folderFlush, ['datasync', 3]]);
+});
+
+test('a persist that fails leaves nothing behind', async () => {
+  const { agent, folder } = await agentWithState();
+  await assert.rejects(agent.persist(node, { n: 2n }), /BigInt/);
+  assert.deepEqual([readdirSync(folder), await agent.restore(node)], [['node-a.jsonl'], [{ n: 1 }]]);
+});
+
+test('a relative folder stays where it was when the agent was made', async (context) => {
+  const [before, home] = [process.cwd(), newFolder()];
+  context.after(() => process.chdir(before));
+  process.chdir(home);
+  const agent = fileAgent('data');
+  process.chdir(newFolder());
+  await agent.persist(node, { n: 1 });
+  assert.deepEqual(readdirSync(path.join(home, 'data')), ['node-a.jsonl']);
+});
+
+test('a large log is stored in several lines, and comes back whole', async () => {
+  const folder = newFolder();
+  const lengths = [];
+  // A state machine whose snapshots are skipped keeps its log.
+  const stateMachine = { apply: (text) => lengths.push(text.length), snapshot: () => NaN, restore() {} };
+  for (const sizes of [[8.4e6, 8.4e6, 1], [2], []]) {
+    lengths.length = 0;
+    const raft = new Raft({ cluster: ['a'], persistAgent: fileAgent(folder), stateMachine });
+    raft.subscribe('log', () => {});
+    await raft.dispatch('serviceStarted', { node });
+    await Promise.all([raft.read(), ...sizes.map((size) => raft.propose('x'.repeat(size)))]);
+    await raft.destroy();
+  }
+  assert.deepEqual(lengths, [8.4e6, 8.4e6, 1, 2]);
+  const [state, rest] = await fileAgent(folder).restore(node);
+  assert.deepEqual([state.raft.length, rest.last], [1, state.last]);
 });
 
 test('the longest ids get files of their own too', async () => {

@@ -43,6 +43,9 @@ scenario('a node does not start from a damaged state, and leaves it as it is', a
     ['a', { ...state, raft: [] }, 'damaged'],
     ['a', { ...state, raft: undefined }, 'damaged'],
     ['a', JSON.stringify(state), 'damaged'],
+    ['a', { data: JSON.stringify(state) }, 'damaged'],
+    ['a', { rows: [state] }, 'damaged'],
+    ['a', { ...state, raft: undefined, last: undefined }, 'damaged'],
     ['a', { ...state, raft: ['AgAAAAAA'] }, 'version'],
     ['b', state, 'foreign'],
   ];
@@ -52,6 +55,13 @@ scenario('a node does not start from a damaged state, and leaves it as it is', a
     await world.run(1000);
     assert.deepEqual([started, error.reason, world.takeReasons()], [false, reason, [reason]]);
     assert.deepEqual(world.disks.get(id), copy(stored));
+  }
+});
+
+scenario('bytes, a Map and a Response are not taken for an empty state', async (world) => {
+  for (const stored of [Buffer.from('{}'), new Uint8Array(), new Map([['term', 1]]), new Response('{}')]) {
+    await world.start('a', { persistAgent: { persist: assert.fail, restore: () => stored } });
+    assert.deepEqual(world.takeReasons(), ['damaged']);
   }
 });
 
@@ -72,3 +82,15 @@ scenario('the state of version 1 starts its node', async (world) => {
   assert.equal(await world.settle(node.propose('new')), 5);
   assert.deepEqual(node.list, [1, 'two', { three: 3 }, [4], 'new']);
 });
+
+for (const appends of [true, false]) {
+  scenario(`what the package of 85a0f566 stored with ${appends ? 'append' : 'persist'} opens whole`, async (world) => {
+    const file = `tests/specimens/library/cluster-1-${appends ? 'append' : 'persist'}.json`;
+    world.disks = new Map(JSON.parse(readFileSync(path.join(checkout, file), 'utf8')));
+    for (const id of 'abc') await world.start(id, { cluster: ['a'], appends });
+    await world.write('new');
+    await world.agree(8);
+    assert.deepEqual(world.nodes.get('c').list, [1, 'two', { map: {} }, [null], null, 6, 7, 'new']);
+    assert(!world.logs.some((line) => /lost|differs|history/.test(line)), world.logs.join('\n'));
+  });
+}

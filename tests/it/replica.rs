@@ -5,6 +5,7 @@ mod formats;
 mod judge;
 mod members;
 mod mistakes;
+mod operations;
 mod requests;
 mod storage;
 mod world;

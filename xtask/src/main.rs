@@ -49,7 +49,7 @@ cargo xtask npm                                     pack the library for JavaScr
 cargo xtask npm --test                              also lint it, install it elsewhere, and test it in Node and Chromium
 cargo xtask installed                               install the library and the command line in the ways that people do
 cargo xtask released                                type-check the integration tests of earlier releases
-cargo xtask upgrade                                 upgrade a running cluster of the latest release
+cargo xtask upgrade [library]                       upgrade a running cluster of the latest release: servers, or the npm package
 cargo xtask release pack [TAG]                      check the tag, try an upgrade, and pack crate, page and npm package into target/release-files/
 cargo xtask release program SYSTEM TARGET           add one system's download, unpack it, and try it
 cargo xtask release publish TAG                     publish those files on GitHub
@@ -62,7 +62,7 @@ cargo xtask bench [WORD...]                         measure the core (against ra
 cargo xtask bench seek [SECONDS]                    record an hour, and measure its memory and seek times
 cargo xtask bench growth                            time a set or hash that keeps growing
 cargo xtask bench servers [size]                    measure real servers beside etcd, or with ten times the data
-cargo xtask bench library [failover]                measure the npm package beside two other libraries
+cargo xtask bench library [failover|size]           measure the npm package beside two other libraries, or with large states
 cargo xtask bench histories FOLDER                  time the judging of the recorded histories in FOLDER
 cargo xtask bench-load                              measure what a first visit of the page weighs and how long it takes
 cargo xtask bench-ui [WORD...] [ADDRESS...]         measure the page's frames and memory in headless Chromium";
@@ -102,6 +102,7 @@ fn run(words: &[&str]) -> Outcome {
         ["installed"] => test::test_installation(),
         ["released"] => released::check_tests(),
         ["upgrade"] => released::test_upgrade(),
+        ["upgrade", "library"] => released::test_library_upgrade(),
         ["release", "pack"] | ["release", "pack", ""] => release::pack(None),
         ["release", "pack", tag] => release::pack(Some(tag)),
         ["release", "program", system, target] => release::build_program(system, target),

@@ -87,6 +87,17 @@ pub fn test(browser: &Browser) -> Outcome {
     })
 }
 
+/// Tests the packed file together with the module of an earlier release.
+pub(crate) fn test_upgrade(old_module: &Path) -> Outcome {
+    let packed = pack()?;
+    installed::in_empty_folder(|project| {
+        install(&packed, project)?;
+        let mut test = command("node");
+        test.args(["--test", "--test-reporter=spec", "test/upgrade/upgrade.test.js"]).current_dir(project);
+        run(test.env("RAFTARIUM_CHECKOUT", root()).env("RAFTARIUM_OLD", old_module))
+    })
+}
+
 /// Installs the packed file as the README says, and puts the tests and the examples beside it.
 fn install(packed: &Path, project: &Path) -> Outcome {
     let manifest = fs::write(project.join("package.json"), "{ \"private\": true, \"type\": \"module\" }\n");

@@ -1,10 +1,10 @@
-//! Checks today's code against earlier releases: their tests must compile, and their servers must be upgradable.
+//! Checks today's code against earlier releases: their tests must compile, and their servers and nodes must be upgradable.
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use crate::command::{cargo, executable_name, root, run};
-use crate::{Outcome, sources};
+use crate::{Outcome, npm, sources};
 
 /// The commits whose programs must keep working, oldest first. CONTRIBUTING.md states the promise.
 const RELEASES: [&str; 3] = [
@@ -56,14 +56,27 @@ fn remove_tests(copy: &Path) -> std::io::Result<()> {
     Ok(())
 }
 
-/// Builds the latest release's program, and upgrades a running cluster of it.
-pub(crate) fn test_upgrade() -> Outcome {
+/// Extracts the latest release, and returns its folder.
+fn extract_latest() -> Outcome<PathBuf> {
     let [.., latest] = RELEASES;
     if !sources::has_commit(latest) {
         return Err(format!("this clone lacks the release {latest}; `git fetch --unshallow` gets it"));
     }
     let old = root().join(FOLDER).join(latest);
     sources::extract(latest, &["."], &old)?;
+    Ok(old)
+}
+
+/// Builds the latest release's npm package, and upgrades a running cluster of it.
+pub(crate) fn test_library_upgrade() -> Outcome {
+    let old = extract_latest()?;
+    run(cargo(&["xtask", "npm"]).current_dir(&old))?;
+    npm::test_upgrade(&old.join("target/npm/package/raftarium.js"))
+}
+
+/// Builds the latest release's program, and upgrades a running cluster of it.
+pub(crate) fn test_upgrade() -> Outcome {
+    let old = extract_latest()?;
     let mut build =
         cargo(&["build", "--locked", "--target-dir", "target", "--config=profile.dev.opt-level=0"]);
     run(build.current_dir(&old))?;

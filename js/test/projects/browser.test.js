@@ -65,6 +65,21 @@ test('the agent for IndexedDB is atomic, and notices a deleted database', PATIEN
   assert.deepEqual(seen, ['rejected', ['state', 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11], [['new'], ['other']], 'rejected']);
 });
 
+test('a node in IndexedDB starts in one tab at a time', PATIENT, async (context) => {
+  const open = await startBrowser(context);
+  const [first, second] = [await open(`${APP}/plain.html?first`), await open(`${APP}/plain.html?second`)];
+  const start = (tab) =>
+    tab.evaluate(async () => {
+      const { indexedDbAgent, Raft } = await import('raftarium');
+      const raft = new Raft({ cluster: ['a'], persistAgent: indexedDbAgent('twice') });
+      const { error } = await raft.dispatch('serviceStarted', { node: { id: 'a' } });
+      return error?.reason ?? raft.read().then((data) => raft.propose('kept').then(() => data));
+    });
+  assert.deepEqual([await start(first), await start(second)], [{}, 'locked']);
+  await first.close();
+  assert.equal(await start(second), 'kept');
+});
+
 test("the counter of examples/tabs survives closing the leader's tab", PATIENT, async (context) => {
   const example = 'examples/tabs';
   copyFileSync(path.join(project, 'node_modules/raftarium/raftarium.js'), path.join(project, example, 'raftarium.js'));

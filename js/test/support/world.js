@@ -57,14 +57,14 @@ class World {
   }
 
   /** Creates a node whose state machine is `node.list`. It uses raftq's events, unless `usesSend` is set. */
-  create(id, { appends, usesSend, ...options } = {}) {
+  create(id, { appends, usesSend, Class = Raft, ...options } = {}) {
     const stateMachine = {
       apply: (data) => node.list.push(data),
       snapshot: () => node.list,
       restore: (list) => (node.list = list),
     };
     const persistAgent = this.#agent(id, appends, () => node);
-    const node = Object.assign(new Raft({ heartbeat: 50, persistAgent, stateMachine, ...options }), { list: [] });
+    const node = Object.assign(new Class({ heartbeat: 50, persistAgent, stateMachine, ...options }), { list: [] });
     if (usesSend) node.subscribe('send', ({ message }) => this.#carry(node, message, (to, it) => to.receive(it)));
     for (const [out, into] of usesSend ? [] : Object.entries(CARRIED)) {
       node.subscribe(out, (message) => this.#carry(node, message, (to, it) => to.dispatch(into, it)));

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use raftarium::replica::Notice;
+
 use super::faults::{cause_faults, end_faults, for_each_seed, recover, stormy_world};
 use super::world::{Weather, World};
 
@@ -129,7 +131,7 @@ fn run_apart(world: &mut World, nodes: &[usize]) -> Vec<u64> {
 }
 
 fn has_stopped(world: &World, node: usize) -> bool {
-    world.nodes[node].notices.iter().any(|notice| notice.to_string().contains("has stopped"))
+    world.nodes[node].notices.iter().any(Notice::is_fatal)
 }
 
 /// Reads at all nodes that haven't stopped, and returns their list, which must be the same.

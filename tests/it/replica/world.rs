@@ -66,6 +66,8 @@ pub struct World {
     pub outcomes: BTreeMap<u64, Result<(), Refusal>>,
     /// The size of each command, at least 8 bytes.
     pub command_bytes: usize,
+    /// Larger packets are lost.
+    pub max_packet_bytes: usize,
     /// Whether the judge watches. It knows one history for each cluster, so a test that causes two turns it off.
     pub is_judged: bool,
     /// Every packet that was sent.
@@ -96,6 +98,7 @@ impl World {
             now: Time(0),
             outcomes: BTreeMap::new(),
             command_bytes: 8,
+            max_packet_bytes: usize::MAX,
             is_judged: true,
             sent: Vec::new(),
             network: BTreeMap::new(),
@@ -371,15 +374,16 @@ impl World {
 
     fn send(&mut self, packet: &Packet) {
         let Weather { loss, copies, max_latency, .. } = self.weather;
+        let bytes = packet.to_bytes();
         let copy = self.happens(copies).then(|| if self.happens(50) { max_latency } else { 3000 });
         for max_delay in [max_latency].into_iter().chain(copy) {
-            if !self.happens(loss) {
+            if !self.happens(loss) && bytes.len() <= self.max_packet_bytes {
                 self.serial += 1;
                 let arrival = self.now + self.delay(max_delay);
                 self.network.insert((arrival, self.serial), self.sent.len());
             }
         }
-        self.sent.push(packet.to_bytes());
+        self.sent.push(bytes);
     }
 
     fn delay(&mut self, max_millis: u64) -> Micros {

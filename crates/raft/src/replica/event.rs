@@ -123,13 +123,13 @@ pub enum Notice {
     SlowHeartbeat,
     /// A write has been under way for this long. A leader steps down, unless it is the only voter.
     WriteOverdue(Micros),
-    /// A follower has confirmed nothing after `held` for five election timeouts. The last data for it had `bytes`.
+    /// A follower has confirmed nothing after `held` for ten election timeouts. The last data for it had `bytes`.
     FollowerStuck { node: NodeId, held: Index, bytes: usize, is_silent: bool },
     /// A follower no longer has all entries up to `held`, which it had confirmed. The leader sends them again.
     LostEntries { node: NodeId, held: Index },
-    /// The leader is alive, but hasn't answered for five election timeouts. `bytes` is zero for a read.
+    /// The leader is alive, but hasn't answered for ten election timeouts. `bytes` is zero for a read.
     Unanswered { leader: NodeId, bytes: usize },
-    /// This node's requests have waited for five election timeouts, because it doesn't vote yet.
+    /// This node's requests have waited for ten election timeouts, because it doesn't vote yet.
     WaitsToVote,
 }
 

@@ -6,7 +6,7 @@ use crate::raft::message::AppendEntriesReply;
 use crate::raft::{Micros, ServerId};
 
 /// How long something may stand still before it is reported, in maximum election timeouts.
-const MAX_STALLED_TIMEOUTS: u64 = 5;
+const MAX_STALLED_TIMEOUTS: u64 = 10;
 
 /// Counts the ticks for which something has stood still. Unlike time, ticks don't pass while the process is paused.
 #[derive(Default)]

@@ -20,7 +20,7 @@ async function addToCounter(persistAgent, amounts) {
 }
 
 async function main() {
-  const name = location.pathname;
+  const name = location.href;
   return [...(await addToCounter(indexedDbAgent(name), [1, 2])), ...(await addToCounter(indexedDbAgent(name), [4]))];
 }
 

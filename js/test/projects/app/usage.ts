@@ -13,6 +13,8 @@ raft.subscribe('send', ({ message }) => raft.receive(message));
 raft.subscribe('error', (error) => error instanceof RaftError && error.reason === 'storage');
 export const total: Promise<number> = raft.propose(5, { signal: AbortSignal.timeout(1) });
 export const index = raft.dispatch('replicateData', 5).then((outcome) => (outcome.committed ? outcome.index : 0));
+raft.dispatch('ackNode', { id: 'b', time: 1, address: 'any field' });
+export const lags = raft.status().voters.map(({ lag }) => lag ?? 0);
 // @ts-expect-error The state machine takes numbers.
 raft.propose('5');
 // @ts-expect-error There is no such event.

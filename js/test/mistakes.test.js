@@ -1,0 +1,135 @@
+// A programmer's ordinary mistakes are named, and confirmed data stays.
+
+import assert from 'node:assert/strict';
+import { copy, scenario } from './support/world.js';
+
+const said = (world, pattern) => world.logs.filter((line) => pattern.test(line));
+
+class Account {
+  #cents = 5;
+  total = () => this.#cents;
+}
+
+class Point {
+  x = 1;
+}
+
+scenario('a command that JSON changes is reported with its path', async (world) => {
+  const node = await world.start('a', { cluster: ['a'] });
+  const cases = [
+    [{ users: new Map() }, 'command.users is a Map'],
+    [[1, { 'a b': NaN }], 'command[1]["a b"] is NaN'],
+    [[undefined], 'command[0] is undefined'],
+    [{ bytes: new Uint8Array(1) }, 'command.bytes is a Uint8Array'],
+    [Object.assign([], { bob: 1 }), 'command.bob is a named field of an array'],
+    [{ toJSON: () => ({ call() {} }) }, 'command.call is a function'],
+    [{ at: new Point(), set: new Set() }, 'command.set is a Set'],
+    [new Point(), 'command is an instance of Point, which JSON changes'],
+    [[new Account()], 'command[0] is an instance of Account with private fields'],
+  ];
+  await world.leader();
+  for (const [command, text] of cases) {
+    await world.settle(node.propose(command));
+    assert(world.logs.at(-1).startsWith(text), world.logs.at(-1));
+  }
+  await world.settle(node.propose({ date: new Date(), absent: undefined, bare: Object.create(null) }));
+  assert.equal(said(world, /JSON/).length, cases.length);
+});
+
+scenario('a state that JSON cannot hold is reported early, and its log stays', async (world) => {
+  let users;
+  const start = (snapshot) => {
+    users = undefined;
+    const apply = (name) => (users ??= new Set()).add(name).size;
+    const stateMachine = { apply, snapshot, restore: (saved) => (users = new Set(saved.users)) };
+    return world.start('a', { cluster: ['a'], stateMachine, snapshotEvery: 10, appends: true });
+  };
+  await start(() => ({ users }));
+  await world.write('first');
+  assert.equal(said(world, /snapshot\(\)\.users is a Set/).length, 1);
+  for (let n = 0; n < 24; n++) await world.write(n);
+  assert.deepEqual(world.takeReasons(), ['snapshot']);
+  await world.kill('a');
+  await start(() => ({ users: [...(users ?? [])] }));
+  assert.equal(await world.write('last'), 26);
+});
+
+scenario('the snapshot of a node without a state machine is never restored', async (world) => {
+  const options = { cluster: [...'abc'], snapshotEvery: 5, minimumElectionTime: 3000 };
+  await world.start('c', { ...options, stateMachine: undefined, minimumElectionTime: 300 });
+  await world.start('a', options);
+  for (let n = 0; n < 12; n++) await world.write(n);
+  const late = await world.start('b', options);
+  await assert.rejects(world.settle(late.read()), { message: /has no state machine's state/ });
+  assert.deepEqual([world.takeReasons(), late.list], [['state-machine'], []]);
+});
+
+scenario('what apply and listeners do to their arguments reaches nothing else', async (world) => {
+  const spoil = (data) => void (data.cents = 5n);
+  const node = await world.start('a', { cluster: ['a'], stateMachine: { apply: spoil, snapshot() {}, restore() {} } });
+  node.subscribe('committed', ({ data }) => spoil(data));
+  node.subscribe('replicateData', spoil);
+  await world.write({ cents: 1 });
+  assert.deepEqual(node.getData(), { cents: 1 });
+  assert((await world.settle(node.dispatch('replicateData', { cents: 2 }))).committed);
+  spoil(node.getData());
+  await node.destroy();
+  assert.deepEqual(world.disks.get('a')[0].data, { cents: 2 });
+});
+
+scenario('the rejection of propose leads to what apply has thrown', async (world) => {
+  const stateMachine = { apply: () => assert.fail('no funds'), snapshot() {}, restore() {} };
+  const node = await world.start('a', { cluster: ['a'], stateMachine });
+  await assert.rejects(world.settle(node.propose(1)), (error) => error.cause.cause.message === 'no funds');
+  assert.deepEqual(world.takeReasons(), ['state-machine']);
+});
+
+scenario('doubtful options get a warning at the start, on the console if nobody listens', async (world) => {
+  await world.start('a', { cluster: ['a'] });
+  await world.kill('a');
+  const node = world.create('a', { cluster: [...'abc'], peers: [], heartbeat: 500 });
+  const [warn, lines] = [console.warn, []];
+  console.warn = (line) => lines.push(line);
+  node.clean('log');
+  const { started } = await node.dispatch('serviceStarted', { node: { id: 'a' } }).finally(() => (console.warn = warn));
+  assert(started);
+  assert.match(lines.join(), /"peers" is unknown.*list of founders differs.*heartbeat isn't shorter/);
+});
+
+scenario('a seeded Math.random does not repeat a session', async (world) => {
+  Math.random = () => 0.5;
+  await world.three();
+  for (const length of [1, 2]) {
+    await world.kill('c');
+    world.disks.delete('c');
+    const node = await world.start('c', { cluster: [...'abc'] });
+    assert.equal(await world.settle(node.propose('same')), length);
+  }
+});
+
+scenario('an emptied single founder stops when it meets its cluster, and keeps its state', async (world) => {
+  for (const id of 'abc') await world.start(id, { cluster: ['a'] });
+  for (const id of 'bc') await world.settle(world.nodes.get('a').addNode(id));
+  await world.write('old');
+  await world.kill('a');
+  world.disks.delete('a');
+  world.cut.add('a');
+  const founder = await world.start('a', { cluster: ['a'] });
+  await world.settle(founder.propose('new'));
+  await world.run(1000);
+  const stored = copy(world.disks.get('a'));
+  world.cut.clear();
+  await world.run(1000);
+  await assert.rejects(founder.read(), { reason: 'not-running', message: /history conflicts.*start with `join`/ });
+  assert.deepEqual([world.takeReasons(), world.disks.get('a')], [['conflict'], stored]);
+  assert.equal(await world.write('last'), 2);
+});
+
+scenario('a restore that hangs is reported', async (world) => {
+  let answer;
+  const persistAgent = { persist() {}, restore: () => new Promise((resolve) => (answer = resolve)) };
+  const starting = world.start('a', { persistAgent });
+  await world.until(() => said(world, /the start waits for the storage/).length);
+  answer();
+  await starting;
+});
