@@ -33,7 +33,7 @@ async function startNode(folder) {
     snapshot: () => node.state,
     restore: (saved) => (node.state = saved),
   };
-  node.raft = new Raft({ cluster: ['a'], persistAgent: fileAgent(folder), stateMachine, minimumElectionTime: 30 });
+  node.raft = new Raft({ cluster: ['a'], persistAgent: fileAgent(folder), stateMachine });
   node.raft.subscribe('error', console.error);
   await node.raft.dispatch('serviceStarted', { node: { id: 'a' } });
   await node.raft.read();

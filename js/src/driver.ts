@@ -36,7 +36,18 @@ export class Driver {
   constructor({ key, records, seed, recovers }: Start, settings: Settings, host: Host) {
     const { founders, heartbeat, minTimeout, maxTimeout, snapshotEvery, maxCommandBytes, joins } = settings;
     const times = [heartbeat * 1000, minTimeout * 1000, maxTimeout * 1000] as const;
-    this.#core = new Core(key, founders, ...times, snapshotEvery, maxCommandBytes, joins, recovers, records, seed, now());
+    this.#core = new Core(
+      key,
+      founders,
+      ...times,
+      snapshotEvery,
+      maxCommandBytes,
+      joins,
+      recovers,
+      records,
+      seed,
+      now(),
+    );
     this.#handlers = {
       ...host,
       done: (ticket) => this.requests.resolve(ticket),

@@ -80,7 +80,15 @@ export class Node {
   status(): RaftStatus {
     const [role, leader, voters, learners, term, commitIndex, cluster] = this.#driver?.status() ?? STOPPED;
     const name = (members: Member[]) => members.map(([key, lag]) => ({ id: JSON.parse(key), lag }));
-    return { cluster, role, term, leader: fromKey(leader), commitIndex, voters: name(voters), learners: name(learners) };
+    return {
+      cluster,
+      role,
+      term,
+      leader: fromKey(leader),
+      commitIndex,
+      voters: name(voters),
+      learners: name(learners),
+    };
   }
 
   /** Steps down, and resolves when the whole state is stored again or that has failed. */

@@ -42,7 +42,9 @@ export function toSettings(options: RaftOptions) {
   const maxCommandBytes = toNumber(options.maxCommandBytes) ?? Infinity;
   check(maxCommandBytes >= 1, 'maxCommandBytes must be a number from 1');
   const unknown = Object.keys(options).filter((name) => !(OPTIONS as string[]).includes(name));
-  const warnings = unknown.map((name) => `the option "${name}" is unknown and ignored; there are ${OPTIONS.join(', ')}`);
+  const warnings = unknown.map(
+    (name) => `the option "${name}" is unknown and ignored; there are ${OPTIONS.join(', ')}`,
+  );
   const limits = { heartbeat, minTimeout, maxTimeout, snapshotEvery, maxCommandBytes };
   return { persistAgent, stateMachine, founders, joins: Boolean(options.join), warnings, ...limits };
 }

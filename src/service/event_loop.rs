@@ -11,6 +11,7 @@ use tokio::time::{sleep, sleep_until, timeout};
 
 use super::journal_files::JournalWriter;
 use super::links::Links;
+use super::log;
 use super::storage::Storage;
 use crate::live::frame::{Contacts, Frame};
 use crate::live::gateway::{Failure, MAX_COMMAND_BYTES, MAX_OPEN_REQUESTS, RequestName, Ticket};
@@ -29,6 +30,8 @@ const MAX_QUEUE_TIME: Duration = Duration::from_secs(5);
 /// the open requests, and copying much more would block the server for an election timeout.
 const BYTES_PER_REQUEST: usize = 5 << 10;
 const MAX_CATCH_UP_TIME: Duration = Duration::from_secs(2);
+/// How long the disk may finish no write before that is reported.
+const MAX_SILENT_DISK_TIME: Duration = Duration::from_secs(5);
 const RETRY_INTERVAL: Duration = Duration::from_millis(100);
 
 type Job = Box<dyn FnOnce(&mut EventLoop) + Send>;
@@ -186,6 +189,9 @@ pub struct EventLoop {
     commits: mpsc::UnboundedReceiver<Result<usize, String>>,
     /// The microseconds by which a slow disk delays each commit.
     disk_delay: Arc<AtomicU64>,
+    unfinished_writes: usize,
+    /// Since when the disk has had work and finished none; `None` if it is idle, or that was reported.
+    disk_silent_since: Option<Instant>,
     replies: BTreeMap<Ticket, (Reply, OwnedSemaphorePermit)>,
     last_ticket: Ticket,
     /// Why another task wants the server to end, or `None` if none does.
@@ -217,6 +223,8 @@ impl EventLoop {
             disk,
             commits,
             disk_delay,
+            unfinished_writes: 0,
+            disk_silent_since: None,
             replies,
             last_ticket: 0,
             failure: None,
@@ -232,11 +240,19 @@ impl EventLoop {
         loop {
             let output = self.node.poll(self.uptime());
             self.release(output)?;
+            if self.disk_silent_since.take_if(|since| since.elapsed() > MAX_SILENT_DISK_TIME).is_some() {
+                let (id, time) = (self.node.current().server, MAX_SILENT_DISK_TIME.as_secs());
+                log(format_args!(
+                    "{id}'s disk has finished no write for {time} s; what depends on it waits."
+                ));
+            }
             let deadline = self.started + Duration::from_micros(self.node.next_deadline().0);
             tokio::select! {
                 biased;
                 commit = self.commits.recv() => {
                     let writes = commit.ok_or("the disk has stopped working")??;
+                    self.unfinished_writes -= writes;
+                    self.disk_silent_since = (self.unfinished_writes > 0).then(Instant::now);
                     (0..writes).for_each(|_| self.node.write_finished(self.uptime()));
                 }
                 Some(job) = self.jobs.recv() => job(&mut self),
@@ -259,6 +275,10 @@ impl EventLoop {
         let delay =
             current.faults.slow_disks.get(&current.server).map_or(0, |(low, high)| low.0.midpoint(high.0));
         self.disk_delay.store(delay, Ordering::Relaxed);
+        if !writes.is_empty() && self.unfinished_writes == 0 {
+            self.disk_silent_since = Some(Instant::now());
+        }
+        self.unfinished_writes += writes.len();
         if !writes.is_empty() || contacts.is_some() {
             // If the disk has failed, `commits` reports why.
             let _ = self.disk.send((writes, contacts));

@@ -1,7 +1,7 @@
 //! The WebSockets between servers, one for each direction. What can't be sent is dropped, as a network may do.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
+use std::sync::{Arc, Once};
 use std::time::Duration;
 
 use axum::extract::ws::{self, WebSocketUpgrade};
@@ -184,6 +184,9 @@ impl Greeting {
     fn check(self, node: &mut Node) -> Result<(), String> {
         let (id, from) = (node.current().server, ServerId(self.from));
         if self.cluster != node.current().cluster.id {
+            if self.to == id.0 && node.contacts().len() == 1 {
+                warn_of_other_cluster(id, from);
+            }
             Err("the server at this address belongs to another cluster".into())
         } else if self.to != id.0 {
             Err(format!("the server at this address is {id}"))
@@ -195,6 +198,17 @@ impl Greeting {
             Ok(())
         }
     }
+}
+
+/// Tells a server that is alone that another cluster misses it. That is intended after `restore`, so it goes on.
+fn warn_of_other_cluster(id: ServerId, from: ServerId) {
+    static WARNED: Once = Once::new();
+    WARNED.call_once(|| {
+        log(format_args!(
+            "{from} of another cluster expects its {id} at this address. If {id} has lost its folder, it is now a \
+             second cluster with other data: stop it, `remove {id}` at {from}, and join with a new name."
+        ));
+    });
 }
 
 /// `GET /peer`: accepts a link.

@@ -116,7 +116,7 @@ fn the_others_go_on_when_the_founder_loses_its_folder_and_founds_a_second_cluste
     eventually(|| [2, 3].iter().all(|n| env.get(*n, "/readyz").is_ok()).then_some(()));
     (servers[0], servers[1]) = (None, None);
     fs::remove_dir_all(env.path("data/s1")).unwrap();
-    let stranger = env.serve(1, "");
+    let stranger = env.serve(1, "").wait_for("it is now a second cluster");
     let join = |n| format!("--join {}", env.address(n));
     let _second = env.serve(2, &join(1)).wait_for("ignores --join");
     assert_eq!(env.run(2, "GET x"), "\"1\"");
@@ -125,6 +125,16 @@ fn the_others_go_on_when_the_founder_loses_its_folder_and_founds_a_second_cluste
     env.replay(2, "expect S2 holds x=1");
     drop(stranger);
     assert_contains(&env.try_serve(1, &join(2)).ends_with(2), "Leave --join out");
+}
+
+#[test]
+fn a_disk_that_hangs_is_reported() {
+    let env = TestEnv::new();
+    let mut servers = env.servers(3, "");
+    let follower = env.leader(1) % 3 + 1;
+    env.run(follower, &format!("disk S{follower} 10s"));
+    env.run(env.leader(1), "SET x 1");
+    servers[usize::from(follower) - 1].take().unwrap().wait_for("disk has finished no write for 5 s");
 }
 
 #[test]

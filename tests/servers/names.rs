@@ -99,6 +99,19 @@ fn a_folder_and_its_copy_that_start_together_do_not_both_go_on() {
 }
 
 #[test]
+fn a_copy_from_when_the_founder_was_alone_ends_when_it_meets_the_others() {
+    let env = TestEnv::new();
+    drop(env.servers(1, ""));
+    env.copy_folder("data/s1", "copy");
+    drop(env.servers(3, ""));
+    let copy = env.try_serve_at(1, 1, "--dir copy").wait_for("is the leader");
+    env.run(1, "SET x copy");
+    let _others = [2, 3].map(|n| env.serve(n, ""));
+    assert_contains(&copy.ends_with(2), "S1's folder is an old copy");
+    assert_eq!(eventually(|| env.try_run(2, "GET x").ok()), "nil");
+}
+
+#[test]
 fn a_removed_server_says_so_until_it_is_added_again() {
     let env = TestEnv::new();
     let mut servers = env.servers(3, CALM);

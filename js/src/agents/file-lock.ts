@@ -38,9 +38,12 @@ async function tryToLock(folder: string, name: string): Promise<Unlock | undefin
       return undefined;
     });
   }
-  // Where the path is too long or the file system has no sockets, only this machine's processes see the lock.
-  const inTemporaryFolder = async () => contend((await loadModule('os')).tmpdir(), globalName);
-  return contend(folder, `.lock-${hash(name)}`).catch(inTemporaryFolder);
+  return contend(folder, `.lock-${hash(name)}`).catch(async (error) => {
+    // A rival has removed the socket.
+    if (error.code === 'ENOENT') return undefined;
+    // The path is too long, or the file system has no sockets. Other containers won't see this lock.
+    return contend((await loadModule('os')).tmpdir(), globalName);
+  });
 }
 
 /** Listens in a folder, and keeps that socket unless another with the same prefix is alive. */

@@ -21,7 +21,9 @@ fn an_emptied_single_founder_rejoins_or_stops() {
             world.wipe(0);
         }
         recover(&mut world);
-        assert!(world.nodes.iter().all(|node| node.list.starts_with(&kept) && node.list == world.nodes[1].list));
+        assert!(
+            world.nodes.iter().all(|node| node.list.starts_with(&kept) && node.list == world.nodes[1].list)
+        );
         world
     });
     assert!(runs < 10 || 0 < stops && stops < runs, "{stops} of {runs} founders stopped");

@@ -6,7 +6,8 @@ use raftarium::replica::{Notice, ReceiveError, Record, Refusal, Replica, Role, S
 use super::world::{IDS, World, settings};
 
 fn transfer(world: &mut World, at: usize, to: Option<usize>) -> Result<(), Refusal> {
-    let ticket = world.request(at, |replica, ticket| replica.transfer_leadership(ticket, to.map(|to| IDS[to])));
+    let ticket =
+        world.request(at, |replica, ticket| replica.transfer_leadership(ticket, to.map(|to| IDS[to])));
     world.outcome(ticket)
 }
 
@@ -161,9 +162,9 @@ fn a_survivor_founds_a_new_cluster_that_refuses_the_old_nodes() {
     world.settings = settings(3).join();
     world.start(0);
     world.wipe(1);
-    world.start(2);
     let added = world.request(0, |replica, ticket| replica.add_node(ticket, "b"));
     assert_eq!(world.outcome(added), Ok(()));
+    world.start(2);
     world.run(2000);
     assert_eq!(world.nodes[1].list, [kept, vec![later]].concat());
     assert!(world.status(1).cluster() != old && world.status(2).cluster() == old);

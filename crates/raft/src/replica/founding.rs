@@ -161,7 +161,7 @@ impl Replica {
             durable.log.append(Entry { term: Term(1), stamp: Time(0), payload });
         }
         (self.cluster, self.disk, self.machine) = (cluster, self.random.token(), Machine::default());
-        (self.known_commit, self.mark, self.has_voted) = (Index(0), Default::default(), false);
+        (self.known_commit, self.mark, self.was_voter) = (Index(0), Default::default(), false);
         for node in self.peers.numbers() {
             (self.peers[node].disk, self.peers[node].history) = (Disk::default(), None);
             if self.peers[node].is_greeted && self.peers[node].wish.is_none() {

@@ -53,7 +53,7 @@ pub struct Replica {
     /// The latest term in which this node has appended a mark.
     pub(super) marked_term: Term,
     /// Whether this node has been a voter with its present disk. Its requests wait until then.
-    pub(super) has_voted: bool,
+    pub(super) was_voter: bool,
     pub(super) is_stopped: bool,
     /// Whether this node will never give its cluster up.
     pub(super) is_firm: bool,
@@ -105,7 +105,7 @@ impl Replica {
             server: Server::new(ME, &durable, options, Rules::default(), !is_new, now, &mut random),
             mark: Mark::default(),
             marked_term: Term(0),
-            has_voted: false,
+            was_voter: false,
             is_stopped: false,
             is_firm: !settings.founders.is_empty() || settings.joins,
             found_at: now + settings.min_timeout,
@@ -303,8 +303,8 @@ impl Replica {
 
     /// Sends new commands and reads to the leader, and all open ones to a new leader.
     fn send_requests(&mut self) {
-        self.has_voted = self.has_voted || self.server.is_leader() || self.votes_with_own_disk();
-        let Some((leader, term)) = self.leadership().filter(|_| self.has_voted) else { return };
+        self.was_voter = self.was_voter || self.server.is_leader() || self.votes_with_own_disk();
+        let Some((leader, term)) = self.leadership().filter(|_| self.was_voter) else { return };
         let is_new_leader = self.asked_leader.replace((leader, term)) != Some((leader, term));
         self.send_commands(leader, is_new_leader);
         self.send_reads(is_new_leader);

@@ -67,7 +67,7 @@ impl Replica {
         {
             let (leader, bytes) = (self.peers.id(leader), command.map_or(0, |(_, bytes)| bytes));
             let notice =
-                if self.has_voted { Notice::Unanswered { leader, bytes } } else { Notice::WaitsToVote };
+                if self.was_voter { Notice::Unanswered { leader, bytes } } else { Notice::WaitsToVote };
             self.emit(Event::Notice(notice));
         }
     }

@@ -51,12 +51,31 @@ impl Node {
     /// Whether to take a frame from a disk that calls itself `from`. `is_agreed` is set if its own log says so.
     #[doc(hidden)] // internal
     pub fn admit(&mut self, from: ServerId, disk: u64, is_agreed: bool) -> bool {
+        if is_agreed && self.is_alone_without(from) {
+            let id = self.current.server;
+            self.output.failure = Some(format!(
+                "{id}'s folder is an old copy, from before {from} joined, so this server ends. Writes that it has \
+                 confirmed since are only in this folder. `remove {id}` at another server, and join with a new name \
+                 and a new --dir"
+            ));
+            return false;
+        }
         if is_agreed && self.agreed_disk(from).is_none() {
             self.disks.agreed.insert(from.0, disk);
             self.forget_wrong_contacts();
         }
         let known = self.agreed_disk(from).or_else(|| Some(self.contacts.get(&from)?.disk_id));
         known.is_none_or(|known| known == disk)
+    }
+
+    /// Whether this server is the only voter, and no entry gives this name a disk. Nothing can be committed without
+    /// the only voter, so if another log has such an entry, this one is from an old copy.
+    fn is_alone_without(&self, other: ServerId) -> bool {
+        let (server, store) = (&self.host().server, &self.host().store);
+        let mut logged = server.log.iter().filter_map(|(_, entry)| system_command(&entry.payload));
+        server.configuration().voters == [server.id].into()
+            && !store.disks().is_some_and(|disks| disks.contains_key(&other.0))
+            && !logged.any(|command| matches!(command, SystemCommand::Disks(it) if it.contains_key(&other.0)))
     }
 
     /// Appends an entry with the disks of these servers, unless this server doesn't lead or the entry would leave out
