@@ -50,14 +50,20 @@ export class Storage {
   }
 
   /** Stores a write, and calls `done` with the error if that fails. */
-  write({ records, isWhole, ...fields }: Write, newest: Newest, done: (error?: RaftError) => void): void {
+  write({ term, votedFor, last, records, isWhole }: Write, newest: Newest, done: (error?: RaftError) => void): void {
     this.#bytes = records.reduce((sum, record) => sum + (record.length * 3) / 4, isWhole ? 0 : this.#bytes);
     const appends = !isWhole && this.#agent.append !== undefined;
     const store = async () => {
       this.#stored = undefined;
       try {
-        if (appends) for (const raft of records) await this.#agent.append?.(this.#node(), { ...fields, raft });
-        else await this.#persist({ ...fields, raft: isWhole ? records : [...this.#records, ...records] }, newest);
+        if (appends) {
+          for (const raft of records) await this.#agent.append?.(this.#node(), { term, votedFor, last, raft });
+        } else {
+          const raft = isWhole ? records : this.#records.concat(records);
+          const state = { term, votedFor, data: JSON.parse(newest.command), applied: newest.applied, last, raft };
+          await this.#agent.persist(this.#node(), state);
+          if (!this.#agent.append) [this.#records, this.#stored] = [raft, state];
+        }
       } catch (error) {
         return done(wrapError('storage', `${appends ? 'append' : 'persist'} failed`, error));
       }
@@ -80,7 +86,8 @@ export class Storage {
   close(newest?: Newest): Promise<unknown> {
     const flush = async () => {
       const stored = this.#stored;
-      if (stored && newest && newest.applied > (stored.applied ?? 0)) await this.#persist(stored, newest);
+      if (!stored || !newest || newest.applied <= (stored.applied ?? 0)) return;
+      await this.#agent.persist(this.#node(), { ...stored, data: JSON.parse(newest.command), applied: newest.applied });
     };
     return this.#enqueue(async () => {
       // The log holds the command, so a failure loses nothing.
@@ -88,13 +95,6 @@ export class Storage {
       this.#stored = undefined;
       await this.#releaseLock();
     });
-  }
-
-  async #persist(fields: Omit<RaftPersistentData, 'data'>, { command, applied }: Newest): Promise<void> {
-    const { term, votedFor, last, raft = [] } = fields;
-    const state = { term, votedFor, data: JSON.parse(command), applied, last, raft };
-    await this.#agent.persist(this.#node(), state);
-    if (!this.#agent.append) [this.#records, this.#stored] = [raft, state];
   }
 
   #enqueue<T>(work: () => Promise<T>): Promise<T> {
