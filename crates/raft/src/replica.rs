@@ -26,6 +26,7 @@
 
 mod error;
 mod event;
+mod limits;
 mod settings;
 
 mod node;
@@ -55,30 +56,12 @@ mod waiting;
 
 pub use error::{FormatError, IdError, ReceiveError, Refusal, StartError};
 pub use event::{Event, Notice, Role, Status};
+pub use limits::{
+    FORMAT_VERSION, MAX_COMMAND_BYTES, MAX_ID_BYTES, MAX_IDS, MAX_OPEN_REQUESTS, MAX_PACKET_BYTES, NodeId,
+};
 pub use node::Replica;
 pub use packet::Packet;
 pub use record::Record;
 pub use settings::Settings;
 #[cfg(feature = "js")]
 pub(crate) use {content::Kind, members::Goal, packet::Body};
-
-/// The name of a node, unique in its cluster.
-pub type NodeId = std::sync::Arc<str>;
-
-/// The version of the format of packets and records, which is their first byte.
-pub const FORMAT_VERSION: u8 = 1;
-
-/// The maximum length of an id, in bytes.
-pub const MAX_ID_BYTES: usize = 256;
-
-/// The maximum number of ids that a node can meet between two starts, its own included.
-pub const MAX_IDS: usize = u16::MAX as usize;
-
-/// The maximum size of a command.
-pub const MAX_COMMAND_BYTES: usize = 16 << 20;
-
-/// The maximum size of an encoded packet. Only a packet with a single large command exceeds 50 kB.
-pub const MAX_PACKET_BYTES: usize = MAX_COMMAND_BYTES + (64 << 10);
-
-/// The maximum number of unfinished commands of one node, and of its unfinished reads.
-pub const MAX_OPEN_REQUESTS: usize = 1 << 16;

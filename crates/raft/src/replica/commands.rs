@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::content::{Header, Kind};
 use super::encoding::Blob;
-use super::network::MAX_BATCH_BYTES;
+use super::limits::MAX_BATCH_BYTES;
 use super::packet::Body;
 use super::peers::ME;
 use super::sessions::Session;

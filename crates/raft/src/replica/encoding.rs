@@ -5,7 +5,8 @@ use std::sync::Arc;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use super::{FORMAT_VERSION, FormatError};
+use super::error::FormatError;
+use super::limits::FORMAT_VERSION;
 
 /// The maximum of terms, indexes and offsets. Counting on from it can't overflow, and JavaScript holds it exactly.
 const MAX_NUMBER: u64 = 1 << 52;

@@ -3,7 +3,7 @@
 use std::error::Error;
 use std::fmt::{self, Display, Formatter};
 
-use super::{FORMAT_VERSION, MAX_COMMAND_BYTES, MAX_ID_BYTES, MAX_IDS, MAX_PACKET_BYTES, NodeId};
+use super::limits::{FORMAT_VERSION, MAX_COMMAND_BYTES, MAX_ID_BYTES, MAX_IDS, MAX_PACKET_BYTES, NodeId};
 
 /// Why bytes aren't a packet or a record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,10 +6,6 @@ use super::{Event, IdError, Notice, Packet, ReceiveError, Replica};
 use crate::raft::message::RequestVote;
 use crate::raft::{Input, Message, Micros, ServerId, Time};
 
-/// The maximum size of the entries, commands or snapshot chunk in one packet. In base64 that stays below the 100 kB
-/// that Express accepts by default.
-pub(super) const MAX_BATCH_BYTES: usize = 48 << 10;
-
 /// The numbers of a sender's latest 64 packets.
 ///
 /// It only serves to report a transport that repeats packets. Raft is safe with copies, so an older one just passes.

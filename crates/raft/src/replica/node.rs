@@ -98,7 +98,7 @@ impl Replica {
         let mut peers = Peers::new(id, random.token())?;
         let Stored { durable, cluster, disk, session, known_commit } = Stored::read(records, &mut peers)?;
         let is_new = records.is_empty();
-        let session = session.next(&mut random);
+        let session = session.next(random.token());
         let origin = Micros(random.token() >> 8);
         let now = now + origin;
         let mut replica = Replica {

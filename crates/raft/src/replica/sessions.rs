@@ -6,8 +6,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::NodeId;
-use super::node::Random;
+use super::limits::NodeId;
 
 /// The maximum number of sessions of one node. It gets another when it loses its storage, and packets of the earlier
 /// one may still be under way.
@@ -27,11 +26,12 @@ pub(crate) struct Session {
 }
 
 impl Session {
-    /// Returns the session of the next start. The step is random, so that two starts from copies of one state differ.
-    pub(super) fn next(self, random: &mut Random) -> Session {
+    /// Returns the session of the next start. It grows by a part of the 48 `random` bits, so that two starts from copies
+    /// of one state differ.
+    pub(super) fn next(self, random: u64) -> Session {
         match self.start {
-            1..MAX_START => Session { start: self.start + 1 + (random.token() >> 16), ..self },
-            _ => Session { storage: random.token(), start: 1 },
+            1..MAX_START => Session { start: self.start + 1 + (random >> 16), ..self },
+            _ => Session { storage: random, start: 1 },
         }
     }
 }

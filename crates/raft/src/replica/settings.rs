@@ -1,7 +1,7 @@
 //! The settings of a replica.
 
-use super::network::MAX_BATCH_BYTES;
-use super::{MAX_COMMAND_BYTES, NodeId, StartError};
+use super::error::StartError;
+use super::limits::{MAX_BATCH_BYTES, MAX_COMMAND_BYTES, NodeId};
 use crate::raft::{Micros, Options};
 
 /// The settings of a node. All nodes of a cluster should have the same.
