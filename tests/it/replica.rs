@@ -4,6 +4,8 @@ mod faults;
 mod formats;
 mod judge;
 mod members;
+mod mistakes;
+mod operations;
 mod requests;
 mod storage;
 mod world;

@@ -49,20 +49,22 @@ class World {
 
   constructor() {
     let seed = 1;
-    Math.random = () => (seed = (seed * 48271) % 2147483647) / 2147483647;
+    const random = (Math.random = () => (seed = (seed * 48271) % 2147483647) / 2147483647);
+    const getRandomValues = (numbers) => numbers.map(() => random() * 2 ** 32);
+    Object.defineProperty(globalThis, 'crypto', { value: { getRandomValues }, configurable: true });
     Object.defineProperty(performance, 'now', { value: () => this.clock.now, configurable: true });
     Object.assign(globalThis, { setTimeout: this.clock.setTimeout, clearTimeout: this.clock.clearTimeout });
   }
 
   /** Creates a node whose state machine is `node.list`. It uses raftq's events, unless `usesSend` is set. */
-  create(id, { appends, usesSend, ...options } = {}) {
+  create(id, { appends, usesSend, Class = Raft, ...options } = {}) {
     const stateMachine = {
       apply: (data) => node.list.push(data),
       snapshot: () => node.list,
       restore: (list) => (node.list = list),
     };
     const persistAgent = this.#agent(id, appends, () => node);
-    const node = Object.assign(new Raft({ heartbeat: 50, persistAgent, stateMachine, ...options }), { list: [] });
+    const node = Object.assign(new Class({ heartbeat: 50, persistAgent, stateMachine, ...options }), { list: [] });
     if (usesSend) node.subscribe('send', ({ message }) => this.#carry(node, message, (to, it) => to.receive(it)));
     for (const [out, into] of usesSend ? [] : Object.entries(CARRIED)) {
       node.subscribe(out, (message) => this.#carry(node, message, (to, it) => to.dispatch(into, it)));
