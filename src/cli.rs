@@ -11,6 +11,7 @@ mod judge;
 pub mod lesson;
 mod linearize;
 mod link;
+mod logs;
 mod open;
 mod output;
 mod repl;
@@ -97,6 +98,13 @@ enum Command {
     /// Checks or renders lessons. Their format is described in `docs/lessons.md`.
     #[command(subcommand)]
     Lesson(lesson::Lesson),
+    /// Answers three questions about a table of logs: could they happen, who can be elected, which entries are safe?
+    ///
+    /// A log is the terms of its entries: `raftarium logs "1 2 / 1 3 / 1"`. `-` is an empty log, `?` an unknown one, and
+    /// `down` marks a server that misses the next election. `docs/puzzles.md` has the details.
+    ///
+    /// Exit status: 0 for every table that can be read, 2 otherwise.
+    Logs(logs::Logs),
     /// Verifies result codes of challenges by replaying them.
     ///
     /// Exit status: 0 if all reach their goal, 1 if one does not or is invalid, 2 if the challenges cannot be
@@ -179,6 +187,7 @@ pub fn main() -> ExitCode {
         Command::Tap(arguments) => tap::tap(&arguments),
         Command::Judge(arguments) => judge::judge(&arguments),
         Command::Lesson(arguments) => lesson::lesson(&arguments),
+        Command::Logs(arguments) => logs::logs(&arguments),
         Command::Verify(arguments) => verify::verify(&arguments),
         Command::Diff(arguments) => diff::diff(&arguments),
         Command::Digest(arguments) => digest::digest(&arguments),

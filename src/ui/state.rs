@@ -15,6 +15,7 @@ pub mod msg;
 pub mod notice;
 mod pace;
 pub mod picture;
+pub(crate) mod puzzles;
 pub mod run;
 pub mod screen;
 pub(crate) mod stage;

@@ -32,6 +32,7 @@ pub mod notes;
 pub mod notice;
 pub mod palette;
 pub mod preferences;
+pub(crate) mod puzzles;
 pub mod rail;
 pub mod reads;
 pub mod ring;

@@ -25,6 +25,7 @@ const MODULES: &[(&str, &[&str])] = &[
     ("compare", &["recording", "script", "words", "check", "sim", "host", "raft", "store"]),
     ("export", &["recording", "script", "words", "check", "sim", "host", "raft", "store"]),
     ("foreign", &[]),
+    ("puzzle", &["script", "words"]),
     ("histories", &["export", "script", "check", "store"]),
     (
         "lesson",
@@ -59,6 +60,7 @@ const FEATURES: &[&[&str]] = &[
     &["run", "run::runs::autosave"],
     &["lesson"],
     &["screen"],
+    &["puzzles"],
     &["live"],
     &["statements"],
     &["picture"],

@@ -19,6 +19,7 @@ mod lessons;
 mod linearize;
 mod palette;
 mod phrases;
+mod puzzles;
 mod recording;
 mod reference;
 mod replica;

@@ -2,7 +2,7 @@
 //!
 //! [`fuzz`] and [`search`] generate runs that may break an invariant. [`compare`] finds where two runs differ, and
 //! [`export`] writes a run in other formats. Two internal modules judge other people's systems: `histories` by what
-//! their clients saw, and `foreign` by their messages.
+//! their clients saw, and `foreign` by their messages. A third, `puzzle`, answers questions about a table of logs.
 //!
 //! What always holds:
 //!
@@ -24,5 +24,7 @@ pub mod search;
 pub mod foreign;
 #[doc(hidden)] // internal
 pub mod histories;
+#[doc(hidden)] // internal
+pub mod puzzle;
 
 mod old_names;

@@ -75,6 +75,7 @@ impl App {
             ("asks", model.asked.is_some()),
             ("is-modified", is_modified(&model.frame.cluster)),
             ("teaches", in_lesson),
+            ("has-puzzles", model.shows_puzzles()),
             ("no-entries", in_lesson && model.frame.cluster.machines.values().all(is_empty)),
             ("has-many-lanes", model.frame.cluster.machines.len() > MAX_LOW_HISTORY_LANES),
             ("about-logs", subject.has_logs),
@@ -102,6 +103,7 @@ impl App {
                         trails={model.trails.clone()} comparison={model.comparison.clone()} searching={model.searching.clone()}
                         listing={model.listing.clone()} send={send.clone()} />
                 }
+                if let Some(puzzles) = &model.puzzles { { view::puzzles::view(puzzles, model, send) } }
             </>
         }
     }

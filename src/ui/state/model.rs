@@ -30,6 +30,7 @@ use crate::ui::state::types::lesson::LessonState;
 use crate::ui::state::types::lesson_preview::LessonPreview;
 use crate::ui::state::types::live::Live;
 use crate::ui::state::types::panes::Panes;
+use crate::ui::state::types::puzzles::Puzzles;
 use crate::ui::state::types::runs::{Runs, SavedRunInfo};
 use crate::ui::state::types::screen::{Preferences, Screen};
 use crate::ui::state::types::script_runner::ScriptRunner;
@@ -120,6 +121,8 @@ pub struct Model {
     pub(crate) guide: Guide,
     pub(crate) stage: Stage,
     pub(crate) article: Article,
+    /// The log puzzles; `None` unless they are open.
+    pub(crate) puzzles: Option<Rc<Puzzles>>,
     /// Returns the page's time in milliseconds, to limit the work in one frame. It is constant in tests.
     pub(crate) stopwatch: fn() -> f64,
     /// The real cluster; `None` unless the page watches one.

@@ -20,6 +20,7 @@ use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::picture::{Format, View};
 use crate::ui::state::types::place::SeekTarget;
 use crate::ui::state::types::press::KeyPress;
+use crate::ui::state::types::puzzles::PuzzleMsg;
 use crate::ui::state::types::runs::RunsMsg;
 use crate::ui::state::types::screen::{Dialog, Panel, Preferences, Rail};
 use crate::ui::state::types::script_runner::ScriptMsg;
@@ -255,6 +256,8 @@ pub enum Msg {
     },
     /// An action at the stage's field, its seat or its menus.
     Stage(StageMsg),
+    /// An action in the log puzzles.
+    Puzzle(PuzzleMsg),
     /// A request from the article that embeds the page.
     Article(ArticleMsg),
 }

@@ -74,6 +74,7 @@ impl Model {
             guide: Guide { idle_time: remembered.fragment.is_empty().then_some(0.0), ..Guide::default() },
             stage: Stage::default(),
             article: Article::default(),
+            puzzles: None,
             live: None,
             stopwatch: || 0.0,
             last_key: None,

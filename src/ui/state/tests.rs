@@ -13,6 +13,7 @@ mod live;
 pub(crate) mod newcomers;
 pub(crate) mod origins;
 pub(crate) mod palette;
+mod puzzles;
 mod real_time;
 pub(crate) mod runs;
 mod scenarios;

@@ -18,6 +18,7 @@ pub mod place;
 pub(crate) mod plan;
 pub mod presenter;
 pub mod press;
+pub(crate) mod puzzles;
 pub mod runs;
 pub mod screen;
 pub mod script_runner;

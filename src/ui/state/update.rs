@@ -32,7 +32,7 @@ use crate::ui::state::time::seek::{self, continue_seek, sync_with_player};
 use crate::ui::state::types::explain::ExplainMsg;
 use crate::ui::state::types::live::LiveMsg;
 use crate::ui::state::types::panes::Pane;
-use crate::ui::state::{article, guide, stage, typing};
+use crate::ui::state::{article, guide, puzzles, stage, typing};
 use crate::why::Subject;
 
 /// Applies a message and returns whether to re-render. If only time has passed, animations move without a
@@ -126,6 +126,9 @@ impl PartialEq for RenderKey {
 }
 
 fn apply_message(model: &mut Model, msg: Msg) {
+    if model.puzzles.is_some() && puzzles::intercept(model, &msg) {
+        return sync_views(model, None);
+    }
     if changes_time_or_run(&msg) && script_runner::is_running(model) {
         script_runner::stop(model);
         if matches!(msg, Msg::PlayOrPause) {
@@ -265,6 +268,7 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::Close(pane) => screen::close(model, pane),
         Msg::Live(msg) => update_live(model, msg),
         Msg::Stage(msg) => stage::update(model, msg),
+        Msg::Puzzle(msg) => puzzles::update(model, msg),
         Msg::Article(request) => article::update(model, request),
         Msg::Key { press, at } => typing::press(model, &press, at, apply_unless_locked),
     }

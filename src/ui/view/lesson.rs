@@ -32,6 +32,7 @@ use crate::ui::state::lesson::preview::LessonPreview;
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::lesson::{LessonState, LoadState, loading, steps};
 use crate::ui::state::msg::Msg;
+use crate::ui::view::puzzles;
 use crate::words::language::{phrase, scenario_text, translate};
 
 /// The DOM id of the feedback on an answer or task.
@@ -79,9 +80,12 @@ pub fn Panel(props: &Props) -> Html {
             scroll_into_view(VERDICT_ID);
         }
     });
-    use_effect_with(learning.step().is_some_and(|step| is_about_data(&step.part)), |is_about_data| {
-        show_data(*is_about_data);
-    });
+    use_effect_with(
+        learning.is_generated() || learning.step().is_some_and(|step| is_about_data(&step.part)),
+        |is_about_data| {
+            show_data(*is_about_data);
+        },
+    );
     let is_listing = learning.link.is_none() && matches!(learning.index, LoadState::Here(_));
     use_effect_with((learning.link.clone(), learning.is_staged(), is_listing), |_| {
         focus_heading();
@@ -215,6 +219,7 @@ fn step(props: &Props) -> Html {
             } else {
                 { exercise_view(props) }
             }
+            { puzzles::invitation(learning) }
             { playback_controls(props) }
         </div>
     }

@@ -91,6 +91,7 @@ pub(crate) fn leave(model: &mut Model) {
     model.stretch = None;
     // An assignment's locks stay in the address, so that they survive a reload.
     let list = match model.drafts.as_ref().and_then(|drafts| drafts.received_link.as_ref()) {
+        _ if let Some(puzzles) = &model.puzzles => assignment::append_locks(&puzzles.fragment(), model.locks),
         Some(parcel) => assignment::append_locks(parcel, model.locks),
         None if model.locks.is_empty() => String::new(),
         None => assignment::append_locks(LESSONS_FRAGMENT, model.locks),

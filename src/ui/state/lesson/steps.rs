@@ -37,7 +37,9 @@ pub fn step(model: &mut Model, learn: LessonMsg) {
             let stop = plan::previous_stop(plan, model.learning.link.as_ref());
             stop.into_iter().for_each(|link| open(model, link));
         }
-        LessonMsg::Next if model.learning.is_review => leave(model),
+        LessonMsg::Next if model.learning.is_review || model.learning.is_generated() && !has_more(model) => {
+            leave(model)
+        }
         LessonMsg::Next => go_to_next_step(model),
         LessonMsg::Back => match model.learning.at.step.checked_sub(1) {
             Some(before) => open_step(model, before),
@@ -193,8 +195,10 @@ pub fn open_step(model: &mut Model, step: usize) {
     (learning.trouble, learning.aside, learning.listed) = (None, None, false);
     let here = &lesson.steps[step];
     learning.link = Some(Link::lesson(&lesson.id, Some(&here.id)));
-    learning.progress.note(&lesson.id, &here.id, StepOutcome::Seen);
-    save(model);
+    if !learning.is_generated() {
+        learning.progress.note(&lesson.id, &here.id, StepOutcome::Seen);
+        save(model);
+    }
     update_address(model);
     load_step_run(model, true);
     if let Part::Challenge(id) = &here.part {
@@ -205,7 +209,7 @@ pub fn open_step(model: &mut Model, step: usize) {
 /// Puts the step's link into the address bar, and keeps a plan's position.
 pub(crate) fn update_address(model: &mut Model) {
     let learning = state_mut(model);
-    let Some(link) = learning.link.clone() else { return };
+    let Some(link) = learning.link.clone().filter(|_| !learning.is_generated()) else { return };
     learning.plan.iter_mut().for_each(|plan| plan.move_to(&link));
     let plan = learning.plan.map(|plan| format!("#plan={}", plan.minutes));
     let parcel = model.drafts.as_ref().and_then(|drafts| drafts.received_link.clone());

@@ -19,6 +19,7 @@ use crate::ui::state::live;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::notice::Notice;
+use crate::ui::state::puzzles;
 use crate::ui::state::run::embed::SIZES;
 use crate::ui::state::run::saved_run::SavedRun;
 use crate::ui::state::run::script_link::{self, ScriptLink};
@@ -75,7 +76,8 @@ fn show_dialog(model: &mut Model, locks: Locks) {
     model.playback.playing = false;
     model.window.settle();
     let options = Options { locks, ..Options::default() };
-    let of_lesson = model.learning.is_staged() || model.guide.unmodified_scenario().is_some();
+    let of_lesson =
+        model.learning.is_staged() || model.shows_puzzles() || model.guide.unmodified_scenario().is_some();
     let size = model.sharing.size;
     model.sharing = Sharing {
         here: notes::slide(model).count == 0 || model.learning.is_staged(),
@@ -97,6 +99,7 @@ fn update_link(model: &mut Model) {
     let own = preview::link_to_share(model).filter(|_| model.sharing.of_lesson);
     let lesson =
         own.clone().and_then(Result::ok).or_else(|| model.learning.link.as_ref().map(Goal::fragment));
+    let lesson = model.puzzles.as_ref().map(|puzzles| puzzles.fragment()).or(lesson);
     let named = lesson.or_else(|| model.guide.unmodified_scenario().map(|scenario| scenario.fragment()));
     model.sharing.fragment = match named.filter(|_| model.sharing.of_lesson) {
         Some(fragment) => assignment::append_locks(&fragment, model.sharing.options.locks),
@@ -164,6 +167,9 @@ fn restore_view(model: &mut Model, view: &View) {
 /// Opens the run, script, scenario, lesson or real cluster in a fragment. On an error, shows a notice and keeps the current run.
 #[inline(never)]
 pub fn open(model: &mut Model, fragment: &str) {
+    if puzzles::open(model, fragment) {
+        return;
+    }
     if fragment == live::FRAGMENT {
         return live::open(model);
     }

@@ -158,6 +158,11 @@ impl LessonState {
         has_question && self.is_staged() && self.at.answer == AnswerState::Open
     }
 
+    /// Returns whether the open lesson is the run of a log puzzle. Such a lesson has no name, no address and no progress.
+    pub(crate) fn is_generated(&self) -> bool {
+        self.lesson.as_ref().is_some_and(|lesson| lesson.id.is_empty())
+    }
+
     /// Returns whether the run on screen belongs to a step or challenge.
     pub fn is_staged(&self) -> bool {
         (self.lesson.is_some() || self.sheet.is_some()) && !self.at.away

@@ -16,6 +16,8 @@ pub fn top_bar(learning: &LessonState, send: &Callback<Msg>) -> Html {
     let lesson = learning.lesson.as_ref().filter(|_| !learning.is_review);
     let list = send.reform(|_: MouseEvent| Msg::Learn(LessonMsg::List));
     let leave = send.reform(|_: MouseEvent| Msg::Learn(LessonMsg::Leave));
+    let way_out =
+        if learning.is_generated() { phrase!("puzzle.back") } else { phrase!("lesson.all_lessons") }.text();
     let notes = send.reform(|_: MouseEvent| Msg::OpenNotes);
     html! {
         <div class="lesson-top">
@@ -30,7 +32,7 @@ pub fn top_bar(learning: &LessonState, send: &Callback<Msg>) -> Html {
             if learning.link.is_some() {
                 <label class="btn plain show-logs"><input type="checkbox" />{ phrase!("lesson.log_data").text() }</label>
             }
-            <button class="btn plain leave" aria-label={phrase!("lesson.all_lessons").text()} onclick={leave}><span>{ phrase!("lesson.all_lessons").text() }</span></button>
+            <button class="btn plain leave" aria-label={way_out} onclick={leave}><span>{ way_out }</span></button>
             if let Some(lesson) = lesson {
                 if learning.plan.is_none() {
                     <ol class="dots">{ for (0..lesson.steps.len()).map(|position| step_dot(learning, lesson, position)) }</ol>
@@ -89,6 +91,8 @@ pub fn view(learning: &LessonState, send: &Callback<Msg>) -> Html {
             if is_done { phrase!("lesson.next_step").text() } else { phrase!("lesson.skip_step").text() },
             LessonMsg::Next,
         )
+    } else if learning.is_generated() {
+        (phrase!("puzzle.back").text(), LessonMsg::Leave)
     } else if steps::next_lesson(learning).is_some() {
         (phrase!("lesson.next_lesson").text(), LessonMsg::Next)
     } else {
@@ -140,6 +144,7 @@ fn step_link(lesson: &Lesson, position: usize) -> String {
 
 fn step_status(learning: &LessonState, lesson: &Lesson, position: usize) -> (&'static str, &'static str) {
     match learning.progress.of(&lesson.id, &lesson.steps[position].id) {
+        None if learning.is_generated() && position < learning.at.step => ("seen", ""),
         None => ("", ""),
         Some(StepOutcome::Seen) => ("seen", phrase!("lesson.step_seen").text()),
         Some(StepOutcome::Wrong) => ("seen wrong", phrase!("lesson.step_wrong").text()),

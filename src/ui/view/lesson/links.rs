@@ -17,6 +17,11 @@ pub fn handle_click(event: &MouseEvent, send: &Callback<Msg>) {
         link.set_target("_blank");
         link.set_rel("noopener");
     }
+    // The steps of a generated lesson have numbers, and no address.
+    if let Some(step) = to.strip_prefix("#lesson=&step=").and_then(|step| step.parse().ok()) {
+        event.prevent_default();
+        send.emit(Msg::Learn(LessonMsg::Step(step)));
+    }
     let lists = ["glossary", "misconceptions"];
     let word =
         |list: &&'static str| Some((*list, to.strip_prefix(&format!("lessons/{list}.html#"))?.to_string()));

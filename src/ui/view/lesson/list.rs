@@ -13,6 +13,7 @@ use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::types::plan::{FIRST_LESSON, PLANS};
 use crate::ui::view::lesson::{button, drafts, review};
+use crate::ui::view::puzzles;
 use crate::words::language::{phrase, translate};
 
 /// Draws the list.
@@ -41,6 +42,8 @@ fn course_list(index: &Index, learning: &LessonState, send: &Callback<Msg>) -> H
             <p>{ phrase!("course.each_lesson").text() }</p>
             { review::offers(learning, send) }
             <ol>{ for index.lessons.iter().enumerate().map(|(position, listed)| lesson(position, listed, progress)) }</ol>
+            <h2>{ phrase!("puzzle.title").text() }</h2>
+            { puzzles::invitation(learning) }
             <h2>{ phrase!("course.challenges").text() }</h2>
             <p>{ phrase!("course.solved", n = solved, all = index.challenges.len()).to_string() }</p>
             <ol>{ for index.challenges.iter().map(|listed| challenge(listed, progress)) }</ol>

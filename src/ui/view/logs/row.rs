@@ -147,13 +147,17 @@ fn entry(line: &LogLine, at: usize, table: &LogTable, selection: Option<Selectio
         <td key={column.index.0} data-entry={format!("{server}:{}", column.index)} data-term={term.to_string()}
             data-status={if conflicts { "conflict" } else { status.name() }} data-about={key.clone()}
             data-fold={(column.count > 1).then(|| column.index.to_string())} aria-label={name.clone()} title={name}>
-            <div {class}><span>
-                if table.has_terms || label.is_none() { <b class="entry-term">{ term.to_string() }</b> }
-                { for label }
-            </span></div>
+            { square(class, html! {
+                <>if table.has_terms || label.is_none() { <b class="entry-term">{ term.to_string() }</b> }{ for label }</>
+            }) }
             { pointers(line.pointers, column.first(), column.index, column.first().0 == 1) }
         </td>
     }
+}
+
+/// Draws the box of an entry.
+pub(crate) fn square(class: Classes, content: Html) -> Html {
+    html! { <div {class}><span>{ content }</span></div> }
 }
 
 /// Describes an entry for a screen reader: `index 4, term 3, z = 9, copied, not saved`.

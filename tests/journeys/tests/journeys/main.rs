@@ -24,6 +24,7 @@ mod message_log;
 mod notes;
 mod opening;
 mod panic_recovery;
+mod puzzles;
 mod release_build;
 mod screen_reader;
 mod screens;

@@ -14,6 +14,7 @@ use crate::ui::state::run::branches::BranchMsg;
 use crate::ui::state::run::compare_runs::CompareMsg;
 use crate::ui::state::run::plan::{CLUSTER_SIZES, Plan};
 use crate::ui::state::run::presets::PRESETS;
+use crate::ui::state::types::puzzles::PuzzleMsg;
 use crate::ui::state::types::runs::RunsMsg;
 
 /// Returns the items. Lessons are included once their index has loaded.
@@ -21,6 +22,12 @@ pub fn all(model: &Model) -> Vec<Item> {
     scenarios()
         .chain(situations())
         .chain(lessons(model))
+        .chain([Item::new(
+            "Lessons",
+            "Log puzzles",
+            "Type any logs, or practise",
+            Msg::Puzzle(PuzzleMsg::Show),
+        )])
         .chain(sizes())
         .chain(presets())
         .chain(branches(model))

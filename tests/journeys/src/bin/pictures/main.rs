@@ -46,6 +46,9 @@ fn main() {
         let _: Value = page.eval(CLOSE_SCRIPT, vec![]).await;
         page.wait_until_idle().await;
         std::fs::write(docs.join("stage.png"), page.screenshot().await).expect("docs/ can be written");
+        let _: Value = page.eval("location.hash = '#logs'", vec![]).await;
+        page.wait_for_text("These logs can happen.").await;
+        std::fs::write(docs.join("puzzles.png"), page.screenshot().await).expect("docs/ can be written");
         let lecture = Screen { name: "figure-7", size: (1280, 720), phone: false, presenter_view: true };
         page.emulate_screen(&lecture, "light").await;
         page.click_button("Present").await;

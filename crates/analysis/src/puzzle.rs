@@ -1,0 +1,51 @@
+//! Answers three questions about a table of logs: could they happen, who can be elected next, and which entries are safe.
+//!
+//! [`Table::read`] reads the logs, and [`Solution::of`] searches their past and their future. The solution then gives its
+//! [`Answer`]s in words, and each [`Run`] as a script whose expectations let the real core confirm it. [`Puzzle`] generates
+//! questions. The searches share no code with the core, and count their own majorities.
+
+mod answers;
+mod future;
+mod past;
+mod practice;
+mod prefixes;
+mod reading;
+mod runs;
+mod table;
+#[cfg(test)]
+mod tests;
+
+pub use answers::{Answer, Question, Remark};
+pub use future::{Fate, Safety};
+pub use past::{Past, Reason};
+pub use practice::{Feedback, Guess, Puzzle};
+pub use runs::{Chapter, Run};
+pub use table::{Log, Table, name};
+
+/// The number of steps after which a search gives up.
+const MAX_STEPS: usize = 20_000;
+
+/// What the searches found out about a table.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Solution {
+    pub table: Table,
+    pub past: Past,
+    /// `None` if a log is unknown, or the logs are impossible for a reason other than votes.
+    pub safety: Option<Safety>,
+}
+
+impl Solution {
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn of(table: Table) -> Solution {
+        let past = past::search(&table);
+        let is_flawed = matches!(&past, Past::Impossible(reason) if !matches!(reason, Reason::NoVotes(_)));
+        let safety = (table.unknown.is_empty() && !is_flawed).then(|| future::search(&table.logs));
+        Solution { table, past, safety }
+    }
+
+    /// Returns whether the logs can happen only after a term that left no entry in them.
+    pub fn needs_later_term(&self) -> bool {
+        let highest = table::highest_term(&self.table.logs);
+        matches!(&self.past, Past::Possible(history) if history.last().is_some_and(|it| it.term > highest))
+    }
+}

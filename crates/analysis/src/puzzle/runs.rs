@@ -1,0 +1,241 @@
+//! Turns an answer into an ordinary script, whose expectations let the real core confirm it.
+
+use super::Solution;
+use super::answers::{describe_election, describe_refusal, describe_reign, name_entry, name_term};
+use super::future::Loss;
+use super::past::{Past, Reason};
+use super::table::{Log, Reign, Table, group_by, highest_term, majority, name};
+use crate::script::{self, Script, run::NoObserver};
+use crate::words::language::{Phrase, phrase};
+
+/// A run that shows an answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Run {
+    /// The history from empty logs, or the attempt that fails.
+    Past,
+    /// This server asks everybody for votes.
+    Election(usize),
+    /// The loss with this number.
+    Loss(usize),
+}
+
+/// A part of a run, usually one term.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Chapter {
+    pub title: String,
+    pub text: String,
+    pub script: String,
+}
+
+impl Solution {
+    /// Returns the chapters of a run, of which the first is its set-up; `None` if the solution has no such run.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn chapters(&self, run: Run) -> Option<Vec<Chapter>> {
+        let logs = &self.table.logs;
+        let empty = || Writer::new(&vec![Log::new(); logs.len()]);
+        match (run, &self.past, &self.safety) {
+            (Run::Past, Past::Possible(history), _) => {
+                Some(empty().play(history).end(phrase!("puzzle.run.reached")))
+            }
+            (Run::Past, Past::Impossible(Reason::NoVotes(attempt)), _) => {
+                attempt.split_last().map(|(failed, history)| empty().play(history).fail(failed))
+            }
+            (Run::Election(server), _, Some(_)) => {
+                (server < logs.len()).then(|| Writer::new(logs).try_election(&self.table, server))
+            }
+            (Run::Loss(nth), _, Some(safety)) => Writer::new(logs).lose(safety.losses.get(nth)?),
+            (Run::Past, Past::Impossible(_) | Past::Unknown, _)
+            | (Run::Election(_) | Run::Loss(_), _, None) => None,
+        }
+    }
+
+    /// Returns a run as one script, with a note for each chapter; `None` if the solution has no such run.
+    pub fn script(&self, run: Run) -> Option<String> {
+        let chapters = self.chapters(run)?;
+        let noted = |it: &Chapter| format!("\nnote \"{}: {}\"\n{}", it.title, it.text, it.script);
+        Some(chapters[0].script.clone() + &chapters[1..].iter().map(noted).collect::<String>())
+    }
+
+    /// Plays a run on the real core.
+    ///
+    /// # Errors
+    /// The first expectation that fails, or the first invariant that breaks.
+    pub fn confirm(&self, run: Run) -> Result<(), String> {
+        let text = self.script(run).ok_or("there is no such run")?;
+        let script = Script::parse(&text).map_err(|errors| format!("its script is invalid: {errors:?}"))?;
+        let report = script::run(&script, &mut NoObserver);
+        let failures = report.failures.iter().map(|failure| failure.explain("the run"));
+        failures.chain(report.violations.iter().map(|it| it.explain("the run"))).next().map_or(Ok(()), Err)
+    }
+}
+
+/// Writes a script, and tracks what its servers know.
+struct Writer {
+    chapters: Vec<Chapter>,
+    /// Each server's current term.
+    terms: Vec<usize>,
+    leader: Option<usize>,
+}
+
+impl Writer {
+    fn new(logs: &[Log]) -> Writer {
+        let term = highest_term(logs);
+        let mut writer = Writer { chapters: Vec::new(), terms: vec![term; logs.len()], leader: None };
+        let text = if term == 0 { phrase!("puzzle.run.empty") } else { phrase!("puzzle.run.given") };
+        writer.begin(phrase!("puzzle.run.start"), text.to_string());
+        writer.add(format!(
+            "cluster {}\nset timers=off fsync=0ms latency=10ms noop=off max-batch=1",
+            logs.len()
+        ));
+        for (server, log) in logs.iter().enumerate().filter(|_| term > 0) {
+            let entries =
+                log.iter().zip(1..).map(|(term, index)| format!("\"{term}:{}\"", command(*term, index)));
+            writer.add(format!("given {} term={term} log={}", name(server), list(entries)));
+        }
+        writer.expect_logs(logs);
+        writer
+    }
+
+    fn play(mut self, history: &[Reign]) -> Writer {
+        for reign @ Reign { term, leader, voters, before, after } in history {
+            self.begin(name_term(*term), describe_reign(reign));
+            self.campaign(*leader, *term, voters);
+            self.add(format!("expect {} role=leader term={term}", name(*leader)));
+            self.connect(&[*leader]);
+            (before[*leader].len()..after[*leader].len()).for_each(|length| self.write(*leader, length + 1));
+            // Followers with the same log before and after move in step, so they can copy together.
+            let partial =
+                |server: usize| (after[server] != after[*leader]).then(|| (&before[server], &after[server]));
+            group_by(reign.copiers(), partial)
+                .iter()
+                .for_each(|group| self.copy(*leader, group, &after[group[0]]));
+            self.leader = Some(*leader);
+            self.expect_logs(after);
+        }
+        self
+    }
+
+    fn fail(mut self, failed: &Reign) -> Vec<Chapter> {
+        let text = phrase!("puzzle.run.must_win", s = name(failed.leader), term = failed.term);
+        self.begin(name_term(failed.term), text.to_string());
+        self.campaign(failed.leader, failed.term, &self.everybody());
+        self.add(format!("expect {} role=candidate", name(failed.leader)));
+        self.expect_logs(&failed.before);
+        self.end(describe_refusal(failed))
+    }
+
+    fn try_election(mut self, table: &Table, candidate: usize) -> Vec<Chapter> {
+        let (voters, needed, s) = (table.votes_for(candidate), majority(&table.logs), name(candidate));
+        table.down.iter().for_each(|server| self.add(format!("kill {}", name(*server))));
+        self.begin(phrase!("puzzle.run.election"), phrase!("puzzle.run.asks", s = &s).to_string());
+        self.campaign(candidate, self.terms[candidate] + 1, &self.everybody());
+        for server in self.everybody().into_iter().filter(|server| !table.down.contains(server)) {
+            self.add(format!(
+                "expect {} vote={}",
+                name(server),
+                if voters.contains(&server) { &s } else { "none" }
+            ));
+        }
+        self.add(format!("expect {s} role={}", if voters.len() >= needed { "leader" } else { "candidate" }));
+        self.expect_logs(&table.logs);
+        self.end(phrase!(
+            "puzzle.run.counted",
+            s = s,
+            n = voters.len(),
+            all = table.logs.len(),
+            needed = needed
+        ))
+    }
+
+    /// Elects a leader that lacks an entry, and lets it replace every copy.
+    fn lose(mut self, Loss { entry, history }: &Loss) -> Option<Vec<Chapter>> {
+        let (last, earlier) = history.split_last()?;
+        self = self.play(earlier);
+        let text = phrase!("puzzle.run.lacks", elected = describe_election(last), entry = name_entry(entry));
+        self.begin(name_term(last.term), text.to_string());
+        self.campaign(last.leader, last.term, &self.everybody());
+        let log = [&last.before[last.leader][..], &[last.term]].concat();
+        self.write(last.leader, log.len());
+        self.add(format!("run until all log={} within 2s", list(&log)));
+        Some(self.end(phrase!("puzzle.run.gone", entry = name_entry(entry))))
+    }
+
+    fn end(mut self, text: Phrase) -> Vec<Chapter> {
+        self.begin(phrase!("puzzle.run.result"), text.to_string());
+        self.add("expect safe".into());
+        self.chapters
+    }
+
+    /// Restarts the previous leader, and lets `voters` hear a candidate. It reaches `term` by failing alone.
+    fn campaign(&mut self, candidate: usize, term: usize, voters: &[usize]) {
+        if let Some(leader) = self.leader {
+            self.connect(&[leader]);
+            self.add(format!("kill {0}\nstart {0}", name(leader)));
+        }
+        if self.terms[candidate] + 1 < term {
+            self.connect(&[candidate]);
+        }
+        (self.terms[candidate] + 1..term).for_each(|_| self.add(format!("timeout {}", name(candidate))));
+        let group = [&[candidate], voters].concat();
+        self.connect(&group);
+        self.add(format!("timeout {}\nrun 20ms", name(candidate)));
+        group.iter().for_each(|server| self.terms[*server] = term);
+    }
+
+    /// Lets a leader append the entry at `index`. Its client then gives up, so that it sends nothing again.
+    fn write(&mut self, leader: usize, index: usize) {
+        let (s, command) = (name(leader), command(self.terms[leader], index));
+        self.add(format!("{command} @{s}\nrun until {s} last={index} within 1s"));
+        self.add(if self.terms.len() > 1 { "timeout c1" } else { "run 10ms" }.into());
+    }
+
+    /// Runs only until the followers have `log`.
+    fn copy(&mut self, leader: usize, followers: &[usize], log: &Log) {
+        self.connect(&[&[leader], followers].concat());
+        self.add(format!("beat {}", name(leader)));
+        for follower in followers {
+            self.add(format!("run until {} log={} within 2s", name(*follower), list(log)));
+            self.terms[*follower] = self.terms[leader];
+        }
+    }
+
+    /// Cuts the links between a group and the other servers.
+    fn connect(&mut self, group: &[usize]) {
+        let (inside, outside): (Vec<_>, Vec<_>) =
+            self.everybody().into_iter().partition(|it| group.contains(it));
+        let names = |side: Vec<usize>| side.into_iter().map(name).collect::<Vec<_>>().join(" ");
+        self.add(if outside.is_empty() {
+            "heal".into()
+        } else {
+            format!("partition {} | {}", names(inside), names(outside))
+        });
+    }
+
+    fn expect_logs(&mut self, logs: &[Log]) {
+        for (server, log) in logs.iter().enumerate() {
+            self.add(format!("expect {} log={}", name(server), list(log)));
+        }
+    }
+
+    fn everybody(&self) -> Vec<usize> {
+        (0..self.terms.len()).collect()
+    }
+
+    fn begin(&mut self, title: Phrase, text: String) {
+        self.chapters.push(Chapter { title: title.to_string(), text, script: String::new() });
+    }
+
+    fn add(&mut self, line: String) {
+        self.chapters.last_mut().expect("`new` begins a chapter").script += &(line + "\n");
+    }
+}
+
+/// Returns a command that differs for each entry: `SET x b3` at index 3 in term 2.
+fn command(term: usize, index: usize) -> String {
+    format!("SET x {}{index}", char::from(b'a' + ((term - 1) % 26) as u8))
+}
+
+fn list<T: ToString>(items: impl IntoIterator<Item = T>) -> String {
+    let words: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
+    if words.is_empty() { "none".into() } else { words.join(",") }
+}

@@ -1,0 +1,163 @@
+//! Tests the answers against known tables, and their runs on the real core.
+
+mod reading;
+mod worlds;
+
+use super::practice::Dice;
+use super::*;
+use crate::script::{self, Script, run::NoObserver};
+
+fn solve(text: &str) -> Solution {
+    Solution::of(Table::read(text).unwrap())
+}
+
+#[test]
+fn each_verdict_is_given() {
+    for (text, reason) in [
+        ("1 _ 2 / 1 / 1", ("gap", None)),
+        ("1 3 2 / 1 / 1", ("term-falls", None)),
+        ("1 1 3 / 1 2 3 / 1", ("log-matching", Some(3))),
+        ("1 2 / 1 1 2 / 1", ("two-leaders", Some(2))),
+        ("1 1 / 1 1 / 1 2", ("no-votes", Some(2))),
+    ] {
+        assert!(matches!(solve(text).past, Past::Impossible(it) if it.id_and_term() == reason), "{text}");
+    }
+    assert_eq!(solve("1 2 / 1 3 / 1").answers()[0].verdict, "These logs can happen.");
+    assert_eq!(
+        solve("1 2 / 1 4 4 / 1 2 3 3").answers()[0].verdict,
+        "These logs can happen, but not by term 4."
+    );
+    assert_eq!(solve("1 1 / 1 2 / ?").answers().len(), 1);
+}
+
+#[test]
+fn an_entry_that_every_winner_has_can_still_be_lost() {
+    let solution = solve("1 2 5 / 1 3 / 1 2 2 4 / 1 / 1 2 5");
+    assert!(solution.table.electable().iter().all(|server| solution.table.logs[*server][1] == 2));
+    assert_eq!(solution.safety.as_ref().unwrap().fate_of(&[1, 2]), Fate::CanBeLost);
+    assert_eq!(solution.confirm(Run::Loss(0)), Ok(()));
+}
+
+#[test]
+fn a_run_of_a_wrong_answer_is_not_confirmed() {
+    let mut solution = solve("1 1 / 1 1 / 1 2");
+    let Past::Impossible(Reason::NoVotes(attempt)) = solution.past else { panic!() };
+    solution.past = Past::Possible(attempt);
+    assert!(solution.confirm(Run::Past).is_err());
+}
+
+fn confirm_random_tables(count: usize, max_terms: usize) {
+    let (mut dice, mut runs) = (Dice(1), 0);
+    for nth in 0..count {
+        let (servers, terms) = (1 + nth % 7, 2 + dice.below(max_terms - 1));
+        let mut table = Table::of(dice.play_terms(servers, terms, nth % 2 == 0));
+        table.logs.iter_mut().for_each(|log| log.truncate(table::MAX_ENTRIES));
+        table.down.extend((nth % 5 == 0).then(|| dice.below(servers)));
+        let solution = Solution::of(table);
+        for (_, run) in solution.answers().into_iter().flat_map(|answer| answer.runs) {
+            assert_eq!(solution.confirm(run), Ok(()), "{run:?} of {}", solution.table.to_link());
+            runs += 1;
+        }
+    }
+    assert!(runs > 4 * count, "{runs}");
+}
+
+#[test]
+fn the_core_confirms_every_run() {
+    confirm_random_tables(70, 8);
+}
+
+#[test]
+#[ignore = "slow"]
+fn the_core_confirms_every_run_of_large_tables() {
+    confirm_random_tables(300, table::MAX_TERM);
+}
+
+#[test]
+fn the_logs_of_random_runs_can_happen() {
+    let (mut dice, mut conflicts) = (Dice(2), 0);
+    for seed in 0..90 {
+        let servers = [3, 5, 7][seed % 3];
+        let mut text = format!(
+            "cluster {servers}\nseed {seed}\nset max-batch=1 loss=15% latency=5..60ms duplicate=10%\n"
+        );
+        for _ in 0..14 {
+            let one = name(dice.below(servers));
+            let others: Vec<String> = (0..servers).map(name).filter(|it| *it != one).collect();
+            let faults = [
+                format!("kill {one}\nstart {one}"),
+                format!("partition {}", others.join(" ")),
+                format!("timeout {one}"),
+                "heal".into(),
+            ];
+            text += &format!(
+                "{}\nSET x 1 @leader\nrun {}ms\ntimeout c1\n",
+                faults[dice.below(4)],
+                30 + dice.below(150)
+            );
+        }
+        let script = Script::parse(&text).unwrap();
+        let mut logs = FinalLogs(Vec::new());
+        script::run(&script, &mut logs);
+        let logs = logs.0;
+        conflicts +=
+            usize::from(logs.iter().any(|a| logs.iter().any(|b| !a.starts_with(b) && !b.starts_with(a))));
+        assert!(matches!(past::search(&Table::of(logs.clone())), Past::Possible(_)), "{logs:?}");
+    }
+    assert!(conflicts > 3, "{conflicts}");
+}
+
+struct FinalLogs(Vec<Log>);
+
+impl script::run::Observer for FinalLogs {
+    fn ended(&mut self, _: Option<&str>, checked: &crate::check::CheckedCluster) {
+        let logs = checked.cluster.machines.values().map(|machine| &machine.disk.durable.log);
+        self.0 = logs.map(|log| log.iter().map(|(_, entry)| entry.term.0 as usize).collect()).collect();
+    }
+}
+
+#[test]
+fn a_leader_that_has_written_nothing_could_replace_a_safe_entry() {
+    assert_eq!(solve("1 / 1 / -").safety.unwrap().safe, [1]);
+    let script = Script::parse(include_str!("../../../../tests/scripts/silent-leader.raft")).unwrap();
+    assert!(script::run(&script, &mut NoObserver).is_fine());
+}
+
+#[test]
+fn a_wrong_guess_is_shown_failing() {
+    let headings = include_str!("../../../../lessons/misconceptions.md").to_lowercase().replace(' ', "-");
+    for number in 1..=30 {
+        let puzzle = Puzzle::numbered(number);
+        let guesses: Vec<Guess> = match puzzle.question {
+            Question::Happen => vec![Guess::Happens(true), Guess::Happens(false)],
+            Question::Elect => {
+                (0..32).map(|set| Guess::Electable(prefixes::members(set).collect())).collect()
+            }
+            Question::Safe => (0..=puzzle.solution.table.width()).map(Guess::Safe).collect(),
+        };
+        let (right, wrong): (Vec<_>, Vec<_>) =
+            guesses.iter().partition(|it| puzzle.judge(Some(it)).judgement.unwrap().0);
+        assert_eq!(right, [&puzzle.right_guess()]);
+        let mut misconceptions = Vec::new();
+        for guess in wrong {
+            let Feedback { answer, misconception, .. } = puzzle.judge(Some(guess));
+            misconceptions.extend(misconception);
+            match (guess, right[0], answer.runs.first().map(|(_, run)| *run)) {
+                (Guess::Electable(picked), Guess::Electable(winners), Some(Run::Election(server))) => {
+                    assert_ne!(picked.contains(&server), winners.contains(&server));
+                }
+                (Guess::Safe(said), Guess::Safe(safe), Some(run)) => {
+                    assert_eq!(said > safe, run == Run::Loss(0))
+                }
+                (Guess::Happens(_), _, Some(Run::Past)) => {}
+                (Guess::Happens(true), _, None) => assert!(answer.marked.is_some()),
+                other => panic!("{other:?}"),
+            }
+        }
+        assert!(puzzle.question == Question::Happen || !misconceptions.is_empty(), "{number}");
+        assert!(
+            misconceptions.iter().all(|name| headings.contains(&format!("##-{name}\n"))),
+            "{misconceptions:?}"
+        );
+    }
+}

@@ -1,0 +1,273 @@
+//! Log puzzles in the page: a screen that covers the stage, with two addresses. A run is watched as a generated lesson.
+
+use std::rc::Rc;
+
+use percent_encoding::percent_decode_str;
+
+use crate::puzzle::{Chapter, Guess, Puzzle, Run, Solution, Table};
+use crate::recording::link::locks::Lock;
+use crate::ui::base::direction::Direction;
+use crate::ui::state::keys;
+use crate::ui::state::lesson::data::{Lesson, Part, Step};
+use crate::ui::state::lesson::effects::LessonEffect;
+use crate::ui::state::lesson::presenter::PresenterMsg;
+use crate::ui::state::lesson::{self, LessonMsg, opening, steps};
+use crate::ui::state::model::Model;
+use crate::ui::state::msg::{Msg, SideEffect};
+use crate::ui::state::notice::Notice;
+use crate::ui::state::run::assignment;
+use crate::ui::state::types::puzzles::{
+    Disclosure, LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, PuzzleMsg, Puzzles,
+};
+use crate::ui::state::types::runs::RunsMsg;
+use crate::words::language::phrase;
+
+/// The table of `#logs`.
+const EXAMPLE: &str = "1,1,2,2,4,4/1,1,2,2/1,1,2/1,1,3,3,3/1,1";
+
+impl Model {
+    /// Returns whether the puzzles cover the stage.
+    pub(crate) fn shows_puzzles(&self) -> bool {
+        self.puzzles.is_some() && !self.learning.is_generated()
+    }
+}
+
+/// Opens the table or puzzle that a fragment names. Returns `false` if it is about something else.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn open(model: &mut Model, fragment: &str) -> bool {
+    let Some((name, value)) = split_fragment(fragment) else { return false };
+    let mode = match (name, value.parse()) {
+        (LOGS_FRAGMENT, _) => {
+            let text = percent_decode_str(if value.is_empty() { EXAMPLE } else { value }).decode_utf8_lossy();
+            let blank = || solve(String::new(), Table::read("-/-/-").expect("empty logs are a table"));
+            read(text.replace('/', "\n").replace(',', " "), blank)
+        }
+        (_, Ok(number)) => practise(number),
+        (_, Err(_)) => {
+            model.notice = (!value.is_empty())
+                .then(|| Notice { text: phrase!("puzzle.no_number").to_string(), offer: None });
+            practise(1)
+        }
+    };
+    assignment::lock(model, assignment::parse_locks(fragment));
+    show(model, mode);
+    true
+}
+
+/// Returns the name and value of one of our fragments, without the punctuation that follows a link in a mail.
+fn split_fragment(fragment: &str) -> Option<(&str, &str)> {
+    let first = fragment.split('&').next()?.trim_end_matches(['.', ',', ';', '!', ')']);
+    Some(first.split_once('=').unwrap_or((first, "")))
+        .filter(|(name, _)| [LOGS_FRAGMENT, PUZZLE_FRAGMENT].contains(name))
+}
+
+/// Shows a table. If it is open already, it keeps its text and the answer that was given.
+fn show(model: &mut Model, mode: Mode) {
+    let was_playing = model.puzzles.as_ref().map_or(model.playback.playing, |open| open.was_playing);
+    let new = Puzzles { mode, question: 0, progress: Disclosure::Hidden, was_playing };
+    let has_error = matches!(new.mode, Mode::Own { error: Some(_), .. });
+    if has_error || model.puzzles.as_ref().is_none_or(|open| open.fragment() != new.fragment()) {
+        model.puzzles = Some(Rc::new(new));
+    }
+    lesson::update(model, LessonMsg::Leave);
+    (model.playback.playing, model.screen.dialog) = (false, None);
+}
+
+fn practise(number: u32) -> Mode {
+    Mode::Practice { number, puzzle: Rc::new(Puzzle::numbered(number)), picked: Vec::new(), feedback: None }
+}
+
+/// Solves a typed table. If it has an error, the table of `before` stays.
+fn read(new_text: String, before: impl FnOnce() -> Mode) -> Mode {
+    match Table::read(&new_text) {
+        Ok(table) => solve(new_text, table),
+        Err(why) => {
+            let mut mode = before();
+            if let Mode::Own { text, error, .. } = &mut mode {
+                (*text, *error) = (new_text, Some(why.to_string()));
+            }
+            mode
+        }
+    }
+}
+
+fn solve(text: String, table: Table) -> Mode {
+    let solution = Solution::of(table);
+    Mode::Own { text, error: None, answers: Rc::new(solution.answers()), solution: Rc::new(solution) }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn update(model: &mut Model, msg: PuzzleMsg) {
+    let is_locked = model.locks.has(Lock::Solutions);
+    match (msg, model.puzzles.as_mut().map(Rc::make_mut)) {
+        (PuzzleMsg::Show, _) => {
+            model.errands.push(SideEffect::PushAddress(assignment::append_locks(LOGS_FRAGMENT, model.locks)));
+            open(model, LOGS_FRAGMENT);
+        }
+        (_, None) => {}
+        (PuzzleMsg::Answer(_) | PuzzleMsg::Watch(_), _) if is_locked => {}
+        (PuzzleMsg::Type(text), Some(open)) => {
+            open.mode = read(text, || open.mode.clone());
+            (open.question, open.progress) = (0, Disclosure::Hidden);
+            let address = assignment::append_locks(&open.fragment(), model.locks);
+            model.errands.push(SideEffect::Learn(LessonEffect::Address(address)));
+        }
+        (PuzzleMsg::Pick(server), Some(open)) => {
+            if let Mode::Practice { picked, .. } = &mut open.mode {
+                match picked.binary_search(&server) {
+                    Ok(at) => drop(picked.remove(at)),
+                    Err(at) => picked.insert(at, server),
+                }
+            }
+        }
+        (PuzzleMsg::Answer(guess), Some(open)) => {
+            open.progress = Disclosure::Revealed;
+            let Mode::Practice { puzzle, feedback, .. } = &mut open.mode else { return };
+            if let Some(name) = feedback.insert(Rc::new(puzzle.judge(guess.as_ref()))).misconception {
+                lesson::update(model, LessonMsg::Explain("misconceptions", name.into()));
+            }
+        }
+        (PuzzleMsg::Watch(run), Some(_)) => watch(model, run),
+    }
+}
+
+/// Opens a run as a lesson, at the step after its set-up. The browser's Back returns to the table.
+fn watch(model: &mut Model, run: Run) {
+    let Some(open) = model.puzzles.as_mut().map(Rc::make_mut) else { return };
+    let Some(chapters) = open.solution().chapters(run) else { return };
+    open.progress = Disclosure::Played;
+    let address = format!("{}&watch", assignment::append_locks(&open.fragment(), model.locks));
+    // The texts are phrases with numbers and servers' names, but a translation may contain anything.
+    let step = |(nth, Chapter { title, text, script }): (usize, Chapter)| Step {
+        id: nth.to_string(),
+        title,
+        html: format!("<p>{}</p>", text.replace('&', "&amp;").replace('<', "&lt;")),
+        show: script,
+        cues: None,
+        part: Part::Read,
+        notes: String::new(),
+        seconds: 0,
+    };
+    let lesson = Lesson {
+        id: String::new(),
+        title: phrase!("puzzle.title").to_string(),
+        minutes: 1,
+        for_builders: false,
+        for_beginners: false,
+        question: String::new(),
+        intro: String::new(),
+        steps: chapters.into_iter().enumerate().map(step).collect(),
+    };
+    if opening::set_own_run_aside(model) {
+        model.errands.push(SideEffect::PushAddress(address));
+        Rc::make_mut(&mut model.learning).lesson = Some(Rc::new(lesson));
+        steps::open_step(model, 1);
+    }
+}
+
+/// Sees each message while the puzzles are open, and returns whether it is dealt with. Shortcuts must not reach the run
+/// behind them, and whatever opens something else closes them.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn intercept(model: &mut Model, msg: &Msg) -> bool {
+    let is_shown = model.shows_puzzles();
+    match msg {
+        Msg::Linked(fragment) if split_fragment(fragment).is_some() => return false,
+        // The link that skips the header.
+        Msg::Linked(fragment) if fragment == "#play" => return false,
+        Msg::Linked(_) => close(model),
+        Msg::StartOver
+        | Msg::Learn(LessonMsg::Open(_) | LessonMsg::OpenDaily | LessonMsg::ShowResults(_))
+        | Msg::Runs(
+            RunsMsg::New
+            | RunsMsg::Begin { .. }
+            | RunsMsg::Scenario(_)
+            | RunsMsg::Open(_)
+            | RunsMsg::Opened { .. },
+        ) => {
+            close(model);
+        }
+        _ if !is_shown => return false,
+        Msg::Learn(LessonMsg::Show)
+        | Msg::Rail(_)
+        | Msg::Toggle(_)
+        | Msg::Say(_)
+        | Msg::Do(_)
+        | Msg::Try(_) => close(model),
+        Msg::Page(Direction::Onward) | Msg::Learn(LessonMsg::Next) | Msg::Notes(PresenterMsg::Next) => {
+            advance(model)
+        }
+        Msg::Page(Direction::Back) | Msg::Learn(LessonMsg::Back) | Msg::Notes(PresenterMsg::Back) => {
+            go_back(model)
+        }
+        Msg::Key { press, .. } => {
+            let is_ours = |msg: &Msg| {
+                matches!(
+                    msg,
+                    Msg::Present
+                        | Msg::ChangeTheme
+                        | Msg::Show(_)
+                        | Msg::Learn(LessonMsg::Next | LessonMsg::Back)
+                )
+            };
+            return !keys::message_for(press).as_ref().is_some_and(is_ours);
+        }
+        Msg::PlayOrPause | Msg::Step(_) | Msg::Turn(_) | Msg::Start | Msg::Latest | Msg::Fork(_) => {}
+        _ => return false,
+    }
+    model.puzzles.is_some()
+}
+
+fn close(model: &mut Model) {
+    let effects = model.errands.len();
+    lesson::update(model, LessonMsg::Leave);
+    // The browser may have gone to another address already.
+    let later = model.errands.split_off(effects);
+    model
+        .errands
+        .extend(later.into_iter().filter(|it| !matches!(it, SideEffect::Learn(LessonEffect::Address(_)))));
+    model.errands.extend([LOGS_FRAGMENT, PUZZLE_FRAGMENT].map(|it| SideEffect::DropAddress(it.into())));
+    model.playback.playing = model.puzzles.take().is_some_and(|open| open.was_playing);
+}
+
+/// Does the next thing for a clicker: reveals the answer, plays it, or asks the next question.
+fn advance(model: &mut Model) {
+    let Some(open) = model.puzzles.as_mut().map(Rc::make_mut) else { return };
+    let is_locked = model.locks.has(Lock::Solutions);
+    let is_visible = matches!(open.mode, Mode::Own { .. }) && !model.screen.present;
+    let run = open.answer().and_then(|answer| answer.runs.first()).map(|(_, run)| *run);
+    match (open.progress, run, &open.mode) {
+        (Disclosure::Hidden, _, mode) if !is_locked && !is_visible => {
+            let picked = if let Mode::Practice { picked, .. } = mode { picked.clone() } else { Vec::new() };
+            update(model, PuzzleMsg::Answer((!picked.is_empty()).then_some(Guess::Electable(picked))));
+        }
+        (Disclosure::Hidden | Disclosure::Revealed, Some(run), _) if !is_locked => watch(model, run),
+        (_, _, Mode::Practice { number, .. }) => {
+            let next = number.saturating_add(1);
+            go_to_puzzle(model, next);
+        }
+        (_, _, Mode::Own { answers, .. }) if open.question + 1 < answers.len() => {
+            (open.question, open.progress) = (open.question + 1, Disclosure::Hidden);
+        }
+        (_, _, Mode::Own { .. }) => {}
+    }
+}
+
+/// Hides the answer again, or goes to the question before.
+fn go_back(model: &mut Model) {
+    let Some(open) = model.puzzles.as_mut().map(Rc::make_mut) else { return };
+    let was_hidden = std::mem::replace(&mut open.progress, Disclosure::Hidden) == Disclosure::Hidden;
+    match &mut open.mode {
+        Mode::Own { .. } => open.question = open.question.saturating_sub(usize::from(was_hidden)),
+        Mode::Practice { number, .. } if was_hidden => {
+            let before = number.saturating_sub(1).max(1);
+            go_to_puzzle(model, before);
+        }
+        Mode::Practice { feedback, .. } => *feedback = None,
+    }
+}
+
+fn go_to_puzzle(model: &mut Model, number: u32) {
+    let address = assignment::append_locks(&format!("{PUZZLE_FRAGMENT}={number}"), model.locks);
+    model.errands.push(SideEffect::PushAddress(address));
+    show(model, practise(number));
+}

@@ -1,0 +1,79 @@
+//! Tests the log puzzles: their links, the clicker, and the way to a run and back.
+
+use super::*;
+use crate::puzzle::{Guess, Run};
+use crate::ui::state::lesson::effects::LessonEffect;
+use crate::ui::state::types::puzzles::{Disclosure, Mode, PuzzleMsg};
+
+fn open(fragment: &str) -> Model {
+    Model::new(StartupInput { fragment: fragment.into(), ..StartupInput::default() })
+}
+
+fn table(model: &Model) -> String {
+    model.puzzles.as_ref().unwrap().solution().table.to_link()
+}
+
+#[test]
+fn the_specimens_of_links_open_their_tables() {
+    for line in include_str!("../../../../tests/specimens/puzzles.txt").lines() {
+        let (link, logs) = line.split_once(' ').unwrap();
+        assert_eq!(table(&open(link)), logs, "{link}");
+    }
+}
+
+#[test]
+fn a_mistake_keeps_the_last_table() {
+    let mut model = open("#logs");
+    update(&mut model, Msg::Puzzle(PuzzleMsg::Type("1 2\n1".into())));
+    assert_eq!(model.errands.last(), Some(&SideEffect::Learn(LessonEffect::Address("#logs=1,2/1".into()))));
+    update(&mut model, Msg::Puzzle(PuzzleMsg::Type("1 2\n1 x".into())));
+    assert!(matches!(model.puzzles.as_ref().unwrap().mode, Mode::Own { error: Some(_), .. }));
+    assert_eq!(table(&model), "1,2/1");
+}
+
+#[test]
+fn a_clicker_reveals_plays_and_goes_on() {
+    let mut model = open("#logs=1,2,4/1,2/1,2/1/1,3");
+    update(&mut model, Msg::Present);
+    for question in 0..3 {
+        let shown = |model: &Model| model.puzzles.as_ref().map(|it| (it.question, it.progress));
+        assert_eq!(shown(&model), Some((question, Disclosure::Hidden)));
+        update(&mut model, Msg::Page(Direction::Onward));
+        assert_eq!(shown(&model), Some((question, Disclosure::Revealed)));
+        update(&mut model, Msg::Page(Direction::Onward));
+        assert!(!model.shows_puzzles() && model.playback.playing);
+        for _ in 0..20 {
+            assert_eq!(model.learning.trouble, None);
+            if !model.shows_puzzles() {
+                update(&mut model, Msg::Page(Direction::Onward));
+            }
+        }
+        assert!(model.shows_puzzles() && model.learning.progress.is_empty());
+        update(&mut model, Msg::Page(Direction::Onward));
+    }
+}
+
+#[test]
+fn going_back_from_a_run_keeps_the_guess() {
+    let mut model = open("#puzzle=20");
+    update(&mut model, Msg::Puzzle(PuzzleMsg::Answer(Some(Guess::Safe(3)))));
+    assert_eq!(model.learning.aside, Some(("misconceptions", "an-entry-on-a-majority-is-committed".into())));
+    let before = model.puzzles.as_ref().unwrap().mode.clone();
+    update(&mut model, Msg::Puzzle(PuzzleMsg::Watch(Run::Loss(0))));
+    assert!(!model.shows_puzzles());
+    update(&mut model, Msg::Linked("#puzzle=20".into()));
+    assert!(model.shows_puzzles() && model.puzzles.as_ref().unwrap().mode == before);
+    update(&mut model, Msg::PlayOrPause);
+    assert!(!model.playback.playing, "shortcuts don't reach the run behind the puzzle");
+    update(&mut model, Msg::Linked(String::new()));
+    assert!(model.puzzles.is_none() && model.playback.playing);
+}
+
+#[test]
+fn a_lock_on_solutions_hides_the_answer() {
+    let mut model = open("#puzzle=20&locks=solutions");
+    update(&mut model, Msg::Puzzle(PuzzleMsg::Answer(None)));
+    update(&mut model, Msg::Puzzle(PuzzleMsg::Watch(Run::Past)));
+    update(&mut model, Msg::Page(Direction::Onward));
+    assert!(model.shows_puzzles() && model.puzzles.as_ref().unwrap().answer().is_none());
+}

@@ -1,0 +1,76 @@
+//! The state and messages of the log puzzles.
+
+use std::rc::Rc;
+
+use crate::puzzle::{Answer, Feedback, Guess, Puzzle, Run, Solution};
+
+/// How the addresses of a typed table and of a numbered puzzle begin.
+pub(crate) const LOGS_FRAGMENT: &str = "#logs";
+pub(crate) const PUZZLE_FRAGMENT: &str = "#puzzle";
+
+/// The open table. It stays while one of its runs is watched as a lesson.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Puzzles {
+    pub mode: Mode,
+    /// The question that is presented, and how far.
+    pub question: usize,
+    pub progress: Disclosure,
+    /// Whether the run behind the puzzles was playing when they opened.
+    pub was_playing: bool,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Mode {
+    /// A typed table. If `text` has an error, the solution is that of the last table without one.
+    Own { text: String, error: Option<String>, solution: Rc<Solution>, answers: Rc<Vec<Answer>> },
+    /// A generated puzzle. `feedback` is `None` until it is answered.
+    Practice { number: u32, puzzle: Rc<Puzzle>, picked: Vec<usize>, feedback: Option<Rc<Feedback>> },
+}
+
+/// How much of an answer has been shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Disclosure {
+    Hidden,
+    Revealed,
+    Played,
+}
+
+/// A user action in the log puzzles.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum PuzzleMsg {
+    /// Opens an example of a typed table.
+    Show,
+    /// Replaces the text of the typed table.
+    Type(String),
+    /// Adds a server to the guess, or removes it.
+    Pick(usize),
+    /// Answers the puzzle. `None` shows the answer without a guess.
+    Answer(Option<Guess>),
+    Watch(Run),
+}
+
+impl Puzzles {
+    pub fn solution(&self) -> &Solution {
+        match &self.mode {
+            Mode::Own { solution, .. } => solution,
+            Mode::Practice { puzzle, .. } => &puzzle.solution,
+        }
+    }
+
+    /// Returns the answer to the current question; `None` while a puzzle is unanswered.
+    pub fn answer(&self) -> Option<&Answer> {
+        match &self.mode {
+            Mode::Own { answers, .. } => answers.get(self.question),
+            Mode::Practice { feedback, .. } => feedback.as_ref().map(|feedback| &feedback.answer),
+        }
+    }
+
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn fragment(&self) -> String {
+        match &self.mode {
+            Mode::Own { solution, .. } => format!("{LOGS_FRAGMENT}={}", solution.table.to_link()),
+            Mode::Practice { number, .. } => format!("{PUZZLE_FRAGMENT}={number}"),
+        }
+    }
+}
