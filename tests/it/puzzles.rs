@@ -18,8 +18,8 @@ fn the_answers_are_printed_as_text_json_and_a_script() {
         assert_eq!(serde_json::from_str::<Value>(&logs(&["--json", table], "")).unwrap(), expected);
     };
     check(
-        "1 1 / 1 1 / 1 2",
-        json!({"happen": "no", "reason": "no-votes", "term": 2, "needsLaterTerm": false, "electable": ["S1", "S2", "S3"], "safe": 1}),
+        "1 2 / 1 3 / 4",
+        json!({"happen": "no", "reason": "no-votes", "term": 4, "needsLaterTerm": false, "electable": ["S2", "S3"], "safe": 0}),
     );
     check(
         "- / 1 / ?",

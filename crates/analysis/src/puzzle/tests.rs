@@ -18,7 +18,7 @@ fn each_verdict_is_given() {
         ("1 3 2 / 1 / 1", ("term-falls", None)),
         ("1 1 3 / 1 2 3 / 1", ("log-matching", Some(3))),
         ("1 2 / 1 1 2 / 1", ("two-leaders", Some(2))),
-        ("1 1 / 1 1 / 1 2", ("no-votes", Some(2))),
+        ("1 2 / 1 3 / 4", ("no-votes", Some(4))),
     ] {
         assert!(matches!(solve(text).past, Past::Impossible(it) if it.id_and_term() == reason), "{text}");
     }
@@ -40,7 +40,7 @@ fn an_entry_that_every_winner_has_can_still_be_lost() {
 
 #[test]
 fn a_run_of_a_wrong_answer_is_not_confirmed() {
-    let mut solution = solve("1 1 / 1 1 / 1 2");
+    let mut solution = solve("1 2 / 1 3 / 4");
     let Past::Impossible(Reason::NoVotes(attempt)) = solution.past else { panic!() };
     solution.past = Past::Possible(attempt);
     assert!(solution.confirm(Run::Past).is_err());
