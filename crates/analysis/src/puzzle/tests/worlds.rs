@@ -27,7 +27,9 @@ fn successors(logs: &World, term: usize, max_length: usize) -> BTreeSet<World> {
                 let options: Vec<Log> = copies.chain([own.clone()]).collect();
                 tables = tables
                     .iter()
-                    .flat_map(|table| options.iter().map(|it| [&table[..], &[it.clone()]].concat()))
+                    .flat_map(|table| {
+                        options.iter().map(|it| [&table[..], std::slice::from_ref(it)].concat())
+                    })
                     .collect();
             }
             tables.iter_mut().for_each(|table| table.sort());
@@ -57,7 +59,7 @@ fn compare(servers: usize, terms: usize, max_length: usize) -> usize {
         let extend = |table: &World| {
             logs.iter()
                 .filter(|log| table.last() <= Some(log))
-                .map(|log| [&table[..], &[log.clone()]].concat())
+                .map(|log| [&table[..], std::slice::from_ref(log)].concat())
                 .collect::<Vec<_>>()
         };
         tables = tables.iter().flat_map(extend).collect();
