@@ -63,12 +63,12 @@ pub(super) fn search(logs: &[Log]) -> Safety {
 }
 
 /// Returns whether an entry is safe by this argument. The rival is the newest log without the entry. The newer logs keep it
-/// from winning, so every leader is one of them. If they all overtake the rival at the same entry, no copying among them
+/// from winning, so every leader is one of them. If they all overtake the rival after the same entries, no copying among them
 /// makes one older than the rival.
 fn is_proved_safe(logs: &[Log], entry: &[usize]) -> bool {
     let lacking = logs.iter().filter(|log| !log.starts_with(entry));
     let Some(rival) = lacking.reduce(|a, b| if may_vote(a, b) { b } else { a }) else { return true };
-    let overtaking = |log: &Log| (1..=log.len()).find(|end| !may_vote(&log[..*end], rival));
+    let overtaking = |log: &Log| (0..log.len()).find(|at| !may_vote(&log[..=*at], rival));
     let places: Vec<&[usize]> = logs.iter().filter_map(|log| Some(&log[..overtaking(log)?])).collect();
     logs.len() - places.len() < majority(logs) && places.iter().all(|place| *place == places[0])
 }

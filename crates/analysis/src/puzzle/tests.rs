@@ -39,6 +39,12 @@ fn an_entry_that_every_winner_has_can_still_be_lost() {
 }
 
 #[test]
+fn an_entry_is_safe_if_the_logs_that_outvote_its_rival_differ_only_later() {
+    let safety = solve("1 1 4 4 / 1 1 / 1 2 / 1 1 3 3 / 1 1 4 4").safety.unwrap();
+    assert_eq!((safety.safe, safety.undecided), (vec![1, 1], None));
+}
+
+#[test]
 fn a_run_of_a_wrong_answer_is_not_confirmed() {
     let mut solution = solve("1 2 / 1 3 / 4");
     let Past::Impossible(Reason::NoVotes(attempt)) = solution.past else { panic!() };
