@@ -46,7 +46,7 @@ pub(super) fn view(table: &Table, answer: Option<&Answer>, safety: Option<&Safet
 
 /// Draws one log that isn't judged.
 pub(super) fn single(log: &[usize]) -> Html {
-    html! { <div class="log"><div class="puzzle-rows" tabindex="0"><table><tbody><tr>{ for (1..=log.len()).map(|index| cell(log.get(..index), None, None)) }</tr></tbody></table></div></div> }
+    html! { <div class="log"><div class="puzzle-rows"><table><tbody><tr>{ for (1..=log.len()).map(|index| cell(log.get(..index), None, None)) }</tr></tbody></table></div></div> }
 }
 
 /// Draws the last entry of `entry`; `None` is a place after the end of a log.
