@@ -24,8 +24,8 @@ pub fn all(model: &Model) -> Vec<Item> {
         .chain(lessons(model))
         .chain([Item::new(
             "Lessons",
-            "Log puzzles",
-            "Type any logs, or practise",
+            "Log puzzles: practice for an exam",
+            "Type any table of logs, or practise",
             Msg::Puzzle(PuzzleMsg::Show),
         )])
         .chain(sizes())
