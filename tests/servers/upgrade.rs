@@ -116,9 +116,11 @@ fn a_running_cluster_is_upgraded_one_server_at_a_time() {
         server.signal(Signal::SIGTERM);
         assert!(!server.ends_with(0).contains("differs"));
     };
+    use_every_server();
+    let old_format = env.status(1).log_format;
     for n in 1..=3 {
         use_every_server();
-        assert!((1..=3).all(|n| env.status(n).log_format < 2));
+        assert!((1..=3).all(|n| env.status(n).log_format == old_format));
         (1..=3).for_each(|n| drop(env.replay(n, "expect linearizable")));
         stop(servers.remove(0));
         servers.push(env.serve(n, ""));
@@ -127,5 +129,10 @@ fn a_running_cluster_is_upgraded_one_server_at_a_time() {
     eventually(|| (1..=3).all(|n| env.status(n).log_format == 2).then_some(()));
     use_every_server();
     env.replay(1, "expect linearizable");
-    assert_contains(&serve_old(4, &env.join(1)).ends_with(2), "later release");
+    // An old server can join only if it reads the log's format.
+    let late = serve_old(4, &env.join(1));
+    match old_format {
+        2 => drop(late.wait_for("has joined")),
+        _ => assert_contains(&late.ends_with(2), "later release"),
+    }
 }
