@@ -166,7 +166,7 @@ fn watch(model: &mut Model, run: Run) {
 }
 
 /// Sees each message while the puzzles are open, and returns whether it is dealt with. Shortcuts must not reach the run
-/// behind them, and whatever opens something else closes them.
+/// that they cover. A message that opens another view closes them.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn intercept(model: &mut Model, msg: &Msg) -> bool {
     let is_shown = model.shows_puzzles();
