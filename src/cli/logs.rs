@@ -50,9 +50,8 @@ pub fn logs(arguments: &Logs) -> ExitCode {
     if arguments.json {
         output.line(to_json(&solution));
     } else if arguments.script {
-        // Without a history, the script only says why.
-        let Answer { verdict, text, .. } = &solution.answers()[0];
-        output.line(solution.script(Run::Past).unwrap_or_else(|| format!("# {verdict} {}", text.join(" "))));
+        let comment = || format!("# {}", solution.answers()[0].verdict);
+        output.line(solution.script(Run::Past).unwrap_or_else(comment));
     } else {
         output.line(format!("{}\n{}", draw_table(&solution.table), phrase!("puzzle.assumptions")));
         for (question, answer) in Question::ALL.into_iter().zip(solution.answers()) {
@@ -95,11 +94,12 @@ fn read_table(argument: &str) -> Result<Table, String> {
 }
 
 fn to_json(solution: &Solution) -> Value {
-    let (happen, (reason, term)) = match &solution.past {
-        Past::Possible(_) => ("yes", (None, None)),
-        Past::Impossible(reason) => ("no", (Some(reason.id_and_term().0), reason.id_and_term().1)),
-        Past::Unknown => ("unknown", (None, None)),
+    let happen = match solution.past {
+        Past::Possible(_) => "yes",
+        Past::Flawed(_) | Past::NoVotes(..) => "no",
+        Past::Unknown => "unknown",
     };
+    let (reason, term) = solution.past.reason().unzip();
     let safety = solution.safety.as_ref();
     let mut answers = json!({
         "happen": happen,
@@ -133,20 +133,18 @@ fn print_sheet(numbers: RangeInclusive<u32>, output: &mut Output) {
 
 /// Draws a table in a form that reads back.
 fn draw_table(table: &Table) -> String {
-    let heading: String = (1..=table.width()).map(|index| format!("{index:>3}")).collect();
-    let link = table.to_link();
-    let row = |(server, words): (usize, &str)| {
-        format!(
-            "  {:<5}{}\n",
-            name(server),
-            words.split(',').map(|word| format!(" {word:>2}")).collect::<String>()
-        )
+    let servers = 0..table.logs.len();
+    let width =
+        servers.clone().map(|server| table.name(server).chars().count()).fold("index".len(), usize::max);
+    let row = |label: &str, words: Vec<String>| {
+        format!("  {label:<width$}{}\n", words.iter().map(|word| format!(" {word:>2}")).collect::<String>())
     };
-    format!("  index{heading}\n") + &link.split('/').enumerate().map(row).collect::<String>()
+    let heading = row("index", (1..=table.width()).map(|index| index.to_string()).collect());
+    heading + &servers.map(|server| row(&table.name(server), table.words(server))).collect::<String>()
 }
 
 fn describe_answer(answer: &Answer) -> String {
-    let history = answer.history.iter().map(|(term, text)| format!("  Term {term}: {text}"));
-    let lines = [&answer.verdict].into_iter().chain(&answer.text).cloned().chain(history);
-    lines.map(|line| format!("  {line}")).collect::<Vec<_>>().join("\n")
+    let history = answer.history.iter().map(|(term, text)| format!("\n    Term {term}: {text}"));
+    let lines = answer.text.iter().map(|text| format!("\n  {text}")).chain(history);
+    format!("  {}{}", answer.verdict, lines.collect::<String>())
 }

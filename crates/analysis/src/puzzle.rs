@@ -11,36 +11,52 @@ mod practice;
 mod prefixes;
 mod reading;
 mod runs;
+mod slices;
 mod table;
 #[cfg(test)]
 mod tests;
 
-pub use answers::{Answer, Question, Remark};
+pub use answers::{Answer, Question};
 pub use future::{Fate, Safety};
-pub use past::{Past, Reason};
+pub use past::Past;
 pub use practice::{Feedback, Guess, Puzzle};
 pub use runs::{Chapter, Run};
+pub use slices::run_slice;
 pub use table::{Log, Table, name};
 
 /// The number of steps after which a search gives up.
 const MAX_STEPS: usize = 20_000;
 
 /// What the searches found out about a table.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Solution {
     pub table: Table,
     pub past: Past,
     /// `None` if a log is unknown, or the logs are impossible for a reason other than votes.
     pub safety: Option<Safety>,
+    /// If the logs need a later term, the election that no history without one gets past.
+    failed_in_time: Option<table::Reign>,
 }
 
 impl Solution {
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn of(table: Table) -> Solution {
-        let past = past::search(&table);
-        let is_flawed = matches!(&past, Past::Impossible(reason) if !matches!(reason, Reason::NoVotes(_)));
-        let safety = (table.unknown.is_empty() && !is_flawed).then(|| future::search(&table.logs));
-        Solution { table, past, safety }
+        slices::finish(Solution::search(table))
+    }
+
+    /// Like [`Solution::of`], but pauses often. [`run_slice`] runs it.
+    pub async fn search(table: Table) -> Solution {
+        let past = past::search(&table, past::MAX_LATER_TERMS).await;
+        let mut solution = Solution { table, past, safety: None, failed_in_time: None };
+        if solution.table.unknown.is_empty() && !matches!(solution.past, Past::Flawed(_)) {
+            solution.safety = Some(future::search(&solution.table.logs).await);
+        }
+        if solution.needs_later_term()
+            && let Past::NoVotes(_, failed) = past::search(&solution.table, 0).await
+        {
+            solution.failed_in_time = Some(failed);
+        }
+        solution
     }
 
     /// Returns whether the logs can happen only after a term that left no entry in them.

@@ -1,10 +1,11 @@
 //! Log puzzles in the page: a screen that covers the stage, with two addresses. A run is watched as a generated lesson.
 
+use std::pin::pin;
 use std::rc::Rc;
 
 use percent_encoding::percent_decode_str;
 
-use crate::puzzle::{Chapter, Guess, Puzzle, Run, Solution, Table};
+use crate::puzzle::{Chapter, Guess, Puzzle, Run, Solution, Table, name, run_slice};
 use crate::recording::link::locks::Lock;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::keys;
@@ -20,7 +21,7 @@ use crate::ui::state::types::puzzles::{
     Disclosure, LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, PuzzleMsg, Puzzles,
 };
 use crate::ui::state::types::runs::RunsMsg;
-use crate::words::language::phrase;
+use crate::words::language::{Slot, phrase};
 
 /// The table of `#logs`.
 const EXAMPLE: &str = "1,1,2,2,4,4/1,1,2,2/1,1,2/1,1,3,3,3/1,1";
@@ -39,8 +40,11 @@ pub(crate) fn open(model: &mut Model, fragment: &str) -> bool {
     let mode = match (name, value.parse()) {
         (LOGS_FRAGMENT, _) => {
             let text = percent_decode_str(if value.is_empty() { EXAMPLE } else { value }).decode_utf8_lossy();
-            let blank = || solve(String::new(), Table::read("-/-/-").expect("empty logs are a table"));
-            read(text.replace('/', "\n").replace(',', " "), blank)
+            let text = text.replace('/', "\n").replace(',', " ").replace(':', ": ");
+            match Table::read(&text) {
+                Ok(table) => own(text, None, Solution::of(table)),
+                Err(why) => own(text, Some(why.to_string()), Solution::of(Table::of(vec![Vec::new(); 3]))),
+            }
         }
         (_, Ok(number)) => practise(number),
         (_, Err(_)) => {
@@ -64,7 +68,7 @@ fn split_fragment(fragment: &str) -> Option<(&str, &str)> {
 /// Shows a table. If it is open already, it keeps its text and the answer that was given.
 fn show(model: &mut Model, mode: Mode) {
     let was_playing = model.puzzles.as_ref().map_or(model.playback.playing, |open| open.was_playing);
-    let new = Puzzles { mode, question: 0, progress: Disclosure::Hidden, was_playing };
+    let new = Puzzles { mode, unsolved: None, question: 0, progress: Disclosure::Hidden, was_playing };
     let has_error = matches!(new.mode, Mode::Own { error: Some(_), .. });
     if has_error || model.puzzles.as_ref().is_none_or(|open| open.fragment() != new.fragment()) {
         model.puzzles = Some(Rc::new(new));
@@ -77,23 +81,30 @@ fn practise(number: u32) -> Mode {
     Mode::Practice { number, puzzle: Rc::new(Puzzle::numbered(number)), picked: Vec::new(), feedback: None }
 }
 
-/// Solves a typed table. If it has an error, the table of `before` stays.
-fn read(new_text: String, before: impl FnOnce() -> Mode) -> Mode {
-    match Table::read(&new_text) {
-        Ok(table) => solve(new_text, table),
-        Err(why) => {
-            let mut mode = before();
-            if let Mode::Own { text, error, .. } = &mut mode {
-                (*text, *error) = (new_text, Some(why.to_string()));
-            }
-            mode
-        }
+fn own(text: String, error: Option<String>, solution: Solution) -> Mode {
+    Mode::Own { text, error, answers: Rc::new(solution.answers()), solution: Rc::new(solution) }
+}
+
+/// Takes a typed text, and answers at once if one slice of the search is enough. After an error, the last table stays.
+fn retype(open: &mut Puzzles, typed: String) {
+    let Mode::Own { text, error, .. } = &mut open.mode else { return };
+    let read = Table::read(&typed);
+    (*text, *error) = (typed, read.as_ref().err().map(ToString::to_string));
+    let Ok(table) = read else { return };
+    open.unsolved = Some(table.clone());
+    if let Some(solution) = run_slice(pin!(Solution::search(table))) {
+        accept(open, solution);
     }
 }
 
-fn solve(text: String, table: Table) -> Mode {
-    let solution = Solution::of(table);
-    Mode::Own { text, error: None, answers: Rc::new(solution.answers()), solution: Rc::new(solution) }
+/// Shows a solution, unless another table has been typed since its search began.
+fn accept(open: &mut Puzzles, solution: Solution) {
+    if let Mode::Own { text, error, .. } = &open.mode
+        && open.unsolved.take_if(|table| *table == solution.table).is_some()
+    {
+        open.mode = own(text.clone(), error.clone(), solution);
+        (open.question, open.progress) = (0, Disclosure::Hidden);
+    }
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
@@ -107,11 +118,11 @@ pub(crate) fn update(model: &mut Model, msg: PuzzleMsg) {
         (_, None) => {}
         (PuzzleMsg::Answer(_) | PuzzleMsg::Watch(_), _) if is_locked => {}
         (PuzzleMsg::Type(text), Some(open)) => {
-            open.mode = read(text, || open.mode.clone());
-            (open.question, open.progress) = (0, Disclosure::Hidden);
+            retype(open, text);
             let address = assignment::append_locks(&open.fragment(), model.locks);
             model.errands.push(SideEffect::Learn(LessonEffect::Address(address)));
         }
+        (PuzzleMsg::Solved(solution), Some(open)) => accept(open, *solution),
         (PuzzleMsg::Pick(server), Some(open)) => {
             if let Mode::Practice { picked, .. } = &mut open.mode {
                 match picked.binary_search(&server) {
@@ -137,11 +148,17 @@ fn watch(model: &mut Model, run: Run) {
     let Some(chapters) = open.solution().chapters(run) else { return };
     open.progress = Disclosure::Played;
     let address = format!("{}&watch", assignment::append_locks(&open.fragment(), model.locks));
-    // The texts are phrases with numbers and servers' names, but a translation may contain anything.
+    // The core has its own names for the servers.
+    let table = &open.solution().table;
+    let pair = |server| phrase!("puzzle.run.label", label = table.name(server), s = name(server));
+    let pairs = Slot::list((0..table.labels.len()).map(pair));
+    let paragraph = |text: &str| format!("<p>{}</p>", text.replace('&', "&amp;").replace('<', "&lt;"));
+    let key = (!table.labels.is_empty())
+        .then(|| paragraph(&phrase!("puzzle.run.labels", pairs = pairs).to_string()));
     let step = |(nth, Chapter { title, text, script }): (usize, Chapter)| Step {
         id: nth.to_string(),
         title,
-        html: format!("<p>{}</p>", text.replace('&', "&amp;").replace('<', "&lt;")),
+        html: paragraph(&text) + key.as_deref().unwrap_or_default(),
         show: script,
         cues: None,
         part: Part::Read,

@@ -64,7 +64,7 @@ pub fn Logs(Props { moment, selection, plain, quiz, send, .. }: &Props) -> Html 
             <i class="room-probe" ref={room_probe}></i><i class="letter-probe" ref={letter_probe}></i>
             { header(&table, &turn) }
             <div class="log-rows" tabindex="0" onclick={on_click(send, &turn)} onwheel={on_wheel(&table, &turn)}>
-                { draw_table(&table, (letters, letter), *selection) }
+                { draw_table(&table, (letters, letter), *selection, &[]) }
             </div>
         </section>
     }
@@ -92,7 +92,13 @@ fn header(table: &LogTable, turn: &Callback<Option<Index>>) -> Html {
 }
 
 /// Draws the table in a width of `letters` characters of `letter` pixels each. Squares share the width that is left.
-fn draw_table(table: &LogTable, (letters, letter): (usize, f64), selection: Option<Selection>) -> Html {
+/// `notes` is empty, or has an item for each row.
+pub(crate) fn draw_table(
+    table: &LogTable,
+    (letters, letter): (usize, f64),
+    selection: Option<Selection>,
+    notes: &[row::RowNotes],
+) -> Html {
     let squares = table.columns.iter().filter(|column| !column.has_label).count();
     let stretch = (letters.saturating_sub(table.letters()) as f64 / squares.max(1) as f64).min(MAX_STRETCH);
     let head = (table.head_letters() as f64 * letter) as usize;
@@ -104,7 +110,7 @@ fn draw_table(table: &LogTable, (letters, letter): (usize, f64), selection: Opti
     };
     let group = |(nth, it): (usize, &LogGroup)| {
         let braced = table.columns[..it.saved].iter().map(width).sum();
-        group(it, nth > 0, table, selection, [head, braced])
+        group(it, nth > 0, table, selection, [head, braced], notes)
     };
     let is_empty = table
         .groups
@@ -132,6 +138,7 @@ fn group(
     table: &LogTable,
     selection: Option<Selection>,
     [head, braced]: [usize; 2],
+    notes: &[row::RowNotes],
 ) -> Html {
     let (LogGroup { rows, saved, waiting }, all) =
         (group, AttrValue::from((table.columns.len() + 2).to_string()));
@@ -144,7 +151,7 @@ fn group(
                     <div class="bricks" role="img" aria-label={phrase!("log.wall").text()}></div>
                 </td></tr>
             }
-            <>{ for rows.iter().map(|line| row::draw(line, table, selection)) }</>
+            <>{ for rows.iter().enumerate().map(|(nth, line)| row::draw(line, table, selection, notes.get(nth))) }</>
             <tr class="under"><td colspan={all}><div>
                 { strut(head) }
                 if *saved > 0 { <b>{ strut(braced) }<span class="brace">{ phrase!("log.saved").text() }</span></b> }
@@ -195,7 +202,7 @@ fn parse_server_and_index(place: &str) -> Option<(ServerId, Index)> {
 /// Draws a static table in the paper's words, without selection or scrolling.
 pub fn static_view(cluster: &Cluster) -> Html {
     let room = Room { letters: DEFAULT_LETTERS, rows: usize::MAX, has_paper_words: true, ..Room::default() };
-    html! { <div class="log">{ draw_table(&LogTable::of(cluster, room), (DEFAULT_LETTERS, DEFAULT_LETTER_WIDTH), None) }</div> }
+    html! { <div class="log">{ draw_table(&LogTable::of(cluster, room), (DEFAULT_LETTERS, DEFAULT_LETTER_WIDTH), None, &[]) }</div> }
 }
 
 /// Draws a list item for each index of Figure 2 that points into a log.

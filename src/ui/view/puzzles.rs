@@ -5,10 +5,11 @@ mod table;
 
 use std::rc::Rc;
 
+use gloo_timers::callback::Interval;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use crate::puzzle::{Answer, Question};
+use crate::puzzle::{Answer, Question, Solution, Table, run_slice};
 use crate::recording::link::locks::{Lock, Locks};
 use crate::ui::browser::storage;
 use crate::ui::state::lesson::LessonState;
@@ -27,7 +28,11 @@ const NUMBER_KEY: &str = "puzzle";
 
 /// The paper's figures that are tables of logs. Figure 8 is shown at (c).
 const FIGURES: [(usize, &str); 2] = [
-    (7, "1*3,4*2,5*2,6*3/1*3,4*2,5*2,6*2/1*3,4/1*3,4*2,5*2,6*4/1*3,4*2,5*2,6*3,7*2/1*3,4*4/1*3,2*3,3*5"),
+    (
+        7,
+        "leader:1,1,1,4,4,5,5,6,6,6/a:1,1,1,4,4,5,5,6,6/b:1,1,1,4/c:1,1,1,4,4,5,5,6,6,6,6/d:1,1,1,4,4,5,5,6,6,6,7,7/\
+         e:1,1,1,4,4,4,4/f:1,1,1,2,2,2,3,3,3,3,3",
+    ),
     (8, "1,2,4/1,2/1,2/1/1,3"),
 ];
 
@@ -72,8 +77,9 @@ pub(crate) fn invitation(learning: &LessonState) -> Html {
     });
     html! {
         if is_due {
-            <p>{ phrase!("puzzle.invitation").text() }</p>
+            if learning.lesson.is_some() { <p>{ phrase!("puzzle.invitation").text() }</p> }
             <p class="row">
+                if learning.lesson.is_none() { <b>{ phrase!("puzzle.title").text() }</b> }
                 <a class="btn" href={last_puzzle()}>{ phrase!("puzzle.practise").text() }</a>
                 <a class="btn" href={LOGS_FRAGMENT}>{ phrase!("puzzle.own").text() }</a>
             </p>
@@ -98,14 +104,30 @@ fn PuzzleScreen(props: &Props) -> Html {
             storage::set(NUMBER_KEY, &number.to_string());
         }
     });
+    let send = props.send.clone();
+    use_effect_with(props.puzzles.unsolved.clone(), move |table| {
+        let search = table.clone().map(|table| solve_in_slices(table, send));
+        move || drop(search)
+    });
     let setter = is_styled.setter();
     let loaded = Callback::from(move |_: Event| setter.set(true));
     html! {
         <>
-            <link rel="stylesheet" href="./puzzles.css" onload={loaded.clone()} onerror={loaded} />
+            <link class="puzzle-sheet" rel="stylesheet" href="./puzzles.css" onload={loaded.clone()} onerror={loaded} />
             if *is_styled && props.is_shown { { screen(props, number) } }
         </>
     }
+}
+
+/// Searches between the browser's events, until the timer is dropped.
+fn solve_in_slices(table: Table, send: Callback<Msg>) -> Interval {
+    let mut search = Some(Box::pin(Solution::search(table)));
+    Interval::new(0, move || {
+        if let Some(solution) = search.as_mut().and_then(|search| run_slice(search.as_mut())) {
+            search = None;
+            send.emit(Msg::Puzzle(PuzzleMsg::Solved(Box::new(solution))));
+        }
+    })
 }
 
 fn screen(props: &Props, number: Option<u32>) -> Html {
@@ -126,7 +148,7 @@ fn screen(props: &Props, number: Option<u32>) -> Html {
             (
                 answers[0].verdict.as_str(),
                 table::view(&solution.table, Some(&marks), solution.safety.as_ref()),
-                cards::all_answers(answers, send),
+                cards::all_answers(&solution.table, answers, send),
             )
         }
         Mode::Own { .. } | Mode::Practice { .. } => {
@@ -138,19 +160,21 @@ fn screen(props: &Props, number: Option<u32>) -> Html {
             )
         }
     };
+    let is_searching = puzzles.unsolved.is_some();
+    let heading = if is_searching { phrase!("puzzle.searching").text() } else { heading };
     let tab = |text: &'static str, fragment: &str, is_here: bool| {
         html! { <a href={append_locks(fragment, *locks)} aria-current={is_here.then_some("page")}>{ text }</a> }
     };
     let own = if number.is_some() { LOGS_FRAGMENT.into() } else { puzzles.fragment() };
     html! {
-        <main class="puzzles" aria-label={phrase!("puzzle.title").text()}>
+        <main class={classes!("puzzles", is_searching.then_some("searching"))} aria-label={phrase!("puzzle.title").text()}>
             <div class="puzzle-table">
                 if !is_presented {
                     <nav aria-label={phrase!("puzzle.title").text()}>
                         { tab(phrase!("puzzle.practise").text(), &number.map_or_else(last_puzzle, |_| puzzles.fragment()), number.is_some()) }
                         { tab(phrase!("puzzle.own").text(), &own, number.is_none()) }
                     </nav>
-                    if let Mode::Own { text, error, .. } = &puzzles.mode { { editor(text, error.as_deref(), &solution.table.notes, send) } }
+                    if let Mode::Own { text, error, .. } = &puzzles.mode { { editor(text, error.as_deref(), &solution.table.notes, props) } }
                 }
                 <div data-announce=""><h2>{ heading }</h2></div>
                 <p class="quiet">{ phrase!("puzzle.boxes").text() }</p>
@@ -165,12 +189,12 @@ fn screen(props: &Props, number: Option<u32>) -> Html {
     }
 }
 
-fn editor(text: &str, error: Option<&str>, notes: &[String], send: &Callback<Msg>) -> Html {
+fn editor(text: &str, error: Option<&str>, notes: &[String], Props { locks, send, .. }: &Props) -> Html {
     let oninput = send.reform(|event: InputEvent| {
         Msg::Puzzle(PuzzleMsg::Type(event.target_unchecked_into::<HtmlTextAreaElement>().value()))
     });
     let figure = |(n, logs): &(usize, &str)| {
-        html! { <a href={format!("{LOGS_FRAGMENT}={logs}")}>{ phrase!("puzzle.figure", n = *n).to_string() }</a> }
+        html! { <a href={append_locks(&format!("{LOGS_FRAGMENT}={logs}"), *locks)}>{ phrase!("puzzle.figure", n = *n).to_string() }</a> }
     };
     let sign = |sign: &'static str, meaning: &'static str| html! { <><code>{ sign }</code>{ " " }{ meaning }{ " " }</> };
     html! {

@@ -7,10 +7,11 @@ use std::collections::BTreeSet;
 
 use super::MAX_STEPS;
 use super::prefixes::{Prefixes, bit, members};
+use super::slices::pause_after;
 use super::table::{Log, MAX_SERVERS, Reign, Table, count_shared, highest_term, majority, may_vote};
 
 /// What may become of a table's entries.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Safety {
     /// The entries that every future leader has.
     pub safe: Log,
@@ -21,7 +22,7 @@ pub struct Safety {
 }
 
 /// A history whose last leader lacks an entry.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Loss {
     pub entry: Log,
     pub history: Vec<Reign>,
@@ -47,13 +48,13 @@ impl Safety {
 }
 
 /// Judges the entries of logs that have no [flaw](super::past::find_flaw).
-pub(super) fn search(logs: &[Log]) -> Safety {
+pub(super) async fn search(logs: &[Log]) -> Safety {
     let mut safe = logs[Table::of(logs.to_vec()).electable()[0]].clone();
     while !is_proved_safe(logs, &safe) {
         safe.pop();
     }
     let prefixes = Prefixes::of(logs);
-    let mut losses = find_losses(logs, &prefixes, &safe);
+    let mut losses = find_losses(logs, &prefixes, &safe).await;
     losses.sort_by_key(|Loss { entry, .. }| {
         (!entry.starts_with(&safe), logs.iter().filter(|log| !log.starts_with(entry)).count())
     });
@@ -81,7 +82,7 @@ struct Reached {
 }
 
 /// Searches breadth first for leaders that lack entries, until only the safe ones are left.
-fn find_losses(logs: &[Log], prefixes: &Prefixes, safe: &[usize]) -> Vec<Loss> {
+async fn find_losses(logs: &[Log], prefixes: &Prefixes, safe: &[usize]) -> Vec<Loss> {
     let (all, servers) = (&prefixes.0, logs.len());
     let start = std::array::from_fn(|server| logs.get(server).map_or(0, |log| prefixes.number_of(log)));
     let (mut queue, mut seen) = (vec![Reached { logs: start, parent: 0, leader: 0 }], BTreeSet::new());
@@ -112,6 +113,7 @@ fn find_losses(logs: &[Log], prefixes: &Prefixes, safe: &[usize]) -> Vec<Loss> {
                 }
             }
         }
+        pause_after(at).await;
         at += 1;
     }
     losses
@@ -125,10 +127,8 @@ fn trace(queue: &[Reached], at: usize, last_leader: usize, prefixes: &Prefixes, 
     moves.reverse();
     moves.push((last_leader, at, at));
     let reign = |(same, term): (&[(usize, usize, usize)], usize)| {
-        let (leader, before, after) = (same[0].0, table(same[0].1), table(same[same.len() - 1].2));
-        let mut voters = Table::of(before.clone()).votes_for(leader);
-        voters.retain(|voter| *voter != leader);
-        Reign { term, leader, voters, before, after }
+        let election = Table::of(table(same[0].1)).election_of(same[0].0);
+        Reign { term, after: table(same[same.len() - 1].2), ..election }
     };
     moves.chunk_by(|a, b| a.0 == b.0).zip(highest_term(logs) + 1..).map(reign).collect()
 }

@@ -6,98 +6,98 @@
 
 use super::MAX_STEPS;
 use super::prefixes::{Prefixes, Set, bit, members};
+use super::slices::pause_after;
 use super::table::{Log, MAX_SERVERS, Reign, Table, highest_term, last_term, majority};
 
 /// The number of terms after the table's highest in which a leader may have copied old entries.
-const MAX_LATER_TERMS: usize = 3;
+pub(super) const MAX_LATER_TERMS: usize = 3;
 
 /// Whether a table's logs can happen.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Past {
     /// A history that leads to them, and ends in the earliest possible term.
     Possible(Vec<Reign>),
-    Impossible(Reason),
+    Flawed(Flaw),
+    /// One attempt at a history, and the election in which it fails.
+    NoVotes(Vec<Reign>, Reign),
     /// The search gave up.
     Unknown,
 }
 
-/// Why logs can't happen. An index counts from 1, and names an entry of `server`.
-#[derive(Clone, Debug, PartialEq)]
-pub enum Reason {
-    Gap {
-        server: usize,
-        index: usize,
-    },
-    TermFalls {
-        server: usize,
-        index: usize,
-    },
-    LogMatching {
-        server: usize,
-        index: usize,
-        other: usize,
-        term: usize,
-    },
-    TwoLeaders {
-        server: usize,
-        index: usize,
-        other: usize,
-        term: usize,
-    },
-    /// One attempt at a history. Its last leader can't get the votes.
-    NoVotes(Vec<Reign>),
+/// An entry that breaks a rule, as shows without a search.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Flaw {
+    pub kind: FlawKind,
+    pub server: usize,
+    /// The entry's index, from 1, and its term.
+    pub index: usize,
+    pub term: usize,
+    /// The server whose log it contradicts. If one log is enough, any other server.
+    pub other: usize,
 }
 
-impl Reason {
-    /// Returns its name in JSON, and the term that it blames, if any.
-    pub fn id_and_term(&self) -> (&'static str, Option<usize>) {
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FlawKind {
+    Gap,
+    TermFalls,
+    LogMatching,
+    TwoLeaders,
+}
+
+impl Past {
+    /// Returns why the logs can't happen as JSON names it, and the term to blame, if any.
+    pub fn reason(&self) -> Option<(&'static str, Option<usize>)> {
         match self {
-            Reason::Gap { .. } => ("gap", None),
-            Reason::TermFalls { .. } => ("term-falls", None),
-            Reason::LogMatching { term, .. } => ("log-matching", Some(*term)),
-            Reason::TwoLeaders { term, .. } => ("two-leaders", Some(*term)),
-            Reason::NoVotes(attempt) => ("no-votes", attempt.last().map(|failed| failed.term)),
+            Past::Flawed(flaw) => Some(match flaw.kind {
+                FlawKind::Gap => ("gap", None),
+                FlawKind::TermFalls => ("term-falls", None),
+                FlawKind::LogMatching => ("log-matching", Some(flaw.term)),
+                FlawKind::TwoLeaders => ("two-leaders", Some(flaw.term)),
+            }),
+            Past::NoVotes(_, failed) => Some(("no-votes", Some(failed.term))),
+            Past::Possible(_) | Past::Unknown => None,
         }
     }
 }
 
-pub(super) fn search(table: &Table) -> Past {
-    if let Some(reason) = find_flaw(&table.logs) {
-        return Past::Impossible(reason);
+/// Searches for a history that ends at most `later_terms` after the table's highest term.
+pub(super) async fn search(table: &Table, later_terms: usize) -> Past {
+    if let Some(flaw) = find_flaw(&table.logs) {
+        return Past::Flawed(flaw);
     }
     let prefixes = Prefixes::of(&table.logs);
-    let mut search = Search::new(table, &prefixes);
-    if let Some(history) = search.attempt(usize::MAX) {
+    let mut search = Search::new(table, &prefixes, later_terms);
+    if let Some(history) = search.attempt(usize::MAX).await {
         return Past::Possible(history);
     }
     // Letting the last leaders do without votes shows the election that no history gets past. The attempts share their
     // steps, so none succeeds after the first has given up.
     let is_written = |term: &usize| table.logs.iter().any(|log| log.contains(term));
     for term in (1..=highest_term(&table.logs)).rev().filter(is_written) {
-        if let Some(mut attempt) = search.attempt(term) {
-            attempt.retain(|reign| reign.term <= term);
-            return Past::Impossible(Reason::NoVotes(attempt));
+        let mut attempt = search.attempt(term).await.unwrap_or_default();
+        attempt.retain(|reign| reign.term <= term);
+        if let Some(failed) = attempt.pop() {
+            return Past::NoVotes(attempt, failed);
         }
     }
     Past::Unknown
 }
 
-/// Returns a reason that shows without a search.
-pub(super) fn find_flaw(logs: &[Log]) -> Option<Reason> {
+pub(super) fn find_flaw(logs: &[Log]) -> Option<Flaw> {
     let within = |(server, log): (usize, &Log)| {
-        let gap = log.iter().position(|term| *term == 0).map(|at| Reason::Gap { server, index: at + 1 });
-        let fall = log.windows(2).position(|pair| pair[1] < pair[0]);
-        gap.or(fall.map(|at| Reason::TermFalls { server, index: at + 2 }))
+        let gap = log.iter().position(|term| *term == 0).map(|at| (FlawKind::Gap, at + 1));
+        let fall = log.windows(2).position(|pair| pair[1] < pair[0]).map(|at| (FlawKind::TermFalls, at + 2));
+        let (kind, index) = gap.or(fall)?;
+        Some(Flaw { kind, server, index, term: log[index - 1], other: usize::from(server == 0) })
     };
     let between = |(server, log): (usize, &Log)| {
         log.iter().zip(1..).find_map(|(&term, first)| {
             let other = logs.iter().position(|other| other.contains(&term))?;
-            let is_first = !log[..first - 1].contains(&term);
+            let is_flawed = !log[..first - 1].contains(&term) && !logs[other].starts_with(&log[..first]);
             let shared = log.iter().zip(&logs[other]).position(|pair| pair == (&term, &term));
-            (is_first && !logs[other].starts_with(&log[..first])).then_some(match shared {
-                Some(at) => Reason::LogMatching { server, index: at + 1, other, term },
-                None => Reason::TwoLeaders { server, index: first, other, term },
-            })
+            let (kind, index) =
+                shared.map_or((FlawKind::TwoLeaders, first), |at| (FlawKind::LogMatching, at + 1));
+            is_flawed.then_some(Flaw { kind, server, index, term, other })
         })
     };
     logs.iter().enumerate().find_map(within).or_else(|| logs.iter().enumerate().find_map(between))
@@ -130,12 +130,12 @@ struct Search<'a> {
 }
 
 impl<'a> Search<'a> {
-    fn new(table: &'a Table, prefixes: &'a Prefixes) -> Search<'a> {
+    fn new(table: &'a Table, prefixes: &'a Prefixes, later_terms: usize) -> Search<'a> {
         let describe = |term| {
             let top = prefixes.0.iter().rposition(|prefix| last_term(&prefix.log) == term);
             (prefixes.set_where(|log| last_term(log) < term), top)
         };
-        let terms = (0..=highest_term(&table.logs) + MAX_LATER_TERMS).map(describe).collect();
+        let terms = (0..=highest_term(&table.logs) + later_terms).map(describe).collect();
         let mut electorates: Vec<Vec<usize>> =
             (0..bit(table.logs.len())).map(|set| members(set).collect()).collect();
         electorates.retain(|voters| voters.len() + 1 == majority(&table.logs));
@@ -143,43 +143,52 @@ impl<'a> Search<'a> {
         Search { table, prefixes, terms, electorates, waived_from: 0, failed: Vec::new(), steps: 0 }
     }
 
-    fn attempt(&mut self, waived_from: usize) -> Option<Vec<Reign>> {
+    async fn attempt(&mut self, waived_from: usize) -> Option<Vec<Reign>> {
         (self.waived_from, self.failed) = (waived_from, vec![Vec::new(); self.terms.len()]);
         let mut goal = [Set::MAX; MAX_SERVERS];
         for (server, log) in self.table.logs.iter().enumerate() {
             goal[server] = self.prefixes.set_where(|it| it == log || self.table.unknown.contains(&server));
         }
-        let choices = self.reach(self.terms.len() - 1, goal)?;
+        let choices = self.reach(self.terms.len() - 1, goal).await?;
         Some(self.pick_logs(choices))
     }
 
     /// Returns the reigns that take empty logs into the sets `after` by the end of `term`.
-    fn reach(&mut self, term: usize, after: Sets) -> Option<Vec<Choice>> {
+    async fn reach(&mut self, term: usize, after: Sets) -> Option<Vec<Choice>> {
         let servers = self.table.logs.len();
         if term == 0 {
             return after[..servers].iter().all(|set| set & bit(0) != 0).then(Vec::new);
         }
+        pause_after(self.steps).await;
         self.steps += 1;
         let covers = |failed: &Sets| (0..servers).all(|server| after[server] & !failed[server] == 0);
         if self.steps > MAX_STEPS || self.failed[term].iter().any(covers) {
             return None;
         }
-        let found = match self.terms[term] {
-            // The entries of a term show the log with which its leader was elected.
-            (older, Some(top)) => {
-                self.reach_by_leader(term, after, (self.prefixes.0[top].path & older).ilog2() as usize, top)
-            }
-            // A term without entries had no leader, or one that only copied.
-            (older, None) => self
-                .reach(term - 1, after)
-                .or_else(|| members(older).find_map(|log| self.reach_by_leader(term, after, log, log))),
+        let (older, top) = self.terms[term];
+        // The entries of a term show the log with which its leader was elected. A term without entries had no leader, or one
+        // that only copied.
+        let (bases, mut found) = match top {
+            Some(top) => (bit((self.prefixes.0[top].path & older).ilog2() as usize), None),
+            None => (older, Box::pin(self.reach(term - 1, after)).await),
         };
+        for base in members(bases) {
+            if found.is_none() {
+                found = self.reach_by_leader(term, after, base, top.unwrap_or(base)).await;
+            }
+        }
         self.failed[term].push(after);
         found
     }
 
     /// Like [`Search::reach`], with a leader that is elected with the log `base` and extends it to `top`.
-    fn reach_by_leader(&mut self, term: usize, after: Sets, base: usize, top: usize) -> Option<Vec<Choice>> {
+    async fn reach_by_leader(
+        &mut self,
+        term: usize,
+        after: Sets,
+        base: usize,
+        top: usize,
+    ) -> Option<Vec<Choice>> {
         let (all, logs, older) = (&self.prefixes.0, &self.table.logs, self.terms[term].0);
         // A follower that ends with a prefix of the leader's log may have had any log without that prefix.
         let replaced =
@@ -201,7 +210,7 @@ impl<'a> Search<'a> {
                     continue;
                 }
                 sets[leader] = bit(base);
-                if let Some(mut choices) = self.reach(term - 1, sets) {
+                if let Some(mut choices) = Box::pin(self.reach(term - 1, sets)).await {
                     let voters = if is_waived { Vec::new() } else { self.electorates[nth].clone() };
                     choices.push(Choice { term, leader, voters, top, after });
                     return Some(choices);

@@ -4,14 +4,21 @@
 //! has its own random number generator. `tests/specimens/puzzles.txt` detects a change.
 
 use super::Solution;
-use super::answers::{Answer, Question, name_entries, names};
-use super::past::{Past, Reason, find_flaw};
+use super::answers::{Answer, Question, name_entries};
+use super::past::{FlawKind, Past, find_flaw};
 use super::table::{Log, Table, majority, may_vote, servers_where};
-use crate::words::language::{Slot, phrase};
+use crate::words::language::phrase;
 
 /// The most entries in a generated log, and the fewest different logs and terms in a generated table.
 const MAX_LENGTH: usize = 7;
 const MIN_VARIETY: usize = 3;
+
+/// Entries of `lessons/misconceptions.md`.
+const LONGEST_WINS: &str = "the-longest-log-wins";
+const ONLY_NEWEST_WINS: &str = "only-the-most-complete-log-can-lead";
+const ANYONE_WINS: &str = "anyone-can-be-elected";
+const MAJORITY_IS_SAFE: &str = "an-entry-on-a-majority-is-committed";
+const ALL_MUST_HAVE: &str = "all-servers-must-have-an-entry";
 
 /// A question about a generated table.
 #[derive(Clone, Debug, PartialEq)]
@@ -37,7 +44,7 @@ pub struct Feedback {
     pub judgement: Option<(bool, String)>,
     /// The right answer. Its first run shows a wrong guess failing.
     pub answer: Answer,
-    /// The entry of `lessons/misconceptions.md` that leads to this wrong guess, if any.
+    /// The entry of `lessons/misconceptions.md` that leads to the guess; `None` unless it is wrong.
     pub misconception: Option<&'static str>,
 }
 
@@ -62,7 +69,7 @@ impl Puzzle {
                 log[at] = 1 + dice.below(4);
             }
             let puzzle = Puzzle { question, solution: Solution::of(Table::of(logs)) };
-            let Solution { table, past, safety } = &puzzle.solution;
+            let Solution { table, past, safety, .. } = &puzzle.solution;
             let fits = match question {
                 Question::Happen if has_typo => find_flaw(&table.logs).is_some(),
                 Question::Happen => {
@@ -70,7 +77,7 @@ impl Puzzle {
                     is_plain && puzzle.right_guess() == Guess::Happens(trap == 1)
                 }
                 Question::Safe if safety.as_ref().is_none_or(|it| it.undecided.is_some()) => false,
-                Question::Elect | Question::Safe => puzzle.misconceptions()[trap].1 != puzzle.right_guess(),
+                Question::Elect | Question::Safe => puzzle.traps()[trap].1 != puzzle.right_guess(),
             };
             if fits {
                 return puzzle;
@@ -81,29 +88,78 @@ impl Puzzle {
     /// Explains the answer in the way that fits a guess, or the lack of one.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn judge(&self, guess: Option<&Guess>) -> Feedback {
-        let (solution, right) = (&self.solution, self.right_guess());
-        let answer = match (guess.unwrap_or(&right), &solution.safety) {
-            (Guess::Electable(picked), _) => {
-                let (table, winners) = (&solution.table, solution.table.electable());
-                let wrong = (0..table.logs.len()).find(|it| picked.contains(it) != winners.contains(it));
-                let weakest = winners.iter().copied().min_by_key(|it| table.votes_for(*it).len());
-                solution.explain_election(wrong.or(weakest).unwrap_or(0))
-            }
-            (Guess::Safe(count), Some(safety)) => {
-                solution.explain_safety(safety, *count >= safety.safe.len())
-            }
-            (Guess::Happens(_), _) | (Guess::Safe(_), None) => solution.explain_past(),
+        let (table, right) = (&self.solution.table, self.right_guess());
+        let said = guess.unwrap_or(&right);
+        let (words, (answer, nearest)) = match said {
+            Guess::Happens(true) => (phrase!("puzzle.said.yes").into(), self.judge_past()),
+            Guess::Happens(false) => (phrase!("puzzle.said.no").into(), self.judge_past()),
+            Guess::Electable(picked) => (table.names(picked), self.judge_picks(picked)),
+            Guess::Safe(count) => (name_entries(1, *count).into(), self.judge_count(*count)),
         };
         let judgement = guess.map(|guess| match *guess == right {
             true => (true, phrase!("puzzle.right").to_string()),
-            false => (false, phrase!("puzzle.wrong", guess = describe_guess(guess)).to_string()),
+            false => (false, phrase!("puzzle.wrong", guess = words).to_string()),
         });
-        let matching = self.misconceptions().into_iter().find(|(_, its)| Some(its) == guess && *its != right);
-        Feedback { judgement, answer, misconception: matching.map(|(name, _)| name) }
+        let trap = self.traps().into_iter().find(|(_, its)| its == said).map(|(name, _)| name);
+        Feedback { judgement, answer, misconception: (*said != right).then(|| trap.unwrap_or(nearest)) }
+    }
+
+    // Each of the next three returns the answer, and the misconception that comes nearest to a wrong guess.
+
+    fn judge_past(&self) -> (Answer, &'static str) {
+        let name = match &self.solution.past {
+            Past::Possible(history)
+                if history.iter().all(|it| is_newest(&it.before[it.leader], &it.before)) =>
+            {
+                "a-leader-can-always-commit"
+            }
+            Past::Possible(_) | Past::Unknown => ONLY_NEWEST_WINS,
+            Past::NoVotes(..) => ANYONE_WINS,
+            Past::Flawed(flaw) => match flaw.kind {
+                FlawKind::Gap => "a-log-may-have-gaps",
+                FlawKind::TermFalls => "terms-in-a-log-may-fall",
+                FlawKind::LogMatching => "conflicting-logs-are-merged",
+                FlawKind::TwoLeaders => "a-server-may-change-its-vote",
+            },
+        };
+        (self.solution.explain_past(), name)
+    }
+
+    /// Explains the servers that are picked wrongly, and then those that are missed. With neither, the weakest winner.
+    fn judge_picks(&self, picked: &[usize]) -> (Answer, &'static str) {
+        let (table, winners) = (&self.solution.table, self.solution.table.electable());
+        let votes = |server: &usize| table.votes_for(*server).len();
+        let mut wrong = servers_where(&table.logs, |it, _| picked.contains(&it) != winners.contains(&it));
+        wrong.sort_by_key(votes);
+        if wrong.is_empty() {
+            wrong.extend(winners.iter().copied().min_by_key(votes));
+        }
+        let name = match wrong
+            .first()
+            .map(|it| (picked.contains(it), wins_by_length(&table.logs[*it], &table.logs)))
+        {
+            Some((true, true) | (false, false)) => LONGEST_WINS,
+            Some((true, false)) => ANYONE_WINS,
+            Some((false, true)) | None => ONLY_NEWEST_WINS,
+        };
+        (table.explain_candidates(&wrong), name)
+    }
+
+    fn judge_count(&self, count: usize) -> (Answer, &'static str) {
+        let Solution { table, safety: Some(safety), .. } = &self.solution else { return self.judge_past() };
+        let name = match count > safety.safe.len() {
+            true if count <= count_held(&table.logs, majority(&table.logs)) => MAJORITY_IS_SAFE,
+            true => "a-leaders-own-entry-is-safe",
+            false if count < count_held(&table.logs, table.logs.len()) => {
+                "a-committed-entry-can-be-overwritten"
+            }
+            false => ALL_MUST_HAVE,
+        };
+        (table.explain_safety(safety, count >= safety.safe.len()), name)
     }
 
     pub(super) fn right_guess(&self) -> Guess {
-        let Solution { table, past, safety } = &self.solution;
+        let Solution { table, past, safety, .. } = &self.solution;
         match self.question {
             Question::Happen => Guess::Happens(matches!(past, Past::Possible(_))),
             Question::Elect => Guess::Electable(table.electable()),
@@ -111,58 +167,37 @@ impl Puzzle {
         }
     }
 
-    /// Returns misconceptions, and the guess to which each leads. The generator sets traps for the first two.
-    fn misconceptions(&self) -> Vec<(&'static str, Guess)> {
+    /// Returns the two misconceptions for which the generator sets traps, and the guess to which each leads.
+    fn traps(&self) -> Vec<(&'static str, Guess)> {
         let logs = &self.solution.table.logs;
-        let count = |test: &dyn Fn(&Log) -> bool| logs.iter().filter(|log| test(log)).count();
-        let winners = |test: &dyn Fn(&Log) -> bool| Guess::Electable(servers_where(logs, |_, log| test(log)));
-        let held_by = |copies: usize| {
-            let held = |log: &Log| {
-                (1..=log.len()).filter(|end| count(&|it| it.starts_with(&log[..*end])) >= copies).count()
-            };
-            Guess::Safe(logs.iter().map(held).max().unwrap_or(0))
+        let winners = |wins: fn(&[usize], &[Log]) -> bool| {
+            Guess::Electable(servers_where(logs, |_, log| wins(log, logs)))
         };
-        let is_newest = |log: &Log, among: &[Log]| among.iter().all(|voter| may_vote(voter, log));
-        let (only_newest, anyone) = ("only-the-most-complete-log-can-lead", "anyone-can-be-elected");
-        match (self.question, &self.solution.past) {
-            (Question::Elect, _) => vec![
-                (
-                    "the-longest-log-wins",
-                    winners(&|log| count(&|voter| voter.len() <= log.len()) >= majority(logs)),
-                ),
-                (only_newest, winners(&|log| is_newest(log, logs))),
-                (anyone, winners(&|_| true)),
-            ],
-            (Question::Safe, _) => vec![
-                ("an-entry-on-a-majority-is-committed", held_by(majority(logs))),
-                ("all-servers-must-have-an-entry", held_by(logs.len())),
-            ],
-            (Question::Happen, Past::Possible(history)) => {
-                let has_older_leader = history.iter().any(|it| !is_newest(&it.before[it.leader], &it.before));
-                vec![(only_newest, Guess::Happens(!has_older_leader))]
+        let held = |copies| Guess::Safe(count_held(logs, copies));
+        match self.question {
+            Question::Happen => Vec::new(),
+            Question::Elect => {
+                vec![(LONGEST_WINS, winners(wins_by_length)), (ONLY_NEWEST_WINS, winners(is_newest))]
             }
-            (Question::Happen, Past::Impossible(reason)) => {
-                let name = match reason {
-                    Reason::Gap { .. } => "a-log-may-have-gaps",
-                    Reason::TermFalls { .. } => "terms-in-a-log-may-fall",
-                    Reason::LogMatching { .. } => "conflicting-logs-are-merged",
-                    Reason::TwoLeaders { .. } => "a-server-may-change-its-vote",
-                    Reason::NoVotes(_) => anyone,
-                };
-                vec![(name, Guess::Happens(true))]
+            Question::Safe => {
+                vec![(MAJORITY_IS_SAFE, held(majority(logs))), (ALL_MUST_HAVE, held(logs.len()))]
             }
-            (Question::Happen, Past::Unknown) => Vec::new(),
         }
     }
 }
 
-fn describe_guess(guess: &Guess) -> Slot {
-    match guess {
-        Guess::Happens(true) => phrase!("puzzle.said.yes").into(),
-        Guess::Happens(false) => phrase!("puzzle.said.no").into(),
-        Guess::Electable(servers) => names(servers),
-        Guess::Safe(count) => name_entries(1, *count).into(),
-    }
+fn is_newest(log: &[usize], logs: &[Log]) -> bool {
+    logs.iter().all(|voter| may_vote(voter, log))
+}
+
+fn wins_by_length(log: &[usize], logs: &[Log]) -> bool {
+    logs.iter().filter(|voter| voter.len() <= log.len()).count() >= majority(logs)
+}
+
+/// Returns the highest index of an entry that has this number of copies.
+fn count_held(logs: &[Log], copies: usize) -> usize {
+    let is_held = |entry: &[usize]| logs.iter().filter(|log| log.starts_with(entry)).count() >= copies;
+    logs.iter().map(|log| (1..=log.len()).filter(|end| is_held(&log[..*end])).count()).max().unwrap_or(0)
 }
 
 fn count_different<T: PartialEq>(items: &[T]) -> usize {

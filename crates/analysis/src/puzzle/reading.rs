@@ -4,11 +4,12 @@
 //! and a word that isn't understood is an error, so that nobody gets the answer to another table unawares.
 
 use super::table::{Log, MAX_ENTRIES, MAX_SERVERS, MAX_TERM, Table, name};
-use crate::words::language::{Phrase, Slot, phrase};
+use crate::words::language::{Phrase, phrase};
 
 const MAX_TEXT_BYTES: usize = 10_000;
-/// Longer words and labels are shortened in messages.
+/// Longer words are shortened in messages, and longer labels to their first word.
 const MAX_QUOTED_LETTERS: usize = 24;
+const MAX_LABEL_LETTERS: usize = 10;
 /// The number of words from which a label without a log is a title.
 const MIN_TITLE_WORDS: usize = 3;
 
@@ -64,10 +65,13 @@ impl Table {
         let count_blanks =
             |row: &Row| cells(&row.rest).position(|cell| words(cell).any(|it| read_term(it).is_some()));
         let indent = rows.iter().filter_map(count_blanks).min().unwrap_or(0);
+        table.labels = choose_labels(&rows).unwrap_or_else(|| {
+            table.notes.push(phrase!("puzzle.read.same_labels").to_string());
+            Vec::new()
+        });
         rows.iter().try_for_each(|row| table.add_row(row, indent))?;
-        table.notes.extend(describe_labels(&rows).map(|note| note.to_string()));
         if rows.len() == 1 {
-            table.logs.resize(3, Log::new());
+            (table.logs, table.labels) = (vec![table.logs.remove(0), Log::new(), Log::new()], Vec::new());
             table.unknown.extend([1, 2]);
             table.notes.push(phrase!("puzzle.read.single").to_string());
         }
@@ -76,7 +80,10 @@ impl Table {
 
     fn add_row(&mut self, row: &Row, indent: usize) -> Result<(), Phrase> {
         let (server, mut log) = (self.logs.len(), Log::new());
-        let s = name(server);
+        let s = self.name(server);
+        if row.rest.split([')', ']']).filter(|group| count_terms(group) > 1).count() > 1 {
+            return Err(phrase!("puzzle.read.pairs", s = s));
+        }
         for (nth, cell) in cells(&row.rest).enumerate() {
             let is_blank =
                 words(cell).all(|word| word == "-") && !cell.contains(['[', ']', '(', ')', '{', '}']);
@@ -121,6 +128,7 @@ fn normalise(text: &str) -> String {
         '\r' | '\u{b}' | '\u{c}' | '\u{2028}' | '\u{2029}' => Some('\n'),
         '│' | '┃' | '║' => Some('|'),
         '\u{2010}'..='\u{2015}' | '−' | '\u{2500}'..='\u{257f}' => Some('-'),
+        '→' => Some(' '),
         '、' => Some(','),
         '×' => Some('*'),
         '【' | '「' | '⟨' | '〈' | '<' => Some('['),
@@ -129,9 +137,18 @@ fn normalise(text: &str) -> String {
         '\t' | '\n' => Some(letter),
         _ => Some(if letter.is_whitespace() { ' ' } else { letter }),
     };
-    let text = text.chars().filter_map(plain).collect::<String>().replace("**", "");
-    // A list of lists, as programs print it.
-    if text.trim_start().starts_with("[[") { text.replace("],", "]\n") } else { text }
+    let lines = text
+        .split_inclusive('\n')
+        .filter(|line| line.trim().strip_prefix("```").is_none_or(|it| it.contains(' ')));
+    let text = lines.flat_map(str::chars).filter_map(plain).collect::<String>().replace("**", "");
+    // Several logs in one line, as programs print them or as a sentence has them.
+    let counts: Vec<usize> = text.split([']', ';']).map(count_terms).filter(|count| *count > 0).collect();
+    let is_one_line =
+        !text.trim().contains(['\n', '/']) && counts.len() > 1 && counts.iter().any(|count| *count > 1);
+    match is_one_line || text.trim_start().starts_with("[[") {
+        true => text.replace("],", "]").replace(']', "]\n").replace(';', "\n"),
+        false => text,
+    }
 }
 
 /// Returns the rows that hold a log or a heading.
@@ -245,8 +262,12 @@ impl Row {
     }
 }
 
-/// Removes a first row of indexes, and returns the notes about it.
+/// Removes a row of indexes above or below the logs, and returns the notes about it.
 fn skip_heading(rows: &mut Vec<Row>) -> Vec<Phrase> {
+    if rows.last().is_some_and(|row| has_heading_label(row) && counts_up(&row.numbers().unwrap_or_default()))
+    {
+        rows.rotate_right(1);
+    }
     let [first, others @ ..] = &mut rows[..] else { return Vec::new() };
     let indexes = first.numbers().unwrap_or_default();
     let is_labelled = has_heading_label(first) && (counts_up(&indexes) || indexes == [1]);
@@ -282,16 +303,27 @@ fn has_heading_label(row: &Row) -> bool {
     parts.any(|it| is_among(it, &INDEX_WORDS)) || is_among(&row.label, &COLUMN_WORDS)
 }
 
-/// Says which server has which label, unless the labels are the servers' names.
-fn describe_labels(rows: &[Row]) -> Option<Phrase> {
-    let is_other = |(server, row): &(usize, &Row)| {
-        words(&row.label).next().is_some_and(|it| !it.eq_ignore_ascii_case(&name(*server)))
+/// Returns a short label for each row, of letters and digits only, or none if they are S1, S2 and so on. Returns `None` if
+/// two are the same.
+fn choose_labels(rows: &[Row]) -> Option<Vec<String>> {
+    let shorten = |(server, row): (usize, &Row)| {
+        let is_word = |word: &&str| !word.is_empty() && !is_among(word, &DOWN_WORDS);
+        let words: Vec<&str> = row.label.split(|it: char| !it.is_alphanumeric()).filter(is_word).collect();
+        // A number or a lone letter ends the name: "Server 1 (leader)".
+        let end =
+            words.iter().position(|it| it.ends_with(char::is_numeric) || it.len() == 1 && words[0] != "S");
+        let whole = words[..end.map_or(words.len(), |at| at + 1)].join(" ");
+        let short = if whole.chars().count() > MAX_LABEL_LETTERS { words[0] } else { &whole };
+        let short: String = short.chars().take(MAX_LABEL_LETTERS).collect();
+        let is_plain =
+            short.is_empty() || short.eq_ignore_ascii_case(&name(server)) || has_heading_label(row);
+        if is_plain { name(server) } else { short }
     };
-    let pair = |(server, row): (usize, &Row)| {
-        phrase!("puzzle.read.label", label = quote(&row.label), s = name(server))
-    };
-    let pairs: Vec<Phrase> = rows.iter().enumerate().filter(is_other).map(pair).collect();
-    (!pairs.is_empty()).then(|| phrase!("puzzle.read.labels", pairs = Slot::list(pairs)))
+    let labels: Vec<String> = rows.iter().enumerate().map(shorten).collect();
+    let is_plain = labels.iter().enumerate().all(|(server, label)| *label == name(server));
+    (0..labels.len())
+        .all(|at| !labels[..at].contains(&labels[at]))
+        .then(|| if is_plain { Vec::new() } else { labels })
 }
 
 /// Splits a row after its label into cells. The first separator only ends the label.
@@ -313,6 +345,10 @@ fn read_term(word: &str) -> Option<(usize, usize)> {
     let word = word.strip_suffix('.').unwrap_or(word);
     let (term, count) = word.split_once('*').unwrap_or((word, "1"));
     Some((number(term.strip_prefix(['t', 'T']).unwrap_or(term))?, number(count)?))
+}
+
+fn count_terms(text: &str) -> usize {
+    words(text).filter_map(read_term).count()
 }
 
 fn counts_up(numbers: &[usize]) -> bool {

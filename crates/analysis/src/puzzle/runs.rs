@@ -1,10 +1,12 @@
 //! Turns an answer into an ordinary script, whose expectations let the real core confirm it.
+//!
+//! A run calls its servers S1, S2 and so on, as the core does. No label of a table reaches a script.
 
 use super::Solution;
-use super::answers::{describe_election, describe_refusal, describe_reign, name_entry, name_term};
+use super::answers::name_entry;
 use super::future::Loss;
-use super::past::{Past, Reason};
-use super::table::{Log, Reign, Table, group_by, highest_term, majority, name};
+use super::past::{Flaw, FlawKind, Past};
+use super::table::{Log, Reign, Table, group_by, highest_term, last_term, majority, name};
 use crate::script::{self, Script, run::NoObserver};
 use crate::words::language::{Phrase, phrase};
 
@@ -32,20 +34,23 @@ impl Solution {
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn chapters(&self, run: Run) -> Option<Vec<Chapter>> {
         let logs = &self.table.logs;
-        let empty = || Writer::new(&vec![Log::new(); logs.len()]);
+        let empty = || Writer::new(&vec![Log::new(); logs.len()], 0);
+        let given = || {
+            let mut writer = Writer::new(logs, highest_term(logs));
+            self.table.down.iter().for_each(|server| writer.add(format!("kill {}", name(*server))));
+            writer
+        };
         match (run, &self.past, &self.safety) {
             (Run::Past, Past::Possible(history), _) => {
                 Some(empty().play(history).end(phrase!("puzzle.run.reached")))
             }
-            (Run::Past, Past::Impossible(Reason::NoVotes(attempt)), _) => {
-                attempt.split_last().map(|(failed, history)| empty().play(history).fail(failed))
-            }
+            (Run::Past, Past::NoVotes(history, failed), _) => Some(empty().play(history).fail(failed)),
+            (Run::Past, Past::Flawed(flaw), _) => Some(attempt_flaw(logs, flaw)),
             (Run::Election(server), _, Some(_)) => {
-                (server < logs.len()).then(|| Writer::new(logs).try_election(&self.table, server))
+                (server < logs.len()).then(|| given().try_election(&self.table, server))
             }
-            (Run::Loss(nth), _, Some(safety)) => Writer::new(logs).lose(safety.losses.get(nth)?),
-            (Run::Past, Past::Impossible(_) | Past::Unknown, _)
-            | (Run::Election(_) | Run::Loss(_), _, None) => None,
+            (Run::Loss(nth), _, Some(safety)) => given().lose(safety.losses.get(nth)?, &self.table.down),
+            (Run::Past, Past::Unknown, _) | (Run::Election(_) | Run::Loss(_), _, None) => None,
         }
     }
 
@@ -69,6 +74,55 @@ impl Solution {
     }
 }
 
+/// Starts just before a flawed entry would be stored, and shows what the core does instead. Other servers have empty logs.
+fn attempt_flaw(logs: &[Log], &Flaw { kind, server, index, term, other }: &Flaw) -> Vec<Chapter> {
+    let (s, o, mut start) = (name(server), name(other), vec![Log::new(); logs.len()]);
+    // Terms may also fall before a gap.
+    start[server] = logs[server][..index - 1].chunk_by(|a, b| a <= b).next().unwrap_or_default().to_vec();
+    let newest = last_term(&start[server]);
+    start[other] = match kind {
+        FlawKind::Gap => {
+            let next =
+                logs[server][index..].iter().find(|term| **term > 0).map_or(1, |term| newest.max(*term));
+            [start[server].clone(), vec![next; index + 1 - start[server].len()]].concat()
+        }
+        FlawKind::TermFalls => Log::new(),
+        FlawKind::LogMatching => logs[other][..index].to_vec(),
+        FlawKind::TwoLeaders => logs[other].iter().copied().take_while(|it| *it < term).collect(),
+    };
+    let mut writer =
+        Writer::new(&start, if kind == FlawKind::TwoLeaders { term - 1 } else { highest_term(&start) });
+    let (title, entry) = (phrase!("puzzle.run.attempt"), name_entry(&start[other]));
+    let result = match kind {
+        FlawKind::Gap | FlawKind::LogMatching => {
+            writer.begin(
+                title,
+                phrase!("puzzle.run.offers", leader = o, entry = entry.clone(), s = &s).to_string(),
+            );
+            writer.campaign(other, writer.terms[other] + 1, &writer.everybody());
+            writer.copy(other, &[server], &start[other]);
+            phrase!("puzzle.run.repaired", s = s, entry = entry)
+        }
+        FlawKind::TermFalls => {
+            writer.begin(
+                title,
+                phrase!("puzzle.run.late", s = &s, newest = newest, term = term, index = index).to_string(),
+            );
+            let place = format!("prevLogIndex={} prevLogTerm={newest}", index - 1);
+            writer.add(format!("send {o} -> {s} AppendEntries term={term} {place} entries={term}\nrun 10ms"));
+            writer.expect_logs(&start);
+            phrase!("puzzle.run.too_late", s = s, newest = newest, term = term)
+        }
+        FlawKind::TwoLeaders => {
+            writer.begin(title, phrase!("puzzle.run.rivals", first = &o, s = &s, term = term).to_string());
+            writer.add(format!("timeout {o}\ntimeout {s}\nrun 20ms\nexpect {s} role=candidate term={term}"));
+            phrase!("puzzle.run.one_vote", s = s, term = term)
+        }
+    };
+    writer.chapters[0].text = phrase!("puzzle.run.before").to_string();
+    writer.end(result)
+}
+
 /// Writes a script, and tracks what its servers know.
 struct Writer {
     chapters: Vec<Chapter>,
@@ -78,8 +132,8 @@ struct Writer {
 }
 
 impl Writer {
-    fn new(logs: &[Log]) -> Writer {
-        let term = highest_term(logs);
+    /// Sets up servers that have these logs and are in `term`.
+    fn new(logs: &[Log], term: usize) -> Writer {
         let mut writer = Writer { chapters: Vec::new(), terms: vec![term; logs.len()], leader: None };
         let text = if term == 0 { phrase!("puzzle.run.empty") } else { phrase!("puzzle.run.given") };
         writer.begin(phrase!("puzzle.run.start"), text.to_string());
@@ -98,7 +152,7 @@ impl Writer {
 
     fn play(mut self, history: &[Reign]) -> Writer {
         for reign @ Reign { term, leader, voters, before, after } in history {
-            self.begin(name_term(*term), describe_reign(reign));
+            self.begin(name_term(*term), Table::default().describe_reign(reign));
             self.campaign(*leader, *term, voters);
             self.add(format!("expect {} role=leader term={term}", name(*leader)));
             self.connect(&[*leader]);
@@ -121,12 +175,11 @@ impl Writer {
         self.campaign(failed.leader, failed.term, &self.everybody());
         self.add(format!("expect {} role=candidate", name(failed.leader)));
         self.expect_logs(&failed.before);
-        self.end(describe_refusal(failed))
+        self.end(Table::default().describe_refusal(failed))
     }
 
     fn try_election(mut self, table: &Table, candidate: usize) -> Vec<Chapter> {
         let (voters, needed, s) = (table.votes_for(candidate), majority(&table.logs), name(candidate));
-        table.down.iter().for_each(|server| self.add(format!("kill {}", name(*server))));
         self.begin(phrase!("puzzle.run.election"), phrase!("puzzle.run.asks", s = &s).to_string());
         self.campaign(candidate, self.terms[candidate] + 1, &self.everybody());
         for server in self.everybody().into_iter().filter(|server| !table.down.contains(server)) {
@@ -138,23 +191,25 @@ impl Writer {
         }
         self.add(format!("expect {s} role={}", if voters.len() >= needed { "leader" } else { "candidate" }));
         self.expect_logs(&table.logs);
-        self.end(phrase!(
-            "puzzle.run.counted",
-            s = s,
-            n = voters.len(),
-            all = table.logs.len(),
-            needed = needed
-        ))
+        let (n, all) = (voters.len(), table.logs.len());
+        self.end(phrase!("puzzle.run.counted", s = s, n = n, all = all, needed = needed))
     }
 
     /// Elects a leader that lacks an entry, and lets it replace every copy.
-    fn lose(mut self, Loss { entry, history }: &Loss) -> Option<Vec<Chapter>> {
+    fn lose(mut self, Loss { entry, history }: &Loss, down: &[usize]) -> Option<Vec<Chapter>> {
         let (last, earlier) = history.split_last()?;
+        let plain = Table::default();
+        if !down.is_empty() {
+            let text = phrase!("puzzle.run.restart", who = plain.names(down), n = down.len());
+            self.begin(phrase!("puzzle.run.return"), text.to_string());
+            down.iter().for_each(|server| self.add(format!("start {}", name(*server))));
+        }
         self = self.play(earlier);
-        let text = phrase!("puzzle.run.lacks", elected = describe_election(last), entry = name_entry(entry));
+        let text =
+            phrase!("puzzle.run.lacks", elected = plain.describe_election(last), entry = name_entry(entry));
         self.begin(name_term(last.term), text.to_string());
         self.campaign(last.leader, last.term, &self.everybody());
-        let log = [&last.before[last.leader][..], &[last.term]].concat();
+        let log = last.first_write();
         self.write(last.leader, log.len());
         self.add(format!("run until all log={} within 2s", list(&log)));
         Some(self.end(phrase!("puzzle.run.gone", entry = name_entry(entry))))
@@ -186,7 +241,7 @@ impl Writer {
     fn write(&mut self, leader: usize, index: usize) {
         let (s, command) = (name(leader), command(self.terms[leader], index));
         self.add(format!("{command} @{s}\nrun until {s} last={index} within 1s"));
-        self.add(if self.terms.len() > 1 { "timeout c1" } else { "run 10ms" }.into());
+        self.add("timeout c1".into());
     }
 
     /// Runs only until the followers have `log`.
@@ -228,6 +283,10 @@ impl Writer {
     fn add(&mut self, line: String) {
         self.chapters.last_mut().expect("`new` begins a chapter").script += &(line + "\n");
     }
+}
+
+fn name_term(term: usize) -> Phrase {
+    phrase!("puzzle.run.term", term = term)
 }
 
 /// Returns a command that differs for each entry: `SET x b3` at index 3 in term 2.

@@ -1,5 +1,7 @@
 //! A table of logs, and Raft's rule for votes. Servers are counted from 0.
 
+use crate::words::language::Slot;
+
 /// The limits of a table. They let a set of its prefixes fit into 128 bits.
 pub(super) const MAX_SERVERS: usize = 7;
 pub(super) const MAX_ENTRIES: usize = 16;
@@ -9,9 +11,11 @@ pub(super) const MAX_TERM: usize = 20;
 pub type Log = Vec<usize>;
 
 /// The logs of all servers, within the limits.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Table {
     pub logs: Vec<Log>,
+    /// What its author calls the servers; empty if they are S1, S2 and so on.
+    pub labels: Vec<String>,
     /// The servers that miss the next election.
     pub down: Vec<usize>,
     /// The servers that may have any log. Theirs are empty in `logs`.
@@ -21,7 +25,7 @@ pub struct Table {
 }
 
 /// One term: a majority elects a leader, it appends entries, and each follower copies a prefix of its log.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reign {
     pub term: usize,
     pub leader: usize,
@@ -32,8 +36,21 @@ pub struct Reign {
 }
 
 impl Table {
-    pub(super) fn of(logs: Vec<Log>) -> Table {
+    pub fn of(logs: Vec<Log>) -> Table {
         Table { logs, ..Table::default() }
+    }
+
+    /// Returns a server's label or name. A lone letter or number gets brackets, so that it stands out in a sentence.
+    pub fn name(&self, server: usize) -> String {
+        match self.labels.get(server) {
+            Some(label) if label.len() == 1 && *label == label.to_lowercase() => format!("({label})"),
+            Some(label) => label.clone(),
+            None => name(server),
+        }
+    }
+
+    pub(super) fn names(&self, servers: &[usize]) -> Slot {
+        Slot::list(servers.iter().map(|server| self.name(*server)))
     }
 
     /// Returns the number of entries in the longest log.
@@ -52,29 +69,50 @@ impl Table {
         servers_where(&self.logs, |voter, log| are_up(voter) && may_vote(log, &self.logs[candidate]))
     }
 
-    /// Returns the table as links hold it: `1,2,down/-/?`.
+    /// Returns the next term, in which a candidate gets these votes and no log changes.
+    pub(super) fn election_of(&self, leader: usize) -> Reign {
+        let voters = self.votes_for(leader).into_iter().filter(|voter| *voter != leader).collect();
+        Reign {
+            term: highest_term(&self.logs) + 1,
+            leader,
+            voters,
+            before: self.logs.clone(),
+            after: self.logs.clone(),
+        }
+    }
+
+    /// Returns the words with which a server's log is written.
+    pub fn words(&self, server: usize) -> Vec<String> {
+        let word = |term: &usize| if *term == 0 { "_".into() } else { term.to_string() };
+        let mut words: Vec<String> = self.logs[server].iter().map(word).collect();
+        if words.is_empty() {
+            words.push(if self.unknown.contains(&server) { "?" } else { "-" }.into());
+        }
+        words.extend(self.down.contains(&server).then(|| "down".into()));
+        words
+    }
+
+    /// Returns the table as links hold it: `1,2,down/-/?` or `a:1,2/b:1`.
     pub fn to_link(&self) -> String {
-        let row = |(server, log): (usize, &Log)| {
-            let word = |term: &usize| if *term == 0 { "_".into() } else { term.to_string() };
-            let mut words: Vec<String> = log.iter().map(word).collect();
-            words.extend(
-                log.is_empty().then(|| if self.unknown.contains(&server) { "?" } else { "-" }.to_string()),
-            );
-            words.extend(self.down.contains(&server).then(|| "down".to_string()));
-            words.join(",")
-        };
-        self.logs.iter().enumerate().map(row).collect::<Vec<_>>().join("/")
+        let label = |server: usize| self.labels.get(server).map(|it| it.replace(' ', ",") + ":");
+        let row = |server| label(server).unwrap_or_default() + &self.words(server).join(",");
+        (0..self.logs.len()).map(row).collect::<Vec<_>>().join("/")
     }
 }
 
 impl Reign {
+    /// Returns the leader's log after its first write.
+    pub(super) fn first_write(&self) -> Log {
+        [&self.before[self.leader][..], &[self.term]].concat()
+    }
+
     /// Returns the followers whose logs change.
     pub(super) fn copiers(&self) -> Vec<usize> {
         servers_where(&self.after, |server, log| server != self.leader && *log != self.before[server])
     }
 }
 
-/// Returns a server's name: `S1` for 0.
+/// Returns a server's name in scripts and JSON: `S1` for 0.
 pub fn name(server: usize) -> String {
     format!("S{}", server + 1)
 }

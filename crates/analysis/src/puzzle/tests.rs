@@ -4,6 +4,7 @@ mod reading;
 mod worlds;
 
 use super::practice::Dice;
+use super::slices::finish;
 use super::*;
 use crate::script::{self, Script, run::NoObserver};
 
@@ -20,7 +21,7 @@ fn each_verdict_is_given() {
         ("1 2 / 1 1 2 / 1", ("two-leaders", Some(2))),
         ("1 2 / 1 3 / 4", ("no-votes", Some(4))),
     ] {
-        assert!(matches!(solve(text).past, Past::Impossible(it) if it.id_and_term() == reason), "{text}");
+        assert_eq!(solve(text).past.reason(), Some(reason), "{text}");
     }
     assert_eq!(solve("1 2 / 1 3 / 1").answers()[0].verdict, "These logs can happen.");
     assert_eq!(
@@ -47,15 +48,15 @@ fn an_entry_is_safe_if_the_logs_that_outvote_its_rival_differ_only_later() {
 #[test]
 fn a_run_of_a_wrong_answer_is_not_confirmed() {
     let mut solution = solve("1 2 / 1 3 / 4");
-    let Past::Impossible(Reason::NoVotes(attempt)) = solution.past else { panic!() };
-    solution.past = Past::Possible(attempt);
+    let Past::NoVotes(earlier, failed) = solution.past else { panic!() };
+    solution.past = Past::Possible([earlier, vec![failed]].concat());
     assert!(solution.confirm(Run::Past).is_err());
 }
 
 fn confirm_random_tables(count: usize, max_terms: usize) {
     let (mut dice, mut runs) = (Dice(1), 0);
     for nth in 0..count {
-        let (servers, terms) = (1 + nth % 7, 2 + dice.below(max_terms - 1));
+        let (servers, terms) = (2 + nth % 6, 2 + dice.below(max_terms - 1));
         let mut table = Table::of(dice.play_terms(servers, terms, nth % 2 == 0));
         table.logs.iter_mut().for_each(|log| log.truncate(table::MAX_ENTRIES));
         table.down.extend((nth % 5 == 0).then(|| dice.below(servers)));
@@ -108,7 +109,7 @@ fn the_logs_of_random_runs_can_happen() {
         let logs = logs.0;
         conflicts +=
             usize::from(logs.iter().any(|a| logs.iter().any(|b| !a.starts_with(b) && !b.starts_with(a))));
-        assert!(matches!(past::search(&Table::of(logs.clone())), Past::Possible(_)), "{logs:?}");
+        assert!(matches!(Solution::of(Table::of(logs.clone())).past, Past::Possible(_)), "{logs:?}");
     }
     assert!(conflicts > 3, "{conflicts}");
 }
@@ -131,7 +132,10 @@ fn a_leader_that_has_written_nothing_could_replace_a_safe_entry() {
 
 #[test]
 fn a_wrong_guess_is_shown_failing() {
-    let headings = include_str!("../../../../lessons/misconceptions.md").to_lowercase().replace(' ', "-");
+    let headings = include_str!("../../../../lessons/misconceptions.md")
+        .to_lowercase()
+        .replace(' ', "-")
+        .replace('\'', "");
     for number in 1..=30 {
         let puzzle = Puzzle::numbered(number);
         let guesses: Vec<Guess> = match puzzle.question {
@@ -144,10 +148,9 @@ fn a_wrong_guess_is_shown_failing() {
         let (right, wrong): (Vec<_>, Vec<_>) =
             guesses.iter().partition(|it| puzzle.judge(Some(it)).judgement.unwrap().0);
         assert_eq!(right, [&puzzle.right_guess()]);
-        let mut misconceptions = Vec::new();
         for guess in wrong {
             let Feedback { answer, misconception, .. } = puzzle.judge(Some(guess));
-            misconceptions.extend(misconception);
+            assert!(headings.contains(&format!("##-{}\n", misconception.unwrap())), "{misconception:?}");
             match (guess, right[0], answer.runs.first().map(|(_, run)| *run)) {
                 (Guess::Electable(picked), Guess::Electable(winners), Some(Run::Election(server))) => {
                     assert_ne!(picked.contains(&server), winners.contains(&server));
@@ -156,14 +159,56 @@ fn a_wrong_guess_is_shown_failing() {
                     assert_eq!(said > safe, run == Run::Loss(0))
                 }
                 (Guess::Happens(_), _, Some(Run::Past)) => {}
-                (Guess::Happens(true), _, None) => assert!(answer.marked.is_some()),
                 other => panic!("{other:?}"),
             }
         }
-        assert!(puzzle.question == Question::Happen || !misconceptions.is_empty(), "{number}");
-        assert!(
-            misconceptions.iter().all(|name| headings.contains(&format!("##-{name}\n"))),
-            "{misconceptions:?}"
-        );
     }
+}
+
+#[test]
+fn the_core_refuses_every_flaw() {
+    let (mut dice, mut reasons) = (Dice(4), std::collections::BTreeSet::new());
+    for nth in 0..400 {
+        let log = |_| {
+            let mut log: Log =
+                (0..1 + dice.below(5)).map(|_| dice.below(5) + usize::from(nth % 4 > 0)).collect();
+            if nth % 4 > 1 {
+                log.sort_unstable();
+            }
+            log.push(5);
+            log
+        };
+        let solution = Solution::of(Table::of((0..2 + nth % 5).map(log).collect()));
+        if matches!(solution.past, Past::Flawed(_)) {
+            reasons.extend(solution.past.reason().map(|(id, _)| id));
+            assert_eq!(solution.confirm(Run::Past), Ok(()), "{}", solution.table.to_link());
+        }
+    }
+    assert_eq!(reasons.len(), 4);
+}
+
+#[test]
+fn answers_give_their_reasons_in_the_authors_labels() {
+    let says = |answer: &Answer, words: &str| {
+        let text: String = answer.text.iter().map(ToString::to_string).collect();
+        assert!(text.contains(words), "{text}");
+    };
+    let solution = solve("(a) 1 2 4 / (b) 1 2 / (c) 1 2 / (d) 1 / (e) 1 3 down");
+    says(&solution.answers()[2], "Every server has entry 1");
+    says(&solution.answers()[2], "once (e) restarts");
+    assert!(!solution.script(Run::Loss(0)).unwrap().contains("(e)"));
+    says(&solve("P1 1 1 / P2 1 1 / P3 1").answers()[2], "P3 lacks it");
+    says(
+        &solve("1 2 / 1 4 4 / 1 2 3 3").answers()[0],
+        "The leader of term 4 must have been elected with the log 1.",
+    );
+    let answer = Puzzle::numbered(1).judge(Some(&Guess::Electable(vec![2, 3]))).answer;
+    says(&answer, "S4 needs 3 votes, but S1, S2 and S3 have newer logs.S1 can win");
+}
+
+#[test]
+fn a_long_search_pauses() {
+    let table = Table::read("1 2 5 9 12 / 1 3 7 14 / 1 4 8 11 / 1 6 10 / 1 2 13 / 1 3 15 / 16").unwrap();
+    assert_eq!(run_slice(std::pin::pin!(Solution::search(table))), None);
+    assert!(run_slice(std::pin::pin!(Solution::search(solve("1 2 / 1 3 / 1").table))).is_some());
 }

@@ -1,7 +1,7 @@
 //! Tests the log puzzles: their links, the clicker, and the way to a run and back.
 
 use super::*;
-use crate::puzzle::{Guess, Run};
+use crate::puzzle::{Guess, Run, Solution, Table};
 use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::types::puzzles::{Disclosure, Mode, PuzzleMsg};
 
@@ -29,6 +29,17 @@ fn a_mistake_keeps_the_last_table() {
     update(&mut model, Msg::Puzzle(PuzzleMsg::Type("1 2\n1 x".into())));
     assert!(matches!(model.puzzles.as_ref().unwrap().mode, Mode::Own { error: Some(_), .. }));
     assert_eq!(table(&model), "1,2/1");
+}
+
+#[test]
+fn a_long_search_goes_on_after_the_keystroke() {
+    let (mut model, hard) = (open("#logs=1/1"), "1,2,5,9,12/1,3,7,14/1,4,8,11/1,6,10/1,2,13/1,3,15/16");
+    let solved = |text| Msg::Puzzle(PuzzleMsg::Solved(Box::new(Solution::of(Table::read(text).unwrap()))));
+    update(&mut model, Msg::Puzzle(PuzzleMsg::Type(hard.into())));
+    update(&mut model, solved("2/2"));
+    assert_eq!(table(&model), "1/1");
+    update(&mut model, solved(hard));
+    assert_eq!(table(&model), hard);
 }
 
 #[test]

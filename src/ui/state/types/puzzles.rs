@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::puzzle::{Answer, Feedback, Guess, Puzzle, Run, Solution};
+use crate::puzzle::{Answer, Feedback, Guess, Puzzle, Run, Solution, Table};
 
 /// How the addresses of a typed table and of a numbered puzzle begin.
 pub(crate) const LOGS_FRAGMENT: &str = "#logs";
@@ -12,6 +12,8 @@ pub(crate) const PUZZLE_FRAGMENT: &str = "#puzzle";
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Puzzles {
     pub mode: Mode,
+    /// A typed table whose search is still running. Until it ends, `mode` has the answers to the table before.
+    pub unsolved: Option<Table>,
     /// The question that is presented, and how far.
     pub question: usize,
     pub progress: Disclosure,
@@ -43,6 +45,8 @@ pub enum PuzzleMsg {
     Show,
     /// Replaces the text of the typed table.
     Type(String),
+    /// Delivers the result of a search that took several slices.
+    Solved(Box<Solution>),
     /// Adds a server to the guess, or removes it.
     Pick(usize),
     /// Answers the puzzle. `None` shows the answer without a guess.
@@ -69,7 +73,9 @@ impl Puzzles {
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn fragment(&self) -> String {
         match &self.mode {
-            Mode::Own { solution, .. } => format!("{LOGS_FRAGMENT}={}", solution.table.to_link()),
+            Mode::Own { solution, .. } => {
+                format!("{LOGS_FRAGMENT}={}", self.unsolved.as_ref().unwrap_or(&solution.table).to_link())
+            }
             Mode::Practice { number, .. } => format!("{PUZZLE_FRAGMENT}={number}"),
         }
     }

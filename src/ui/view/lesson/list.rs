@@ -40,10 +40,9 @@ fn course_list(index: &Index, learning: &LessonState, send: &Callback<Msg>) -> H
         <div class="lesson-body lesson-list" key="list" tabindex="0">
             <h2 tabindex="-1">{ phrase!("course.lessons").text() }</h2>
             <p>{ phrase!("course.each_lesson").text() }</p>
+            { puzzles::invitation(learning) }
             { review::offers(learning, send) }
             <ol>{ for index.lessons.iter().enumerate().map(|(position, listed)| lesson(position, listed, progress)) }</ol>
-            <h2>{ phrase!("puzzle.title").text() }</h2>
-            { puzzles::invitation(learning) }
             <h2>{ phrase!("course.challenges").text() }</h2>
             <p>{ phrase!("course.solved", n = solved, all = index.challenges.len()).to_string() }</p>
             <ol>{ for index.challenges.iter().map(|listed| challenge(listed, progress)) }</ol>

@@ -17,21 +17,35 @@ pub(crate) const POINTERS: [(&str, &str); 3] =
 /// The numbers of servers that a shared row names, without and with room for a role. More are counted.
 const MAX_NAMED_SERVERS: [usize; 2] = [2, 3];
 
-pub(super) fn draw(line: &LogLine, table: &LogTable, selection: Option<Selection>) -> Html {
+/// What a log puzzle says in a row, in place of a running server's name and states.
+pub(crate) struct RowNotes {
+    pub name: String,
+    pub remark: Html,
+    /// Each entry's classes, and its words for a screen reader.
+    pub entries: Vec<(Classes, String)>,
+}
+
+pub(super) fn draw(
+    line: &LogLine,
+    table: &LogTable,
+    selection: Option<Selection>,
+    notes: Option<&RowNotes>,
+) -> Html {
     let cells = match line.ends_at {
         Some(end) => bar(end, table),
-        None => cells(line, table, selection),
+        None => cells(line, table, selection, notes),
     };
     html! {
         <tr key={line.servers[0].0} class={classes!(line.leads.then_some("leads"), line.is_down.then_some("down"))}>
-            { head(line, table) }
+            { head(line, table, notes) }
             { cells }
         </tr>
     }
 }
 
-fn head(line: &LogLine, table: &LogTable) -> Html {
-    let names: Vec<String> = line.servers.iter().map(ServerId::to_string).collect();
+fn head(line: &LogLine, table: &LogTable, notes: Option<&RowNotes>) -> Html {
+    let name = |id: &ServerId| notes.map_or_else(|| id.to_string(), |notes| notes.name.clone());
+    let names: Vec<String> = line.servers.iter().map(name).collect();
     let name = match names.len() {
         n if n <= MAX_NAMED_SERVERS[usize::from(table.has_roles)] => names.join(" "),
         n if table.has_roles => phrase!("count.servers", n = n).to_string(),
@@ -55,16 +69,17 @@ fn head(line: &LogLine, table: &LogTable) -> Html {
 }
 
 /// Draws the entries, and after them the receipt or the sign of a conflict.
-fn cells(line: &LogLine, table: &LogTable, selection: Option<Selection>) -> Html {
+fn cells(line: &LogLine, table: &LogTable, selection: Option<Selection>, notes: Option<&RowNotes>) -> Html {
     let count = |cell: LogCell| line.cells.iter().filter(|it| **it == cell).count();
     let (compacted, missing) = (count(LogCell::InSnapshot), count(LogCell::Missing));
     let end = line.cells.len() - missing;
-    let entries = (compacted..end).map(|at| entry(line, at, table, selection));
+    let entries = (compacted..end).map(|at| entry(line, at, table, selection, notes));
     let rest = table.columns[end..].iter().map(|column| Some(*column)).chain([None]).enumerate();
     let after = |(nth, column): (usize, Option<Column>)| {
         let last = table.columns.last().map_or(Index(0), |column| column.index);
         let index = column.map_or(last.next(), |column| column.index);
-        let sign = (nth == 0).then(|| sign(line, table.has_terms));
+        let remark = notes.filter(|_| column.is_none()).map(|notes| notes.remark.clone());
+        let sign = remark.or_else(|| (nth == 0).then(|| sign(line, table.has_terms)));
         // An empty log has its commitIndex before the first column.
         html! { <td class="after">{ for sign }{ pointers(line.pointers, index, index, index.0 == 1) }</td> }
     };
@@ -123,13 +138,23 @@ fn snapshot(line: &LogLine, columns: &[Column]) -> Html {
     }
 }
 
-fn entry(line: &LogLine, at: usize, table: &LogTable, selection: Option<Selection>) -> Html {
+fn entry(
+    line: &LogLine,
+    at: usize,
+    table: &LogTable,
+    selection: Option<Selection>,
+    notes: Option<&RowNotes>,
+) -> Html {
     let (server, column) = (line.servers[0], table.columns[at]);
     let LogCell::Entry { term, label, key, status, is_unsynced } = &line.cells[at] else {
         return Html::default();
     };
     let conflicts = line.conflict.is_some_and(|from| from <= column.index);
-    let name = AttrValue::from(describe_entry(&line.cells[at], column, conflicts));
+    let (pattern, name) = match notes.and_then(|notes| notes.entries.get(at)) {
+        Some(noted) => noted.clone(),
+        None => (status.name().into(), describe_entry(&line.cells[at], column, conflicts)),
+    };
+    let name = AttrValue::from(name);
     let label = match label {
         Label::Crown if column.has_label => Some(crown()),
         Label::Words(words) if column.has_label => Some(html! { <span>{ words }</span> }),
@@ -138,7 +163,7 @@ fn entry(line: &LogLine, at: usize, table: &LogTable, selection: Option<Selectio
     let class = classes!(
         "entry",
         hue(*term),
-        status.name(),
+        pattern,
         is_unsynced.then_some("unsynced"),
         (column.count > 1).then_some("folded"),
         (selection == Some(Selection::Entry(server, column.index))).then_some("chosen-entry"),
@@ -147,17 +172,12 @@ fn entry(line: &LogLine, at: usize, table: &LogTable, selection: Option<Selectio
         <td key={column.index.0} data-entry={format!("{server}:{}", column.index)} data-term={term.to_string()}
             data-status={if conflicts { "conflict" } else { status.name() }} data-about={key.clone()}
             data-fold={(column.count > 1).then(|| column.index.to_string())} aria-label={name.clone()} title={name}>
-            { square(class, html! {
-                <>if table.has_terms || label.is_none() { <b class="entry-term">{ term.to_string() }</b> }{ for label }</>
-            }) }
+            <div {class}><span>
+                if table.has_terms || label.is_none() { <b class="entry-term">{ term.to_string() }</b> }{ for label }
+            </span></div>
             { pointers(line.pointers, column.first(), column.index, column.first().0 == 1) }
         </td>
     }
-}
-
-/// Draws the box of an entry.
-pub(crate) fn square(class: Classes, content: Html) -> Html {
-    html! { <div {class}><span>{ content }</span></div> }
 }
 
 /// Describes an entry for a screen reader: `index 4, term 3, z = 9, copied, not saved`.

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::{Props, table};
-use crate::puzzle::{Answer, Guess, Puzzle, Question, Run, name};
+use crate::puzzle::{Answer, Guess, Puzzle, Question, Run, Table};
 use crate::raft::Term;
 use crate::recording::link::locks::Lock;
 use crate::ui::base::direction::Direction;
@@ -16,14 +16,14 @@ use crate::ui::view::button::{button, send_on_click};
 use crate::words::language::phrase;
 
 /// Draws a card for each answer. Only the verdicts are announced, because they change with each keystroke.
-pub(super) fn all_answers(answers: &[Answer], send: &Callback<Msg>) -> Html {
+pub(super) fn all_answers(table: &Table, answers: &[Answer], send: &Callback<Msg>) -> Html {
     let card = |(answer, question): (&Answer, Question)| {
         html! {
             <section>
                 <h3>{ if question == Question::Happen { question.text() } else { &answer.verdict } }</h3>
                 <div data-quiet="">
                     { reasons(answer) }
-                    <p class="row">{ runs(answer, question == Question::Happen, send) }</p>
+                    <p class="row">{ runs(table, answer, question == Question::Happen, send) }</p>
                     if question == Question::Safe { <p class="quiet">{ phrase!("puzzle.not_committed").text() }</p> }
                 </div>
             </section>
@@ -56,7 +56,7 @@ pub(super) fn one_question(props: &Props, answer: Option<&Answer>) -> Html {
                 <h3>{ &answer.verdict }</h3>
                 { reasons(answer) }
                 <p class="row">
-                    { runs(answer, true, send) }
+                    { runs(&puzzles.solution().table, answer, true, send) }
                     if puzzles.question + 1 < answers.len() && (puzzles.progress == Disclosure::Played || answer.runs.is_empty()) {
                         { button("btn", phrase!("puzzle.onward").text(), Msg::Page(Direction::Onward), send) }
                     }
@@ -74,9 +74,9 @@ pub(super) fn one_question(props: &Props, answer: Option<&Answer>) -> Html {
                     <h3>{ judgement.map_or(&answer.verdict, |(_, text)| text) }</h3>
                     if judgement.is_some() { <p><b>{ &answer.verdict }</b></p> }
                     { reasons(answer) }
-                    if let Some((caption, log)) = &answer.outcome { <p class="quiet">{ caption }</p>{ table::single(log) } }
+                    if let Some((caption, log)) = &answer.outcome { <p class="quiet">{ caption.to_string() }</p>{ table::view(&Table::of(vec![log.clone()]), None, None) } }
                     <p class="row">
-                        { runs(answer, is_wrong, send) }
+                        { runs(&puzzle.solution.table, answer, is_wrong, send) }
                         if is_wrong {
                             { link("btn", phrase!("puzzle.another").text(), later(*number, Question::ALL.len())) }
                         } else {
@@ -102,7 +102,7 @@ fn choices(puzzle: &Puzzle, picked: &[usize], send: &Callback<Msg>) -> Html {
         |class, text: &str, guess| button(class, text, Msg::Puzzle(PuzzleMsg::Answer(Some(guess))), send);
     let pick = |server: usize| {
         let onclick = send_on_click(Msg::Puzzle(PuzzleMsg::Pick(server)), send);
-        html! { <button class="btn" aria-pressed={picked.contains(&server).to_string()} {onclick}>{ name(server) }</button> }
+        html! { <button class="btn" aria-pressed={picked.contains(&server).to_string()} {onclick}>{ puzzle.solution.table.name(server) }</button> }
     };
     let table = &puzzle.solution.table;
     let (hint, buttons): (_, Vec<Html>) = match puzzle.question {
@@ -134,18 +134,18 @@ fn reasons(answer: &Answer) -> Html {
     };
     html! {
         <>
-            <>{ for answer.text.iter().map(|text| html! { <p>{ text }</p> }) }</>
+            <>{ for answer.text.iter().map(|text| html! { <p>{ text.to_string() }</p> }) }</>
             if !answer.history.is_empty() { <ol class="reigns">{ for answer.history.iter().map(line) }</ol> }
         </>
     }
 }
 
 /// Draws a button for each run. With `is_next`, the first is the thing to do.
-fn runs(answer: &Answer, is_next: bool, send: &Callback<Msg>) -> Html {
+fn runs(table: &Table, answer: &Answer, is_next: bool, send: &Callback<Msg>) -> Html {
     let run = |(nth, (label, run)): (usize, &(String, Run))| {
         let onclick = send_on_click(Msg::Puzzle(PuzzleMsg::Watch(*run)), send);
         let title = if let Run::Election(server) = run {
-            Some(phrase!("puzzle.watch.try", s = name(*server)).to_string())
+            Some(phrase!("puzzle.watch.try", s = table.name(*server)).to_string())
         } else {
             None
         };

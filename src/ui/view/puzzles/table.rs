@@ -1,74 +1,79 @@
-//! A puzzle's logs, in the squares and styles of the page's log. Their patterns mean safe or not, in either wording.
+//! A puzzle's logs in the page's log drawing. Its patterns mean safe or not, in either wording.
 
 use yew::prelude::*;
 
-use crate::puzzle::{Answer, Fate, Log, Safety, Table, name};
-use crate::raft::Term;
-use crate::ui::base::term::hue;
-use crate::ui::view::logs::row::square;
+use crate::puzzle::{Answer, Fate, Log, Safety, Table};
+use crate::raft::{Index, ServerId, Term};
+use crate::story::log::{Column, Label, LogCell, LogGroup, LogLine, LogTable};
+use crate::story::saved::Status;
+use crate::ui::view::logs::{self, row::RowNotes};
 use crate::words::language::phrase;
 
 /// Draws the logs with an answer's marks. Without `safety`, no entry is judged.
 pub(super) fn view(table: &Table, answer: Option<&Answer>, safety: Option<&Safety>) -> Html {
-    let marked = answer.and_then(|answer| answer.marked.as_deref());
-    let row = |(server, log): (usize, &Log)| {
-        let remark = answer.and_then(|answer| answer.remarks.get(server));
-        let text = match remark {
-            Some(remark) => remark.text.as_str(),
-            None if table.unknown.contains(&server) => phrase!("puzzle.remark.unknown").text(),
-            None if table.down.contains(&server) => phrase!("puzzle.remark.down").text(),
-            None => "",
+    let notes = |(server, log): (usize, &Log)| {
+        let remark = match answer.and_then(|answer| answer.remarks.get(server)) {
+            Some((text, is_stressed)) => {
+                html! { <span class={is_stressed.then_some("stressed")}>{ text.to_string() }</span> }
+            }
+            None if table.unknown.contains(&server) => phrase!("puzzle.remark.unknown").text().into(),
+            None if table.down.contains(&server) => phrase!("puzzle.remark.down").text().into(),
+            None => Html::default(),
         };
-        html! {
-            <tr>
-                <th scope="row"><b>{ name(server) }</b></th>
-                <>{ for (1..=table.width()).map(|index| cell(log.get(..index), marked, safety)) }</>
-                <td class={classes!("said", remark.is_some_and(|it| it.is_stressed).then_some("stressed"))}>{ text }</td>
-            </tr>
-        }
+        let marked = answer.and_then(|answer| answer.marked.as_deref());
+        let entries = (1..=log.len()).map(|index| describe_entry(&log[..index], marked, safety)).collect();
+        RowNotes { name: table.name(server), remark, entries }
     };
+    let notes: Vec<RowNotes> = table.logs.iter().enumerate().map(notes).collect();
     html! {
         <div class="log">
             <div class="puzzle-rows" tabindex="0" role="group" aria-label={phrase!("log.title").text()}>
-                <table>
-                    <thead><tr>
-                        <th scope="col"><small>{ phrase!("log.index").text() }</small></th>
-                        <>{ for (1..=table.width()).map(|index| html! { <th scope="col"><small>{ index }</small></th> }) }</>
-                        <td></td>
-                    </tr></thead>
-                    <tbody>{ for table.logs.iter().enumerate().map(row) }</tbody>
-                </table>
+                { logs::draw_table(&lay_out(table), (0, 0.0), None, &notes) }
             </div>
             { for safety.map(legend) }
         </div>
     }
 }
 
-/// Draws one log that isn't judged.
-pub(super) fn single(log: &[usize]) -> Html {
-    html! { <div class="log"><div class="puzzle-rows"><table><tbody><tr>{ for (1..=log.len()).map(|index| cell(log.get(..index), None, None)) }</tr></tbody></table></div></div> }
+/// Gives each index a column of its own. The stylesheet sets their widths.
+fn lay_out(table: &Table) -> LogTable {
+    let column = |index| Column { index: Index(index), count: 1, letters: 0, has_label: false };
+    let entry = |term: &usize| LogCell::Entry {
+        term: Term(*term as u64),
+        label: Label::Blank,
+        key: None,
+        status: Status::Stored,
+        is_unsynced: false,
+    };
+    let line = |(log, id): (&Log, u16)| LogLine {
+        servers: vec![ServerId(id)],
+        cells: (0..table.width()).map(|at| log.get(at).map_or(LogCell::Missing, entry)).collect(),
+        ..LogLine::default()
+    };
+    let group =
+        LogGroup { rows: table.logs.iter().zip(1..).map(line).collect(), saved: 0, waiting: String::new() };
+    let columns = (1..=table.width() as u64).map(column).collect();
+    LogTable { columns, hidden: (0, 0), has_roles: true, has_terms: true, groups: vec![group] }
 }
 
-/// Draws the last entry of `entry`; `None` is a place after the end of a log.
-fn cell(entry: Option<&[usize]>, marked: Option<&[usize]>, safety: Option<&Safety>) -> Html {
-    let Some(entry @ [.., term]) = entry else { return html! { <td></td> } };
-    let (fate, is_marked) = (safety.map(|safety| safety.fate_of(entry)), marked == Some(entry));
-    let chosen = is_marked.then_some("chosen-entry");
-    if *term == 0 {
-        return html! { <td>{ square(classes!("entry", "gap", chosen), html! { { phrase!("puzzle.gap").text() } }) }</td> };
-    }
-    let (pattern, meaning) = describe_fate(fate.unwrap_or(Fate::Undecided));
-    let place = phrase!("puzzle.cell", index = entry.len(), term = *term).to_string();
+/// Returns the classes of the entry with which `entry` ends, and its words for a screen reader.
+fn describe_entry(entry: &[usize], marked: Option<&[usize]>, safety: Option<&Safety>) -> (Classes, String) {
+    let (index, term, is_marked) = (entry.len(), entry[entry.len() - 1], marked == Some(entry));
+    let (pattern, meaning) = match safety {
+        _ if term == 0 => ("gap", ""),
+        Some(safety) => describe_fate(safety.fate_of(entry)),
+        None => ("unjudged", ""),
+    };
+    let place =
+        if term == 0 { phrase!("puzzle.gap") } else { phrase!("puzzle.cell", index = index, term = term) };
     let words = [
-        Some(place.as_str()),
-        fate.map(|_| meaning),
-        is_marked.then(|| phrase!("puzzle.cell.marked").text()),
-    ];
-    html! {
-        <td aria-label={words.into_iter().flatten().collect::<Vec<_>>().join(", ")}>
-            { square(classes!("entry", hue(Term(*term as u64)), pattern, chosen), html! { <b class="entry-term">{ *term }</b> }) }
-        </td>
-    }
+        place.to_string().as_str(),
+        meaning,
+        if is_marked { phrase!("puzzle.cell.marked").text() } else { "" },
+    ]
+    .map(String::from);
+    let words: Vec<String> = words.into_iter().filter(|it| !it.is_empty()).collect();
+    (classes!(pattern, is_marked.then_some("chosen-entry")), words.join(", "))
 }
 
 fn legend(safety: &Safety) -> Html {

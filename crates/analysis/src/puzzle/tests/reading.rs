@@ -20,9 +20,16 @@ fn one_table_is_read_in_many_forms() {
         "Ｓ１：１，１，２／Ｓ２：１、３／Ｓ３：－",
         "S1\n1\n1\n2\nS2\n1\n3\nS3",
         "[[1, 1, 2], [1, 3], []]",
+        "[1, 1, 2] [1, 3] []",
+        "S1: 1 1 2; S2: 1 3; S3: -",
+        "```text\nS1 → 1 1 2\nS2 → 1 3\nS3 → -\nindex 1 2 3\n```",
         "Consider these three logs:\n1 1 2 _\n1 3\n[]",
     ] {
-        assert_eq!(Table::read(text).map(|it| it.to_link()), Ok("1,1,2/1,3/-".into()), "{text}");
+        assert_eq!(
+            Table::read(text).map(|it| it.logs),
+            Ok(vec![vec![1, 1, 2], vec![1, 3], vec![]]),
+            "{text}"
+        );
     }
     assert_eq!(Table::read("S1|1||2\nS2 (down): 1\nS3||1\n?").unwrap().to_link(), "1,_,2/1,down/_,1/?");
 }
@@ -43,7 +50,9 @@ fn guesses_are_noted() {
     check("index 1 2 3 / 1 2 / 1", "1,2/1", "");
     check("S1 1 2 3 / S2 1", "1,2,3/1", "");
     check("index 10 11 / 3 / 3 4", "3/3,4", "index 10 is entry 1");
-    check("S0: 1 / S1: 1", "1/1", "“S0” is S1 and “S1” is S2");
+    check("S0: 1 / S1 (leader): 1", "S0:1/S1:1", "");
+    check("leader for term 8 1 / (a) 1 / Server 2 (down): 1", "leader:1/a:1/Server,2:1,down", "");
+    check("log: 1 / log: 1", "1/1", "same label");
     check("1 1 2", "1,1,2/?/?", "two neighbours");
 }
 
@@ -55,6 +64,7 @@ fn errors_name_the_cause() {
         ("1 / abc", "S2: “abc” isn't a term"),
         ("1:1 2:1 3:2", "“2:1” isn't a term"),
         ("0 1 1 / 1", "S1: terms begin at 1"),
+        ("a: (1,1) (2,1) / b: (1,1)", "(a): these entries look like pairs"),
         ("1 21", "“21” is too high"),
         ("1*99999999999999999999999", "at most 16 entries"),
         ("1/1/1/1/1/1/1/1", "These are 8 logs"),
@@ -79,8 +89,8 @@ fn random_text_is_refused_or_has_a_link_that_reads_back() {
         let Ok(table) = Table::read(&text) else { continue };
         let again = Table::read(&table.to_link()).unwrap();
         assert_eq!(
-            (&again.logs, &again.down, &again.unknown),
-            (&table.logs, &table.down, &table.unknown),
+            (&again.logs, &again.down, &again.unknown, &again.labels),
+            (&table.logs, &table.down, &table.unknown, &table.labels),
             "{text:?}"
         );
         assert!(!Solution::of(table).answers().is_empty());

@@ -66,9 +66,9 @@ fn compare(servers: usize, terms: usize, max_length: usize) -> usize {
         tables.retain(|table| past::find_flaw(table).is_none());
     }
     assert!(levels[terms].iter().all(|logs| past::find_flaw(logs).is_none()));
-    let happens_in_time = |table: &Table| match past::search(table) {
+    let happens_in_time = |table: &Table| match finish(past::search(table, past::MAX_LATER_TERMS)) {
         Past::Possible(history) => history.iter().all(|reign| reign.term <= terms),
-        Past::Impossible(_) => false,
+        Past::Flawed(_) | Past::NoVotes(..) => false,
         Past::Unknown => panic!("{table:?}"),
     };
     let without_one: BTreeSet<World> = levels[terms]
@@ -84,7 +84,7 @@ fn compare(servers: usize, terms: usize, max_length: usize) -> usize {
     }
     let mut known = BTreeMap::new();
     for logs in &levels[terms - 2] {
-        let safety = future::search(logs);
+        let safety = finish(future::search(logs));
         assert_eq!(
             (safety.safe, safety.undecided),
             (kept(logs, terms - 1, terms, max_length, &mut known), None),
