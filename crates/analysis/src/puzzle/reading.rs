@@ -180,7 +180,7 @@ fn split_rows(text: &str) -> Result<Vec<Row>, Phrase> {
     }
     let is_title = |row: &Row| {
         words(&row.label).count() >= MIN_TITLE_WORDS
-            || has_heading_label(row)
+            || is_heading_label(&row.label)
             || is_among(&row.label, &["log", "logs"])
     };
     let titles = rows.iter().take_while(|row| is_bare(row) && is_title(row)).count();
@@ -264,13 +264,15 @@ impl Row {
 
 /// Removes a row of indexes above or below the logs, and returns the notes about it.
 fn skip_heading(rows: &mut Vec<Row>) -> Vec<Phrase> {
-    if rows.last().is_some_and(|row| has_heading_label(row) && counts_up(&row.numbers().unwrap_or_default()))
+    if rows
+        .last()
+        .is_some_and(|row| is_heading_label(&row.label) && counts_up(&row.numbers().unwrap_or_default()))
     {
         rows.rotate_right(1);
     }
     let [first, others @ ..] = &mut rows[..] else { return Vec::new() };
     let indexes = first.numbers().unwrap_or_default();
-    let is_labelled = has_heading_label(first) && (counts_up(&indexes) || indexes == [1]);
+    let is_labelled = is_heading_label(&first.label) && (counts_up(&indexes) || indexes == [1]);
     if others.is_empty() || !(is_labelled || first.label.is_empty() && counts_up(&indexes)) {
         return Vec::new();
     }
@@ -298,9 +300,9 @@ fn skip_heading(rows: &mut Vec<Row>) -> Vec<Phrase> {
     (!is_labelled).then(|| phrase!("puzzle.read.heading")).into_iter().chain(renumbered).collect()
 }
 
-fn has_heading_label(row: &Row) -> bool {
-    let mut parts = row.label.split([' ', '\\', '_']);
-    parts.any(|it| is_among(it, &INDEX_WORDS)) || is_among(&row.label, &COLUMN_WORDS)
+fn is_heading_label(label: &str) -> bool {
+    let mut parts = label.split([' ', '\\', '_']);
+    parts.any(|it| is_among(it, &INDEX_WORDS)) || is_among(label, &COLUMN_WORDS)
 }
 
 /// Returns a short label for each row, of letters and digits only, or none if they are S1, S2 and so on. Returns `None` if
@@ -316,7 +318,7 @@ fn choose_labels(rows: &[Row]) -> Option<Vec<String>> {
         let short = if whole.chars().count() > MAX_LABEL_LETTERS { words[0] } else { &whole };
         let short: String = short.chars().take(MAX_LABEL_LETTERS).collect();
         let is_plain =
-            short.is_empty() || short.eq_ignore_ascii_case(&name(server)) || has_heading_label(row);
+            short.is_empty() || short.eq_ignore_ascii_case(&name(server)) || is_heading_label(&short);
         if is_plain { name(server) } else { short }
     };
     let labels: Vec<String> = rows.iter().enumerate().map(shorten).collect();
