@@ -1,4 +1,4 @@
-//! `raftarium judge PATH…`: names the first broken rule in each message log of another Raft.
+//! `raftarium judge PATH…`: names the first broken rule in each message log of another Raft, and gives hints.
 
 mod report;
 
@@ -13,7 +13,7 @@ use rayon::prelude::*;
 
 use super::file;
 use super::output::Output;
-use crate::foreign::{Corrections, Rule, Run, Verdict};
+use crate::foreign::{Corrections, Rule, Run, Symptom, Verdict};
 use crate::script::error::escaped;
 
 const MAX_LOG_BYTES: usize = 200 << 20;
@@ -42,6 +42,8 @@ struct Outcome {
     name: String,
     verdict: Verdict,
     rule: Option<Rule>,
+    symptoms: Vec<Symptom>,
+    is_silent: bool,
     text: String,
 }
 
@@ -122,6 +124,8 @@ fn judge_file(path: &Path, error: Option<String>, corrections: &Corrections, is_
     Outcome {
         verdict: run.as_ref().map_or(Verdict::Unread, Run::verdict),
         rule: run.as_ref().ok().and_then(|run| Some(run.fault.as_ref()?.rule)),
+        symptoms: run.iter().flat_map(|run| &run.hints).map(|hint| hint.symptom).collect(),
+        is_silent: run.as_ref().is_ok_and(Run::is_silent),
         text: match (&run, is_json) {
             (_, true) => report::to_json(&path.display().to_string(), &run).to_string(),
             (Ok(run), false) => report::describe(&name, run),
@@ -131,30 +135,58 @@ fn judge_file(path: &Path, error: Option<String>, corrections: &Corrections, is_
     }
 }
 
-/// Groups the runs by their first broken rule, the most frequent first.
+/// Groups the runs by their first broken rule and by their hints, the most frequent first.
 fn summarize(outcomes: &[Outcome]) -> String {
     let mut groups: BTreeMap<_, Vec<&str>> = BTreeMap::new();
     for outcome in outcomes {
-        groups.entry((outcome.verdict, outcome.rule)).or_default().push(&outcome.name);
+        groups.entry((outcome.verdict, outcome.rule, outcome.is_silent)).or_default().push(&outcome.name);
     }
     let mut groups: Vec<_> = groups.into_iter().collect();
-    groups.sort_by_key(|((verdict, _), names)| (*verdict, std::cmp::Reverse(names.len())));
+    groups.sort_by_key(|((verdict, ..), names)| (*verdict, std::cmp::Reverse(names.len())));
     let mut lines = Vec::new();
     if outcomes.len() > 1 {
         lines.push(format!("\n{} runs:", outcomes.len()));
-        for ((verdict, rule), names) in &groups {
-            let title = rule.map_or(report::title(*verdict), |rule| rule.info().id);
-            let more = if names.len() > MAX_LISTED_FILES { ", …" } else { "" };
-            let listed = format!("{}{more}", names[..names.len().min(MAX_LISTED_FILES)].join(", "));
-            let listed = if *verdict == Verdict::Clean { "" } else { &listed };
-            lines.push(format!("{:6}  {title:24} {listed}", names.len()).trim_end().to_owned());
+        for ((verdict, rule, is_silent), names) in &groups {
+            let title = if *is_silent { report::SILENT } else { report::title(*verdict) };
+            lines.push(summarize_group(
+                rule.map_or(title, |rule| rule.info().id),
+                names,
+                *verdict != Verdict::Clean,
+            ));
         }
+        lines.extend(summarize_hints(outcomes));
     }
     if outcomes.iter().any(|outcome| outcome.verdict == Verdict::Clean) {
         lines.push("\nMessages don't show every mistake, and another run may take another path.".into());
     }
     if let Some(outcome) = outcomes.iter().find(|outcome| outcome.rule.is_some() && outcome.name != "-") {
         lines.push(format!("\nTo watch a fault happen: raftarium open {}", outcome.name));
+    } else if let Some(outcome) =
+        outcomes.iter().find(|outcome| !outcome.symptoms.is_empty() && outcome.name != "-")
+    {
+        lines.push(format!("\nTo see a hint's messages: raftarium open {}", outcome.name));
     }
     lines.join("\n")
+}
+
+fn summarize_group(title: &str, names: &[&str], is_listed: bool) -> String {
+    let more = if names.len() > MAX_LISTED_FILES { ", …" } else { "" };
+    let listed = format!("{}{more}", names[..names.len().min(MAX_LISTED_FILES)].join(", "));
+    format!("{:6}  {title:24} {}", names.len(), if is_listed { &listed } else { "" }).trim_end().to_owned()
+}
+
+/// Returns a heading and a line for each symptom; empty if no run has a hint.
+fn summarize_hints(outcomes: &[Outcome]) -> Vec<String> {
+    let mut groups: BTreeMap<Symptom, Vec<&str>> = BTreeMap::new();
+    for outcome in outcomes {
+        outcome.symptoms.iter().for_each(|symptom| groups.entry(*symptom).or_default().push(&outcome.name));
+    }
+    let mut groups: Vec<_> = groups.into_iter().collect();
+    groups.sort_by_key(|(_, names)| std::cmp::Reverse(names.len()));
+    let hinted = outcomes.iter().filter(|outcome| !outcome.symptoms.is_empty()).count();
+    let heading = (hinted > 0).then(|| format!("\nHints, in {hinted} of them:"));
+    heading
+        .into_iter()
+        .chain(groups.iter().map(|(symptom, names)| summarize_group(symptom.info().id, names, true)))
+        .collect()
 }

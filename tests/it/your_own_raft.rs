@@ -55,10 +55,7 @@ fn a_folder_is_summarized_and_the_worst_verdict_decides_the_status() {
     );
     add("b.jsonl", &ELECTION.replace("Granted", "Yes"));
     let (printed, status) = run(&["judge"], folder);
-    assert!(
-        printed.contains("--name RequestVoteReply.voteGranted=YourField") && status == Some(2),
-        "{printed}"
-    );
+    assert!(printed.contains("--name RequestVoteReply.voteGranted=Yes") && status == Some(2), "{printed}");
     assert_eq!(
         run(&["judge", "--name", "RequestVoteReply.voteGranted=Yes"], &folder.join("b.jsonl")).1,
         Some(0)
@@ -75,6 +72,31 @@ fn a_folder_is_summarized_and_the_worst_verdict_decides_the_status() {
         ["clean", "partly-read", "broken", "broken"]
     );
     assert_eq!((&objects[2]["rule"], &objects[2]["evidence"][0]["line"]), (&"two-votes".into(), &4.into()));
+}
+
+#[test]
+fn hints_are_printed_and_grouped_and_leave_the_status_alone() {
+    const STALL: &str = r#"{"at":40,"seq":5,"event":"send","id":2,"from":"0","to":"2","rpc":"RequestVote","body":{"Term":1,"LastIndex":-1,"LastTerm":-1}}
+{"at":50,"seq":6,"event":"receive","id":2}
+{"at":1000050,"seq":7,"event":"end","outcome":"failed"}
+"#;
+    let folder = tempfile::tempdir().unwrap();
+    for name in ["a.jsonl", "b.jsonl"] {
+        fs::write(folder.path().join(name), format!("{ELECTION}{STALL}")).unwrap();
+    }
+    let (printed, status) = run(&["judge"], folder.path());
+    let hint = "  The test failed.
+  Hint: handler-stuck on line 6, at 0.000 s
+    Server 2 receives RequestVote from server 0, and answers nothing in the 1.000 s that follow, with 1 request waiting.
+      line 5: server 0 sends RequestVote to server 2
+        request {Term: 1, LastIndex: -1, LastTerm: -1}
+";
+    let summary = "Hints, in 2 of them:\n     2  handler-stuck            a.jsonl, b.jsonl\n";
+    assert!(printed.contains(hint) && printed.contains(summary) && status == Some(0), "{printed}");
+    let (printed, _) = run(&["judge", "--json"], &folder.path().join("a.jsonl"));
+    let hint = &serde_json::from_str::<serde_json::Value>(&printed).unwrap()["hints"][0];
+    let fields = serde_json::json!([hint["id"], hint["line"], hint["server"], hint["evidence"][2]["text"]]);
+    assert_eq!(fields, serde_json::json!(["handler-stuck", 6, "2", "the test fails"]));
 }
 
 #[test]

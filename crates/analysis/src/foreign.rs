@@ -1,17 +1,19 @@
 //! Judges the message log of somebody else's Raft: which rule of the paper do the messages prove broken first?
 //!
 //! `docs/your-own-raft.md` describes the format and the checks. `reader` reads the lines, with `names` and `bodies` for
-//! the author's fields. `counting` converts their indexes, and `judge` infers and checks. Nothing here uses our own
-//! core, so that core can test it.
+//! the author's fields. `counting` converts their indexes, and `judge` infers and checks. `hints` says why a run may
+//! have stalled. Nothing here uses our own core, so that core can test it.
 
 mod bodies;
 mod counting;
 mod entries;
 mod evidence;
+mod hints;
 mod json;
 mod judge;
 pub mod log;
 mod names;
+pub mod palette;
 mod progress;
 mod reader;
 mod rules;
@@ -24,6 +26,7 @@ mod tests;
 
 use std::collections::BTreeMap;
 
+pub use hints::{Hint, Symptom};
 pub use judge::Fault;
 pub use names::{Corrections, Matching};
 pub(crate) use progress::Progress;
@@ -51,6 +54,8 @@ pub struct Run {
     pub log: Log,
     /// The first fault; `None` if the messages prove none.
     pub fault: Option<Fault>,
+    /// What looks wrong but proves no fault, the likeliest cause of a red test first.
+    pub hints: Vec<Hint>,
     /// What wasn't read or judged, and why, as parts of a sentence.
     pub limits: Vec<String>,
     counting: Counting,
@@ -98,6 +103,7 @@ impl Run {
         let doubt = log.doubt.or(best.counting.begins_late.then_some("its servers begin with entries"));
         limits.extend(doubt.map(|why| format!("some checks are off, because {why}")));
         Ok(Run {
+            hints: hints::find(&log, &clusters, best.counting),
             log,
             fault: best.fault,
             limits,
@@ -122,6 +128,47 @@ impl Run {
         unread.sort();
         unread.dedup();
         unread
+    }
+
+    /// Returns the corrections that the author could make, each once: the paper's name, and theirs.
+    pub fn suggestions(&self) -> Vec<(String, String)> {
+        let mut suggestions: Vec<_> = self.log.matchings.iter().filter_map(Matching::example).collect();
+        suggestions.sort();
+        suggestions.dedup_by(|one, other| one.0 == other.0);
+        suggestions
+    }
+
+    /// Returns the sentences about fields that are missing, or that the hints only guess.
+    pub fn describe_fields(&self) -> Vec<String> {
+        let matchings = &self.log.matchings;
+        let mut missing: Vec<String> = matchings
+            .iter()
+            .filter(|matching| matching.lacks_log_fields())
+            .flat_map(Matching::unread)
+            .collect();
+        let mut guessed: Vec<String> =
+            matchings.iter().filter_map(|matching| Some(matching.guessed_name()?.into())).collect();
+        for names in [&mut missing, &mut guessed] {
+            names.sort();
+            names.dedup();
+        }
+        let is_guessed =
+            !self.hints.is_empty() && self.log.calls.iter().any(|call| call.likely_answer != call.answer);
+        let sentences = [
+            (!missing.is_empty()).then(|| {
+                format!(
+                    "Your requests have no log fields yet ({}), so the checks that need them are off.",
+                    missing.join(", ")
+                )
+            }),
+            is_guessed.then(|| format!("The hints assume that {} says yes or no.", guessed.join(" or "))),
+        ];
+        sentences.into_iter().flatten().collect()
+    }
+
+    /// Whether servers started, and the whole log has no request.
+    pub fn is_silent(&self) -> bool {
+        self.log.calls.is_empty() && !self.log.servers.is_empty() && self.log.stop.is_none()
     }
 
     pub fn progress(&self) -> Progress {
@@ -157,10 +204,10 @@ impl Trial {
 }
 
 impl Log {
-    /// Returns a server that takes part in a step; `None` for a link.
+    /// Returns a server that takes part in a step; `None` for a link or the end.
     fn server_at(&self, step: StepId) -> Option<ServerId> {
         match self.steps[step].event {
-            Event::Start(id) | Event::Crash(id) => Some(id),
+            Event::Start(id) | Event::Crash(id) | Event::Apply(id, _) => Some(id),
             _ => self.call_at(step).map(|call| call.from),
         }
     }

@@ -2,10 +2,14 @@
 
 use serde_json::{Value, json};
 
-use crate::foreign::{Fault, Matching, Run, Verdict, seconds};
+use crate::foreign::log::{Log, Outcome, StepId};
+use crate::foreign::{Fault, Hint, Matching, Run, Verdict, seconds};
 
 /// The number of lines that show how names were matched.
 const MAX_MATCHINGS: usize = 12;
+
+/// The title of a run without any request.
+pub(super) const SILENT: &str = "nobody sent anything";
 
 pub(super) fn title(verdict: Verdict) -> &'static str {
     match verdict {
@@ -20,6 +24,7 @@ pub(super) fn describe(name: &str, run: &Run) -> String {
     let (verdict, lines) = (run.verdict(), run.log.lines);
     let mut text = match (&run.fault, verdict) {
         (Some(fault), _) => describe_fault(name, run, fault),
+        (None, _) if run.is_silent() => vec![format!("{name}: {SILENT}")],
         (None, Verdict::Unread) => {
             vec![format!("{name}: not read: it has no request of Raft that was understood")]
         }
@@ -29,7 +34,9 @@ pub(super) fn describe(name: &str, run: &Run) -> String {
         (None, _) => vec![format!("{name}: {} in {lines} lines", title(verdict))],
     };
     text.extend(run.limits.iter().map(|limit| format!("  Note: {limit}.")));
-    if let Some((ours, theirs)) = run.log.matchings.iter().find_map(Matching::example) {
+    text.extend(run.describe_fields().iter().map(|sentence| format!("  {sentence}")));
+    let suggestions = run.suggestions();
+    if !suggestions.is_empty() {
         let unread = run.unread();
         let unread = unread[..unread.len().min(MAX_MATCHINGS)].join(", ");
         text.push(format!(
@@ -42,25 +49,46 @@ pub(super) fn describe(name: &str, run: &Run) -> String {
                 .take(MAX_MATCHINGS)
                 .map(|matching| format!("    {}", matching.describe())),
         );
-        text.push(format!("  To correct a name, add an option such as --name {ours}={theirs}"));
+        let options =
+            suggestions.iter().take(MAX_MATCHINGS).map(|(ours, theirs)| format!(" --name {ours}={theirs}"));
+        text.push(format!("  To correct a name, add an option such as{}", options.collect::<String>()));
     }
     if matches!(verdict, Verdict::Clean | Verdict::PartlyRead) {
         text.push(format!("  {}", run.progress().sentences.join(" ")));
     }
+    match run.log.outcome {
+        Some(Outcome::Failed) => text.push("  The test failed.".into()),
+        Some(Outcome::Panic) => text.push("  The program panicked.".into()),
+        Some(Outcome::Passed) if run.fault.is_some() || !run.hints.is_empty() => {
+            text.push("  The test passed.".into())
+        }
+        Some(Outcome::Passed) | None => {}
+    }
+    text.extend(run.hints.iter().flat_map(|hint| describe_hint(&run.log, hint)));
     text.join("\n")
+}
+
+fn describe_evidence(log: &Log, step: StepId) -> String {
+    format!("    line {}: {}", log.steps[step].line, log.describe(step).join("\n      "))
+}
+
+fn describe_hint(log: &Log, hint: &Hint) -> Vec<String> {
+    let (info, step) = (hint.symptom.info(), log.steps[hint.step]);
+    let mut text = vec![format!("  Hint: {} on line {}, at {}", info.id, step.line, seconds(step.at))];
+    text.push(format!("    {}", hint.text));
+    text.extend(
+        hint.evidence.iter().map(|step| format!("  {}", describe_evidence(log, *step).replace('\n', "\n  "))),
+    );
+    text.push(format!("    The paper: {}", info.paper));
+    text.push(format!("    Usual mistakes: {}", info.mistake));
+    text
 }
 
 fn describe_fault(name: &str, run: &Run, fault: &Fault) -> Vec<String> {
     let (rule, step) = (fault.rule.info(), run.log.steps[fault.step]);
     let mut text = vec![format!("{name}: {} on line {}, at {}", rule.id, step.line, seconds(step.at))];
     text.push(format!("  {}", fault.text));
-    for step in &fault.evidence {
-        text.push(format!(
-            "    line {}: {}",
-            run.log.steps[*step].line,
-            run.log.describe(*step).join("\n      ")
-        ));
-    }
+    text.extend(fault.evidence.iter().map(|step| describe_evidence(&run.log, *step)));
     text.extend(fault.assumption.map(|assumption| format!("  Assumption: {assumption}")));
     text.push(format!("  The paper: {}", rule.paper));
     text.push(format!("  Usual mistake: {}", rule.mistake));
@@ -70,9 +98,24 @@ fn describe_fault(name: &str, run: &Run, fault: &Fault) -> Vec<String> {
 pub(super) fn to_json(file: &str, run: &Result<Run, String>) -> Value {
     let run = match run {
         Ok(run) => run,
-        Err(why) => return json!({ "file": file, "verdict": "unread", "error": why }),
+        Err(why) => return json!({ "file": file, "verdict": "unread", "error": why, "hints": [] }),
     };
     let (log, verdict) = (&run.log, run.verdict());
+    let message =
+        |step: &usize| json!({ "line": log.steps[*step].line, "text": log.describe(*step).join("; ") });
+    let hint = |hint: &Hint| {
+        let (info, step) = (hint.symptom.info(), log.steps[hint.step]);
+        json!({
+            "id": info.id,
+            "line": step.line,
+            "at": step.at,
+            "server": log.servers[hint.server],
+            "text": hint.text,
+            "evidence": hint.evidence.iter().map(message).collect::<Vec<_>>(),
+            "paper": info.paper,
+            "mistake": info.mistake,
+        })
+    };
     let mut object = json!({
         "file": file,
         "verdict": match verdict {
@@ -84,14 +127,18 @@ pub(super) fn to_json(file: &str, run: &Result<Run, String>) -> Value {
         "name": log.name,
         "lines": log.lines,
         "unread": run.unread(),
-        "notes": run.limits,
+        "notes": ([run.limits.clone(), run.describe_fields(), Vec::from_iter(run.is_silent().then(|| SILENT.into()))].concat()),
         "matching": log.matchings.iter().map(Matching::describe).collect::<Vec<_>>(),
         "progress": run.progress().sentences,
+        "outcome": log.outcome.map(|outcome| match outcome {
+            Outcome::Passed => "passed",
+            Outcome::Failed => "failed",
+            Outcome::Panic => "panic",
+        }),
+        "hints": run.hints.iter().map(hint).collect::<Vec<_>>(),
     });
     if let Some(fault) = &run.fault {
         let (rule, step) = (fault.rule.info(), log.steps[fault.step]);
-        let message =
-            |step: &usize| json!({ "line": log.steps[*step].line, "text": log.describe(*step).join("; ") });
         let fields = [
             ("rule", json!(rule.id)),
             ("line", json!(step.line)),

@@ -19,6 +19,7 @@ use yew::AppHandle;
 use yew::prelude::*;
 
 use crate::foreign::log::{Index, Log, ServerId, StepId, Term};
+use crate::foreign::palette::Palette;
 use crate::foreign::scene::Scene;
 use crate::foreign::{Corrections, MAX_PAGE_BYTES, Run, seconds};
 use crate::ui::base::term::hue;
@@ -37,7 +38,7 @@ thread_local! {
 /// If the file is too large, or no message log. The message continues a sentence that begins with the file's name.
 pub fn open(name: String, file: Vec<u8>) -> Result<(), String> {
     let run = Run::judge(file, MAX_PAGE_BYTES, &Corrections::default())?;
-    if run.log.calls.is_empty() {
+    if run.log.calls.is_empty() && run.hints.is_empty() {
         return Err("has no messages".into());
     }
     show(name, run);
@@ -103,6 +104,9 @@ struct Viewer {
     body: NodeRef,
     /// The verdict's part that doesn't depend on the step.
     verdict: Html,
+    palette: Palette,
+    /// The step at which the run opened.
+    opening: StepId,
     /// Listens on the window, because the focused button may disappear.
     _keys: Option<EventListener>,
 }
@@ -120,7 +124,8 @@ impl Component for Viewer {
         };
         let _keys = web_sys::window().map(|window| EventListener::new(&window, "keydown", pressed));
         let (dialog, body) = Default::default();
-        Viewer { now: run.opening_step(), pages: 0, timer: None, dialog, body, verdict, _keys }
+        let (palette, opening) = (Palette::of(run), run.opening_step());
+        Viewer { now: opening, pages: 0, timer: None, dialog, body, verdict, palette, opening, _keys }
     }
 
     fn update(&mut self, ctx: &Context<Viewer>, msg: ViewerMsg) -> bool {
@@ -177,15 +182,15 @@ impl Component for Viewer {
                     <div class="log-body" ref={self.body.clone()}>
                         <button class="log-verdict" onclick={link.callback(|_| ViewerMsg::ShowWhy)}>{ why::summary(run) }<u>{ "Why?" }</u></button>
                         <div class="log-stage">
-                            { caption(run, now, &link.callback(|_| ViewerMsg::Step(1))) }
-                            { ring::view(run, &scene, now) }
-                            { logs::view(&run.log, &scene, &link.callback(ViewerMsg::Turn)) }
+                            { caption(run, now, self.opening, &link.callback(ViewerMsg::Seek)) }
+                            { ring::view(run, &scene, &self.palette, now) }
+                            { logs::view(&run.log, &scene, &self.palette, &link.callback(ViewerMsg::Turn)) }
                         </div>
                         { self.verdict.clone() }
                     </div>
                     <footer>
                         { self.transport(ctx) }
-                        { history::view(run, &scene, now, &link.callback(ViewerMsg::Seek)) }
+                        { history::view(run, &scene, &self.palette, now, &link.callback(ViewerMsg::Seek)) }
                         <p class="log-legend">{ history::LEGEND }</p>
                     </footer>
                 </dialog>
@@ -218,6 +223,9 @@ impl Viewer {
                 if let Some(fault) = opening {
                     <button class="btn" onclick={link.callback(move |_| ViewerMsg::Seek(fault))}>{ "Go to the fault" }</button>
                 }
+                if let Some(hint) = run.hints.first().map(|hint| hint.step) {
+                    <button class="btn" onclick={link.callback(move |_| ViewerMsg::Seek(hint))}>{ "Go to the hint" }</button>
+                }
             </div>
         }
     }
@@ -233,15 +241,19 @@ fn message_for_key(event: &KeyboardEvent) -> Option<ViewerMsg> {
     }
 }
 
-/// Says what the latest step did, and whether the fault is this step or the next.
-fn caption(run: &Run, now: StepId, step: &Callback<MouseEvent>) -> Html {
+/// Says what the latest step did, and what it shows of the fault or a hint.
+fn caption(run: &Run, now: StepId, opening: StepId, seek: &Callback<StepId>) -> Html {
     let (told, fault) = (run.log.describe(now), run.fault.as_ref());
+    let ahead =
+        fault.map(|fault| fault.step).filter(|step| *step == now + 1 || now == opening && now < *step);
     html! {
         <div class="log-caption">
             <p role="status">
                 <b>{ &told[0] }</b>
                 if let Some(fault) = fault.filter(|fault| fault.step == now) {
                     <strong>{ format!("This breaks a rule. {}", fault.text) }</strong>
+                } else if let Some(hint) = run.hints.iter().find(|hint| hint.step == now) {
+                    <em>{ format!("Hint: {}", hint.text) }</em>
                 } else if let Some(body) = told[1..].last() {
                     <code>{ body }</code>
                 }
@@ -249,16 +261,16 @@ fn caption(run: &Run, now: StepId, step: &Callback<MouseEvent>) -> Html {
                     <span>{ "A rule is broken already, so the logs may differ from what is drawn." }</span>
                 }
             </p>
-            if fault.is_some_and(|fault| fault.step == now + 1) {
-                <button class="btn primary" onclick={step}>{ "Show the fault" }</button>
+            if let Some(step) = ahead {
+                <button class="btn primary" onclick={seek.reform(move |_| step)}>{ "Show the fault" }</button>
             }
         </div>
     }
 }
 
 /// Returns the colour of a term in the author's numbers, which may be negative.
-fn hue_of(term: Term) -> &'static str {
-    hue(crate::raft::Term(term.rem_euclid(6) as u64))
+fn hue_of(palette: &Palette, term: Term) -> &'static str {
+    hue(crate::raft::Term(palette.hue(term)))
 }
 
 /// Returns the end of a server's name, which fits into its disc.

@@ -11,6 +11,9 @@ use super::names::{Corrections, Matching, Meaning, Part, matches, plain};
 /// The number of different sets of field names that are read. Messages with others are not understood.
 const MAX_LAYOUTS: usize = 1_000;
 
+/// An answer that isn't yet known to be a yes or a no: the call, the answer's hash, and the matching.
+type Code = (CallId, u64, usize);
+
 /// What the names alone say about a request.
 #[derive(Clone, Debug)]
 struct Layout {
@@ -45,8 +48,10 @@ pub(super) struct Bodies {
     parts: BTreeMap<(Part, u64), usize>,
     /// The RPCs that have carried entries, by the hash of their name.
     carriers: Vec<u64>,
-    /// The replies to AppendEntries whose answer is a number or a word: the call, the answer's hash, and the matching.
-    codes: Vec<(CallId, u64, usize)>,
+    /// The replies to AppendEntries whose answer is a number or a word.
+    codes: Vec<Code>,
+    /// The replies whose answer may be in a field with an unknown name.
+    guesses: Vec<Code>,
     /// The hash of the first vote request's [`Marker::Variant`] fields.
     vote_variant: Option<u64>,
     has_vote_variants: bool,
@@ -293,13 +298,17 @@ impl Bodies {
             Some(code @ (Json::Number(_) | Json::Text(_))) if call.rpc == Rpc::Append => {
                 self.codes.push((id, code.hash(), at));
             }
-            _ => _ = matching.require::<()>(Meaning::Answer, None),
+            _ => {
+                matching.require::<()>(Meaning::Answer, None);
+                self.guesses.extend(matching.guessed_answer(body).map(|code| (id, code.hash(), at)));
+            }
         }
     }
 
     /// Settles what only the whole log shows. Returns why some requests weren't understood, if no name says so.
     pub(super) fn finish(&mut self, calls: &mut [Call]) -> Option<&'static str> {
         self.decode_answers(calls);
+        self.guess_answers(calls);
         if self.has_vote_variants {
             calls.iter_mut().filter(|call| call.rpc == Rpc::Vote).for_each(|call| call.rpc = Rpc::Unknown);
             return Some("its vote requests are of several types, and some may be pre-votes");
@@ -308,27 +317,85 @@ impl Bodies {
             .then_some("its messages have too many different fields")
     }
 
-    /// Reads answers that are codes. Every log matches an empty one, so the answer to that is a yes. Any other code is
-    /// a no only if there are just two: among more, a second one may mean "yes, and I had it already".
     fn decode_answers(&mut self, calls: &mut [Call]) {
-        let is_current = |call: &Call| call.reply_term.is_none_or(|term| term <= call.term);
-        let start =
-            self.codes.iter().filter_map(|(id, ..)| calls[*id].position).map(|position| position.index).min();
-        let from_start = self.codes.iter().filter(|(id, ..)| {
-            is_current(&calls[*id])
-                && calls[*id].position.is_some_and(|at| Some(at.index) == start && at.index <= 1)
-        });
-        let mut counts = BTreeMap::new();
-        from_start.for_each(|(_, code, _)| *counts.entry(*code).or_insert(0_usize) += 1);
-        let yes = counts.iter().max_by_key(|(_, count)| **count).map(|(code, _)| *code);
-        let is_flag = |code: &u64| [0, 1].iter().any(|flag| Json::Number(*flag).hash() == *code);
-        let has_two = self.codes.iter().all(|(_, code, _)| is_flag(code));
+        let yes = find_yes(&self.codes, calls);
+        let has_two = has_two_codes(&self.codes);
         for (id, code, matching) in &self.codes {
-            calls[*id].answer = match self.matchings[*matching].require(Meaning::Answer, yes) {
-                Some(yes) if yes == *code => Answer::Yes,
-                Some(_) if has_two || !is_current(&calls[*id]) => Answer::No,
-                _ => Answer::Unknown,
-            };
+            let yes = self.matchings[*matching].require(Meaning::Answer, yes);
+            calls[*id].answer = decode(&calls[*id], *code, yes, has_two);
         }
+    }
+
+    /// Fills in the likely answers. A field that is only guessed counts if the log bears the guess out: the first leader
+    /// got a `true` from a voter, and requests that every log matches mostly got the code for yes, which isn't `false`.
+    fn guess_answers(&self, calls: &mut [Call]) {
+        calls.iter_mut().for_each(|call| call.likely_answer = call.answer);
+        let [no, yes] = [false, true].map(|flag| Json::Bool(flag).hash());
+        let (votes, appends): (Vec<Code>, Vec<Code>) =
+            self.guesses.iter().partition(|(id, ..)| calls[*id].rpc == Rpc::Vote);
+        let winner = calls.iter().find(|call| call.rpc == Rpc::Append).map(|call| (call.from, call.term));
+        let elects =
+            |(id, code, _): &Code| *code == yes && Some((calls[*id].from, calls[*id].term)) == winner;
+        let yeses =
+            [votes.iter().any(elects).then_some(yes), find_yes(&appends, calls).filter(|code| *code != no)];
+        for (codes, yes) in [votes, appends].iter().zip(yeses) {
+            let has_two = has_two_codes(codes);
+            for (id, code, _) in codes {
+                calls[*id].likely_answer = decode(&calls[*id], *code, yes, has_two);
+            }
+        }
+    }
+
+    /// Empties the lists with just a placeholder: one entry of a term that nobody has. The dummy at the start of a log
+    /// looks alike, but never follows an entry of a later term.
+    pub(super) fn drop_placeholders(&self, calls: &mut [Call]) {
+        let is_read = |call: &&Call| matches!(call.rpc, Rpc::Vote | Rpc::Append);
+        let unused =
+            calls.iter().filter(is_read).map(|call| call.term).min().map_or(0, |first| first.min(1) - 1);
+        let lone_term = |call: &Call| {
+            let pieces = call.entries.clone().filter(|pieces| pieces.len() == 1)?;
+            let (_, term) = self.entries.first(pieces.clone())?;
+            (term <= unused && self.entries.count(pieces) == 1).then_some(term)
+        };
+        let misplaced =
+            |call: &Call| lone_term(call).filter(|term| call.position.is_some_and(|at| *term < at.term));
+        if let Some(term) = calls.iter().find_map(misplaced) {
+            calls
+                .iter_mut()
+                .filter(|call| lone_term(call) == Some(term))
+                .for_each(|call| call.entries = Some(0..0));
+        }
+    }
+}
+
+fn is_current(call: &Call) -> bool {
+    call.reply_term.is_none_or(|term| term <= call.term)
+}
+
+/// Returns the code for yes. Every log matches an empty one, so that is the usual answer to such a request.
+fn find_yes(codes: &[Code], calls: &[Call]) -> Option<u64> {
+    let start = codes.iter().filter_map(|(id, ..)| calls[*id].position).map(|position| position.index).min();
+    let from_start = codes.iter().filter(|(id, ..)| {
+        is_current(&calls[*id])
+            && calls[*id].position.is_some_and(|at| Some(at.index) == start && at.index <= 1)
+    });
+    let mut counts = BTreeMap::new();
+    from_start.for_each(|(_, code, _)| *counts.entry(*code).or_insert(0_usize) += 1);
+    counts.iter().max_by_key(|(_, count)| **count).map(|(code, _)| *code)
+}
+
+fn has_two_codes(codes: &[Code]) -> bool {
+    let flags =
+        [Json::Number(0), Json::Number(1), Json::Bool(false), Json::Bool(true)].map(|flag| flag.hash());
+    codes.iter().all(|(_, code, _)| flags.contains(code))
+}
+
+/// Reads an answer that is a code. Another one than `yes` is a no only if there are just two: among more, a second one
+/// may mean "yes, and I had it already".
+fn decode(call: &Call, code: u64, yes: Option<u64>, has_two: bool) -> Answer {
+    match yes {
+        Some(yes) if yes == code => Answer::Yes,
+        Some(_) if has_two || !is_current(call) => Answer::No,
+        _ => Answer::Unknown,
     }
 }

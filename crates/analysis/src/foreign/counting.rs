@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use super::entries::{Entries, Piece, Slot};
+use super::entries::{Entries, Entry, Piece, Slot};
 use super::log::{Call, Index, Log, Position, Rpc, Term};
 use super::spans::Span;
 
@@ -88,8 +88,12 @@ impl Append<'_> {
 
     /// Returns the term of one of the new entries.
     pub(super) fn term_at(&self, index: Index) -> Option<Term> {
+        self.entry_at(index).map(|entry| entry.term)
+    }
+
+    pub(super) fn entry_at(&self, index: Index) -> Option<Entry> {
         let piece = self.pieces.get(self.pieces.partition_point(|piece| piece.last < index))?;
-        (piece.first <= index).then(|| self.entries.get(index + piece.value).term)
+        (piece.first <= index).then(|| self.entries.get(index + piece.value))
     }
 }
 

@@ -71,6 +71,11 @@ impl Entries {
         self.items.entries.len() as i64
     }
 
+    /// Whether no request has carried an entry.
+    pub(super) fn is_empty(&self) -> bool {
+        self.pieces.is_empty()
+    }
+
     pub(super) fn push_item(&mut self, entry: Entry) {
         self.items.push(entry);
     }

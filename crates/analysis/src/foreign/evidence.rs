@@ -1,7 +1,7 @@
 //! Describes a line of a log in the author's own names and numbers.
 
 use super::json::Json;
-use super::log::{Event, Log, StepId};
+use super::log::{Event, Log, Outcome, StepId};
 use super::shorten;
 
 const MAX_BODY_CHARACTERS: usize = 300;
@@ -21,6 +21,11 @@ impl Log {
         super::printable(self.json_at(step).get("rpc").text().unwrap_or_default())
     }
 
+    /// Returns the command of an `apply` step, as it is written.
+    pub(super) fn command_at(&self, step: StepId) -> String {
+        super::printable(&self.json_at(step).get("command").to_string())
+    }
+
     /// Describes a step: who does what, and then the request and the reply that it is about.
     pub fn describe(&self, step: StepId) -> Vec<String> {
         let name = |id| self.server_name(id);
@@ -36,6 +41,19 @@ impl Log {
                         if is_up { "up" } else { "down" }
                     )
                 }
+                Event::Apply(id, apply) => {
+                    let apply = self.applies[apply];
+                    let what = if apply.is_snapshot { "a snapshot up to index" } else { "index" };
+                    let deed = format!("{} applies {what} {}", name(id), apply.index);
+                    let command = apply.command.map(|_| format!("command {}", self.command_at(step)));
+                    return [deed].into_iter().chain(command).collect();
+                }
+                Event::End => match self.outcome {
+                    Some(Outcome::Passed) => "the test passes".into(),
+                    Some(Outcome::Failed) => "the test fails".into(),
+                    Some(Outcome::Panic) => "the program panics".into(),
+                    None => "the run ends".into(),
+                },
                 Event::Send(_) | Event::Receive(_) | Event::Reply(_) | Event::Return(_) | Event::Lost(_) => {
                     String::new()
                 }

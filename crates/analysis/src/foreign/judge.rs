@@ -157,7 +157,7 @@ impl<'a> Judge<'a> {
             Event::Receive(id) => self.on_receive(id, &calls[id]),
             Event::Reply(id) => self.on_reply(id, &calls[id]),
             Event::Return(id) => self.on_return(&calls[id]),
-            Event::Link { .. } | Event::Lost(_) => {}
+            Event::Link { .. } | Event::Lost(_) | Event::Apply(..) | Event::End => {}
         }
     }
 

@@ -25,6 +25,13 @@ pub struct Log {
     pub servers: Vec<String>,
     pub calls: Vec<Call>,
     pub steps: Vec<Step>,
+    pub(super) applies: Vec<Apply>,
+    /// Whether the `run` line says that applies are recorded; `None` if it says neither.
+    pub(super) records_applies: Option<bool>,
+    /// How the test ended; `None` if the log doesn't say.
+    pub outcome: Option<Outcome>,
+    /// The time of the latest line of any kind, in microseconds.
+    pub last_at: u64,
     pub(super) entries: Entries,
     /// The number of lines that were read, with other output.
     pub lines: usize,
@@ -54,12 +61,35 @@ pub struct Step {
 pub enum Event {
     Start(ServerId),
     Crash(ServerId),
-    Link { from: ServerId, to: ServerId, is_up: bool },
+    Link {
+        from: ServerId,
+        to: ServerId,
+        is_up: bool,
+    },
     Send(CallId),
     Receive(CallId),
     Reply(CallId),
     Return(CallId),
     Lost(CallId),
+    /// The server, and an index into `Log::applies`.
+    Apply(ServerId, usize),
+    End,
+}
+
+/// What a server hands to its state machine.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Apply {
+    pub index: Index,
+    /// The command's hash; `None` if the line has no command.
+    pub command: Option<u64>,
+    pub is_snapshot: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Outcome {
+    Passed,
+    Failed,
+    Panic,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -105,6 +135,8 @@ pub struct Call {
     pub entries: Option<Range<usize>>,
     pub commit: Option<Index>,
     pub answer: Answer,
+    /// The answer, also if it is in a field whose name doesn't say so. Only hints rely on it.
+    pub likely_answer: Answer,
     pub reply_term: Option<Term>,
     /// An index in the reply that may say how far the follower's log matches.
     pub reply_index: Option<Index>,
@@ -122,13 +154,18 @@ impl Log {
         if name.starts_with(char::is_alphabetic) { name.clone() } else { format!("server {name}") }
     }
 
+    /// Returns the time of a step in microseconds.
+    pub(super) fn at(&self, step: StepId) -> u64 {
+        self.steps[step].at
+    }
+
     /// Returns the call that a step is about.
     pub fn call_at(&self, step: StepId) -> Option<&Call> {
         match self.steps[step].event {
             Event::Send(id) | Event::Receive(id) | Event::Reply(id) | Event::Return(id) | Event::Lost(id) => {
                 Some(&self.calls[id])
             }
-            Event::Start(_) | Event::Crash(_) | Event::Link { .. } => None,
+            Event::Start(_) | Event::Crash(_) | Event::Link { .. } | Event::Apply(..) | Event::End => None,
         }
     }
 
@@ -152,7 +189,8 @@ impl Log {
             Some(one) if self.calls.iter().all(|call| clusters[call.from] == one) => {
                 vec![one; clusters.len()]
             }
-            _ => clusters,
+            Some(_) => clusters,
+            None => vec![0; clusters.len()],
         }
     }
 }

@@ -53,6 +53,10 @@ const TERM: Field = (
 );
 const REPLY_TERM: Field = (TERM.0, TERM.1, false, TERM.3);
 const AGREES: &str = "ok|isok|accept|accepted|isaccept|isaccepted|agree|isagree|result";
+/// Names of flags that are true for a refusal, or are about something else.
+const DISAGREES: &str = "*reject*|*refus*|*den*|*fail*|*err*|*conflict*|*mismatch*|*stale*|*old*|*outdat*|*expire*|*need*|no*|*leader*";
+/// Names of fields that say who talks or how, and nothing about a log.
+const ADDRESSES: &str = "*leaderid|*candidateid|*serverid|*peerid|*nodeid|*senderid|*msgid|id|leader|candidate|server|peer|from|to|sender|requester|me|src|dest|*name|type|*heart*";
 
 impl Part {
     const ALL: [Part; 7] = [
@@ -191,7 +195,27 @@ impl Corrections {
             }
         }
         let names = body.iter().map(|(name, _)| printable(name)).collect();
-        Matching { part: Some(part), theirs: printable(theirs), names, found, missed: Vec::new() }
+        let guess =
+            guess_answer(part, body, &free).filter(|_| found.iter().all(|found| found.0 != Meaning::Answer));
+        Matching { part: Some(part), theirs: printable(theirs), names, found, missed: Vec::new(), guess }
+    }
+}
+
+/// Returns the field that may be a reply's answer: its only Boolean, or else its only status. `free` has the plain names
+/// of the fields without a meaning.
+fn guess_answer(part: Part, body: &Fields, free: &[Option<String>]) -> Option<usize> {
+    let only = |fits: &dyn Fn(&str, &Json) -> bool| {
+        let mut fitting =
+            (0..free.len()).filter(|at| free[*at].as_ref().is_some_and(|name| fits(name, &body[*at].1)));
+        fitting.next().filter(|_| fitting.next().is_none())
+    };
+    let flag = only(&|name, value| matches!(value, Json::Bool(_)) && !matches(DISAGREES, name));
+    match part {
+        Part::VoteReply => flag,
+        Part::AppendReply => {
+            flag.or_else(|| only(&|name, _| matches("*status|*code|*result|*outcome", name)))
+        }
+        Part::Vote | Part::Append | Part::Snapshot | Part::SnapshotReply | Part::Entry => None,
     }
 }
 
@@ -206,6 +230,8 @@ pub struct Matching {
     found: Vec<(Meaning, usize)>,
     /// The meanings that a message needed, and that were absent or had a value of another type.
     missed: Vec<Meaning>,
+    /// The field that may be the answer; `None` if none looks like it, or a name has settled it.
+    guess: Option<usize>,
 }
 
 impl Matching {
@@ -216,6 +242,7 @@ impl Matching {
             names: Vec::new(),
             found: Vec::new(),
             missed: Vec::new(),
+            guess: None,
         }
     }
 
@@ -223,6 +250,39 @@ impl Matching {
     pub(super) fn get<'a, 'b>(&self, meaning: Meaning, body: &'a Fields<'b>) -> Option<&'a Json<'b>> {
         let (_, at) = self.found.iter().find(|(found, _)| *found == meaning)?;
         Some(&body.get(*at)?.1)
+    }
+
+    pub(super) fn guessed_answer<'a, 'b>(&self, body: &'a Fields<'b>) -> Option<&'a Json<'b>> {
+        Some(&body.get(self.guess?)?.1)
+    }
+
+    /// Returns the name of the field that may be the answer.
+    pub(super) fn guessed_name(&self) -> Option<&str> {
+        Some(&self.names[self.guess?])
+    }
+
+    fn has(&self, meaning: Meaning) -> bool {
+        self.found.iter().any(|found| found.0 == meaning)
+    }
+
+    /// Whether it is a reply to AppendEntries in which no field was recognised as the term.
+    pub(super) fn lacks_reply_term(&self) -> bool {
+        self.part == Some(Part::AppendReply) && !self.has(Meaning::Term)
+    }
+
+    /// Returns the fields without a meaning that could have one.
+    fn spare_names(&self) -> impl Iterator<Item = &String> {
+        let unused = (0..self.names.len()).filter(|at| self.found.iter().all(|found| found.1 != *at));
+        unused.map(|at| &self.names[at]).filter(|name| !matches(ADDRESSES, &plain(name)))
+    }
+
+    /// Whether it is a request that lacks fields about the log, and has none that could be them under another name.
+    pub fn lacks_log_fields(&self) -> bool {
+        let is_absent = |meaning: &Meaning| *meaning != Meaning::Term && !self.has(*meaning);
+        matches!(self.part, Some(Part::Vote | Part::Append))
+            && !self.missed.is_empty()
+            && self.missed.iter().all(is_absent)
+            && self.spare_names().next().is_none()
     }
 
     /// Notes a meaning as not read if its value is `None`.
@@ -240,11 +300,18 @@ impl Matching {
         missed.map(|field| format!("{}.{}", part.name(), field.0)).collect()
     }
 
-    /// Returns a correction that the author can complete; `None` if all was read.
+    /// Returns a correction, with the author's field if only one fits; `None` if there is nothing to correct.
     pub fn example(&self) -> Option<(String, String)> {
         match self.part {
             None => Some(("AppendEntries".into(), self.theirs.clone())),
-            Some(_) => Some((self.unread().into_iter().next()?, "YourField".into())),
+            Some(_) if self.lacks_log_fields() => None,
+            Some(part) => {
+                let is_request = matches!(part, Part::Vote | Part::Append | Part::Snapshot);
+                let is_clear = is_request && self.missed.len() == 1 && self.spare_names().count() == 1;
+                let spare = self.spare_names().next().filter(|_| is_clear && !self.has(self.missed[0]));
+                let theirs = self.guessed_name().or(spare.map(String::as_str)).unwrap_or("YourField");
+                Some((self.unread().into_iter().next()?, theirs.into()))
+            }
         }
     }
 

@@ -1,8 +1,9 @@
-//! Describes where a run's progress stopped. Messages don't show why.
+//! Describes where a run's progress stopped. `hints` may say why.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::log::{Answer, Call, Log, Rpc, StepId};
+use super::hints::ShownTerms;
+use super::log::{Answer, Call, Log, Rpc, StepId, Term};
 use super::seconds;
 
 /// The last commit, and what happened after it.
@@ -22,7 +23,7 @@ const MAX_QUIET_END: u64 = 1_000_000;
 /// Repeated refusals are mentioned from this number on.
 const MIN_REFUSALS: usize = 3;
 
-fn count(number: usize, noun: &str) -> String {
+pub(super) fn count(number: usize, noun: &str) -> String {
     format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
 }
 
@@ -32,7 +33,7 @@ impl Progress {
         let nothing = calls().find_map(|call| call.commit).map(|first| first.min(1));
         let highest = calls().filter_map(|call| call.commit).max().filter(|highest| Some(*highest) > nothing);
         let last = highest.and_then(|highest| calls().find(|call| call.commit == Some(highest)));
-        let end = log.steps.last().map_or(0, |step| step.at);
+        let end = log.last_at;
         let mut sentences = vec![match last {
             Some(call) => format!(
                 "The last commit is on line {} ({} before the end): {} announces index {} in term {}.",
@@ -49,16 +50,14 @@ impl Progress {
         }];
         let later: Vec<&Call> =
             calls().filter(|call| last.is_none_or(|last| call.sent > last.sent)).collect();
-        let terms =
-            |rpc| later.iter().filter(|call| call.rpc == rpc).map(|call| call.term).collect::<BTreeSet<_>>();
-        let elections = terms(Rpc::Vote);
+        let led: BTreeSet<Term> =
+            later.iter().filter(|call| call.rpc == Rpc::Append).map(|call| call.term).collect();
+        let elections = find_elections(log, &later);
         if !elections.is_empty() {
-            let (when, won) = (
-                if last.is_some() { "After it" } else { "In all" },
-                elections.intersection(&terms(Rpc::Append)).count(),
-            );
+            let (when, won) =
+                (if last.is_some() { "After it" } else { "In all" }, elections.intersection(&led).count());
             sentences.push(format!(
-                "{when}, {} had an election, and {won} of them a leader.",
+                "{when}, {} had an election that reached a majority, and {won} of them a leader.",
                 count(elections.len(), "term")
             ));
         }
@@ -70,10 +69,26 @@ impl Progress {
     }
 }
 
-/// Describes the follower that refused the most AppendEntries in a row at the end. Also returns the first refusal.
+/// Returns the terms in which a candidate reached a majority. One that is cut off campaigns in vain, as it should.
+fn find_elections(log: &Log, calls: &[&Call]) -> BTreeSet<Term> {
+    let (clusters, mut voters) = (log.clusters(), BTreeMap::<_, BTreeSet<_>>::new());
+    for call in calls.iter().filter(|call| call.rpc == Rpc::Vote && call.received.is_some()) {
+        voters.entry((call.term, call.from)).or_default().extend([call.from, call.to]);
+    }
+    let mut sizes = vec![0; clusters.len()];
+    clusters.iter().for_each(|cluster| sizes[*cluster] += 1);
+    voters.retain(|(_, candidate), voters| voters.len() > sizes[clusters[*candidate]] / 2);
+    voters.into_keys().map(|(term, _)| term).collect()
+}
+
+/// Describes the follower that refused the most AppendEntries of the last leader in a row at the end, for another reason
+/// than their term. Also returns the first refusal.
 fn describe_refusals(log: &Log, calls: &[&Call]) -> Option<(StepId, String)> {
     let mut refusals = BTreeMap::new();
-    for call in calls.iter().filter(|call| call.rpc == Rpc::Append) {
+    let appends = calls.iter().filter(|call| call.rpc == Rpc::Append && call.from != call.to);
+    let leader = appends.clone().max_by_key(|call| call.term)?.from;
+    let shown = ShownTerms::of(log);
+    for call in appends.filter(|call| call.from == leader && !shown.is_stale(call)) {
         match (call.answer, call.replied) {
             (Answer::No, Some(step)) => refusals.entry((call.to, call.from)).or_insert((0, step)).0 += 1,
             (Answer::Yes, _) if !call.is_heartbeat => _ = refusals.remove(&(call.to, call.from)),
@@ -84,5 +99,5 @@ fn describe_refusals(log: &Log, calls: &[&Call]) -> Option<(StepId, String)> {
         refusals.into_iter().max_by_key(|(_, (number, _))| *number)?;
     let (follower, leader, line) =
         (log.server_name(follower), log.server_name(leader), log.steps[first].line);
-    (number >= MIN_REFUSALS).then(|| (first, format!("From line {line} on, {follower} refused all {number} AppendEntries from {leader} that it answered.")))
+    (number >= MIN_REFUSALS).then(|| (first, format!("From line {line} on, {follower} refused {number} AppendEntries from {leader} although their term was current, and accepted none.")))
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::bodies::Bodies;
 use super::json::Json;
-use super::log::{Answer, Call, CallId, Event, Log, Rpc, ServerId, Step, StepId};
+use super::log::{Answer, Apply, Call, CallId, Event, Log, MAX_NUMBER, Outcome, Rpc, ServerId, Step, StepId};
 use super::names::Corrections;
 use super::printable;
 use super::unpack::is_gzip;
@@ -14,8 +14,8 @@ const FORMAT: i64 = 1;
 const MAX_SERVERS: usize = 256;
 const MAX_LINE_BYTES: usize = 16 << 20;
 
-const EVENTS: [&str; 10] =
-    ["run", "start", "crash", "link", "send", "receive", "reply", "return", "lost", "item"];
+const EVENTS: [&str; 12] =
+    ["run", "start", "crash", "link", "send", "receive", "reply", "return", "lost", "item", "apply", "end"];
 
 /// Why reading stops at a line.
 enum Stop {
@@ -66,6 +66,7 @@ pub(super) fn read(text: String, corrections: &Corrections) -> Result<Log, Strin
         log.doubt = Some("it has no `run` line, so its beginning may be missing");
     }
     log.doubt = bodies.finish(&mut log.calls).or(log.doubt);
+    bodies.drop_placeholders(&mut log.calls);
     log.has_self_votes = log.calls.iter().any(|call| call.rpc == Rpc::Vote && call.from == call.to);
     Ok(Log { text, entries: bodies.entries, matchings: bodies.matchings, ..log })
 }
@@ -145,9 +146,10 @@ impl Reader {
         if let Some(broken) = self.broken_line {
             return Err(Stop::Gap(format!("line {broken} is damaged")));
         }
+        let before = self.log.steps.last().map_or(0, |step| step.at);
+        let at = json.get("at").number().and_then(|at| u64::try_from(at).ok()).unwrap_or(0).max(before);
+        self.log.last_at = self.log.last_at.max(at);
         if let Some(event) = self.read_event(name, &json)? {
-            let before = self.log.steps.last().map_or(0, |step| step.at);
-            let at = json.get("at").number().and_then(|at| u64::try_from(at).ok()).unwrap_or(0).max(before);
             self.log.steps.push(Step { line: self.log.lines, offset: offset + start, at, event });
         }
         Ok(())
@@ -184,8 +186,29 @@ impl Reader {
                 self.log.calls[id].ended.get_or_insert(now);
                 Event::Lost(id)
             }
+            "apply" => return Ok(self.read_apply(json)),
+            "end" => {
+                let outcomes =
+                    [("passed", Outcome::Passed), ("failed", Outcome::Failed), ("panic", Outcome::Panic)];
+                let named = outcomes.into_iter().find(|(name, _)| json.get("outcome").text() == Some(name));
+                self.log.outcome = named.map(|(_, outcome)| outcome).or(self.log.outcome);
+                Event::End
+            }
             _ => return Ok(None),
         }))
+    }
+
+    /// Reads an `apply`. One without an index or a known server is left out, because no check needs it.
+    fn read_apply(&mut self, json: &Json) -> Option<Event> {
+        let number = json.get("server").number().map(|number| number.to_string());
+        let name = json.get("server").text().or(number.as_deref())?;
+        let server = *self.servers.get(&Json::Text(name.into()).hash())?;
+        self.log.applies.push(Apply {
+            index: json.get("index").number().filter(|index| (-MAX_NUMBER..=MAX_NUMBER).contains(index))?,
+            command: json.fields().iter().find(|(name, _)| name == "command").map(|(_, value)| value.hash()),
+            is_snapshot: *json.get("snapshot") == Json::Bool(true),
+        });
+        Some(Event::Apply(server, self.log.applies.len() - 1))
     }
 
     fn read_run(&mut self, json: &Json) -> Result<(), Stop> {
@@ -197,6 +220,9 @@ impl Reader {
         }
         self.has_run_line = true;
         self.log.name = printable(json.get("name").text().unwrap_or_default());
+        if let Json::Bool(records) = json.get("applies") {
+            self.log.records_applies = Some(*records);
+        }
         let mut names = json.get("names").fields().iter();
         names
             .try_for_each(|(ours, theirs)| {
@@ -250,6 +276,7 @@ impl Reader {
             entries: None,
             commit: None,
             answer: Answer::Unknown,
+            likely_answer: Answer::Unknown,
             reply_term: None,
             reply_index: None,
             sent: self.log.steps.len(),

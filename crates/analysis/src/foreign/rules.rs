@@ -61,10 +61,10 @@ rules! {
     "Heartbeats skip the check, or it is skipped when the log is empty or too short.";
     EntryDropped "entry-dropped" "08-repairing-logs"
     "A follower stores what it confirms, and deletes entries only from a conflict on (Figure 2, AppendEntries 3 and 4; §5.3)."
-    "The log is cut after prevLogIndex without looking for a conflict, so a late request removes newer entries.";
+    "The log is cut after prevLogIndex without looking for a conflict, so a late request removes newer entries. If a RequestVote shows it, the log may be fine, and lastLogIndex or lastLogTerm filled in wrongly.";
     LogForgotten "log-forgotten" "11-crash-and-disk"
     "The log is saved before a server answers (Figure 2, Persistent state)."
-    "New entries aren't persisted before the reply, or the start doesn't restore all of the log or the snapshot's position.";
+    "New entries aren't persisted before the reply, or the start doesn't restore all of the log or the snapshot's position. If a RequestVote shows it, lastLogIndex or lastLogTerm may just be filled in wrongly.";
     CommitWithoutMajority "commit-without-majority" "06-committed"
     "An entry is committed once a majority has confirmed it (Figure 2, Leaders; §5.3)."
     "matchIndex is set from the leader's log or nextIndex instead of prevLogIndex + len(entries), or is kept from an earlier term.";

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::Run;
 use super::judge::server::Server;
 use super::judge::{Fault, Judge, entry_key};
 use super::log::{CallId, Event, Index, ServerId, StepId, Term};
+use super::{Hint, Run};
 
 /// The number of indexes in a scene.
 pub const COLUMNS: Index = 10;
@@ -66,17 +66,29 @@ pub struct Scene {
 }
 
 impl Run {
-    /// Returns the step at which to open the run: the one before the fault, or the last commit, or the last one.
+    /// Returns the step at which to open the run: the last evidence before the fault, or else the first hint's, or the
+    /// last commit, or the last step.
     pub fn opening_step(&self) -> StepId {
-        let before_fault = self.fault.as_ref().map(|fault| fault.step.saturating_sub(1));
-        before_fault.or_else(|| self.progress().last_commit).unwrap_or(self.log.steps.len().saturating_sub(1))
+        let before = |fault: &Fault| {
+            fault.evidence.iter().copied().rfind(|step| *step < fault.step).unwrap_or(fault.step)
+        };
+        let finding = self.fault.as_ref().map(before).or(self.hints.first().map(|hint| hint.step));
+        finding.or_else(|| self.progress().last_commit).unwrap_or(self.log.steps.len().saturating_sub(1))
     }
 
-    /// Returns the scene after the step `now`. Of several clusters it shows the one with the fault, or else the one of
-    /// that step. The logs show the indexes that the step is about, or `pages` of [`COLUMNS`] further on.
+    /// Returns the first hint that has this step as evidence.
+    pub fn hint_at(&self, step: StepId) -> Option<&Hint> {
+        let own = self.hints.iter().find(|hint| hint.step == step);
+        own.or_else(|| self.hints.iter().find(|hint| hint.evidence.contains(&step)))
+    }
+
+    /// Returns the scene after the step `now`. Of several clusters it shows that of a hint at this step, or of the fault,
+    /// or else of the step. The logs show the indexes that the step is about, or `pages` of [`COLUMNS`] further on.
     pub fn scene(&self, now: StepId, pages: Index) -> Scene {
         let (log, clusters) = (&self.log, self.log.clusters());
-        let anchor = self.fault.as_ref().map(|fault| fault.server).or_else(|| log.server_at(now));
+        let anchor =
+            self.hint_at(now).map(|hint| hint.server).or(self.fault.as_ref().map(|fault| fault.server));
+        let anchor = anchor.or_else(|| log.server_at(now));
         let members: Vec<ServerId> =
             (0..clusters.len()).filter(|id| clusters[*id] == clusters[anchor.unwrap_or(0)]).collect();
         let mut judge = Judge::new(log, self.counting, members.len());
@@ -147,9 +159,15 @@ impl Run {
         (first, members.iter().map(cells).collect())
     }
 
-    /// Returns the last index to show: near the one that the fault is about, or else after the longest log.
+    /// Returns the last index to show: near the one that the fault or a hint is about, or else after the longest log.
     fn last_shown_index(&self, judge: &Judge, now: StepId) -> Index {
-        let near = self.fault.as_ref().filter(|fault| fault.step.abs_diff(now) <= HISTORY_STEPS);
+        let near = self
+            .fault
+            .as_ref()
+            .filter(|fault| fault.step.abs_diff(now) <= HISTORY_STEPS || fault.evidence.contains(&now));
+        let hinted = self
+            .hint_at(now)
+            .or_else(|| self.hints.iter().find(|hint| hint.step.abs_diff(now) <= HISTORY_STEPS));
         let position =
             |fault: &Fault| Some(self.counting.index(self.log.call_at(fault.step)?.position?.index));
         let longest = || {
@@ -161,6 +179,7 @@ impl Run {
                 .max()
         };
         near.and_then(|fault| fault.index.or_else(|| position(fault)))
+            .or_else(|| hinted?.index)
             .map(|index| index + 3)
             .or_else(|| Some(longest()? + 1))
             .unwrap_or(0)

@@ -1,6 +1,7 @@
 //! Tests of the judge: small logs that are written by hand, and random runs of our own core.
 
 mod checks;
+mod hints;
 mod own_core;
 mod reading;
 mod scenes;
@@ -14,11 +15,14 @@ use super::{Corrections, Run, Verdict};
 struct Script {
     lines: Vec<Value>,
     calls: usize,
+    /// The milliseconds that pass before a line.
+    waits: Vec<(usize, u64)>,
 }
 
 impl Script {
     fn new() -> Script {
-        let mut script = Script { lines: vec![json!({"event": "run", "format": 1})], calls: 0 };
+        let mut script =
+            Script { lines: vec![json!({"event": "run", "format": 1})], calls: 0, waits: Vec::new() };
         for server in ["a", "b", "c"] {
             script.line(json!({"event": "start", "server": server}));
         }
@@ -48,6 +52,16 @@ impl Script {
     fn restart(&mut self, server: &str) -> &mut Script {
         self.line(json!({"event": "crash", "server": server}))
             .line(json!({"event": "start", "server": server}))
+    }
+
+    fn apply(&mut self, server: &str, index: i64, command: i64) -> &mut Script {
+        self.line(json!({"event": "apply", "server": server, "index": index, "command": command}))
+    }
+
+    /// Lets time pass before the next line.
+    fn wait(&mut self, millis: u64) -> &mut Script {
+        self.waits.push((self.lines.len(), millis));
+        self
     }
 
     /// Sends a request between two servers, such as "ab".
@@ -94,7 +108,14 @@ impl Script {
     /// Returns the log with numbered lines.
     fn text(&self) -> String {
         let number = |(line, seq): (&Value, usize)| {
-            format!("{{\"at\":{seq},\"seq\":{seq},{}\n", &line.to_string()[1..])
+            let at = seq as u64
+                + self
+                    .waits
+                    .iter()
+                    .filter(|(line, _)| *line < seq)
+                    .map(|(_, millis)| millis * 1_000)
+                    .sum::<u64>();
+            format!("{{\"at\":{at},\"seq\":{seq},{}\n", &line.to_string()[1..])
         };
         self.lines.iter().zip(1..).map(number).collect()
     }

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::{hue_of, place_of, short_name};
 use crate::foreign::Run;
 use crate::foreign::log::{Event, ServerId, StepId};
+use crate::foreign::palette::Palette;
 use crate::foreign::scene::{HISTORY_STEPS, Scene};
 use crate::ui::draw::glyph::px;
 
@@ -14,9 +15,15 @@ use crate::ui::draw::glyph::px;
 const FUTURE_STEPS: usize = 8;
 const COLUMNS: f64 = (HISTORY_STEPS + FUTURE_STEPS) as f64;
 
-pub(super) const LEGEND: &str = "Each column is a line of the log, and the colour changes with the term. › sends, ● arrives, ‹ answers, × no answer, ■ crash, ▲ start. Shaded lines prove the fault. In the ring, t ≥ 3 is term 3 or higher, and a dotted link is down.";
+pub(super) const LEGEND: &str = "Each column is a line of the log, and the colour changes with the term. › sends, ● arrives, ‹ answers, × no answer, ■ crash, ▲ start, ✓ applies. Shaded lines are evidence. In the ring, t ≥ 3 is term 3 or higher, and a dotted link is down.";
 
-pub(super) fn view(run: &Run, scene: &Scene, now: StepId, seek: &Callback<StepId>) -> Html {
+pub(super) fn view(
+    run: &Run,
+    scene: &Scene,
+    palette: &Palette,
+    now: StepId,
+    seek: &Callback<StepId>,
+) -> Html {
     let log = &run.log;
     let percent = |share: f64| format!("{}%", px(share * 100.0));
     let column = |step: StepId| step as f64 - now as f64 + HISTORY_STEPS as f64 - 1.0;
@@ -27,7 +34,7 @@ pub(super) fn view(run: &Run, scene: &Scene, now: StepId, seek: &Callback<StepId
     let lanes = scene.servers.iter().enumerate().map(|(place, server)| {
         let term = |(term, step): (&Option<_>, StepId)| {
             let [x1, x2] = [0.0, 1.0].map(|edge| percent((column(step) + edge) / COLUMNS));
-            Some(html! { <line class={classes!("term", hue_of((*term)?))} {x1} {x2} y1={lane(place)} y2={lane(place)} /> })
+            Some(html! { <line class={classes!("term", hue_of(palette, (*term)?))} {x1} {x2} y1={lane(place)} y2={lane(place)} /> })
         };
         html! { <g><line class="lane" x2="100%" y1={lane(place)} y2={lane(place)} />{ for server.terms.iter().zip(steps.clone()).filter_map(term) }</g> }
     });
@@ -51,6 +58,7 @@ pub(super) fn view(run: &Run, scene: &Scene, now: StepId, seek: &Callback<StepId
             (Event::Lost(_), Some(call)) => sign(call.from, "×"),
             (Event::Crash(id), _) => sign(id, "■"),
             (Event::Start(id), _) => sign(id, "▲"),
+            (Event::Apply(id, _), _) => sign(id, "✓"),
             _ => None,
         }
     };
@@ -61,7 +69,7 @@ pub(super) fn view(run: &Run, scene: &Scene, now: StepId, seek: &Callback<StepId
         let kind =
             match (is(|fault, step| fault.step == step), is(|fault, step| fault.evidence.contains(&step))) {
                 (true, _) => Some("fault"),
-                (_, is_evidence) => is_evidence.then_some("evidence"),
+                (_, is_evidence) => (is_evidence || run.hint_at(step).is_some()).then_some("evidence"),
             };
         html! {
             <rect class={classes!("spot", kind)} x={percent(column(step) / COLUMNS)} width={percent(1.0 / COLUMNS)} height="100%" onclick={seek.reform(move |_| step)}>

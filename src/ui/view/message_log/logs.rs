@@ -5,16 +5,17 @@ use yew::prelude::*;
 use super::ring::describe_role;
 use super::{hue_of, short_name};
 use crate::foreign::log::{Index, Log};
+use crate::foreign::palette::Palette;
 use crate::foreign::scene::{COLUMNS, Cell, Scene, ServerScene};
 
-pub(super) fn view(log: &Log, scene: &Scene, turn: &Callback<Index>) -> Html {
+pub(super) fn view(log: &Log, scene: &Scene, palette: &Palette, turn: &Callback<Index>) -> Html {
     let indexes = (scene.first_index..scene.first_index + COLUMNS)
         .map(|index| html! { <th scope="col">{ index }</th> });
     html! {
         <section class="log-table" aria-label="Logs">
             <table>
                 <thead><tr><th scope="col">{ "Index" }</th>{ for indexes }</tr></thead>
-                <tbody>{ for scene.servers.iter().map(|server| row(log, scene, server)) }</tbody>
+                <tbody>{ for scene.servers.iter().map(|server| row(log, scene, palette, server)) }</tbody>
             </table>
             <p>
                 <span><i class="held">{ "2" }</i>{ " surely has an entry of term 2" }</span>
@@ -30,11 +31,11 @@ pub(super) fn view(log: &Log, scene: &Scene, turn: &Callback<Index>) -> Html {
     }
 }
 
-fn row(log: &Log, scene: &Scene, server: &ServerScene) -> Html {
+fn row(log: &Log, scene: &Scene, palette: &Palette, server: &ServerScene) -> Html {
     let cell = |(column, cell): (usize, &Cell)| {
         let (class, text) = match *cell {
-            Cell::Held(term) => (classes!("held", hue_of(term)), term.to_string()),
-            Cell::Maybe(term) => (classes!("maybe", hue_of(term)), format!("{term}?")),
+            Cell::Held(term) => (classes!("held", hue_of(palette, term)), term.to_string()),
+            Cell::Maybe(term) => (classes!("maybe", hue_of(palette, term)), format!("{term}?")),
             Cell::Unknown => (classes!(), "?".into()),
         };
         let disputed = (scene.disputed == Some((server.id, column))).then_some("disputed");

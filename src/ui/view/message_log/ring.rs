@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::{hue_of, place_of, short_name};
 use crate::foreign::Run;
 use crate::foreign::log::{Answer, Call, Event, Log, Rpc, StepId};
+use crate::foreign::palette::Palette;
 use crate::foreign::scene::{Role, Scene, ServerScene};
 use crate::ui::draw::geometry::Point;
 use crate::ui::draw::glyph::message::{
@@ -20,7 +21,7 @@ const RING: Point = Point { x: 170.0, y: 122.0 };
 /// With more servers than this, links and messages would hide each other.
 const MAX_LINKED_SERVERS: usize = 9;
 
-pub(super) fn view(run: &Run, scene: &Scene, now: StepId) -> Html {
+pub(super) fn view(run: &Run, scene: &Scene, palette: &Palette, now: StepId) -> Html {
     let count = scene.servers.len();
     let at = |place: usize| {
         let angle = TAU * place as f64 / count as f64;
@@ -43,14 +44,14 @@ pub(super) fn view(run: &Run, scene: &Scene, now: StepId) -> Html {
     calls.extend(run.log.call_at(now));
     let messages = calls.into_iter().filter_map(|call| {
         let ends = [at(place_of(scene, call.from)?), at(place_of(scene, call.to)?)];
-        Some(message(&run.log, call, ends, now, Some(call.sent) == current))
+        Some(message(&run.log, palette, call, ends, now, Some(call.sent) == current))
     });
     let blamed = run.fault.as_ref().filter(|fault| fault.step == now).map(|fault| fault.server);
     let servers = scene
         .servers
         .iter()
         .enumerate()
-        .map(|(place, one)| server(&run.log, scene, one, at(place), blamed == Some(one.id)));
+        .map(|(place, one)| server(&run.log, scene, palette, one, at(place), blamed == Some(one.id)));
     html! {
         <svg class="ring log-ring" viewBox="-240 -188 480 376" role="img" aria-label="The servers and their messages. The table of logs says the same.">
             <g>{ for links }</g><g>{ for servers }</g><g>{ for messages }</g>
@@ -70,9 +71,19 @@ pub(super) fn describe_role(scene: &Scene, server: &ServerScene) -> String {
     }
 }
 
-fn server(log: &Log, scene: &Scene, server: &ServerScene, at: Point, is_blamed: bool) -> Html {
-    let class =
-        classes!("server", server.term.map_or("unknown", hue_of), server.is_down.then_some("crashed"));
+fn server(
+    log: &Log,
+    scene: &Scene,
+    palette: &Palette,
+    server: &ServerScene,
+    at: Point,
+    is_blamed: bool,
+) -> Html {
+    let class = classes!(
+        "server",
+        server.term.map_or("unknown", |term| hue_of(palette, term)),
+        server.is_down.then_some("crashed")
+    );
     let is_dashed = server.is_down || matches!(server.role, Role::Candidate(_));
     let (term, size) = (
         server.term.map_or("t ?".into(), |term| format!("t ≥ {term}")),
@@ -99,7 +110,14 @@ fn server(log: &Log, scene: &Scene, server: &ServerScene, at: Point, is_blamed: 
 }
 
 /// Draws a call where it is: on its way, at its receiver, or as a reply on its way back.
-fn message(log: &Log, call: &Call, [from, to]: [Point; 2], now: StepId, is_current: bool) -> Html {
+fn message(
+    log: &Log,
+    palette: &Palette,
+    call: &Call,
+    [from, to]: [Point; 2],
+    now: StepId,
+    is_current: bool,
+) -> Html {
     let has = |step: Option<StepId>| step.is_some_and(|step| step <= now);
     let (dx, dy) = (to.x - from.x, to.y - from.y);
     let (length, margin) = (dx.hypot(dy).max(1.0), RADIUS + 26.0);
@@ -127,7 +145,7 @@ fn message(log: &Log, call: &Call, [from, to]: [Point; 2], now: StepId, is_curre
         _ => request_pill("?", Some("3 3")),
     };
     let term = call.reply_term.filter(|_| has(call.replied)).unwrap_or(call.term);
-    let hue = matches!(call.rpc, Rpc::Vote | Rpc::Append | Rpc::Snapshot).then(|| hue_of(term));
+    let hue = matches!(call.rpc, Rpc::Vote | Rpc::Append | Rpc::Snapshot).then(|| hue_of(palette, term));
     let cross = (is_current && matches!(log.steps[now].event, Event::Lost(_))).then(lost_cross);
     html! { <g class={classes!(hue, (!is_current).then_some("earlier"))} transform={svg_translate(at)}>{ shape }{ for cross }</g> }
 }

@@ -26,6 +26,9 @@ const CLEAN: &str = r#"=== RUN TestSomething
 {"at":10,"event":"reply","id":2,"body":{"Term":1,"Success":true}}
 "#;
 const FAULT: &str = r#"{"at":11,"event":"send","id":3,"from":"<b>","to":"c","rpc":"RequestVote","body":{"Term":2,"LastLogIndex":-1,"LastLogTerm":0}}"#;
+const STALL: &str = r#"{"at":11,"event":"send","id":3,"from":"a","to":"c","rpc":"AppendEntries","body":{"Term":1,"PrevLogIndex":-1,"PrevLogTerm":0,"Entries":[],"LeaderCommit":-1}}
+{"at":12,"event":"receive","id":3}
+{"at":9000000,"event":"end","outcome":"failed"}"#;
 
 async fn drop_file(page: &Page, name: &str, text: &str, times: usize) {
     page.eval::<()>(DROP_FILE, vec![json!(name), json!(text), json!(times)]).await;
@@ -59,6 +62,11 @@ fn a_dropped_log_opens_just_before_its_fault() {
         assert_eq!(page.count("tbody tr:nth-child(2) td:nth-child(2) .held.disputed").await, 1);
         page.press_key("ArrowLeft").await;
         wait_for_line(&page, 12).await;
+
+        drop_file(&page, "stalled.jsonl", &format!("{CLEAN}{STALL}"), 1).await;
+        wait_for_line(&page, 14).await;
+        page.wait_for_text("Hint: c receives AppendEntries from a, and answers nothing").await;
+        assert_eq!(page.count(".log-why a[href$='#lesson=04-heartbeats']").await, 1);
 
         drop_file(&page, "clean.jsonl", CLEAN, 1).await;
         page.wait_for_text("No leader announced a commit.").await;

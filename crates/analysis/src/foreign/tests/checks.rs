@@ -198,8 +198,8 @@ fn a_clean_run_says_where_progress_stopped() {
     }
     let expected = [
         "The last commit is on line 17 (0.000 s before the end): a announces index 2 in term 1.",
-        "After it, 2 terms had an election, and 1 of them a leader.",
-        "From line 31 on, c refused all 3 AppendEntries from b that it answered.",
+        "After it, 2 terms had an election that reached a majority, and 1 of them a leader.",
+        "From line 31 on, c refused 3 AppendEntries from b although their term was current, and accepted none.",
     ];
     let (run, progress) = (script.judge(), script.judge().progress());
     assert_eq!(progress.sentences, expected);
@@ -208,4 +208,16 @@ fn a_clean_run_says_where_progress_stopped() {
         (Some(31), false)
     );
     assert!(Script::replicated().append("ab", 1, (2, 1), &[], 2, true).judge().progress().lasted);
+    // A candidate that is cut off, and its refusals of an old term, are as they should be.
+    let mut cut_off = Script::replicated();
+    cut_off.append("ab", 1, (2, 1), &[], 2, true).send("ca", "RequestVote", vote(2, (0, 0)));
+    for reply_term in [2, 0, 2, 0, 0] {
+        cut_off.call(
+            "ac",
+            "AppendEntries",
+            append(1, (2, 1), &[], 2),
+            json!({"Term": reply_term, "Success": false}),
+        );
+    }
+    assert_eq!(cut_off.judge().progress().sentences[1..], [""; 0]);
 }

@@ -1,18 +1,20 @@
 //! Judges random runs of our own core, written as other people would write them, and with their steps torn apart.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use serde_json::{Value, json};
 
 use super::judge;
-use crate::foreign::{Run, Verdict};
+use crate::foreign::{Hint, Run, Symptom, Verdict};
 use crate::raft::message::Message;
 use crate::raft::rules::Rule;
-use crate::raft::{Index, ServerId, Term};
+use crate::raft::{Index, Micros, ServerId, Term};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, Trigger};
+use crate::sim::machine::Machine;
 use crate::sim::packet::{Body, MessageId, Packet};
+use crate::sim::settings::Setting;
 use crate::sim::statement::{Party, Statement};
 use crate::world::{Dice, World};
 
@@ -81,6 +83,13 @@ struct Writer {
     items: BTreeMap<String, usize>,
     /// The latest message before each server's latest crash.
     crashes: BTreeMap<Party, MessageId>,
+    /// The links that were written as up.
+    links: BTreeSet<(ServerId, ServerId)>,
+}
+
+/// Whether a server is paused or its disk is at fault. Its messages are those of one that is deadlocked.
+fn is_frozen(machine: &Machine) -> bool {
+    machine.paused || machine.disk.fault.is_some() || machine.disk.is_blocking()
 }
 
 impl Writer {
@@ -156,7 +165,33 @@ impl Writer {
         }
     }
 
+    /// Writes the links that have changed. A frozen server is cut off.
+    fn write_links(&mut self, cluster: &Cluster) {
+        for (from, to) in
+            cluster.machines.iter().flat_map(|from| cluster.machines.iter().map(move |to| (from, to)))
+        {
+            let ends = (*from.0, *to.0);
+            let is_up = !is_frozen(from.1)
+                && !is_frozen(to.1)
+                && !cluster.network.is_cut(ends.0.into(), ends.1.into());
+            if ends.0 != ends.1 && if is_up { self.links.insert(ends) } else { self.links.remove(&ends) } {
+                self.lines.push(json!({"event": "link", "from": ends.0.to_string(), "to": ends.1.to_string(), "up": is_up}));
+            }
+        }
+    }
+
     fn write(&mut self, event: &Event) {
+        // The format has no line for meddling with a timer, so that is written as another change of the network.
+        if let Trigger::Act(statement) = &event.trigger
+            && matches!(
+                **statement,
+                Statement::Timeout(Party::Server(_))
+                    | Statement::Transfer { .. }
+                    | Statement::ClockJump { .. }
+            )
+        {
+            self.links.pop_first();
+        }
         let arrived = match &event.trigger {
             Trigger::Arrival(packet) => Some(packet),
             Trigger::Act(statement) if matches!(**statement, Statement::Deliver(_)) => event.handled.as_ref(),
@@ -176,7 +211,12 @@ impl Writer {
         for news in &event.news {
             match news {
                 EventDetail::Sent(packet) => self.send(packet),
+                EventDetail::Applied { server, index, payload, .. } => {
+                    let command = format!("{payload:?}");
+                    self.lines.push(json!({"event": "apply", "server": server.to_string(), "index": index.0, "command": command}));
+                }
                 EventDetail::Started { server } => {
+                    self.links.retain(|(from, _)| from != server);
                     self.lines.push(json!({"event": "start", "server": server.to_string()}))
                 }
                 EventDetail::Crashed { server, .. } => {
@@ -225,14 +265,24 @@ fn make_trouble(event: &Event, servers: u16, dice: &mut Dice) -> Vec<Statement> 
     }
 }
 
-/// Plays a seed without changes of membership, which the format doesn't have, and judges its messages.
+/// Plays a seed without changes of membership, which the format doesn't have, and judges its messages. The hints about
+/// a server that really is frozen are left out.
 fn judge_seed(seed: u64, broken: Option<Rule>) -> Run {
     let (mut world, mut dice) = (World::new(seed), Dice::new(!seed));
     world.setup.servers = dice.pick(&[2, 3, 3, 3, 4, 5, 5]);
     broken.into_iter().for_each(|rule| world.setup.rules.break_rule(rule));
+    if seed % 3 == 1 {
+        let (options, slow) = (&world.setup.settings.server, |time: Micros| Micros(time.0 * 10));
+        let (shortest, longest) = options.election_timeout;
+        let timers = [
+            Setting::ElectionTimeout(slow(shortest), slow(longest)),
+            Setting::Heartbeat(slow(options.heartbeat)),
+        ];
+        world.setup.set_all(&timers).unwrap();
+    }
     let mut cluster = Cluster::new(&world.setup).unwrap();
     let starts = cluster.machines.keys().map(|id| json!({"event": "start", "server": id.to_string()}));
-    let lines = [json!({"event": "run", "format": 1})].into_iter().chain(starts).collect();
+    let lines = [json!({"event": "run", "format": 1, "applies": true})].into_iter().chain(starts).collect();
     let mut writer = Writer {
         style: Style::random(&mut dice),
         lines,
@@ -240,8 +290,10 @@ fn judge_seed(seed: u64, broken: Option<Rule>) -> Run {
         handlers: Vec::new(),
         items: BTreeMap::new(),
         crashes: BTreeMap::new(),
+        links: BTreeSet::new(),
     };
-    let mut trouble = Vec::new();
+    writer.write_links(&cluster);
+    let (mut trouble, mut times) = (Vec::new(), vec![0; writer.lines.len()]);
     for _ in 0..EVENTS {
         use Statement::{Add, Demote, Promote, Reconfigure, Remove, Settle, Wipe};
         match trouble.pop().or_else(|| world.statement(&cluster)) {
@@ -263,9 +315,26 @@ fn judge_seed(seed: u64, broken: Option<Rule>) -> Run {
                 trouble.extend(make_trouble(&event, world.setup.servers, &mut dice));
             }
         }
+        writer.write_links(&cluster);
+        times.resize(writer.lines.len(), cluster.now.0);
     }
     tear(&mut writer.lines, &mut dice);
-    judge(&writer.style.rename(&writer.lines.iter().map(|line| format!("{line}\n")).collect::<String>()))
+    // A failed test gets hints most readily.
+    writer.lines.push(json!({"event": "end", "outcome": "failed"}));
+    times.push(cluster.now.0);
+    writer.lines.iter_mut().zip(times).for_each(|(line, at)| line["at"] = at.into());
+    let mut run =
+        judge(&writer.style.rename(&writer.lines.iter().map(|line| format!("{line}\n")).collect::<String>()));
+    let frozen: Vec<String> = cluster
+        .machines
+        .iter()
+        .filter(|(_, machine)| is_frozen(machine))
+        .map(|(id, _)| id.to_string())
+        .collect();
+    run.hints.retain(|hint| {
+        hint.symptom != Symptom::HandlerStuck || !frozen.contains(&run.log.servers[hint.server])
+    });
+    run
 }
 
 fn check_seeds(seeds: std::ops::Range<u64>) {
@@ -277,6 +346,8 @@ fn check_seeds(seeds: std::ops::Range<u64>) {
         alarms.extend(run.fault.as_ref().map(|fault| {
             (seed, fault.text.clone(), fault.evidence.iter().map(evidence).collect::<Vec<_>>())
         }));
+        let describe = |hint: &Hint| (seed, hint.text.clone(), hint.evidence.iter().map(evidence).collect());
+        alarms.extend(run.hints.iter().map(describe));
     }
     assert!(alarms.is_empty(), "{} false alarms: {:#?}", alarms.len(), &alarms[..alarms.len().min(8)]);
     assert!(
@@ -288,7 +359,7 @@ fn check_seeds(seeds: std::ops::Range<u64>) {
 }
 
 #[test]
-fn with_all_rules_on_there_is_no_alarm() {
+fn with_all_rules_on_there_is_no_alarm_and_no_hint() {
     check_seeds(0..500);
 }
 

@@ -138,6 +138,37 @@ fn entries_have_many_shapes() {
 }
 
 #[test]
+fn a_placeholder_in_a_heartbeat_is_no_entry() {
+    let mut script = Script::new();
+    script.vote("ab", 1, (0, 0), true);
+    for (previous, term) in [((0, 0), -1), ((0, 0), 1), ((1, 1), -1), ((1, 1), 1), ((2, 1), -1)] {
+        script.append("ab", 1, previous, &[term], 0, true);
+    }
+    script.clone().vote("bc", 2, (2, 1), true).is(Verdict::Clean);
+    let text = "b confirmed entry 2 of term 1, but now says that its log ends at index 1 with term 1.";
+    script.vote("bc", 2, (1, 1), true).vote("bc", 3, (0, 0), true).breaks("entry-dropped", text);
+    assert!(script.judge().fault.unwrap().rule.info().mistake.contains("lastLogTerm filled in wrongly"));
+}
+
+#[test]
+fn missing_fields_are_told_from_misnamed_ones() {
+    let mut unfinished = Script::new();
+    unfinished.call("ab", "RequestVote", json!({"Term": 1, "CandidateId": 0}), json!({"VoteGranted": true}));
+    let run = unfinished.judge();
+    assert!(run.suggestions().is_empty() && run.describe_fields()[0].contains("no log fields yet"));
+    let text = broken().text().replace("PrevLogIndex", "Before").replace("VoteGranted", "Fine");
+    let run = judge(&text.replace(r#""Success":true"#, r#""Status":0"#));
+    let expected = [
+        ("AppendEntries.prevLogIndex", "Before"),
+        ("AppendEntriesReply.success", "Status"),
+        ("RequestVoteReply.voteGranted", "Fine"),
+    ];
+    assert_eq!(run.suggestions(), expected.map(|(ours, theirs)| (ours.to_owned(), theirs.to_owned())));
+    assert_eq!(judge(&broken().text().replace("Success", "Rejected")).suggestions()[0].1, "YourField");
+    assert!(run.describe_fields().is_empty());
+}
+
+#[test]
 fn entries_that_are_sent_again_and_again_cost_no_more_work() {
     // Expanded, these are 8 million entries, twice the work that any log may need.
     let mut script = Script::new();
@@ -172,6 +203,11 @@ fn no_value_causes_a_panic() {
     for _ in 0..1_000 {
         let mut script = with_entries(|_, _| ());
         script.restart("b").vote("bc", 3, (4, 2), true).append("bc", 3, (4, 2), &[3], 4, true);
+        script
+            .apply("b", 1, 0)
+            .apply("b", 2, 1)
+            .apply("c", 1, 0)
+            .line(json!({"event": "end", "outcome": "failed"}));
         for _ in 0..3 {
             let at = dice.throw(script.lines.len() as u64) as usize;
             let mut value = &mut script.lines[at];

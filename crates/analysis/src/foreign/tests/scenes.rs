@@ -1,6 +1,7 @@
 //! What the page draws of a log.
 
 use super::{Script, vote};
+use crate::foreign::palette::Palette;
 use crate::foreign::scene::Cell::{Held, Maybe, Unknown};
 
 #[test]
@@ -12,6 +13,18 @@ fn the_fault_shows_the_entry_that_it_is_about() {
     let [at, after] = [fault, fault + 1].map(|step| run.scene(step, 0));
     assert_eq!((at.disputed, &at.servers[1].cells[..3]), (Some((1, 1)), &[Held(1), Held(1), Unknown][..]));
     assert_eq!((after.disputed, &after.servers[1].cells[..2]), (None, &[Maybe(1), Maybe(1)][..]));
+}
+
+#[test]
+fn a_run_opens_at_its_evidence_whose_terms_differ_in_colour() {
+    let mut script = Script::replicated();
+    script.restart("c").send("bc", "RequestVote", vote(7, (0, 0)));
+    let run = script.judge();
+    assert_eq!(run.log.describe(run.opening_step())[0], "b answers AppendEntries from a");
+    let palette = Palette::of(&run);
+    assert_ne!(palette.hue(1), palette.hue(7));
+    let run = Script::replicated().apply("a", 1, 1).apply("a", 1, 1).restart("c").judge();
+    assert_eq!(run.log.steps[run.opening_step()].line, 18);
 }
 
 #[test]

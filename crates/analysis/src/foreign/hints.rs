@@ -1,0 +1,79 @@
+//! Says why a run may have stalled or failed, although no message breaks a rule.
+//!
+//! A hint is no accusation: it states what the log shows, and what usually causes that. Its thresholds come from the
+//! run's own [`pace`], and most hints look only at the [`window`] in which the cluster should have made progress.
+
+mod applies;
+mod elections;
+mod pace;
+mod replication;
+mod silence;
+mod symptoms;
+mod terms;
+mod window;
+
+pub use symptoms::Symptom;
+pub(super) use terms::ShownTerms;
+
+use super::counting::Counting;
+use super::log::{Index, Log, ServerId, StepId};
+use window::Window;
+
+/// Something that a healthy run doesn't show.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Hint {
+    pub symptom: Symptom,
+    pub server: ServerId,
+    /// The step that shows it best.
+    pub step: StepId,
+    /// What was seen, in the author's names and numbers.
+    pub text: String,
+    /// Up to three steps that show it, in order. One of them is `step`.
+    pub evidence: Vec<StepId>,
+    /// The index of the entry that it is about, counted from 1; `None` if it is about no entry.
+    pub index: Option<Index>,
+}
+
+/// What a diagnosis saw.
+struct Sighting {
+    server: ServerId,
+    step: StepId,
+    text: String,
+    /// Two more steps.
+    others: [Option<StepId>; 2],
+    index: Option<Index>,
+}
+
+impl Sighting {
+    fn new(server: ServerId, step: StepId, others: [Option<StepId>; 2], text: String) -> Sighting {
+        Sighting { server, step, text, others, index: None }
+    }
+
+    fn about(self, index: Index) -> Sighting {
+        Sighting { index: Some(index), ..self }
+    }
+
+    fn into_hint(self, symptom: Symptom) -> Hint {
+        let Sighting { server, step, text, others, index } = self;
+        let mut evidence: Vec<StepId> = others.into_iter().flatten().chain([step]).collect();
+        evidence.sort_unstable();
+        evidence.dedup();
+        let text = text.strip_prefix("server ").map_or(format!("{text}."), |rest| format!("Server {rest}."));
+        Hint { symptom, server, step, text, evidence, index }
+    }
+}
+
+/// Returns a log's hints, at most one for each symptom.
+pub(super) fn find(log: &Log, clusters: &[ServerId], counting: Counting) -> Vec<Hint> {
+    let shown = ShownTerms::of(log);
+    let windows = Window::of_clusters(log, clusters, counting, &shown);
+    // Most hints say that something never happened, which a part of a log can't show.
+    let symptoms = Symptom::ALL.iter().filter(|symptom| log.stop.is_none() || !symptom.needs_whole_log());
+    let diagnose = |symptom: &Symptom| {
+        windows
+            .iter()
+            .find_map(|window| symptom.diagnose(window))
+            .map(|sighting| sighting.into_hint(*symptom))
+    };
+    symptoms.filter_map(diagnose).collect()
+}

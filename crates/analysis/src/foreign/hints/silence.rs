@@ -1,0 +1,138 @@
+//! Finds servers that stop answering or sending.
+
+use std::collections::BTreeMap;
+
+use super::Sighting;
+use super::window::Window;
+use crate::foreign::log::{Event, Outcome, Rpc, ServerId, StepId};
+use crate::foreign::progress::count;
+use crate::foreign::seconds;
+
+/// The number of waiting requests that shows a stuck server although it still sends.
+const MIN_WAITING: usize = 3;
+/// A run without any request shows no pace. This many microseconds of it are long if its test failed, and else ten times
+/// as many.
+const MIN_SILENT_RUN: u64 = 1_000_000;
+
+/// What a running server did last.
+#[derive(Default)]
+struct Activity {
+    replied: Option<StepId>,
+    sent: Option<StepId>,
+    /// The `receive` of each request that came after its last reply and never got one.
+    waiting: Vec<StepId>,
+    is_down: bool,
+}
+
+fn find_activities(window: &Window) -> BTreeMap<ServerId, Activity> {
+    let mut servers: BTreeMap<ServerId, Activity> = BTreeMap::new();
+    for (step, event, call) in window.events() {
+        match (event, call) {
+            (Event::Start(id) | Event::Crash(id), _) if step < window.end => {
+                servers.insert(id, Activity { is_down: event == Event::Crash(id), ..Activity::default() });
+            }
+            (Event::Send(_), Some(call)) if !call.is_ghost => {
+                servers.entry(call.from).or_default().sent = Some(step)
+            }
+            // A message that isn't understood may be an answer itself.
+            (Event::Receive(_), Some(call))
+                if call.replied.is_none() && call.rpc != Rpc::Unknown && step < window.end =>
+            {
+                servers.entry(call.to).or_default().waiting.push(step);
+            }
+            (Event::Reply(_), Some(call)) => {
+                let server = servers.entry(call.to).or_default();
+                server.replied = Some(step);
+                server.waiting.clear();
+            }
+            _ => {}
+        }
+    }
+    servers.retain(|_, server| !server.is_down);
+    servers
+}
+
+pub(super) fn find_interrupted_handler(window: &Window) -> Option<Sighting> {
+    window.log.outcome.filter(|outcome| *outcome == Outcome::Panic)?;
+    // A server that has been stuck for longer didn't cause the panic; a test's time limit did.
+    let handlers =
+        find_activities(window).into_iter().filter_map(|(id, server)| Some((*server.waiting.first()?, id)));
+    let handlers: Vec<_> = handlers.filter(|(step, _)| window.since(*step) < window.pace.timeout).collect();
+    let (step, server) = *handlers.iter().min()?;
+    let call = window.log.call_at(step)?;
+    let others = match handlers.len() - 1 {
+        0 => String::new(),
+        others => format!(". {} had an unanswered request too", count(others, "other server")),
+    };
+    let text = format!(
+        "The program panicked after {} had received {} from {}, and before it answered{others}",
+        window.name(server),
+        window.log.rpc_at(call.sent),
+        window.name(call.from)
+    );
+    Some(Sighting::new(server, step, [Some(call.sent), window.end_line()], text))
+}
+
+pub(super) fn find_stuck_handler(window: &Window) -> Option<Sighting> {
+    // Where answers are messages that weren't understood, every handler seems stuck.
+    let hides_answers = window.calls.iter().any(|call| call.rpc == Rpc::Unknown && call.replied.is_none())
+        && window.calls.iter().all(|call| call.replied.is_none());
+    let is_stuck = |(id, server): (ServerId, Activity)| {
+        let first = *server.waiting.first()?;
+        let is_silent = server.sent.is_none_or(|sent| window.between(first, sent) < window.pace.timeout);
+        let is_long = window.since(first) >= window.pace.patience();
+        (is_long && !hides_answers && (is_silent || server.waiting.len() >= MIN_WAITING))
+            .then_some((first, id, server))
+    };
+    let (first, id, server) =
+        find_activities(window).into_iter().filter_map(is_stuck).min_by_key(|(first, ..)| *first)?;
+    let call = window.log.call_at(first)?;
+    let text = format!(
+        "{} receives {} from {}, and answers nothing in the {} that follow, with {} waiting",
+        window.name(id),
+        window.log.rpc_at(call.sent),
+        window.name(call.from),
+        seconds(window.since(first)),
+        count(server.waiting.len(), "request")
+    );
+    let later = server.waiting[1..].last().copied().or_else(|| window.end_line());
+    Some(Sighting::new(id, first, [server.replied.or(Some(call.sent)), later], text))
+}
+
+pub(super) fn find_silent_majority(window: &Window) -> Option<Sighting> {
+    let (log, first) = (window.log, *window.connected.first().filter(|_| window.connected.len() > 1)?);
+    // A leader outside may reach them in one direction.
+    let heard =
+        window.calls.iter().filter(|call| window.is_connected(call.to) && window.shown.may_reset_timer(call));
+    let heard = heard.filter_map(|call| call.received).filter(|step| *step < window.end).max();
+    let last = window.recent.last().map(|call| call.sent).max(heard).max(window.change)?;
+    let long = match (window.calls.is_empty(), log.outcome) {
+        (_, Some(Outcome::Passed)) => return None,
+        (true, Some(Outcome::Failed | Outcome::Panic)) => MIN_SILENT_RUN,
+        (true, None) => 10 * MIN_SILENT_RUN,
+        (false, Some(Outcome::Failed | Outcome::Panic)) => window.pace.longest_timeout(),
+        (false, None) => 2 * window.pace.longest_timeout(),
+    };
+    if window.since(last) < long {
+        return None;
+    }
+    let request = window.calls.iter().rfind(|call| window.is_connected(call.from) && call.sent < window.end);
+    let names: Vec<String> = window.connected.iter().map(|id| window.name(*id)).collect();
+    let (names, time) = (
+        format!("{} and {}", names[..names.len() - 1].join(", "), names.last()?),
+        seconds(window.since(last)),
+    );
+    let text = match log.calls.is_empty() {
+        true => format!("{names} are running, but nobody sent anything in {time}"),
+        false => {
+            format!("{names} are running and a majority, but send each other no request in the last {time}")
+        }
+    };
+    let (server, step) = request.map_or((first, last), |call| (call.from, call.sent));
+    Some(Sighting::new(
+        server,
+        step,
+        [Some(last).filter(|last| *last != step).or(window.change), window.end_line()],
+        text,
+    ))
+}
