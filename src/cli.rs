@@ -88,7 +88,7 @@ enum Command {
     ///
     /// Exit status: 0 on success, 2 if labrpc.go isn't recognised or cannot be changed.
     Tap(tap::Tap),
-    /// Names the first rule of the paper that your own Raft broke, from the messages of its test runs.
+    /// Names the first rule of the paper that your own Raft broke, or why it stalled, from the messages of its test runs.
     ///
     /// Reads the logs that `tap` records, or that your own code writes as `docs/your-own-raft.md` describes. It says
     /// only what the messages prove, so a run without a finding may still have a mistake.

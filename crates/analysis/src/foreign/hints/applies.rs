@@ -31,8 +31,10 @@ impl Window<'_> {
 /// What one server has applied since its latest start.
 #[derive(Default)]
 struct Applier {
-    /// The latest index, and its step.
+    /// The latest index of a command, or else of its first snapshot, and its step.
     latest: Option<(Index, StepId)>,
+    /// The same for a snapshot, if no command has come since.
+    snapshot: Option<(Index, StepId)>,
     /// The latest index before its crash. The old applier may go on for a moment, even after the start.
     ghost: Option<Index>,
     /// The latest start, if it wasn't the first.
@@ -41,6 +43,34 @@ struct Applier {
     snapshots: BTreeSet<Index>,
     /// Whether it has received a request that may hold any snapshot.
     is_unknown: bool,
+}
+
+impl Applier {
+    /// Notes that a command is applied. If that is out of order, says when it comes, and returns the step before.
+    fn apply(&mut self, window: &Window, index: Index, step: StepId) -> Option<(String, Option<StepId>)> {
+        let is_next = self.latest.is_some_and(|(latest, _)| index == latest + 1);
+        let is_haunted = self.restart.is_some_and(|start| window.between(start, step) < window.pace.timeout);
+        if !is_next && is_haunted && self.ghost == Some(index - 1) {
+            self.ghost = Some(index);
+            return None;
+        }
+        let (latest, snapshot) = (self.latest.replace((index, step)), self.snapshot.take());
+        if self.snapshots.remove(&(index - 1)) || self.is_unknown {
+            return None;
+        }
+        // Some testers refuse snapshots or let index 0 pass, so that counts only if the test fails right then.
+        let is_fatal = matches!(window.log.outcome, Some(Outcome::Failed | Outcome::Panic))
+            && window.since(step) < window.pace.timeout / 2;
+        match (latest, snapshot) {
+            (_, Some((last, shown))) if is_fatal || !is_next => {
+                Some((format!("after a snapshot up to index {last}"), Some(shown)))
+            }
+            _ if is_next || self.ghost.take_if(|ghost| *ghost == index - 1).is_some() => None,
+            (Some((before, shown)), _) => Some((format!("after index {before}"), Some(shown))),
+            (None, _) => (is_fatal && index != 1 && self.restart.is_none() && window.log.doubt.is_none())
+                .then(|| ("before any other".into(), window.end_line())),
+        }
+    }
 }
 
 pub(super) fn find_wrong_order(window: &Window) -> Option<Sighting> {
@@ -62,23 +92,13 @@ pub(super) fn find_wrong_order(window: &Window) -> Option<Sighting> {
             (Event::Apply(id, apply), _) => {
                 let (server, Apply { index, is_snapshot, .. }) =
                     (servers.entry(id).or_default(), window.log.applies[apply]);
-                let is_next = server.latest.is_some_and(|(latest, _)| index == latest + 1);
-                let is_haunted =
-                    server.restart.is_some_and(|start| window.between(start, step) < window.pace.timeout);
                 if is_snapshot {
-                    // The tester may refuse a snapshot, and then the entries go on.
                     server.snapshots.insert(index);
+                    server.snapshot = Some((index, step));
                     server.latest.get_or_insert((index, step));
-                } else if !is_next && is_haunted && server.ghost == Some(index - 1) {
-                    server.ghost = Some(index);
-                } else if let Some((before, shown)) = server.latest.replace((index, step))
-                    && !(is_next
-                        || server.is_unknown
-                        || server.snapshots.remove(&(index - 1))
-                        || server.ghost.take() == Some(index - 1))
-                {
-                    let text = format!("{} applies index {index} after index {before}", window.name(id));
-                    return Some(Sighting::new(id, step, [Some(shown), None], text).about(index.max(1)));
+                } else if let Some((when, before)) = server.apply(window, index, step) {
+                    let text = format!("{} applies index {index} {when}", window.name(id));
+                    return Some(Sighting::new(id, step, [before, None], text).about(index.max(1)));
                 }
             }
             _ => {}
@@ -119,6 +139,17 @@ pub(super) fn find_early_apply(window: &Window) -> Option<Sighting> {
                     .filter(|member| **member == id || reach[**member] >= checked)
                     .count();
                 if holders < window.majority() {
+                    // The messages may count from 0 without showing it.
+                    let earlier =
+                        |call: &&Call| Some(counting.append(log, call)?.entry_at(checked - 1)?.command);
+                    if window
+                        .calls
+                        .iter()
+                        .filter_map(earlier)
+                        .any(|sent| sent != 0 && log.applies[apply].command == Some(sent))
+                    {
+                        return None;
+                    }
                     let text = format!(
                         "{} applies index {checked}, although at most {holders} of {} servers, itself included, have sent or accepted that entry",
                         window.name(id),

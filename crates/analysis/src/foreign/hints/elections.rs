@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Sighting;
+use super::pace::Pace;
 use super::window::{Window, group};
 use crate::foreign::log::{Answer, Call, Event, Position, Rpc, ServerId, StepId, Term};
 use crate::foreign::seconds;
@@ -136,11 +137,8 @@ impl Interregnum<'_> {
 
 pub(super) fn find_hasty_candidate(window: &Window) -> Option<Sighting> {
     // Without a reset, a campaign comes at most one heartbeat after the last one.
-    let soon = window
-        .pace
-        .heartbeat
-        .map_or(0, |interval| interval + interval / 8)
-        .clamp(window.pace.timeout / 8, window.pace.timeout / 3);
+    let Pace { heartbeat, timeout } = window.pace;
+    let soon = heartbeat.map_or(timeout, |interval| interval + interval / 8).clamp(timeout / 4, timeout / 3);
     let mut heard: Vec<Option<&Call>> = vec![None; window.log.servers.len()];
     let mut hasty: BTreeMap<ServerId, Vec<(&Call, &Call)>> = BTreeMap::new();
     for (step, event, call) in window.events() {

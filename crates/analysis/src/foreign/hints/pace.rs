@@ -38,12 +38,12 @@ impl Pace {
 
     /// Returns how long a server may take for something that needs no election.
     pub(super) fn patience(self) -> u64 {
-        (2 * self.timeout).max(8 * self.heartbeat.unwrap_or(0))
+        (3 * self.timeout / 2).max(8 * self.heartbeat.unwrap_or(0))
     }
 
     /// Returns the time within which even the longest election timeout has elapsed.
     pub(super) fn longest_timeout(self) -> u64 {
-        6 * self.timeout
+        4 * self.timeout
     }
 }
 

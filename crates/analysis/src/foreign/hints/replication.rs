@@ -102,7 +102,11 @@ pub(super) fn find_stuck_commit(window: &Window) -> Option<Sighting> {
     let needed = confirmed.get(..window.majority() - 1)?;
     let (step, index) = (needed.last()?.0, needed.iter().map(|(_, index)| *index).min()?);
     let time = window.between(step, last.sent);
-    if time < window.pace.patience() || own.iter().filter(|call| call.sent > step).count() < MIN_REPEATS {
+    let later = || own.iter().filter(|call| call.sent > step);
+    // If entries count from 0 without showing it, the first ones seem one further than the commit index.
+    let is_beyond = index > committed + 1
+        || later().any(|call| counting.tip_of(log, call).is_none_or(|tip| tip >= index));
+    if time < window.pace.patience() || later().count() < MIN_REPEATS || !is_beyond {
         return None;
     }
     let text = format!(
@@ -171,7 +175,7 @@ fn judge_catch_up(window: &Window, calls: &[&Call]) -> Option<Sighting> {
 }
 
 pub(super) fn find_flood(window: &Window) -> Option<Sighting> {
-    let short = SECOND.clamp(window.pace.timeout, 5 * window.pace.timeout);
+    let short = SECOND.clamp(window.pace.timeout, 8 * window.pace.timeout);
     // A request whose entries weren't understood may not be empty.
     let is_empty = |call: &&Call| {
         call.entries.as_ref().map_or(call.is_heartbeat || window.has_no_log, |pieces| pieces.is_empty())

@@ -1,6 +1,6 @@
 //! Finds servers that stop answering or sending.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::Sighting;
 use super::window::Window;
@@ -54,12 +54,28 @@ fn find_activities(window: &Window) -> BTreeMap<ServerId, Activity> {
 
 pub(super) fn find_interrupted_handler(window: &Window) -> Option<Sighting> {
     window.log.outcome.filter(|outcome| *outcome == Outcome::Panic)?;
+    let (log, end) = (window.log, window.end_line()?);
+    let is_recent = |step: &StepId| window.between(*step, end) < window.pace.timeout;
+    // Each running server's first unanswered request. Its other handlers may go on while the panic unwinds.
+    let (mut handlers, mut down) = (BTreeMap::new(), BTreeSet::new());
+    for (step, event, call) in window.events() {
+        match (event, call) {
+            (Event::Start(id), _) => _ = (handlers.remove(&id), down.remove(&id)),
+            (Event::Crash(id), _) => _ = (handlers.remove(&id), down.insert(id)),
+            (Event::Receive(_), Some(call))
+                if call.replied.is_none() && is_recent(&step) && !down.contains(&call.to) =>
+            {
+                handlers.entry(call.to).or_insert(step);
+            }
+            _ => {}
+        }
+    }
     // A server that has been stuck for longer didn't cause the panic; a test's time limit did.
-    let handlers =
-        find_activities(window).into_iter().filter_map(|(id, server)| Some((*server.waiting.first()?, id)));
-    let handlers: Vec<_> = handlers.filter(|(step, _)| window.since(*step) < window.pace.timeout).collect();
-    let (step, server) = *handlers.iter().min()?;
-    let call = window.log.call_at(step)?;
+    let activities = find_activities(window);
+    handlers
+        .retain(|id, _| activities.get(id).and_then(|server| server.waiting.first()).is_none_or(is_recent));
+    let (server, step) = handlers.iter().map(|(id, step)| (*id, *step)).min_by_key(|(_, step)| *step)?;
+    let call = log.call_at(step)?;
     let others = match handlers.len() - 1 {
         0 => String::new(),
         others => format!(". {} had an unanswered request too", count(others, "other server")),
@@ -67,10 +83,10 @@ pub(super) fn find_interrupted_handler(window: &Window) -> Option<Sighting> {
     let text = format!(
         "The program panicked after {} had received {} from {}, and before it answered{others}",
         window.name(server),
-        window.log.rpc_at(call.sent),
+        log.rpc_at(call.sent),
         window.name(call.from)
     );
-    Some(Sighting::new(server, step, [Some(call.sent), window.end_line()], text))
+    Some(Sighting::new(server, step, [Some(call.sent), Some(end)], text))
 }
 
 pub(super) fn find_stuck_handler(window: &Window) -> Option<Sighting> {
@@ -80,9 +96,13 @@ pub(super) fn find_stuck_handler(window: &Window) -> Option<Sighting> {
     let is_stuck = |(id, server): (ServerId, Activity)| {
         let first = *server.waiting.first()?;
         let is_silent = server.sent.is_none_or(|sent| window.between(first, sent) < window.pace.timeout);
+        // A server with a leader may ignore candidates (dissertation, §4.2.3).
+        let is_leaders = |step: &StepId| {
+            window.log.call_at(*step).is_some_and(|call| matches!(call.rpc, Rpc::Append | Rpc::Snapshot))
+        };
+        let is_asked = server.waiting.len() >= MIN_WAITING && server.waiting.iter().any(is_leaders);
         let is_long = window.since(first) >= window.pace.patience();
-        (is_long && !hides_answers && (is_silent || server.waiting.len() >= MIN_WAITING))
-            .then_some((first, id, server))
+        (is_long && !hides_answers && (is_silent || is_asked)).then_some((first, id, server))
     };
     let (first, id, server) =
         find_activities(window).into_iter().filter_map(is_stuck).min_by_key(|(first, ..)| *first)?;

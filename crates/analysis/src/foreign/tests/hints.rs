@@ -76,6 +76,16 @@ fn applies() {
     // A snapshot whose apply isn't recorded, and an applier that goes on after its server's restart.
     let snapshot = json!({"Term": 1, "LastIncludedIndex": 2, "LastIncludedTerm": 1});
     script.clone().call("ab", "InstallSnapshot", snapshot, json!({"Term": 1})).apply("b", 3, 3).hints(&[]);
+    let mut late = script.clone();
+    late.line(json!({"event": "apply", "server": "b", "index": 3, "snapshot": true}))
+        .apply("b", 2, 2)
+        .hints(&[]);
+    late.end("failed").hint("applied-out-of-order", "b applies index 2 after a snapshot up to index 3.");
+    script
+        .clone()
+        .apply("c", 2, 2)
+        .end("failed")
+        .hint("applied-out-of-order", "c applies index 2 before any other.");
     script.clone().restart("a").apply("a", 1, 1).apply("a", 3, 3).apply("a", 2, 2).hints(&[]);
     script.apply("a", 3, 3).clone().append("ab", 1, (3, 1), &[1], 1, true).apply("a", 4, 4).hints(&[]);
     let text = "a applies index 4, although at most 1 of 3 servers, itself included, have sent or accepted that entry.";
@@ -100,8 +110,9 @@ fn a_missing_apply_counts_only_if_applies_are_recorded() {
 fn handlers() {
     let mut script = Script::led();
     script.send("ac", "AppendEntries", append(1, (1, 1), &[], 1)).event("receive", 7);
-    script.clone().end("failed").hints(&[]);
+    script.clone().restart("c").end("panic").hints(&[]);
     let text = "The program panicked after c had received AppendEntries from a, and before it answered.";
+    script.clone().append("ac", 1, (1, 1), &[], 1, true).end("panic").hints(&["died-in-handler"]);
     script.clone().end("panic").hint("died-in-handler", text);
     script.repeat(20, 50, |script, _| script.append("ab", 1, (1, 1), &[], 1, true));
     let text = "c receives AppendEntries from a, and answers nothing in the 1.000 s that follow, with 1 request waiting.";

@@ -266,7 +266,7 @@ fn make_trouble(event: &Event, servers: u16, dice: &mut Dice) -> Vec<Statement> 
 }
 
 /// Plays a seed without changes of membership, which the format doesn't have, and judges its messages. The hints about
-/// a server that really is frozen are left out.
+/// a server that really was frozen are left out.
 fn judge_seed(seed: u64, broken: Option<Rule>) -> Run {
     let (mut world, mut dice) = (World::new(seed), Dice::new(!seed));
     world.setup.servers = dice.pick(&[2, 3, 3, 3, 4, 5, 5]);
@@ -294,6 +294,8 @@ fn judge_seed(seed: u64, broken: Option<Rule>) -> Run {
     };
     writer.write_links(&cluster);
     let (mut trouble, mut times) = (Vec::new(), vec![0; writer.lines.len()]);
+    // When each server was last frozen.
+    let mut frozen = BTreeMap::new();
     for _ in 0..EVENTS {
         use Statement::{Add, Demote, Promote, Reconfigure, Remove, Settle, Wipe};
         match trouble.pop().or_else(|| world.statement(&cluster)) {
@@ -316,6 +318,13 @@ fn judge_seed(seed: u64, broken: Option<Rule>) -> Run {
             }
         }
         writer.write_links(&cluster);
+        frozen.extend(
+            cluster
+                .machines
+                .iter()
+                .filter(|(_, machine)| is_frozen(machine))
+                .map(|(id, _)| (id.to_string(), cluster.now.0)),
+        );
         times.resize(writer.lines.len(), cluster.now.0);
     }
     tear(&mut writer.lines, &mut dice);
@@ -325,15 +334,11 @@ fn judge_seed(seed: u64, broken: Option<Rule>) -> Run {
     writer.lines.iter_mut().zip(times).for_each(|(line, at)| line["at"] = at.into());
     let mut run =
         judge(&writer.style.rename(&writer.lines.iter().map(|line| format!("{line}\n")).collect::<String>()));
-    let frozen: Vec<String> = cluster
-        .machines
-        .iter()
-        .filter(|(_, machine)| is_frozen(machine))
-        .map(|(id, _)| id.to_string())
-        .collect();
-    run.hints.retain(|hint| {
-        hint.symptom != Symptom::HandlerStuck || !frozen.contains(&run.log.servers[hint.server])
-    });
+    let is_right = |hint: &Hint| {
+        hint.symptom == Symptom::HandlerStuck
+            && frozen.get(&run.log.servers[hint.server]) >= Some(&run.log.steps[hint.step].at)
+    };
+    run.hints.retain(|hint| !is_right(hint));
     run
 }
 

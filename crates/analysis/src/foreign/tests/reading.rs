@@ -145,8 +145,8 @@ fn a_placeholder_in_a_heartbeat_is_no_entry() {
         script.append("ab", 1, previous, &[term], 0, true);
     }
     script.clone().vote("bc", 2, (2, 1), true).is(Verdict::Clean);
-    let text = "b confirmed entry 2 of term 1, but now says that its log ends at index 1 with term 1.";
-    script.vote("bc", 2, (1, 1), true).vote("bc", 3, (0, 0), true).breaks("entry-dropped", text);
+    let text = "b confirmed entry 2 of term 1, but now says that its log ends at index 0 with term 0.";
+    script.vote("bc", 2, (0, 0), true).breaks("entry-dropped", text);
     assert!(script.judge().fault.unwrap().rule.info().mistake.contains("lastLogTerm filled in wrongly"));
 }
 
