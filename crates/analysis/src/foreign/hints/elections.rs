@@ -135,13 +135,14 @@ impl Interregnum<'_> {
     }
 }
 
-pub(super) fn find_hasty_candidate(window: &Window) -> Option<Sighting> {
+pub(super) fn find_hasty_candidate<'a>(window: &Window<'a>) -> Option<Sighting> {
     // Without a reset, a campaign comes at most one heartbeat after the last one.
     let Pace { heartbeat, timeout } = window.pace;
     let soon = heartbeat.map_or(timeout, |interval| interval + interval / 8).clamp(timeout / 4, timeout / 3);
     let mut heard: Vec<Option<&Call>> = vec![None; window.log.servers.len()];
-    let mut hasty: BTreeMap<ServerId, Vec<(&Call, &Call)>> = BTreeMap::new();
-    for (step, event, call) in window.events() {
+    // Each server's campaigns against a leader, with the last request that it had from that leader.
+    let mut led: BTreeMap<ServerId, Vec<(&Call, &Call)>> = BTreeMap::new();
+    for (_, event, call) in window.events() {
         match (event, call.filter(|call| window.contains(call))) {
             (Event::Reply(_), Some(call)) if call.rpc == Rpc::Append && !window.shown.is_stale(call) => {
                 heard[call.to] = Some(call)
@@ -151,19 +152,27 @@ pub(super) fn find_hasty_candidate(window: &Window) -> Option<Sighting> {
                 heard[call.to] = None
             }
             (Event::Send(_), Some(call)) if call.rpc == Rpc::Vote => {
-                let is_fresh = |request: &&Call| {
-                    request.term + 1 == call.term
-                        && request.received.is_some_and(|received| window.between(received, step) < soon)
-                };
-                if let Some(request) = heard[call.from].take().filter(is_fresh) {
-                    hasty.entry(call.from).or_default().push((request, call));
+                if let Some(request) = heard[call.from].take().filter(|request| request.term + 1 == call.term)
+                {
+                    led.entry(call.from).or_default().push((request, call));
                 }
             }
             _ => {}
         }
     }
-    let (server, campaigns) =
-        hasty.into_iter().max_by_key(|(_, all)| all.len()).filter(|(_, all)| all.len() >= MIN_TERMS)?;
+    let keep_hasty = |(server, mut campaigns): (ServerId, Vec<(&'a Call, &'a Call)>)| {
+        let all = campaigns.len();
+        campaigns.retain(|(request, campaign)| {
+            request.received.is_some_and(|step| window.between(step, campaign.sent) < soon)
+        });
+        // A timer may fire just as a late heartbeat arrives, but not most of the time.
+        (campaigns.len() * 3 > all * 2).then_some((server, campaigns))
+    };
+    let (server, campaigns) = led
+        .into_iter()
+        .filter_map(keep_hasty)
+        .max_by_key(|(_, all)| all.len())
+        .filter(|(_, all)| all.len() >= MIN_TERMS)?;
     let waits = campaigns
         .iter()
         .filter_map(|(request, campaign)| Some(window.between(request.received?, campaign.sent)));

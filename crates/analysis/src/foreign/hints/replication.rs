@@ -104,8 +104,9 @@ pub(super) fn find_stuck_commit(window: &Window) -> Option<Sighting> {
     let time = window.between(step, last.sent);
     let later = || own.iter().filter(|call| call.sent > step);
     // If entries count from 0 without showing it, the first ones seem one further than the commit index.
-    let is_beyond = index > committed + 1
-        || later().any(|call| counting.tip_of(log, call).is_none_or(|tip| tip >= index));
+    let follower = log.call_at(step)?.to;
+    let latest = later().rfind(|call| call.to == follower).and_then(|call| counting.tip_of(log, call));
+    let is_beyond = index > committed + 1 || latest.is_none_or(|tip| tip >= index);
     if time < window.pace.patience() || later().count() < MIN_REPEATS || !is_beyond {
         return None;
     }
