@@ -45,7 +45,7 @@ pub(super) fn find_idle_voter(window: &Window) -> Option<Sighting> {
 /// A time in which a server's log didn't change, and it had no leader.
 #[derive(Default)]
 struct Interregnum<'a> {
-    /// One of its own RequestVotes, which shows that log.
+    /// The first of its own RequestVotes that claims the most for that log.
     claim: Option<&'a Call>,
     /// The requests that it refused although its vote was free.
     refused: Vec<&'a Call>,
@@ -73,7 +73,7 @@ pub(super) fn find_withheld_vote(window: &Window) -> Option<Sighting> {
         let server = match (event, call) {
             (Event::Start(server), _) => server,
             (Event::Send(_), Some(call)) if call.rpc == Rpc::Vote && !call.is_ghost => {
-                servers.entry(call.from).or_default().claim = Some(call);
+                servers.entry(call.from).or_default().note_claim(window, call);
                 continue;
             }
             (Event::Reply(_), Some(call)) if call.rpc == Rpc::Vote => {
@@ -109,7 +109,15 @@ pub(super) fn find_withheld_vote(window: &Window) -> Option<Sighting> {
     servers.into_values().find_map(|server| server.judge(window))
 }
 
-impl Interregnum<'_> {
+impl<'a> Interregnum<'a> {
+    fn note_claim(&mut self, window: &Window, call: &'a Call) {
+        // A thread of an earlier campaign may repeat what is no longer true.
+        let led = self.began.and_then(|step| window.log.call_at(step)).map(|request| request.term);
+        if Some(call.term) > led && self.claim.is_none_or(|claim| claim.position < call.position) {
+            self.claim = Some(call);
+        }
+    }
+
     fn judge(mut self, window: &Window) -> Option<Sighting> {
         let claim = self.claim.filter(|_| self.refused.len() >= MIN_TERMS)?;
         // Some refuse everyone for one timeout after they have heard from a leader (dissertation, §4.2.3).

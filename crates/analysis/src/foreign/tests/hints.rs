@@ -184,6 +184,9 @@ fn voters() {
     // The answers may be in a field that is only guessed, and the verdict doesn't depend on it.
     let guessed = judge(&script.text().replace("VoteGranted", "Fine"));
     assert_eq!((guessed.verdict(), guessed.hints[0].text.as_str()), (Verdict::PartlyRead, text));
+    let mut repeated = Script::led();
+    repeated.send("ca", "RequestVote", vote(1, (0, 0))).wait(200);
+    repeated.repeat(3, 200, |script, round| script.vote("bc", 2 + round, (0, 0), false)).hints(&[]);
     // What a leader said as a candidate is out of date.
     let mut script = Script::led();
     script.repeat(3, 200, |script, round| script.vote("ba", 2 + round, (1, 1), false)).hints(&[]);
