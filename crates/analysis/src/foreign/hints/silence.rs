@@ -10,9 +10,9 @@ use crate::foreign::seconds;
 
 /// The number of waiting requests that shows a stuck server although it still sends.
 const MIN_WAITING: usize = 3;
-/// A run without any request shows no pace. This many microseconds of it are long if its test failed, and else ten times
-/// as many.
-const MIN_SILENT_RUN: u64 = 1_000_000;
+/// No shorter silence counts, in microseconds, because a tester may stop its servers without a line and end a moment
+/// later. A run without any request shows no pace, so this is long for it if its test failed, and else five times as much.
+const MIN_SILENCE: u64 = 2_000_000;
 
 /// What a running server did last.
 #[derive(Default)]
@@ -128,12 +128,12 @@ pub(super) fn find_silent_majority(window: &Window) -> Option<Sighting> {
     let last = window.recent.last().map(|call| call.sent).max(heard).max(window.change)?;
     let long = match (window.calls.is_empty(), log.outcome) {
         (_, Some(Outcome::Passed)) => return None,
-        (true, Some(Outcome::Failed | Outcome::Panic)) => MIN_SILENT_RUN,
-        (true, None) => 10 * MIN_SILENT_RUN,
+        (true, Some(Outcome::Failed | Outcome::Panic)) => MIN_SILENCE,
+        (true, None) => 5 * MIN_SILENCE,
         (false, Some(Outcome::Failed | Outcome::Panic)) => window.pace.longest_timeout(),
         (false, None) => 2 * window.pace.longest_timeout(),
     };
-    if window.since(last) < long {
+    if window.since(last) < long.max(MIN_SILENCE) {
         return None;
     }
     let request = window.calls.iter().rfind(|call| window.is_connected(call.from) && call.sent < window.end);
