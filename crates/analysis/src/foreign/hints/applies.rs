@@ -214,7 +214,7 @@ pub(super) fn find_missing_apply(window: &Window) -> Option<Sighting> {
         return None;
     }
     // Each server's highest index, with its `apply`.
-    let mut applied: Vec<(Index, Option<(StepId, Option<u64>)>)> = vec![(0, None); log.servers.len()];
+    let mut applied: Vec<(Index, Option<_>)> = vec![(0, None); log.servers.len()];
     window.applies().for_each(|(step, id, apply)| {
         applied[id] = applied[id].max((apply.index, Some((step, apply.command))))
     });
