@@ -1,6 +1,41 @@
 // Chooses and fetches a translation. boot.js loads this only if English isn't the first choice.
 import { isKept } from './start.js';
 
+// The elements of index.html that have texts, with a phrase for each of their text nodes. The app can't translate them, because
+// they are also shown when it doesn't run.
+const STATIC_TEXTS = {
+  '.boot-shell .loading': ['page.loading'],
+  '.boot-shell .late': ['page.late', null, 'page.late.end'],
+  '#no-start h1 + p': ['page.no_start', 'page.no_start.link', 'page.no_start.end'],
+  '#no-start p + p': ['page.lessons', 'page.lessons.end'],
+  '#waiting': ['message.waiting'],
+  '#new-version': ['message.new_version', 'message.reload'],
+  '#broken h1': ['message.something_page'],
+  '#broken h1 + p': ['message.nothing_lost'],
+  '#broken .row': ['message.save_run', 'message.open_again', 'message.start_with'],
+  '#broken summary': ['message.what_broke'],
+};
+
+// Returns a phrase of the fetched translation, or undefined if there is none.
+function phrase(key) {
+  return globalThis.language?.phrases.match(new RegExp(`^${key.replaceAll('.', '\\.')} = (.+)`, 'm'))?.[1];
+}
+
+function textNodes(node) {
+  if (node instanceof Text) return node.data.trim() ? [node] : [];
+  return [...(node?.childNodes ?? [])].flatMap(textNodes);
+}
+
+function translateStaticTexts() {
+  for (const [selector, keys] of Object.entries(STATIC_TEXTS)) {
+    textNodes(document.querySelector(selector)).forEach((node, nth) => {
+      const text = keys[nth] && phrase(keys[nth]);
+      // Chinese has no spaces around a link.
+      if (text) node.data = /\p{Script=Han}/u.test(text) ? text : node.data.replace(node.data.trim(), () => text);
+    });
+  }
+}
+
 async function fetchText(path) {
   // A cached page must start without the network.
   const response = await globalThis.download(new URL(`lessons/languages/${path}`, document.baseURI), isKept() ? 1 : 3);
@@ -41,8 +76,8 @@ function isNews(key, code) {
 }
 
 // Shows a notice until the next press or key.
-function showNotice(text) {
-  const notice = Object.assign(document.createElement('p'), { id: 'no-language', role: 'status', lang: 'en' });
+function showNotice(text, lang = 'en') {
+  const notice = Object.assign(document.createElement('p'), { id: 'no-language', role: 'status', lang });
   document.body.append(notice);
   setTimeout(() => {
     notice.textContent = text;
@@ -64,13 +99,17 @@ export async function load(codes, isInAddress, storageKey) {
       return exactly(code) ?? alike.find((it) => it === plain) ?? alike[0] ?? plain;
     };
     const code = codes.map(find).find(Boolean) ?? 'en';
-    if (!find(codes[0]) && (isInAddress || isNews(`${storageKey}-missing`, codes[0]))) {
-      showNotice(`${nameOf(codes[0])} isn't available yet. The menu lists the languages.`);
+    if (code !== 'en') {
+      globalThis.language = { code, phrases: await fetchText(`${code}/phrases.txt`) };
+      document.documentElement.lang = code;
+      translateStaticTexts();
     }
-    if (code === 'en') return false;
-    globalThis.language = { code, phrases: await fetchText(`${code}/phrases.txt`) };
-    document.documentElement.lang = code;
-    return true;
+    if (!find(codes[0]) && (isInAddress || isNews(`${storageKey}-missing`, codes[0]))) {
+      const translated = phrase('page.no_language');
+      const text = translated ?? "{name} isn't available yet. The menu lists the languages.";
+      showNotice(text.split('{name}').join(nameOf(codes[0])), translated && code);
+    }
+    return code !== 'en';
   } catch (error) {
     console.warn(error);
     showNotice(`${nameOf(codes[0])} couldn't be loaded. Check the network, then reload the page.`);

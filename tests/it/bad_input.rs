@@ -43,7 +43,7 @@ fn unknown_names() {
     );
     check(
         "link S1 - S2 fsync=1ms",
-        "14: unknown setting fsync of a link; expected one of latency, loss, duplicate: `link S1 -> S2 NAME=VALUE …`",
+        "14: a link has no setting fsync; expected one of latency, loss, duplicate: `link S1 -> S2 NAME=VALUE …`",
         "             ^^^^^",
     );
     check(

@@ -16,10 +16,12 @@ const STAGE: &str = "story ui/base ui/draw/glyph ui/page/regions ui/state/announ
     ui/view/guide ui/view/health ui/view/notice ui/view/ring ui/view/scenarios ui/view/stage ui/view/why
     lesson/describe lesson/too_late ui/state/live/banner ui/view/about ui/view/dialogs ui/view/dock ui/view/header
     ui/view/legend ui/view/live ui/view/preferences ui/view/transport ui/view/lesson/aside ui/view/lesson/ask
-    ui/view/lesson/bar ui/view/lesson/list ui/view/lesson/review ui/view/lesson/sequence ui/view/lesson/task";
+    ui/view/lesson/bar ui/view/lesson/list ui/view/lesson/review ui/view/lesson/sequence ui/view/lesson/task
+    ui/view/notes ui/view/script_runner ui/view/inspector/entry ui/view/inspector/packet ui/view/lesson/results
+    ui/state/lesson/presenter";
 
-/// The literals that only look like texts: keys, commands, CSS, and parts of messages that the code looks for.
-const NOT_TEXTS: &str = r"^(Arrow\w+|Enter|Escape|Delete|Backspace|Vote|AppendEntries|RequestVote|Raftarium|help|remove leader|unknown statement|; did you mean )$|^[A-Z]{3,} |^(add|cut|heal|kill|link|pause|remove|resume|set|start|transfer) ([{\[]|$)|^(btn|on mono|onward p|seen [cw]|stored conf|(primary|quiet) wraps|<p|dot |[.(]|body,)|[a-z]\(";
+/// The literals that only look like texts: keys, commands and CSS.
+const NOT_TEXTS: &str = r"^(Arrow\w+|Enter|Escape|Delete|Backspace|Vote|AppendEntries|RequestVote|Raftarium|help|remove leader)$|^[A-Z]{3,} |^(add|cut|heal|kill|link|pause|remove|resume|set|start|transfer) ([{\[]|$)|^(btn|on mono|onward p|seen [cw]|stored conf|(primary|quiet) wraps|<p|dot |[.(]|body,)|[a-z]\(";
 
 fn files(path: &Path) -> Vec<PathBuf> {
     let inside = fs::read_dir(path).into_iter().flatten().map(|it| it.unwrap().path().with_extension(""));

@@ -1,11 +1,15 @@
-//! Provokes real errors, and checks that they are translated. A reworded one would silently stay English.
+//! Checks that the texts which are translated by their English still have that English. A reworded one would silently stay
+//! English. Errors are provoked in each language, and the other texts are looked up in the code.
 
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use raftarium::script::parse_line;
 use raftarium::script::session::{LineResult, Session};
-use raftarium::words::language::Language;
+use raftarium::words::language::{Language, english_phrases};
+use regex::Regex;
+
+use crate::sources::source_folders;
 
 /// Lines that end in an error on a cluster that S1 leads, and the `message.…` phrases that make it up.
 const ERRORS: &[(&str, &str)] = &[
@@ -38,6 +42,14 @@ const ERRORS: &[(&str, &str)] = &[
     ("remove S2; remove S3", "has_change"),
     ("transfer S2; remove S3", "handing_leadership"),
     ("drop S1 -> S2", "no_such"),
+];
+
+/// The other messages that the code puts together, each with the string from which it does.
+const ASSEMBLED: [(&str, &str); 4] = [
+    ("figure", "Figure 8"),
+    ("election_timeout", "election-timeout"),
+    ("no_single", "no single store could give these answers: {}{}"),
+    ("run", "Run 1"),
 ];
 
 fn provoke(lines: &str) -> String {
@@ -74,4 +86,42 @@ fn each_language_translates_every_part_of_real_errors() {
         }
     }
     assert!(untranslated.is_empty(), "{}", untranslated.join("\n"));
+}
+
+/// Returns the code in a file or folder, without comments and tests.
+fn read_code(path: PathBuf) -> String {
+    if path.file_stem().is_some_and(|name| name.to_string_lossy().ends_with("tests")) {
+        String::new()
+    } else if let Ok(entries) = fs::read_dir(&path) {
+        entries.map(|entry| read_code(entry.unwrap().path())).collect()
+    } else if path.extension().is_some_and(|end| end == "rs") {
+        let text = fs::read_to_string(path).unwrap();
+        let lines = text.lines().map(str::trim_start).take_while(|line| !line.ends_with("mod tests {"));
+        let lines: Vec<&str> = lines.filter(|line| !line.starts_with("//")).collect();
+        lines.join("\n").replace("\\\n", "")
+    } else {
+        String::new()
+    }
+}
+
+#[test]
+fn every_message_is_provoked_or_is_a_whole_string_of_the_code() {
+    let slot = Regex::new(r#"\{[^{}"\n]*\}"#).unwrap();
+    let code: String = source_folders().into_iter().map(read_code).collect();
+    let code = slot.replace_all(&code, "{}");
+    let page = include_str!("../../index.html");
+    let is_provoked = |name: &str| ERRORS.iter().any(|(_, names)| names.split(' ').any(|it| it == name));
+    let is_known = |name: &str, english: &str| {
+        let source = ASSEMBLED.iter().find(|(it, _)| *it == name).map_or(english, |(_, source)| source);
+        is_provoked(name) || code.contains(&format!("\"{}\"", slot.replace_all(source, "{}")))
+    };
+    let is_in_page = |english: &str| page.split(['<', '>']).any(|text| text.trim() == english);
+    let mut reworded = english_phrases();
+    reworded.retain(|(key, english)| match key.split_once('.') {
+        Some(("message", name)) => !is_known(name, english) && !is_in_page(english),
+        Some(("page", "no_language")) => !include_str!("../../public/language.js").contains(english),
+        Some(("page", _)) => !is_in_page(english),
+        _ => false,
+    });
+    assert!(reworded.is_empty(), "the code no longer says: {reworded:#?}");
 }

@@ -9,6 +9,8 @@
 
 mod cursor;
 pub mod error;
+#[doc(hidden)] // internal
+pub mod line_error;
 mod measures;
 mod sheet;
 mod suggest;

@@ -3,18 +3,15 @@
 use js_sys::Reflect;
 use web_sys::UrlSearchParams;
 
-use crate::ui::browser::{document, storage, window};
+use crate::ui::browser::{storage, window};
 
-use crate::words::language::{current, translate};
+use crate::words::language::current;
 
 /// The folder in which `lesson build` puts the languages.
 pub(crate) const FOLDER: &str = "lessons/languages";
 
 /// The storage key of the language that was chosen in the menu.
 const LANGUAGE_KEY: &str = "language";
-
-/// The elements of `index.html` that begin with a text and may appear while the app runs.
-const STATIC_TEXTS: &str = "#new-version, #waiting, #reload, #broken :is(h1, h1 + p, .btn, summary)";
 
 /// Returns a field of what `language.js` found; `None` for English.
 fn found(field: &str) -> Option<String> {
@@ -27,16 +24,6 @@ fn found(field: &str) -> Option<String> {
 pub fn select() {
     if let Some(phrases) = found("phrases") {
         current::select_phrases(&phrases);
-        translate_static_texts();
-    }
-}
-
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-fn translate_static_texts() {
-    let Ok(elements) = document().query_selector_all(STATIC_TEXTS) else { return };
-    for text in (0..elements.length()).filter_map(|at| elements.get(at)?.first_child()) {
-        let english = text.text_content().unwrap_or_default();
-        text.set_text_content(Some(&english.replace(english.trim(), &translate(english.trim()))));
     }
 }
 

@@ -16,6 +16,7 @@ use crate::ui::state::lesson::LessonState;
 use crate::ui::state::lesson::presenter::{PresenterMsg, SpeakerNotes};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
+use crate::words::language::phrase;
 
 /// The start of the notes window's URL fragment. The channel's name comes after it.
 pub const MARK: &str = "#notes=";
@@ -95,8 +96,7 @@ impl NotesSender {
     pub fn start(send: &Callback<Msg>) -> Result<NotesSender, String> {
         let window = web_sys::window().ok_or("There is no page.")?;
         let name = format!("{:08x}", (js_sys::Math::random() * f64::from(u32::MAX)) as u32);
-        let refused = "The browser blocked the notes window. Allow pop-ups for this page and try again. \
-                       In a sandboxed frame, that takes allow-popups.";
+        let refused = phrase!("desk.blocked").text();
         let prompter = NotesSender::connect(&name, send).ok_or(refused)?;
         let address = window.location().href().unwrap_or_default();
         let page = address.split('#').next().unwrap_or_default();

@@ -11,6 +11,8 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::runs::{Runs, RunsMsg, SavedRunInfo, hash_text};
 use crate::ui::state::run::saved_run;
+use crate::words::language::phrase;
+use crate::words::language::translate;
 
 /// Prefix of a run's storage key.
 const RUN_KEY_PREFIX: &str = "run.";
@@ -61,7 +63,7 @@ pub(crate) fn save_closed(name: &str, text: &str, model: &Model, send: &Callback
 
 /// Loads and opens a saved run.
 pub(crate) fn open_saved(name: String, send: &Callback<Msg>) {
-    let text = load_run(&name).ok_or_else(|| "it no longer exists".to_string());
+    let text = load_run(&name).ok_or_else(|| phrase!("storage.gone").text().to_string());
     send.emit(Msg::Runs(RunsMsg::Opened { name, text }));
 }
 
@@ -82,7 +84,7 @@ pub(crate) fn save_as(model: &Model, send: Callback<Msg>) {
         let message = match picker::save(&name, text).await {
             Ok(true) => format!("{name} is saved."),
             Ok(false) => String::new(),
-            Err(why) => format!("It was not saved: {why}"),
+            Err(why) => phrase!("storage.failed", why = why.to_string()).to_string(),
         };
         send.emit(Msg::Runs(RunsMsg::Saved(message)));
     });
@@ -138,19 +140,13 @@ fn save_open_run(model: &Model) -> Result<(Vec<SavedRunInfo>, String), String> {
 
 fn store_run(name: &str, text: &str, model: &Model) -> Result<Vec<SavedRunInfo>, String> {
     if !can_use_storage() {
-        return Err(
-            "This browser doesn't let the page save anything. Export the run before you leave.".into()
-        );
+        return Err(phrase!("storage.none").text().into());
     }
     storage::set(&format!("{RUN_KEY_PREFIX}{name}"), text).then(all).ok_or_else(|| {
         let (size, others) = (text.len() / 1_000 + 1, model.runs.kept.len());
-        let lost = "You can keep working, but the run is lost when you close the page. Export it";
         match others {
-            0 => format!("{name}, {size} kB, can't be saved: other pages at this address fill the browser's storage. {lost}."),
-            _ => format!(
-                "{name}, {size} kB, does not fit into the browser's storage, about 5,000 kB for all {others} \
-                 runs. {lost}, or delete another run."
-            ),
+            0 => phrase!("storage.shared", name = translate(name), size = size).to_string(),
+            _ => phrase!("storage.full", name = translate(name), size = size, n = others).to_string(),
         }
     })
 }

@@ -8,6 +8,7 @@ use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::msg::Msg;
 use crate::ui::view::button::{button, send_on_click};
 use crate::words::language::phrase;
+use crate::words::with_gap;
 
 /// What the buttons show.
 #[derive(Properties, PartialEq)]
@@ -57,5 +58,5 @@ fn icon(action: Action) -> OutlineIcon {
 /// Draws the suggestion that appears beside the leader.
 pub(crate) fn suggestion(leader: ServerId, send: &Callback<Msg>) -> Html {
     let try_it = button("", &phrase!("story.crash.try").to_string(), Msg::Act(Action::Crash), send);
-    html! { <>{ phrase!("story.crash.invitation", s = leader).to_string() }{ " " }{ try_it }</> }
+    html! { <>{ with_gap(&phrase!("story.crash.invitation", s = leader).to_string()) }{ try_it }</> }
 }

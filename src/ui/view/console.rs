@@ -16,7 +16,7 @@ use crate::ui::state::console::state::line::{ErrorSpan, Line, LineContent};
 use crate::ui::state::msg::Msg;
 use crate::ui::view::button::button;
 use crate::ui::view::console::line::CommandLine;
-use crate::words::language::translate;
+use crate::words::language::{phrase, translate};
 
 #[derive(Properties)]
 pub struct Props {
@@ -43,7 +43,7 @@ pub fn Console(props: &Props) -> Html {
     html! {
         <div class="console">
             { toolbar(talk, send) }
-            <div class="output" role="group" aria-label="Console" tabindex="0" ref={follow.node} onscroll={follow.onscroll}>
+            <div class="output" role="group" aria-label={phrase!("dock.console").text()} tabindex="0" ref={follow.node} onscroll={follow.onscroll}>
                 if talk.lines.is_empty() { { welcome(send) } }
                 <div role="log">{ for talk.lines.iter().enumerate().map(draw_line) }</div>
             </div>
@@ -67,21 +67,24 @@ fn toolbar(talk: &ConsoleState, send: &Callback<Msg>) -> Html {
         html! { <button {title} {disabled} onclick={press}>{ word }</button> }
     };
     html! {
-        <div class="tools" role="group" aria-label="Console">
-            { tool("Help", "All statements and commands", Edit::Hear("help".into()), false) }
-            { tool("History", "Search earlier commands (Ctrl R)", Edit::Search, talk.history.is_empty()) }
-            { tool(if talk.copied { "Copied" } else { "Copy" }, "Copy the whole console", Edit::Copy, talk.lines.is_empty()) }
-            { tool("Clear", "Clear the console; the run stays as it is", Edit::Clear, talk.lines.is_empty()) }
+        <div class="tools" role="group" aria-label={phrase!("dock.console").text()}>
+            { tool(phrase!("help.title").text(), phrase!("console.help").text(), Edit::Hear("help".into()), false) }
+            { tool(phrase!("line.history").text(), phrase!("console.history").text(), Edit::Search, talk.history.is_empty()) }
+            { tool(if talk.copied { phrase!("console.copied").text() } else { phrase!("console.copy").text() }, phrase!("console.copy.hint").text(), Edit::Copy, talk.lines.is_empty()) }
+            { tool(phrase!("console.clear").text(), phrase!("console.clear.hint").text(), Edit::Clear, talk.lines.is_empty()) }
         </div>
     }
 }
 
 /// Draws a few commands to try in the empty console.
 fn welcome(send: &Callback<Msg>) -> Html {
-    let examples =
-        [("SET x 1", " writes a value."), ("GET x", " reads it."), ("kill leader", " crashes the leader.")];
-    let example = |(line, effect): (&str, &str)| html! { <li>{ button("try", line, Msg::Try(line.into()), send) }{ effect }</li> };
-    html! { <div class="welcome" data-beginning=""><b>{ "Commands to try" }</b><ul>{ for examples.into_iter().map(example) }</ul></div> }
+    let examples = [
+        ("SET x 1", phrase!("console.try.set").text()),
+        ("GET x", phrase!("console.try.get").text()),
+        ("kill leader", phrase!("console.try.kill").text()),
+    ];
+    let example = |(line, effect): (&str, &str)| html! { <li>{ button("try", line, Msg::Try(line.into()), send) }{ " " }{ effect }</li> };
+    html! { <div class="welcome" data-beginning=""><b>{ phrase!("console.welcome").text() }</b><ul>{ for examples.into_iter().map(example) }</ul></div> }
 }
 
 fn transcript_line(number: usize, line: &Line, is_last: bool) -> Html {
@@ -94,7 +97,7 @@ fn transcript_line(number: usize, line: &Line, is_last: bool) -> Html {
         LineContent::Asked(text) => html! { <p key={number} class="typed">{ text }</p> },
         LineContent::Clicked(text) => html! {
             <p key={number} class={classes!("clicked", undone)} data-later={later} data-said={line.event.0.to_string()}>
-                { format!("at {} ", clock::milliseconds(line.at)) }<b>{ text }</b>
+                { phrase!("reply.at", time = clock::milliseconds(line.at)).to_string() }{ " " }<b>{ text }</b>
             </p>
         },
         LineContent::Answer { said, .. } => html! {
@@ -107,7 +110,7 @@ fn transcript_line(number: usize, line: &Line, is_last: bool) -> Html {
             // Help is long, so screen readers only announce that it has appeared.
             html! {
                 <key={number}>
-                    <p class="out-of-sight">{ "The help is in the console." }</p>
+                    <p class="out-of-sight">{ phrase!("console.help.shown").text() }</p>
                     <div class="help" aria-live="off" data-beginning={is_last.then_some("")}>{ for text.lines().enumerate().map(help_line) }</div>
                 </>
             }

@@ -17,6 +17,7 @@ use crate::ui::view::button::button;
 use crate::ui::view::lesson::review;
 use crate::ui::view::scenarios::{Featured, describe};
 use crate::words::language::{phrase, scenario_text};
+use crate::words::with_gap;
 
 /// Draws the strip. Unless `is_guided`, only the notes of a scenario or a link are shown.
 pub(crate) fn view(model: &Model, is_guided: bool, card: Option<&Card>, send: &Callback<Msg>) -> Html {
@@ -98,7 +99,7 @@ fn your_turn(send: &Callback<Msg>) -> Html {
         <>
             <h2>{ phrase!("card.turn").to_string() }</h2>
             <p>
-                <span>{ phrase!("card.turn.text").to_string() }{ " " }</span>
+                <span>{ with_gap(phrase!("card.turn.text").text()) }</span>
                 { button("link-button", &scenarios, Msg::Show(Dialog::Scenarios), send) }
             </p>
         </>

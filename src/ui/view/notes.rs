@@ -9,6 +9,8 @@ use yew::prelude::*;
 
 use crate::ui::browser::notes::{CLOSED_MESSAGE, Channel, MARK};
 use crate::ui::state::lesson::presenter::{PresenterMsg, SpeakerNotes};
+use crate::words::language::phrase;
+use crate::words::with_gap;
 
 /// The window's root component.
 pub struct Notes {
@@ -86,13 +88,8 @@ impl Component for Notes {
     fn view(&self, ctx: &Context<Notes>) -> Html {
         match &self.current_notes {
             Some(current_notes) if !current_notes.lesson.is_empty() => self.notes_view(current_notes, ctx),
-            Some(_) => placeholder(
-                "No lesson is open",
-                "Open a lesson in the presentation, and its notes appear here.",
-            ),
-            None => {
-                placeholder("Waiting for the presentation", "Open this window from a lesson: press Notes.")
-            }
+            Some(_) => placeholder(phrase!("desk.no_lesson").text(), phrase!("desk.no_lesson.text").text()),
+            None => placeholder(phrase!("desk.waiting").text(), phrase!("desk.waiting.text").text()),
         }
     }
 }
@@ -116,22 +113,22 @@ impl Notes {
             <main class="desk">
                 <header>
                     <p class="desk-lesson">{ &notes.lesson }</p>
-                    <p>{ format!("Step {} of {}", notes.step, notes.steps) }</p>
-                    <p class="desk-clock" aria-label="Time so far">{ format_clock(all) }</p>
-                    <button class="btn" onclick={reset}>{ "Begin at 0:00" }</button>
+                    <p>{ phrase!("desk.step", n = notes.step, all = notes.steps).to_string() }</p>
+                    <p class="desk-clock" aria-label={phrase!("desk.clock").text()}>{ format_clock(all) }</p>
+                    <button class="btn" onclick={reset}>{ phrase!("desk.reset").text() }</button>
                 </header>
                 <h1>{ &notes.title }</h1>
                 <p class="desk-time">{ describe_time(step, notes.seconds) }</p>
                 <p class="desk-cue" role="status">
-                    if self.is_presentation_closed { { "The presentation was closed. Open it again, and it goes on here." } }
-                    else if !notes.cue.is_empty() { <b>{ "The room reads " }</b>{ &notes.cue } }
+                    if self.is_presentation_closed { { phrase!("desk.closed").text() } }
+                    else if !notes.cue.is_empty() { <b>{ with_gap(phrase!("desk.cue").text()) }</b>{ &notes.cue } }
                 </p>
                 <div class="desk-notes">{ notes_text(&notes.notes) }</div>
                 <p class="desk-next">{ next_step(&notes.next) }</p>
-                <nav aria-label="Presentation">
-                    <button class="btn" onclick={msg(PresenterMsg::Back)}>{ "Back" }</button>
-                    <button class="btn" onclick={msg(PresenterMsg::PlayOrPause)}>{ if notes.playing { "Pause" } else { "Play" } }</button>
-                    <button class="btn primary" onclick={msg(PresenterMsg::Next)}>{ "Next" }</button>
+                <nav aria-label={phrase!("desk.controls").text()}>
+                    <button class="btn" onclick={msg(PresenterMsg::Back)}>{ phrase!("lesson.back").text() }</button>
+                    <button class="btn" onclick={msg(PresenterMsg::PlayOrPause)}>{ if notes.playing { phrase!("time.pause").text() } else { phrase!("time.play").text() } }</button>
+                    <button class="btn primary" onclick={msg(PresenterMsg::Next)}>{ phrase!("desk.next").text() }</button>
                 </nav>
             </main>
         }
@@ -139,12 +136,12 @@ impl Notes {
 }
 
 fn placeholder(title: &'static str, text: &'static str) -> Html {
-    html! { <main class="desk"><h1>{ title }</h1><p>{ text.replace('*', "") }</p></main> }
+    html! { <main class="desk"><h1>{ title }</h1><p>{ text }</p></main> }
 }
 
 fn notes_text(notes: &str) -> Html {
     match notes {
-        "" => html! { <p>{ "This step has no notes." }</p> },
+        "" => html! { <p>{ phrase!("desk.no_notes").text() }</p> },
         // The notes were rendered from Markdown without raw HTML.
         notes => Html::from_html_unchecked(AttrValue::from(notes.to_string())),
     }
@@ -152,8 +149,8 @@ fn notes_text(notes: &str) -> Html {
 
 fn next_step(next: &str) -> Html {
     match next {
-        "" => html! { "This is the last step." },
-        next => html! { <><b>{ "Then " }</b>{ next }</> },
+        "" => html! { { phrase!("desk.last").text() } },
+        next => html! { <><b>{ with_gap(phrase!("desk.then").text()) }</b>{ next }</> },
     }
 }
 
@@ -161,7 +158,9 @@ fn next_step(next: &str) -> Html {
 fn describe_time(passed: u64, seconds: u64) -> String {
     match seconds {
         0 => format_clock(passed),
-        seconds => format!("{} of {}", format_clock(passed), format_clock(seconds)),
+        seconds => {
+            phrase!("desk.time", passed = format_clock(passed), planned = format_clock(seconds)).to_string()
+        }
     }
 }
 

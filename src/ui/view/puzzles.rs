@@ -21,6 +21,7 @@ use crate::ui::state::types::puzzles::{
 use crate::ui::view::button::button;
 use crate::ui::view::lesson::aside;
 use crate::words::language::phrase;
+use crate::words::with_gap;
 
 /// The storage key of the last puzzle's number.
 const NUMBER_KEY: &str = "puzzle";
@@ -188,7 +189,7 @@ fn editor(text: &str, error: Option<&str>, notes: &[String], send: &Callback<Msg
             </div>
             <div id="puzzle-notes" data-announce="">
                 if let Some(error) = error {
-                    <p class="unread">{ error }{ " " }{ phrase!("puzzle.field.stale").text() }</p>
+                    <p class="unread">{ with_gap(error) }{ phrase!("puzzle.field.stale").text() }</p>
                 } else {
                     { for notes.iter().map(|note| html! { <p>{ note }</p> }) }
                 }

@@ -43,7 +43,7 @@ pub fn view(runs: &Runs, send: &Callback<Msg>) -> Html {
                 <button class="btn" onclick={change(RunsMsg::Tell(Form::ShiViz))}>{ phrase!("runs.shiviz_log").text() }</button>
                 <button class="btn" onclick={change(RunsMsg::Tell(Form::Tla))}>{ phrase!("runs.tla_trace").text() }</button>
             </div>
-            <p role="status">{ &runs.said }</p>
+            <p role="status">{ translate(&runs.said) }</p>
         </div>
     }
 }

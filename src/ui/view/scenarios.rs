@@ -8,6 +8,7 @@ use crate::ui::state::run::runs::RunsMsg;
 use crate::ui::state::screen::Dialog;
 use crate::ui::view::button::{button, send_on_click};
 use crate::words::language::{phrase, scenario_text};
+use crate::words::with_gap;
 
 /// The scenarios on the first screen. They show what the Write, Crash and Split buttons can't.
 const FEATURED: [&str; 3] = ["six-hour-outage", "stale-read", "slow-disk"];
@@ -67,7 +68,7 @@ pub(crate) fn cards(is_wanted: fn(&Scenario) -> bool, send: &Callback<Msg>) -> H
 
 /// Says what happens in a scenario, and what to look for.
 pub(crate) fn describe(scenario: &Scenario) -> String {
-    format!("{} {}", scenario_text(scenario.text), scenario_text(scenario.what_to_watch))
+    with_gap(scenario_text(scenario.text)) + scenario_text(scenario.what_to_watch)
 }
 
 fn disc(&(x, y, hue, leads): &Disc) -> Html {

@@ -16,6 +16,7 @@ use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::header::modified_tag;
 use crate::words;
 use crate::words::language::{phrase, translate};
+use crate::words::with_gap;
 
 /// Renders the dialog's content.
 pub fn view(sharing: &Sharing, in_lesson: bool, send: &Callback<Msg>) -> Html {
@@ -39,12 +40,12 @@ fn Share(props: &Props) -> Html {
     let save = if is_parcel { Msg::Share(ShareMsg::SaveLesson) } else { Msg::Runs(RunsMsg::Export) };
     let file = send_on_click(save, send);
     if let Some(why) = sharing.refusal.filter(|_| sharing.of_lesson) {
-        return html! { <div class="share"><p>{ translate(why) }{ " " }{ phrase!("share.hand_out").text() }</p></div> };
+        return html! { <div class="share"><p>{ with_gap(&translate(why)) }{ phrase!("share.hand_out").text() }</p></div> };
     }
     if let Some(why) = sharing.refusal {
         return html! {
             <div class="share">
-                <p>{ translate(why) }{ " " }{ phrase!("share.open_file").text() }</p>
+                <p>{ with_gap(&translate(why)) }{ phrase!("share.open_file").text() }</p>
                 <div class="row"><button class="btn primary" onclick={file}>{ phrase!("share.save_file").text() }</button></div>
             </div>
         };

@@ -17,7 +17,8 @@ use crate::ui::view::button::button;
 use crate::ui::view::console;
 use crate::why::{Step, Subject, Why, code};
 use crate::words;
-use crate::words::language::{phrase, translate};
+use crate::words::language::{Slot, phrase, translate};
+use crate::words::with_gap;
 
 /// Renders the answer, or the button that asks for it.
 pub fn view(
@@ -91,7 +92,7 @@ pub(crate) fn reason_view(
         <div class="cause">
             <p><b>{ console::sentence(cause) }</b></p>
             <p>{ console::sentence(consequence) }</p>
-            if !advice.is_empty() { <p><b>{ phrase!("why.helps").text() }{ " " }</b>{ console::sentence(advice) }</p> }
+            if !advice.is_empty() { <p><b>{ with_gap(phrase!("why.helps").text()) }</b>{ console::sentence(advice) }</p> }
             if !remedy.is_empty() { <p>{ button("btn primary", &label, Msg::Remedy(remedy.clone()), send) }</p> }
         </div>
     }
@@ -177,17 +178,13 @@ fn sources(why: &Why) -> Html {
 }
 
 fn rule_sources(rule: Rule, beside: &[Rule]) -> Html {
-    let also: Vec<&str> = beside.iter().map(|rule| rule.id()).collect();
-    let also = if also.is_empty() {
-        String::new()
-    } else {
-        phrase!("why.also", rules = also.join(", ")).to_string()
-    };
+    let also =
+        (!beside.is_empty()).then(|| phrase!("why.also", rules = Slot::rule_names(beside)).to_string());
     html! {
         <>
-            <p>{ phrase!("why.rule.is").text() }{ " " }<code>{ rule.id() }</code>{ format!(" ({}). {}", translate(words::rule_citation(rule)), describe_protection(rule)) }</p>
+            <p>{ phrase!("why.rule.is").text() }{ " " }<code>{ rule.id() }</code>{ " " }{ phrase!("why.rule.source", source = translate(words::rule_citation(rule)), purpose = describe_protection(rule)).to_string() }</p>
             <p class="code">{ phrase!("why.code").text() }{ " " }<code>{ for code::function(rule).split_inclusive("::").map(|part| html! { <>{ part }<wbr /></> }) }</code></p>
-            <p class="also">{ also }</p>
+            <p class="also">{ also.unwrap_or_default() }</p>
         </>
     }
 }

@@ -8,6 +8,7 @@ use super::table::{
     Log, Reign, Table, count_shared, group_by, highest_term, last_term, majority, may_vote, name,
     servers_where,
 };
+use crate::words::join_sentences;
 use crate::words::language::{Phrase, Slot, phrase};
 
 /// One of the three questions about a table.
@@ -306,7 +307,7 @@ pub(super) fn describe_reign(reign: &Reign) -> String {
             false => phrase!("puzzle.copies", who = who, n = n, entries = name_entries(from, to)),
         });
     }
-    sentences.iter().map(Phrase::to_string).collect::<Vec<_>>().join(" ")
+    join_sentences(sentences)
 }
 
 pub(super) fn describe_refusal(Reign { leader, before, .. }: &Reign) -> Phrase {

@@ -10,6 +10,7 @@ use crate::raft::rules::Rule;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
 use crate::sim::statement::Statement;
+use crate::words::join_sentences;
 use crate::words::language::Phrase;
 
 /// The explanation of a problem, in a few sentences.
@@ -67,16 +68,12 @@ impl Sentences {
         let Sentences { cause, consequence, advice } = self;
         Explanation {
             root_cause: root,
-            cause: join(&cause),
-            consequence: join(&consequence),
-            advice: join(&advice),
+            cause: join_sentences(&cause),
+            consequence: join_sentences(&consequence),
+            advice: join_sentences(&advice),
             remedy,
         }
     }
-}
-
-fn join(phrases: &[Phrase]) -> String {
-    phrases.iter().map(ToString::to_string).collect::<Vec<_>>().join(" ")
 }
 
 /// Explains a cluster's most serious problem: first a violated invariant, then being unable to commit, then

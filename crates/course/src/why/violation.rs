@@ -208,8 +208,8 @@ fn blame_disabled_rules(before: &[Event], cluster: &Cluster, invariant: Invarian
     }
     let cause = match off[..] {
         [] => return None,
-        [rule] => phrase!("cause.rule", id = rule.id(), rule = rule),
-        _ => phrase!("cause.rules", rules = Slot::list(off.iter().map(|rule| rule.id()))),
+        [rule] => phrase!("cause.rule", id = Slot::rule_names(&off), rule = rule),
+        _ => phrase!("cause.rules", rules = Slot::rule_names(&off)),
     };
     let help = phrase!("helps.rules", n = off.len());
     let remedy = vec![Statement::Mend(off.clone())];

@@ -2,10 +2,10 @@
 
 use std::fmt;
 
-use super::error::Error;
 use super::line::{FieldClaim, ServerField, Value};
+use super::line_error::{LineError, Vocabulary};
 use super::names::Names;
-use super::suggest::did_you_mean;
+use super::suggest;
 use super::text::Word;
 use super::values::{self, MAX_NUMBER, print_servers};
 use crate::raft::message::print_terms;
@@ -148,7 +148,7 @@ impl FieldInfo {
         matches!(self.field, ServerField::Next(_) | ServerField::Match(_))
     }
 
-    fn value(&self, value: &Word) -> Result<Value, Error> {
+    fn value(&self, value: &Word) -> Result<Value, LineError> {
         let none = value.is("none");
         match self.values {
             ValueKind::Words(known) => {
@@ -167,7 +167,7 @@ impl FieldInfo {
 }
 
 /// Parses a test of a server field, such as `term>=3`.
-pub(super) fn claim(word: &Word) -> Result<FieldClaim, Error> {
+pub(super) fn claim(word: &Word) -> Result<FieldClaim, LineError> {
     let Some((name, comparison, value)) = word.split_comparison() else {
         return Err(word.error(format!("expected NAME=VALUE, found {}", word.name())));
     };
@@ -178,14 +178,14 @@ pub(super) fn claim(word: &Word) -> Result<FieldClaim, Error> {
     Ok(FieldClaim { field, comparison, value: info.value(&value)? })
 }
 
-fn field(name: &Word) -> Result<(&'static FieldInfo, ServerField), Error> {
+fn field(name: &Word) -> Result<(&'static FieldInfo, ServerField), LineError> {
     let (known, argument) = match name.split_once(b'(') {
         Some((known, argument)) => (known, Some(argument)),
         None => (name.clone(), None),
     };
     let info = FIELDS.iter().find(|info| known.is(info.name)).ok_or_else(|| {
         let all: Vec<&str> = FIELDS.iter().map(|info| info.name).collect();
-        known.error(format!("a server has no {}{}", known.name(), did_you_mean(&known, &all)))
+        suggest::unknown(&known, Vocabulary::ServerField, "a server has no", &all)
     })?;
     match (info.takes_server(), argument.and_then(|word| word.split_once(b')'))) {
         (false, _) if name.split_once(b'(').is_none() => Ok((info, info.field)),

@@ -14,6 +14,7 @@ use crate::check::invariants::Invariant;
 use crate::raft::rules::RULES;
 use crate::sim::packet::all_kinds;
 use crate::store::{USAGES, Usage};
+use crate::words::language::{TableText, phrase};
 
 /// Help topics other than statements and commands.
 pub const TOPICS: [&str; 6] = ["conditions", "fields", "messages", "settings", "rules", "invariants"];
@@ -34,8 +35,8 @@ pub fn help(topic: Option<&str>) -> Result<String, String> {
     if let Some(list) = list(&topic.to_ascii_lowercase()) {
         return Ok(table(&list));
     }
-    // `SET` and `set` share a name, so show both.
-    let statement = StatementInfo::named(topic).map(statement_help);
+    // `SET` and `set` share a name, so show both unless it is in capitals.
+    let statement = StatementInfo::named(topic).filter(|_| topic != "SET").map(statement_help);
     let command = Usage::of(topic.as_bytes()).map(command_help);
     let rule = RULES.iter().find(|info| info.id.eq_ignore_ascii_case(topic)).map(|info| {
         format!(
@@ -57,11 +58,8 @@ pub fn help(topic: Option<&str>) -> Result<String, String> {
 
 fn unknown_topic_message(topic: &str) -> String {
     let topic = crate::store::text::name(topic.as_bytes());
-    format!(
-        "no help on {topic}: there is help on every statement, command, setting and rule, and on {}, {}",
-        subject_names().join(", "),
-        TOPICS.join(", ")
-    )
+    let (subjects, lists) = (subject_names().join(", "), TOPICS.join(", "));
+    phrase!("help.unknown", topic = topic, subjects = subjects, lists = lists).to_string()
 }
 
 fn overview() -> String {
@@ -75,8 +73,8 @@ fn overview() -> String {
         text += &format!("{title}\n{}\n\n", table(&rows));
     }
     let commands: Vec<(String, String)> =
-        USAGES.iter().map(|usage| (usage.usage.into(), usage.summary.into())).collect();
-    text + &format!("Store commands (sent by client c1, or by c2 after c2:)\n{}", table(&commands))
+        USAGES.iter().map(|usage| (usage.usage.into(), TableText::Summary(usage).text().into())).collect();
+    text + &format!("{}\n{}", phrase!("help.commands"), table(&commands))
 }
 
 fn first_sentence(text: &str) -> &str {
@@ -96,15 +94,15 @@ fn statement_help(info: &StatementInfo) -> String {
     text
 }
 
-fn command_help(usage: &Usage) -> String {
-    let text = format!(
-        "{}\n  {}\n  Answers {}.\n{}",
+fn command_help(usage: &'static Usage) -> String {
+    let summary = TableText::Summary(usage).text();
+    let answer = phrase!("help.answers", answer = TableText::Answer(usage).text());
+    format!(
+        "{}\n  {summary}\n  {answer}\n{}\n  {}",
         usage.usage,
-        usage.summary,
-        usage.answer,
-        examples(usage.examples)
-    );
-    format!("{text}\n  Add @S3 to ask only that server, once. Start with c2: to send it from client c2.")
+        examples(usage.examples),
+        phrase!("help.address")
+    )
 }
 
 fn examples(all: &[&str]) -> String {
@@ -171,6 +169,10 @@ mod tests {
             assert!(overview.contains(info.usage), "{}", info.name);
         }
         assert!(help(Some("set")).unwrap().contains("SET key value"));
+        assert!(help(Some("SET")).unwrap().starts_with("SET key value"));
+        for line in ["ayuda hash", "Ayuda hash", "帮助 hash"] {
+            assert_eq!(crate::script::parse_line(line), crate::script::parse_line("help hash"), "{line}");
+        }
         assert!(help(Some("election-timeout")).unwrap().starts_with("set election-timeout=150..300ms"));
         assert!(help(Some("commit-own-term")).unwrap().contains("§5.4.2"));
         assert!(help(Some("\u{7}")).unwrap_err().starts_with("no help on \"\\u{7}\""));

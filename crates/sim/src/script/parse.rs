@@ -17,8 +17,9 @@ pub(super) mod time;
 use super::cursor::Cursor;
 use super::error::{Error, Span};
 use super::line::Line;
+use super::line_error::{Cause, LineError, Vocabulary};
 use super::statements::{STATEMENTS, StatementInfo};
-use super::suggest::did_you_mean_or;
+use super::suggest;
 use super::synonyms;
 use super::text::{self, Word};
 use super::values;
@@ -35,6 +36,10 @@ const MAX_LENIENT_LINE_BYTES: usize = 10_000;
 ///
 /// If the exact syntax fails, other spellings are tried: `run 10 ms`, `crash S1`.
 pub fn parse_line(line: &str) -> Result<Option<Line>, Error> {
+    Ok(lenient_line(line)?)
+}
+
+fn lenient_line(line: &str) -> Result<Option<Line>, LineError> {
     exact_line(line).or_else(|error| {
         // Code pasted from a chat is often wrapped in backticks.
         let line = line.trim().strip_prefix('`').and_then(|rest| rest.strip_suffix('`')).unwrap_or(line);
@@ -53,14 +58,20 @@ pub fn parse_line(line: &str) -> Result<Option<Line>, Error> {
 }
 
 /// Parses a line without trying other spellings.
-pub(crate) fn exact_line(line: &str) -> Result<Option<Line>, Error> {
+pub(crate) fn exact_line(line: &str) -> Result<Option<Line>, LineError> {
     let words = without_prompt(&text::words(line)?);
     if words.is_empty() { Ok(None) } else { statement(&words).map(Some) }
 }
 
 /// Parses a line that may hold several statements, such as `kill S1, S2`.
 pub fn parse_lines(line: &str) -> Result<Vec<Line>, Error> {
-    parse_line(line).map(|line| line.into_iter().collect()).or_else(|error| {
+    Ok(parse_lines_with_cause(line)?)
+}
+
+/// Like [`parse_lines`], with an error that has a cause.
+#[doc(hidden)] // internal
+pub fn parse_lines_with_cause(line: &str) -> Result<Vec<Line>, LineError> {
+    lenient_line(line).map(|line| line.into_iter().collect()).or_else(|error| {
         if line.len() > MAX_LENIENT_LINE_BYTES {
             return Err(error);
         }
@@ -117,7 +128,7 @@ fn before_comment(words: &[Word]) -> Option<Vec<Word>> {
 }
 
 /// Adds a hint to the error if a `#` may have turned a value into a comment.
-fn add_comment_hint(error: Error, line: &str) -> Error {
+fn add_comment_hint(error: LineError, line: &str) -> LineError {
     match text::comment(line) {
         Some(comment)
             if !line.contains("# ")
@@ -128,17 +139,17 @@ fn add_comment_hint(error: Error, line: &str) -> Error {
                 "{} (a `#` after a space begins a comment; in a value it is written in quotes)",
                 error.message
             );
-            Error { message, ..error }
+            LineError { message, ..error }
         }
         _ => error,
     }
 }
 
 /// Parses a statement from its words.
-pub(super) fn statement(words: &[Word]) -> Result<Line, Error> {
+pub(super) fn statement(words: &[Word]) -> Result<Line, LineError> {
     // Other spellings are tried on parts of a line, of which one may be empty.
     let Some((first, rest)) = words.split_first() else {
-        return Err(Error::new(Span { column: 1, length: 1 }, "expected a statement"));
+        return Err(LineError::new(Span { column: 1, length: 1 }, "expected a statement"));
     };
     let end = end_of(words);
     if let Some((client, command)) = ask::split_client(first) {
@@ -165,7 +176,7 @@ fn is_settings_statement(first: &Word, rest: &[Word]) -> bool {
     first.is("set") && rest.first().is_some_and(|word| word.split_once(b'=').is_some())
 }
 
-fn unknown_statement(word: &Word, rest: &[Word]) -> Error {
+fn unknown_statement(word: &Word, rest: &[Word]) -> LineError {
     if let Ok(Party::Client(id)) = values::party(word) {
         return word.error(format!("put a colon after the client, as in `{id}: GET x`"));
     }
@@ -173,12 +184,12 @@ fn unknown_statement(word: &Word, rest: &[Word]) -> Error {
         return word.error(why);
     }
     if let Some(ours) = synonyms::translate(word, rest) {
-        return word.error(format!("unknown statement {}; that is `{ours}`", word.name()));
+        let message = format!("unknown statement {}; that is `{ours}`", word.name());
+        return LineError { cause: Cause::Synonym, ..word.error(message) };
     }
     let statements = STATEMENTS.iter().map(|info| info.name);
     let known: Vec<&str> = statements.chain(USAGES.iter().map(|usage| usage.name)).collect();
-    let near = did_you_mean_or(word, &known, NO_SUGGESTION);
-    word.error(format!("unknown statement {}{near}", word.name()))
+    suggest::unknown_or_advise(word, Vocabulary::Statement, "unknown statement", &known, NO_SUGGESTION)
 }
 
 /// Returns the position after the last word.

@@ -6,8 +6,8 @@ use base64::Engine;
 use base64::prelude::BASE64_STANDARD_NO_PAD as BASE64;
 
 use super::cursor::Cursor;
-use super::error::Error;
 use super::line::Line;
+use super::line_error::LineError;
 use super::measures::{self, print_span};
 use super::parse::ask;
 use super::parse::time::MAX_TIME;
@@ -24,7 +24,7 @@ use crate::store::Limits;
 const KINDS: &str =
     "timer, arrival, lost, late, written, request, refused, start, skip, digest, compact, propose or off";
 
-type Parser = fn(&mut Cursor) -> Result<Line, Error>;
+type Parser = fn(&mut Cursor) -> Result<Line, LineError>;
 
 /// Returns the usage and the parser for a first word. Nobody types these lines, so help and completion omit them.
 pub(super) fn parser_for(word: &Word) -> Option<(&'static str, Parser)> {
@@ -35,7 +35,7 @@ pub(super) fn parser_for(word: &Word) -> Option<(&'static str, Parser)> {
 }
 
 /// `saved S1 BYTES`
-fn saved(words: &mut Cursor) -> Result<Line, Error> {
+fn saved(words: &mut Cursor) -> Result<Line, LineError> {
     let server = server(words)?;
     words.parse_next("the saved state", |word| {
         let saved = Saved { server, bytes: bytes(word)?.into() };
@@ -45,7 +45,7 @@ fn saved(words: &mut Cursor) -> Result<Line, Error> {
 }
 
 /// `real timer S1 280us ? write 906us`
-fn real(words: &mut Cursor) -> Result<Line, Error> {
+fn real(words: &mut Cursor) -> Result<Line, LineError> {
     let kind = words.next(KINDS)?;
     let event = match kind.unquoted_text().unwrap_or_default().to_ascii_lowercase().as_str() {
         "timer" => RealEvent::Timer(server(words)?, durations(words)?),
@@ -80,7 +80,7 @@ fn real(words: &mut Cursor) -> Result<Line, Error> {
     Ok(Line::Act(event.into()))
 }
 
-fn request(words: &mut Cursor) -> Result<RealEvent, Error> {
+fn request(words: &mut Cursor) -> Result<RealEvent, LineError> {
     let (server, sequence) = (server(words)?, number(words, i64::MAX as u64)?);
     let first = words.next("a request such as `c1: SET x 1`")?;
     let wrong = || first.error("expected a request such as `c1: SET x 1`");
@@ -93,7 +93,7 @@ fn request(words: &mut Cursor) -> Result<RealEvent, Error> {
     Ok(RealEvent::Request { server, client, sequence, operation })
 }
 
-fn durations(words: &mut Cursor) -> Result<Durations, Error> {
+fn durations(words: &mut Cursor) -> Result<Durations, LineError> {
     let mut durations = Durations::default();
     while words.peek().is_some() {
         if words.keyword("?") {
@@ -107,27 +107,27 @@ fn durations(words: &mut Cursor) -> Result<Durations, Error> {
     Ok(durations)
 }
 
-fn server(words: &mut Cursor) -> Result<ServerId, Error> {
+fn server(words: &mut Cursor) -> Result<ServerId, LineError> {
     words.parse_next("a server", |word| match values::server(word)? {
         ServerId::LEADER => Err(word.error("expected a server such as S1")),
         id => Ok(id),
     })
 }
 
-fn number(words: &mut Cursor, max: u64) -> Result<u64, Error> {
+fn number(words: &mut Cursor, max: u64) -> Result<u64, LineError> {
     words.parse_next("a number", |word| values::number(word, 0, max))
 }
 
-fn duration(word: &Word) -> Result<Micros, Error> {
+fn duration(word: &Word) -> Result<Micros, LineError> {
     measures::duration(word, Micros(0), MAX_TIME)
 }
 
-fn message_id(word: &Word) -> Result<MessageId, Error> {
+fn message_id(word: &Word) -> Result<MessageId, LineError> {
     let number = word.unquoted_text().and_then(|text| text.strip_prefix('m')?.parse().ok());
     number.map(MessageId).ok_or_else(|| word.error("expected a message such as m17"))
 }
 
-fn bytes(word: &Word) -> Result<Vec<u8>, Error> {
+fn bytes(word: &Word) -> Result<Vec<u8>, LineError> {
     BASE64.decode(word.bytes()).map_err(|_| word.error("these bytes are damaged or incomplete"))
 }
 

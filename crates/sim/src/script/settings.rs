@@ -2,9 +2,9 @@
 
 use std::fmt;
 
-use super::error::Error;
+use super::line_error::{LineError, Vocabulary};
 use super::measures::{self, MAX_DURATION, print_range, print_share, print_span};
-use super::suggest::{did_you_mean, did_you_mean_or};
+use super::suggest;
 use super::text::Word;
 use super::values;
 use crate::raft::Micros;
@@ -274,7 +274,7 @@ impl SettingInfo {
         }
     }
 
-    fn read(&self, value: &Word) -> Result<Setting, Error> {
+    fn read(&self, value: &Word) -> Result<Setting, LineError> {
         match self.values {
             ValueKind::Switch(make) => match () {
                 () if ["on", "true", "yes", "1"].iter().any(|on| value.is(on)) => Ok(make(true)),
@@ -296,7 +296,7 @@ impl SettingInfo {
 }
 
 /// Parses `NAME=VALUE`, for a link or for the whole run.
-pub(super) fn setting(word: &Word, of_link: bool) -> Result<Setting, Error> {
+pub(super) fn setting(word: &Word, of_link: bool) -> Result<Setting, LineError> {
     let known = || SETTINGS.iter().filter(|info| info.of_link || !of_link).map(|info| info.name);
     let Some((name, value)) = word.split_once(b'=') else {
         return Err(word.error(format!("expected NAME=VALUE, found {}", word.name())));
@@ -305,23 +305,23 @@ pub(super) fn setting(word: &Word, of_link: bool) -> Result<Setting, Error> {
         name.unquoted_text().and_then(|n| SettingInfo::named(&n)).filter(|info| info.of_link || !of_link);
     let info = info.ok_or_else(|| {
         let all = known().collect::<Vec<_>>();
-        let known = match of_link {
-            true => format!(" of a link{}", did_you_mean(&name, &all)),
+        let error = match of_link {
+            true => suggest::unknown(&name, Vocabulary::Other, "a link has no setting", &all),
             false => {
                 let command = format!(
                     "did you mean `SET {} {}`? For a setting, see `help settings`",
                     name.name(),
                     value.name()
                 );
-                did_you_mean_or(&name, &all, &command)
+                suggest::unknown_or_advise(&name, Vocabulary::Setting, "unknown setting", &all, &command)
             }
         };
-        name.error(format!("unknown setting {}{known}", name.name())).of_content()
+        error.of_content()
     })?;
     info.read(&value).map_err(|error| {
         let meant = error.message.rfind(" (").map_or("", |at| &error.message[at..]);
         let message = format!("{} takes {}, found {}{meant}", info.name, info.allowed(), value.name());
-        Error { message, ..error }.of_content()
+        LineError { message, ..error }.of_content()
     })
 }
 
@@ -418,7 +418,7 @@ mod tests {
     use super::*;
     use crate::script::text::words;
 
-    fn parse(text: &str) -> Result<Setting, Error> {
+    fn parse(text: &str) -> Result<Setting, LineError> {
         setting(&words(text).unwrap()[0], false)
     }
 

@@ -4,8 +4,8 @@
 //! [`crate::raft::rules::RULES`].
 
 use super::cursor::Cursor;
-use super::error::Error;
 use super::line::Line;
+use super::line_error::LineError;
 use super::parse::{fault, load, membership, message, setup, time};
 use crate::sim::statement::Statement;
 
@@ -23,7 +23,7 @@ pub struct StatementInfo {
     pub chapter: Chapter,
     /// The kinds of argument, for completion.
     pub(super) arguments: &'static [ArgumentKind],
-    pub(super) parse: fn(&mut Cursor) -> Result<Line, Error>,
+    pub(super) parse: fn(&mut Cursor) -> Result<Line, LineError>,
 }
 
 /// The chapters of the reference.

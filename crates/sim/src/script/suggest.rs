@@ -2,21 +2,29 @@
 
 use strsim::osa_distance;
 
+use super::line_error::{Cause, LineError, Vocabulary};
 use super::text::Word;
 
-/// Returns `; did you mean kill?`, or a list of all known words if none is close.
-pub(super) fn did_you_mean(word: &Word, known: &[&str]) -> String {
-    suggestion_or_else(word, known, || format!("; expected one of {}", known.join(", ")))
+/// Reports an unknown word after the words `problem`, with the closest known one: `unknown kind raed; did you mean read?`
+/// Lists all known words if none is close.
+pub(super) fn unknown(word: &Word, what: Vocabulary, problem: &str, known: &[&'static str]) -> LineError {
+    unknown_or_advise(word, what, problem, known, &format!("expected one of {}", known.join(", ")))
 }
 
-/// Returns `; did you mean kill?`, or the advice if no word is close.
-pub(super) fn did_you_mean_or(word: &Word, known: &[&str], advice: &str) -> String {
-    suggestion_or_else(word, known, || format!("; {advice}"))
-}
-
-fn suggestion_or_else(word: &Word, known: &[&str], otherwise: impl Fn() -> String) -> String {
-    let near = nearest(&word.unquoted_text().unwrap_or_default(), known);
-    near.map_or_else(otherwise, |name| format!("; did you mean {name}?"))
+/// Like [`unknown`], but gives the advice if no word is close.
+pub(super) fn unknown_or_advise(
+    word: &Word,
+    what: Vocabulary,
+    problem: &str,
+    known: &[&'static str],
+    advice: &str,
+) -> LineError {
+    let meant = nearest(&word.unquoted_text().unwrap_or_default(), known);
+    let message = match meant {
+        Some(meant) => format!("{problem} {}; did you mean {meant}?", word.name()),
+        None => format!("{problem} {}; {advice}", word.name()),
+    };
+    LineError { cause: Cause::Unknown { what, meant }, ..word.error(message) }
 }
 
 fn nearest<'a>(typed: &str, known: &[&'a str]) -> Option<&'a str> {

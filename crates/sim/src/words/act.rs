@@ -2,7 +2,6 @@
 
 use super::language::{Phrase, Slot, phrase, scenario_text};
 use super::{CitedPhrase, Sentence, message, span};
-use crate::raft::rules::Rule;
 use crate::raft::{Micros, ServerId};
 use crate::sim::packet::{Packet, Pattern};
 use crate::sim::real::RealEvent;
@@ -31,8 +30,8 @@ fn phrase_for(statement: &Statement, handled: Option<&Packet>) -> Phrase {
             _ => phrase!("act.real.off"),
         },
         Statement::Set(settings) => phrase!("act.set", settings = Slot::list(settings)),
-        Statement::Break(rules) => phrase!("act.break", rules = rule_list(rules), n = rules.len()),
-        Statement::Mend(rules) => phrase!("act.mend", rules = rule_list(rules), n = rules.len()),
+        Statement::Break(rules) => phrase!("act.break", rules = Slot::rule_names(rules), n = rules.len()),
+        Statement::Mend(rules) => phrase!("act.mend", rules = Slot::rule_names(rules), n = rules.len()),
         Statement::Kill(s) => phrase!("act.kill", s = *s),
         Statement::Start(s) => phrase!("act.start", s = *s),
         Statement::Wipe(s) => phrase!("act.wipe", s = *s),
@@ -108,10 +107,6 @@ fn describe_message(which: &Pattern, handled: Option<&Packet>) -> Slot {
         (Pattern::Number(id), None) => (*id).into(),
         (Pattern::Fits { .. }, None) => phrase!("act.message").into(),
     }
-}
-
-fn rule_list(rules: &[Rule]) -> Slot {
-    Slot::list(rules.iter().map(|rule| rule.id()))
 }
 
 /// Describes a partition. Servers outside all groups are isolated, but the statement doesn't list them.

@@ -16,6 +16,20 @@ pub fn count_letters(text: &str) -> usize {
     text.chars().map(|c| if c < '\u{2e80}' { 1 } else { 2 }).sum()
 }
 
+/// Returns a text with the space that separates it from the next one. A Chinese full stop or colon includes that space.
+#[doc(hidden)] // internal
+pub fn with_gap(text: &str) -> String {
+    let gap = if text.ends_with(['。', '！', '？', '：', '；', '）']) { "" } else { " " };
+    [text, gap].concat()
+}
+
+/// Joins sentences, with spaces where their script has them.
+#[doc(hidden)] // internal
+pub fn join_sentences<T: Display>(sentences: impl IntoIterator<Item = T>) -> String {
+    let text: String = sentences.into_iter().map(|sentence| with_gap(&sentence.to_string())).collect();
+    text.trim_end().into()
+}
+
 /// Names a range of entries: `entry 4`, `entries 4 to 6`.
 pub(super) fn entry_range(from: Index, to: Index) -> Phrase {
     match from == to {
@@ -84,6 +98,12 @@ mod tests {
     #[test]
     fn a_chinese_character_is_two_letters_wide() {
         assert_eq!(["sí", "S6 加入", "x → 1"].map(count_letters), [2, 7, 5]);
+    }
+
+    #[test]
+    fn chinese_has_no_space_between_sentences() {
+        assert_eq!(join_sentences(["Yes.", "S1 leads."]), "Yes. S1 leads.");
+        assert_eq!(join_sentences(["对！", "S1 是领导者。", "OK", "好。"]), "对！S1 是领导者。OK 好。");
     }
 
     #[test]

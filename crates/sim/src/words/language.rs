@@ -16,6 +16,7 @@
 pub mod current;
 mod messages;
 mod paper;
+mod tables;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{self, Write};
@@ -25,6 +26,7 @@ use crate::raft::rules::Rule;
 
 #[doc(hidden)] // internal
 pub use messages::translate;
+pub(crate) use tables::TableText;
 
 /// A message that has not been rendered in a language yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -117,9 +119,9 @@ impl Language {
         for (line, name, _) in phrase_lines(text) {
             let name = name.unwrap_or_default();
             let Some(known) = ENGLISH.parts(name).map(slot_names) else {
-                match name.strip_prefix("rule.") {
-                    Some(id) if Rule::named(id).is_some() => continue,
-                    _ => return error_at(line, format!("English has no phrase {name}")),
+                match TableText::all().any(|text| text.entry().0 == name) {
+                    true => continue,
+                    false => return error_at(line, format!("English has no phrase {name}")),
                 }
             };
             if let Some(slot) = slot_names(&language.phrases[name]).difference(&known).next() {
@@ -190,17 +192,9 @@ impl Language {
             Some(Slot::Word(word)) => word.clone(),
             Some(Slot::Number(number)) => number.to_string(),
             Some(Slot::List(names)) => self.list(names),
-            Some(Slot::Rule(rule)) => self.render_rule(*rule),
+            Some(Slot::Rule(rule)) => self.table_text(TableText::Rule(*rule)).into(),
             Some(Slot::Phrase(phrase)) => self.render(phrase),
             None => String::new(),
-        }
-    }
-
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
-    fn render_rule(&self, rule: Rule) -> String {
-        match self.phrases.get(&format!("rule.{}", rule.id())).map(Vec::as_slice) {
-            Some([Part::Text(text)]) => text.clone(),
-            _ => rule.info().text.into(),
         }
     }
 
@@ -264,7 +258,7 @@ pub fn english_phrases() -> Vec<(String, String)> {
     let phrases = lines.map(|(_, name, text)| (name.unwrap_or_default().into(), text.into()));
     phrases
         .chain(paper::english_twins())
-        .chain(crate::raft::rules::RULES.iter().map(|rule| (format!("rule.{}", rule.id), rule.text.into())))
+        .chain(TableText::all().map(TableText::entry).map(|(key, english)| (key, english.into())))
         .collect()
 }
 

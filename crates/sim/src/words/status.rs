@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use std::iter::once;
 
 use super::grammar::span;
-use super::language::{Slot, phrase, translate};
+use super::language::{Slot, TableText, phrase, translate};
 use crate::raft::configuration::Configuration;
 use crate::raft::log::Log;
 use crate::raft::quorum::majority;
-use crate::raft::rules::{Rule, Rules};
+use crate::raft::rules::Rules;
 use crate::raft::server::{Role, Server};
 use crate::raft::{Micros, ServerId};
 use crate::sim::cluster::Cluster;
@@ -68,8 +68,14 @@ fn members(cluster: &Cluster) -> impl Iterator<Item = (&ServerId, &Machine)> {
 
 /// Names the rules that are off: `Modified Raft without pre-vote, persist-vote`. `None` if all are on.
 pub fn modified(rules: Rules) -> Option<String> {
-    let off = || rules.broken().map(Rule::id).collect::<Vec<_>>().join(", ");
-    rules.are_modified().then(|| phrase!("modified", rules = off()).to_string())
+    rules.are_modified().then(|| describe_broken_rules(rules))
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn describe_broken_rules(rules: Rules) -> String {
+    let names = rules.broken().map(|rule| TableText::RuleName(rule).text().to_owned());
+    let join = |before, next| phrase!("list.comma", before = before, next = next).to_string();
+    phrase!("modified", rules = names.reduce(join).unwrap_or_default()).to_string()
 }
 
 /// Lists the number of members and their faults: `5 servers · S2 crashed · links cut`.

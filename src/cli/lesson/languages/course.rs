@@ -99,6 +99,12 @@ fn visit(course: &mut Course, each: &mut dyn FnMut(&str, &str, Places)) {
         each(&lesson.id, "intro", vec![place("", Place::Prose(&mut lesson.intro.text))]);
         for step in &mut lesson.steps {
             each(&lesson.id, &step.id.clone(), places_of_step(step));
+            // They are a group of their own, so that a step doesn't wait for them to be translated.
+            for (notes, nth) in step.notes.iter_mut().zip(1..) {
+                let block = if nth == 1 { String::new() } else { format!("-{nth}") };
+                let group = format!("{}.speaker{block}", step.id);
+                each(&lesson.id, &group, vec![place("", Place::Prose(&mut notes.text))]);
+            }
         }
     }
     for sheet in &mut course.challenges {

@@ -6,7 +6,8 @@ use super::*;
 
 const LESSON: &str = "---\ntitle: One\nminutes: 5\nquestion: Who leads?\n---\n\n## First\n\nA [term](glossary:term)\nbegins (Figure 2).\n\n\
     - one\n- two\n\n```show\ncluster 3\nnote \"x = 1 now\"\n```\n\n```ask\nWho has the data?\n- [x] S1\n  when: leader S1\n\
-    - [ ] S2: not S1\n  when: leader S2\n```\n\n```reveal\ntimeout S1\n```\n\n## Second\n\nThe end (§5.2).\n";
+    - [ ] S2: not S1\n  when: leader S2\n```\n\n```reveal\ntimeout S1\n```\n\n## Second\n\nThe end (§5.2).\n\n\
+    ```notes 60s\nAsk.\n```\n\n```notes\nWait.\n```\n";
 
 const GERMAN: &str = "# Deutsch\n\n#: First\nfirst.title = Erstens\n\
     #: A [term](glossary:term) begins (Figure 2).\nfirst.text.1 = Eine [Amtszeit](glossary:term) <b>beginnt</b> (Figure 2).\n\
@@ -64,6 +65,15 @@ fn a_step_whose_english_has_changed_is_shown_in_english_and_listed() {
     assert_eq!(steps(&LESSON.replace(")\nbegins", ") begins"), GERMAN)[0]["title"], "Erstens");
     assert!(rendered(&changed, GERMAN, "", "de/index.json").contains("One (in English)"));
     assert!(!rendered(LESSON, GERMAN, "", "de/index.json").contains("(in English)"));
+}
+
+#[test]
+fn speakers_notes_are_translated_apart_from_their_step() {
+    let step = "second.title = Zweitens\nsecond.text.1 = Das Ende.\n";
+    let notes = "#: Ask.\nsecond.speaker.1 = Fragen.\n#: Wait.\nsecond.speaker-2.1 = Warten.\n";
+    let (without, with) = (&steps(LESSON, step)[1], &steps(LESSON, &format!("{step}{notes}"))[1]);
+    assert_eq!([&without["title"], &without["notes"]], ["Zweitens", "<p>Ask.</p>\n<p>Wait.</p>\n"]);
+    assert_eq!(with["notes"], "<p>Fragen.</p>\n<p>Warten.</p>\n");
 }
 
 #[test]

@@ -7,6 +7,8 @@ use std::rc::Rc;
 use crate::raft::{Micros, Time};
 use crate::recording::Moment;
 use crate::script::line::{Condition, DEFAULT_TIME_LIMIT};
+use crate::script::line_error::{Cause, LineError, Vocabulary};
+use crate::script::parse::parse_lines_with_cause;
 use crate::script::{self, Line, Names};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Given, Setup};
@@ -19,6 +21,7 @@ use crate::ui::state::run::branches;
 use crate::ui::state::screen::Rail;
 use crate::ui::state::statements::apply_statement;
 use crate::ui::state::time::seek::{seek_towards, sync_with_player};
+use crate::words::language::phrase;
 
 pub use crate::ui::state::types::last_statement::LastStatement;
 use crate::ui::state::types::last_statement::MAX_STATEMENT_EVENTS;
@@ -51,15 +54,12 @@ pub fn run_command_line(model: &mut Model, text: &str) -> bool {
             if model.screen.rail != Rail::Console {
                 model.telling.refuse(model.now, &error.message);
             }
-            let is_unknown = error.message.ends_with(script::NO_SUGGESTION);
+            let is_unknown = error.cause == Cause::Unknown { what: Vocabulary::Statement, meant: None };
             print_line(model, LineContent::Error(error.message));
             let suggestion =
                 Some(text).filter(|_| is_unknown).and_then(|text| palette::best_match(model, text));
             if let Some(name) = suggestion {
-                print_line(
-                    model,
-                    LineContent::Remark(format!("The page can do something like it: Ctrl K finds “{name}”.")),
-                );
+                print_line(model, LineContent::Remark(phrase!("console.similar", name = name).to_string()));
             }
         }
     }
@@ -72,8 +72,8 @@ pub(crate) fn without_slash(text: &str) -> &str {
 }
 
 /// Parses a line, and checks that the servers and clients that it names exist.
-pub(crate) fn parse(cluster: &Cluster, text: &str) -> Result<Vec<Line>, script::Error> {
-    let (lines, known) = (script::parse_lines(text)?, known_names(cluster));
+pub(crate) fn parse(cluster: &Cluster, text: &str) -> Result<Vec<Line>, LineError> {
+    let (lines, known) = (parse_lines_with_cause(text)?, known_names(cluster));
     lines.iter().try_for_each(|line| known.check(line, text))?;
     Ok(lines)
 }
@@ -85,10 +85,9 @@ fn execute(model: &mut Model, line: Line) {
     }
     match line {
         Line::Act(statement) => apply_statement(model, statement),
-        Line::Run(_) | Line::RunUntil { .. } | Line::At { .. } if model.is_live() => print_line(
-            model,
-            LineContent::Refused("Real time passes by itself, and can't be skipped.".into()),
-        ),
+        Line::Run(_) | Line::RunUntil { .. } | Line::At { .. } if model.is_live() => {
+            print_line(model, LineContent::Refused(phrase!("console.real_time").text().into()))
+        }
         Line::Run(span) => go_to(model, model.goal.unwrap_or(model.now) + span),
         Line::RunUntil { condition, within } => {
             run_until(model, &condition, within.unwrap_or(DEFAULT_TIME_LIMIT))
@@ -96,17 +95,13 @@ fn execute(model: &mut Model, line: Line) {
         Line::Step(events) => step(model, events),
         Line::At { time, .. } if time < model.now => {
             let back = clock::seconds(time);
-            print_line(
-                model,
-                LineContent::Refused(format!("That moment is over: `go {back}` goes back to it first.")),
-            );
+            print_line(model, LineContent::Refused(phrase!("console.past", time = back).to_string()));
         }
         Line::At { time, line, .. } => {
             go_to(model, time);
             match line {
                 Some(_) if model.goal.is_some() => {
-                    let far =
-                        "The run is still on its way there: enter the rest of the line once it has arrived.";
+                    let far = phrase!("console.far").text();
                     print_line(model, LineContent::Refused(far.into()));
                 }
                 line => line.into_iter().for_each(|line| execute(model, *line)),
@@ -116,9 +111,7 @@ fn execute(model: &mut Model, line: Line) {
         Line::Seed(seed) => start_new_run(model, Setup { seed, ..setup_for_new_run(model) }),
         Line::Case(_) => start_new_run(model, setup_for_new_run(model)),
         Line::Given(given) => set_initial_state(model, given),
-        Line::Saved(_) => {
-            print_line(model, LineContent::Refused("To see a real run, open its whole file.".into()))
-        }
+        Line::Saved(_) => print_line(model, LineContent::Refused(phrase!("console.real_run").text().into())),
         Line::Expect(condition) => expect(model, &condition),
         Line::Help(topic) => help(model, topic.as_deref()),
     }
@@ -155,14 +148,14 @@ fn run_until(model: &mut Model, condition: &Condition, within: Micros) {
     model.telling.allow_replacement();
     sync_with_player(model);
     if let Err(found) = found {
-        print_line(model, LineContent::Refused(format!("That didn't happen in time: {found}.")));
+        print_line(model, LineContent::Refused(phrase!("console.late", found = found).to_string()));
     }
 }
 
 fn expect(model: &mut Model, condition: &Condition) {
     let words = match model.heard.check(&model.player, condition) {
-        Ok(()) => LineContent::Remark("holds".into()),
-        Err(found) => LineContent::Refused(format!("Does not hold: {found}.")),
+        Ok(()) => LineContent::Remark(phrase!("console.holds").text().into()),
+        Err(found) => LineContent::Refused(phrase!("console.fails", found = found).to_string()),
     };
     print_line(model, words);
 }

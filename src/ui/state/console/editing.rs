@@ -11,6 +11,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::screen::{go_to_command, go_to_console};
 use crate::words;
+use crate::words::language::phrase;
 
 pub use crate::ui::state::types::editing::Edit;
 
@@ -135,22 +136,22 @@ fn run_lines(model: &mut Model, text: &str) {
         }
         let (number, all, left) = (index + 1, lines.len(), lines.len() - index - 1);
         let rest = match left {
-            0 => "It is".to_string(),
-            1 => "The line after it was not run; both are".into(),
-            left => format!("The {left} lines after it were not run; all are"),
+            0 => phrase!("console.stopped.last"),
+            1 => phrase!("console.stopped.one"),
+            left => phrase!("console.stopped.more", n = left),
         };
         print_line(
             model,
-            LineContent::Error(format!(
-                "Stopped at line {number} of {all}: `{}`. {rest} on the command line.",
-                line.trim()
-            )),
+            LineContent::Error(
+                phrase!("console.stopped", n = number, all = all, line = line.trim(), rest = rest)
+                    .to_string(),
+            ),
         );
         Rc::make_mut(&mut model.talk).type_in(lines[index..].join("\n"));
         model.errands.push(SideEffect::FillLine);
         return;
     }
-    print_line(model, LineContent::Remark(format!("{} lines were run.", lines.len())));
+    print_line(model, LineContent::Remark(phrase!("console.ran", n = lines.len()).to_string()));
 }
 
 fn print_line(model: &mut Model, words: LineContent) {

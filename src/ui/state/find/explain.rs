@@ -16,6 +16,8 @@ use crate::ui::state::statements;
 use crate::ui::state::time::seek::sync_with_player;
 use crate::why::{self, Subject};
 use crate::words;
+use crate::words::language::Slot;
+use crate::words::language::phrase;
 
 pub use crate::ui::state::types::explain::{ExplainMsg, OpenExplanation};
 
@@ -135,7 +137,8 @@ fn replay_without_rule(model: &mut Model, rule: Rule) {
     model.latest = latest.max(model.now);
     let console = Rc::make_mut(&mut model.talk);
     console.undo_after(model.now);
-    let remark = format!("{}: the same run, from here on without {}.", model.runs.name, rule.id());
+    let remark =
+        phrase!("open.without", name = &model.runs.name, rule = Slot::rule_names(&[rule])).to_string();
     console.append(model.now, LineContent::Remark(remark));
     model.errands.push(SideEffect::KeepRun);
 }

@@ -7,6 +7,7 @@ use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::lesson::{LessonState, LoadState, plan};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
+use crate::words::language::phrase;
 
 pub use crate::ui::state::types::presenter::PresenterMsg;
 
@@ -41,7 +42,7 @@ impl SpeakerNotes {
         let Some(plan) = learning.plan else { return in_lesson };
         let challenge = learning.sheet.as_ref().map(|sheet| sheet.challenge.title.clone());
         SpeakerNotes {
-            lesson: format!("The {}-minute plan", plan.minutes),
+            lesson: phrase!("desk.plan", n = u32::from(plan.minutes)).to_string(),
             step: plan.position as u64 + 1,
             steps: plan.count as u64,
             title: challenge.unwrap_or(in_lesson.title),

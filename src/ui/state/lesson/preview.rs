@@ -17,6 +17,7 @@ use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::notice::Notice;
+use crate::words::language::phrase;
 
 pub use crate::ui::state::types::lesson_preview::{LessonPreview, PreviewMsg};
 
@@ -96,7 +97,8 @@ fn show_preview(model: &mut Model, report: Option<&str>) {
     let value: Value = report.and_then(|report| serde_json::from_str(report).ok()).unwrap_or_default();
     if let Some(why) = value["refusal"].as_str().filter(|_| model.drafts.is_some()) {
         close(model);
-        model.notice = Some(Notice { text: format!("This lesson can't be opened. {why}."), offer: None });
+        model.notice =
+            Some(Notice { text: phrase!("open.lesson", why = why.to_string()).to_string(), offer: None });
         return;
     }
     let Some(drafts) = &mut model.drafts else { return };

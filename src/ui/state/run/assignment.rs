@@ -11,6 +11,7 @@ use crate::ui::state::types::editing::Edit;
 use crate::ui::state::types::lesson::LessonMsg;
 use crate::ui::state::types::runs::RunsMsg;
 use crate::ui::state::types::stage::StageMsg;
+use crate::words::with_gap;
 
 /// The fragment parameter that lists the locks in a link to a lesson or challenge.
 const LOCKS_PARAMETER: &str = "locks=";
@@ -36,7 +37,7 @@ pub fn lock(model: &mut Model, locks: Locks) {
         let origin = model.notice.take().filter(|_| model.told_of_origin);
         show_locks(model);
         if let (Some(notice), Some(origin)) = (&mut model.notice, origin) {
-            notice.text = format!("{} {}", origin.text, notice.text);
+            notice.text = with_gap(&origin.text) + &notice.text;
         }
     }
 }

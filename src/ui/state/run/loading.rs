@@ -11,6 +11,8 @@ use crate::ui::state::model::Model;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::saved_run::SavedRun;
 use crate::ui::state::time::seek::{restore_playhead, sync_with_player};
+use crate::words::language::phrase;
+use crate::words::language::translate;
 
 /// Number of a run's last statements that are shown in the console when it opens.
 const MAX_ECHOED_STATEMENTS: usize = 30;
@@ -49,15 +51,19 @@ pub(crate) fn open_recording(model: &mut Model, kept: SavedRun, origin: Origin) 
                 .map_or(EventId(0), |event| event.id),
         );
     }
-    let statements = if acts.len() == 1 { "statement" } else { "statements" };
-    let talk = format!("Continues where it was left, with {} {statements}.", acts.len());
+    let talk = phrase!("open.continues", n = acts.len()).to_string();
     Rc::make_mut(&mut model.talk).append(model.now, LineContent::Remark(talk));
     if let Some((at, statement, why)) = &model.player.timeline().refused
         && !model.player.is_foreign()
     {
         let when = clock::seconds(*at);
-        let text =
-            format!("Altered since it was recorded? `{statement}` at {when} could not be done: {why}.");
+        let text = phrase!(
+            "open.altered",
+            line = statement.to_string(),
+            time = when,
+            why = translate(&why.to_string())
+        )
+        .to_string();
         model.notice = Some(Notice { text: text.clone(), offer: None });
         Rc::make_mut(&mut model.talk).append(model.now, LineContent::Refused(text));
     }

@@ -17,6 +17,8 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::runs::opening::{on_text_loaded, start_from_script};
 use crate::ui::state::run::{branches, scenario};
+use crate::words::language::phrase;
+use crate::words::language::translate;
 
 pub use crate::ui::state::types::runs::{Runs, RunsMsg, SavedRunInfo, TextHash, hash_text};
 
@@ -28,9 +30,8 @@ pub fn change(model: &mut Model, change: RunsMsg) {
             let old = std::mem::replace(&mut model.runs.name, name);
             let name = &model.runs.name;
             model.branches.renamed(&old, name);
-            let status = format!(
-                "Another run is saved as {old}, perhaps by another tab. This one is saved as {name}."
-            );
+            let status =
+                phrase!("storage.renamed", old = translate(&old), name = translate(&name)).to_string();
             print_line(model, LineContent::Remark(status.clone()));
             model.runs.said = status;
         }

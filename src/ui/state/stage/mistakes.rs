@@ -1,6 +1,7 @@
 //! Finds the command that a mistaken line was meant to be.
 
-use crate::script::{self, Error, Line};
+use crate::script::line_error::{Cause, LineError, Vocabulary};
+use crate::script::{self, Line};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
 use crate::store::{Command, Kind, text};
@@ -18,7 +19,7 @@ const MAX_WORD_LETTERS: usize = 16;
 type Correction = (String, String);
 
 /// Explains a line that doesn't parse. A correction is offered only if it parses itself.
-pub(super) fn of_syntax(cluster: &Cluster, line: &str, error: &Error) -> Mistake {
+pub(super) fn of_syntax(cluster: &Cluster, line: &str, error: &LineError) -> Mistake {
     let (first, rest) = line.trim().split_once(' ').unwrap_or((line.trim(), ""));
     let corrections = match first.to_lowercase().as_str() {
         "set" => [misspelt(line, error), assignment(rest), unquoted(rest)],
@@ -30,13 +31,32 @@ pub(super) fn of_syntax(cluster: &Cluster, line: &str, error: &Error) -> Mistake
     let mut corrections = corrections.into_iter().skip(usize::from(is_short)).flatten();
     match corrections.find(|(line, _)| command::parse(cluster, line).is_ok()) {
         Some((line, reason)) => Mistake { offer: Some(line), reason },
-        None if error.message.ends_with(script::NO_SUGGESTION)
-            || error.message.starts_with("unknown statement") =>
-        {
-            Mistake { offer: None, reason: unknown(first) }
-        }
-        None => Mistake { offer: None, reason: error.message.clone() },
+        None => Mistake { offer: None, reason: describe(line, error) },
     }
+}
+
+/// Says what is wrong with a line.
+fn describe(line: &str, error: &LineError) -> String {
+    let word: String = line.chars().skip(error.column - 1).take(error.length).collect();
+    let word = text::cut(&word, MAX_WORD_LETTERS);
+    let what = match error.cause {
+        Cause::Unknown { what: Vocabulary::Other, meant: None } | Cause::Other => {
+            return error.message.clone();
+        }
+        Cause::Unknown { what, .. } => what,
+        Cause::Synonym => Vocabulary::Statement,
+    };
+    let phrase = match what {
+        Vocabulary::Statement => phrase!("mistake.unknown", word = word),
+        Vocabulary::Setting => phrase!("mistake.unknown.setting", word = word),
+        Vocabulary::Rule => phrase!("mistake.unknown.rule", word = word),
+        Vocabulary::Invariant => phrase!("mistake.unknown.invariant", word = word),
+        Vocabulary::Condition => phrase!("mistake.unknown.condition", word = word),
+        Vocabulary::ServerField => phrase!("mistake.unknown.field", word = word),
+        Vocabulary::Message => phrase!("mistake.unknown.message", word = word),
+        Vocabulary::Other => phrase!("mistake.unknown.other", word = word),
+    };
+    phrase.to_string()
 }
 
 /// Explains a read of a whole value that uses the command for another type; `None` for any other statement.
@@ -101,14 +121,12 @@ fn hash_with_equals(arguments: &str) -> Option<Correction> {
 }
 
 /// Replaces the word at fault with the one that the parser suggests.
-fn misspelt(line: &str, error: &Error) -> Option<Correction> {
-    let (reason, meant) = error.message.split_once("; did you mean ")?;
-    let (meant, _) = meant.split_once('?')?;
+fn misspelt(line: &str, error: &LineError) -> Option<Correction> {
+    let Cause::Unknown { meant: Some(meant), .. } = error.cause else { return None };
     let before: String = line.chars().take(error.column - 1).collect();
     let after: String = line.chars().skip(error.column - 1 + error.length).collect();
-    let corrected = format!("{before}{}{after}", meant.trim_matches('`'));
-    let first = line.split_whitespace().next().filter(|_| before.trim().is_empty());
-    let reason = first.map_or_else(|| reason.into(), unknown);
+    let corrected = format!("{before}{meant}{after}");
+    let reason = describe(line, error);
     match script::parse_line(&corrected).ok()? {
         // Commands of the store are written in capitals everywhere else on the stage.
         Some(request @ Line::Act(Statement::Ask { .. })) => Some((request.to_string(), reason)),
@@ -116,14 +134,36 @@ fn misspelt(line: &str, error: &Error) -> Option<Correction> {
     }
 }
 
-fn unknown(word: &str) -> String {
-    phrase!("mistake.unknown", word = text::cut(word, MAX_WORD_LETTERS)).to_string()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::ui::state::picture::cells::tests::cluster;
+
+    #[test]
+    fn an_unknown_word_is_explained_by_its_cause_and_not_by_the_parsers_message() {
+        let cluster = cluster("timeout S1");
+        for (line, offer, reason) in [
+            ("kil S1", Some("kill S1"), "no command `kil`"),
+            ("> xyzzy", None, "no command `xyzzy`"),
+            ("reboot", None, "no command `reboot`"),
+            ("set latancy=20ms", Some("set latency=20ms"), "no setting `latancy`"),
+            ("break step-dwon", Some("break step-down"), "no rule `step-dwon`"),
+            ("break all", None, "no rule `all`"),
+            ("expect violated x", None, "no guarantee `x`"),
+            ("run until leadr", Some("run until leader"), "no condition `leadr`"),
+            ("expect S1 trem=1", Some("expect S1 term=1"), "no field `trem`"),
+            ("drop RequestVot", Some("drop RequestVote"), "no message `RequestVot`"),
+            ("given S1 trem=1", Some("given S1 term=1"), "`trem` isn't known"),
+        ] {
+            let mut error = command::parse(&cluster, line).unwrap_err();
+            error.message.clear();
+            let mistake = of_syntax(&cluster, line, &error);
+            assert!(
+                mistake.offer.as_deref() == offer && mistake.reason.contains(reason),
+                "{line}: {mistake:?}"
+            );
+        }
+    }
 
     #[test]
     fn a_mistake_offers_the_right_command() {

@@ -8,12 +8,13 @@ use crate::ui::state::console::state::line::LineContent;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
+use crate::words::language::phrase;
 
 /// The last release with each earlier version of the core. A deployment keeps it in the folder `v/NAME/`.
 pub const RELEASES: [(u32, &str); 1] = [(1, "0.1.0")];
 
 /// The label of the button that opens the run in its original release.
-const BUTTON_LABEL: &str = "Open it there";
+const BUTTON_LABEL: &str = phrase!("open.there").text();
 
 /// Shows the warning once, as soon as a difference is detected.
 pub(crate) fn warn_if_different(model: &mut Model) {

@@ -257,8 +257,7 @@ pub(crate) fn sync_with_player(model: &mut Model) {
     }
     if model.player.exceeds_memory_limit() && !model.is_large && !model.tracks_real_time() {
         model.is_large = true;
-        let text =
-            "This run takes more than 60 MB of memory now. It goes on; going far back takes a little longer.";
+        let text = phrase!("open.memory").text();
         model.notice = Some(Notice { text: text.into(), offer: None });
     }
     if model.hurries {

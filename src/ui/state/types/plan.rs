@@ -1,6 +1,7 @@
 //! The lecture plans of `docs/teaching.md`, as lists of steps.
 
 use crate::ui::state::lesson::link::Link;
+use crate::words::language::phrase;
 
 /// The file and step of each stop of the 90-minute plan. A challenge has no step.
 const STOPS: &[(&str, &str)] = &[
@@ -70,7 +71,7 @@ impl Plan {
         let digits = fragment.strip_prefix("#plan=")?.split(|c: char| !c.is_ascii_digit()).next()?;
         let found = PLANS.into_iter().find(|(minutes, _)| digits.parse() == Ok(*minutes));
         let plan = found.map(|(minutes, count)| Plan { minutes, count, position: 0 });
-        Some(plan.ok_or("There is no such plan. Try `#plan=45` or `#plan=90`."))
+        Some(plan.ok_or_else(|| phrase!("desk.no_plan").text()))
     }
 
     /// Returns the link to a stop, or `None` after the last one.

@@ -9,6 +9,8 @@ use crate::ui::base::clock;
 use crate::ui::state::picture::cells::{Cell, log};
 use crate::why::entry::{Copy, EntryStatus, entry_status};
 use crate::words;
+use crate::words::language::phrase;
+use crate::words::language::translate;
 
 /// Renders an entry, or returns `None` if the server's log does not have it.
 pub fn view(cluster: &Cluster, server: ServerId, index: Index) -> Option<Html> {
@@ -19,11 +21,11 @@ pub fn view(cluster: &Cluster, server: ServerId, index: Index) -> Option<Html> {
         standing.copies.iter().map(|(id, copy)| (id.to_string(), describe_copy(cluster, *id, index, *copy)));
     Some(html! {
         <div class="inspector">
-            <h2>{ format!("Index {index} ") }<span>{ format!("of {server}'s log") }</span></h2>
+            <h2>{ phrase!("copy.index", index = index).to_string() }{ " " }<span>{ phrase!("copy.log", s = server).to_string() }</span></h2>
             <p class="stands">{ describe_replication(&standing) }</p>
-            <h3><span>{ "Entry" }</span></h3>
+            <h3><span>{ phrase!("copy.entry").text() }</span></h3>
             <dl class="fields">{ for fields(cluster, server, index, entry).into_iter().map(field) }</dl>
-            <h3><span>{ "Copies of this entry" }</span></h3>
+            <h3><span>{ phrase!("copy.copies").text() }</span></h3>
             <dl class="fields">{ for copies.map(field) }</dl>
         </div>
     })
@@ -32,27 +34,29 @@ pub fn view(cluster: &Cluster, server: ServerId, index: Index) -> Option<Html> {
 /// Returns a summary such as `Stored on S1 S3; 3 of 5 needed; from the leader's term`.
 fn describe_replication(standing: &EntryStatus) -> String {
     let stored: Vec<String> = standing.stored.iter().map(ServerId::to_string).collect();
-    let stored = if stored.is_empty() { "no voter's disk".into() } else { stored.join(" ") };
+    let stored = if stored.is_empty() { phrase!("copy.nowhere").text().into() } else { stored.join(" ") };
     let term = match standing.leader {
-        Some((_, term)) if term == standing.term => "from the leader's term".into(),
-        Some((leader, term)) => format!("from term {}, but {leader} leads term {term}", standing.term),
-        None => "no leader".into(),
+        Some((_, term)) if term == standing.term => phrase!("copy.own_term").text().into(),
+        Some((leader, term)) => {
+            phrase!("copy.older_term", own = standing.term, s = leader, term = term).to_string()
+        }
+        None => phrase!("copy.no_leader").text().into(),
     };
-    format!("Stored on {stored}; {} of {} needed; {term}", standing.needed, standing.voters)
+    phrase!("copy.status", on = stored, n = standing.needed, all = standing.voters, term = term).to_string()
 }
 
 fn fields(cluster: &Cluster, server: ServerId, index: Index, entry: &Entry) -> Vec<(String, String)> {
     let cell = Cell::of(cluster, server, index);
     let state = match cell.as_ref().and_then(|cell| cell.entry.as_ref()) {
-        Some(stored) if stored.conflict => "conflicts with the leader",
+        Some(stored) if stored.conflict => phrase!("copy.conflicts").text(),
         Some(stored) => stored.status.name(),
         None => "stored",
     };
     let fields = [
-        ("term", entry.term.to_string()),
-        ("carries", words::payload(&entry.payload)),
-        ("created at", clock::seconds(entry.stamp)),
-        ("state", state.to_string()),
+        (phrase!("copy.term").text(), entry.term.to_string()),
+        (phrase!("copy.carries").text(), words::payload(&entry.payload)),
+        (phrase!("copy.created").text(), clock::seconds(entry.stamp)),
+        (phrase!("copy.state").text(), translate(state)),
     ];
     fields.into_iter().map(|(name, value)| (name.to_string(), value)).collect()
 }
@@ -60,20 +64,20 @@ fn fields(cluster: &Cluster, server: ServerId, index: Index, entry: &Entry) -> V
 /// Describes where a server stores the entry and whether it knows that it is committed.
 fn describe_copy(cluster: &Cluster, server: ServerId, index: Index, copy: Copy) -> String {
     let location = match copy {
-        Copy::Missing => return "missing".into(),
-        Copy::Other(term) => return format!("a different entry, from term {term}"),
-        Copy::Memory => "in memory only",
-        Copy::Disk => "on disk",
-        Copy::Snapshot => "in its snapshot",
+        Copy::Missing => return phrase!("copy.missing").text().into(),
+        Copy::Other(term) => return phrase!("copy.other", term = term).to_string(),
+        Copy::Memory => phrase!("copy.memory").text(),
+        Copy::Disk => phrase!("copy.disk").text(),
+        Copy::Snapshot => phrase!("copy.snapshot").text(),
     };
     let host = cluster.machines.get(&server).and_then(|machine| machine.host.as_ref());
     let status = match host.map(|host| &host.server) {
-        None => ", down",
-        Some(server) if index <= server.last_applied => ", applied",
-        Some(server) if index <= server.commit_index => ", committed",
-        Some(_) => ", not known to be committed",
+        None => phrase!("copy.down", place = location),
+        Some(server) if index <= server.last_applied => phrase!("copy.applied", place = location),
+        Some(server) if index <= server.commit_index => phrase!("copy.committed", place = location),
+        Some(_) => phrase!("copy.uncommitted", place = location),
     };
-    format!("{location}{status}")
+    status.to_string()
 }
 
 #[cfg(test)]

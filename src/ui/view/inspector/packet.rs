@@ -28,9 +28,9 @@ pub fn view(flight: &Flight, send: &Callback<Msg>) -> Html {
                 <h2>{ packet.kind() }{ " " }<span>{ packet.id.to_string() }</span></h2>
                 <p class="carries">{ words::describe_message(packet, name_entries(packet)) }</p>
                 <AnnotatedMessage packet={flight.packet.clone()} />
-                <h3><span>{ "Timing" }</span></h3>
+                <h3><span>{ phrase!("packet.timing").text() }</span></h3>
                 <dl class="fields">{ for timing(flight).into_iter().map(field) }</dl>
-                <p>{ "Selecting a message pauses the run. Press Space to continue, or M for the next message." }</p>
+                <p>{ phrase!("packet.pauses").text() }</p>
             </div>
             { actions(flight, send) }
         </>
@@ -76,23 +76,24 @@ fn format_field(field: &Field) -> String {
         Field::Number(number) => number.to_string(),
         Field::Bool(truth) => truth.to_string(),
         Field::Server(ServerId(id)) => format!("S{id}"),
-        Field::Terms(terms) if terms.is_empty() => "none".into(),
+        Field::Terms(terms) if terms.is_empty() => phrase!("packet.no_entries").text().into(),
         Field::Terms(terms) => {
             let all: Vec<String> = terms.iter().map(|term| term.to_string()).collect();
-            format!(
-                "{} of term {}",
-                terms.len(),
-                all.chunk_by(|one, next| one == next).map(|it| &*it[0]).collect::<Vec<_>>().join(", ")
-            )
+            let all = all.chunk_by(|one, next| one == next).map(|it| &*it[0]).collect::<Vec<_>>().join(", ");
+            phrase!("packet.entries", n = terms.len(), terms = all).to_string()
         }
     }
 }
 
 fn timing(flight: &Flight) -> Vec<(&'static str, String)> {
     let packet = &*flight.packet;
-    let arrives = if flight.held { "held".into() } else { clock::seconds(packet.arrives_at) };
-    let mut timing = vec![("sent", clock::seconds(packet.sent_at)), ("arrives", arrives)];
-    timing.extend(packet.copy_of.map(|original| ("copy of", original.to_string())));
+    let arrives =
+        if flight.held { phrase!("packet.held").text().into() } else { clock::seconds(packet.arrives_at) };
+    let mut timing = vec![
+        (phrase!("packet.sent").text(), clock::seconds(packet.sent_at)),
+        (phrase!("packet.arrives").text(), arrives),
+    ];
+    timing.extend(packet.copy_of.map(|original| (phrase!("packet.copy").text(), original.to_string())));
     timing
 }
 

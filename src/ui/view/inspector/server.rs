@@ -90,7 +90,7 @@ fn persistent_state(id: ServerId, machine: &Machine, send: &Callback<Msg>) -> Ht
 fn pending_writes(cluster: &Cluster, machine: &Machine) -> Html {
     let pending = machine.disk.pending.iter().map(|write| {
         let left = if write.done > cluster.now { write.done - cluster.now } else { Micros(0) };
-        (describe_write(&write.write), format!("{} left", words::span(left)))
+        (describe_write(&write.write), phrase!("disk.left", time = words::span(left)).to_string())
     });
     let held = machine
         .host
@@ -112,26 +112,35 @@ fn pending_writes(cluster: &Cluster, machine: &Machine) -> Html {
 
 /// Returns a summary such as `term 3, vote S1, 2 entries from 5`.
 fn describe_write(write: &Write) -> String {
-    let term = write.term.map(|term| format!("term {term}"));
-    let vote = write.vote.map(|vote| format!("vote {}", server_or_dash(vote)));
+    let term = write.term.map(|term| phrase!("label.term", term = term).to_string());
+    let vote = write.vote.map(|vote| phrase!("disk.vote", s = server_or_dash(vote)).to_string());
     let entries = write.entries.as_ref().map(|(from, entries)| match entries.len() {
-        1 => format!("entry {from}"),
-        n => format!("{n} entries from {from}"),
+        1 => phrase!("entry", index = *from).to_string(),
+        n => phrase!("disk.entries", n = n, from = *from).to_string(),
     });
-    let snapshot = write.snapshot.as_ref().map(|_| "snapshot".to_string());
-    let state = write.state.as_ref().map(|_| "state".to_string());
+    let snapshot = write.snapshot.as_ref().map(|_| phrase!("disk.snapshot").text().to_string());
+    let state = write.state.as_ref().map(|_| phrase!("disk.state").text().to_string());
     let parts: Vec<String> = [term, vote, entries, snapshot, state].into_iter().flatten().collect();
-    if parts.is_empty() { "nothing".into() } else { parts.join(", ") }
+    if parts.is_empty() { phrase!("disk.nothing").text().into() } else { parts.join(", ") }
 }
 
 /// Returns the name and target of an effect that is waiting for the disk.
 fn describe_held_effect(effect: &Effect) -> Option<(String, String)> {
     Some(match effect {
-        Effect::Send { to, message, .. } => (message.kind().to_string(), format!("to {to}")),
-        Effect::Apply { index, .. } => ("apply".into(), format!("entry {index}")),
-        Effect::Restore(snapshot) => ("restore".into(), format!("snapshot up to {}", snapshot.prefix.index)),
-        Effect::Read { .. } => ("read".into(), "for a client".into()),
-        Effect::Reject { .. } => ("refusal".into(), "to a client".into()),
+        Effect::Send { to, message, .. } => {
+            (message.kind().to_string(), phrase!("disk.to", s = *to).to_string())
+        }
+        Effect::Apply { index, .. } => {
+            (phrase!("disk.apply").text().into(), phrase!("entry", index = *index).to_string())
+        }
+        Effect::Restore(snapshot) => (
+            phrase!("disk.restore").text().into(),
+            phrase!("disk.snapshot.until", index = snapshot.prefix.index).to_string(),
+        ),
+        Effect::Read { .. } => (phrase!("disk.read").text().into(), phrase!("disk.for_client").text().into()),
+        Effect::Reject { .. } => {
+            (phrase!("disk.refusal").text().into(), phrase!("disk.to_client").text().into())
+        }
         Effect::Persist(..) | Effect::Note(_) => return None,
     })
 }
@@ -161,10 +170,11 @@ fn server_or_dash(vote: Option<ServerId>) -> String {
 fn describe_log(memory: Option<&Server>, disk: &Durable) -> String {
     match memory {
         Some(server) if server.log != disk.log && entry_count(&server.log) == entry_count(&disk.log) => {
-            format!("{}, not yet on disk", describe_entries(&server.log))
+            phrase!("state.log.unsynced", entries = describe_entries(&server.log)).to_string()
         }
         Some(server) if server.log != disk.log => {
-            format!("{} / {} entries", entry_count(&server.log), entry_count(&disk.log))
+            phrase!("state.log.both", memory = entry_count(&server.log), disk = entry_count(&disk.log))
+                .to_string()
         }
         _ => describe_entries(&disk.log),
     }
@@ -175,13 +185,18 @@ fn entry_count(log: &Log) -> u64 {
 }
 
 fn describe_entries(log: &Log) -> String {
-    let after = if log.prefix.index.0 > 0 { format!(" after {}", log.prefix.index) } else { String::new() };
-    format!("{}{after}", phrase!("count.entries", n = entry_count(log)))
+    let entries = phrase!("count.entries", n = entry_count(log));
+    match log.prefix.index {
+        Index(0) => entries.to_string(),
+        index => phrase!("state.log.after", entries = entries, index = index).to_string(),
+    }
 }
 
 fn volatile_state(server: &Server, send: &Callback<Msg>) -> Html {
-    let fields =
-        [("lastApplied", server.last_applied.to_string()), ("leader", server_or_dash(server.leader()))];
+    let fields = [
+        ("lastApplied", server.last_applied.to_string()),
+        (phrase!("role.leader").text(), server_or_dash(server.leader())),
+    ];
     html! {
         <>
             <h3><span>{ phrase!("inspector.volatile_state").text() }</span></h3>
@@ -195,7 +210,11 @@ fn volatile_state(server: &Server, send: &Callback<Msg>) -> Html {
 
 fn members(server: &Server) -> Html {
     let Configuration { voters, outgoing, learners } = server.configuration();
-    let sets = [("old voters", outgoing.as_ref()), ("voters", Some(voters)), ("learners", Some(learners))];
+    let sets = [
+        (phrase!("state.old_voters").text(), outgoing.as_ref()),
+        (phrase!("state.voters").text(), Some(voters)),
+        (phrase!("state.learners").text(), Some(learners)),
+    ];
     let fields = sets.into_iter().filter_map(|(name, set)| {
         let names: Vec<String> = set?.iter().map(ServerId::to_string).collect();
         (!names.is_empty()).then(|| field((name, names.join(" "))))
@@ -240,9 +259,9 @@ fn field((name, value): (impl Into<AttrValue>, String)) -> Html {
 fn store_contents(store: &Store) -> Html {
     html! {
         <>
-            <h3><span>{ phrase!("inspector.key_value").text() }</span><span>{ format!("revision {}", store.revision()) }</span></h3>
+            <h3><span>{ phrase!("inspector.key_value").text() }</span><span>{ phrase!("state.revision", n = store.revision().to_string()).to_string() }</span></h3>
             <ul class="holdings">{ for store.all_stored().take(MAX_LISTED_KEYS).map(record_row) }</ul>
-            <p>{ if store.all_stored().next().is_none() { "Empty" } else { "" } }</p>
+            <p>{ if store.all_stored().next().is_none() { phrase!("state.empty").text() } else { "" } }</p>
         </>
     }
 }

@@ -15,6 +15,8 @@ use crate::ui::state::lesson::{LessonMsg, LessonState, LoadState};
 use crate::ui::state::msg::Msg;
 use crate::ui::state::types::lesson::Results;
 use crate::ui::view::lesson::{bar, button};
+use crate::words::language::phrase;
+use crate::words::language::translate;
 
 pub(super) fn view(learning: &LessonState, results: &Rc<Results>, send: &Callback<Msg>) -> Html {
     let paste = send.reform(|event: InputEvent| {
@@ -23,10 +25,12 @@ pub(super) fn view(learning: &LessonState, results: &Rc<Results>, send: &Callbac
     });
     let table = match &learning.editions {
         LoadState::Here(_) => html! { <Table results={results.clone()} send={send.clone()} /> },
-        LoadState::Not | LoadState::Coming => html! { <p class="loading">{ "Loading the challenges" }</p> },
+        LoadState::Not | LoadState::Coming => {
+            html! { <p class="loading">{ phrase!("codes.loading").text() }</p> }
+        }
         LoadState::Failed(why) => html! {
             <p class="row" role="alert">
-                { format!("The challenges didn't load: {why}.") }{ button(send, "", "Try again", LessonMsg::Retry) }
+                { phrase!("codes.not_loaded", why = translate(why)).to_string() }{ button(send, "", phrase!("lesson.try_again").text(), LessonMsg::Retry) }
             </p>
         },
     };
@@ -34,9 +38,9 @@ pub(super) fn view(learning: &LessonState, results: &Rc<Results>, send: &Callbac
         <>
             { bar::top_bar(learning, send) }
             <div class="lesson-body lesson-text class-results">
-                <h2>{ "Check result codes" }</h2>
-                <p>{ "Paste a list, a mail or cells of a spreadsheet. Each code is played again here, and nothing leaves this browser." }</p>
-                <label class="code-of">{ "Result codes, with or without names" }
+                <h2>{ phrase!("codes.title").text() }</h2>
+                <p>{ phrase!("codes.text").text() }</p>
+                <label class="code-of">{ phrase!("codes.field").text() }
                     <textarea rows="5" wrap="off" spellcheck="false" value={results.text.clone()} oninput={paste} />
                 </label>
                 { table }
@@ -63,8 +67,8 @@ fn Table(props: &TableProps) -> Html {
     let solved = verdicts.iter().filter(|verdict| verdict.is_ok()).count();
     let summary = match submissions.len() {
         0 => String::new(),
-        _ if is_busy => "Checking …".into(),
-        all => format!("{solved} of {all} confirmed."),
+        _ if is_busy => phrase!("codes.busy").text().into(),
+        all => phrase!("codes.summary", n = solved, all = all).to_string(),
     };
     let rows = submissions
         .iter()
@@ -77,7 +81,7 @@ fn Table(props: &TableProps) -> Html {
             <p role="status">{ summary }</p>
             if !verdicts.is_empty() {
                 <table>
-                    <thead><tr>{ for ["Name", "Verdict", "Challenge", "Actions", "Par"].map(heading) }</tr></thead>
+                    <thead><tr>{ for [phrase!("codes.name").text(), phrase!("codes.verdict").text(), phrase!("lesson.challenge").text(), phrase!("codes.actions").text(), phrase!("codes.par").text()].map(heading) }</tr></thead>
                     <tbody>{ for rows }</tbody>
                 </table>
             }
@@ -86,21 +90,25 @@ fn Table(props: &TableProps) -> Html {
 }
 
 fn row(number: usize, submission: &Submission, verdict: &Result<Confirmed, VerifyError>) -> Html {
-    let name = if submission.label.is_empty() { format!("Code {number}") } else { submission.label.clone() };
+    let name = if submission.label.is_empty() {
+        phrase!("codes.unnamed", n = number).to_string()
+    } else {
+        submission.label.clone()
+    };
     let cells = match verdict {
         Ok(Confirmed { challenge, grade }) => html! {
             <>
-                <td title={format!("After {}", print_span(grade.took))}>{ "✓ Solved" }</td>
+                <td title={phrase!("codes.took", time = print_span(grade.took)).to_string()}>{ phrase!("codes.solved").text() }</td>
                 <td><a href={Link::challenge(&challenge.id).fragment()}>{ &challenge.title }</a></td>
                 <td>{ grade.actions }</td>
                 <td>{ challenge.par }</td>
             </>
         },
         Err(VerifyError::Failed(why)) => {
-            html! { <><td class="refused">{ "✕ Refused" }</td><td colspan="3">{ why }</td></> }
+            html! { <><td class="refused">{ phrase!("codes.refused").text() }</td><td colspan="3">{ translate(why) }</td></> }
         }
         Err(VerifyError::OtherVersion(why)) => {
-            html! { <><td>{ "Undecided" }</td><td colspan="3">{ why }</td></> }
+            html! { <><td>{ phrase!("codes.undecided").text() }</td><td colspan="3">{ translate(why) }</td></> }
         }
     };
     html! { <tr><th scope="row">{ name }</th>{ cells }</tr> }

@@ -22,6 +22,7 @@ use crate::ui::view::console::{line, sentence};
 use crate::ui::view::stage::{command_button, move_focus_with_arrows, tab_index};
 use crate::words::count_letters;
 use crate::words::language::{phrase, translate};
+use crate::words::with_gap;
 
 /// The examples above the field: the label, and the command with the part to select in brackets.
 const EXAMPLES: [(&str, &str); 4] = [
@@ -144,9 +145,9 @@ fn answer(
     html! {
         <p data-quiet={(*is_pending || !is_newest).then_some("")}>
             <code title={command.clone()}>{ command }</code>
-            <span title={format!("{result} {}", translate(detail))}>
+            <span title={with_gap(result) + &translate(detail)}>
                 if !(result.is_empty() && detail.is_empty()) { <i aria-hidden="true">{ "→ " }</i> }
-                <b>{ result }</b>{ " " }{ sentence(detail) }
+                <b>{ with_gap(result) }</b>{ sentence(detail) }
             </span>
             if let Some((label, msg)) = offer {
                 { button("offer", label, Msg::Stage(msg.clone()), send) }

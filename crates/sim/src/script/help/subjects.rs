@@ -1,67 +1,71 @@
 //! Help on a subject, such as hashes or servers: a short introduction, and lines to try.
 
 use super::table;
+use crate::words::language::{Phrase, phrase};
+
+/// Builds a phrase, which a constant can't hold.
+type Text = fn() -> Phrase;
 
 /// A subject that several statements or commands belong to.
 pub(super) struct Subject {
     /// The words that ask for it. The first is its name in lists.
     names: &'static [&'static str],
-    introduction: &'static str,
+    introduction: Text,
     /// Lines that work in this order on a cluster of five, each with what it does.
-    examples: &'static [(&'static str, &'static str)],
+    examples: &'static [(&'static str, Text)],
 }
 
 const SUBJECTS: [Subject; 5] = [
     Subject {
         names: &["strings", "string", "values", "value"],
-        introduction: "A key holds one value: a text or a number.",
+        introduction: || phrase!("help.strings.intro"),
         examples: &[
-            ("SET name Ada", "Writes a value."),
-            ("GET name", "Reads it."),
-            ("SET city \"New York\"", "A value with spaces goes in quotes."),
-            ("INCR visits", "Adds 1 to a number."),
-            ("DEL name", "Removes the key."),
+            ("SET name Ada", || phrase!("help.strings.1")),
+            ("GET name", || phrase!("help.strings.2")),
+            ("SET city \"New York\"", || phrase!("help.strings.3")),
+            ("INCR visits", || phrase!("help.strings.4")),
+            ("DEL name", || phrase!("help.strings.5")),
         ],
     },
     Subject {
         names: &["hashes", "hash"],
-        introduction: "A hash is a key that holds several fields, each with a value.",
+        introduction: || phrase!("help.hashes.intro"),
         examples: &[
-            ("HSET pet kind:cat age:3", "Writes two fields, and answers how many are new."),
-            ("HGET pet kind", "Reads one field."),
-            ("HGETALL pet", "Reads all fields."),
-            ("HDEL pet age", "Removes a field."),
+            ("HSET pet kind:cat age:3", || phrase!("help.hashes.1")),
+            ("HGET pet kind", || phrase!("help.hashes.2")),
+            ("HGETALL pet", || phrase!("help.hashes.3")),
+            ("HDEL pet age", || phrase!("help.hashes.4")),
         ],
     },
     Subject {
         names: &["sets", "set type", "set types"],
-        introduction: "A set is a key that holds several members, each only once.",
+        introduction: || phrase!("help.sets.intro"),
         examples: &[
-            ("SSET likes chess maths", "Adds two members, and answers how many are new."),
-            ("SHAS likes chess", "Asks whether it has this member."),
-            ("SMEMBERS likes", "Reads all members."),
-            ("SDEL likes chess", "Removes a member."),
+            ("SSET likes chess maths", || phrase!("help.sets.1")),
+            ("SHAS likes chess", || phrase!("help.sets.2")),
+            ("SMEMBERS likes", || phrase!("help.sets.3")),
+            ("SDEL likes chess", || phrase!("help.sets.4")),
         ],
     },
     Subject {
         names: &["expiry", "expiration", "ttls", "time to live"],
-        introduction: "A key can have a time to live (TTL). When that is over, the next write deletes the key.",
+        introduction: || phrase!("help.expiry.intro"),
         examples: &[
-            ("SET code 1234 TTL 2s", "Writes a value that lives for two seconds."),
-            ("TTL code", "Asks how much time it has left."),
-            ("EXPIRE code 5s", "Gives a key a new time to live."),
-            ("PERSIST code", "Lets it stay."),
+            ("SET code 1234 TTL 2s", || phrase!("help.expiry.1")),
+            ("TTL code", || phrase!("help.expiry.2")),
+            ("EXPIRE code 5s", || phrase!("help.expiry.3")),
+            ("PERSIST code", || phrase!("help.expiry.4")),
         ],
     },
     Subject {
         names: &["servers", "server", "members", "member"],
-        introduction: "Servers can fail, join and leave while the cluster works.",
+        introduction: || phrase!("help.servers.intro"),
         examples: &[
-            ("kill S2", "Crashes a server. It keeps what is on its disk."),
-            ("start S2", "Starts it again."),
-            ("add S6", "Adds a server. It votes once it has caught up."),
-            ("transfer S6", "Makes a server the leader."),
-            ("remove S3", "Takes a server out of the cluster."),
+            ("kill S2", || phrase!("help.servers.1")),
+            ("start S2", || phrase!("help.servers.2")),
+            ("add S6", || phrase!("help.servers.3")),
+            ("transfer S6", || phrase!("help.servers.4")),
+            ("remove S3", || phrase!("help.servers.5")),
         ],
     },
 ];
@@ -80,8 +84,8 @@ impl Subject {
     /// Returns the introduction, with the examples in a table below it.
     pub(super) fn help(&self) -> String {
         let rows: Vec<(String, String)> =
-            self.examples.iter().map(|&(line, effect)| (line.into(), effect.into())).collect();
-        format!("{}\n{}", self.introduction, table(&rows))
+            self.examples.iter().map(|&(line, effect)| (line.into(), effect().to_string())).collect();
+        format!("{}\n{}", (self.introduction)(), table(&rows))
     }
 }
 

@@ -4,10 +4,10 @@ use crate::check::invariants::Invariant;
 use crate::raft::rules::{RULES, Rule};
 use crate::raft::{Micros, ServerId};
 use crate::script::cursor::Cursor;
-use crate::script::error::Error;
 use crate::script::fields;
 use crate::script::line::{Claim, ClaimSubject, Condition, ExpectedFate, ExpectedWatchEvent, Item, Reply};
-use crate::script::suggest::{did_you_mean, did_you_mean_or};
+use crate::script::line_error::{LineError, Vocabulary};
+use crate::script::suggest;
 use crate::script::text::{self, Word};
 use crate::script::values;
 use crate::sim::statement::Party;
@@ -16,14 +16,14 @@ use crate::store::duration;
 use super::message;
 
 /// Parses a claim with an optional `not`.
-pub fn condition(words: &mut Cursor) -> Result<Condition, Error> {
+pub fn condition(words: &mut Cursor) -> Result<Condition, LineError> {
     let negated = words.keyword("not");
     let claim = claim(words)?;
     words.expect_end()?;
     Ok(Condition { negated, claim })
 }
 
-fn claim(words: &mut Cursor) -> Result<Claim, Error> {
+fn claim(words: &mut Cursor) -> Result<Claim, LineError> {
     let first = words.next("a condition")?;
     if let Some(claim) = one_word_claim(first) {
         return Ok(claim);
@@ -62,14 +62,14 @@ fn one_word_claim(word: &Word) -> Option<Claim> {
     }
 }
 
-fn unknown_condition(word: &Word) -> Error {
+fn unknown_condition(word: &Word) -> LineError {
     let known =
         ["S1", "leader", "all", "reply", "sent", "fired", "refused", "safe", "violated", "linearizable"];
-    word.error(format!("unknown condition {}{}", word.name(), did_you_mean(word, &known)))
+    suggest::unknown(word, Vocabulary::Condition, "unknown condition", &known)
 }
 
 /// Parses `leader`, `leader S2` or `leader commit>=3`.
-fn leader(words: &mut Cursor) -> Result<Claim, Error> {
+fn leader(words: &mut Cursor) -> Result<Claim, LineError> {
     let claims = |word: &Word| word.is("holds") || word.is("lacks") || word.split_comparison().is_some();
     if words.peek().is_some_and(claims) {
         return server_claim(ClaimSubject::One(ServerId::LEADER), words);
@@ -78,7 +78,7 @@ fn leader(words: &mut Cursor) -> Result<Claim, Error> {
     Ok(Claim::Leader(who))
 }
 
-fn server_claim(who: ClaimSubject, words: &mut Cursor) -> Result<Claim, Error> {
+fn server_claim(who: ClaimSubject, words: &mut Cursor) -> Result<Claim, LineError> {
     match () {
         () if words.keyword("holds") => Ok(Claim::Holds(who, words.parse_next("what it holds", item)?)),
         () if words.keyword("lacks") => Ok(Claim::Lacks(who, words.parse_next("what it lacks", item)?)),
@@ -86,14 +86,14 @@ fn server_claim(who: ClaimSubject, words: &mut Cursor) -> Result<Claim, Error> {
     }
 }
 
-fn fate(word: &Word) -> Result<ExpectedFate, Error> {
+fn fate(word: &Word) -> Result<ExpectedFate, LineError> {
     let known = ExpectedFate::ALL.map(|(_, name)| name);
     let found = ExpectedFate::ALL.iter().find(|(_, name)| word.is(name)).map(|(is, _)| *is);
-    found.ok_or_else(|| word.error(format!("unknown fate {}{}", word.name(), did_you_mean(word, &known))))
+    found.ok_or_else(|| suggest::unknown(word, Vocabulary::Other, "unknown fate", &known))
 }
 
 /// Parses watch events: `x=1 -y`, or `none`.
-fn watch_events(words: &mut Cursor) -> Result<Vec<ExpectedWatchEvent>, Error> {
+fn watch_events(words: &mut Cursor) -> Result<Vec<ExpectedWatchEvent>, LineError> {
     if words.keyword("none") {
         return Ok(Vec::new());
     }
@@ -108,7 +108,7 @@ fn watch_events(words: &mut Cursor) -> Result<Vec<ExpectedWatchEvent>, Error> {
 }
 
 /// Parses `x=1`, `h.k=v`, `s/v`, or a key alone.
-fn item(word: &Word) -> Result<Item, Error> {
+fn item(word: &Word) -> Result<Item, LineError> {
     let (path, value) = match word.split_once(b'=') {
         Some((path, value)) => (path, Some(value.value())),
         None => (word.clone(), None),
@@ -140,7 +140,7 @@ pub const ERROR_CODES: [&str; 9] = [
 ];
 
 /// Parses an answer, or several separated by `;`.
-fn reply(words: &mut Cursor) -> Result<Reply, Error> {
+fn reply(words: &mut Cursor) -> Result<Reply, LineError> {
     let parts = text::split_at_semicolons(words.rest());
     let end = words.next_span();
     if let [one] = parts.as_slice() {
@@ -156,7 +156,7 @@ fn reply(words: &mut Cursor) -> Result<Reply, Error> {
     each.collect::<Result<_, _>>().map(Reply::Each)
 }
 
-fn one_reply(words: &mut Cursor) -> Result<Reply, Error> {
+fn one_reply(words: &mut Cursor) -> Result<Reply, LineError> {
     let first = words.next("an answer")?;
     if first.is_quoted() {
         return value_list(first, words);
@@ -183,7 +183,7 @@ fn number_or_duration(text: &str) -> Option<Reply> {
     text.parse().ok().map(Reply::Count).or_else(span)
 }
 
-fn value_list(first: &Word, words: &mut Cursor) -> Result<Reply, Error> {
+fn value_list(first: &Word, words: &mut Cursor) -> Result<Reply, LineError> {
     let mut all = vec![first.value()];
     while words.peek().is_some() {
         all.push(words.parse_next("a value in quotes", |word| match word.is_quoted() {
@@ -194,20 +194,19 @@ fn value_list(first: &Word, words: &mut Cursor) -> Result<Reply, Error> {
     Ok(Reply::Values(all))
 }
 
-fn error_code(words: &mut Cursor) -> Result<Reply, Error> {
+fn error_code(words: &mut Cursor) -> Result<Reply, LineError> {
     if words.peek().is_none() {
         return Ok(Reply::Error(None));
     }
     words.parse_next("an error", |word| {
         let text = word.unquoted_text().unwrap_or_default();
         let code = ERROR_CODES.iter().find(|code| code.eq_ignore_ascii_case(&text));
-        let unknown =
-            || word.error(format!("unknown error {}{}", word.name(), did_you_mean(word, &ERROR_CODES)));
+        let unknown = || suggest::unknown(word, Vocabulary::Other, "unknown error", &ERROR_CODES);
         Ok(Reply::Error(Some((*code.ok_or_else(unknown)?).into())))
     })
 }
 
-fn fired(words: &mut Cursor) -> Result<Claim, Error> {
+fn fired(words: &mut Cursor) -> Result<Claim, LineError> {
     let rule = words.parse_next("a rule", rule)?;
     if !words.keyword("at") {
         return Err(words.expected_here("`at` and a server"));
@@ -216,23 +215,25 @@ fn fired(words: &mut Cursor) -> Result<Claim, Error> {
 }
 
 /// Parses a rule id.
-pub fn rule(word: &Word) -> Result<Rule, Error> {
+pub fn rule(word: &Word) -> Result<Rule, LineError> {
     let found = RULES.iter().find(|info| word.is(info.id)).map(|info| info.rule);
     found.ok_or_else(|| {
         let known: Vec<&str> = RULES.iter().map(|info| info.id).collect();
-        word.error(format!(
-            "unknown rule {}{}",
-            word.name(),
-            did_you_mean_or(word, &known, "`help rules` lists them all")
-        ))
+        suggest::unknown_or_advise(
+            word,
+            Vocabulary::Rule,
+            "unknown rule",
+            &known,
+            "`help rules` lists them all",
+        )
         .of_content()
     })
 }
 
-fn invariant(word: &Word) -> Result<Invariant, Error> {
+fn invariant(word: &Word) -> Result<Invariant, LineError> {
     let found = Invariant::ALL.into_iter().find(|invariant| word.is(invariant.id()));
     found.ok_or_else(|| {
         let known = Invariant::ALL.map(Invariant::id);
-        word.error(format!("unknown invariant {}{}", word.name(), did_you_mean(word, &known)))
+        suggest::unknown(word, Vocabulary::Invariant, "unknown invariant", &known)
     })
 }

@@ -21,6 +21,9 @@ const SERVER_STATEMENTS: [&str; 14] = [
 /// The maximum number of words that are rewritten. Nobody types a longer line by hand.
 const MAX_WORDS: usize = 500;
 
+/// The other words for `help`, in every language of the page.
+const HELP_WORDS: [&str; 3] = ["?", "ayuda", "帮助"];
+
 /// Words that are ignored.
 const FILLERS: [&str; 8] = ["the", "server", "servers", "node", "nodes", "is", "between", "link"];
 
@@ -48,7 +51,7 @@ pub fn rewritten(words: &[Word]) -> Option<Vec<Word>> {
         return rewritten(&[&[Word::typed("set", first.span)], words].concat());
     }
     let name = match text.as_str() {
-        "?" => "help",
+        text if HELP_WORDS.contains(&&*text.to_lowercase()) => "help",
         text => match StatementInfo::named(text).filter(|info| info.name.eq_ignore_ascii_case(text)) {
             Some(info) => info.name,
             None => synonyms::statement_for(first).or_else(|| synonyms::store_command_for(first))?,

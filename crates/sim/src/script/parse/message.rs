@@ -3,10 +3,10 @@
 use crate::raft::Micros;
 use crate::raft::message::{Field, FieldKind, KINDS};
 use crate::script::cursor::Cursor;
-use crate::script::error::Error;
 use crate::script::line::Line;
+use crate::script::line_error::{LineError, Vocabulary};
 use crate::script::measures::{self, MAX_DURATION};
-use crate::script::suggest::did_you_mean;
+use crate::script::suggest;
 use crate::script::text::Word;
 use crate::script::values::{self, MAX_NUMBER};
 use crate::sim::packet::{Comparison, FieldTest, MessageId, Pattern, all_kinds};
@@ -16,7 +16,7 @@ use crate::sim::statement::{Ends, HandMade, Party, Statement};
 type Kind = (&'static str, &'static [(&'static str, FieldKind)]);
 
 /// Parses `m17`, `S1 -> S2 AppendEntries term=2`, or any part of that.
-pub fn pattern(words: &mut Cursor) -> Result<Pattern, Error> {
+pub fn pattern(words: &mut Cursor) -> Result<Pattern, LineError> {
     if let Some(id) = words.peek().and_then(values::message_number) {
         words.next("a message")?;
         return Ok(Pattern::Number(MessageId(id)));
@@ -35,7 +35,7 @@ pub fn pattern(words: &mut Cursor) -> Result<Pattern, Error> {
 }
 
 /// Parses an optional `count<=3`.
-pub fn count(words: &mut Cursor) -> Result<Option<(Comparison, u64)>, Error> {
+pub fn count(words: &mut Cursor) -> Result<Option<(Comparison, u64)>, LineError> {
     let test = words.peek().filter(|word| is_count(word)).and_then(Word::split_comparison);
     let Some((_, comparison, value)) = test else { return Ok(None) };
     words.next("count")?;
@@ -52,12 +52,12 @@ fn is_count(word: &Word) -> bool {
 }
 
 /// Parses a statement that takes a pattern, such as `hold MSG`.
-pub fn pattern_statement(words: &mut Cursor, make: fn(Pattern) -> Statement) -> Result<Line, Error> {
+pub fn pattern_statement(words: &mut Cursor, make: fn(Pattern) -> Statement) -> Result<Line, LineError> {
     pattern(words).map(make).map(Line::Act)
 }
 
 /// `delay MSG 20ms`
-pub fn delay(words: &mut Cursor) -> Result<Line, Error> {
+pub fn delay(words: &mut Cursor) -> Result<Line, LineError> {
     let which = pattern(words)?;
     let by = words.parse_next("how much later, such as 20ms", |word| {
         measures::duration(word, Micros(0), MAX_DURATION)
@@ -66,19 +66,19 @@ pub fn delay(words: &mut Cursor) -> Result<Line, Error> {
 }
 
 /// Parses `release MSG`, or `release` for all messages.
-pub fn release(words: &mut Cursor) -> Result<Line, Error> {
+pub fn release(words: &mut Cursor) -> Result<Line, LineError> {
     let which = if words.peek().is_some() { Some(pattern(words)?) } else { None };
     Ok(Line::Act(Statement::Release(which)))
 }
 
 /// `send S2 -> S1 RequestVote term=5`
-pub fn send(words: &mut Cursor) -> Result<Line, Error> {
+pub fn send(words: &mut Cursor) -> Result<Line, LineError> {
     let first = words.peek().map(|word| word.span);
     let ends = words.ends()?;
     let Ends { from: Party::Server(from), to: Party::Server(to), both: false } = ends else {
         let span = first.expect("ends have a first word");
         return Err(
-            words.with_usage(Error::new(span, "a message made by hand goes from one server to another"))
+            words.with_usage(LineError::new(span, "a message made by hand goes from one server to another"))
         );
     };
     let kind = words.parse_next("a message", |word| {
@@ -94,7 +94,11 @@ pub fn send(words: &mut Cursor) -> Result<Line, Error> {
     Ok(Line::Act(Statement::Send(HandMade { from, to, kind: kind.0, fields })))
 }
 
-fn given_field(word: &Word, kind: Kind, before: &[(&str, Field)]) -> Result<(&'static str, Field), Error> {
+fn given_field(
+    word: &Word,
+    kind: Kind,
+    before: &[(&str, Field)],
+) -> Result<(&'static str, Field), LineError> {
     let test = field_test(word, Some(kind))?;
     match test.comparison {
         _ if before.iter().any(|(name, _)| *name == test.name) => {
@@ -105,17 +109,17 @@ fn given_field(word: &Word, kind: Kind, before: &[(&str, Field)]) -> Result<(&'s
     }
 }
 
-fn kind(word: &Word) -> Result<Kind, Error> {
+fn kind(word: &Word) -> Result<Kind, LineError> {
     let text = word.unquoted_text().unwrap_or_default();
     let found = all_kinds().find(|(name, _)| name.eq_ignore_ascii_case(&text));
     found.copied().ok_or_else(|| {
         let known: Vec<&str> = all_kinds().map(|(name, _)| *name).collect();
-        word.error(format!("unknown message {}{}", word.name(), did_you_mean(word, &known)))
+        suggest::unknown(word, Vocabulary::Message, "unknown message", &known)
     })
 }
 
 /// Parses `term>=2`. The field must exist in this kind of message, or in any kind if `of` is `None`.
-fn field_test(word: &Word, of: Option<Kind>) -> Result<FieldTest, Error> {
+fn field_test(word: &Word, of: Option<Kind>) -> Result<FieldTest, LineError> {
     let Some((name, comparison, value)) = word.split_comparison() else {
         return Err(word.error(format!("expected FIELD=VALUE, found {}", word.name())));
     };
@@ -127,7 +131,7 @@ fn field_test(word: &Word, of: Option<Kind>) -> Result<FieldTest, Error> {
     Ok(FieldTest { name: known, comparison, value })
 }
 
-fn field(name: &Word, of: Option<Kind>) -> Result<(&'static str, FieldKind), Error> {
+fn field(name: &Word, of: Option<Kind>) -> Result<(&'static str, FieldKind), LineError> {
     let text = name.unquoted_text().unwrap_or_default();
     let kinds = all_kinds().filter(|kind| of.is_none_or(|of| of.0 == kind.0));
     let fields: Vec<(&str, FieldKind)> = kinds.flat_map(|(_, fields)| fields.iter().copied()).collect();
@@ -136,11 +140,11 @@ fn field(name: &Word, of: Option<Kind>) -> Result<(&'static str, FieldKind), Err
         let known: Vec<&str> = fields.iter().map(|(name, _)| *name).collect();
         let whose = of.map_or("no message", |(kind, _)| kind);
         let has = if of.is_some() { "has no field" } else { "has a field" };
-        name.error(format!("{whose} {has} {}{}", name.name(), did_you_mean(name, &known)))
+        suggest::unknown(name, Vocabulary::Other, &format!("{whose} {has}"), &known)
     })
 }
 
-fn field_value(value: &Word, kind: FieldKind, name: &str) -> Result<Field, Error> {
+fn field_value(value: &Word, kind: FieldKind, name: &str) -> Result<Field, LineError> {
     match kind {
         // Accept `c2` as well as `2`.
         FieldKind::Number if name == "clientId" && values::is_party(value) => match values::party(value)? {

@@ -2,7 +2,8 @@
 //!
 //! This only happens after our own syntax has failed. For an unsupported command, the error names the closest one.
 
-use crate::script::error::{Error, Span};
+use crate::script::error::Span;
+use crate::script::line_error::LineError;
 use crate::script::measures;
 use crate::script::settings::SettingInfo;
 use crate::script::text::Word;
@@ -72,7 +73,7 @@ pub fn is_command(word: &Word) -> bool {
 }
 
 /// Translates a Redis command, or returns `None` if it is not one.
-pub fn translate(words: &[Word]) -> Option<Result<Vec<Word>, Error>> {
+pub fn translate(words: &[Word]) -> Option<Result<Vec<Word>, LineError>> {
     let (first, rest) = words.split_first()?;
     let (_, form) = COMMANDS.iter().find(|(name, _)| first.is(name))?;
     let name = |name: &str| Word::typed(name, first.span);
@@ -109,7 +110,7 @@ fn multi(first: &Word, commands: impl Iterator<Item = Vec<Word>>) -> Vec<Word> {
     [vec![typed("MULTI")], parts.join(&typed(";")), vec![typed("EXEC")]].concat()
 }
 
-fn translate_special(first: &Word, rest: &[Word]) -> Option<Result<Vec<Word>, Error>> {
+fn translate_special(first: &Word, rest: &[Word]) -> Option<Result<Vec<Word>, LineError>> {
     let typed = |text: &str| Word::typed(text, first.span);
     let name = first.unquoted_text()?.to_ascii_lowercase();
     Some(Ok(match (name.as_str(), rest) {
@@ -165,7 +166,7 @@ fn translate_special(first: &Word, rest: &[Word]) -> Option<Result<Vec<Word>, Er
 }
 
 /// Translates the options of `SET`: `EX 10`, `PX 500`, `NX`, `XX`.
-fn set(first: &Word, key: &Word, value: &Word, options: &[Word]) -> Option<Result<Vec<Word>, Error>> {
+fn set(first: &Word, key: &Word, value: &Word, options: &[Word]) -> Option<Result<Vec<Word>, LineError>> {
     let typed = |text: &str| Word::typed(text, first.span);
     let (mut time, mut only): (Option<Vec<Word>>, Option<&Word>) = (None, None);
     let mut rest = options;

@@ -3,9 +3,9 @@
 use super::ask;
 use crate::raft::{Index, ServerId, Term};
 use crate::script::cursor::Cursor;
-use crate::script::error::Error;
 use crate::script::line::Line;
-use crate::script::suggest::did_you_mean;
+use crate::script::line_error::{LineError, Vocabulary};
+use crate::script::suggest;
 use crate::script::text::Word;
 use crate::script::values::{self, MAX_ENTRIES, MAX_NUMBER};
 use crate::sim::setup::MAX_SERVERS;
@@ -13,23 +13,23 @@ use crate::sim::statement::{Given, GivenEntries};
 use crate::store::Command;
 
 /// `case "name"`
-pub fn case(words: &mut Cursor) -> Result<Line, Error> {
+pub fn case(words: &mut Cursor) -> Result<Line, LineError> {
     words.parse_next("a name", Word::text).map(Line::Case)
 }
 
 /// `cluster 5`
-pub fn cluster(words: &mut Cursor) -> Result<Line, Error> {
+pub fn cluster(words: &mut Cursor) -> Result<Line, LineError> {
     let servers = words.parse_next("how many servers", |word| values::number(word, 1, MAX_SERVERS.into()))?;
     Ok(Line::Cluster(servers as u16))
 }
 
 /// `seed 42`
-pub fn seed(words: &mut Cursor) -> Result<Line, Error> {
+pub fn seed(words: &mut Cursor) -> Result<Line, LineError> {
     words.parse_next("a number", |word| values::number(word, 0, u64::MAX)).map(Line::Seed)
 }
 
 /// `given S1 term=6 log=1,1,4 vote=S2 commit=2`
-pub fn given(words: &mut Cursor) -> Result<Line, Error> {
+pub fn given(words: &mut Cursor) -> Result<Line, LineError> {
     let server = words.parse_next("a server", numbered_server)?;
     let mut given = Given { server, term: None, vote: None, snapshot: None, log: Vec::new(), commit: None };
     let mut seen = Vec::new();
@@ -47,7 +47,7 @@ pub fn given(words: &mut Cursor) -> Result<Line, Error> {
 }
 
 /// Parses a server. `leader` is refused, because there is none before the start.
-fn numbered_server(word: &Word) -> Result<ServerId, Error> {
+fn numbered_server(word: &Word) -> Result<ServerId, LineError> {
     match values::server(word)? {
         ServerId::LEADER => Err(word.error("no server leads at the beginning; expected a server such as S1")),
         id => Ok(id),
@@ -57,15 +57,14 @@ fn numbered_server(word: &Word) -> Result<ServerId, Error> {
 /// The fields of `given`.
 pub const GIVEN_FIELDS: [&str; 5] = ["term", "vote", "log", "commit", "snapshot"];
 
-fn split_given_field(word: &Word) -> Result<(&'static str, Word), Error> {
+fn split_given_field(word: &Word) -> Result<(&'static str, Word), LineError> {
     let (name, value) = word.split_once(b'=').unwrap_or((word.clone(), word.clone()));
     let found = GIVEN_FIELDS.into_iter().find(|known| name.is(known) && word.split_once(b'=').is_some());
-    let unknown =
-        || name.error(format!("`given` has no field {}{}", name.name(), did_you_mean(&name, &GIVEN_FIELDS)));
+    let unknown = || suggest::unknown(&name, Vocabulary::Other, "`given` has no field", &GIVEN_FIELDS);
     Ok((found.ok_or_else(unknown)?, value))
 }
 
-fn apply_field(given: &mut Given, name: &str, value: &Word) -> Result<(), Error> {
+fn apply_field(given: &mut Given, name: &str, value: &Word) -> Result<(), LineError> {
     match name {
         "term" => given.term = Some(Term(values::number(value, 0, MAX_NUMBER)?)),
         "vote" if value.is("none") => given.vote = None,
@@ -78,7 +77,7 @@ fn apply_field(given: &mut Given, name: &str, value: &Word) -> Result<(), Error>
 }
 
 /// Parses `5:2`, the last index and term of a snapshot.
-fn snapshot(value: &Word) -> Result<(Index, Term), Error> {
+fn snapshot(value: &Word) -> Result<(Index, Term), LineError> {
     let Some((index, term)) = value.split_once(b':') else {
         return Err(value.error(format!("expected INDEX:TERM such as 5:2, found {}", value.name())));
     };
@@ -86,7 +85,7 @@ fn snapshot(value: &Word) -> Result<(Index, Term), Error> {
 }
 
 /// `1,1,4`, `2*99`, `"1:SET x 1"`
-fn log(given: &mut Given, value: &Word) -> Result<(), Error> {
+fn log(given: &mut Given, value: &Word) -> Result<(), LineError> {
     if value.is("none") {
         return Ok(());
     }
@@ -103,20 +102,20 @@ fn log(given: &mut Given, value: &Word) -> Result<(), Error> {
 }
 
 /// `2*99`, `"1:SET x 1"`
-fn entries(part: &Word) -> Result<GivenEntries, Error> {
+fn entries(part: &Word) -> Result<GivenEntries, LineError> {
     if !part.is_quoted() {
         let (term, times) = values::repeated_term(part)?;
         return Ok(GivenEntries { term, command: None, times });
     }
     let times = |times: &Word| values::number(times, 1, MAX_ENTRIES as u64).map(|times| times as usize);
     let (one, times) =
-        part.split_once(b'*').map_or(Ok((part.clone(), 1)), |(one, n)| Ok((one, times(&n)?)))?;
+        part.split_once(b'*').map_or(Ok((part.clone(), 1)), |(one, n)| times(&n).map(|n| (one, n)))?;
     let (term, command) = command_entry(&one)?;
     Ok(GivenEntries { term, command: Some(command), times })
 }
 
 /// Parses a quoted entry: `"2:SET x 1"`.
-fn command_entry(part: &Word) -> Result<(Term, Command), Error> {
+fn command_entry(part: &Word) -> Result<(Term, Command), LineError> {
     let text = part.text()?;
     let (term, command) =
         text.split_once(':').ok_or_else(|| part.error("expected an entry such as \"1:SET x 1\""))?;

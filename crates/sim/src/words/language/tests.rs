@@ -74,8 +74,11 @@ fn english_has_exactly_the_phrases_that_the_code_uses() {
             assert!(given.contains(slot), "{name} needs {{{slot}}}, but is given {given:?} only");
         }
     }
+    let script = fs::read_to_string(workspace().join("public/language.js")).unwrap();
+    let is_found_by_english =
+        |name: &str| name.starts_with(SCENARIO_PREFIX) || name.starts_with(MESSAGE_PREFIX);
     for name in
-        english.names().filter(|name| !name.starts_with(SCENARIO_PREFIX) && !name.starts_with(MESSAGE_PREFIX))
+        english.names().filter(|name| !is_found_by_english(name) && !script.contains(&format!("'{name}'")))
     {
         assert!(used.iter().any(|(used, _)| used == name), "{name} is unused");
     }
@@ -85,20 +88,6 @@ fn english_has_exactly_the_phrases_that_the_code_uses() {
 fn no_phrase_is_in_two_english_files() {
     let mut seen = BTreeSet::new();
     assert_eq!(Language::english().names().find(|name| !seen.insert(*name)), None);
-}
-
-/// This finds a name that has changed. `tests/it/translated_errors.rs` provokes real errors.
-#[test]
-fn every_message_has_the_words_that_the_code_has() {
-    let code = code_of_all_crates().concat() + &fs::read_to_string(workspace().join("index.html")).unwrap();
-    for (name, parts) in LATER_ENGLISH.phrases.iter().filter(|(name, _)| name.starts_with(MESSAGE_PREFIX)) {
-        // The code may put a message together at its punctuation.
-        let texts =
-            parts.iter().filter_map(|part| if let Part::Text(text) = part { Some(text) } else { None });
-        for words in texts.flat_map(|text| text.split([';', ':'])).map(str::trim) {
-            assert!(code.contains(words), "{name}: no code has the words {words:?}");
-        }
-    }
 }
 
 #[test]
@@ -133,6 +122,16 @@ fn a_translation_falls_back_on_english() {
         "S1 holds back a read at index 4: höchstens eine Stimme je Amtszeit.",
     );
     check(phrase!("goes_on", s = "S1"), "S1 resumes.");
+}
+
+#[test]
+fn the_texts_of_tables_are_translated_by_their_keys() {
+    let german =
+        Language::translation("rule.step-down.name = Rücktritt\ncommand.GET.answer = den Wert").unwrap();
+    let get = crate::store::Usage::of(b"GET").unwrap();
+    let texts = [TableText::RuleName(Rule::StepDown), TableText::Answer(get), TableText::Summary(get)];
+    assert_eq!(texts.map(|text| german.table_text(text)), ["Rücktritt", "den Wert", get.summary]);
+    assert!(english_phrases().contains(&("command.GET".into(), get.summary.into())));
 }
 
 #[test]

@@ -14,6 +14,8 @@ use crate::ui::state::run::runs::autosave::{may_leave, schedule_save};
 use crate::ui::state::run::runs::{RunsMsg, SavedRunInfo, hash_text, print_line};
 use crate::ui::state::run::saved_run::{self, LoadError};
 use crate::ui::state::run::{branches, loading, sharing};
+use crate::words::language::phrase;
+use crate::words::with_gap;
 
 /// Reopens the run from the last visit, if there is one.
 pub fn resume(model: &mut Model, kept: Vec<SavedRunInfo>, left: Option<(String, String)>) {
@@ -26,8 +28,7 @@ pub fn resume(model: &mut Model, kept: Vec<SavedRunInfo>, left: Option<(String, 
             model.runs.seen.set(Some(hash_text(&text)));
         }
         Err(why) => {
-            let why =
-                format!("The run {name} cannot be read: {why}. It stays as it is; this is a fresh one.");
+            let why = phrase!("open.unreadable", name = name, why = why).to_string();
             model.telling.refuse(model.now, &why);
             print_line(model, LineContent::Refused(why.clone()));
             model.runs.said = why;
@@ -50,7 +51,7 @@ pub(crate) fn start_from_script(model: &mut Model, name: Option<String>, script:
             schedule_save(model);
         }
         Err(why) => {
-            model.runs.said = format!("It cannot begin: {why}.");
+            model.runs.said = phrase!("open.cannot_begin", why = why).to_string();
         }
     }
 }
@@ -70,7 +71,11 @@ pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String,
     let kept = model.runs.kept.iter().any(|kept| kept.name == name);
     if !may_leave(model) {
         // Use a notice, because no dialog is open when a file is dropped.
-        model.notice = Some(Notice::new(model.runs.said.clone(), "Export", Msg::Runs(RunsMsg::Export)));
+        model.notice = Some(Notice::new(
+            model.runs.said.clone(),
+            phrase!("open.export").text(),
+            Msg::Runs(RunsMsg::Export),
+        ));
         return;
     }
     let begun =
@@ -98,7 +103,7 @@ pub(crate) fn warn(model: &mut Model, text: String) {
     print_line(model, LineContent::Remark(text.clone()));
     match &mut model.notice {
         Some(notice) if notice.text.contains(&text) => {}
-        Some(notice) => notice.text += &format!(" {text}"),
+        Some(notice) => notice.text = with_gap(&notice.text) + &text,
         None => model.notice = Some(Notice { text, offer: None }),
     }
 }
@@ -107,15 +112,11 @@ pub(crate) fn warn(model: &mut Model, text: String) {
 fn open(model: &mut Model, text: &str) -> Result<(), String> {
     match saved_run::read(text) {
         Ok(kept) => loading::open_saved_run(model, kept, text),
-        Err(LoadError::CutShort) => Err("it is cut short, its end is missing".into()),
-        Err(LoadError::NoText) => {
-            Err("it is no text; a run is saved as a .raft file, or sent as a link".into())
-        }
-        Err(LoadError::Newer(why)) => {
-            Err(format!("it was saved by a newer version, or altered since: {why}"))
-        }
+        Err(LoadError::CutShort) => Err(phrase!("open.cut_short").text().into()),
+        Err(LoadError::NoText) => Err(phrase!("open.no_text").text().into()),
+        Err(LoadError::Newer(why)) => Err(phrase!("open.newer", why = why.to_string()).to_string()),
         Err(LoadError::Unread(ReadError::NoScript(why))) => {
-            Err(format!("it is neither a recording nor a script ({why})"))
+            Err(phrase!("open.unknown", why = why.to_string()).to_string())
         }
         Err(LoadError::Unread(ReadError::OnlyScript(_))) => open_script_case(model, text, 0),
     }
