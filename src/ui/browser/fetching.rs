@@ -6,6 +6,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{File, Response};
 
 use crate::script::decode::{Decoded, decode_or_guess};
+use crate::words::language::phrase;
 
 /// Fetches a URL.
 ///
@@ -48,7 +49,11 @@ pub async fn fetch_text(address: &str) -> Result<String, String> {
 
 async fn read_text(response: Response) -> Result<String, String> {
     let text = response.text().map_err(network_error)?;
-    JsFuture::from(text).await.map_err(network_error)?.as_string().ok_or_else(|| "it is not text".into())
+    JsFuture::from(text)
+        .await
+        .map_err(network_error)?
+        .as_string()
+        .ok_or_else(|| phrase!("link.no_text").text().into())
 }
 
 fn network_error(_: JsValue) -> String {
@@ -66,7 +71,7 @@ pub async fn read(file: &File) -> Result<String, String> {
 
 /// Works like [`read`], and also reports a guessed encoding.
 pub(crate) async fn read_with_notice(file: &File) -> Result<Decoded, String> {
-    let buffer = JsFuture::from(file.array_buffer()).await.map_err(|_| "the browser cannot read it")?;
+    let buffer = JsFuture::from(file.array_buffer()).await.map_err(|_| phrase!("link.unreadable").text())?;
     let bytes = Uint8Array::new(&buffer).to_vec();
     // The caller recognizes a binary file by the replacement characters and reports it.
     let lossy = |_| Decoded { text: String::from_utf8_lossy(&bytes).into_owned(), notice: None };

@@ -11,8 +11,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::runs::{Runs, RunsMsg, SavedRunInfo, hash_text};
 use crate::ui::state::run::saved_run;
-use crate::words::language::phrase;
-use crate::words::language::translate;
+use crate::words::language::{phrase, translate};
 
 /// Prefix of a run's storage key.
 const RUN_KEY_PREFIX: &str = "run.";

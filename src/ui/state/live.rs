@@ -63,8 +63,7 @@ pub(crate) fn update(model: &mut Model, msg: LiveMsg) -> Option<Handover> {
         LiveMsg::Differs(why) => report_difference(model, &why),
         LiveMsg::Disconnected { is_busy: false } if live.connection == Connection::Opening => {
             model.live = None;
-            let text = "There are no real servers at this address, so this is a simulation. \
-                        `raftarium cluster` starts real ones on your machine and opens their page.";
+            let text = phrase!("link.no_servers").text();
             warn(model, text.into());
         }
         LiveMsg::Disconnected { is_busy } => {

@@ -269,9 +269,10 @@ fn removed_badge(word: &'static str, scale: Scale) -> Html {
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn word_badge(word: &'static str, y: f64, k: f64) -> Html {
+    let half = (label_width(word, 12.0) / 2.0 + 4.0).max(33.0);
     html! {
         <g transform={svg_translate_and_scale(Point { x: 0.0, y }, k)}>
-            <rect class="badge" x="-33" y="-9.5" width="66" height="19" rx="9.5" />
+            <rect class="badge" x={px(-half)} y="-9.5" width={px(2.0 * half)} height="19" rx="9.5" />
             <text class="on-badge" y="4.2" font-size="12" text-anchor="middle">{ word }</text>
         </g>
     }

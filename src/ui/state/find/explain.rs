@@ -16,8 +16,7 @@ use crate::ui::state::statements;
 use crate::ui::state::time::seek::sync_with_player;
 use crate::why::{self, Subject};
 use crate::words;
-use crate::words::language::Slot;
-use crate::words::language::phrase;
+use crate::words::language::{Slot, phrase};
 
 pub use crate::ui::state::types::explain::{ExplainMsg, OpenExplanation};
 

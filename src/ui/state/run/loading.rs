@@ -11,8 +11,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::saved_run::SavedRun;
 use crate::ui::state::time::seek::{restore_playhead, sync_with_player};
-use crate::words::language::phrase;
-use crate::words::language::translate;
+use crate::words::language::{phrase, translate};
 
 /// Number of a run's last statements that are shown in the console when it opens.
 const MAX_ECHOED_STATEMENTS: usize = 30;

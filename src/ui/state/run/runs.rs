@@ -17,8 +17,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::runs::opening::{on_text_loaded, start_from_script};
 use crate::ui::state::run::{branches, scenario};
-use crate::words::language::phrase;
-use crate::words::language::translate;
+use crate::words::language::{phrase, translate};
 
 pub use crate::ui::state::types::runs::{Runs, RunsMsg, SavedRunInfo, TextHash, hash_text};
 

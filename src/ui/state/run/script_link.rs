@@ -6,6 +6,7 @@ use crate::raft::Time;
 use crate::recording::Recording;
 use crate::script::run::{NoObserver, Report, run_case_within};
 use crate::script::{Error, Script};
+use crate::words::language::{phrase, translate};
 
 const PREFIX: &str = "#script=";
 /// The script is run before anything is shown, so its length and its work are limited.
@@ -34,17 +35,17 @@ pub(crate) fn read(fragment: &str) -> Option<Result<ScriptLink, String>> {
 
 fn record(text: &str, slowdown: Option<u64>) -> Result<ScriptLink, String> {
     if text.len() > MAX_SCRIPT_BYTES {
-        return Err(format!("This script is longer than {} KiB. Open it as a file.", MAX_SCRIPT_BYTES >> 10));
+        return Err(phrase!("link.script.long", n = MAX_SCRIPT_BYTES >> 10).to_string());
     }
     let script = Script::parse(text).map_err(|all| describe(&all.errors[0].0))?;
-    let case = script.cases.last().ok_or("This link has no script.")?;
+    let case = script.cases.last().ok_or_else(|| phrase!("link.script.none").text())?;
     let mut report = Report::default();
     let (session, acts) =
         run_case_within(&script, case, &mut report, &mut NoObserver, MAX_EVENTS).map_err(|line| {
-            format!("By line {line}, the script takes more than {MAX_EVENTS} events. Shorten it.")
+            phrase!("link.script.busy", line = line.to_string(), n = MAX_EVENTS.to_string()).to_string()
         })?;
     let (recording, end) = Recording::of_session(&session, &acts)
-        .map_err(|why| format!("This script can't be played: {why}."))?;
+        .map_err(|why| phrase!("link.script.refused", why = translate(&why.to_string())).to_string())?;
     let slowdown = slowdown.unwrap_or_else(|| (PLAYING_TIME / end.0.max(1)).clamp(10, 100));
     let warning = report.failures.first().map(|failure| describe(&failure.error));
     Ok(ScriptLink { recording, end, slowdown, warning })
@@ -52,6 +53,6 @@ fn record(text: &str, slowdown: Option<u64>) -> Result<ScriptLink, String> {
 
 fn describe(error: &Error) -> String {
     // Without the line beside it, the parser's example would look like a quotation.
-    let message = error.message.replace(": `", ". For example: `");
-    format!("Line {} of the script: {message}", error.line)
+    let message = translate(&error.message).replace(": `", &format!("{} `", phrase!("link.script.example")));
+    phrase!("link.script.line", n = error.line, why = message).to_string()
 }

@@ -13,9 +13,6 @@ use crate::words::language::phrase;
 /// The last release with each earlier version of the core. A deployment keeps it in the folder `v/NAME/`.
 pub const RELEASES: [(u32, &str); 1] = [(1, "0.1.0")];
 
-/// The label of the button that opens the run in its original release.
-const BUTTON_LABEL: &str = phrase!("open.there").text();
-
 /// Shows the warning once, as soon as a difference is detected.
 pub(crate) fn warn_if_different(model: &mut Model) {
     if model.told_of_origin || !model.player.is_foreign() {
@@ -42,6 +39,6 @@ pub(crate) fn add_release_button(model: &mut Model, address: String) {
     if let Some(notice) =
         model.notice.as_mut().filter(|notice| model.told_of_origin && notice.offer.is_none())
     {
-        notice.offer = Some((BUTTON_LABEL, Msg::Visit(address)));
+        notice.offer = Some((phrase!("open.there").text(), Msg::Visit(address)));
     }
 }

@@ -9,8 +9,7 @@ use crate::ui::base::clock;
 use crate::ui::state::picture::cells::{Cell, log};
 use crate::why::entry::{Copy, EntryStatus, entry_status};
 use crate::words;
-use crate::words::language::phrase;
-use crate::words::language::translate;
+use crate::words::language::{phrase, translate};
 
 /// Renders an entry, or returns `None` if the server's log does not have it.
 pub fn view(cluster: &Cluster, server: ServerId, index: Index) -> Option<Html> {

@@ -15,8 +15,7 @@ use crate::ui::state::lesson::{LessonMsg, LessonState, LoadState};
 use crate::ui::state::msg::Msg;
 use crate::ui::state::types::lesson::Results;
 use crate::ui::view::lesson::{bar, button};
-use crate::words::language::phrase;
-use crate::words::language::translate;
+use crate::words::language::{phrase, translate};
 
 pub(super) fn view(learning: &LessonState, results: &Rc<Results>, send: &Callback<Msg>) -> Html {
     let paste = send.reform(|event: InputEvent| {

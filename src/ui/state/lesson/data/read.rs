@@ -7,6 +7,7 @@ use serde::de::DeserializeOwned;
 use crate::lesson::Passage;
 use crate::lesson::data::{ChallengeSummary, Contents, Definition, LessonSummary};
 use crate::ui::state::lesson::data::{Definitions, Index, IndexEntry, Lesson, Sheet};
+use crate::words::language::phrase;
 
 /// Reads the list of all lessons and challenges.
 pub fn index(text: &str) -> Result<Index, String> {
@@ -33,7 +34,7 @@ pub fn index(text: &str) -> Result<Index, String> {
 /// Reads a lesson, which must have a step.
 pub fn lesson(text: &str) -> Result<Lesson, String> {
     let lesson: Lesson = parse(text)?;
-    if lesson.steps.is_empty() { Err("it has no steps".into()) } else { Ok(lesson) }
+    if lesson.steps.is_empty() { Err(phrase!("link.no_steps").text().into()) } else { Ok(lesson) }
 }
 
 /// Reads a challenge.
@@ -53,5 +54,5 @@ pub fn passage(text: String) -> Passage {
 }
 
 pub(crate) fn parse<T: DeserializeOwned>(text: &str) -> Result<T, String> {
-    serde_json::from_str(text).map_err(|error| format!("the file is damaged ({error})"))
+    serde_json::from_str(text).map_err(|error| phrase!("link.damaged", why = error.to_string()).to_string())
 }
