@@ -35,7 +35,7 @@ pub use caption::{Weight, caption, caption_after, caption_in, main_news, weight}
 pub use client::system_label;
 pub use client::{answer, payload};
 #[doc(hidden)] // internal
-pub use grammar::{count_letters, join_sentences, with_gap};
+pub use grammar::{count_letters, gap_after, join_sentences, with_gap};
 pub use grammar::{format_list, format_time, span};
 #[doc(hidden)] // internal
 pub use message::describe_message;

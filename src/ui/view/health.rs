@@ -16,8 +16,8 @@ use crate::ui::view::button::send_on_click;
 use crate::ui::view::console::sentence;
 use crate::ui::view::header::{modified_tag, rules_off};
 use crate::words;
+use crate::words::gap_after;
 use crate::words::language::{Phrase, phrase, translate};
-use crate::words::with_gap;
 
 /// Draws the health line. `narration` is `None` while a lesson asks a question that the line might answer.
 /// A beginner isn't given the ids of the rules that are off.
@@ -50,7 +50,7 @@ pub(crate) fn line(
             <button class={classes!("health", alarm.map(|_| "broken"))} data-verdict={broken.map_or("safe", Invariant::id)}
                 title={phrase!("health.show").to_string()} disabled={narration.is_none()} onclick={send_on_click(Msg::Show(Dialog::Health), send)}>
                 { icon.view() }
-                <span>{ tag }<b>{ with_gap(&verdict) }</b>{ sentence(&meaning) }</span>
+                <span>{ tag }<b>{ &verdict }</b>{ gap_after(&verdict) }{ sentence(&meaning) }</span>
             </button>
             <span class="out-of-sight" role="alert">{ alarm.map_or("", |_| verdict.as_str()) }</span>
         </>

@@ -16,11 +16,16 @@ pub fn count_letters(text: &str) -> usize {
     text.chars().map(|c| if c < '\u{2e80}' { 1 } else { 2 }).sum()
 }
 
-/// Returns a text with the space that separates it from the next one. A Chinese full stop or colon includes that space.
+/// Returns the space that separates a text from the next one. It is empty after a Chinese full stop or colon, which include it.
+#[doc(hidden)] // internal
+pub fn gap_after(text: &str) -> &'static str {
+    if text.ends_with(['。', '！', '？', '：', '；', '）']) { "" } else { " " }
+}
+
+/// Returns a text and the [gap after](gap_after) it.
 #[doc(hidden)] // internal
 pub fn with_gap(text: &str) -> String {
-    let gap = if text.ends_with(['。', '！', '？', '：', '；', '）']) { "" } else { " " };
-    [text, gap].concat()
+    [text, gap_after(text)].concat()
 }
 
 /// Joins sentences, with spaces where their script has them.

@@ -169,7 +169,8 @@ fn name(id: ServerId, term: Option<Term>, Scale { radius, font, .. }: Scale) -> 
     let y = large * 0.36 - if term.is_some() { small * 0.55 } else { 0.0 };
     let term = term.map(|term| {
         let word = phrase!("label.term", term = term).to_string();
-        let half = label_width(&word, small) / 2.0;
+        // The estimate is tight for a long word.
+        let half = label_width(&word, small) / 2.0 + if count_letters(&word) > 8 { 2.5 } else { 0.0 };
         let has_plate = half > radius * 0.78;
         let baseline = y + small * if has_plate { 1.15 } else { 0.6 } + if has_plate { 0.0 } else { large * 0.36 };
         html! {
@@ -283,9 +284,7 @@ fn label(mark: &ServerMark, term: Option<Term>, label: Label, scale: Scale) -> H
     let crown = mark.role == RoleMark::Leader;
     let votes = if let RoleMark::Candidate(votes) = mark.role { Some(votes) } else { None };
     let word = match votes {
-        _ if !scale.roles => {
-            term.map(|term| phrase!("label.term.short", term = term).to_string()).unwrap_or_default()
-        }
+        _ if !scale.roles => term.map(short_term).unwrap_or_default(),
         Some(votes) if !scale.beside && mark.member && mark.state == StateMark::Running => votes.describe(),
         _ => mark.word.into(),
     };
@@ -301,6 +300,13 @@ fn label(mark: &ServerMark, term: Option<Term>, label: Label, scale: Scale) -> H
             <g>{ for votes.filter(|_| scale.roles && scale.beside).map(|votes| pips(votes, label, scale, &word)) }</g>
         </g>
     }
+}
+
+/// Returns a term for a crowded ring, which has room for one letter before the number. A longer word is left out.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn short_term(term: Term) -> String {
+    let (word, number) = (phrase!("label.term.short", term = term).to_string(), term.to_string());
+    if word.chars().count() > number.len() + 1 { number } else { word }
 }
 
 /// Returns how far a label shifts to make room for the crown.

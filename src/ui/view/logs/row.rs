@@ -9,6 +9,7 @@ use crate::ui::base::selection::Selection;
 use crate::ui::base::term::hue;
 use crate::ui::draw::glyph::CROWN;
 use crate::ui::draw::icons::OutlineIcon;
+use crate::words::count_letters;
 use crate::words::language::phrase;
 
 /// The class and the name of each mark of [`Pointers`].
@@ -32,9 +33,10 @@ pub(super) fn draw(line: &LogLine, table: &LogTable, selection: Option<Selection
 
 fn head(line: &LogLine, table: &LogTable) -> Html {
     let names: Vec<String> = line.servers.iter().map(ServerId::to_string).collect();
+    let count = phrase!("count.servers", n = names.len()).to_string();
     let name = match names.len() {
         n if n <= MAX_NAMED_SERVERS[usize::from(table.has_roles)] => names.join(" "),
-        n if table.has_roles => phrase!("count.servers", n = n).to_string(),
+        _ if table.has_roles && count_letters(&count) <= table.head_letters() => count,
         n if line.servers[n - 1].0 - line.servers[0].0 == n as u16 - 1 => {
             format!("{}–{}", names[0], line.servers[n - 1].0)
         }

@@ -20,9 +20,8 @@ use crate::ui::state::types::stage::{Help, Mistake, StageMsg};
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::{line, sentence};
 use crate::ui::view::stage::{command_button, move_focus_with_arrows, tab_index};
-use crate::words::count_letters;
 use crate::words::language::{phrase, translate};
-use crate::words::with_gap;
+use crate::words::{count_letters, gap_after, with_gap};
 
 /// The examples above the field: the label, and the command with the part to select in brackets.
 const EXAMPLES: [(&str, &str); 4] = [
@@ -147,7 +146,7 @@ fn answer(
             <code title={command.clone()}>{ command }</code>
             <span title={with_gap(result) + &translate(detail)}>
                 if !(result.is_empty() && detail.is_empty()) { <i aria-hidden="true">{ "→ " }</i> }
-                <b>{ with_gap(result) }</b>{ sentence(detail) }
+                <b>{ result }</b>{ gap_after(result) }{ sentence(detail) }
             </span>
             if let Some((label, msg)) = offer {
                 { button("offer", label, Msg::Stage(msg.clone()), send) }

@@ -123,7 +123,7 @@ fn no_english_is_left_in_free_play_and_the_dialogs() {
             "kill S9",
             "kill",
             "start S1",
-            "help",
+            "帮助",
         ] {
             reader.enter(line).await;
         }
