@@ -1,6 +1,7 @@
 //! Checks that the texts which are translated by their English still have that English. A reworded one would silently stay
 //! English. Errors are provoked in each language, and the other texts are looked up in the code.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -106,14 +107,18 @@ fn read_code(path: PathBuf) -> String {
 
 #[test]
 fn every_message_is_provoked_or_is_a_whole_string_of_the_code() {
-    let slot = Regex::new(r#"\{[^{}"\n]*\}"#).unwrap();
+    let slot = Regex::new(r"\{[^{}]*\}").unwrap();
     let code: String = source_folders().into_iter().map(read_code).collect();
-    let code = slot.replace_all(&code, "{}");
+    let quoted = code.split('"').filter(|text| !text.contains('\n'));
+    let without_slots = |text: &str| -> String {
+        if text.contains('{') { slot.replace_all(text, "{}").into() } else { text.into() }
+    };
+    let strings: BTreeSet<String> = quoted.map(without_slots).collect();
     let page = include_str!("../../index.html");
     let is_provoked = |name: &str| ERRORS.iter().any(|(_, names)| names.split(' ').any(|it| it == name));
     let is_known = |name: &str, english: &str| {
         let source = ASSEMBLED.iter().find(|(it, _)| *it == name).map_or(english, |(_, source)| source);
-        is_provoked(name) || code.contains(&format!("\"{}\"", slot.replace_all(source, "{}")))
+        is_provoked(name) || strings.contains(&without_slots(source))
     };
     let is_in_page = |english: &str| page.split(['<', '>']).any(|text| text.trim() == english);
     let mut reworded = english_phrases();

@@ -30,7 +30,7 @@ pub fn change(model: &mut Model, change: RunsMsg) {
             let name = &model.runs.name;
             model.branches.renamed(&old, name);
             let status =
-                phrase!("storage.renamed", old = translate(&old), name = translate(&name)).to_string();
+                phrase!("storage.renamed", old = translate(&old), name = translate(name)).to_string();
             print_line(model, LineContent::Remark(status.clone()));
             model.runs.said = status;
         }
