@@ -16,6 +16,7 @@ use crate::ui::view::button::send_on_click;
 use crate::ui::view::console::sentence;
 use crate::ui::view::header::{modified_tag, rules_off};
 use crate::words;
+use crate::words::gap_after;
 use crate::words::language::{Phrase, phrase, translate};
 
 /// Draws the health line. `narration` is `None` while a lesson asks a question that the line might answer.
@@ -49,7 +50,7 @@ pub(crate) fn line(
             <button class={classes!("health", alarm.map(|_| "broken"))} data-verdict={broken.map_or("safe", Invariant::id)}
                 title={phrase!("health.show").to_string()} disabled={narration.is_none()} onclick={send_on_click(Msg::Show(Dialog::Health), send)}>
                 { icon.view() }
-                <span>{ tag }<b>{ &verdict }</b>{ " " }{ sentence(&meaning) }</span>
+                <span>{ tag }<b>{ &verdict }</b>{ gap_after(&verdict) }{ sentence(&meaning) }</span>
             </button>
             <span class="out-of-sight" role="alert">{ alarm.map_or("", |_| verdict.as_str()) }</span>
         </>

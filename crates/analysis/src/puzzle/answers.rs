@@ -7,6 +7,7 @@ use super::runs::Run;
 use super::table::{
     Log, Reign, Table, count_shared, group_by, highest_term, last_term, majority, may_vote, servers_where,
 };
+use crate::words::join_sentences;
 use crate::words::language::{Phrase, phrase};
 
 /// One of the three questions about a table.

@@ -16,6 +16,25 @@ pub fn count_letters(text: &str) -> usize {
     text.chars().map(|c| if c < '\u{2e80}' { 1 } else { 2 }).sum()
 }
 
+/// Returns the space that separates a text from the next one. It is empty after a Chinese full stop or colon, which include it.
+#[doc(hidden)] // internal
+pub fn gap_after(text: &str) -> &'static str {
+    if text.ends_with(['。', '！', '？', '：', '；', '）']) { "" } else { " " }
+}
+
+/// Returns a text and the [gap after](gap_after) it.
+#[doc(hidden)] // internal
+pub fn with_gap(text: &str) -> String {
+    [text, gap_after(text)].concat()
+}
+
+/// Joins sentences, with spaces where their script has them.
+#[doc(hidden)] // internal
+pub fn join_sentences<T: Display>(sentences: impl IntoIterator<Item = T>) -> String {
+    let text: String = sentences.into_iter().map(|sentence| with_gap(&sentence.to_string())).collect();
+    text.trim_end().into()
+}
+
 /// Names a range of entries: `entry 4`, `entries 4 to 6`.
 pub(super) fn entry_range(from: Index, to: Index) -> Phrase {
     match from == to {
@@ -84,6 +103,12 @@ mod tests {
     #[test]
     fn a_chinese_character_is_two_letters_wide() {
         assert_eq!(["sí", "S6 加入", "x → 1"].map(count_letters), [2, 7, 5]);
+    }
+
+    #[test]
+    fn chinese_has_no_space_between_sentences() {
+        assert_eq!(join_sentences(["Yes.", "S1 leads."]), "Yes. S1 leads.");
+        assert_eq!(join_sentences(["对！", "S1 是领导者。", "OK", "好。"]), "对！S1 是领导者。OK 好。");
     }
 
     #[test]
