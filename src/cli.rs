@@ -83,8 +83,8 @@ enum Command {
     Linearize(linearize::Linearize),
     /// Makes the tests of MIT's Raft labs record their messages, for `judge`.
     ///
-    /// Adds one file to the folder, and six lines to its labrpc.go. Your raft.go doesn't change. Then
-    /// `RAFT_TAP=logs go test` writes a log for each test.
+    /// Adds one file to the folder, six lines to its labrpc.go, and a few to the tester in ../raft or ../raft1. Your
+    /// raft.go doesn't change. Then `RAFT_TAP=logs go test` writes a log for each test.
     ///
     /// Exit status: 0 on success, 2 if labrpc.go isn't recognised or cannot be changed.
     Tap(tap::Tap),

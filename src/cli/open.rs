@@ -55,7 +55,8 @@ const FALLBACK_PORTS: u16 = 10;
 #[derive(Debug, Args)]
 pub struct Open {
     /// A recording, script or link to play from its beginning; `-` is the standard input. Or a lesson, or a
-    /// folder of lessons, which is read again whenever you save. Default: a new cluster.
+    /// folder of lessons, which is read again whenever you save. Or a message log of your own Raft, as `judge`
+    /// reads it. Default: a new cluster.
     #[arg(value_name = "FILE")]
     file: Option<PathBuf>,
     /// The port to serve the page on; 0 picks a free one. The browser saves runs and progress per port.

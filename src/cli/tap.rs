@@ -1,5 +1,7 @@
 //! `raftarium tap FOLDER`: makes the network of MIT's 6.824 / 6.5840 labs write message logs, or undoes that.
 
+mod tester;
+
 use std::fs;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
@@ -8,7 +10,9 @@ use std::process::ExitCode;
 use clap::Args;
 
 use super::file;
+use super::output::Output;
 use crate::script::error::escaped;
+use tester::Tester;
 
 const TAP: &str = include_str!("tap/tap.go");
 const TAP_FILE: &str = "raftarium_tap.go";
@@ -42,7 +46,7 @@ pub fn tap(arguments: &Tap) -> ExitCode {
     let name = escaped(&network.display().to_string());
     match change_files(&network, arguments.undo) {
         Ok(done) => {
-            println!("{name}: {done}");
+            Output::new().line(format_args!("{name}: {done}"));
             ExitCode::SUCCESS
         }
         Err(why) => {
@@ -65,11 +69,13 @@ fn change_files(network: &Path, is_undo: bool) -> Result<String, String> {
         return Err(format!("{TAP_FILE} beside it isn't the tap. Nothing was changed."));
     }
     let bare = remove_calls(&old);
+    let tester = Tester::read(network, is_undo)?;
     // The file without the calls compiles, but not the calls without the file.
     if is_undo {
-        if bare == old && old_tap.is_none() {
+        if bare == old && old_tap.is_none() && !tester.changes() {
             return Ok("has no tap. Nothing was changed.".into());
         }
+        tester.write()?;
         write(network, &bare)?;
         old_tap
             .map_or(Ok(()), |_| fs::remove_file(&tap))
@@ -78,12 +84,13 @@ fn change_files(network: &Path, is_undo: bool) -> Result<String, String> {
     }
     let new = add_calls(&bare)
         .map_err(|why| format!("isn't the labs' network as we know it: {why}. Nothing was changed."))?;
-    if new == old && old_tap.as_deref() == Some(TAP.as_bytes()) {
-        return Ok(format!("has the tap already.\n{NEXT}"));
+    if new == old && old_tap.as_deref() == Some(TAP.as_bytes()) && !tester.changes() {
+        return Ok(format!("has the tap already.\n{}\n{NEXT}", tester.describe()));
     }
     write(&tap, TAP)?;
     write(network, &new).inspect_err(|_| _ = old_tap.is_none().then(|| fs::remove_file(&tap)))?;
-    Ok(format!("added six lines, and {TAP_FILE} beside it.\n{NEXT}"))
+    tester.write()?;
+    Ok(format!("added six lines, and {TAP_FILE} beside it.\n{}\n{NEXT}", tester.describe()))
 }
 
 /// Replaces a file in one step, so that a full disk can't leave half of it.
@@ -173,12 +180,17 @@ fn add_calls(source: &str) -> Result<String, String> {
         let method = Method::find(&lines, name, parameters)?;
         calls.push((method.last, format!("{call}({}{rest})", method.names.join(", "))));
     }
-    let line_end = if source.contains("\r\n") { "\r\n" } else { "\n" };
-    let with_call = |(at, line): (usize, &&str)| {
+    Ok(insert_lines(&lines, &calls))
+}
+
+/// Joins lines, and puts each new one before the line with its number, indented like that line.
+fn insert_lines(lines: &[&str], new: &[(usize, String)]) -> String {
+    let line_end = if lines.iter().any(|line| line.ends_with("\r\n")) { "\r\n" } else { "\n" };
+    let with_new = |(at, line): (usize, &&str)| {
         let indent = Some(&line[..line.len() - line.trim_start_matches([' ', '\t']).len()])
             .filter(|indent| !indent.is_empty());
-        let call = calls.iter().find(|(before, _)| *before == at);
-        call.map_or(String::new(), |(_, call)| format!("{}{call}{line_end}", indent.unwrap_or("\t"))) + line
+        let new = new.iter().find(|(before, _)| *before == at);
+        new.map_or(String::new(), |(_, new)| format!("{}{new}{line_end}", indent.unwrap_or("\t"))) + line
     };
-    Ok(lines.iter().enumerate().map(with_call).collect())
+    lines.iter().enumerate().map(with_new).collect()
 }

@@ -2,22 +2,31 @@
 //
 // With RAFT_TAP=folder, each test writes all messages of Raft to folder/TestName-PID-N.jsonl, for `raftarium judge`.
 // Without that variable nothing happens. Six lines in labrpc.go call the functions here. They are in the network, not in
-// ClientEnd.Call, which knows no sender, sees no crash, and misses the replies that are lost.
+// ClientEnd.Call, which knows no sender, sees no crash, and misses the replies that are lost. Lines in the tester that end
+// in "// raftarium tap" add what the servers apply, and whether the test passed.
 
 package labrpc
 
 import (
+	"bufio"
+	"bytes"
+	"encoding/gob"
 	"encoding/json"
 	"fmt"
 	"hash/fnv"
 	"log"
 	"os"
+	"os/exec"
+	"os/signal"
 	"path/filepath"
+	"reflect"
 	"regexp"
 	"runtime"
 	"runtime/debug"
+	"runtime/pprof"
 	"strings"
 	"sync"
+	"syscall"
 	"time"
 )
 
@@ -36,6 +45,7 @@ type tapEnd struct {
 	goroutine string // the one that connected it
 	drawn     bool   // whether its state is written as a link
 	up        bool
+	applied   []string // what its server applied before its start was written
 }
 
 type tapCall struct {
@@ -46,7 +56,9 @@ type tapCall struct {
 
 type tapLog struct {
 	sync.Mutex
-	file    *os.File
+	file    *os.File // nil after the end
+	test    tapTest  // nil if the tester doesn't name it
+	opener  string   // the goroutine that opened it
 	began   time.Time
 	lines   int
 	ends    map[interface{}]*tapEnd
@@ -55,7 +67,10 @@ type tapLog struct {
 	calls   map[chan replyMsg]*tapCall
 	count   int
 	items   map[string]int
+	applies map[interface{}]*tapEnd // for each apply channel, an end of its server
 }
+
+type tapTest interface{ Failed() bool }
 
 var (
 	tapFolder   = os.Getenv("RAFT_TAP")
@@ -63,6 +78,7 @@ var (
 	tapLogs     = map[*Network]*tapLog{}
 	tapNetworks []*Network // those in tapLogs, the oldest first
 	tapRuns     int
+	tapTests    = map[string]tapTest{} // by goroutine, the test whose network comes next
 )
 
 // tapOpen begins the log of a network, unless it has one.
@@ -83,13 +99,19 @@ func tapOpen(rn *Network) {
 	if err != nil {
 		log.Fatalf("RAFT_TAP: %v", err)
 	}
+	tapEndUnnamedTests()
 	t := &tapLog{file: file, began: time.Now(), ends: map[interface{}]*tapEnd{}, lives: map[string]*tapLife{},
-		calls: map[chan replyMsg]*tapCall{}, items: map[string]int{}}
-	t.line("run", `"format":1,"name":%s`, tapJSON(test))
+		calls: map[chan replyMsg]*tapCall{}, items: map[string]int{}, applies: map[interface{}]*tapEnd{}, opener: tapGoroutine()}
+	t.test = tapTests[t.opener]
+	delete(tapTests, t.opener)
+	t.line("run", `"format":1,"name":%s,"applies":%v,"began":%d`, tapJSON(test), t.test != nil, t.began.UnixNano()/1000)
+	if test, ok := t.test.(interface{ Cleanup(func()) }); ok { // since Go 1.14
+		test.Cleanup(t.endTest)
+	}
 	tapRuns++
 	tapLogs[rn], tapNetworks = t, append(tapNetworks, rn)
 	if len(tapNetworks) > tapMaxOpenLogs {
-		tapLogs[tapNetworks[0]].file.Close()
+		tapLogs[tapNetworks[0]].end("")
 		delete(tapLogs, tapNetworks[0])
 		tapNetworks[0], tapNetworks = nil, tapNetworks[1:]
 	}
@@ -109,9 +131,12 @@ func tapWith(rn *Network, f func(t *tapLog)) {
 
 // line uses one write, so that a panic or log.Fatal loses nothing. If a write fails, the judge sees the gap in "seq".
 func (t *tapLog) line(event, format string, args ...interface{}) {
+	if t.file == nil {
+		return
+	}
 	t.lines++
-	fmt.Fprintf(t.file, "{\"at\":%d,\"seq\":%d,\"event\":%q,%s}\n",
-		time.Since(t.began)/time.Microsecond, t.lines, event, fmt.Sprintf(format, args...))
+	fields := strings.TrimSuffix(","+fmt.Sprintf(format, args...), ",")
+	fmt.Fprintf(t.file, "{\"at\":%d,\"seq\":%d,\"event\":%q%s}\n", time.Since(t.began)/time.Microsecond, t.lines, event, fields)
 }
 
 func tapJSON(value interface{}) []byte {
@@ -150,9 +175,15 @@ func tapServer(rn *Network, server interface{}, rs *Server) {
 			old.dead = true
 			t.line("crash", `"server":%s`, tapJSON(name))
 		}
+		pending := t.pending
 		if life := (&tapLife{name: name, server: rs}); rs != nil && t.adopt(life) {
 			t.lives[name] = life
 			t.line("start", `"server":%s`, tapJSON(name))
+			for _, e := range pending {
+				for ; e.from == life && len(e.applied) > 0; e.applied = e.applied[1:] {
+					t.apply(life, e.applied[0])
+				}
+			}
 		}
 	})
 }
@@ -274,6 +305,257 @@ func (t *tapLog) text(body interface{}) []byte {
 		}
 	}
 	return tapJSON(body)
+}
+
+// TapTest notes the test whose network this goroutine makes next.
+func TapTest(test tapTest) {
+	if tapFolder != "" {
+		tapMutex.Lock()
+		defer tapMutex.Unlock()
+		tapTests[tapGoroutine()] = test
+	}
+}
+
+// tapFind calls f with each open log, the newest first, until it returns true.
+func tapFind(f func(t *tapLog) bool) {
+	if tapFolder == "" {
+		return
+	}
+	tapMutex.Lock()
+	defer tapMutex.Unlock()
+	for i, found := len(tapNetworks)-1, false; i >= 0 && !found; i-- {
+		t := tapLogs[tapNetworks[i]]
+		t.Lock()
+		found = t.file != nil && f(t)
+		t.Unlock()
+	}
+}
+
+// TapChannel notes the apply channel of the server that this goroutine is starting. A server's number wouldn't do,
+// because a crashed server may apply on after its successor has started.
+func TapChannel(channel interface{}) {
+	tapFind(func(t *tapLog) bool {
+		goroutine := tapGoroutine()
+		for _, e := range t.pending {
+			if e.goroutine == goroutine {
+				t.applies[channel] = e
+			}
+		}
+		return t.applies[channel] != nil
+	})
+}
+
+// TapApply writes the command in an ApplyMsg, if it has one.
+func TapApply(channel, message interface{}) { tapApplied(channel, message, tapCommand) }
+
+// TapSnapshot writes the snapshot in an ApplyMsg, once the tester has accepted it.
+func TapSnapshot(channel, message interface{}) {
+	tapApplied(channel, message, func(message interface{}) string {
+		return fmt.Sprintf(`"index":%s,"snapshot":true`, tapJSON(tapField(message, "SnapshotIndex")))
+	})
+}
+
+func tapApplied(channel, message interface{}, describe func(interface{}) string) {
+	tapFind(func(t *tapLog) bool {
+		e := t.applies[channel]
+		if e != nil && e.from == nil {
+			e.applied = append(e.applied, describe(message))
+		} else if e != nil {
+			t.apply(e.from, describe(message))
+		}
+		return e != nil
+	})
+}
+
+var tapWrongIndex = regexp.MustCompile(`out of order, expected index \d+, got (-?\d+)`)
+
+// TapReport writes what a server in a process of its own reports to the tester: an ApplyMsg, the commands of a snapshot
+// by their indexes from 0, or an error.
+func TapReport(test tapTest, server int, report interface{}) {
+	tapFind(func(t *tapLog) bool {
+		if t.test != test {
+			return false
+		}
+		life := t.lives[fmt.Sprint("server-0-", server)]
+		switch report := report.(type) {
+		case map[int]interface{}:
+			t.apply(life, fmt.Sprintf(`"index":%d,"snapshot":true`, len(report)-1))
+		case string: // such a command reaches the tester in no other way
+			if m := tapWrongIndex.FindStringSubmatch(report); m != nil {
+				t.apply(life, `"index":`+m[1])
+			}
+		default:
+			t.apply(life, tapCommand(report))
+		}
+		return true
+	})
+}
+
+func (t *tapLog) apply(life *tapLife, fields string) {
+	if life != nil && !life.dead && fields != "" {
+		t.line("apply", `"server":%s,%s`, tapJSON(life.name), fields)
+	}
+}
+
+// tapField returns the first of these fields that an ApplyMsg has, or nil. They have changed over the years.
+func tapField(message interface{}, names ...string) interface{} {
+	if value := reflect.Indirect(reflect.ValueOf(message)); value.Kind() == reflect.Struct {
+		for _, name := range names {
+			if field := value.FieldByName(name); field.IsValid() {
+				return field.Interface()
+			}
+		}
+	}
+	return nil
+}
+
+// tapCommand returns the index and the command of an ApplyMsg, or "". Through gob, a command looks as it does in an entry.
+func tapCommand(message interface{}) string {
+	if tapField(message, "CommandValid") == false || tapField(message, "UseSnapshot") == true {
+		return ""
+	}
+	var data bytes.Buffer
+	func() {
+		defer func() { recover() }() // a command that gob refuses is null
+		gob.NewEncoder(&data).Encode(tapField(message, "Command"))
+	}()
+	return fmt.Sprintf(`"index":%s,"command":%s`, tapJSON(tapField(message, "CommandIndex", "Index")), tapJSON(tapDecode(data.Bytes())))
+}
+
+// end writes the last line, unless there is one. The outcome is "" if it isn't known.
+func (t *tapLog) end(outcome string) {
+	t.Lock()
+	defer t.Unlock()
+	if outcome != "" {
+		outcome = fmt.Sprintf(`"outcome":%q`, outcome)
+	}
+	t.line("end", "%s", outcome)
+	t.file.Close()
+	t.file = nil
+}
+
+func (t *tapLog) endTest() {
+	if bytes.Contains(debug.Stack(), []byte("\npanic(")) { // the test is marked as failed only later
+		t.end("panic")
+	} else if t.test.Failed() {
+		t.end("failed")
+	} else {
+		t.end("passed")
+	}
+}
+
+// tapEndUnnamedTests ends the logs that no tester ends, if the goroutine that opened them has left its test.
+func tapEndUnnamedTests() {
+	var stacks bytes.Buffer
+	for _, t := range tapLogs {
+		if t.test != nil || t.file == nil {
+			continue
+		}
+		if stacks.Len() == 0 {
+			pprof.Lookup("goroutine").WriteTo(&stacks, 2)
+		}
+		if !regexp.MustCompile(`(?m)^goroutine ` + t.opener + ` (.+\n)+.*\.Test`).Match(stacks.Bytes()) {
+			t.end("")
+		}
+	}
+}
+
+// A process that panics or is killed can't write its last line. So the tests run in a child of this process.
+func init() {
+	const mark = "RAFT_TAP_CHILD"
+	if os.Getenv(mark) != "" {
+		os.Unsetenv(mark)
+		go func() { // the input ends if the parent is killed
+			os.Stdin.Read(make([]byte, 1))
+			os.Exit(1)
+		}()
+		return
+	}
+	arguments := strings.Join(os.Args, " ")
+	program, err := os.Executable()
+	if tapFolder == "" || err != nil || !regexp.MustCompile(`\.test(\.exe)?( |$)| -test\.`).MatchString(arguments) {
+		return
+	}
+	child := exec.Command(program, os.Args[1:]...)
+	child.Env, child.Stdout, child.Stderr = append(os.Environ(), mark+"=1"), os.Stdout, os.Stderr
+	if _, err := child.StdinPipe(); err == nil {
+		tapSupervise(child, arguments)
+	}
+}
+
+// tapSupervise runs the tests, ends the logs that they leave open, and exits as they did. It returns if they can't be started.
+func tapSupervise(child *exec.Cmd, arguments string) {
+	began := time.Now()
+	if child.Start() != nil {
+		return
+	}
+	signals, exited, interrupted := make(chan os.Signal, 1), make(chan error), false
+	signal.Notify(signals, os.Interrupt, syscall.SIGTERM, syscall.SIGQUIT)
+	go func() { exited <- child.Wait() }()
+	for running := true; running; {
+		select {
+		case s := <-signals:
+			interrupted = true
+			child.Process.Signal(s)
+		case <-exited:
+			running = false
+		}
+	}
+	exit, timeout := time.Now(), time.Duration(0)
+	if m := regexp.MustCompile(`.* -test\.timeout[= ](\S+)`).FindStringSubmatch(arguments); m != nil {
+		timeout, _ = time.ParseDuration(m[1])
+	}
+	status, outcome := child.ProcessState.Sys().(syscall.WaitStatus).ExitStatus(), ""
+	switch {
+	case interrupted:
+	case status == 2 && (timeout <= 0 || exit.Sub(began) < timeout): // Go's timeout is a panic too
+		outcome = "panic"
+	case status > 0:
+		outcome = "failed"
+	}
+	if folder, err := os.Open(tapFolder); err == nil {
+		names, _ := folder.Readdirnames(0)
+		for _, name := range names {
+			if strings.Contains(name, fmt.Sprintf("-%d-", child.Process.Pid)) && strings.HasSuffix(name, ".jsonl") {
+				tapEndFile(filepath.Join(tapFolder, name), began, exit, outcome)
+			}
+		}
+	}
+	if status < 0 { // a signal
+		status = 1
+	}
+	os.Exit(status)
+}
+
+// tapEndFile ends a log that was begun after a given time and has no end.
+func tapEndFile(path string, after, exit time.Time, outcome string) {
+	file, err := os.OpenFile(path, os.O_RDWR|os.O_APPEND, 0)
+	if err != nil {
+		return
+	}
+	defer file.Close()
+	var run struct {
+		Began   int64
+		Applies bool
+	}
+	t, lines, hasEnd := &tapLog{file: file}, bufio.NewReader(file), false
+	for {
+		line, err := lines.ReadBytes('\n')
+		if err != nil {
+			break
+		}
+		if t.lines++; t.lines == 1 {
+			json.Unmarshal(line, &run)
+		}
+		hasEnd = len(line) < 100 && bytes.Contains(line, []byte(`,"event":"end"`))
+	}
+	if outcome == "failed" && !run.Applies { // without the tester's word, that may have been an earlier test
+		outcome = ""
+	}
+	if began := time.Unix(0, run.Began*1000); !hasEnd && began.After(after) {
+		t.began = began.Add(time.Since(exit)) // reading the logs is no part of the run
+		t.end(outcome)
+	}
 }
 
 // The network has only gob's bytes: since 2026 each server is a process of its own. Gob describes
