@@ -1,5 +1,6 @@
 //! `raftarium judge PATH…`: names the first broken rule in each message log of another Raft.
 
+pub(super) mod processes;
 mod report;
 
 use std::collections::BTreeMap;
@@ -11,10 +12,10 @@ use clap::Args;
 use indicatif::{ProgressBar, ProgressStyle};
 use rayon::prelude::*;
 
-use super::file;
 use super::output::Output;
 use crate::foreign::{Corrections, Rule, Run, Verdict};
 use crate::script::error::escaped;
+use processes::Files;
 
 const MAX_LOG_BYTES: usize = 200 << 20;
 /// The number of logs that are judged at once. It bounds the memory, and lets results appear in order.
@@ -25,7 +26,8 @@ const MAX_LISTED_FILES: usize = 3;
 /// The arguments of `raftarium judge`.
 #[derive(Debug, Args)]
 pub struct Judge {
-    /// Logs, plain or gzip, or folders with *.jsonl and *.jsonl.gz; `-` is the standard input.
+    /// Logs, plain or gzip, or folders with *.jsonl and *.jsonl.gz; `-` is the standard input. The files of
+    /// one run's processes are judged together.
     #[arg(required = true, value_name = "PATH")]
     paths: Vec<PathBuf>,
     /// Print one JSON object for each log.
@@ -56,16 +58,14 @@ pub fn judge(arguments: &Judge) -> ExitCode {
             return ExitCode::from(2);
         }
     }
-    let logs: Vec<_> = arguments.paths.iter().flat_map(|path| find_logs(path)).collect();
+    let logs = processes::group(arguments.paths.iter().flat_map(|path| find_logs(path)));
     let style = ProgressStyle::with_template("{bar:30} {pos} of {len} logs, {eta} left");
     let bar = ProgressBar::new(logs.len() as u64)
         .with_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()));
     let (mut output, mut outcomes) = (Output::new(), Vec::new());
     bar.tick();
     for logs in logs.chunks(MAX_PARALLEL_LOGS) {
-        let judged = logs
-            .par_iter()
-            .map(|(path, error)| judge_file(path, error.clone(), &corrections, arguments.json));
+        let judged = logs.par_iter().map(|files| judge_file(files, &corrections, arguments.json));
         let judged: Vec<Outcome> = judged.inspect(|_| bar.inc(1)).collect();
         bar.suspend(|| {
             judged.iter().for_each(|outcome| output.line(&outcome.text));
@@ -115,8 +115,8 @@ fn find_logs(path: &Path) -> Vec<(PathBuf, Option<String>)> {
     logs
 }
 
-fn judge_file(path: &Path, error: Option<String>, corrections: &Corrections, is_json: bool) -> Outcome {
-    let bytes = error.map_or_else(|| file::read_bytes(path, MAX_LOG_BYTES), Err);
+fn judge_file(files: &Files, corrections: &Corrections, is_json: bool) -> Outcome {
+    let (path, bytes) = (&files.first, files.read(MAX_LOG_BYTES));
     let run = bytes.and_then(|bytes| Run::judge(bytes, MAX_LOG_BYTES, corrections));
     let name = escaped(&path.display().to_string());
     Outcome {
@@ -124,8 +124,8 @@ fn judge_file(path: &Path, error: Option<String>, corrections: &Corrections, is_
         rule: run.as_ref().ok().and_then(|run| Some(run.fault.as_ref()?.rule)),
         text: match (&run, is_json) {
             (_, true) => report::to_json(&path.display().to_string(), &run).to_string(),
-            (Ok(run), false) => report::describe(&name, run),
-            (Err(why), false) => format!("{name}: {why}"),
+            (Ok(run), false) => report::describe(&escaped(&files.name()), run),
+            (Err(why), false) => format!("{}: {why}", escaped(&files.name())),
         },
         name,
     }

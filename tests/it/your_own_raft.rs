@@ -104,6 +104,48 @@ fn the_tap_adds_one_file_and_six_lines_and_can_be_undone() {
 }
 
 #[test]
+fn the_tap_marks_the_testers_that_it_recognises_and_restores_them() {
+    let config = include_str!("../tap/raft/config.go");
+    for (config, added) in [(config.to_owned(), 4), (config.replace("make_config", "other"), 0)] {
+        let files = [
+            ("labrpc/labrpc.go", NETWORK),
+            ("raft/config.go", &config),
+            ("raft1/server.go", include_str!("../tap/raft1/server.go")),
+            ("raft1/test.go", &include_str!("../tap/raft1/test.go").replace('\n', "\r\n")),
+        ];
+        let root = tempfile::tempdir().unwrap();
+        let (root, network) = (root.path(), root.path().join("labrpc"));
+        for (name, text) in files {
+            fs::create_dir_all(root.join(name).parent().unwrap()).unwrap();
+            fs::write(root.join(name), text).unwrap();
+        }
+        let state = || files.map(|(name, _)| fs::read_to_string(root.join(name)).unwrap());
+        assert_eq!(run(&["tap"], &network).0.contains("raft/config.go"), added > 0);
+        let tapped = state();
+        assert_eq!(tapped.each_ref().map(|text| text.matches("// raftarium tap").count()), [0, added, 0, 5]);
+        assert!(run(&["tap"], &network).0.contains("has the tap already") && state() == tapped);
+        assert_eq!(run(&["tap", "--undo"], &network).1, Some(0));
+        assert_eq!(state(), files.map(|(_, text)| text));
+    }
+}
+
+#[test]
+fn the_files_of_one_run_are_judged_together() {
+    let folder = tempfile::tempdir().unwrap();
+    let lines: Vec<String> =
+        format!("{ELECTION}{SECOND_VOTE}").lines().map(|line| line.replace("seq", "other") + "\n").collect();
+    for name in ["x", "y"] {
+        for (server, own) in [(0, &lines[1..2]), (1, &lines[2..])] {
+            let first = format!("{{\"event\":\"run\",\"name\":\"{name}\",\"server\":{server}}}\n");
+            fs::write(folder.path().join(format!("{server}{name}.jsonl")), first + &own.concat()).unwrap();
+        }
+    }
+    let (printed, status) = run(&["judge"], folder.path());
+    assert!(printed.starts_with("0x.jsonl and 1 more file: two-votes on line 4 of 1x.jsonl\n"), "{printed}");
+    assert!(printed.contains("2 runs:") && status == Some(1), "{printed}");
+}
+
+#[test]
 fn the_tap_changes_nothing_that_it_does_not_recognise() {
     for name in ["DeleteServer", "dispatch", "svcMeth"] {
         let (folder, network) = (tempfile::tempdir().unwrap(), NETWORK.replace(name, "other"));

@@ -12,6 +12,7 @@ mod json;
 mod judge;
 pub mod log;
 mod names;
+mod processes;
 mod progress;
 mod reader;
 mod rules;
@@ -26,6 +27,7 @@ use std::collections::BTreeMap;
 
 pub use judge::Fault;
 pub use names::{Corrections, Matching};
+pub use processes::{join, run_of_process};
 pub(crate) use progress::Progress;
 pub use reader::is_log;
 pub use rules::Rule;
@@ -92,8 +94,7 @@ impl Run {
                 best = if trial.score < best.score { trial } else { best };
             }
         }
-        let stop =
-            best.stop.map(|(step, why)| format!("stopped at line {}, because {why}", log.steps[step].line));
+        let stop = best.stop.map(|(step, why)| format!("stopped at {}, because {why}", log.place(step)));
         let mut limits: Vec<String> = stop.or(log.stop.clone()).into_iter().collect();
         let doubt = log.doubt.or(best.counting.begins_late.then_some("its servers begin with entries"));
         limits.extend(doubt.map(|why| format!("some checks are off, because {why}")));
@@ -125,7 +126,11 @@ impl Run {
     }
 
     pub fn progress(&self) -> Progress {
-        Progress::of(&self.log)
+        let mut progress = Progress::of(&self.log);
+        if self.log.is_merged {
+            (progress.sentences, progress.lasted) = (vec![processes::CLOCKS_DIFFER.into()], false);
+        }
+        progress
     }
 }
 

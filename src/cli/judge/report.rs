@@ -29,8 +29,8 @@ pub(super) fn describe(name: &str, run: &Run) -> String {
         (None, _) => vec![format!("{name}: {} in {lines} lines", title(verdict))],
     };
     text.extend(run.limits.iter().map(|limit| format!("  Note: {limit}.")));
-    if let Some((ours, theirs)) = run.log.matchings.iter().find_map(Matching::example) {
-        let unread = run.unread();
+    let unread = run.unread();
+    if !unread.is_empty() {
         let unread = unread[..unread.len().min(MAX_MATCHINGS)].join(", ");
         text.push(format!(
             "  Not understood: {unread}. The checks that need this are off. The names were matched like this:"
@@ -42,7 +42,10 @@ pub(super) fn describe(name: &str, run: &Run) -> String {
                 .take(MAX_MATCHINGS)
                 .map(|matching| format!("    {}", matching.describe())),
         );
-        text.push(format!("  To correct a name, add an option such as --name {ours}={theirs}"));
+        let example = run.log.matchings.iter().find_map(Matching::example);
+        text.extend(example.map(|(ours, theirs)| {
+            format!("  To correct a name, add an option such as --name {ours}={theirs}")
+        }));
     }
     if matches!(verdict, Verdict::Clean | Verdict::PartlyRead) {
         text.push(format!("  {}", run.progress().sentences.join(" ")));
@@ -52,14 +55,11 @@ pub(super) fn describe(name: &str, run: &Run) -> String {
 
 fn describe_fault(name: &str, run: &Run, fault: &Fault) -> Vec<String> {
     let (rule, step) = (fault.rule.info(), run.log.steps[fault.step]);
-    let mut text = vec![format!("{name}: {} on line {}, at {}", rule.id, step.line, seconds(step.at))];
+    let time = if run.log.is_merged { String::new() } else { format!(", at {}", seconds(step.at)) };
+    let mut text = vec![format!("{name}: {} on {}{time}", rule.id, run.log.place(fault.step))];
     text.push(format!("  {}", fault.text));
     for step in &fault.evidence {
-        text.push(format!(
-            "    line {}: {}",
-            run.log.steps[*step].line,
-            run.log.describe(*step).join("\n      ")
-        ));
+        text.push(format!("    {}: {}", run.log.place(*step), run.log.describe(*step).join("\n      ")));
     }
     text.extend(fault.assumption.map(|assumption| format!("  Assumption: {assumption}")));
     text.push(format!("  The paper: {}", rule.paper));
@@ -90,12 +90,16 @@ pub(super) fn to_json(file: &str, run: &Result<Run, String>) -> Value {
     });
     if let Some(fault) = &run.fault {
         let (rule, step) = (fault.rule.info(), log.steps[fault.step]);
-        let message =
-            |step: &usize| json!({ "line": log.steps[*step].line, "text": log.describe(*step).join("; ") });
+        let message = |step: &usize| {
+            let mut message =
+                json!({ "line": log.steps[*step].line, "text": log.describe(*step).join("; ") });
+            log.file_of(*step).into_iter().for_each(|file| message["file"] = file.into());
+            message
+        };
         let fields = [
             ("rule", json!(rule.id)),
             ("line", json!(step.line)),
-            ("at", json!(step.at)),
+            ("at", json!((!log.is_merged).then_some(step.at))),
             ("server", json!(log.servers[fault.server])),
             ("text", json!(fault.text)),
             ("evidence", fault.evidence.iter().map(message).collect()),

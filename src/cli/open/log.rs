@@ -4,7 +4,7 @@ use std::fs::File;
 use std::io::Read;
 use std::path::Path;
 
-use crate::cli::file;
+use crate::cli::judge::processes::Files;
 use crate::foreign::{Corrections, MAX_PAGE_BYTES, Run, SERVED_LOG_PREFIX, SNIFFED_BYTES, is_log};
 use crate::script::error::escaped;
 
@@ -30,7 +30,7 @@ pub(super) fn read(path: &Path) -> Result<Option<ServedLog>, String> {
     let failed = |why: String| {
         format!("{}: {}", escaped(&path.display().to_string()), crate::foreign::name_page_limit(why))
     };
-    let bytes = file::read_bytes(path, MAX_PAGE_BYTES).map_err(failed)?;
+    let bytes = Files::around(path).read(MAX_PAGE_BYTES).map_err(failed)?;
     Run::judge(bytes.clone(), MAX_PAGE_BYTES, &Corrections::default()).map_err(failed)?;
     let encode = |byte: u8| match byte {
         b'.' | b'-' | b'_' | b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' => char::from(byte).to_string(),

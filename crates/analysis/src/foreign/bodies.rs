@@ -93,7 +93,7 @@ impl Bodies {
             ("*heart*|hb|ishb", Marker::Heartbeat),
             ("*snap*|*include*", Marker::Snapshot),
             ("*type|*kind|*phase|*stage|*mode|*state|*role|*probe*|*trial*|*dry*|*real*", Marker::Variant),
-            ("success|*granted|reject|rejected", Marker::Answer),
+            (super::names::ANSWER_FIELDS, Marker::Answer),
         ];
         let marker = |(at, (name, _)): (usize, &(std::borrow::Cow<str>, Json))| {
             let name = plain(name);
@@ -141,7 +141,8 @@ impl Bodies {
             self.has_vote_variants |= *self.vote_variant.get_or_insert(variant) != variant;
         }
         let is_blank = |value: &Json| {
-            matches!(value, Json::Null | Json::Bool(false) | Json::Number(..=0)) || value.text() == Some("")
+            matches!(value, Json::Null | Json::Bool(false) | Json::Number(..=0))
+                || matches!(value.text(), Some("" | "0" | "-1"))
         };
         if call.rpc == Rpc::Append && !marked(Marker::Snapshot).all(is_blank) {
             call.rpc = Rpc::Snapshot;

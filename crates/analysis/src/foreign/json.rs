@@ -36,8 +36,21 @@ impl<'a> Json<'a> {
         self.fields().iter().find(|(key, _)| key == name).map_or(&Json::Null, |(_, value)| value)
     }
 
+    /// Returns a number, also one in quotes.
     pub(super) fn number(&self) -> Option<i64> {
-        if let Json::Number(number) = self { Some(*number) } else { None }
+        if let Json::Number(number) = self { Some(*number) } else { self.text()?.parse().ok() }
+    }
+
+    /// Returns a name, which may be written as a number.
+    pub(super) fn label(&self) -> Option<String> {
+        self.text().map(str::to_owned).or_else(|| Some(self.number()?.to_string()))
+    }
+
+    /// Returns the key of an id. A number is its own key, so that recent calls are neighbours.
+    pub(super) fn key(&self) -> u64 {
+        // "007" and "07" are different ids.
+        let is_plain = |number: &i64| self.text().is_none_or(|text| text == number.to_string());
+        self.number().filter(is_plain).map_or_else(|| self.hash(), |number| number as u64)
     }
 
     pub(super) fn text(&self) -> Option<&str> {

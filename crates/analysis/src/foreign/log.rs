@@ -36,6 +36,12 @@ pub struct Log {
     pub stop: Option<String>,
     /// Why messages may be missing or misread anywhere; `None` if there is no reason to think so.
     pub doubt: Option<&'static str>,
+    /// Whether each process wrote its own lines. Then the order of the steps is only one that the messages allow, and
+    /// their times can't be compared.
+    pub is_merged: bool,
+    /// Where each of the joined files begins in the text, and its name.
+    pub(super) files: Vec<(usize, String)>,
+    pub(super) causes: super::processes::Causes,
 }
 
 /// One line of the log.
@@ -45,7 +51,7 @@ pub struct Step {
     pub line: usize,
     /// Where its JSON begins in [`Log::text`].
     pub offset: usize,
-    /// Its time in microseconds. It never decreases.
+    /// Its time in microseconds since the first line. It never decreases.
     pub at: u64,
     pub event: Event,
 }

@@ -126,6 +126,15 @@ pub struct Corrections {
     fields: BTreeMap<(Part, &'static str), String>,
 }
 
+/// The names of messages that are answers, and of the fields that only an answer has.
+const ANSWER_NAMES: &str = "*resp*|*reply*|*result*|*ack|*res|*granted*|*ok";
+pub(super) const ANSWER_FIELDS: &str = "success|*granted|reject|rejected";
+
+/// Whether a request is answered by a vote. Pre-votes often share that answer, as snapshots share that of entries.
+pub(super) fn is_about_votes(rpc: Rpc) -> bool {
+    matches!(rpc, Rpc::Vote | Rpc::Harmless)
+}
+
 const RPCS: [(&str, Rpc); 4] = [
     ("RequestVote", Rpc::Vote),
     ("AppendEntries", Rpc::Append),
@@ -160,13 +169,23 @@ impl Corrections {
         let patterns = [
             ("*prevote*|pre*vote*|timeoutnow|readindex", Rpc::Harmless),
             // Some answer with a request of their own. Its sender is neither a candidate nor a leader.
-            ("*resp*|*reply*|*result*|*ack|*res|*granted*", Rpc::Unknown),
+            (ANSWER_NAMES, Rpc::Unknown),
             ("*vote*", Rpc::Vote),
             ("*snap*", Rpc::Snapshot),
             ("*append*|*entr*|*heart*|*replicat*", Rpc::Append),
         ];
         let found = || patterns.into_iter().find(|(pattern, _)| matches(pattern, &name)).map(|(_, rpc)| rpc);
         self.rpcs.get(&name).copied().or_else(found).unwrap_or(Rpc::Unknown)
+    }
+
+    /// Returns whether a message with this plain name answers a request for a vote, or else one of a leader; `None` if
+    /// it is no answer to either.
+    pub(super) fn answers_vote(&self, name: &str, body: &Fields) -> Option<bool> {
+        let has = |pattern| body.iter().any(|(field, _)| matches(pattern, &plain(field)));
+        let is_answer = matches(ANSWER_NAMES, name) && !self.rpcs.contains_key(name) || has(ANSWER_FIELDS);
+        let is_vote = matches("*vote*", name) || has("*granted");
+        (is_answer && (is_vote || matches("*append*|*entr*|*heart*|*replicat*|*snap*", name)))
+            .then_some(is_vote)
     }
 
     /// Finds the meanings among the fields of `theirs`, which is a `part`.
@@ -240,9 +259,21 @@ impl Matching {
         missed.map(|field| format!("{}.{}", part.name(), field.0)).collect()
     }
 
-    /// Returns a correction that the author can complete; `None` if all was read.
+    /// Whether this was sent as a request, but looks like an answer.
+    fn is_answer(&self) -> bool {
+        match self.part {
+            None => matches(ANSWER_NAMES, &plain(&self.theirs)),
+            Some(Part::Vote | Part::Append | Part::Snapshot) => {
+                self.names.iter().any(|name| matches(ANSWER_FIELDS, &plain(name)))
+            }
+            Some(Part::VoteReply | Part::AppendReply | Part::SnapshotReply | Part::Entry) => false,
+        }
+    }
+
+    /// Returns a correction that the author can complete; `None` if all was read, or if no name would help.
     pub fn example(&self) -> Option<(String, String)> {
         match self.part {
+            _ if self.is_answer() => None,
             None => Some(("AppendEntries".into(), self.theirs.clone())),
             Some(_) => Some((self.unread().into_iter().next()?, "YourField".into())),
         }
@@ -251,6 +282,11 @@ impl Matching {
     /// Describes the matching in one line.
     pub fn describe(&self) -> String {
         const MAX_OTHER_FIELDS: usize = 12;
+        if self.is_answer() {
+            let advice =
+                "if you write the log yourself, put that request's id into the `answers` field of its `send`";
+            return format!("{}: looks like an answer, but its request isn't known; {advice}", self.theirs);
+        }
         let Some(part) = self.part else { return format!("{}: not an RPC that is known", self.theirs) };
         let describe = |(name, meaning, is_required, _): &Field| {
             let theirs = self.found.iter().find(|found| found.0 == *meaning).map(|(_, at)| &self.names[*at]);

@@ -1,5 +1,8 @@
 //! Reads the lines of a log, and stops where it can't be trusted.
 
+mod answers;
+pub(super) mod merge;
+
 use std::collections::BTreeMap;
 
 use super::bodies::Bodies;
@@ -24,10 +27,19 @@ enum Stop {
     Other(String),
 }
 
+impl Stop {
+    fn repeated_id() -> Stop {
+        Stop::Other("each `send` needs an `id` of its own".into())
+    }
+}
+
 #[derive(Default)]
 struct Reader {
     log: Log,
     bodies: Bodies,
+    answers: answers::Answers,
+    /// The `at` of the first line that has one.
+    origin: Option<i64>,
     /// By the hash of the name as it is written.
     servers: BTreeMap<u64, ServerId>,
     /// The step of each server's latest crash or start.
@@ -48,14 +60,11 @@ struct Reader {
 pub(super) fn read(text: String, corrections: &Corrections) -> Result<Log, String> {
     let mut reader = Reader::default();
     reader.bodies.corrections = corrections.clone();
-    let mut offset = 0;
-    for line in text.split_inclusive('\n') {
-        reader.log.lines += 1;
-        if let Err(stop) = reader.read_line(line, offset) {
-            reader.stop(stop);
-            break;
-        }
-        offset += line.len();
+    reader.answers = answers::Answers::new(&text);
+    let head = String::from_utf8_lossy(&text.as_bytes()[..text.len().min(2 * super::SNIFFED_BYTES)]);
+    match merge::run_of_process(&head) {
+        Some(_) => reader.read_processes(&text)?,
+        None => reader.read_lines(&text),
     }
     let Reader { mut log, mut bodies, has_run_line, .. } = reader;
     if log.steps.is_empty() && (log.stop.is_some() || !has_run_line) {
@@ -91,13 +100,30 @@ fn find_event(line: &str) -> Option<(usize, Json<'_>)> {
     starts.take(MAX_TRIES).find_map(|(at, _)| Some((at, Json::parse(&line[at..]).filter(is_event)?)))
 }
 
-/// Returns the key of an event's `id`. A number is its own key, so that recent calls are neighbours.
+/// Returns the key of an event's `id`.
 fn call_key(json: &Json) -> u64 {
-    let id = json.get("id");
-    id.number().map_or_else(|| id.hash(), |number| number as u64)
+    json.get("id").key()
 }
 
 impl Reader {
+    fn read_lines(&mut self, text: &str) {
+        let mut offset = 0;
+        for line in text.split_inclusive('\n') {
+            self.log.lines += 1;
+            if let Err(stop) = self.read_line(line, offset) {
+                return self.stop(stop);
+            }
+            offset += line.len();
+        }
+    }
+
+    /// Returns an event's time since the first line, but no less than that of the step before.
+    fn time(&mut self, json: &Json) -> u64 {
+        let at = json.get("at").number().map(|at| at.saturating_sub(*self.origin.get_or_insert(at)));
+        let before = self.log.steps.last().map_or(0, |step| step.at);
+        at.and_then(|at| u64::try_from(at).ok()).unwrap_or(0).max(before)
+    }
+
     fn stop(&mut self, stop: Stop) {
         let why = match stop {
             Stop::Gap(why) => {
@@ -145,9 +171,8 @@ impl Reader {
         if let Some(broken) = self.broken_line {
             return Err(Stop::Gap(format!("line {broken} is damaged")));
         }
-        if let Some(event) = self.read_event(name, &json)? {
-            let before = self.log.steps.last().map_or(0, |step| step.at);
-            let at = json.get("at").number().and_then(|at| u64::try_from(at).ok()).unwrap_or(0).max(before);
+        let at = self.time(&json);
+        if let Some(event) = self.read_message(name, &json)? {
             self.log.steps.push(Step { line: self.log.lines, offset: offset + start, at, event });
         }
         Ok(())
@@ -229,15 +254,18 @@ impl Reader {
     }
 
     fn call(&self, json: &Json) -> Result<CallId, Stop> {
-        let missing =
-            || Stop::Gap(format!("request {} was never sent", printable(&json.get("id").to_string())));
+        let advice = "; if each process writes a file, name its `server` in the `run` line";
+        let advice = if self.log.servers.len() <= 1 || self.restarts.len() == 1 { advice } else { "" };
+        let missing = || {
+            Stop::Gap(format!("request {} was never sent{advice}", printable(&json.get("id").to_string())))
+        };
         self.calls.get(&call_key(json)).copied().ok_or_else(missing)
     }
 
     fn read_send(&mut self, json: &Json) -> Result<CallId, Stop> {
         let (id, body) = (self.log.calls.len(), json.get("body").fields());
         if *json.get("id") == Json::Null || self.calls.insert(call_key(json), id).is_some() {
-            return Err(Stop::Other("each `send` needs an `id` of its own".into()));
+            return Err(Stop::repeated_id());
         }
         let mut call = Call {
             rpc: Rpc::Unknown,

@@ -2,6 +2,7 @@
 
 mod checks;
 mod own_core;
+mod processes;
 mod reading;
 mod scenes;
 

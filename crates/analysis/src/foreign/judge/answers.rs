@@ -114,7 +114,11 @@ impl Judge<'_> {
         // A candidate may step down and refuse the request that made it do so.
         let was_candidate = server.campaigns.contains_key(&call.term) && server.written_in < Some(call.term);
         let is_unexplained = has_same_term && !was_candidate && previous.index >= server.compactable;
-        if is_unexplained && since < call.sent && server.was_undisturbed(handler) && call.from != call.to {
+        if is_unexplained
+            && self.log.is_sent_after(call, since)
+            && server.was_undisturbed(handler)
+            && call.from != call.to
+        {
             let restart = Some(server.started).filter(|started| since < *started);
             self.fault(
                 if restart.is_some() { Rule::LogForgotten } else { Rule::EntryDropped },

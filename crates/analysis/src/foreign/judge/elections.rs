@@ -91,7 +91,9 @@ impl Judge<'_> {
     pub(super) fn on_grant(&mut self, call: &Call) {
         let (voter, candidate) = (call.to, call.from);
         // A late vote for the winner does no harm.
-        if self.leaderships.get(&call.term).is_none_or(|leadership| leadership.leader != candidate) {
+        let has_won =
+            self.leaderships.get(&call.term).is_some_and(|leadership| leadership.leader == candidate);
+        if !has_won && !self.log.may_have_won_before(call) {
             self.vote(voter, call.term, candidate);
         }
         let Some((claimed, (held, since))) = call.position.zip(self.last_held_before(voter, call.term))

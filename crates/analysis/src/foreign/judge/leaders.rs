@@ -138,10 +138,8 @@ impl Judge<'_> {
         }
         if let Some((key, difference)) = different {
             self.fault(Rule::LogMatching, call.from, |judge| {
-                let text = format!(
-                    "sends {}, which was sent earlier with {difference}",
-                    judge.entry(index(key), term)
-                );
+                let sent = if log.is_merged { "is also sent" } else { "was sent earlier" };
+                let text = format!("sends {}, which {sent} with {difference}", judge.entry(index(key), term));
                 Proof::new(text, [judge.carried.get(key)]).about(index(key))
             });
         }

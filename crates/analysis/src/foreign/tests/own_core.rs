@@ -225,8 +225,8 @@ fn make_trouble(event: &Event, servers: u16, dice: &mut Dice) -> Vec<Statement> 
     }
 }
 
-/// Plays a seed without changes of membership, which the format doesn't have, and judges its messages.
-fn judge_seed(seed: u64, broken: Option<Rule>) -> Run {
+/// Plays a seed without changes of membership, which the format doesn't have, and returns its lines.
+fn play_seed(seed: u64, broken: Option<Rule>) -> (Writer, Dice) {
     let (mut world, mut dice) = (World::new(seed), Dice::new(!seed));
     world.setup.servers = dice.pick(&[2, 3, 3, 3, 4, 5, 5]);
     broken.into_iter().for_each(|rule| world.setup.rules.break_rule(rule));
@@ -264,11 +264,27 @@ fn judge_seed(seed: u64, broken: Option<Rule>) -> Run {
             }
         }
     }
+    (writer, dice)
+}
+
+fn judge_seed(seed: u64, broken: Option<Rule>) -> Run {
+    let (mut writer, mut dice) = play_seed(seed, broken);
     tear(&mut writer.lines, &mut dice);
     judge(&writer.style.rename(&writer.lines.iter().map(|line| format!("{line}\n")).collect::<String>()))
 }
 
+/// Judges a seed as the files of its processes. In every second one, answers are messages of their own.
+fn judge_processes(seed: u64, broken: Option<Rule>) -> Run {
+    let (writer, mut dice) = play_seed(seed, broken);
+    let files = super::processes::split(&writer.lines, dice.one_in(2), &mut dice);
+    judge(&writer.style.rename(&files.concat()))
+}
+
 fn check_seeds(seeds: std::ops::Range<u64>) {
+    check_runs(seeds, judge_seed);
+}
+
+fn check_runs(seeds: std::ops::Range<u64>, judge_seed: fn(u64, Option<Rule>) -> Run) {
     let (mut alarms, mut doubts) = (Vec::new(), Vec::new());
     for seed in seeds.clone() {
         let run = judge_seed(seed, None);
@@ -304,6 +320,17 @@ fn with_all_rules_on_there_is_no_alarm_in_many_runs() {
 }
 
 #[test]
+fn the_files_of_processes_raise_no_alarm() {
+    check_runs(0..40, judge_processes);
+}
+
+#[test]
+#[ignore = "takes a minute"]
+fn the_files_of_processes_raise_no_alarm_in_3000_runs() {
+    check_runs(0..3_000, judge_processes);
+}
+
+#[test]
 fn a_rule_that_is_off_is_named() {
     const MAX_SEEDS: u64 = 1_000;
     let revealed = [
@@ -330,7 +357,11 @@ fn a_rule_that_is_off_is_named() {
         let names = |seed: &u64| {
             judge_seed(*seed, Some(*rule)).fault.is_some_and(|fault| fault.rule.info().id == *id)
         };
-        (0..MAX_SEEDS).map(|seed| seed * 2).find(names).is_none()
+        // Each seed is judged as one log first, because few show the fault.
+        let mut seeds = (0..MAX_SEEDS).map(|seed| seed * 2).filter(names);
+        !seeds.any(|seed| {
+            judge_processes(seed, Some(*rule)).fault.is_some_and(|fault| fault.rule.info().id == *id)
+        })
     };
     assert_eq!(revealed.into_iter().filter(is_missed).collect::<Vec<_>>(), []);
 }
