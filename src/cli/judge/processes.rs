@@ -43,10 +43,11 @@ pub(super) fn group(logs: impl Iterator<Item = (PathBuf, Option<String>)>) -> Ve
 impl Files {
     /// Returns a log, with the files of the other processes beside it if it is that of one.
     pub(in crate::cli) fn around(path: &Path) -> Files {
-        let is_other = |other: &PathBuf| other.file_name() != path.file_name();
-        let others = find_run(path).map(|run| {
-            let beside = super::find_logs(&run.0).into_iter().map(|(other, _)| other).filter(is_other);
-            beside.filter(|other| find_run(other).as_ref() == Some(&run)).collect()
+        let is_other =
+            |other: &PathBuf| other.extension() == path.extension() && other.file_name() != path.file_name();
+        let others = find_run(path).and_then(|run| {
+            let beside = run.0.read_dir().ok()?.flatten().map(|entry| entry.path()).filter(is_other);
+            Some(beside.filter(|other| find_run(other).as_ref() == Some(&run)).collect())
         });
         Files { first: path.into(), others: others.unwrap_or_default(), error: None }
     }

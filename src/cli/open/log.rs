@@ -56,6 +56,14 @@ mod tests {
         let line = r#"{"event":"start","server":"a"}"#;
         assert_eq!(open("my run.txt", line), Ok(Some("#log=my%20run.txt".into())));
         assert_eq!(open("a.raft", &format!("# {line}\nrun 1s")), Ok(None));
+        for server in ["b", "c"] {
+            open(&format!("{server}.jsonl"), &format!(r#"{{"event":"run","server":"{server}"}}"#)).unwrap();
+        }
+        let joined = read(&folder.path().join("b.jsonl")).unwrap().unwrap().bytes;
+        assert_eq!(
+            Run::judge(joined, MAX_PAGE_BYTES, &Corrections::default()).unwrap().log.servers,
+            ["b", "c"]
+        );
         assert!(open("a.jsonl", "run 1s").unwrap_err().contains("a.jsonl: is no message log"));
     }
 }

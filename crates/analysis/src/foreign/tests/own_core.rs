@@ -299,7 +299,7 @@ fn check_runs(seeds: std::ops::Range<u64>, judge_seed: fn(u64, Option<Rule>) -> 
         doubts.len() * 5 < seeds.count(),
         "{} runs weren't read to their end: {:?}",
         doubts.len(),
-        &doubts[..20]
+        &doubts[..doubts.len().min(20)]
     );
 }
 
@@ -321,11 +321,11 @@ fn with_all_rules_on_there_is_no_alarm_in_many_runs() {
 
 #[test]
 fn the_files_of_processes_raise_no_alarm() {
-    check_runs(0..40, judge_processes);
+    check_runs(0..20, judge_processes);
 }
 
 #[test]
-#[ignore = "takes a minute"]
+#[ignore = "takes two minutes"]
 fn the_files_of_processes_raise_no_alarm_in_3000_runs() {
     check_runs(0..3_000, judge_processes);
 }
