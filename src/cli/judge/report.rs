@@ -36,8 +36,8 @@ pub(super) fn describe(name: &str, run: &Run) -> String {
     text.extend(run.limits.iter().map(|limit| format!("  Note: {limit}.")));
     text.extend(run.describe_fields().iter().map(|sentence| format!("  {sentence}")));
     let suggestions = run.suggestions();
-    if !suggestions.is_empty() {
-        let unread = run.unread();
+    let unread = run.unread();
+    if !suggestions.is_empty() || !unread.is_empty() && run.describe_fields().is_empty() {
         let unread = unread[..unread.len().min(MAX_MATCHINGS)].join(", ");
         text.push(format!(
             "  Not understood: {unread}. The checks that need this are off. The names were matched like this:"
@@ -49,9 +49,14 @@ pub(super) fn describe(name: &str, run: &Run) -> String {
                 .take(MAX_MATCHINGS)
                 .map(|matching| format!("    {}", matching.describe())),
         );
-        let options =
-            suggestions.iter().take(MAX_MATCHINGS).map(|(ours, theirs)| format!(" --name {ours}={theirs}"));
-        text.push(format!("  To correct a name, add an option such as{}", options.collect::<String>()));
+        let options: String = suggestions
+            .iter()
+            .take(MAX_MATCHINGS)
+            .map(|(ours, theirs)| format!(" --name {ours}={theirs}"))
+            .collect();
+        text.extend(
+            (!options.is_empty()).then(|| format!("  To correct a name, add an option such as{options}")),
+        );
     }
     if matches!(verdict, Verdict::Clean | Verdict::PartlyRead) {
         text.push(format!("  {}", run.progress().sentences.join(" ")));
@@ -69,7 +74,7 @@ pub(super) fn describe(name: &str, run: &Run) -> String {
 }
 
 fn describe_evidence(log: &Log, step: StepId) -> String {
-    format!("    line {}: {}", log.steps[step].line, log.describe(step).join("\n      "))
+    format!("    {}: {}", log.place(step), log.describe(step).join("\n      "))
 }
 
 fn describe_hint(log: &Log, hint: &Hint) -> Vec<String> {
@@ -86,7 +91,8 @@ fn describe_hint(log: &Log, hint: &Hint) -> Vec<String> {
 
 fn describe_fault(name: &str, run: &Run, fault: &Fault) -> Vec<String> {
     let (rule, step) = (fault.rule.info(), run.log.steps[fault.step]);
-    let mut text = vec![format!("{name}: {} on line {}, at {}", rule.id, step.line, seconds(step.at))];
+    let time = if run.log.is_merged { String::new() } else { format!(", at {}", seconds(step.at)) };
+    let mut text = vec![format!("{name}: {} on {}{time}", rule.id, run.log.place(fault.step))];
     text.push(format!("  {}", fault.text));
     text.extend(fault.evidence.iter().map(|step| describe_evidence(&run.log, *step)));
     text.extend(fault.assumption.map(|assumption| format!("  Assumption: {assumption}")));
@@ -101,8 +107,11 @@ pub(super) fn to_json(file: &str, run: &Result<Run, String>) -> Value {
         Err(why) => return json!({ "file": file, "verdict": "unread", "error": why, "hints": [] }),
     };
     let (log, verdict) = (&run.log, run.verdict());
-    let message =
-        |step: &usize| json!({ "line": log.steps[*step].line, "text": log.describe(*step).join("; ") });
+    let message = |step: &usize| {
+        let mut message = json!({ "line": log.steps[*step].line, "text": log.describe(*step).join("; ") });
+        log.file_of(*step).into_iter().for_each(|file| message["file"] = file.into());
+        message
+    };
     let hint = |hint: &Hint| {
         let (info, step) = (hint.symptom.info(), log.steps[hint.step]);
         json!({
@@ -142,7 +151,7 @@ pub(super) fn to_json(file: &str, run: &Result<Run, String>) -> Value {
         let fields = [
             ("rule", json!(rule.id)),
             ("line", json!(step.line)),
-            ("at", json!(step.at)),
+            ("at", json!((!log.is_merged).then_some(step.at))),
             ("server", json!(log.servers[fault.server])),
             ("text", json!(fault.text)),
             ("evidence", fault.evidence.iter().map(message).collect()),

@@ -65,6 +65,10 @@ impl Sighting {
 
 /// Returns a log's hints, at most one for each symptom.
 pub(super) fn find(log: &Log, clusters: &[ServerId], counting: Counting) -> Vec<Hint> {
+    // Hints compare times, and the clocks of processes differ.
+    if log.is_merged {
+        return Vec::new();
+    }
     let shown = ShownTerms::of(log);
     let windows = Window::of_clusters(log, clusters, counting, &shown);
     // Most hints say that something never happened, which a part of a log can't show.

@@ -3,6 +3,7 @@
 mod checks;
 mod hints;
 mod own_core;
+mod processes;
 mod reading;
 mod scenes;
 

@@ -253,7 +253,7 @@ impl Table {
                 false => phrase!("puzzle.copies", who = who, n = n, entries = entries),
             });
         }
-        sentences.iter().map(Phrase::to_string).collect::<Vec<_>>().join(" ")
+        join_sentences(sentences)
     }
 
     pub(super) fn describe_refusal(&self, Reign { leader, before, .. }: &Reign) -> Phrase {

@@ -265,9 +265,9 @@ fn make_trouble(event: &Event, servers: u16, dice: &mut Dice) -> Vec<Statement> 
     }
 }
 
-/// Plays a seed without changes of membership, which the format doesn't have, and judges its messages. The hints about
-/// a server that really was frozen are left out.
-fn judge_seed(seed: u64, broken: Option<Rule>) -> Run {
+/// Plays a seed without changes of membership, which the format doesn't have. Returns its lines, and until when each
+/// server was frozen.
+fn play_seed(seed: u64, broken: Option<Rule>) -> (Writer, Dice, BTreeMap<String, u64>) {
     let (mut world, mut dice) = (World::new(seed), Dice::new(!seed));
     world.setup.servers = dice.pick(&[2, 3, 3, 3, 4, 5, 5]);
     broken.into_iter().for_each(|rule| world.setup.rules.break_rule(rule));
@@ -327,11 +327,18 @@ fn judge_seed(seed: u64, broken: Option<Rule>) -> Run {
         );
         times.resize(writer.lines.len(), cluster.now.0);
     }
+    writer.lines.iter_mut().zip(times).for_each(|(line, at)| line["at"] = at.into());
+    (writer, dice, frozen)
+}
+
+/// Judges a seed's messages. The hints about a server that really was frozen are left out.
+fn judge_seed(seed: u64, broken: Option<Rule>) -> Run {
+    let (mut writer, mut dice, frozen) = play_seed(seed, broken);
+    let times: Vec<Value> = writer.lines.iter().map(|line| line["at"].clone()).collect();
     tear(&mut writer.lines, &mut dice);
     // A failed test gets hints most readily.
-    writer.lines.push(json!({"event": "end", "outcome": "failed"}));
-    times.push(cluster.now.0);
-    writer.lines.iter_mut().zip(times).for_each(|(line, at)| line["at"] = at.into());
+    writer.lines.push(json!({"event": "end", "outcome": "failed", "at": times.last()}));
+    writer.lines.iter_mut().zip(times).for_each(|(line, at)| line["at"] = at);
     let mut run =
         judge(&writer.style.rename(&writer.lines.iter().map(|line| format!("{line}\n")).collect::<String>()));
     let is_right = |hint: &Hint| {
@@ -342,7 +349,18 @@ fn judge_seed(seed: u64, broken: Option<Rule>) -> Run {
     run
 }
 
+/// Judges a seed as the files of its processes. In every second one, answers are messages of their own.
+fn judge_processes(seed: u64, broken: Option<Rule>) -> Run {
+    let (writer, mut dice, _) = play_seed(seed, broken);
+    let files = super::processes::split(&writer.lines, dice.one_in(2), &mut dice);
+    judge(&writer.style.rename(&files.concat()))
+}
+
 fn check_seeds(seeds: std::ops::Range<u64>) {
+    check_runs(seeds, judge_seed);
+}
+
+fn check_runs(seeds: std::ops::Range<u64>, judge_seed: fn(u64, Option<Rule>) -> Run) {
     let (mut alarms, mut doubts) = (Vec::new(), Vec::new());
     for seed in seeds.clone() {
         let run = judge_seed(seed, None);
@@ -359,7 +377,7 @@ fn check_seeds(seeds: std::ops::Range<u64>) {
         doubts.len() * 5 < seeds.count(),
         "{} runs weren't read to their end: {:?}",
         doubts.len(),
-        &doubts[..20]
+        &doubts[..doubts.len().min(20)]
     );
 }
 
@@ -377,6 +395,17 @@ fn with_all_rules_on_there_is_no_alarm_in_further_runs() {
 #[ignore = "takes a minute; .ci/run runs it"]
 fn with_all_rules_on_there_is_no_alarm_in_many_runs() {
     check_seeds(1_000..3_000);
+}
+
+#[test]
+fn the_files_of_processes_raise_no_alarm() {
+    check_runs(0..20, judge_processes);
+}
+
+#[test]
+#[ignore = "takes two minutes"]
+fn the_files_of_processes_raise_no_alarm_in_3000_runs() {
+    check_runs(0..3_000, judge_processes);
 }
 
 #[test]
@@ -406,7 +435,11 @@ fn a_rule_that_is_off_is_named() {
         let names = |seed: &u64| {
             judge_seed(*seed, Some(*rule)).fault.is_some_and(|fault| fault.rule.info().id == *id)
         };
-        (0..MAX_SEEDS).map(|seed| seed * 2).find(names).is_none()
+        // Each seed is judged as one log first, because few show the fault.
+        let mut seeds = (0..MAX_SEEDS).map(|seed| seed * 2).filter(names);
+        !seeds.any(|seed| {
+            judge_processes(seed, Some(*rule)).fault.is_some_and(|fault| fault.rule.info().id == *id)
+        })
     };
     assert_eq!(revealed.into_iter().filter(is_missed).collect::<Vec<_>>(), []);
 }
