@@ -66,14 +66,16 @@ pub(crate) fn way_on(model: &Model) -> Option<(&'static str, Msg)> {
     } else if model.now < model.latest && learning.link.is_none() {
         Some((phrase!("stage.back_to_now").text(), Msg::Latest))
     } else {
-        // In a step, the learner improvises once its question is answered and its leader is gone.
-        let is_improvising =
-            matches!(learning.at.answer, AnswerState::Told(..)) && !model.guide.is_untouched();
         let lacks_timers = !cluster.settings.timers && Scene::of(cluster).working_leader().is_none();
         let start = Msg::Remedy(vec![Statement::Set(vec![Setting::Timers(true)])]);
-        (lacks_timers && (!learning.is_staged() || is_improvising))
+        (lacks_timers && (!learning.is_staged() || is_improvising(model)))
             .then(|| (phrase!("stage.start_timers").text(), start))
     }
+}
+
+/// Returns whether the learner has changed the cluster in a step whose question is answered.
+pub(crate) fn is_improvising(model: &Model) -> bool {
+    matches!(model.learning.at.answer, AnswerState::Told(..)) && !model.guide.is_untouched()
 }
 
 /// Handles an action on the stage.

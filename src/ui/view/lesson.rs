@@ -22,7 +22,7 @@ use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::lesson::Goal;
-use crate::recording::link::locks::Locks;
+use crate::recording::link::locks::{Lock, Locks};
 use crate::script::{Line, parse_line};
 use crate::ui::draw::auto_scroll::scroll_into_view;
 use crate::ui::state::console::state::ConsoleState;
@@ -218,6 +218,9 @@ fn step(props: &Props) -> Html {
                 { return_prompt(props) }
             } else {
                 { exercise_view(props) }
+            }
+            if learning.at.is_improvised && !props.locks.has(Lock::Console) {
+                { task::command_line(props) }
             }
             { puzzles::invitation(learning) }
             { playback_controls(props) }

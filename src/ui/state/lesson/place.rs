@@ -42,6 +42,8 @@ pub struct StepState {
     pub(crate) setup_statement_count: usize,
     /// The revision of the run in which the goal was last reached.
     pub(crate) goal_reached_revision: u32,
+    /// Whether a presenter has changed the cluster after answering the step's question.
+    pub(crate) is_improvised: bool,
 }
 
 /// What a task's card says about the run.

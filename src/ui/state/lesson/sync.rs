@@ -14,6 +14,7 @@ use crate::ui::state::lesson::progress::StepOutcome;
 use crate::ui::state::lesson::progress_file::save;
 use crate::ui::state::lesson::{LessonState, answers, consequence, outlook, state_mut};
 use crate::ui::state::model::Model;
+use crate::ui::state::stage;
 use crate::ui::state::types::screen::{Panel, Rail};
 
 /// Updates the step's state from the run.
@@ -39,6 +40,10 @@ fn sync_staged_step(model: &mut Model, is_over: bool) {
     if is_over {
         judge_answer(model);
         check_goal(model);
+    }
+    let is_improvised = model.screen.present && stage::is_improvising(model);
+    if model.learning.at.is_improvised != is_improvised {
+        state_mut(model).at.is_improvised = is_improvised;
     }
     outlook::sync_outlook(model, is_over);
     let unmet = if is_over && !model.playback.playing { unmet_goals(model) } else { Vec::new() };

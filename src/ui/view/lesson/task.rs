@@ -100,7 +100,7 @@ fn unmet_goals(task: &Task, at: &StepState) -> Html {
 }
 
 /// Draws the command line and its latest output, so that typing doesn't need the console.
-fn command_line(props: &Props) -> Html {
+pub(super) fn command_line(props: &Props) -> Html {
     let (talk, send) = (&props.talk, &props.send);
     let last = talk.lines.iter().skip(talk.lines.len().saturating_sub(MAX_OUTPUT_LINES));
     html! {

@@ -49,7 +49,7 @@ fn Voters(Props { groups, scenery, quiz }: &Props) -> Html {
         html! {
             <g class="voters" stroke-dasharray={DASHES[nth]} data-voters={group.title.clone()}>
                 <path d={outline(&corners[nth], distance)} />
-                if signs[nth].size.width > 0.0 { { sign(signs[nth], &group.title, count) } }
+                { sign(signs[nth], &group.title, count) }
             </g>
         }
     };

@@ -10,7 +10,7 @@ use super::{LATER_ENGLISH_FILE, Language, Part, STAGE_ENGLISH_FILE, phrase_lines
 const PREFIX: &str = "paper.";
 
 /// What is replaced, in this order.
-const REPLACEMENTS: [(&str, &str); 9] = [
+const REPLACEMENTS: [(&str, &str); 10] = [
     ("saved (committed)", "committed"),
     ("saved", "committed"),
     ("Saved", "Committed"),
@@ -19,6 +19,7 @@ const REPLACEMENTS: [(&str, &str); 9] = [
     ("save", "commit"),
     ("a receipt", "an ack"),
     ("receipt", "ack"),
+    ("{acks}", "{receipts}"), // A slot keeps its name.
     ("sends data", "AppendEntries"),
 ];
 
@@ -72,6 +73,18 @@ mod tests {
         assert_eq!(twin(english, "side.cannot_save"), text("Can’t commit"));
         assert_eq!(twin(english, "legend.receipt"), text("an ack"));
         assert_eq!([twin(english, "top.unsaved"), twin(english, "runs.save")], [None, None]);
+    }
+
+    #[test]
+    fn a_twin_has_the_slots_of_its_phrase() {
+        let english = Language::english();
+        let slots = |parts: &[Part]| {
+            parts.iter().filter(|it| matches!(it, Part::Slot(_))).cloned().collect::<Vec<_>>()
+        };
+        let stage = Language::read(STAGE_ENGLISH_FILE).unwrap();
+        for (name, parts) in &stage.phrases {
+            twin(english, name).inspect(|twin| assert_eq!(slots(twin), slots(parts), "{name}"));
+        }
     }
 
     #[test]

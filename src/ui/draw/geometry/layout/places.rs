@@ -90,8 +90,8 @@ impl Layout {
         cheapest(self.boxes_around(server, size, scale.floor_radius() + 8.0), cost)
     }
 
-    /// Returns a box for the sign of each group of voters. One that finds no free place takes the nearer lower corner, where it
-    /// may touch a disc; it has no size if that would cover words.
+    /// Returns a box for the sign of each group of voters. One that finds no free place takes the corner where it hides least,
+    /// and hides a client's card before a server's label.
     pub(crate) fn place_signs_of_voters(&self, groups: &[Vec<Point>]) -> Vec<Rect> {
         let mut layout = Layout { floors: groups.to_vec(), ..self.clone() };
         let Plan { size: field, scale, ref servers, .. } = *self.plan;
@@ -105,14 +105,15 @@ impl Layout {
             let sign = (!corners.is_empty()).then(|| layout.place_sign(corners));
             let free = sign.filter(|sign| sign.size.width > 2.0 * sign.size.height);
             let sides = if is_first_left == (nth == 0) { [0.0, field.width] } else { [field.width, 0.0] };
-            let spare = sides.map(|x| {
-                Rect { center: Point { x, y: field.height }, size: sign_size(scale) }.clamped_to(field)
-            });
-            let taken = || {
-                servers.values().map(words).chain(layout.cards.iter().chain(&layout.verdict_boxes).copied())
+            let corner = |x, y| Rect { center: Point { x, y }, size: sign_size(scale) }.clamped_to(field);
+            let spare = [field.height, 0.0].into_iter().flat_map(|y| sides.map(|x| corner(x, y)));
+            let cost = |sign: Rect| {
+                let hidden = |others: &[Rect]| others.iter().map(|other| sign.overlap(*other)).sum::<f64>();
+                let labels: f64 = servers.values().map(|place| sign.overlap(words(place))).sum();
+                hidden(&layout.cards) + 20.0 * labels + 100.0 * hidden(&layout.verdict_boxes)
             };
-            let spare = spare.into_iter().find(|sign| taken().all(|other| sign.overlap(other) == 0.0));
-            layout.verdict_boxes.push(free.or(spare).unwrap_or_default());
+            let sign = free.unwrap_or_else(|| cheapest(spare, cost));
+            layout.verdict_boxes.push(sign);
         }
         layout.verdict_boxes.split_off(self.verdict_boxes.len())
     }
