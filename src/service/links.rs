@@ -22,9 +22,10 @@ use super::access::Secret;
 use super::client::HttpError;
 use super::log;
 use super::routes::Shared;
-use crate::live::frame::Frame;
+use crate::live::frame::{Frame, FrameBody};
 use crate::live::node::Node;
-use crate::raft::ServerId;
+use crate::raft::message::Message as RaftMessage;
+use crate::raft::{Index, Micros, ServerId, Time};
 
 /// The maximum size of a frame, and of all frames that wait for one server.
 const MAX_FRAME_BYTES: usize = 32 << 20;
@@ -61,6 +62,26 @@ struct Link {
     queue: mpsc::Sender<Waiting>,
     /// The bytes that still fit into the queue.
     free_bytes: Arc<Semaphore>,
+    last_chunk: LastChunk,
+}
+
+/// The snapshot's index and the offset of the latest chunk on a link, and when that may be repeated.
+#[derive(Default)]
+struct LastChunk((Index, u64), Time);
+
+impl LastChunk {
+    /// Returns whether to send a frame. The core repeats a chunk with every round of reads, which would flood the link.
+    fn admits(&mut self, frame: &Frame, heartbeat: Micros) -> bool {
+        let FrameBody::Raft { message: RaftMessage::InstallSnapshot(request), .. } = &frame.body else {
+            return true;
+        };
+        let chunk = (request.last_included_index, request.offset);
+        let is_due = self.0 != chunk || frame.sent_at >= self.1;
+        if is_due {
+            *self = LastChunk(chunk, frame.sent_at + Micros(heartbeat.0 / 2));
+        }
+        is_due
+    }
 }
 
 /// The outgoing links of one server.
@@ -92,9 +113,14 @@ impl Links {
                 self.secret.clone(),
                 waiting,
             ));
-            self.links.insert(to, Link { route, queue, free_bytes: Semaphore::new(MAX_FRAME_BYTES).into() });
+            let free_bytes = Semaphore::new(MAX_FRAME_BYTES).into();
+            self.links.insert(to, Link { route, queue, free_bytes, last_chunk: LastChunk::default() });
         }
-        let (link, bytes, (low, high)) = (&self.links[&to], frame.encode(), node.settings().link.latency);
+        let Some(link) = self.links.get_mut(&to) else { return };
+        if !link.last_chunk.admits(frame, node.settings().server.heartbeat) {
+            return;
+        }
+        let (bytes, (low, high)) = (frame.encode(), node.settings().link.latency);
         if let Ok(room) =
             link.free_bytes.clone().try_acquire_many_owned(bytes.len().try_into().unwrap_or(u32::MAX))
         {
@@ -238,5 +264,34 @@ async fn receive_all(mut socket: ws::WebSocket, shared: &Shared, from: ServerId,
             pinged = Instant::now();
             timeout(MAX_SILENCE, socket.send(ws::Message::Pong(Default::default()))).await.ok()?.ok()?;
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::raft::Term;
+    use crate::raft::message::InstallSnapshot;
+
+    #[test]
+    fn a_chunk_is_repeated_by_time_and_the_next_one_goes_at_once() {
+        let mut last = LastChunk::default();
+        let admitted = [(0, 0), (0, 24), (0, 25), (9, 26), (9, 27)].map(|(offset, at)| {
+            let message = RaftMessage::InstallSnapshot(InstallSnapshot {
+                term: Term(1),
+                leader_id: ServerId(1),
+                last_included_index: Index(5),
+                last_included_term: Term(1),
+                configuration: None,
+                offset,
+                done: false,
+                data: [0; 9].as_slice().into(),
+                round: at,
+            });
+            let body = FrameBody::Raft { nth: 0, message };
+            let frame = Frame { from: ServerId(1), sent_at: Time(at), epoch: Time(0), body };
+            last.admits(&frame, Micros(50))
+        });
+        assert_eq!(admitted, [true, false, true, true, false]);
     }
 }
