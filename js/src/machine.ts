@@ -30,6 +30,8 @@ export class Machine {
   #nextTrial = 1;
   /** Whether this node has no state machine, but has seen the snapshot of one. */
   #lacksState = false;
+  /** Whether the state before the first command was anything but `null`. */
+  #beganWithState = false;
 
   constructor(program: RaftStateMachine | undefined, listeners: Listeners) {
     this.#program = program;
@@ -76,6 +78,10 @@ export class Machine {
       const remedy = 'Give every node the same stateMachine, and empty the storage of those that ran without';
       throw new RaftError('state-machine', `the snapshot at index ${index} has no state machine's state. ${remedy}`);
     }
+    // An earlier release sends `null` for a missing state machine. A real state may be `null` too.
+    if (parts[1] === null && this.#beganWithState) {
+      this.#listeners.warn(`the snapshot at index ${index} has the state null: give every node the same stateMachine`);
+    }
     this.#lacksState = !this.#program && (parts[1] ?? null) !== null;
     this.#remember(index, JSON.stringify(parts[0]));
     this.#call('restore failed', (program) => program.restore(parts[1]));
@@ -85,6 +91,7 @@ export class Machine {
 
   #saveEmptyState(): () => void {
     const state = this.#takeState();
+    this.#beganWithState = (state ?? null) !== null;
     let copy: () => unknown;
     try {
       const text = this.#encode(state);

@@ -64,6 +64,25 @@ scenario('the snapshot of a node without a state machine is never restored', asy
   assert.deepEqual([world.takeReasons(), late.list], [['state-machine'], []]);
 });
 
+scenario(
+  'a snapshot with the state null, as an old node without a state machine sends it, gets a warning',
+  async (world) => {
+    const start = (state) => {
+      const stateMachine = { apply() {}, snapshot: () => state, restore() {} };
+      return world.start('a', { cluster: ['a'], stateMachine, snapshotEvery: 5 });
+    };
+    await start(null);
+    for (let n = 0; n < 12; n++) await world.write(n);
+    const warnings = [];
+    for (const state of [null, []]) {
+      await world.kill('a');
+      await start(state);
+      warnings.push(said(world, /has the state null/).length);
+    }
+    assert.deepEqual(warnings, [0, 1]);
+  },
+);
+
 scenario('what apply and listeners do to their arguments reaches nothing else', async (world) => {
   const spoil = (data) => void (data.cents = 5n);
   const node = await world.start('a', { cluster: ['a'], stateMachine: { apply: spoil, snapshot() {}, restore() {} } });

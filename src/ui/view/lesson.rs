@@ -88,7 +88,7 @@ pub fn Panel(props: &Props) -> Html {
     );
     let is_listing = learning.link.is_none() && matches!(learning.index, LoadState::Here(_));
     use_effect_with((learning.link.clone(), learning.is_staged(), is_listing), |_| {
-        focus_heading();
+        focus_heading(".lesson h2[tabindex]");
     });
     let pressed = Callback::from(move |event: MouseEvent| links::handle_click(&event, &send));
     let inside = match (&learning.link, &learning.trouble) {
@@ -112,11 +112,11 @@ pub fn Panel(props: &Props) -> Html {
 
 /// Moves the focus to a new step's heading, so that screen readers and the Tab key start there. Returns `None`, and
 /// leaves the focus alone, if it is outside the panel and the header.
-fn focus_heading() -> Option<()> {
+pub(super) fn focus_heading(selector: &str) -> Option<()> {
     let document = web_sys::window()?.document().filter(|document| document.has_focus() == Ok(true))?;
     // The body has the focus if the focused element went away with the previous step.
     document.active_element().filter(|focused| focused.matches("body, .top *, .lesson *") == Ok(true))?;
-    document.query_selector(".lesson h2[tabindex]").ok()??.dyn_into::<HtmlElement>().ok()?.focus().ok()
+    document.query_selector(selector).ok()??.dyn_into::<HtmlElement>().ok()?.focus().ok()
 }
 
 /// Returns whether a step asks what is in the logs or the data, or has the learner wait and watch that.

@@ -20,7 +20,7 @@ use crate::ui::state::types::puzzles::{
     Disclosure, LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, PuzzleMsg, Puzzles,
 };
 use crate::ui::view::button::button;
-use crate::ui::view::lesson::aside;
+use crate::ui::view::lesson::{aside, focus_heading};
 use crate::words::language::phrase;
 use crate::words::with_gap;
 
@@ -110,6 +110,10 @@ fn PuzzleScreen(props: &Props) -> Html {
         let search = table.clone().map(|table| solve_in_slices(table, send));
         move || drop(search)
     });
+    // The button that led here has gone, and with it the focus.
+    use_effect_with(*is_styled && props.is_shown, |_| {
+        focus_heading(".puzzles h2[tabindex]");
+    });
     let setter = is_styled.setter();
     let loaded = Callback::from(move |_: Event| setter.set(true));
     html! {
@@ -177,7 +181,7 @@ fn screen(props: &Props, number: Option<u32>) -> Html {
                     </nav>
                     if let Mode::Own { text, error, .. } = &puzzles.mode { { editor(text, error.as_deref(), &solution.table.notes, props) } }
                 }
-                <div data-announce=""><h2>{ heading }</h2></div>
+                <div data-announce=""><h2 tabindex="-1">{ heading }</h2></div>
                 <p class="quiet">{ phrase!("puzzle.boxes").text() }</p>
                 { drawing }
                 <p class="quiet">{ phrase!("puzzle.assumptions").text() }</p>
