@@ -20,6 +20,7 @@ mod reader;
 mod rules;
 pub mod scene;
 mod spans;
+mod text;
 mod unpack;
 
 #[cfg(test)]
@@ -32,8 +33,9 @@ pub use judge::Fault;
 pub use names::{Corrections, Matching};
 pub use processes::{join, run_of_process};
 pub(crate) use progress::Progress;
-pub use reader::is_log;
+pub use reader::{SNIFFED_BYTES, is_log};
 pub use rules::Rule;
+pub use text::seconds;
 
 use counting::Counting;
 use judge::Judge;
@@ -44,8 +46,6 @@ const BASE_WORK: usize = 4_000_000;
 
 /// The largest log that the page opens, when unpacked. It judges the log again for each step that it draws.
 pub const MAX_PAGE_BYTES: usize = 20 << 20;
-/// The number of bytes at the beginning of a file in which [`is_log`] looks for an event.
-pub const SNIFFED_BYTES: usize = 64 << 10;
 /// The page fetches a log from this path if its address ends in this prefix and the log's name.
 pub const SERVED_LOG_PATH: &str = "message-log";
 pub const SERVED_LOG_PREFIX: &str = "#log=";
@@ -224,24 +224,4 @@ pub fn name_page_limit(why: String) -> String {
         true => format!("{why}, the limit of the page; `raftarium judge` reads up to 200 MiB"),
         false => why,
     }
-}
-
-/// Formats microseconds as seconds.
-pub fn seconds(micros: u64) -> String {
-    format!("{}.{:03} s", micros / 1_000_000, micros / 1_000 % 1_000)
-}
-
-/// Makes a name from a log safe to print, and short.
-fn printable(name: &str) -> String {
-    shorten(name, 60)
-}
-
-/// Cuts a text after `max` characters, and replaces those that would control a terminal or turn the text around.
-fn shorten(text: &str, max: usize) -> String {
-    let is_unsafe = |letter: char| {
-        letter.is_control() || matches!(letter, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
-    };
-    let mut letters = text.chars().map(|letter| if is_unsafe(letter) { '\u{fffd}' } else { letter });
-    let short: String = letters.by_ref().take(max).collect();
-    if letters.next().is_some() { short + "…" } else { short }
 }

@@ -20,8 +20,8 @@ use crate::story::{self, Action, Scene};
 use crate::ui::state::console::command::{self, page_commands};
 use crate::ui::state::console::editing::{self, Edit};
 use crate::ui::state::guide;
-use crate::ui::state::lesson::place::AnswerState;
 use crate::ui::state::lesson::requests::names_client;
+use crate::ui::state::lesson::sync;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::screen;
@@ -68,14 +68,9 @@ pub(crate) fn way_on(model: &Model) -> Option<(&'static str, Msg)> {
     } else {
         let lacks_timers = !cluster.settings.timers && Scene::of(cluster).working_leader().is_none();
         let start = Msg::Remedy(vec![Statement::Set(vec![Setting::Timers(true)])]);
-        (lacks_timers && (!learning.is_staged() || is_improvising(model)))
+        (lacks_timers && (!learning.is_staged() || sync::is_improvising(model)))
             .then(|| (phrase!("stage.start_timers").text(), start))
     }
-}
-
-/// Returns whether the learner has changed the cluster in a step whose question is answered.
-pub(crate) fn is_improvising(model: &Model) -> bool {
-    matches!(model.learning.at.answer, AnswerState::Told(..)) && !model.guide.is_untouched()
 }
 
 /// Handles an action on the stage.

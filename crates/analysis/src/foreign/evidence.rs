@@ -2,7 +2,7 @@
 
 use super::json::Json;
 use super::log::{Event, Log, Outcome, StepId};
-use super::shorten;
+use super::text::{printable, shorten};
 
 const MAX_BODY_CHARACTERS: usize = 300;
 
@@ -18,12 +18,12 @@ impl Log {
 
     /// Returns the name of the RPC that a `send` step has.
     pub(crate) fn rpc_at(&self, step: StepId) -> String {
-        super::printable(self.json_at(step).get("rpc").text().unwrap_or_default())
+        printable(self.json_at(step).get("rpc").text().unwrap_or_default())
     }
 
     /// Returns the command of an `apply` step, as it is written.
     pub(super) fn command_at(&self, step: StepId) -> String {
-        super::printable(&self.json_at(step).get("command").to_string())
+        printable(&self.json_at(step).get("command").to_string())
     }
 
     /// Describes a step: who does what, and then the request and the reply that it is about.

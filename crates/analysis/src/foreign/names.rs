@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::json::{Fields, Json};
 use super::log::Rpc;
-use super::printable;
+use super::text::printable;
 
 /// Something with fields.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -5,9 +5,8 @@ use std::io::Read;
 
 use flate2::read::MultiGzDecoder;
 
-use super::SNIFFED_BYTES;
 use super::log::{Call, Event, Log, Rpc, ServerId, StepId, Term};
-use super::reader::merge;
+use super::reader::{SNIFFED_BYTES, merge};
 use super::unpack::{is_gzip, unpack};
 
 /// What a merged log says instead of how its progress ended.

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::hints::ShownTerms;
 use super::log::{Answer, Call, Log, Rpc, StepId, Term};
-use super::seconds;
+use super::text::seconds;
 
 /// The last commit, and what happened after it.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -9,9 +9,11 @@ use super::bodies::Bodies;
 use super::json::Json;
 use super::log::{Answer, Apply, Call, CallId, Event, Log, MAX_NUMBER, Outcome, Rpc, ServerId, Step, StepId};
 use super::names::Corrections;
-use super::printable;
+use super::text::printable;
 use super::unpack::is_gzip;
 
+/// The number of bytes at the beginning of a file in which [`is_log`] looks for an event.
+pub const SNIFFED_BYTES: usize = 64 << 10;
 /// The newest version of the format.
 const FORMAT: i64 = 1;
 const MAX_SERVERS: usize = 256;
@@ -61,7 +63,7 @@ pub(super) fn read(text: String, corrections: &Corrections) -> Result<Log, Strin
     let mut reader = Reader::default();
     reader.bodies.corrections = corrections.clone();
     reader.answers = answers::Answers::new(&text);
-    let head = String::from_utf8_lossy(&text.as_bytes()[..text.len().min(2 * super::SNIFFED_BYTES)]);
+    let head = String::from_utf8_lossy(&text.as_bytes()[..text.len().min(2 * SNIFFED_BYTES)]);
     match merge::run_of_process(&head) {
         Some(_) => reader.read_processes(&text)?,
         None => reader.read_lines(&text),

@@ -14,7 +14,6 @@ use crate::ui::state::lesson::progress::StepOutcome;
 use crate::ui::state::lesson::progress_file::save;
 use crate::ui::state::lesson::{LessonState, answers, consequence, outlook, state_mut};
 use crate::ui::state::model::Model;
-use crate::ui::state::stage;
 use crate::ui::state::types::screen::{Panel, Rail};
 
 /// Updates the step's state from the run.
@@ -41,7 +40,7 @@ fn sync_staged_step(model: &mut Model, is_over: bool) {
         judge_answer(model);
         check_goal(model);
     }
-    let is_improvised = model.screen.present && stage::is_improvising(model);
+    let is_improvised = model.screen.present && is_improvising(model);
     if model.learning.at.is_improvised != is_improvised {
         state_mut(model).at.is_improvised = is_improvised;
     }
@@ -50,6 +49,11 @@ fn sync_staged_step(model: &mut Model, is_over: bool) {
     if model.learning.at.unmet_goals != unmet {
         state_mut(model).at.unmet_goals = unmet;
     }
+}
+
+/// Returns whether the learner has changed the cluster in a step whose question is answered.
+pub(crate) fn is_improvising(model: &Model) -> bool {
+    matches!(model.learning.at.answer, AnswerState::Told(..)) && !model.guide.is_untouched()
 }
 
 /// Returns the indexes of the goals that don't hold although the learner has acted.

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::Sighting;
 use super::window::Window;
 use crate::foreign::log::{Answer, Apply, Call, Event, Index, Outcome, Rpc, ServerId, StepId};
-use crate::foreign::seconds;
+use crate::foreign::text::seconds;
 
 /// A test that waits in vain for its first command submits only a few. A log with more commits and no `apply` at all
 /// just doesn't record them, unless its `run` line says so.

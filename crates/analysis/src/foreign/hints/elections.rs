@@ -6,7 +6,7 @@ use super::Sighting;
 use super::pace::Pace;
 use super::window::{Window, group};
 use crate::foreign::log::{Answer, Call, Event, Position, Rpc, ServerId, StepId, Term};
-use crate::foreign::seconds;
+use crate::foreign::text::seconds;
 
 /// The number of terms in which a server only refuses.
 const MIN_IDLE_TERMS: usize = 5;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::Sighting;
 use super::window::{Window, group};
 use crate::foreign::log::{Answer, Call, Event, Index, Outcome, Rpc, ServerId, StepId, Term};
-use crate::foreign::seconds;
+use crate::foreign::text::seconds;
 
 /// The number of requests that a leader repeats in vain.
 const MIN_REPEATS: usize = 5;

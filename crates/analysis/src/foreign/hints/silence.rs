@@ -6,7 +6,7 @@ use super::Sighting;
 use super::window::Window;
 use crate::foreign::log::{Event, Outcome, Rpc, ServerId, StepId};
 use crate::foreign::progress::count;
-use crate::foreign::seconds;
+use crate::foreign::text::seconds;
 
 /// The number of waiting requests that shows a stuck server although it still sends.
 const MIN_WAITING: usize = 3;

@@ -5,7 +5,7 @@ use super::window::{Window, group};
 use crate::foreign::judge::server::Bound;
 use crate::foreign::log::{Answer, Call, Event, Log, Rpc, StepId, Term};
 use crate::foreign::names::Matching;
-use crate::foreign::seconds;
+use crate::foreign::text::seconds;
 
 /// The number of replies from which on it is no accident.
 const MIN_REPLIES: usize = 5;

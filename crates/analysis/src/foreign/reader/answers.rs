@@ -6,7 +6,7 @@ use super::{Reader, Stop, call_key};
 use crate::foreign::json::Json;
 use crate::foreign::log::{Answer, Call, CallId, Event, ServerId};
 use crate::foreign::names::{is_about_votes, plain};
-use crate::foreign::printable;
+use crate::foreign::text::printable;
 
 #[derive(Default)]
 pub(super) struct Answers {
