@@ -21,7 +21,7 @@ pub fn run_of_process(head: &[u8]) -> Option<String> {
     merge::run_of_process(&unpack(if is_gzip(head) { unpacked } else { head.into() }, usize::MAX - 1).ok()?)
 }
 
-/// Adds the file of a process to those of its run, which [`super::Run::judge`] then reads as one log.
+/// Adds the file of a process to those of its run, which the judge then reads as one log.
 ///
 /// # Errors
 /// If the file is damaged, or all have more than `max_bytes` when unpacked.
