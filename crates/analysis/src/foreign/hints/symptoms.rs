@@ -13,7 +13,7 @@ macro_rules! symptoms {
         }
 
         impl Symptom {
-            pub(in crate::foreign) const ALL: &[Symptom] = &[$(Symptom::$symptom,)*];
+            pub(crate) const ALL: &[Symptom] = &[$(Symptom::$symptom,)*];
 
             pub fn info(self) -> &'static RuleInfo {
                 match self {

@@ -11,7 +11,7 @@ use crate::foreign::text::seconds;
 const MIN_REPLIES: usize = 5;
 
 /// The terms that servers have shown since their latest start.
-pub(in crate::foreign) struct ShownTerms {
+pub(crate) struct ShownTerms {
     /// For each `receive` of a request with a lower term than its receiver had shown: that term, and where. In order.
     higher: Vec<(StepId, (Term, StepId))>,
     /// Each server's highest term at the end.
@@ -19,7 +19,7 @@ pub(in crate::foreign) struct ShownTerms {
 }
 
 impl ShownTerms {
-    pub(in crate::foreign) fn of(log: &Log) -> ShownTerms {
+    pub(crate) fn of(log: &Log) -> ShownTerms {
         let (mut higher, mut last): (_, Vec<Bound>) = (Vec::new(), vec![None; log.servers.len()]);
         let is_read = |call: &&Call| matches!(call.rpc, Rpc::Vote | Rpc::Append | Rpc::Snapshot);
         for step in 0..log.steps.len() {
@@ -56,7 +56,7 @@ impl ShownTerms {
     }
 
     /// Whether a request's receiver had a later term, and so was right to refuse it.
-    pub(in crate::foreign) fn is_stale(&self, call: &Call) -> bool {
+    pub(crate) fn is_stale(&self, call: &Call) -> bool {
         call.reply_term > Some(call.term) || self.higher_term(call).is_some()
     }
 

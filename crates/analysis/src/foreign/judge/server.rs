@@ -6,11 +6,11 @@ use crate::foreign::log::{Call, CallId, Index, Rpc, ServerId, StepId, Term};
 use crate::foreign::spans::{Span, Spans};
 
 /// A term that a server has at least, and the step that shows it.
-pub(in crate::foreign) type Bound = Option<(Term, StepId)>;
+pub(crate) type Bound = Option<(Term, StepId)>;
 
 /// An entry that a server surely holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::foreign) struct Held {
+pub(crate) struct Held {
     pub term: Term,
     /// The term of the request that showed it.
     pub since_term: Term,
@@ -37,7 +37,7 @@ impl Handler {
 }
 
 #[derive(Debug, Default)]
-pub(in crate::foreign) struct Server {
+pub(crate) struct Server {
     pub bound: Bound,
     pub is_down: bool,
     /// Its latest start.

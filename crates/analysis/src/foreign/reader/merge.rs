@@ -48,7 +48,7 @@ struct Processes<'a> {
 }
 
 /// Returns the name of the run if this text begins with the file of a process.
-pub(in crate::foreign) fn run_of_process(head: &str) -> Option<String> {
+pub(crate) fn run_of_process(head: &str) -> Option<String> {
     let is_ours =
         |(_, json): &(usize, Json)| json.get("event").text().is_some_and(|name| EVENTS.contains(&name));
     let (_, first) = head.lines().filter_map(find_event).find(is_ours)?;
