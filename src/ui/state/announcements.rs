@@ -1,5 +1,7 @@
 //! Chooses what a screen reader announces: each new line once, in reading order, after it has stopped changing.
 
+use crate::words::join_sentences;
+
 /// The number of updates for which the data's verdict must stay the same. Most of its changes pass by themselves.
 const MIN_VERDICT_UPDATES: u32 = 4;
 
@@ -36,20 +38,35 @@ impl Announcements {
             self.lines.push((line, known.is_some()));
         }
         sentences.dedup();
-        sentences.join(" ")
+        join_sentences(sentences)
     }
 }
 
 /// Removes ticks and crosses, and adds a full stop so that the voice pauses. `None` if nothing is left.
 fn to_sentence(line: &str) -> Option<String> {
     let words: Vec<&str> = line.split_whitespace().filter(|word| !["✓", "✕"].contains(word)).collect();
-    let stop = if words.last()?.ends_with(char::is_alphanumeric) { "." } else { "" };
+    let last = words.last()?.chars().last()?;
+    let stop = if !last.is_alphanumeric() {
+        ""
+    } else if last < '\u{2e80}' {
+        "."
+    } else {
+        "。"
+    };
     Some(words.join(" ") + stop)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn chinese_sentences_have_no_space_between_them() {
+        let (mut announcements, lines) =
+            (Announcements::default(), vec!["健康".to_string(), "已保存。".into()]);
+        announcements.update(lines.clone());
+        assert_eq!(announcements.update(lines), "健康。已保存。");
+    }
 
     #[test]
     fn a_verdict_is_announced_if_it_lasts_and_is_news() {

@@ -21,7 +21,6 @@ use crate::ui::state::console::command::{self, page_commands};
 use crate::ui::state::console::editing::{self, Edit};
 use crate::ui::state::guide;
 use crate::ui::state::lesson::requests::names_client;
-use crate::ui::state::lesson::sync;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::screen;
@@ -68,8 +67,7 @@ pub(crate) fn way_on(model: &Model) -> Option<(&'static str, Msg)> {
     } else {
         let lacks_timers = !cluster.settings.timers && Scene::of(cluster).working_leader().is_none();
         let start = Msg::Remedy(vec![Statement::Set(vec![Setting::Timers(true)])]);
-        (lacks_timers && (!learning.is_staged() || sync::is_improvising(model)))
-            .then(|| (phrase!("stage.start_timers").text(), start))
+        (lacks_timers && !learning.is_staged()).then(|| (phrase!("stage.start_timers").text(), start))
     }
 }
 

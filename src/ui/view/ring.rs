@@ -206,6 +206,8 @@ pub fn Ring(props: &Props) -> Html {
     let labels =
         if packets.peek().is_some() { label_changes(&props.frame.cluster, packets) } else { Vec::new() };
     let groups_of_voters = voter_groups(&props.frame.cluster);
+    let signs =
+        (!groups_of_voters.is_empty()).then(|| voters::signs_below(&groups_of_voters, &scenery, props.quiz));
     let picture = html! {
         <Picture scene={scene.clone()} plan={plan.clone()} now={props.now} still={props.still} blink={props.blink} selection={props.selection}
             lost={props.lost.clone()} latest={event.map(|event| event.at)} pulse={event.and_then(pulse_target)} groups={(*groups).clone()}
@@ -226,6 +228,7 @@ pub fn Ring(props: &Props) -> Html {
                 <div>{ for bubble }</div>
                 <div>{ for menu }</div>
             </div>
+            { signs.unwrap_or_default() }
             if groups.is_some() || props.selection.is_some() { { bar(&scene, props, groups.as_ref(), &bar_action(props)) } }
         </div>
     }

@@ -42,7 +42,7 @@ pub struct StepState {
     pub(crate) setup_statement_count: usize,
     /// The revision of the run in which the goal was last reached.
     pub(crate) goal_reached_revision: u32,
-    /// Whether a presenter has changed the cluster after answering the step's question.
+    /// Whether a presenter has taken over the step's run.
     pub(crate) is_improvised: bool,
 }
 

@@ -19,6 +19,10 @@ use crate::ui::state::types::screen::{Panel, Rail};
 /// Updates the step's state from the run.
 pub fn sync_step(model: &mut Model) {
     let is_over = model.stretch.as_ref().is_some_and(|stretch| stretch.is_over(&model.player));
+    let is_improvised = model.screen.present && model.learning.at.away;
+    if model.learning.at.is_improvised != is_improvised {
+        state_mut(model).at.is_improvised = is_improvised;
+    }
     if !model.learning.is_staged() {
         // In the learner's own run, a finished stretch is not shown again.
         model.stretch = model.stretch.take().filter(|_| !is_over);
@@ -40,20 +44,11 @@ fn sync_staged_step(model: &mut Model, is_over: bool) {
         judge_answer(model);
         check_goal(model);
     }
-    let is_improvised = model.screen.present && is_improvising(model);
-    if model.learning.at.is_improvised != is_improvised {
-        state_mut(model).at.is_improvised = is_improvised;
-    }
     outlook::sync_outlook(model, is_over);
     let unmet = if is_over && !model.playback.playing { unmet_goals(model) } else { Vec::new() };
     if model.learning.at.unmet_goals != unmet {
         state_mut(model).at.unmet_goals = unmet;
     }
-}
-
-/// Returns whether the learner has changed the cluster in a step whose question is answered.
-pub(crate) fn is_improvising(model: &Model) -> bool {
-    matches!(model.learning.at.answer, AnswerState::Told(..)) && !model.guide.is_untouched()
 }
 
 /// Returns the indexes of the goals that don't hold although the learner has acted.

@@ -4,7 +4,8 @@ use yew::prelude::*;
 
 use crate::story::voters::VoterGroup;
 use crate::ui::draw::geometry::rect::Rect;
-use crate::ui::draw::geometry::{Point, TIMER_RADIUS, wall};
+use crate::ui::draw::geometry::{MIN_LAPTOP_WIDTH, Point, TIMER_RADIUS, wall};
+use crate::ui::draw::glyph::server::label_width;
 use crate::ui::draw::glyph::{px, svg_translate};
 use crate::ui::view::ring::scenery::Scenery;
 
@@ -29,6 +30,25 @@ pub(super) fn layer(groups: Vec<VoterGroup>, scenery: &Scenery, quiz: bool) -> H
     }
 }
 
+/// Lists the signs below a ring that is too narrow to hold them.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn signs_below(groups: &[VoterGroup], scenery: &Scenery, quiz: bool) -> Html {
+    let sign = |it: &VoterGroup| html! { <p><b>{ &it.title }</b><span>{ count_of(it, quiz) }</span></p> };
+    html! {
+        if !has_room_for_signs(scenery) {
+            <div class="voter-signs" aria-hidden="true">{ for groups.iter().map(sign) }</div>
+        }
+    }
+}
+
+fn has_room_for_signs(scenery: &Scenery) -> bool {
+    scenery.layout.plan.size.width >= MIN_LAPTOP_WIDTH
+}
+
+fn count_of(group: &VoterGroup, quiz: bool) -> &str {
+    if quiz { &group.majority } else { &group.count }
+}
+
 #[component]
 fn Voters(Props { groups, scenery, quiz }: &Props) -> Html {
     let plan = &scenery.layout.plan;
@@ -40,16 +60,19 @@ fn Voters(Props { groups, scenery, quiz }: &Props) -> Html {
         corners
     };
     let corners: Vec<Vec<Point>> = groups.iter().map(corners_of).collect();
-    let signs = use_memo((scenery.clone(), corners.clone()), |(scenery, corners)| {
-        scenery.layout.place_signs_of_voters(corners)
-    });
+    let widths = groups.iter().map(|it| label_width(count_of(it, *quiz), plan.scale.font * 0.9));
+    let signs = use_memo(
+        (scenery.clone(), corners.clone(), widths.fold(0.0, f64::max)),
+        |(scenery, corners, width)| {
+            has_room_for_signs(scenery).then(|| scenery.layout.place_signs_of_voters(corners, *width))
+        },
+    );
     let group = |(nth, group): (usize, &VoterGroup)| {
         let distance = plan.scale.radius * TIMER_RADIUS + (4.0 + 5.0 * nth as f64) * plan.scale.k;
-        let count = if *quiz { &group.majority } else { &group.count };
         html! {
             <g class="voters" stroke-dasharray={DASHES[nth]} data-voters={group.title.clone()}>
                 <path d={outline(&corners[nth], distance)} />
-                { sign(signs[nth], &group.title, count) }
+                if let Some(signs) = &*signs { { sign(signs[nth], &group.title, count_of(group, *quiz)) } }
             </g>
         }
     };
@@ -92,8 +115,5 @@ fn sign(rect: Rect, title: &str, count: &str) -> Html {
 
 /// Describes the groups for a screen reader.
 fn describe_voters(groups: &[VoterGroup], quiz: bool) -> String {
-    groups
-        .iter()
-        .map(|it| format!("{}, {}. ", it.title, if quiz { &it.majority } else { &it.count }))
-        .collect()
+    groups.iter().map(|it| format!("{}, {}. ", it.title, count_of(it, quiz))).collect()
 }

@@ -90,29 +90,22 @@ impl Layout {
         cheapest(self.boxes_around(server, size, scale.floor_radius() + 8.0), cost)
     }
 
-    /// Returns a box for the sign of each group of voters. One that finds no free place takes the corner where it hides least,
-    /// and hides a client's card before a server's label.
-    pub(crate) fn place_signs_of_voters(&self, groups: &[Vec<Point>]) -> Vec<Rect> {
+    /// Returns a box for the sign of each group of voters, at least this wide. One that finds no free place takes the
+    /// corner where it hides least.
+    pub(crate) fn place_signs_of_voters(&self, groups: &[Vec<Point>], min_width: f64) -> Vec<Rect> {
         let mut layout = Layout { floors: groups.to_vec(), ..self.clone() };
-        let Plan { size: field, scale, ref servers, .. } = *self.plan;
-        // A label's box is as wide as the longest label.
-        let words = |place| {
-            let label = label_box(place, scale, servers.len());
-            Rect { size: Size { width: label.size.width * 0.6, ..label.size }, ..label }
-        };
-        let is_first_left = groups.iter().take(2).map(|corners| wall::centre(corners).x).is_sorted();
-        for (nth, corners) in groups.iter().enumerate() {
-            let sign = (!corners.is_empty()).then(|| layout.place_sign(corners));
-            let free = sign.filter(|sign| sign.size.width > 2.0 * sign.size.height);
-            let sides = if is_first_left == (nth == 0) { [0.0, field.width] } else { [field.width, 0.0] };
-            let corner = |x, y| Rect { center: Point { x, y }, size: sign_size(scale) }.clamped_to(field);
-            let spare = [field.height, 0.0].into_iter().flat_map(|y| sides.map(|x| corner(x, y)));
-            let cost = |sign: Rect| {
-                let hidden = |others: &[Rect]| others.iter().map(|other| sign.overlap(*other)).sum::<f64>();
-                let labels: f64 = servers.values().map(|place| sign.overlap(words(place))).sum();
-                hidden(&layout.cards) + 20.0 * labels + 100.0 * hidden(&layout.verdict_boxes)
+        let Plan { size: field, scale, .. } = *self.plan;
+        let size = Size { width: sign_size(scale).width.max(min_width), ..sign_size(scale) };
+        let corner = |x, y| Rect { center: Point { x, y }, size }.clamped_to(field);
+        for corners in groups {
+            let free = if corners.is_empty() {
+                None
+            } else {
+                layout.place_beside(corners, &mut shrinking(size, scale))
             };
-            let sign = free.unwrap_or_else(|| cheapest(spare, cost));
+            let spare =
+                [field.height, 0.0].into_iter().flat_map(|y| [0.0, field.width].map(|x| corner(x, y)));
+            let sign = free.unwrap_or_else(|| cheapest(spare, |sign| layout.overlap_depth(sign)));
             layout.verdict_boxes.push(sign);
         }
         layout.verdict_boxes.split_off(self.verdict_boxes.len())
@@ -120,6 +113,14 @@ impl Layout {
 
     /// Returns the box of a group's verdict, without a size if it has no room.
     pub(super) fn place_sign(&self, floor: &[Point]) -> Rect {
+        let scale = self.plan.scale;
+        let upright = Size { width: 4.8 * scale.font, height: 3.7 * scale.font };
+        let mut sizes = shrinking(sign_size(scale), scale).chain((!scale.beside).then_some(upright));
+        self.place_beside(floor, &mut sizes).unwrap_or_default()
+    }
+
+    /// Returns a free box near a group, of the first size for which there is one.
+    fn place_beside(&self, floor: &[Point], sizes: &mut dyn Iterator<Item = Size>) -> Option<Rect> {
         let scale = self.plan.scale;
         let centre = wall::centre(floor);
         // Messages fly through the middle of the ring.
@@ -139,9 +140,7 @@ impl Layout {
             };
             cheapest(floor.iter().flat_map(near).flatten().chain(self.boxes_everywhere(size)), cost)
         };
-        let upright = Size { width: 4.8 * scale.font, height: 3.7 * scale.font };
-        let sizes = shrinking(sign_size(scale), scale).chain((!scale.beside).then_some(upright));
-        sizes.map(best).find(|sign| cost(*sign) < COLLISION_COST).unwrap_or_default()
+        sizes.map(best).find(|sign| cost(*sign) < COLLISION_COST)
     }
 
     /// Returns whether a box would be cut off from a point if the walls went on to the edges.

@@ -6,6 +6,7 @@ use crate::recording::link::Link as RunLink;
 use crate::ui::state::keys::{Focus, KeyPress, message_for};
 use crate::ui::state::lesson::preview::PreviewMsg;
 use crate::ui::state::run::sharing::ShareMsg;
+use crate::ui::state::stage::way_on;
 use crate::ui::state::time::notes;
 use crate::ui::state::types::plan::Plan;
 
@@ -86,6 +87,19 @@ fn page_down_visits_every_stop_of_a_plan_and_solves_its_tasks() {
         assert!(!last.is_asking() && (last.task().is_none() || last.at.reached.is_some()), "{stop:?}");
     }
     assert_eq!(model.learning.link.as_ref(), stops.last());
+}
+
+#[test]
+fn a_presenter_who_improvises_gets_the_field_and_the_timers() {
+    let mut model = new_model();
+    send(&mut model, Msg::Linked(stops(45)[12].append_to("#plan=45")));
+    let offered = |model: &Model| (model.learning.at.is_improvised, way_on(model).map(|(label, _)| label));
+    while model.learning.is_asking() {
+        press_in_field(&mut model, "PageDown");
+    }
+    assert_eq!(offered(&model), (false, None));
+    enter_line(&mut model, "kill S1");
+    assert_eq!(offered(&model), (true, Some("Start the timers")));
 }
 
 #[test]
