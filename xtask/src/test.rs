@@ -14,7 +14,7 @@ use crate::{installed, npm, page, tools};
 const FUZZ_SEEDS: &str = "0..2000";
 
 /// The journeys that a second Chromium runs after Firefox, with axe's, so that both finish at about the same time.
-const IN_BACKGROUND: [&str; 4] = ["classroom::", "deployment::", "hostile::", "screens::"];
+const IN_BACKGROUND: [&str; 5] = ["classroom::", "deployment::", "hostile::", "screens::", "stage::"];
 
 /// The tiers to run.
 #[derive(Debug, PartialEq, Eq)]
