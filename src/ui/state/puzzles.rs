@@ -139,6 +139,11 @@ pub(crate) fn update(model: &mut Model, msg: PuzzleMsg) {
             }
         }
         (PuzzleMsg::Watch(run), Some(_)) => watch(model, run),
+        (PuzzleMsg::Onward, Some(open)) => {
+            if matches!(&open.mode, Mode::Own { answers, .. } if open.question + 1 < answers.len()) {
+                (open.question, open.progress) = (open.question + 1, Disclosure::Hidden);
+            }
+        }
     }
 }
 
@@ -262,10 +267,7 @@ fn advance(model: &mut Model) {
             let next = number.saturating_add(1);
             go_to_puzzle(model, next);
         }
-        (_, _, Mode::Own { answers, .. }) if open.question + 1 < answers.len() => {
-            (open.question, open.progress) = (open.question + 1, Disclosure::Hidden);
-        }
-        (_, _, Mode::Own { .. }) => {}
+        (_, _, Mode::Own { .. }) => update(model, PuzzleMsg::Onward),
     }
 }
 

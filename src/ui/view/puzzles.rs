@@ -105,6 +105,12 @@ fn PuzzleScreen(props: &Props) -> Html {
             storage::set(NUMBER_KEY, &number.to_string());
         }
     });
+    // The typed table waits while one practises.
+    let own = use_mut_ref(|| LOGS_FRAGMENT.to_string());
+    if number.is_none() {
+        own.replace(props.puzzles.fragment());
+    }
+    let own = own.borrow().clone();
     let send = props.send.clone();
     use_effect_with(props.puzzles.unsolved.clone(), move |table| {
         let search = table.clone().map(|table| solve_in_slices(table, send));
@@ -119,7 +125,7 @@ fn PuzzleScreen(props: &Props) -> Html {
     html! {
         <>
             <link class="puzzle-sheet" rel="stylesheet" href="./puzzles.css" onload={loaded.clone()} onerror={loaded} />
-            if *is_styled && props.is_shown { { screen(props, number) } }
+            if *is_styled && props.is_shown { { screen(props, number, &own) } }
         </>
     }
 }
@@ -135,7 +141,7 @@ fn solve_in_slices(table: Table, send: Callback<Msg>) -> Interval {
     })
 }
 
-fn screen(props: &Props, number: Option<u32>) -> Html {
+fn screen(props: &Props, number: Option<u32>, own: &str) -> Html {
     let Props { puzzles, is_presented, locks, send, .. } = props;
     let (solution, is_locked) = (puzzles.solution(), locks.has(Lock::Solutions));
     let question = match &puzzles.mode {
@@ -170,14 +176,13 @@ fn screen(props: &Props, number: Option<u32>) -> Html {
     let tab = |text: &'static str, fragment: &str, is_here: bool| {
         html! { <a href={append_locks(fragment, *locks)} aria-current={is_here.then_some("page")}>{ text }</a> }
     };
-    let own = if number.is_some() { LOGS_FRAGMENT.into() } else { puzzles.fragment() };
     html! {
         <main class={classes!("puzzles", is_searching.then_some("searching"))} aria-label={phrase!("puzzle.title").text()}>
             <div class="puzzle-table">
                 if !is_presented {
                     <nav aria-label={phrase!("puzzle.title").text()}>
                         { tab(phrase!("puzzle.practise").text(), &number.map_or_else(last_puzzle, |_| puzzles.fragment()), number.is_some()) }
-                        { tab(phrase!("puzzle.own").text(), &own, number.is_none()) }
+                        { tab(phrase!("puzzle.own").text(), own, number.is_none()) }
                     </nav>
                     if let Mode::Own { text, error, .. } = &puzzles.mode { { editor(text, error.as_deref(), &solution.table.notes, props) } }
                 }

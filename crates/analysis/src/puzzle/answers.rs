@@ -108,7 +108,10 @@ impl Table {
         match kind {
             FlawKind::Gap => phrase!("puzzle.why.gap", s = s, index = index),
             FlawKind::TermFalls => phrase!("puzzle.why.falls", s = s, index = index),
-            FlawKind::LogMatching => phrase!("puzzle.why.matching", both = both, index = index, term = term),
+            FlawKind::LogMatching => {
+                let first = count_shared(&self.logs[server], &self.logs[other]) + 1;
+                phrase!("puzzle.why.matching", both = both, index = index, term = term, first = first)
+            }
             FlawKind::TwoLeaders => phrase!("puzzle.why.two_leaders", both = both, term = term),
         }
     }

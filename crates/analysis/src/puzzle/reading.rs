@@ -32,7 +32,11 @@ const INDEX_WORDS: [&str; 14] = [
 ];
 const COLUMN_WORDS: [&str; 7] = ["server", "servers", "node", "nodes", "peer", "servidor", "服务器"];
 const EMPTY_WORDS: [&str; 4] = ["-", "none", "empty", "∅"];
-const DOWN_WORDS: [&str; 2] = ["down", "crashed"];
+/// The labels of lines that hold other state than a log, without their spaces.
+const STATE_WORDS: [&str; 6] =
+    ["commitindex", "lastapplied", "nextindex", "matchindex", "currentterm", "votedfor"];
+const LEADER_WORDS: [&str; 4] = ["leader", "líder", "领导者", "领导人"];
+const DOWN_WORDS: [&str; 5] = ["down", "crashed", "caído", "崩溃", "已崩溃"];
 
 const CELL_ENDS: [char; 4] = ['\t', '|', ',', ';'];
 
@@ -55,7 +59,12 @@ impl Table {
         }
         let mut table = Table::default();
         let mut rows = split_rows(&normalise(text))?;
-        table.notes = skip_heading(&mut rows).iter().map(Phrase::to_string).collect();
+        let is_state = |row: &mut Row| is_among(&row.label.replace([' ', '_'], ""), &STATE_WORDS);
+        let skipped = rows
+            .extract_if(.., is_state)
+            .last()
+            .map(|row| phrase!("puzzle.read.state", word = quote(&row.label)));
+        table.notes = skipped.iter().chain(&skip_heading(&mut rows)).map(Phrase::to_string).collect();
         match rows.len() {
             0 => return Err(phrase!("puzzle.read.nothing")),
             1..=MAX_SERVERS => {}
@@ -101,6 +110,7 @@ impl Table {
                     None if word == "_" || word == "-" && !log.is_empty() => log.push(0),
                     None if word == "?" => self.unknown.push(server),
                     None if is_among(word, &EMPTY_WORDS) || is_among(word, &DOWN_WORDS) => {}
+                    None if word.trim_matches('←').contains('←') => {} // A command, as in Figure 6.
                     None => return Err(phrase!("puzzle.read.word", s = s, word = quote(word))),
                 }
             }
@@ -117,6 +127,7 @@ impl Table {
             words(&row.label).chain(words(&row.rest)).any(|it| is_among(it, &DOWN_WORDS)).then_some(server),
         );
         self.logs.push(log);
+        self.notes.extend(row.doubts(&s).map(|note| note.to_string()));
         Ok(())
     }
 }
@@ -249,6 +260,23 @@ fn move_numbers_to_labels(rows: &mut [Row]) {
 }
 
 impl Row {
+    /// Returns the notes about what the row may have meant to say, and the table doesn't hold.
+    fn doubts(&self, s: &str) -> impl Iterator<Item = Phrase> + use<> {
+        let has_no_log = words(&self.rest).all(|it| is_among(it, &DOWN_WORDS));
+        let has = |list| words(&self.label).chain(words(&self.rest)).any(|it| is_among(it, list));
+        let spaces = self.rest.trim().split(|it| it != ' ').map(str::len).filter(|n| *n > 0);
+        let has_hole = !self.rest.contains(CELL_ENDS)
+            && words(&self.rest).all(|it| read_term(it).is_some())
+            && spaces.clone().min().zip(spaces.max()).is_some_and(|(least, most)| most > 2 * least);
+        [
+            (has_no_log && has(&DOWN_WORDS[..])).then(|| phrase!("puzzle.read.down", s = s)),
+            has(&LEADER_WORDS[..]).then(|| phrase!("puzzle.read.leader", s = s)),
+            has_hole.then(|| phrase!("puzzle.read.spaces", s = s)),
+        ]
+        .into_iter()
+        .flatten()
+    }
+
     fn move_number_to_label(&mut self) {
         let start = self.rest.trim_start();
         let rest = start.trim_start_matches(|it: char| it.is_ascii_digit());

@@ -42,7 +42,9 @@ impl Solution {
         };
         match (run, &self.past, &self.safety) {
             (Run::Past, Past::Possible(history), _) => {
-                Some(empty().play(history).end(phrase!("puzzle.run.reached")))
+                let mut chapters = empty().play(history).end(phrase!("puzzle.run.reached"));
+                chapters.last_mut()?.script += "heal\n"; // A wall would split the table.
+                Some(chapters)
             }
             (Run::Past, Past::NoVotes(history, failed), _) => Some(empty().play(history).fail(failed)),
             (Run::Past, Past::Flawed(flaw), _) => Some(attempt_flaw(logs, flaw)),

@@ -52,6 +52,8 @@ pub enum PuzzleMsg {
     /// Answers the puzzle. `None` shows the answer without a guess.
     Answer(Option<Guess>),
     Watch(Run),
+    /// Goes to the next question about a typed table.
+    Onward,
 }
 
 impl Puzzles {

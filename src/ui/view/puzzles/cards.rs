@@ -6,12 +6,11 @@ use super::{Props, table};
 use crate::puzzle::{Answer, Guess, Puzzle, Question, Run, Table};
 use crate::raft::Term;
 use crate::recording::link::locks::Lock;
-use crate::ui::base::direction::Direction;
 use crate::ui::base::term::hue;
 use crate::ui::draw::icons;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::assignment::append_locks;
-use crate::ui::state::types::puzzles::{Disclosure, LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, PuzzleMsg};
+use crate::ui::state::types::puzzles::{LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, PuzzleMsg};
 use crate::ui::view::button::{button, send_on_click};
 use crate::words::language::phrase;
 
@@ -57,8 +56,8 @@ pub(super) fn one_question(props: &Props, answer: Option<&Answer>) -> Html {
                 { reasons(answer) }
                 <p class="row">
                     { runs(&puzzles.solution().table, answer, true, send) }
-                    if puzzles.question + 1 < answers.len() && (puzzles.progress == Disclosure::Played || answer.runs.is_empty()) {
-                        { button("btn", phrase!("puzzle.onward").text(), Msg::Page(Direction::Onward), send) }
+                    if puzzles.question + 1 < answers.len() {
+                        { button("btn", phrase!("puzzle.onward").text(), Msg::Puzzle(PuzzleMsg::Onward), send) }
                     }
                 </p>
             </>

@@ -20,6 +20,7 @@ fn one_table_is_read_in_many_forms() {
         "Ｓ１：１，１，２／Ｓ２：１、３／Ｓ３：－",
         "S1\n1\n1\n2\nS2\n1\n3\nS3",
         "[[1, 1, 2], [1, 3], []]",
+        "| 1 x←3 | 1 y←1 | 2 x←2 |\n| 1 x←3 | 3 y←9 |\n-",
         "[1, 1, 2] [1, 3] []",
         "S1: 1 1 2; S2: 1 3; S3: -",
         "```text\nS1 → 1 1 2\nS2 → 1 3\nS3 → -\nindex 1 2 3\n```",
@@ -50,8 +51,13 @@ fn guesses_are_noted() {
     check("index 1 2 3 / 1 2 / 1", "1,2/1", "");
     check("S1 1 2 3 / S2 1", "1,2,3/1", "");
     check("index 10 11 / 3 / 3 4", "3/3,4", "index 10 is entry 1");
-    check("S0: 1 / S1 (leader): 1", "S0:1/S1:1", "");
-    check("leader for term 8 1 / (a) 1 / Server 2 (down): 1", "leader:1/a:1/Server,2:1,down", "");
+    check("S0: 1 / S1 (leader): 1", "S0:1/S1:1", "S1: the answers ignore who leads");
+    check("leader for term 8 1 / (a) 1 / Server 2 (down): 1", "leader:1/a:1/Server,2:1,down", "who leads");
+    check("1 2 / S2: down", "1,2/-,down", "S2 is down");
+    check("1 2 / - down", "1,2/-,down", "");
+    check("1 2 caído / 1 已崩溃", "1,2,down/1,down", "");
+    check("1  1     2 / 1  1  2", "1,1,2/1,1,2", "S1: spaces make no gap");
+    check("1 1 / 1 / commit index: 1", "1,1/1", "“commit index” was skipped");
     check("log: 1 / log: 1", "1/1", "same label");
     check("1 1 2", "1,1,2/?/?", "two neighbours");
 }
