@@ -46,11 +46,14 @@ const ERRORS: &[(&str, &str)] = &[
 ];
 
 /// The other messages that the code puts together, each with the string from which it does.
-const ASSEMBLED: [(&str, &str); 4] = [
+const ASSEMBLED: [(&str, &str); 7] = [
     ("figure", "Figure 8"),
+    ("section_figure", "§5.4.2 Figure 8"),
     ("election_timeout", "election-timeout"),
     ("no_single", "no single store could give these answers: {}{}"),
     ("run", "Run 1"),
+    ("commit_went_back", "{}'s {} went back from {} to {}"),
+    ("committed_beyond", "has a log that ends at"),
 ];
 
 fn provoke(lines: &str) -> String {

@@ -10,6 +10,7 @@ use crate::check::Violation;
 use crate::raft::Time;
 use crate::recording::Frame;
 use crate::sim::event::{Event, EventId, Trigger};
+use crate::ui::state::announcements::to_sentence;
 use crate::words::language::{phrase, translate};
 use crate::words::{self, Sentence, Weight};
 
@@ -180,8 +181,10 @@ impl CaptionState {
             Some(trouble) if by_hand => {
                 let Sentence { text, section } = words::caption_after(before, event);
                 // A user's note may lack a full stop.
-                let end = if text.ends_with(char::is_alphanumeric) { "." } else { "" };
-                Sentence { text: format!("{text}{end} {trouble}"), section }
+                Sentence {
+                    text: words::join_sentences(to_sentence(&text).into_iter().chain([trouble])),
+                    section,
+                }
             }
             _ => words::caption_after(before, event),
         };

@@ -162,8 +162,8 @@ impl Language {
         let mut rendered = String::new();
         for part in self.parts(phrase.name).unwrap_or_default() {
             match part {
-                Part::Text(text) => rendered.push_str(text),
-                Part::Slot(name) => rendered.push_str(&self.render_slot(phrase.slot(name))),
+                Part::Text(text) => append(&mut rendered, text),
+                Part::Slot(name) => append(&mut rendered, &self.render_slot(phrase.slot(name))),
                 Part::Choice { slot, one, many } => {
                     rendered.push_str(if phrase.slot(slot) == Some(&Slot::Number(1)) { one } else { many });
                 }
@@ -210,6 +210,17 @@ impl Language {
             }
         }
     }
+}
+
+/// Appends a part of a phrase. Chinese has a space beside a slot for a name such as S1, and none if the slot holds Chinese.
+fn append(text: &mut String, mut part: &str) {
+    let is_chinese = |it: char| ('\u{4e00}'..='\u{9fff}').contains(&it);
+    let (before, after) = (text.strip_suffix(' ').unwrap_or(text), part.strip_prefix(' ').unwrap_or(part));
+    if before.ends_with(is_chinese) && after.starts_with(is_chinese) {
+        text.truncate(before.len());
+        part = after;
+    }
+    text.push_str(part);
 }
 
 impl Phrase {

@@ -7,7 +7,7 @@ use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::lesson::{LessonState, LoadState, plan};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
-use crate::words::language::phrase;
+use crate::words::language::{phrase, scenario_text};
 
 pub use crate::ui::state::types::presenter::PresenterMsg;
 
@@ -64,7 +64,7 @@ impl SpeakerNotes {
             title: step.title.clone(),
             notes: step.notes.clone(),
             seconds: step.seconds,
-            cue: learning.at.remark.clone().unwrap_or_default(),
+            cue: learning.at.remark.as_deref().map(scenario_text).unwrap_or_default().into(),
             next: lesson.steps.get(at + 1).map(|next| next.title.clone()).unwrap_or_default(),
             playing: model.playback.playing,
         }

@@ -105,6 +105,14 @@ fn a_message_is_recognised_by_its_english() {
 }
 
 #[test]
+fn chinese_keeps_a_space_only_beside_other_scripts() {
+    let chinese = Language::translation("goes_on = 现在 {s} 继续运行。").unwrap();
+    assert_eq!(chinese.render(&phrase!("goes_on", s = "S1")), "现在 S1 继续运行。");
+    assert_eq!(chinese.render(&phrase!("goes_on", s = "4 台服务器")), "现在 4 台服务器继续运行。");
+    assert_eq!(chinese.render(&phrase!("goes_on", s = "领导者")), "现在领导者继续运行。");
+}
+
+#[test]
 fn a_translation_falls_back_on_english() {
     let german = "# Deutsch\n\
                   vote.granted = {s} stimmt in Amtszeit {term} für {to}.\n\
