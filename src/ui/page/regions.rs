@@ -58,6 +58,7 @@ impl App {
         let is_pinned = screen.open.has(Pane::Inspector) && !screen.folded && model.is_workbench();
         let is_empty = |machine| cells::log(machine).last_index().0 == 0;
         let subject = lesson::subject::of(model);
+        let is_ring_tight = in_lesson || model.frame.cluster.network.any_cut();
         let classes = [
             ("app", true),
             ("has-console", panes.has(Pane::Console)),
@@ -78,6 +79,10 @@ impl App {
             ("has-puzzles", model.shows_puzzles()),
             ("no-entries", in_lesson && model.frame.cluster.machines.values().all(is_empty)),
             ("has-many-lanes", model.frame.cluster.machines.len() > MAX_LOW_HISTORY_LANES),
+            (
+                "grows-for-signs",
+                is_ring_tight && !story::voters::voter_groups(&model.frame.cluster).is_empty(),
+            ),
             ("about-logs", subject.has_logs),
             ("without-data", !subject.has_data),
             ("has-task", model.learning.task().is_some()),

@@ -35,7 +35,7 @@ pub(crate) fn ActionButtons(props: &Props) -> Html {
                 if let Some(title) = describe_revival(offer) {
                     <b><span class="act-hinted">{ &offer.title }</span><span class="act-side">{ title.to_string() }</span></b>
                 } else {
-                    <b>{ &offer.title } if let Some(side) = side { <span class="act-side">{ " " }{ side }</span> }</b>
+                    <b>{ &offer.title } if let Some(side) = side { { " " }<span class="act-side">{ side }</span> }</b>
                 }
                 <small>{ &offer.hint }</small>
             </button>

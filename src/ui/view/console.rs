@@ -144,7 +144,7 @@ pub fn sentence(text: &str) -> Html {
 }
 
 /// Renders a line of help. The terminal's two columns are stacked, because the panel is narrow.
-fn help_line((number, line): (usize, &str)) -> Html {
+pub(super) fn help_line((number, line): (usize, &str)) -> Html {
     match line.trim().split_once("  ") {
         Some((term, rest)) => {
             html! { <p key={number} class="row"><b>{ term }</b>{ " " }{ sentence(rest.trim()) }</p> }

@@ -18,7 +18,7 @@ use crate::ui::state::stage::answers::{self, Answer};
 use crate::ui::state::stage::queue;
 use crate::ui::state::types::stage::{Help, Mistake, StageMsg};
 use crate::ui::view::button::{button, send_on_click};
-use crate::ui::view::console::{line, sentence};
+use crate::ui::view::console::{help_line, line, sentence};
 use crate::ui::view::stage::{command_button, move_focus_with_arrows, tab_index};
 use crate::words::language::{phrase, translate};
 use crate::words::{count_letters, gap_after, with_gap};
@@ -171,7 +171,7 @@ fn mistake(Mistake { offer, reason }: &Mistake, send: &Callback<Msg>) -> Html {
 fn help(help: &Help, model: &Model, send: &Callback<Msg>) -> Html {
     let content = match help {
         Help::Overview => overview(model, send),
-        Help::Topic(text) => text.lines().map(|line| html! { <p>{ sentence(line) }</p> }).collect(),
+        Help::Topic(text) => text.lines().enumerate().map(help_line).collect(),
     };
     let title = phrase!("help.title").to_string();
     html! { <div class="help-sheet" role="group" aria-label={title} tabindex="0" data-announce="">{ content }</div> }
