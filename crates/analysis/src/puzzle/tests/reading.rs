@@ -53,7 +53,7 @@ fn guesses_are_noted() {
     check("index 10 11 / 3 / 3 4", "3/3,4", "index 10 is entry 1");
     check("S0: 1 / S1 (leader): 1", "S0:1/S1:1", "S1: the answers ignore who leads");
     check("leader for term 8 1 / (a) 1 / Server 2 (down): 1", "leader:1/a:1/Server,2:1,down", "who leads");
-    check("1 2 / S2: down", "1,2/-,down", "S2 is down");
+    check("S1: 1 2 / S2: down", "1,2/-,down", "S2 is down");
     check("1 2 / - down", "1,2/-,down", "");
     check("1 2 caído / 1 已崩溃", "1,2,down/1,down", "");
     check("1  1     2 / 1  1  2", "1,1,2/1,1,2", "S1: spaces make no gap");
