@@ -22,7 +22,7 @@ use crate::ui::view::header::{Header, is_modified};
 use crate::ui::view::history::{self, vertical};
 use crate::ui::view::inspector::Inspector;
 use crate::ui::view::legend::Legend;
-use crate::ui::view::logs::Logs;
+use crate::ui::view::logs::{self, Logs, LogsWithTerms};
 use crate::ui::view::rail::Rail as LeftRail;
 use crate::ui::view::ring::{FreePlay, Ring};
 use crate::ui::view::stage::data::DataSheet;
@@ -224,13 +224,16 @@ impl App {
     /// Draws the store: command, log and data. On a phone the history may take its place.
     pub(super) fn store(&self) -> Html {
         let (model, send, quiz) = (&self.model, &self.send, self.model.learning.is_asking());
+        let subject = lesson::subject::of(model);
+        let (moment, selection, plain) = (self.moment(), model.selection, !has_paper_words());
+        let logs = logs::Props { moment, selection, fresh: false, plain, quiz, send: send.clone() };
         html! {
             <>
                 <div class={classes!("store", model.has_stage_field().then_some("has-field"))} onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
                     { field::view(model, send) }
-                    <Logs moment={self.moment()} selection={model.selection} plain={!has_paper_words()} {quiz} send={send.clone()} />
+                    if subject.has_terms { <LogsWithTerms ..logs /> } else { <Logs ..logs /> }
                     <DataSheet moment={self.moment()} {quiz} has_example={guide::begins_with_idle_write(model)}
-                        is_brief={!lesson::subject::of(model).has_data} />
+                        is_brief={!subject.has_data} />
                 </div>
                 { vertical::view(model, &self.send) }
             </>

@@ -10,6 +10,7 @@ use crate::check::Violation;
 use crate::raft::Time;
 use crate::recording::Frame;
 use crate::sim::event::{Event, EventId, Trigger};
+use crate::story::voters::describe_joint_commit;
 use crate::ui::state::announcements::to_sentence;
 use crate::words::language::{phrase, translate};
 use crate::words::{self, Sentence, Weight};
@@ -186,7 +187,8 @@ impl CaptionState {
                     section,
                 }
             }
-            _ => words::caption_after(before, event),
+            _ => describe_joint_commit(&frame.cluster, event)
+                .unwrap_or_else(|| words::caption_after(before, event)),
         };
         let Sentence { text, section } = sentence;
         let shown = CaptionText { at: Some(event.at), text, section, broken: false, event: Some(event.id) };

@@ -58,8 +58,8 @@ pub(crate) fn is_free_play(model: &Model) -> bool {
 /// `None` otherwise, and where a lesson, a scenario or a script leads the way.
 pub(crate) fn way_on(model: &Model) -> Option<(&'static str, Msg)> {
     let (learning, cluster) = (&model.learning, &model.frame.cluster);
-    let is_led =
-        model.guide.unmodified_scenario().is_some() || model.guide.shows_notes || model.stepping.is_some();
+    let has_lines_left = model.stepping.as_ref().is_some_and(|script| script.next().is_some());
+    let is_led = model.guide.unmodified_scenario().is_some() || model.guide.shows_notes || has_lines_left;
     if is_led || model.screen.embedded || model.live.is_some() {
         None
     } else if model.now < model.latest && learning.link.is_none() {

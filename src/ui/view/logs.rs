@@ -43,14 +43,27 @@ pub struct Props {
     pub send: Callback<Msg>,
 }
 
-/// Draws the logs. The stylesheet sizes two probes: all the room that they may take, and one character of the lowest row.
+/// Draws the logs.
 #[component]
-pub fn Logs(Props { moment, selection, plain, quiz, send, .. }: &Props) -> Html {
+pub fn Logs(props: &Props) -> Html {
+    use_logs(props, false)
+}
+
+/// Draws the logs with each entry's term, in either wording.
+#[component]
+pub(crate) fn LogsWithTerms(props: &Props) -> Html {
+    use_logs(props, true)
+}
+
+/// The stylesheet sizes two probes: all the room that the logs may take, and one character of the lowest row.
+#[hook]
+fn use_logs(props: &Props, has_terms: bool) -> Html {
+    let Props { moment, selection, plain, quiz, send, .. } = props;
     let ((room_probe, room), (letter_probe, letter)) = (use_measure(), use_measure());
     let until = use_state_eq(|| None::<Index>);
     let (letters, rows) =
         (count_fitting(room.0, letter.0, DEFAULT_LETTERS), count_fitting(room.1, letter.1, 12));
-    let room = Room { letters, rows, until: *until, is_quiz: *quiz, has_paper_words: !plain };
+    let room = Room { letters, rows, until: *until, is_quiz: *quiz, has_paper_words: !plain, has_terms };
     let table = LogTable::of(&moment.cluster, room);
     let node = use_node_ref();
     use_effect_with((node.clone(), table.height()), |(node, rows)| {
@@ -62,7 +75,7 @@ pub fn Logs(Props { moment, selection, plain, quiz, send, .. }: &Props) -> Html 
     html! {
         <section class="log" ref={node}>
             <i class="room-probe" ref={room_probe}></i><i class="letter-probe" ref={letter_probe}></i>
-            { header(&table, &turn) }
+            { header(&table, *plain, &turn) }
             <div class="log-rows" tabindex="0" onclick={on_click(send, &turn)} onwheel={on_wheel(&table, &turn)}>
                 { draw_table(&table, (letters, letter), *selection, &[]) }
             </div>
@@ -71,16 +84,16 @@ pub fn Logs(Props { moment, selection, plain, quiz, send, .. }: &Props) -> Html 
 }
 
 /// Draws the title, what the marks mean, and the buttons that lead to hidden entries.
-fn header(table: &LogTable, turn: &Callback<Option<Index>>) -> Html {
+fn header(table: &LogTable, is_plain: bool, turn: &Callback<Option<Index>>) -> Html {
     let link = |label: String, to: Option<Index>| {
         html! { <button class="link-button" onclick={turn.reform(move |_| to)}>{ label }</button> }
     };
     let (older, newer) = table.hidden;
-    let has_squares = table.columns.iter().any(|column| !column.has_label);
+    let has_squares = table.has_terms || table.columns.iter().any(|column| !column.has_label);
     html! {
         <header>
             <h2>{ phrase!("log.title").text() }</h2>
-            if table.has_terms {
+            if !is_plain {
                 <ul class="pointers">{ legend_items() }</ul>
             } else {
                 <span>{ if has_squares { phrase!("log.terms") } else { phrase!("log.subtitle") }.text() }</span>

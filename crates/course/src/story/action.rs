@@ -1,9 +1,12 @@
 //! Chooses the statements for the buttons under the ring, so that each button makes sense in any state of the
 //! cluster.
 
+use std::collections::BTreeSet;
+
 use super::scene::Scene;
 use super::writes::{latest_value, number_for_x, uncommitted_commands};
 use crate::raft::ServerId;
+use crate::raft::quorum::majority;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
 use crate::store::Command;
@@ -162,16 +165,21 @@ fn crash_button(scene: &Scene) -> ButtonParts {
 /// majority.
 fn split_button(cluster: &Cluster, scene: &Scene) -> ButtonParts {
     let title = phrase!("story.split");
-    let voters = &scene.voters;
-    let minority = (voters.len() - scene.majority_size()).min(2);
+    let members = words::configuration(cluster);
+    let old = members.and_then(|it| it.outgoing.as_ref());
+    let old_minority = old.map_or(2, |old| old.len() - majority(old.len()));
+    let minority = (scene.voters.len() - scene.majority_size()).min(old_minority).min(2);
     if minority == 0 {
         return (title, phrase!("story.split.two"), Vec::new());
     }
+    // A server that is left out would be a side of its own.
+    let voters: BTreeSet<ServerId> =
+        scene.voters.iter().chain(old.into_iter().flatten()).chain(&scene.leader).copied().collect();
     // Without a leader, prefer to isolate a server that was down, so that the others can elect a leader at once.
     let first = scene.leader.or(scene.down.first().copied());
     let position = voters.iter().position(|id| Some(*id) == first).unwrap_or(0);
     let small: Vec<ServerId> = voters.iter().cycle().skip(position).take(minority).copied().collect();
-    let learners = words::configuration(cluster).into_iter().flat_map(|members| &members.learners);
+    let learners = members.into_iter().flat_map(|it| it.learners.difference(&voters));
     let large: Vec<ServerId> =
         voters.iter().chain(learners).filter(|id| !small.contains(id)).copied().collect();
     let mut statements = revive(scene);

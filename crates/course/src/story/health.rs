@@ -60,7 +60,10 @@ fn describe_faults(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Option
             )
         }
     };
-    Some((verdict, if has_cuts { describe_cuts(cluster, scene, leader) } else { describe_spare(scene) }))
+    Some((
+        verdict,
+        if has_cuts { describe_cuts(cluster, scene, leader) } else { describe_voters(cluster, scene) },
+    ))
 }
 
 /// Says what cut links mean for a leader that still has its majority.
@@ -106,6 +109,11 @@ fn describe_healthy(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Phras
             needed = got.needed
         );
     }
+    describe_voters(cluster, scene)
+}
+
+/// Says how many more servers may fail, unless that depends on whether they vote.
+fn describe_voters(cluster: &Cluster, scene: &Scene) -> Phrase {
     let learners = words::configuration(cluster).into_iter().flat_map(|members| &members.learners);
     match &learners.copied().collect::<Vec<_>>()[..] {
         [] => describe_spare(scene),

@@ -119,6 +119,14 @@ pub struct Room {
     /// Whether a lesson's question is open, which "old leader" or a conflict might answer.
     pub is_quiz: bool,
     pub has_paper_words: bool,
+    /// Whether entries show their term in everyday words too.
+    pub has_terms: bool,
+}
+
+impl Room {
+    fn shows_terms(&self) -> bool {
+        self.has_terms || self.has_paper_words
+    }
 }
 
 impl LogTable {
@@ -142,7 +150,7 @@ impl LogTable {
         }
         let ends = columns.first().zip(columns.last());
         let hidden = ends.map_or((0, 0), |(first, last)| (first.first().0 - 1, builder.end.0 - last.index.0));
-        LogTable { columns, hidden, has_roles, has_terms: room.has_paper_words, groups }
+        LogTable { columns, hidden, has_roles, has_terms: room.shows_terms(), groups }
     }
 
     /// Returns the number of rows, braces and walls.

@@ -31,7 +31,8 @@ pub struct Scene {
     pub sides: Vec<Vec<ServerId>>,
     /// The group that has a majority of running servers; `None` if no group has.
     pub majority_side: Option<Vec<ServerId>>,
-    /// Number of voters that exchange messages with the leader, itself included; 0 without a leader.
+    /// Number of voters that exchange messages with the leader, itself included. It is 0 without a leader, or
+    /// if that lacks the old majority of a joint change.
     reachable_voters: usize,
 }
 
@@ -47,10 +48,14 @@ impl Scene {
             };
             voters.iter().filter(is).copied().collect::<Vec<_>>()
         };
-        let sides = connected_components(cluster, &voters);
+        // A joint change needs a majority of the old voters too.
+        let outgoing = words::configuration(cluster).and_then(|it| it.outgoing.as_ref());
+        let old: Vec<ServerId> = outgoing.into_iter().flatten().copied().collect();
+        let sides = connected_components(cluster, &[&voters[..], &old].concat());
+        let reach = |id, set: &[ServerId]| set.iter().filter(|other| cluster.can_talk(id, **other)).count();
+        let has_old_majority = |id| old.is_empty() || reach(id, &old) >= majority(old.len());
         let has_majority = |side: &&Vec<ServerId>| {
-            let helps = |id: ServerId| side.iter().filter(|other| cluster.can_talk(id, **other)).count();
-            side.iter().any(|id| helps(*id) >= majority(voters.len()))
+            side.iter().any(|id| reach(*id, &voters) >= majority(voters.len()) && has_old_majority(*id))
         };
         let majority_side = sides.iter().find(has_majority).cloned();
         let leader = cluster.leader();
@@ -61,10 +66,8 @@ impl Scene {
         let down = are("crashed");
         let starts = |id: &ServerId| !cluster.machines[id].disk.wiped;
         let startable = down.iter().copied().filter(starts).collect();
-        let reach =
-            voters.iter().filter(|id| leader.is_some_and(|leader| cluster.can_talk(leader, **id))).count();
         Scene {
-            reachable_voters: reach,
+            reachable_voters: leader.filter(|id| has_old_majority(*id)).map_or(0, |id| reach(id, &voters)),
             leader,
             old_leader,
             down,

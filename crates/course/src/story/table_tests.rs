@@ -9,7 +9,8 @@ use crate::sim::cluster::Cluster;
 const ELECTED: &str = "set timers=off fsync=0ms\ntimeout S1\nsettle";
 /// Lets the followers hear what is saved.
 const HEARD: &str = "settle\nbeat S1\nsettle";
-const ROOM: Room = Room { letters: 60, rows: 12, until: None, is_quiz: false, has_paper_words: false };
+const ROOM: Room =
+    Room { letters: 60, rows: 12, until: None, is_quiz: false, has_paper_words: false, has_terms: false };
 
 fn after(lines: &str) -> Cluster {
     cluster(&format!("{ELECTED}\n{lines}"))

@@ -252,6 +252,27 @@ fn crash_picks_the_leader_with_the_highest_term() {
     assert_eq!(next(visit.cluster(), &TriedActions::default()).step, Step::Act(Action::Heal));
 }
 
+/// A joint change from S1–3 to S3–5 that only its leader, S1, knows of.
+const JOINT: &str = "set timers=off membership=joint changes=book\ntimeout S1\nsettle\n\
+                     add S4 learner\nsettle\nadd S5 learner\nsettle\nreconfigure S3 S4 S5";
+
+#[test]
+fn a_joint_change_is_split_in_two_and_needs_both_majorities() {
+    let sides = [vec![ServerId(1)], (2..=5).map(ServerId).collect()];
+    assert_eq!(offer(&cluster(JOINT), Action::Split).statements, [Statement::Partition(sides.into())]);
+    let headline = |sides: &str| narrate(&cluster(&format!("{JOINT}\npartition {sides}"))).headline;
+    assert_eq!(headline("S1 S2 | S3 S4 S5"), "The network is split, and no side can save.");
+    assert_eq!(headline("S1 S4 S5 | S2 S3"), "The network is split, and no side can save.");
+    assert_eq!(headline("S1 S3 S4 | S2 S5"), "The network is split. Only the side with S1 can save.");
+}
+
+#[test]
+fn a_learner_is_not_counted_among_the_servers_that_must_not_fail() {
+    let cluster = cluster("set timers=off\ntimeout S1\nsettle\nadd S4 learner\nsettle\nkill S2");
+    let (_, means) = health::describe_health(&cluster, &Scene::of(&cluster));
+    assert_eq!(means.to_string(), "S4 has no vote yet, so saving still takes 2 of 3 servers.");
+}
+
 #[test]
 fn a_client_that_asks_the_next_server_gets_its_write_saved_after_all() {
     let mut visit = Visit::new(5, 1);

@@ -6,10 +6,13 @@ use super::log::name_servers;
 use super::saved::log_of;
 use super::scene::running_servers;
 use crate::raft::ServerId;
+use crate::raft::note::{CommittedBy, Note};
 use crate::raft::quorum::majority;
 use crate::raft::server::{Role, Server};
 use crate::sim::cluster::Cluster;
+use crate::sim::event::{Event, EventDetail};
 use crate::words::language::phrase;
+use crate::words::{Sentence, main_news};
 
 /// The number of groups that are shown. Of more, these are the newest.
 const MAX_GROUPS: usize = 3;
@@ -65,6 +68,18 @@ fn list_groups(cluster: &Cluster, mut servers: Vec<&Server>) -> Vec<VoterGroup> 
     shown.iter().enumerate().map(group).collect()
 }
 
+/// Describes an event in which a leader commits under a joint configuration; `None` for any other.
+#[doc(hidden)] // internal
+pub fn describe_joint_commit(cluster: &Cluster, event: &Event) -> Option<Sentence> {
+    let EventDetail::Server(s, Note::Committed { index, by: CommittedBy::Majority }) = main_news(event)?
+    else {
+        return None;
+    };
+    let is_joint = log_of(cluster.machines.get(s)?).configuration_at(*index).1.is_joint();
+    let text = || phrase!("committed.joint", s = *s, index = *index).to_string();
+    is_joint.then(|| Sentence { text: text(), section: Some("§6") })
+}
+
 /// Returns the sets of which a server needs a majority, the old one first.
 fn sets_of(server: &Server) -> impl Iterator<Item = &BTreeSet<ServerId>> {
     server.configuration().outgoing.iter().chain([&server.configuration().voters])
@@ -97,6 +112,17 @@ mod tests {
     fn each_group_of_a_joint_change_has_its_own_count() {
         let joint = "set membership=joint\nreconfigure S2 S3\ndeliver S1 -> S2 AppendEntries";
         assert_eq!(groups(joint), ["Old: S1–3; 2× entry 2, needs 2", "New: S2,3; 1× entry 2, needs 2"]);
+    }
+
+    #[test]
+    fn only_the_commit_of_the_joint_entry_names_both_majorities() {
+        let mut cluster =
+            cluster("set timers=off membership=joint changes=book\ntimeout S1\nsettle\nreconfigure S1 S2");
+        let mut told = Vec::new();
+        while let Some(event) = cluster.step() {
+            told.extend(describe_joint_commit(&cluster, &event).map(|sentence| sentence.text));
+        }
+        assert_eq!(told, ["S1 commits up to index 2: majorities of the old and the new voters hold it."]);
     }
 
     #[test]

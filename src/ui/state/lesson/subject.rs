@@ -14,6 +14,8 @@ pub(crate) struct Subject {
     /// Whether the logs matter more than the ring.
     pub has_logs: bool,
     pub has_data: bool,
+    /// Whether a scenario speaks of terms. A lesson chooses its words itself.
+    pub has_terms: bool,
 }
 
 /// Returns the subject of what is open. Free play has the data, and favours the ring.
@@ -22,7 +24,7 @@ pub(crate) fn of(model: &Model) -> Subject {
     if is_free { FREE_PLAY } else { find(model) }
 }
 
-const FREE_PLAY: Subject = Subject { has_logs: false, has_data: true };
+const FREE_PLAY: Subject = Subject { has_logs: false, has_data: true, has_terms: false };
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn find(model: &Model) -> Subject {
@@ -35,14 +37,18 @@ fn find(model: &Model) -> Subject {
             earlier.map(texts_of_step).find(|texts| texts.iter().any(|it| !it.is_empty())).unwrap_or_default()
         }
         (_, _, Some(scenario)) => {
-            let has_data =
-                scenario.script.lines().any(|line| line.contains("note ") && line.contains(" data "));
-            return Subject { has_logs: false, has_data };
+            let has =
+                |word| scenario.script.lines().any(|line| line.contains("note ") && line.contains(word));
+            return Subject { has_logs: false, has_data: has(" data "), has_terms: has(" term") };
         }
         _ => return FREE_PLAY,
     };
     let has = |words: &[&str]| texts.iter().any(|text| words.iter().any(|word| text.contains(word)));
-    Subject { has_logs: has(&LOG_WORDS), has_data: has(&DATA_WORDS) || learning.is_for_beginners() }
+    Subject {
+        has_logs: has(&LOG_WORDS),
+        has_data: has(&DATA_WORDS) || learning.is_for_beginners(),
+        has_terms: false,
+    }
 }
 
 fn texts_of_step(step: &Step) -> Vec<&str> {

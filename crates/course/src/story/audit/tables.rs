@@ -12,8 +12,14 @@ use crate::story::saved::Status;
 use crate::story::sides::sides;
 use crate::words::language::phrase;
 
-const ROOM: Room =
-    Room { letters: 38, rows: usize::MAX, until: None, is_quiz: false, has_paper_words: false };
+const ROOM: Room = Room {
+    letters: 38,
+    rows: usize::MAX,
+    until: None,
+    is_quiz: false,
+    has_paper_words: false,
+    has_terms: false,
+};
 const NUMBERS: [&str; 9] = ["one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
 
 /// Checks the look of each entry, the brace, the receipts and the word "old leader".

@@ -206,7 +206,7 @@ impl Builder<'_> {
         for log in self.machines().map(log).filter(|_| column.count == 1) {
             let Some(entry) = log.get(column.index).filter(|it| !terms.contains(&it.term)) else { continue };
             terms.push(entry.term);
-            let term = if self.room.has_paper_words { count_digits(entry.term.0) + 1 } else { 0 };
+            let term = if self.room.shows_terms() { count_digits(entry.term.0) + 1 } else { 0 };
             widest = widest.max(match self.label(log, column.index) {
                 Label::Blank => 0,
                 Label::Crown => term + CROWN_LETTERS + PADDING_LETTERS - 1,
