@@ -212,6 +212,7 @@ fn split_label(line: &str) -> Row {
     let line = ["- ", "* "]
         .iter()
         .find_map(|it| line.strip_prefix(it).filter(|rest| rest.starts_with(char::is_alphanumeric)))
+        .filter(|rest| !is_among(rest.trim(), &DOWN_WORDS)) // That dash is an empty log, not a bullet.
         .unwrap_or(line);
     let after_number = line.trim_start_matches(|it: char| it.is_ascii_digit());
     let is_numbered =

@@ -119,7 +119,8 @@ mod tests {
         let mut cluster =
             cluster("set timers=off membership=joint changes=book\ntimeout S1\nsettle\nreconfigure S1 S2");
         let mut told = Vec::new();
-        while let Some(event) = cluster.step() {
+        while cluster.settle_once(&[]) {
+            let event = cluster.take_events().pop().unwrap();
             told.extend(describe_joint_commit(&cluster, &event).map(|sentence| sentence.text));
         }
         assert_eq!(told, ["S1 commits up to index 2: majorities of the old and the new voters hold it."]);

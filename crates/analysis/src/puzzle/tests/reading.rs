@@ -54,8 +54,8 @@ fn guesses_are_noted() {
     check("S0: 1 / S1 (leader): 1", "S0:1/S1:1", "S1: the answers ignore who leads");
     check("leader for term 8 1 / (a) 1 / Server 2 (down): 1", "leader:1/a:1/Server,2:1,down", "who leads");
     check("S1: 1 2 / S2: down", "1,2/-,down", "S2 is down");
-    check("1 2 / - down", "1,2/-,down", "");
-    check("1 2 caído / 1 已崩溃", "1,2,down/1,down", "");
+    check("1 1 / - down", "1,1/-,down", "");
+    check("1 1 caído / 1 已崩溃", "1,1,down/1,down", "");
     check("1  1     2 / 1  1  2", "1,1,2/1,1,2", "S1: spaces make no gap");
     check("1 1 / 1 / commit index: 1", "1,1/1", "“commit index” was skipped");
     check("log: 1 / log: 1", "1/1", "same label");
