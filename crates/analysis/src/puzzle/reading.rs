@@ -110,7 +110,7 @@ impl Table {
                     None if word == "_" || word == "-" && !log.is_empty() => log.push(0),
                     None if word == "?" => self.unknown.push(server),
                     None if is_among(word, &EMPTY_WORDS) || is_among(word, &DOWN_WORDS) => {}
-                    None if word.trim_matches('←').contains('←') => {} // A command, as in Figure 6.
+                    None if word.trim_matches('←').contains('←') => {} // Figure 6 writes commands this way.
                     None => return Err(phrase!("puzzle.read.word", s = s, word = quote(word))),
                 }
             }

@@ -212,7 +212,7 @@ impl Language {
     }
 }
 
-/// Appends a part of a phrase. Chinese has a space beside a slot for a name such as S1, and none if the slot holds Chinese.
+/// Appends a part of a phrase, dropping a space between two Chinese characters. The space is meant for names like S1.
 fn append(text: &mut String, mut part: &str) {
     let is_chinese = |it: char| ('\u{4e00}'..='\u{9fff}').contains(&it);
     let (before, after) = (text.strip_suffix(' ').unwrap_or(text), part.strip_prefix(' ').unwrap_or(part));
