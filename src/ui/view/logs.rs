@@ -67,8 +67,8 @@ fn use_logs(props: &Props, has_terms: bool) -> Html {
     let table = LogTable::of(&moment.cluster, room);
     let node = use_node_ref();
     use_effect_with((node.clone(), table.height()), |(node, rows)| {
-        let store = node.cast::<Element>().and_then(|log| log.parent_element());
-        store.into_iter().for_each(|store| AnimatedStyle::new(store, "--rows").set(rows.to_string()));
+        let app = node.cast::<Element>().and_then(|log| log.closest(".app").ok()?.or(log.parent_element()));
+        app.into_iter().for_each(|app| AnimatedStyle::new(app, "--rows").set(rows.to_string()));
     });
     let turn = Callback::from(move |to| until.set(to));
     let letter = if letter.0 > 0.0 { letter.0 } else { DEFAULT_LETTER_WIDTH };
@@ -89,14 +89,18 @@ fn header(table: &LogTable, is_plain: bool, turn: &Callback<Option<Index>>) -> H
         html! { <button class="link-button" onclick={turn.reform(move |_| to)}>{ label }</button> }
     };
     let (older, newer) = table.hidden;
-    let has_squares = table.has_terms || table.columns.iter().any(|column| !column.has_label);
+    let subtitle = match table.columns.iter().filter(|column| !column.has_label).count() {
+        0 if !table.has_terms => phrase!("log.subtitle"),
+        squares if !table.has_terms && squares < table.columns.len() => phrase!("log.terms.some"),
+        _ => phrase!("log.terms"),
+    };
     html! {
         <header>
             <h2>{ phrase!("log.title").text() }</h2>
             if !is_plain {
                 <ul class="pointers">{ legend_items() }</ul>
             } else {
-                <span>{ if has_squares { phrase!("log.terms") } else { phrase!("log.subtitle") }.text() }</span>
+                <span>{ subtitle.text() }</span>
             }
             if older > 0 { { link(phrase!("log.older", n = older).to_string(), Some(Index(older))) } }
             if newer > 0 { { link(phrase!("log.newer", n = newer).to_string(), None) } }
@@ -143,8 +147,8 @@ pub(crate) fn draw_table(
     }
 }
 
-/// Draws one side's logs. Under them, a brace begins `head` pixels from the left and is `braced` pixels wide, unless the
-/// words need that room.
+/// Draws one side's logs. Under them, a brace begins `head` pixels from the left and is `braced` pixels wide. If the words
+/// need that room, the brace is cut off and has no end, because an end in another place would be false.
 fn group(
     group: &LogGroup,
     follows_wall: bool,
@@ -156,7 +160,10 @@ fn group(
     let (LogGroup { rows, saved, waiting }, all) =
         (group, AttrValue::from((table.columns.len() + 2).to_string()));
     // The security policy allows no style attribute, but an empty picture may have a width.
-    let strut = |width: usize| html! { <svg width={width.to_string()} height="0" aria-hidden="true"></svg> };
+    let strut = html! { <svg width={head.to_string()} height="0" aria-hidden="true"></svg> };
+    let brace_end = html! {
+        <svg width={braced.to_string()} height="14" aria-hidden="true"><path d={format!("M{}.5 0v3q0 3.5-4 3.5", braced.saturating_sub(5))} /></svg>
+    };
     html! {
         <tbody>
             if follows_wall {
@@ -166,8 +173,8 @@ fn group(
             }
             <>{ for rows.iter().enumerate().map(|(nth, line)| row::draw(line, table, selection, notes.get(nth))) }</>
             <tr class="under"><td colspan={all}><div>
-                { strut(head) }
-                if *saved > 0 { <b>{ strut(braced) }<span class="brace">{ phrase!("log.saved").text() }</span></b> }
+                { strut }
+                if *saved > 0 { <b>{ brace_end }<span class="brace">{ phrase!("log.saved").text() }</span></b> }
                 <span class="waits">{ waiting }</span>
             </div></td></tr>
         </tbody>

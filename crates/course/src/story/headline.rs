@@ -25,6 +25,7 @@ pub(super) fn headline(cluster: &Cluster, scene: &Scene) -> Phrase {
         (None, true) => election_headline(cluster, scene),
         (None, false) => match scene.running_voters() {
             0 if running_servers(cluster).next().is_none() => phrase!("story.none_runs"),
+            _ if scene.is_joint() => phrase!("story.too_few.joint"),
             run if run >= scene.majority_size() => phrase!("story.too_few.links"),
             run => phrase!("story.too_few", n = run, voters = scene.voters.len()),
         },

@@ -17,20 +17,22 @@ pub(super) fn describe_health(cluster: &Cluster, scene: &Scene) -> (Phrase, Phra
     }
     let can_elect = scene.majority_side.is_some() && scene.stuck_leader().is_none();
     match (scene.working_leader(), standing::disturber(cluster), scene.stale_leader()) {
-        (None, ..) if !can_elect && scene.voters.len() == 1 => {
-            (phrase!("story.stuck"), phrase!("story.stuck.alone"))
+        (None, ..) if !can_elect => {
+            let means = match scene.voters.len() {
+                1 => phrase!("story.stuck.alone"),
+                voters => phrase!("story.stuck.means", needed = scene.majority_size(), voters = voters),
+            };
+            (phrase!("story.stuck"), scene.unless_joint(means))
         }
-        (None, ..) if !can_elect => (
-            phrase!("story.stuck"),
-            phrase!("story.stuck.means", needed = scene.majority_size(), voters = scene.voters.len()),
-        ),
         (_, Some(removed), _) => (phrase!("story.disturbs", s = removed), phrase!("story.disturbs.means")),
         (None, None, Some(old)) => (phrase!("story.split.no_leader"), phrase!("story.apart.old", s = old)),
         (None, None, None) => (phrase!("story.no_leader"), phrase!("story.no_leader.means")),
         (Some(leader), None, _) => describe_faults(cluster, scene, leader)
             .or_else(|| describe_unsafe_setting(cluster))
             .or_else(|| describe_change(cluster, leader))
-            .unwrap_or_else(|| (phrase!("story.healthy"), describe_healthy(cluster, scene, leader))),
+            .unwrap_or_else(|| {
+                (phrase!("story.healthy"), scene.unless_joint(describe_healthy(cluster, scene, leader)))
+            }),
     }
 }
 
@@ -62,7 +64,11 @@ fn describe_faults(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Option
     };
     Some((
         verdict,
-        if has_cuts { describe_cuts(cluster, scene, leader) } else { describe_voters(cluster, scene) },
+        if has_cuts {
+            describe_cuts(cluster, scene, leader)
+        } else {
+            scene.unless_joint(describe_voters(cluster, scene))
+        },
     ))
 }
 

@@ -30,9 +30,10 @@ pub fn portrait(cluster: &Cluster, events: &[Event], id: ServerId) -> ServerDesc
         None => phrase!("portrait.crashed"),
         Some(Role::Leader { .. }) if is_stuck => phrase!("portrait.old_leader"),
         Some(Role::Leader { .. }) => phrase!("portrait.leader"),
-        Some(Role::Candidate { .. } | Role::PreCandidate { .. }) => {
-            phrase!("portrait.candidate", needed = scene.majority_size())
-        }
+        Some(Role::Candidate { .. } | Role::PreCandidate { .. }) => match scene.is_joint() {
+            true => phrase!("portrait.candidate.joint"),
+            false => phrase!("portrait.candidate", needed = scene.majority_size()),
+        },
         Some(Role::Follower { .. }) if !scene.voters.contains(&id) => phrase!("portrait.no_vote"),
         Some(Role::Follower { leader: Some(leader) }) => phrase!("portrait.follower", s = *leader),
         Some(Role::Follower { leader: None }) => phrase!("portrait.waits"),

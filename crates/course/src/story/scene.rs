@@ -7,7 +7,7 @@ use crate::raft::quorum::majority;
 use crate::raft::server::Server;
 use crate::sim::cluster::Cluster;
 use crate::words;
-use crate::words::language::{Slot, phrase};
+use crate::words::language::{Phrase, Slot, phrase};
 
 /// Maximum number of servers that a sentence names. More are counted.
 const MAX_NAMED_SERVERS: usize = 3;
@@ -34,6 +34,8 @@ pub struct Scene {
     /// Number of voters that exchange messages with the leader, itself included. It is 0 without a leader, or
     /// if that lacks the old majority of a joint change.
     reachable_voters: usize,
+    /// Number of old voters in a joint change, or 0 if there is no such change.
+    old_voters: usize,
 }
 
 impl Scene {
@@ -68,6 +70,7 @@ impl Scene {
         let startable = down.iter().copied().filter(starts).collect();
         Scene {
             reachable_voters: leader.filter(|id| has_old_majority(*id)).map_or(0, |id| reach(id, &voters)),
+            old_voters: old.len(),
             leader,
             old_leader,
             down,
@@ -82,6 +85,20 @@ impl Scene {
     /// Returns the size of a majority.
     pub fn majority_size(&self) -> usize {
         majority(self.voters.len())
+    }
+
+    /// Returns whether a joint change is under way.
+    pub(super) fn is_joint(&self) -> bool {
+        self.old_voters > 0
+    }
+
+    /// Returns a sentence that counts on one majority, unless a joint change needs two.
+    pub(super) fn unless_joint(&self, usual: Phrase) -> Phrase {
+        if !self.is_joint() {
+            return usual;
+        }
+        let (old, new) = (self.old_voters, self.voters.len());
+        phrase!("story.joint", of_old = majority(old), old = old, of_new = majority(new), new = new)
     }
 
     /// Returns whether cut links divide the voters.

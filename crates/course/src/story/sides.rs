@@ -79,6 +79,8 @@ fn judge_side(cluster: &Cluster, servers: Vec<ServerId>) -> Option<Side> {
     let present = || servers.iter().filter(|id| voters.contains(id));
     let (n, all) = (count, voters.len());
     let reason = match count {
+        _ if configuration.outgoing.as_ref() == Some(voters) => phrase!("side.old", n = n, all = all),
+        _ if configuration.is_joint() => phrase!("side.new", n = n, all = all),
         _ if count == servers.iter().filter(|id| !is_gone(cluster, **id)).count() => {
             phrase!("side.servers", n = n, all = all)
         }
@@ -109,6 +111,14 @@ mod tests {
     fn verdicts(lines: &str) -> Vec<String> {
         let describe = |side: &Side| format!("{} {}: {}", side.servers[0], side.verdict, side.reason);
         sides(&cluster(lines)).iter().map(describe).collect()
+    }
+
+    #[test]
+    fn a_side_in_a_joint_change_says_which_voters_it_lacks() {
+        let joint = "set timers=off membership=joint changes=book\ntimeout S1\nsettle\nadd S4 learner\nsettle\n\
+                     add S5 learner\nsettle\nreconfigure S3 S4 S5\ndeliver S1 -> S4 AppendEntries";
+        let sides = verdicts(&format!("{joint}\npartition S1 S2 | S3 S4 S5"));
+        assert_eq!(sides, ["S1 Can’t save: 0 of 3 new", "S3 Can’t save: 1 of 3 old"]);
     }
 
     #[test]

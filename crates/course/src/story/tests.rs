@@ -267,6 +267,15 @@ fn a_joint_change_is_split_in_two_and_needs_both_majorities() {
 }
 
 #[test]
+fn the_health_line_of_a_joint_change_names_both_majorities() {
+    let told = |lines: &str| narrate(&cluster(&format!("{JOINT}\n{lines}")));
+    for lines in ["", "kill S2", "kill S2\nkill S3", "partition S1 S2 | S3 S4 S5"] {
+        assert_eq!(told(lines).meaning, "Saving takes 2 of 3 old voters and 2 of 3 new ones.", "{lines}");
+    }
+    assert_eq!(told("kill S2\nkill S3").headline, "Both the old and the new voters need a majority.");
+}
+
+#[test]
 fn a_learner_is_not_counted_among_the_servers_that_must_not_fail() {
     let cluster = cluster("set timers=off\ntimeout S1\nsettle\nadd S4 learner\nsettle\nkill S2");
     let (_, means) = health::describe_health(&cluster, &Scene::of(&cluster));

@@ -162,7 +162,7 @@ pub(super) fn describe_uncopied(cluster: &Cluster, write: &Trace) -> Phrase {
 fn describe_copies(scene: &Scene, write: &Trace) -> Phrase {
     let (what, holders, needed) = (write.label(), write.holders(), scene.majority_size());
     let (servers, n) = (name_servers(&holders), holders.len());
-    if n >= needed {
+    if n >= needed || scene.is_joint() {
         phrase!("story.stored.enough", what = what, servers = servers)
     } else if scene.stale_leader().is_some_and(|old| write.is_copied_to(old)) {
         phrase!("story.stored.apart", what = what, servers = servers, n = n, needed = needed)

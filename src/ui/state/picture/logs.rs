@@ -125,7 +125,7 @@ fn pointer(kind: usize, Place { x, y, width }: Place, Palette { ink, surface, ..
     let (right, foot) = (x + width, y + HEIGHT);
     let shape = match kind {
         0 => format!("M{} {}h4v{ROW_HEIGHT}h-4z", right + 0.5, y - 3.0),
-        1 => format!("M{} {}l7 10h-14z", x + width / 2.0, foot - 6.0),
+        1 => format!("M{} {}l-9 8v-16z", x + 6.0, y + HEIGHT / 2.0),
         _ => format!("M{} {}a4.5 4.5 0 1 0 0.01 0z", right - 2.0, foot - 6.0),
     };
     format!(r#"<path d="{shape}" fill="{ink}" stroke="{surface}" stroke-width="2" paint-order="stroke"/>"#)

@@ -28,11 +28,14 @@ const MAX_ROOMY_SERVERS: usize = 5;
 
 /// Draws the seat, the way out of the past or of a stopped clock, and the open menu.
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
-    let has_seat = !model.is_workbench() && !model.screen.embedded && queue::next_server(model).is_some();
+    let (way_on, is_split) = (stage::way_on(model), !sides(&model.frame.cluster).is_empty());
+    // In a split the ring keeps only the seat's corner free of signs, so the button goes there.
+    let is_corner_taken = is_split && way_on.is_some();
+    let has_seat = !(model.is_workbench() || model.screen.embedded || is_corner_taken)
+        && queue::next_server(model).is_some();
     let waiting: Vec<ServerId> = queue::waiting_servers(model).collect();
     let name = phrase!("seat.add").to_string();
     let servers = model.frame.cluster.machines.len();
-    let is_split = !sides(&model.frame.cluster).is_empty();
     let class =
         classes!("seat", (servers > MAX_ROOMY_SERVERS).then_some("crowded"), is_split.then_some("in-split"));
     html! {
@@ -48,7 +51,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
                     }
                 </button>
             }
-            if let Some((label, msg)) = stage::way_on(model) { { button("btn primary way-on", label, msg, send) } }
+            if let Some((label, msg)) = way_on { { button("btn primary way-on", label, msg, send) } }
             if let Some(menu) = menu::open(model) { <PressMenu {menu} {servers} send={send.clone()} /> }
         </>
     }

@@ -4,7 +4,16 @@ use journeys::{Page, Screen, THEMES, journey, long_journey};
 use serde_json::{Value, json};
 
 const FIND_FAULTS: &str = include_str!("stage/faults.js");
-const VISIT_STEP: &str = include_str!("classroom/visit.js");
+const VISIT_STEP: &str = concat!(include_str!("classroom/faults.js"), include_str!("classroom/visit.js"));
+/// Returns what can't be read in the logs, and the fields of Figure 2 that the inspector doesn't show whole.
+const INSPECT_FIELDS: &str = concat!(
+    include_str!("classroom/faults.js"),
+    "const room = document.querySelector('.inspector').getBoundingClientRect();
+    const covers = all('.stepping').map(it => it.getBoundingClientRect());
+    const isHidden = box => box.bottom > room.bottom || covers.some(it => touch(it, box));
+    const hidden = all('.figure-2 dt, .paired dt, .progress tr').filter(it => isHidden(it.getBoundingClientRect()));
+    return [...findFaults(), ...hidden.map(it => `${it.textContent} is out of sight`)];"
+);
 const SCENARIOS: [&str; 6] =
     ["crash", "split-brain", "six-hour-outage", "stale-read", "slow-disk", "figure-8"];
 
@@ -119,6 +128,39 @@ fn the_back_row_can_read_every_step_of_every_lesson_and_scenario() {
             faults.extend(found.iter().map(|fault| format!("{place}: {fault}")));
         }
         assert!(faults.is_empty(), "{}", faults.join("\n"));
+    });
+}
+
+#[test]
+fn the_inspector_leaves_all_of_figure_7_in_sight() {
+    journey("Figure 7 with the inspector", async |page: Page| {
+        let projector = Screen { name: "projector", size: (1280, 720), phone: false, presenter_view: true };
+        page.emulate_screen(&projector, THEMES[0]).await;
+        page.wait_for_text("Healthy.").await;
+        page.run_palette_command("Situation: Figure 7").await;
+        page.wait_for_text("Step 6 of 6").await;
+        for name in ["Present", "Paper’s words"] {
+            page.click_button(name).await;
+        }
+        let inspect = async |text: &str| {
+            page.wait_for_text(text).await;
+            for _ in 0..MAX_FRAMES {
+                page.eval_async::<()>(NEXT_FRAME, vec![]).await;
+            }
+            assert_eq!(page.eval::<Vec<String>>(INSPECT_FIELDS, vec![]).await, [""; 0], "{text}");
+        };
+        for (server, text) in [("S7", "votedFor"), ("S1", "matchIndex[]")] {
+            page.select(server).await;
+            inspect(text).await;
+            page.press_key("Escape").await;
+        }
+        page.press_key("PageDown").await;
+        page.wait_for_text("S7 rejects").await;
+        let middle = page.centre_of("[...document.querySelectorAll('[data-message]')].at(-1)").await;
+        for what in ["mousePressed", "mouseReleased"] {
+            page.send_mouse_event(what, middle).await;
+        }
+        inspect("prevLogIndex").await;
     });
 }
 

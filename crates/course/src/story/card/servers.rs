@@ -56,7 +56,7 @@ fn crash_card(now: &Situation, id: ServerId) -> Card {
         let title = phrase!("card.down.enough", s = id, count = spell(running), n = running);
         (title, phrase!("card.down.text", needed = needed, voters = voters))
     };
-    Card::new(title, text, now.describe_leader())
+    Card::new(title, now.scene.unless_joint(text), now.describe_leader())
 }
 
 /// Builds the card for a restart.
