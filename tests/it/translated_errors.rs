@@ -20,6 +20,26 @@ const ERRORS: &[(&str, &str)] = &[
     ("HSET h", "needs field_value"),
     ("SSET s", "needs member"),
     ("SET x two words", "set_ends"),
+    ("GET x y", "ends_with"),
+    ("HSET h f", "no_colon"),
+    ("CAS x", "needs expected_value"),
+    ("CAS x 1", "needs new_value"),
+    ("INCR x y", "expected_found_usage whole_number"),
+    ("EXPIRE x y", "expected_found_usage duration_range"),
+    ("SET x \"a", "open_quote"),
+    ("SET x 1 @5", "for_reads"),
+    ("KEYS a*b", "keys_prefix"),
+    ("MULTI SET x 1", "multi_is"),
+    ("MULTI EXEC", "multi_takes"),
+    ("c1:", "expected_command"),
+    ("run", "expected duration_until"),
+    ("step x", "expected_found_usage number_range"),
+    ("set loss=x", "setting_takes"),
+    ("partition", "expected group_servers"),
+    ("partition S1 | S1", "named_twice"),
+    ("partition S1 |", "next_group_empty"),
+    ("sync S1", "waits_no_write"),
+    ("reconfigure S1", "one_voter"),
     ("snapshot S1 x", "unexpected"),
     ("LPUSH l 1", "store_has"),
     ("kil S1", "did_mean unknown_word"),
@@ -46,13 +66,14 @@ const ERRORS: &[(&str, &str)] = &[
 ];
 
 /// The other messages that the code puts together, each with the string from which it does.
-const ASSEMBLED: [(&str, &str); 7] = [
+const ASSEMBLED: [(&str, &str); 8] = [
     ("figure", "Figure 8"),
     ("section_figure", "§5.4.2 Figure 8"),
     ("election_timeout", "election-timeout"),
     ("no_single", "no single store could give these answers: {}{}"),
     ("run", "Run 1"),
     ("commit_went_back", "{}'s {} went back from {} to {}"),
+    ("applied_beyond", "committed only up to"),
     ("committed_beyond", "has a log that ends at"),
 ];
 

@@ -11,6 +11,7 @@ use crate::ui::base::direction::Direction;
 use crate::ui::draw::auto_scroll::scroll_into_view;
 use crate::ui::state::find::palette::{Item, Palette, PaletteMsg};
 use crate::ui::state::msg::Msg;
+use crate::words::language::{phrase, translate};
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -47,11 +48,11 @@ pub fn PaletteList(props: &Props) -> Html {
     };
     html! {
         <div class="palette">
-            <h2 id="dialog-title" class="out-of-sight">{ "Do anything" }</h2>
-            <input type="text" role="combobox" aria-label="Search all actions" aria-expanded="true" aria-controls="palette-list"
-                aria-autocomplete="list" aria-activedescendant={active} placeholder="Crash S3, set loss, term 4, help…"
+            <h2 id="dialog-title" class="out-of-sight">{ phrase!("palette.title").text() }</h2>
+            <input type="text" role="combobox" aria-label={phrase!("palette.search").text()} aria-expanded="true" aria-controls="palette-list"
+                aria-autocomplete="list" aria-activedescendant={active} placeholder={phrase!("palette.examples").text()}
                 autocomplete="off" autocapitalize="off" spellcheck="false" value={palette.query.clone()} {oninput} {onkeydown} />
-            <ul role="listbox" id="palette-list" aria-label="Actions">
+            <ul role="listbox" id="palette-list" aria-label={phrase!("palette.actions").text()}>
                 { for palette.shown.iter().enumerate().map(|(index, item)| row(index, item, palette.chosen == index, send)) }
             </ul>
             <p role="status" class={classes!((!palette.shown.is_empty()).then_some("out-of-sight"))}>{ status_text(palette) }</p>
@@ -62,9 +63,9 @@ pub fn PaletteList(props: &Props) -> Html {
 /// Describes the best match for screen readers, or says that there is none.
 fn status_text(palette: &Palette) -> String {
     match &palette.shown[..] {
-        [] => "No results".into(),
+        [] => phrase!("palette.empty").to_string(),
         [first, ..] if !palette.query.is_empty() => {
-            format!("{}, first of {}", first.name, palette.shown.len())
+            phrase!("palette.first", name = first.name.clone(), n = palette.shown.len()).to_string()
         }
         _ => String::new(),
     }
@@ -85,7 +86,7 @@ fn row(index: usize, item: &Item, chosen: bool, send: &Callback<Msg>) -> Html {
     html! {
         <li key={index} id={format!("palette-{index}")} role="option" aria-selected={chosen.to_string()} onclick={take}>
             <span class="name">{ &item.name }{ " " }<small>{ &item.hint }</small></span>
-            <span class="keyed">{ for item.keys.iter().map(|key| html! { <kbd>{ key }</kbd> }) }<small>{ item.group }</small></span>
+            <span class="keyed">{ for item.keys.iter().map(|key| html! { <kbd>{ key }</kbd> }) }<small>{ translate(item.group) }</small></span>
         </li>
     }
 }

@@ -24,7 +24,7 @@ pub use labels::{Label, key_name, label_changes, name_members};
 
 /// The characters that a row keeps free for its server's name, for the name with a role, and for the receipt.
 const NAME_LETTERS: usize = 5;
-const ROLE_LETTERS: usize = 12;
+const MIN_ROLE_LETTERS: usize = 12;
 const RECEIPT_LETTERS: usize = 2;
 /// The width from which the roles stay when entries drop their commands, in characters.
 const MIN_LETTERS_WITH_ROLES: usize = 58;
@@ -140,7 +140,7 @@ impl LogTable {
         let shares_rows = count + 2 * sides.len() - 1 > room.rows || count >= MIN_GROUPED_SERVERS;
 
         let fit = |head: usize| builder.fit_columns(room.letters.saturating_sub(head + RECEIPT_LETTERS));
-        let (with_roles, is_whole) = fit(ROLE_LETTERS);
+        let (with_roles, is_whole) = fit(role_letters());
         let has_roles = is_whole || room.letters >= MIN_LETTERS_WITH_ROLES || count >= MIN_GROUPED_SERVERS;
         let columns = if has_roles { with_roles } else { fit(NAME_LETTERS).0 };
 
@@ -165,8 +165,13 @@ impl LogTable {
 
     /// Returns the width of the servers' names and roles, in characters.
     pub fn head_letters(&self) -> usize {
-        if self.has_roles { ROLE_LETTERS } else { NAME_LETTERS }
+        if self.has_roles { role_letters() } else { NAME_LETTERS }
     }
+}
+
+/// Returns the width of a name with the longest role of the current language, in characters.
+fn role_letters() -> usize {
+    MIN_ROLE_LETTERS.max("S1".len() + words::count_letters(phrase!("label.old_leader").text()))
 }
 
 struct Builder<'a> {

@@ -187,6 +187,18 @@ fn the_remedies_end_repeated_elections() {
 }
 
 #[test]
+fn a_crashed_leader_needs_no_remedy_only_while_a_majority_runs() {
+    let advice = |lines: &str| {
+        let run = Run::from_script(&format!("cluster 5\n{ELECT_S1}{lines}\nrun 400ms"));
+        let is_start = |note: &_| matches!(note, &crate::raft::note::Note::ElectionStarted { .. });
+        let event = run.events.iter().rfind(|event| event.notes().any(|(_, note)| is_start(note))).unwrap();
+        run.explain(Subject::Event(event.id)).unwrap().advice
+    };
+    assert!(advice("kill S1").starts_with("Nothing needs to be done"));
+    assert_eq!(advice("kill S1\nkill S2\nkill S3"), "Start S1, S2 and S3 again.");
+}
+
+#[test]
 fn an_election_is_traced_to_the_cause_of_missed_heartbeats() {
     let began = |text: &str| {
         let run = Run::from_script(&format!("cluster 5\n{ELECT_S1}{text}"));

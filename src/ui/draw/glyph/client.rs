@@ -87,9 +87,10 @@ fn command_and_answer(mark: &ClientMark, at: Point, plan: &Plan) -> Html {
 
 /// Shortens a text to `room` letters, preferably at a colon, a comma or an equals sign.
 fn shorten(text: &str, room: usize) -> String {
-    let head = text.split([':', ',', '=']).next().unwrap_or_default().trim_end();
-    let is_long = text.chars().count() > room;
-    text::cut(if is_long && head.chars().count() <= room { head } else { text }, room)
+    let head = text.split([':', ',', '=', '：', '，']).next().unwrap_or_default().trim_end();
+    let cuts = (1..=room.min(text.len())).rev().map(|length| text::cut(text, length));
+    let mut forms = [text.into(), head.into()].into_iter().chain(cuts);
+    forms.find(|form| count_letters(form) <= room).unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -104,5 +105,7 @@ mod tests {
         check("asks S1, attempt 2", "asks S1");
         check("writes name = Ada", "writes name");
         check("SET greeting hello", "SET greetin…");
+        check("未获告知：其实没有生效", "未获告知");
+        check("写入一个很长的键", "写入一个很…");
     }
 }

@@ -11,6 +11,7 @@ use crate::ui::state::types::editing::Edit;
 use crate::ui::state::types::lesson::LessonMsg;
 use crate::ui::state::types::runs::RunsMsg;
 use crate::ui::state::types::stage::StageMsg;
+use crate::words::language::{Slot, phrase, translate};
 use crate::words::with_gap;
 
 /// The fragment parameter that lists the locks in a link to a lesson or challenge.
@@ -44,8 +45,10 @@ pub fn lock(model: &mut Model, locks: Locks) {
 
 /// Shows a notice that lists the locks.
 pub fn show_locks(model: &mut Model) {
-    let text = model.locks.sentence();
-    model.notice = text.map(|text| Notice { text, offer: None });
+    let locks = Lock::ALL.into_iter().filter(|lock| model.locks.has(*lock));
+    let locks: Vec<String> = locks.map(|lock| translate(lock.sentence())).collect();
+    let text = phrase!("assignment.locks", locks = Slot::list(&locks)).to_string();
+    model.notice = (!locks.is_empty()).then_some(Notice { text, offer: None });
 }
 
 /// Checks that no lock forbids a statement.

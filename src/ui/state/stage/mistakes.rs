@@ -1,6 +1,7 @@
 //! Finds the command that a mistaken line was meant to be.
 
 use crate::script::line_error::{Cause, LineError, Vocabulary};
+use crate::script::settings::SettingInfo;
 use crate::script::{self, Line};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
@@ -21,14 +22,18 @@ type Correction = (String, String);
 /// Explains a line that doesn't parse. A correction is offered only if it parses itself.
 pub(super) fn of_syntax(cluster: &Cluster, line: &str, error: &LineError) -> Mistake {
     let (first, rest) = line.trim().split_once(' ').unwrap_or((line.trim(), ""));
+    let is_setting = rest.split_once('=').is_some_and(|(name, _)| SettingInfo::named(name.trim()).is_some());
     let corrections = match first.to_lowercase().as_str() {
+        // A wrong value of a setting is no write.
+        "set" if is_setting && first != "SET" => [None, None, None],
         "set" => [misspelt(line, error), assignment(rest), unquoted(rest)],
         "hset" => [misspelt(line, error), hash_with_equals(rest), None],
         _ => [setting(line), assignment(line), misspelt(line, error)],
     };
     // `set x=1` is more likely a write than a misspelt setting, unless its name is long enough to tell.
     let is_short = first.eq_ignore_ascii_case("set") && error.length < MIN_MISSPELT_SETTING;
-    let mut corrections = corrections.into_iter().skip(usize::from(is_short)).flatten();
+    let corrections = corrections.into_iter().skip(usize::from(is_short)).flatten();
+    let mut corrections = full_width(line).into_iter().chain(corrections);
     match corrections.find(|(line, _)| command::parse(cluster, line).is_ok()) {
         Some((line, reason)) => Mistake { offer: Some(line), reason },
         None => Mistake { offer: None, reason: describe(line, error) },
@@ -85,6 +90,19 @@ pub(super) fn read_of(kind: Kind, key: &[u8]) -> Command {
         Kind::Hash => Command::HGetAll { key },
         Kind::Set => Command::SMembers { key },
     }
+}
+
+/// Corrects `c2：GET x`, as a Chinese keyboard types it. Unicode has a full-width twin of each visible ASCII character.
+fn full_width(line: &str) -> Option<Correction> {
+    let narrow = |letter: char| match letter {
+        '！'..='～' => {
+            char::from_u32(u32::from(letter) - u32::from('！') + u32::from('!')).unwrap_or(letter)
+        }
+        '\u{3000}' => ' ',
+        other => other,
+    };
+    let corrected: String = line.chars().map(narrow).collect();
+    (corrected != line).then(|| (corrected, phrase!("mistake.full_width").to_string()))
 }
 
 /// Corrects `loss = 10%`.
@@ -181,9 +199,12 @@ mod tests {
             ("GTE name", Some("GET name")),
             ("gte name", Some("GET name")),
             ("kil S1", Some("kill S1")),
+            ("c2：GET x", Some("c2:GET x")),
+            ("ＳＥＴ　ｘ　１", Some("SET x 1")),
             ("loss = 10%", Some("set loss=10%")),
             ("set latancy=20ms", Some("set latency=20ms")),
             ("SET code 42 TTL soon", None),
+            ("set loss=abc", None),
             ("kill S9", None),
             ("=", None),
         ];

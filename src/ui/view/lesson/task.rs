@@ -191,5 +191,5 @@ fn describe_grade(grade: &Grade, par: usize) -> String {
         std::cmp::Ordering::Equal => phrase!("task.at_par", n = n),
         std::cmp::Ordering::Greater => phrase!("task.above_par", n = n, par = par),
     };
-    format!(" {phrase}")
+    format!("{}{phrase}", crate::words::gap_after(phrase!("task.solved").text()))
 }

@@ -29,9 +29,8 @@ const MAX_ROOMY_SERVERS: usize = 5;
 /// Draws the seat, the way out of the past or of a stopped clock, and the open menu.
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let (way_on, is_split) = (stage::way_on(model), !sides(&model.frame.cluster).is_empty());
-    // In a split the ring keeps only the seat's corner free of signs, so the button goes there.
-    let is_corner_taken = is_split && way_on.is_some();
-    let has_seat = !(model.is_workbench() || model.screen.embedded || is_corner_taken)
+    // The ring keeps only the seat's corner free of signs, so the button replaces the seat.
+    let has_seat = !(model.is_workbench() || model.screen.embedded || way_on.is_some())
         && queue::next_server(model).is_some();
     let waiting: Vec<ServerId> = queue::waiting_servers(model).collect();
     let name = phrase!("seat.add").to_string();

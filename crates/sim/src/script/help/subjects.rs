@@ -10,6 +10,8 @@ type Text = fn() -> Phrase;
 pub(super) struct Subject {
     /// The words that ask for it. The first is its name in lists.
     names: &'static [&'static str],
+    /// Its heading in the stage's help, which asks for it too.
+    heading: Text,
     introduction: Text,
     /// Lines that work in this order on a cluster of five, each with what it does.
     examples: &'static [(&'static str, Text)],
@@ -18,6 +20,7 @@ pub(super) struct Subject {
 const SUBJECTS: [Subject; 5] = [
     Subject {
         names: &["strings", "string", "values", "value"],
+        heading: || phrase!("help.values"),
         introduction: || phrase!("help.strings.intro"),
         examples: &[
             ("SET name Ada", || phrase!("help.strings.1")),
@@ -29,6 +32,7 @@ const SUBJECTS: [Subject; 5] = [
     },
     Subject {
         names: &["hashes", "hash"],
+        heading: || phrase!("help.hashes"),
         introduction: || phrase!("help.hashes.intro"),
         examples: &[
             ("HSET pet kind:cat age:3", || phrase!("help.hashes.1")),
@@ -39,6 +43,7 @@ const SUBJECTS: [Subject; 5] = [
     },
     Subject {
         names: &["sets", "set type", "set types"],
+        heading: || phrase!("help.sets"),
         introduction: || phrase!("help.sets.intro"),
         examples: &[
             ("SSET likes chess maths", || phrase!("help.sets.1")),
@@ -49,6 +54,7 @@ const SUBJECTS: [Subject; 5] = [
     },
     Subject {
         names: &["expiry", "expiration", "ttls", "time to live"],
+        heading: || phrase!("help.expiry"),
         introduction: || phrase!("help.expiry.intro"),
         examples: &[
             ("SET code 1234 TTL 2s", || phrase!("help.expiry.1")),
@@ -59,6 +65,7 @@ const SUBJECTS: [Subject; 5] = [
     },
     Subject {
         names: &["servers", "server", "members", "member"],
+        heading: || phrase!("help.servers"),
         introduction: || phrase!("help.servers.intro"),
         examples: &[
             ("kill S2", || phrase!("help.servers.1")),
@@ -78,7 +85,8 @@ pub(crate) fn subject_names() -> [&'static str; SUBJECTS.len()] {
 impl Subject {
     /// Looks up a subject by any of its names, ignoring case.
     pub(super) fn named(topic: &str) -> Option<&'static Subject> {
-        SUBJECTS.iter().find(|subject| subject.names.iter().any(|name| name.eq_ignore_ascii_case(topic)))
+        let fits = |name: &&str| name.eq_ignore_ascii_case(topic);
+        SUBJECTS.iter().find(|subject| subject.names.iter().any(fits) || fits(&(subject.heading)().text()))
     }
 
     /// Returns the introduction, with the examples in a table below it.

@@ -141,11 +141,10 @@ pub fn completions(before: &str, cluster: &Cluster) -> Vec<String> {
     words.into_iter().map(String::from).collect()
 }
 
-/// Returns whether a help topic is about the page rather than the script language.
+/// Returns whether a help topic is about the page rather than the script language. `KEYS` in capitals is the store's.
 pub(crate) fn is_page_topic(topic: &str) -> bool {
-    ["page", "keys", "clear", "go", "isolate", "play", "redo", "undo", "why"]
-        .iter()
-        .any(|own| topic.eq_ignore_ascii_case(own))
+    let own = ["page", "keys", "clear", "go", "isolate", "play", "redo", "undo", "why"];
+    topic != "KEYS" && own.iter().any(|own| topic.eq_ignore_ascii_case(own))
 }
 
 /// The text of `help page`.

@@ -21,6 +21,7 @@ use crate::ui::state::types::editing::Edit;
 use crate::ui::state::types::runs::RunsMsg;
 use crate::ui::state::types::search::SearchMsg;
 use crate::ui::state::types::stage::StageMsg;
+use crate::words::language::{Phrase, phrase, translate};
 
 pub use crate::ui::state::items::Item;
 
@@ -50,7 +51,7 @@ pub fn all(model: &Model) -> Vec<Item> {
 
 fn action_item(action: &Action) -> Item {
     let keys = action.keys.iter().map(|chord| label(chord)).collect();
-    Item { keys, ..Item::new(action.group.title(), action.name, "", action.msg.clone()) }
+    Item { keys, ..Item::new(action.group.title(), translate(action.name), "", action.msg.clone()) }
 }
 
 /// Returns the "Go to…" items, which start a query for the user to finish.
@@ -68,8 +69,17 @@ fn go_to_prompts() -> Vec<Item> {
 
 /// Returns the actions on one server, each with its statement as the hint.
 fn server_items(cluster: &Cluster, id: ServerId) -> Vec<Item> {
-    let who = if cluster.leader() == Some(id) { format!("{id}, the leader") } else { id.to_string() };
-    let select = Item::new("Server", format!("Select {who}"), "", Msg::Select(Some(Selection::Server(id))));
+    let who = if cluster.leader() == Some(id) {
+        phrase!("palette.leader", s = id).to_string()
+    } else {
+        id.to_string()
+    };
+    let select = Item::new(
+        "Server",
+        phrase!("palette.select", who = who.clone()).to_string(),
+        "",
+        Msg::Select(Some(Selection::Server(id))),
+    );
     let item = |action: UserAction| {
         let statement = actions::statement_for_server(cluster, id, action)?;
         let name = action_name(&statement, id, &who);
@@ -88,60 +98,65 @@ fn server_items(cluster: &Cluster, id: ServerId) -> Vec<Item> {
     ];
     let is_down = cluster.machines.get(&id).is_some_and(|machine| machine.host.is_none());
     let wipe = is_down.then_some(Statement::Wipe(id));
-    let wipe =
-        wipe.map(|wipe| Item::new("Server", format!("Wipe {id}'s disk"), wipe.to_string(), Msg::Say(wipe)));
+    let wipe = wipe.map(|wipe| {
+        Item::new("Server", phrase!("palette.wipe", s = id).to_string(), wipe.to_string(), Msg::Say(wipe))
+    });
     [select].into_iter().chain(effects.into_iter().filter_map(item)).chain(wipe).collect()
 }
 
 /// Returns the label of a server action. `who` is the server's name, such as `S1, the leader`.
 fn action_name(statement: &Statement, id: ServerId, who: &str) -> String {
-    match statement {
-        Statement::Kill(_) => format!("Crash {who}"),
-        Statement::Start(_) => format!("Start {id}"),
-        Statement::Beat(_) => format!("Make {id} send heartbeats now"),
-        Statement::Timeout(_) => format!("Time out {id} now"),
-        Statement::Partition(_) => format!("Isolate {who}"),
-        Statement::Pause(_) => format!("Pause {who}"),
-        Statement::Resume(_) => format!("Resume {id}"),
-        Statement::Clock(..) => format!("Change the speed of {id}'s clock"),
-        Statement::Snapshot(_) => format!("Take a snapshot on {id}"),
-        Statement::Transfer { .. } => format!("Make {id} leader"),
-        Statement::Promote { .. } => format!("Promote {id} to a voter"),
-        Statement::Demote { .. } => format!("Make {id} a learner"),
-        Statement::Remove { .. } => format!("Remove {id} from the cluster"),
-        other => other.to_string(),
-    }
+    let name = match statement {
+        Statement::Kill(_) => phrase!("palette.crash", who = who.to_string()),
+        Statement::Start(_) => phrase!("palette.start", s = id),
+        Statement::Beat(_) => phrase!("palette.beat", s = id),
+        Statement::Timeout(_) => phrase!("palette.timeout", s = id),
+        Statement::Partition(_) => phrase!("palette.isolate", who = who.to_string()),
+        Statement::Pause(_) => phrase!("palette.pause", who = who.to_string()),
+        Statement::Resume(_) => phrase!("palette.resume", s = id),
+        Statement::Clock(..) => phrase!("palette.clock", s = id),
+        Statement::Snapshot(_) => phrase!("palette.snapshot", s = id),
+        Statement::Transfer { .. } => phrase!("palette.transfer", s = id),
+        Statement::Promote { .. } => phrase!("palette.promote", s = id),
+        Statement::Demote { .. } => phrase!("palette.demote", s = id),
+        Statement::Remove { .. } => phrase!("palette.remove", s = id),
+        other => return other.to_string(),
+    };
+    name.to_string()
 }
 
 fn speeds() -> Vec<Item> {
     let speed = |(stop, times): (usize, &u32)| {
-        let name = if *times == 1 { "Speed: real time".into() } else { format!("Speed: 1/{times}") };
-        Item::new("Time", name, "", Msg::Speed(stop))
+        let name = if *times == 1 {
+            phrase!("palette.real_time")
+        } else {
+            phrase!("palette.slowed", n = u64::from(*times))
+        };
+        Item::new("Time", name.to_string(), "", Msg::Speed(stop))
     };
     SPEEDS.iter().enumerate().map(speed).collect()
 }
 
 fn words_item(model: &Model) -> Item {
     let name = match model.has_paper_words() {
-        true => "Everyday words, instead of the paper's",
-        false => "The paper's words: committed, RequestVote, commitIndex",
+        true => phrase!("palette.everyday"),
+        false => phrase!("palette.paper"),
     };
-    Item::new("Screen", name, "", Msg::Stage(StageMsg::SwitchWords))
+    Item::new("Screen", name.text(), "", Msg::Stage(StageMsg::SwitchWords))
 }
 
 fn themes(model: &Model) -> Vec<Item> {
-    let theme = |(theme, name): (Theme, &str)| {
-        Item::new(
-            "Screen",
-            format!("Theme: {name}"),
-            "",
-            Msg::Look(Preferences { theme, ..model.screen.look }),
-        )
+    let theme = |(theme, name): (Theme, Phrase)| {
+        Item::new("Screen", name.text(), "", Msg::Look(Preferences { theme, ..model.screen.look }))
     };
-    [(Theme::Light, "light"), (Theme::Dark, "dark"), (Theme::System, "same as the system")]
-        .into_iter()
-        .map(theme)
-        .collect()
+    [
+        (Theme::Light, phrase!("palette.light")),
+        (Theme::Dark, phrase!("palette.dark")),
+        (Theme::System, phrase!("palette.system")),
+    ]
+    .into_iter()
+    .map(theme)
+    .collect()
 }
 
 fn runs(model: &Model) -> Vec<Item> {

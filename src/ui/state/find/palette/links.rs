@@ -6,6 +6,7 @@ use crate::sim::statement::{Ends, Statement};
 use crate::ui::base::selection::Selection;
 use crate::ui::state::find::palette::items::Item;
 use crate::ui::state::msg::Msg;
+use crate::words::language::{Phrase, phrase};
 
 /// Returns the items for all links between servers.
 pub fn all(cluster: &Cluster) -> Vec<Item> {
@@ -17,20 +18,26 @@ pub fn all(cluster: &Cluster) -> Vec<Item> {
 fn link_items(cluster: &Cluster, from: ServerId, to: ServerId) -> Vec<Item> {
     let is_cut = |from: ServerId, to: ServerId| cluster.network.is_cut(from.into(), to.into());
     let ends = |both| Ends { from: from.into(), to: to.into(), both };
-    let item = |name: String, statement: Statement| {
-        Item::new("Links", name, statement.to_string(), Msg::Say(statement))
+    let item = |name: Phrase, statement: Statement| {
+        Item::new("Links", name.to_string(), statement.to_string(), Msg::Say(statement))
     };
+    let (both_ways, one_way) = (format!("{from} – {to}"), format!("{from} → {to}"));
     let mut items = Vec::new();
     if from < to {
         let select = Msg::Select(Some(Selection::Link(ends(true))));
-        items.push(Item::new("Links", format!("Select the link {from} – {to}"), "", select));
+        items.push(Item::new(
+            "Links",
+            phrase!("palette.select_link", link = both_ways.clone()).to_string(),
+            "",
+            select,
+        ));
         if !is_cut(from, to) && !is_cut(to, from) {
-            items.push(item(format!("Cut {from} – {to}"), Statement::Cut(ends(true))));
+            items.push(item(phrase!("palette.cut", link = both_ways), Statement::Cut(ends(true))));
         }
     }
     items.push(match is_cut(from, to) {
-        true => item(format!("Heal {from} → {to}"), Statement::Heal(Some(ends(false)))),
-        false => item(format!("Cut {from} → {to}"), Statement::Cut(ends(false))),
+        true => item(phrase!("palette.heal", link = one_way), Statement::Heal(Some(ends(false)))),
+        false => item(phrase!("palette.cut", link = one_way), Statement::Cut(ends(false))),
     });
     items
 }

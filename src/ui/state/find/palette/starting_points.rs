@@ -16,6 +16,7 @@ use crate::ui::state::run::plan::{CLUSTER_SIZES, Plan};
 use crate::ui::state::run::presets::PRESETS;
 use crate::ui::state::types::puzzles::PuzzleMsg;
 use crate::ui::state::types::runs::RunsMsg;
+use crate::words::language::{Phrase, phrase, scenario_text, translate};
 
 /// Returns the items. Lessons are included once their index has loaded.
 pub fn all(model: &Model) -> Vec<Item> {
@@ -24,8 +25,8 @@ pub fn all(model: &Model) -> Vec<Item> {
         .chain(lessons(model))
         .chain([Item::new(
             "Lessons",
-            "Log puzzles: practice for an exam",
-            "Type any table of logs, or practise",
+            phrase!("palette.puzzles").text(),
+            phrase!("palette.puzzles.hint").text(),
             Msg::Puzzle(PuzzleMsg::Show),
         )])
         .chain(sizes())
@@ -36,13 +37,16 @@ pub fn all(model: &Model) -> Vec<Item> {
 
 fn lessons(model: &Model) -> Vec<Item> {
     let LoadState::Here(index) = &model.learning.index else { return Vec::new() };
-    let item = |kind: &str, listed: &IndexEntry, link: Link| {
-        Item::new("Lessons", format!("{kind}: {}", listed.title), "", Msg::Learn(LessonMsg::Open(link)))
+    let item = |name: Phrase, link: Link| {
+        Item::new("Lessons", name.to_string(), "", Msg::Learn(LessonMsg::Open(link)))
     };
-    let lessons = index.lessons.iter().map(|listed| item("Lesson", listed, Link::lesson(&listed.id, None)));
-    let challenges =
-        index.challenges.iter().map(|listed| item("Challenge", listed, Link::challenge(&listed.id)));
-    lessons.chain(challenges).collect()
+    let lesson = |it: &IndexEntry| {
+        item(phrase!("palette.lesson", title = it.title.clone()), Link::lesson(&it.id, None))
+    };
+    let challenge = |it: &IndexEntry| {
+        item(phrase!("palette.challenge", title = it.title.clone()), Link::challenge(&it.id))
+    };
+    index.lessons.iter().map(lesson).chain(index.challenges.iter().map(challenge)).collect()
 }
 
 fn start_run_message(name: Option<&str>, script: String, play: bool) -> Msg {
@@ -52,25 +56,23 @@ fn start_run_message(name: Option<&str>, script: String, play: bool) -> Msg {
 fn scenarios() -> impl Iterator<Item = Item> {
     SCENARIOS.iter().map(|scenario| {
         let msg = Msg::Runs(RunsMsg::Scenario(scenario.id));
-        Item::new("Runs", format!("Scenario: {}", scenario.title), scenario.text, msg)
+        let name = phrase!("palette.scenario", title = scenario_text(scenario.title).to_string());
+        Item::new("Runs", name.to_string(), scenario_text(scenario.text), msg)
     })
 }
 
 fn situations() -> impl Iterator<Item = Item> {
     EXAMPLES.iter().map(|example| {
         let msg = start_run_message(Some(example.title), example.script.into(), false);
-        Item::new("Runs", format!("Situation: {}", example.title), example.text, msg)
+        let name = phrase!("palette.situation", title = translate(example.title));
+        Item::new("Runs", name.to_string(), translate(example.text), msg)
     })
 }
 
 fn sizes() -> impl Iterator<Item = Item> {
     CLUSTER_SIZES.iter().map(|servers| {
         let plan = Plan { servers: *servers, ..Plan::default() };
-        let name = if *servers == 1 {
-            "New run with 1 server".into()
-        } else {
-            format!("New run with {servers} servers")
-        };
+        let name = phrase!("palette.size", n = u64::from(*servers)).to_string();
         Item::new("Runs", name, "", start_run_message(None, plan.script(), true))
     })
 }
