@@ -10,7 +10,7 @@ use crate::check::Violation;
 use crate::raft::Time;
 use crate::recording::Frame;
 use crate::sim::event::{Event, EventId, Trigger};
-use crate::story::voters::describe_joint_commit;
+use crate::story::voters::describe_joint_event;
 use crate::ui::state::announcements::to_sentence;
 use crate::words::language::{phrase, translate};
 use crate::words::{self, Sentence, Weight};
@@ -187,7 +187,7 @@ impl CaptionState {
                     section,
                 }
             }
-            _ => describe_joint_commit(&frame.cluster, event)
+            _ => describe_joint_event(&frame.cluster, event)
                 .unwrap_or_else(|| words::caption_after(before, event)),
         };
         let Sentence { text, section } = sentence;

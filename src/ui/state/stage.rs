@@ -12,6 +12,8 @@ use std::rc::Rc;
 
 use crate::raft::ServerId;
 use crate::script::{self, Line};
+use crate::sim::cluster::Cluster;
+use crate::sim::machine::Machine;
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::story::saved::highest_index;
@@ -65,10 +67,21 @@ pub(crate) fn way_on(model: &Model) -> Option<(&'static str, Msg)> {
     } else if model.now < model.latest && learning.link.is_none() {
         Some((phrase!("stage.back_to_now").text(), Msg::Latest))
     } else {
-        let lacks_timers = !cluster.settings.timers && Scene::of(cluster).working_leader().is_none();
+        let lacks_timers = !cluster.settings.timers && needs_timers(cluster);
         let start = Msg::Remedy(vec![Statement::Set(vec![Setting::Timers(true)])]);
         (lacks_timers && !learning.is_staged()).then(|| (phrase!("stage.start_timers").text(), start))
     }
+}
+
+/// Returns whether only a timer would move things on: nobody can commit, or the followers wait for a heartbeat.
+fn needs_timers(cluster: &Cluster) -> bool {
+    let commit_index = |machine: &Machine| Some(machine.host.as_ref()?.server.commit_index);
+    let Some(leader) = Scene::of(cluster).working_leader() else { return true };
+    let committed = commit_index(&cluster.machines[&leader]);
+    let lags = |(id, machine): (&ServerId, &Machine)| {
+        cluster.can_talk(leader, *id) && commit_index(machine) < committed
+    };
+    cluster.network.in_flight.is_empty() && cluster.machines.iter().any(lags)
 }
 
 /// Handles an action on the stage.

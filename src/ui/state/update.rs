@@ -419,16 +419,20 @@ fn tick(model: &mut Model, wall: f64) {
     }
 }
 
-/// Handles Page Up and Page Down: moves through the lesson's steps, or else through the run's notes.
+/// Handles Page Up and Page Down: moves through the lesson's steps, or else through the run's notes, or a script's lines.
 fn on_page_key(model: &mut Model, direction: Direction) {
     if article::pass_page_key(model, direction) {
         return;
     }
+    let has_line = model.stepping.as_ref().is_some_and(|script| script.next().is_some() && !script.goes);
     match (model.learning.link.is_some(), direction) {
         (true, Direction::Onward) => lesson::update(model, LessonMsg::Next),
         (true, Direction::Back) => lesson::update(model, LessonMsg::Back),
         // Nothing comes after the present of real servers.
         (false, Direction::Onward) if model.is_live() => {}
+        (false, Direction::Onward) if has_line && model.now >= model.latest => {
+            script_runner::update(model, script_runner::ScriptMsg::Next);
+        }
         (false, _) => notes::turn_page(model, direction),
     }
 }

@@ -206,8 +206,9 @@ pub fn Ring(props: &Props) -> Html {
     let labels =
         if packets.peek().is_some() { label_changes(&props.frame.cluster, packets) } else { Vec::new() };
     let groups_of_voters = voter_groups(&props.frame.cluster);
-    let signs =
-        (!groups_of_voters.is_empty()).then(|| voters::signs_below(&groups_of_voters, &scenery, props.quiz));
+    let signs_fit = voters::has_room_for_signs(&scenery, props.present);
+    let signs = (!groups_of_voters.is_empty() && !signs_fit)
+        .then(|| voters::signs_below(&groups_of_voters, props.quiz));
     let picture = html! {
         <Picture scene={scene.clone()} plan={plan.clone()} now={props.now} still={props.still} blink={props.blink} selection={props.selection}
             lost={props.lost.clone()} latest={event.map(|event| event.at)} pulse={event.and_then(pulse_target)} groups={(*groups).clone()}
@@ -215,7 +216,7 @@ pub fn Ring(props: &Props) -> Html {
             pulled={drag.and_then(|drag| drag.dragged_server())}
             {stroke} playing={props.playing}
             zones={touch.zones.clone()} hint={drag.and_then(|drag| Some((drag.at(), drag.hint(&stage)?)))}>
-            if !groups_of_voters.is_empty() { { voters::layer(groups_of_voters, &scenery, props.quiz) } }
+            if !groups_of_voters.is_empty() { { voters::layer(groups_of_voters, &scenery, props.quiz, signs_fit) } }
             <Buttons scene={scene.clone()} plan={plan.clone()} selection={props.selection} groups={(*groups).clone()}
                 cards={scenery.layout.cards.clone()} picked={props.picked.clone()} press={on_click(props, &groups)} strike={on_double_click(props, &scene)} />
         </Picture>

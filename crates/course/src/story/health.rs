@@ -48,7 +48,14 @@ fn describe_faults(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Option
         return Some((phrase!("story.apart", servers = name_servers(&apart), n = apart.len()), means));
     }
     let has_cuts = cluster.network.any_cut();
-    let verdict = match (&scene.down[..], &scene.paused[..]) {
+    // The scene has only the new voters of a joint change.
+    let is_down = |id: &ServerId| cluster.machines[id].host.is_none() && words::is_member(cluster, *id);
+    let down = if scene.is_joint() {
+        cluster.machines.keys().copied().filter(is_down).collect()
+    } else {
+        scene.down.clone()
+    };
+    let verdict = match (&down[..], &scene.paused[..]) {
         ([], []) if has_cuts => phrase!("story.links"),
         ([], []) => return None,
         ([], paused) => phrase!("story.away.paused", servers = name_servers(paused), n = paused.len()),

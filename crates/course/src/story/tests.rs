@@ -272,6 +272,7 @@ fn the_health_line_of_a_joint_change_names_both_majorities() {
     for lines in ["", "kill S2", "kill S2\nkill S3", "partition S1 S2 | S3 S4 S5"] {
         assert_eq!(told(lines).meaning, "Saving takes 2 of 3 old voters and 2 of 3 new ones.", "{lines}");
     }
+    assert_eq!(told("kill S2").verdict, "S2 is down.");
     assert_eq!(told("kill S2\nkill S3").headline, "Both the old and the new voters need a majority.");
 }
 

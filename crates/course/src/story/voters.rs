@@ -24,7 +24,7 @@ pub struct VoterGroup {
     pub servers: Vec<ServerId>,
     /// Its age and members: `Old: S1–3`.
     pub title: String,
-    /// How far it is from a majority: `1× entry 4, needs 2`.
+    /// How far it is from a majority: `1× entry 4, needs 2`. If servers count different groups, it names the server.
     pub count: String,
     /// The same without the count, which might answer a lesson's question: `majority: 2`.
     pub majority: String,
@@ -49,35 +49,57 @@ fn list_groups(cluster: &Cluster, mut servers: Vec<&Server>) -> Vec<VoterGroup> 
         sets.push(voters);
     }
     let shown = &sets[sets.len().saturating_sub(MAX_GROUPS)..];
+    // Each group is counted by the most advanced server that needs it.
+    let counter = |voters: &BTreeSet<ServerId>| {
+        let users = servers.iter().filter(|server| sets_of(server).any(|own| own == voters));
+        let is_active = |server: &Server| !matches!(server.role, Role::Follower { .. });
+        users.max_by_key(|it| (it.current_term, is_active(it), it.log.last_index()))
+    };
+    let counters: BTreeSet<ServerId> = shown.iter().filter_map(|voters| Some(counter(voters)?.id)).collect();
+    let count = |server: &Server, voters: &BTreeSet<ServerId>| match count_towards_majority(
+        cluster, server, voters,
+    ) {
+        count if counters.len() > 1 => phrase!("voters.counted_by", s = server.id, count = count).to_string(),
+        count => count,
+    };
     let group = |(nth, voters): (usize, &&BTreeSet<ServerId>)| {
         let (names, needed) = (name_servers(voters), majority(voters.len()));
         let title = match nth {
             0 => phrase!("voters.old", servers = names),
             _ => phrase!("voters.new", servers = names),
         };
-        let users = servers.iter().filter(|server| sets_of(server).any(|own| own == *voters));
-        let is_active = |server: &Server| !matches!(server.role, Role::Follower { .. });
-        let ahead = users.max_by_key(|it| (it.current_term, is_active(it), it.log.last_index()));
         VoterGroup {
             servers: voters.iter().copied().collect(),
             title: title.to_string(),
-            count: ahead.map(|server| count_towards_majority(cluster, server, voters)).unwrap_or_default(),
+            count: counter(voters).map(|server| count(server, voters)).unwrap_or_default(),
             majority: phrase!("voters.majority", needed = needed).to_string(),
         }
     };
     shown.iter().enumerate().map(group).collect()
 }
 
-/// Describes an event in which a leader commits under a joint configuration; `None` for any other.
+/// Describes an event in which a server commits, wins or counts a vote under a joint configuration; `None` for any other.
 #[doc(hidden)] // internal
-pub fn describe_joint_commit(cluster: &Cluster, event: &Event) -> Option<Sentence> {
-    let EventDetail::Server(s, Note::Committed { index, by: CommittedBy::Majority }) = main_news(event)?
-    else {
+pub fn describe_joint_event(cluster: &Cluster, event: &Event) -> Option<Sentence> {
+    let EventDetail::Server(s, note) = main_news(event).filter(|_| !cluster.rules.are_modified())? else {
         return None;
     };
-    let is_joint = log_of(cluster.machines.get(s)?).configuration_at(*index).1.is_joint();
-    let text = || phrase!("committed.joint", s = *s, index = *index).to_string();
-    is_joint.then(|| Sentence { text: text(), section: Some("§6") })
+    let log = log_of(cluster.machines.get(s)?);
+    let index = if let Note::Committed { index, .. } = note { *index } else { log.last_index() };
+    log.configuration_at(index).1.is_joint().then(|| describe_joint_note(*s, note))?
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn describe_joint_note(s: ServerId, note: &Note) -> Option<Sentence> {
+    let text = match note {
+        Note::Committed { index, by: CommittedBy::Majority } => {
+            phrase!("committed.joint", s = s, index = *index)
+        }
+        Note::Elected { term } => phrase!("elected.joint", s = s, term = *term),
+        Note::VoteCounted { from, pre: false, .. } => phrase!("vote.counted.joint", s = s, from = *from),
+        _ => return None,
+    };
+    Some(Sentence { text: text.to_string(), section: Some("§6") })
 }
 
 /// Returns the sets of which a server needs a majority, the old one first.
@@ -121,15 +143,29 @@ mod tests {
         let mut told = Vec::new();
         while cluster.settle_once(&[]) {
             let event = cluster.take_events().pop().unwrap();
-            told.extend(describe_joint_commit(&cluster, &event).map(|sentence| sentence.text));
+            told.extend(describe_joint_event(&cluster, &event).map(|sentence| sentence.text));
         }
         assert_eq!(told, ["S1 commits up to index 2: majorities of the old and the new voters hold it."]);
     }
 
     #[test]
+    fn an_election_in_a_joint_change_names_both_majorities() {
+        let mut cluster = cluster(
+            "set timers=off fsync=0ms membership=joint changes=book\ntimeout S1\nsettle\nreconfigure S2 S3\n\
+             deliver S1 -> S2 AppendEntries\nkill S1\ntimeout S2",
+        );
+        let mut told = Vec::new();
+        while told.is_empty() && cluster.settle_once(&[]) {
+            let event = cluster.take_events().pop().unwrap();
+            told.extend(describe_joint_event(&cluster, &event).map(|sentence| sentence.text));
+        }
+        assert_eq!(told, ["S2 has majorities of the old and the new voters: it leads term 2."]);
+    }
+
+    #[test]
     fn there_are_groups_only_while_servers_disagree() {
         assert!(groups("add S4 learner\nsettle").is_empty());
-        let expected = ["Old: S1–3; 1 vote, needs 2", "New: S1,2; 1× entry 2, needs 2"];
+        let expected = ["Old: S1–3; S3 has 1 vote, needs 2", "New: S1,2; S1 has 1× entry 2, needs 2"];
         assert_eq!(groups("remove S3\ntimeout S3"), expected);
         assert!(groups("remove S3\nsettle\nkill S3").is_empty());
     }

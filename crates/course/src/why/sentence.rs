@@ -60,6 +60,9 @@ fn describe_role(id: ServerId, machine: &Machine) -> Phrase {
     match &server.role {
         _ if machine.paused => phrase!("is.paused", s = id),
         Role::Leader(_) => phrase!("is.leader", s = id, term = term),
+        Role::Candidate { .. } | Role::PreCandidate { .. } if server.configuration().is_joint() => {
+            phrase!("is.candidate.joint", s = id)
+        }
         Role::Candidate { votes } => {
             phrase!("is.candidate", s = id, term = term, votes = votes.len(), needed = majority(voters))
         }

@@ -2,7 +2,9 @@
 
 use std::f64::consts::{FRAC_PI_2, PI, TAU};
 
-use crate::ui::draw::geometry::{Anchor, Label, Point, Scale, ServerPosition, Size, TIMER_RADIUS};
+use crate::ui::draw::geometry::{
+    Anchor, Label, MIN_LAPTOP_WIDTH, Point, Scale, ServerPosition, Size, TIMER_RADIUS,
+};
 
 /// The number of segments that approximate the rim.
 const RIM_SEGMENTS: usize = 180;
@@ -28,8 +30,10 @@ pub fn server_positions(size: Size, scale: Scale, servers: usize) -> Vec<ServerP
         if scale.roles && !scale.beside && is_in_a_corner {
             for (place, outwards) in [(right, 1.0), (left, -1.0)] {
                 place.label = label(scale, FRAC_PI_2, Point::default());
+                // "2 votes, needs 3" is a little wider, but a phone shows only its beginning.
+                let spare = if size.width < MIN_LAPTOP_WIDTH { 0.3 } else { 0.9 };
                 let room =
-                    place.at.x.min(size.width - place.at.x) - scale.font * (MAX_LABEL_WIDTH_EM / 2.0 + 0.3);
+                    place.at.x.min(size.width - place.at.x) - scale.font * (MAX_LABEL_WIDTH_EM / 2.0 + spare);
                 place.label.at.x = outwards * room.min(2.0 * scale.font);
                 place.label.at.y += 0.35 * scale.font;
             }

@@ -201,8 +201,8 @@ fn place_cards(plan: &mut Plan) -> Vec<Rect> {
     let size = card_size(scale);
     let inset = (field.width / 2.0 - field.height * 0.95).max(field.width * 0.025) + size.width / 2.0;
     let top = size.height / 2.0 + if scale.beside { scale.font } else { 0.0 };
-    // The last two places are for a ring whose lower labels reach into the corners.
-    let rows = [(top, inset), (field.height, inset), (field.height * 0.66, 0.0)];
+    // The last four places are for a ring whose lower labels reach into the corners.
+    let rows = [(top, inset), (field.height, inset), (field.height * 0.66, 0.0), (field.height, 0.0)];
     let corners =
         rows.into_iter().flat_map(|(y, inset)| [field.width - inset, inset].map(|x| Point { x, y }));
     let is_free = |card: &Rect| {

@@ -83,6 +83,11 @@ fn of_server(cluster: &Cluster, id: ServerId) -> Option<Menu> {
     let voters = words::configuration(cluster).map(|configuration| &configuration.voters);
     let may_lead =
         machine.is_running() && voters.is_some_and(|all| all.contains(&id)) && cluster.leader() != Some(id);
+    // Only a leader can hand over.
+    let lead = match cluster.leader() {
+        Some(_) => item(Symbol::Leader, phrase!("menu.lead"), format!("transfer {id}")),
+        None => item(Symbol::Slow, phrase!("bar.time_out"), format!("timeout {id}")),
+    };
     let membership = match is_member {
         true => item(Symbol::Remove, phrase!("menu.remove"), format!("remove {id}")),
         false if is_up => item(Symbol::Heal, phrase!("menu.add"), format!("add {id}")),
@@ -95,7 +100,7 @@ fn of_server(cluster: &Cluster, id: ServerId) -> Option<Menu> {
         Some(power),
         (is_up && is_member).then_some(pause),
         connection(cluster, id).filter(|_| is_up && is_member),
-        may_lead.then(|| item(Symbol::Leader, phrase!("menu.lead"), format!("transfer {id}"))),
+        may_lead.then_some(lead),
         (cluster.machines.len() > 1).then_some(membership),
     ];
     let state = match machine.host.as_ref().map(|host| &host.server) {

@@ -117,6 +117,8 @@ fn opening_a_script_runs_its_lines() {
     assert!(undone(&model) > 1, "{:?}", model.talk.lines);
     update(&mut model, Msg::Lines(ScriptMsg::Next));
     assert_eq!(next(&model), Some((5, "run 100ms".into())));
+    update(&mut model, Msg::Page(crate::ui::base::direction::Direction::Onward));
+    assert_eq!(model.now, Time(100_000), "the clicker runs a line too");
     update(&mut model, Msg::Lines(ScriptMsg::Rest));
     assert_eq!((next(&model), model.now), (None, end));
     update(&mut model, Msg::Lines(ScriptMsg::Close));

@@ -18,31 +18,29 @@ struct Props {
     pub scenery: Scenery,
     /// Whether a lesson's question is open, which a count might answer.
     pub quiz: bool,
+    pub has_signs: bool,
 }
 
 /// Draws the groups in a layer of their own.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn layer(groups: Vec<VoterGroup>, scenery: &Scenery, quiz: bool) -> Html {
+pub(super) fn layer(groups: Vec<VoterGroup>, scenery: &Scenery, quiz: bool, has_signs: bool) -> Html {
     html! {
         <svg class="air" role="img" aria-label={describe_voters(&groups, quiz)}>
-            <Voters {groups} scenery={scenery.clone()} {quiz} />
+            <Voters {groups} scenery={scenery.clone()} {quiz} {has_signs} />
         </svg>
     }
 }
 
-/// Lists the signs below a ring that is too narrow to hold them.
+/// Lists the signs below the ring.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn signs_below(groups: &[VoterGroup], scenery: &Scenery, quiz: bool) -> Html {
+pub(super) fn signs_below(groups: &[VoterGroup], quiz: bool) -> Html {
     let sign = |it: &VoterGroup| html! { <p><b>{ &it.title }</b><span>{ count_of(it, quiz) }</span></p> };
-    html! {
-        if !has_room_for_signs(scenery) {
-            <div class="voter-signs" aria-hidden="true">{ for groups.iter().map(sign) }</div>
-        }
-    }
+    html! { <div class="voter-signs" aria-hidden="true">{ for groups.iter().map(sign) }</div> }
 }
 
-fn has_room_for_signs(scenery: &Scenery) -> bool {
-    scenery.layout.plan.size.width >= MIN_LAPTOP_WIDTH
+/// Returns whether the signs fit into the ring. In type for a projector they never do.
+pub(super) fn has_room_for_signs(scenery: &Scenery, is_presented: bool) -> bool {
+    !is_presented && scenery.layout.plan.size.width >= MIN_LAPTOP_WIDTH
 }
 
 fn count_of(group: &VoterGroup, quiz: bool) -> &str {
@@ -50,7 +48,7 @@ fn count_of(group: &VoterGroup, quiz: bool) -> &str {
 }
 
 #[component]
-fn Voters(Props { groups, scenery, quiz }: &Props) -> Html {
+fn Voters(Props { groups, scenery, quiz, has_signs }: &Props) -> Html {
     let plan = &scenery.layout.plan;
     let corners_of = |group: &VoterGroup| {
         let mut corners: Vec<Point> = group.servers.iter().filter_map(|id| plan.at((*id).into())).collect();
@@ -62,9 +60,9 @@ fn Voters(Props { groups, scenery, quiz }: &Props) -> Html {
     let corners: Vec<Vec<Point>> = groups.iter().map(corners_of).collect();
     let widths = groups.iter().map(|it| label_width(count_of(it, *quiz), plan.scale.font * 0.9));
     let signs = use_memo(
-        (scenery.clone(), corners.clone(), widths.fold(0.0, f64::max)),
-        |(scenery, corners, width)| {
-            has_room_for_signs(scenery).then(|| scenery.layout.place_signs_of_voters(corners, *width))
+        (scenery.clone(), corners.clone(), widths.fold(0.0, f64::max), *has_signs),
+        |(scenery, corners, width, has_signs)| {
+            has_signs.then(|| scenery.layout.place_signs_of_voters(corners, *width))
         },
     );
     let group = |(nth, group): (usize, &VoterGroup)| {

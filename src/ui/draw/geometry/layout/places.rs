@@ -66,9 +66,9 @@ impl Layout {
                 + start.distance(centre)
         };
         let best = |size| cheapest(self.boxes_everywhere(size), cost);
-        let mut places = shrinking(card_size(*scale), *scale).map(best);
-        let free = places.find(|card| cost(*card) < COLLISION_COST);
-        let card = free.unwrap_or_else(|| best(card_size(*scale)));
+        let places = || shrinking(card_size(*scale), *scale).map(best);
+        let free = places().find(|card| cost(*card) < COLLISION_COST);
+        let card = free.unwrap_or_else(|| cheapest(places(), cost));
         self.cards.push(card);
         Rc::make_mut(&mut self.plan).clients.insert(client, card.nearest(centre));
         free.is_some()

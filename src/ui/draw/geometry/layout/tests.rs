@@ -227,6 +227,21 @@ fn clients_without_room_for_cards_keep_clear_of_the_seat() {
 }
 
 #[test]
+fn two_cards_in_a_presented_lesson_cover_no_label() {
+    let Layout { plan, cards, .. } = Layout::new(&LayoutInput {
+        size: Size { width: 731.0, height: 275.0 },
+        presenting: true,
+        client_cards: true,
+        servers: (1..=5).map(ServerId).collect(),
+        clients: (1..=2).map(ClientId).collect(),
+        ..LayoutInput::default()
+    });
+    let covers =
+        |card: &Rect| plan.servers.values().any(|it| card.overlap(label_box(it, plan.scale, 5)) > 0.0);
+    assert_eq!(cards.iter().map(covers).collect::<Vec<_>>(), [false, false]);
+}
+
+#[test]
 fn the_count_of_votes_is_inside_a_low_box() {
     for height in [240.0, 270.0, 300.0, 400.0] {
         let servers: Vec<ServerId> = (1..=5).map(ServerId).collect();
