@@ -115,7 +115,7 @@ mod tests {
 
     #[test]
     fn a_side_in_a_joint_change_says_which_voters_it_lacks() {
-        let joint = "set timers=off membership=joint changes=book\ntimeout S1\nsettle\nadd S4 learner\nsettle\n\
+        let joint = "set timers=off fsync=0ms membership=joint changes=book\ntimeout S1\nsettle\nadd S4 learner\nsettle\n\
                      add S5 learner\nsettle\nreconfigure S3 S4 S5\ndeliver S1 -> S4 AppendEntries";
         let sides = verdicts(&format!("{joint}\npartition S1 S2 | S3 S4 S5"));
         assert_eq!(sides, ["S1 Can’t save: 0 of 3 new", "S3 Can’t save: 1 of 3 old"]);

@@ -219,7 +219,7 @@ fn clients_without_room_for_cards_keep_clear_of_the_seat() {
         size: Size { width: 830.0, height: 240.0 },
         client_cards: true,
         servers: (1..=5).map(ServerId).collect(),
-        clients: (1..=6).map(ClientId).collect(),
+        clients: (1..=7).map(ClientId).collect(),
         ..LayoutInput::default()
     });
     assert!(cards.is_empty());
