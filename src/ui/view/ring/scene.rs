@@ -4,6 +4,7 @@
 
 use std::cell::LazyCell;
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -183,10 +184,18 @@ fn role(server: &Server) -> RoleMark {
 }
 
 fn count_votes(server: &Server, votes: &[ServerId], pre: bool) -> Votes {
-    let voters = server.configuration().all_voters().len();
+    let configuration = server.configuration();
     // Its own vote counts only once it is on the disk, but it has been cast.
-    let is_own_pending = !votes.contains(&server.id) && server.configuration().is_voter(server.id);
-    Votes { got: votes.len() + usize::from(is_own_pending), needed: majority(voters), voters, pre }
+    let is_own_pending =
+        |voters: &BTreeSet<ServerId>| !votes.contains(&server.id) && voters.contains(&server.id);
+    let among = |voters: &BTreeSet<ServerId>| {
+        let counts = |id: &&ServerId| !configuration.is_joint() || voters.contains(id);
+        let got = votes.iter().filter(counts).count() + usize::from(is_own_pending(voters));
+        Votes { got, needed: majority(voters.len()), voters: voters.len(), pre }
+    };
+    // A joint configuration needs two majorities, and the one that is further away is shown.
+    let (new, missing) = (among(&configuration.voters), |it: &Votes| it.needed.saturating_sub(it.got));
+    configuration.outgoing.as_ref().map(among).filter(|old| missing(old) > missing(&new)).unwrap_or(new)
 }
 
 /// Counts the messages and answers that wait for the disk.
@@ -332,6 +341,16 @@ mod tests {
         let votes = Votes { got: 1, needed: 2, voters: 3, pre: false };
         assert_eq!(candidate.role, RoleMark::Candidate(votes));
         assert_eq!(candidate.writing, Some(2), "both requests wait for the disk");
+    }
+
+    #[test]
+    fn a_candidate_in_a_joint_change_shows_the_majority_that_is_further_away() {
+        let cluster = crate::ui::state::picture::cells::tests::cluster(
+            "set timers=off fsync=0ms membership=joint changes=book\ntimeout S1\nsettle\nadd S4 learner\nsettle\n\
+             add S5 learner\nsettle\nreconfigure S3 S4 S5\ndeliver S1 -> S2 AppendEntries\ntimeout S2",
+        );
+        let votes = Votes { got: 0, needed: 2, voters: 3, pre: false };
+        assert_eq!(Scene::of(&cluster, &Scene::default()).servers[1].role, RoleMark::Candidate(votes));
     }
 
     #[test]

@@ -55,7 +55,7 @@ pub fn matching<'a, T>(typed: &str, all: &'a [T], name_and_hint: impl Fn(&T) -> 
 type WordScorer = fn(&str, &str, &str) -> Option<u32>;
 
 fn score(typed: &str, (name, hint): (&str, &str), score_word: WordScorer) -> Option<u32> {
-    let (typed, name, hint) = (typed.trim().to_lowercase(), name.to_lowercase(), hint.to_lowercase());
+    let (typed, name, hint) = (fold(typed.trim()), fold(name), fold(hint));
     // Award a bonus for words in the same order, and another for an exact match.
     let in_order = typed.contains(' ') && name.contains(&typed);
     let is_exact = ["", "show the "].iter().any(|before| name.strip_prefix(before) == Some(typed.as_str()));
@@ -64,6 +64,14 @@ fn score(typed: &str, (name, hint): (&str, &str), score_word: WordScorer) -> Opt
         sum += score_word(word, &name, &hint)?;
     }
     Some(sum)
+}
+
+/// Returns a text in lower case and without the accents of Spanish, which people often don't type.
+fn fold(text: &str) -> String {
+    let bare = |letter| {
+        "áéíóúü".chars().zip("aeiouu".chars()).find(|(it, _)| *it == letter).map_or(letter, |it| it.1)
+    };
+    text.to_lowercase().chars().map(bare).collect()
 }
 
 const TITLE_WORD_SCORE: u32 = 45;
@@ -127,6 +135,7 @@ mod tests {
     #[test]
     fn synonyms_and_hints_match() {
         assert_eq!(ranked("kill", &["Skills", "Crash S1"]), ["Crash S1", "Skills"]);
+        assert_eq!(ranked("lider", &["Tumbar S1, el líder"]), ["Tumbar S1, el líder"]);
         assert_eq!(ranked("pre-vote", &["set prevote=on"]), ["set prevote=on"]);
         let name_and_hint = [("Look and keys", "light or dark"), ("Dark or light", "")];
         let fitting = matching("dark", &name_and_hint, |name_and_hint| *name_and_hint);
