@@ -139,6 +139,23 @@ fn a_crowded_ring_on_a_phone_can_be_read() {
     });
 }
 
+#[test]
+fn a_long_verdict_is_whole_in_spanish() {
+    journey("a long verdict", async |page: Page| {
+        page.emulate_screen(&SCREENS[1], THEMES[0]).await;
+        page.navigate(&format!("{}?lang=es", page.address().await)).await;
+        page.wait_for_text("Todo bien.").await;
+        for line in ["break one-vote-a-term", "break apply-in-order", "SET x 1", "run 100ms"] {
+            page.eval_async::<()>(ENTER, vec![json!(line)]).await;
+        }
+        page.wait_for_text("Se rompió una garantía.").await;
+        let is_whole = "const ring = document.querySelector('.field').getBoundingClientRect();
+            return [...document.querySelectorAll('.told, .health > span')].map(it => it.scrollWidth <= it.clientWidth
+                && it.scrollHeight <= it.clientHeight + 2 && it.getBoundingClientRect().bottom <= ring.top)";
+        assert_eq!(page.eval::<Vec<bool>>(is_whole, vec![]).await, [true; 2]);
+    });
+}
+
 /// Enters a line at once, and waits until it is drawn.
 pub const ENTER: &str = "const [line, done] = arguments, field = document.querySelector('#command');
     const drawn = () => new Promise(then => requestAnimationFrame(() => setTimeout(then)));
