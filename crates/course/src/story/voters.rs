@@ -68,11 +68,15 @@ fn list_groups(cluster: &Cluster, mut servers: Vec<&Server>) -> Vec<VoterGroup> 
             0 => phrase!("voters.old", servers = names),
             _ => phrase!("voters.new", servers = names),
         };
+        let majority = phrase!("voters.majority", needed = needed).to_string();
+        // A follower with an empty log has nothing to count.
+        let counting = counter(voters)
+            .filter(|it| it.log.last_index().0 > 0 || !matches!(it.role, Role::Follower { .. }));
         VoterGroup {
             servers: voters.iter().copied().collect(),
             title: title.to_string(),
-            count: counter(voters).map(|server| count(server, voters)).unwrap_or_default(),
-            majority: phrase!("voters.majority", needed = needed).to_string(),
+            count: counting.map_or_else(|| majority.clone(), |server| count(server, voters)),
+            majority,
         }
     };
     shown.iter().enumerate().map(group).collect()
