@@ -11,7 +11,7 @@ use crate::sim::event::{Event, EventDetail, EventId, Loss, Trigger};
 use crate::sim::packet::Packet;
 use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::{DiskFault, Ends, Statement};
-use crate::words::language::{Phrase, Slot, phrase};
+use crate::words::language::phrase;
 use crate::words::{self, span};
 
 /// Minimum number of recent elections that counts as a problem.
@@ -220,6 +220,11 @@ impl MissedLeader {
     /// Builds the explanation. `deposes` says whether the election made a leader step down.
     fn explain(self, cluster: &Cluster, deposes: bool) -> Explanation {
         let MissedLeader { silence, leader, server: s } = self;
+        // Another server takes over only while a majority runs.
+        let is_gone = matches!(silence, SilenceCause::Crashed | SilenceCause::Paused);
+        if is_gone && let Some(lost_majority) = super::majority::explain_cluster(cluster) {
+            return lost_majority;
+        }
         let settings = &cluster.settings;
         let (cause, root, help, remedy) = match silence {
             SilenceCause::LinkCut => {
@@ -262,13 +267,11 @@ impl MissedLeader {
             }
             SilenceCause::Crashed => {
                 let cause = phrase!("cause.leader.down", leader = leader);
-                let (help, remedy) = revive_if_needed(cluster);
-                (cause, RootCause::Down(vec![leader]), help, remedy)
+                (cause, RootCause::Down(vec![leader]), phrase!("helps.nothing"), Vec::new())
             }
             SilenceCause::Paused => {
                 let cause = phrase!("cause.leader.paused", leader = leader);
-                let (help, remedy) = revive_if_needed(cluster);
-                (cause, RootCause::Paused(vec![leader]), help, remedy)
+                (cause, RootCause::Paused(vec![leader]), phrase!("helps.nothing"), Vec::new())
             }
         };
         let follows = match deposes && silence != SilenceCause::Crashed {
@@ -282,33 +285,9 @@ impl MissedLeader {
     }
 }
 
-/// Returns what helps after a leader has crashed or paused. Nothing is needed while a majority can elect another.
-fn revive_if_needed(cluster: &Cluster) -> (Phrase, Vec<Statement>) {
-    if words::no_majority(cluster).is_none() {
-        return (phrase!("helps.nothing"), Vec::new());
-    }
-    let members = || cluster.machines.iter().filter(|(id, _)| words::is_member(cluster, **id));
-    let down: Vec<ServerId> =
-        members().filter(|(_, it)| it.host.is_none() && !it.disk.wiped).map(|(id, _)| *id).collect();
-    let paused: Vec<ServerId> = members().filter(|(_, it)| it.paused).map(|(id, _)| *id).collect();
-    if !down.is_empty() {
-        (
-            phrase!("helps.start", servers = Slot::list(&down)),
-            down.into_iter().map(Statement::Start).collect(),
-        )
-    } else if !paused.is_empty() {
-        (
-            phrase!("helps.resume", servers = Slot::list(&paused)),
-            paused.into_iter().map(Statement::Resume).collect(),
-        )
-    } else {
-        (phrase!("helps.heal"), vec![Statement::Heal(None)])
-    }
-}
-
 /// Suggests an election timeout that is long enough for heartbeats and votes. Returns the advice and its
 /// statement.
-fn longer_timeout(cluster: &Cluster, latency: Micros) -> (Phrase, Vec<Statement>) {
+fn longer_timeout(cluster: &Cluster, latency: Micros) -> (crate::words::language::Phrase, Vec<Statement>) {
     let settings = &cluster.settings;
     let votes = 4 * (latency.0 + settings.fsync.1.0);
     let low = votes.max(3 * settings.server.heartbeat.0 + latency.0).next_multiple_of(10_000);

@@ -101,7 +101,9 @@ fn full_width(line: &str) -> Option<Correction> {
         '\u{3000}' => ' ',
         other => other,
     };
-    let corrected: String = line.chars().map(narrow).collect();
+    // From the first Chinese character on, the signs belong to the user's text.
+    let (command, text) = line.split_at(line.find(|letter| !narrow(letter).is_ascii()).unwrap_or(line.len()));
+    let corrected: String = command.chars().map(narrow).chain(text.chars()).collect();
     (corrected != line).then(|| (corrected, phrase!("mistake.full_width").to_string()))
 }
 
@@ -199,6 +201,7 @@ mod tests {
             ("GTE name", Some("GET name")),
             ("gte name", Some("GET name")),
             ("kil S1", Some("kill S1")),
+            ("c2：SET x 你好，世界", Some("c2:SET x 你好，世界")),
             ("c2：GET x", Some("c2:GET x")),
             ("ＳＥＴ　ｘ　１", Some("SET x 1")),
             ("loss = 10%", Some("set loss=10%")),

@@ -161,6 +161,16 @@ fn the_inspector_leaves_all_of_figure_7_in_sight() {
             page.send_mouse_event(what, middle).await;
         }
         inspect("prevLogIndex").await;
+        page.press_key("Escape").await;
+        page.send_shortcut("p").await;
+        page.wait_for_text("Scenarios").await;
+        page.select("S1").await;
+        page.wait_for_text("matchIndex[]").await;
+        let is_hidden = |fault: &String| fault.contains("out of sight");
+        page.wait_for("all logs outside the presenter view", async |page| {
+            (!page.eval::<Vec<String>>(INSPECT_FIELDS, vec![]).await.iter().any(is_hidden)).then_some(())
+        })
+        .await;
     });
 }
 
