@@ -10,6 +10,7 @@ use crate::Outcome;
 use crate::command::root;
 
 pub struct Pins {
+    /// The oldest Trunk that builds the page.
     pub trunk: String,
     pub wasm_bindgen: String,
     /// The Binaryen version, a single number.
@@ -30,7 +31,7 @@ fn parse(trunk: &str, lock: &str, npm: &str) -> Outcome<Pins> {
     let missing = |what: &str| format!("Trunk.toml, Cargo.lock or package.json does not pin {what}");
     let pin = |text: Option<&str>, what| text.map(str::to_owned).ok_or_else(|| missing(what));
     Ok(Pins {
-        trunk: pin(value(trunk, "trunk-version"), "trunk")?.trim_start_matches(['^', '=']).to_owned(),
+        trunk: pin(value(trunk, "trunk-version"), "trunk")?.trim_start_matches(['>', '=']).to_owned(),
         wasm_bindgen: pin(wasm_bindgen.and_then(|package| value(package, "version")), "wasm-bindgen")?,
         binaryen: pin(value(trunk, "wasm_opt"), "wasm-opt")?.replace("version_", ""),
         axe: pin(npm.split('"').skip_while(|word| *word != "axe-core").nth(2), "axe-core")?,
@@ -52,7 +53,8 @@ mod tests {
 
     #[test]
     fn pins_are_read_from_the_two_files() {
-        let trunk = "trunk-version = \"^0.21.14\"\n[tools]\nwasm_opt = \"version_132\"\n[serve]\nport = 8080";
+        let trunk =
+            "trunk-version = \">=0.21.14\"\n[tools]\nwasm_opt = \"version_132\"\n[serve]\nport = 8080";
         let lock = "[[package]]\nname = \"wasm-bindgen-shared\"\nversion = \"9\"\n\n[[package]]\nname = \"wasm-bindgen\"\nversion = \"0.2.129\"\n";
         let npm = "{ \"devDependencies\": { \"axe-core\": \"4.14.1\" } }";
         let pins = parse(trunk, lock, npm).unwrap();

@@ -36,7 +36,23 @@ pub fn set_up() -> Outcome {
         build_own_tools()?;
         copy_program(&built_program("bindgen"), "wasm-bindgen", install_root("wasm-bindgen").as_deref())?;
     }
-    install("trunk", &pins.trunk, "4 to 7 minutes")
+    let version = output_of(command("trunk").arg("--version")).unwrap_or_default();
+    if is_at_least(&version, &pins.trunk) {
+        return Ok(());
+    }
+    install("trunk", &pins.trunk, "4 to 7 minutes").map_err(|why| {
+        format!(
+            "{why}. GCC 16 can't compile this Trunk. A later Trunk works too: \
+             `cargo install trunk --locked --ignore-rust-version`"
+        )
+    })
+}
+
+/// Returns whether the output of `--version`, such as "trunk 0.22.1", names the minimum version or a later one.
+fn is_at_least(output: &str, minimum: &str) -> bool {
+    let parse =
+        |version: &str| -> Vec<u32> { version.split(['.', '-']).map_while(|n| n.parse().ok()).collect() };
+    output.split_whitespace().any(|word| parse(word) >= parse(minimum))
 }
 
 /// Creates a cargo command for all of our own tools. If each were built alone, cargo would choose other features for
@@ -243,4 +259,19 @@ pub fn print_path_hint() {
 
 fn report(what: &str) {
     println!("xtask: {what}");
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_later_trunk_is_kept() {
+        let outputs =
+            ["trunk 0.21.14", "trunk 0.22.1", "trunk 1.0.0-rc.1", "trunk 0.21.9", "trunk 0.9.20", ""];
+        assert_eq!(
+            outputs.map(|output| is_at_least(output, "0.21.14")),
+            [true, true, true, false, false, false]
+        );
+    }
 }
