@@ -80,7 +80,11 @@ pub(crate) fn open_script_case(model: &mut Model, text: &str, case_index: usize)
         sources.skip(first).map(|source| (source.number, source.text.clone())).collect();
     let names: Vec<String> = script.cases.iter().filter_map(|case| case.name.clone()).collect();
     let cases = (names.len() > 1).then(|| (Rc::new(Cases { names, text: text.into() }), case_index));
-    open_and_run(model, ScriptRunner { cases, ..ScriptRunner::of(setup, said) });
+    // A script that only sets the cluster up has no lines to step through.
+    match said.is_empty() && cases.is_none() {
+        true => model.stepping = None,
+        false => open_and_run(model, ScriptRunner { cases, ..ScriptRunner::of(setup, said) }),
+    }
     Ok(())
 }
 

@@ -3,6 +3,7 @@
 use super::*;
 use crate::story::{self, Action, Step};
 use crate::ui::state::guide;
+use crate::ui::state::run::plan::Plan;
 use crate::ui::state::run::runs::{self, RunsMsg};
 use crate::ui::state::run::sharing::ShareMsg;
 use crate::ui::state::types::panes::{Pane, Panes};
@@ -186,4 +187,16 @@ fn opening_an_example_clears_the_previous_console_lines() {
         update(&mut model, Msg::Runs(RunsMsg::Begin { name: None, script: script.into(), play: false }));
     }
     assert_eq!(console_lines(&model), ["kill S2"]);
+}
+
+#[test]
+fn a_new_run_has_no_script_bar_in_place_of_its_card() {
+    for clients in [0, 2] {
+        let mut model = new_model();
+        let script = Plan { servers: 3, clients, ..Plan::default() }.script();
+        update(&mut model, Msg::Runs(RunsMsg::Begin { name: None, script, play: true }));
+        let cluster = &model.frame.cluster;
+        assert_eq!((cluster.machines.len(), cluster.loads.len()), (3, usize::from(clients)));
+        assert!(model.stepping.is_none(), "with {clients} clients");
+    }
 }

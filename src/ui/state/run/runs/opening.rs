@@ -41,11 +41,14 @@ pub(crate) fn start_from_script(model: &mut Model, name: Option<String>, script:
     if !may_leave(model) {
         return;
     }
+    let is_new_run = name.is_none();
     let name = name.map_or_else(|| model.runs.new_name(), |name| model.runs.unique_name(&name));
     match branches::replace_run(model, |model| open_script_case(model, script, 0)) {
         Ok(()) => {
             model.runs.said = format!("{name} has begun.");
             model.runs.name = name;
+            // The user chose a new run's settings in a dialog, and has never seen their script.
+            model.stepping.take_if(|script| is_new_run && script.next().is_none());
             model.playback.playing = play;
             model.screen.dialog = None;
             schedule_save(model);
