@@ -8,7 +8,6 @@ type Modules = {
   fs: typeof import('node:fs');
   'fs/promises': typeof import('node:fs/promises');
   net: typeof import('node:net');
-  os: typeof import('node:os');
   path: typeof import('node:path');
   'timers/promises': typeof import('node:timers/promises');
 };

@@ -74,6 +74,18 @@ test('a file is flushed before it replaces the old one, and its folder afterward
   assert.deepEqual(flushes, [['datasync', 1], ...folderFlush, ['datasync', 3]]);
 });
 
+test('a folder that cannot be flushed is no error, but a broken disk is', async (context) => {
+  const { agent, file } = await agentWithState();
+  const handle = await files.open(file);
+  await handle.close();
+  let code = 'EINVAL';
+  context.mock.method(Object.getPrototypeOf(handle), 'sync', () => Promise.reject(Object.assign(new Error(), { code })));
+  await agent.persist(node, { n: 2 });
+  assert.deepEqual(await agent.restore(node), [{ n: 2 }]);
+  code = 'EIO';
+  if (process.platform !== 'win32') await assert.rejects(agent.persist(node, { n: 3 }), { code });
+});
+
 test('a persist that fails leaves nothing behind', async () => {
   const { agent, folder } = await agentWithState();
   await assert.rejects(agent.persist(node, { n: 2n }), /BigInt/);

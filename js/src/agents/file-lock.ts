@@ -30,7 +30,9 @@ export async function lockFile(folder: string, name: string): Promise<Unlock> {
 async function tryToLock(folder: string, name: string): Promise<Unlock | undefined> {
   const [files, { createHash }] = [await loadModule('fs/promises'), await loadModule('crypto')];
   const hash = (text: string) => createHash('sha256').update(text).digest('hex').slice(0, 16);
-  const globalName = `raftarium-${hash(`${await files.realpath(folder)}/${name}`)}`;
+  // All contenders must choose the same place, even if one of them reaches the folder through a short link.
+  const realFolder = await files.realpath(folder);
+  const globalName = `raftarium-${hash(`${realFolder}/${name}`)}`;
   if (process.platform === 'win32') {
     // A pipe's name can be taken only once.
     return listen(`\\\\.\\pipe\\${globalName}`).catch((error) => {
@@ -38,11 +40,12 @@ async function tryToLock(folder: string, name: string): Promise<Unlock | undefin
       return undefined;
     });
   }
-  return contend(folder, `.lock-${hash(name)}`).catch(async (error) => {
+  return contend(realFolder, `.lock-${hash(name)}`).catch((error) => {
     // A rival has removed the socket.
     if (error.code === 'ENOENT') return undefined;
     // The path is too long, or the file system has no sockets. Other containers won't see this lock.
-    return contend((await loadModule('os')).tmpdir(), globalName);
+    // `os.tmpdir()` would depend on each process's TMPDIR.
+    return contend('/tmp', globalName);
   });
 }
 

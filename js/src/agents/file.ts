@@ -106,11 +106,17 @@ async function createFolder(folder: string) {
   for (let made = folder; made.length >= resolve(first).length; made = dirname(made)) await syncFolder(dirname(made));
 }
 
-/** Flushes a folder's names. Windows can't do that. */
+/** Flushes a folder's names. Windows can't do that, and neither can some file systems, such as VirtualBox's. */
 async function syncFolder(folder: string) {
   if (process.platform === 'win32') return;
   const handle = await (await loadModule('fs/promises')).open(folder, 'r');
-  await handle.sync().finally(() => handle.close());
+  try {
+    await handle.sync();
+  } catch (error) {
+    if (!['EINVAL', 'EBADF', 'ENOTSUP'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
+  } finally {
+    await handle.close();
+  }
 }
 
 /** Parses the complete lines, one at a time. A last line without its end is from an append that was never confirmed. */
