@@ -56,8 +56,20 @@ pub fn tap(arguments: &Tap) -> ExitCode {
     }
 }
 
+/// Says how to record a test. In the labs of 2026 each server is a program that only `make` rebuilds, so `go test` would
+/// test the student's previous code.
+fn describe_next_step(network: &Path) -> &'static str {
+    match network.with_file_name("../main/raft1d.go").is_file() {
+        true => {
+            "In the labs' folder src, record a test with `RAFT_TAP=logs make RUN=\"-run 3A\" raft1`, then run \
+             `raftarium judge raft1/logs`. Plain `go test` would test your previous code."
+        }
+        false => "Record a test with `RAFT_TAP=logs go test`, then run `raftarium judge logs`.",
+    }
+}
+
 fn change_files(network: &Path, is_undo: bool) -> Result<String, String> {
-    const NEXT: &str = "Record a test with `RAFT_TAP=logs go test`, then run `raftarium judge logs`.";
+    let next = describe_next_step(network);
     let old = String::from_utf8(file::read_bytes(network, MAX_SOURCE_BYTES)?).map_err(|_| "is not UTF-8")?;
     let tap = network.with_file_name(TAP_FILE);
     let old_tap = match fs::read(&tap) {
@@ -85,12 +97,12 @@ fn change_files(network: &Path, is_undo: bool) -> Result<String, String> {
     let new = add_calls(&bare)
         .map_err(|why| format!("isn't the labs' network as we know it: {why}. Nothing was changed."))?;
     if new == old && old_tap.as_deref() == Some(TAP.as_bytes()) && !tester.changes() {
-        return Ok(format!("has the tap already.\n{}\n{NEXT}", tester.describe()));
+        return Ok(format!("has the tap already.\n{}\n{next}", tester.describe()));
     }
     write(&tap, TAP)?;
     write(network, &new).inspect_err(|_| _ = old_tap.is_none().then(|| fs::remove_file(&tap)))?;
     tester.write()?;
-    Ok(format!("added six lines, and {TAP_FILE} beside it.\n{}\n{NEXT}", tester.describe()))
+    Ok(format!("added six lines, and {TAP_FILE} beside it.\n{}\n{next}", tester.describe()))
 }
 
 /// Replaces a file in one step, so that a full disk can't leave half of it.

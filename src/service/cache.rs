@@ -4,7 +4,7 @@
 //! |---|---|
 //! | 1, key, value, milliseconds to live or 0 | status |
 //! | 2, key | status, value |
-//! | 4, server, address | nothing from the leader, an error status from others |
+//! | 3 or 4, server, address | nothing from the leader, an error status from others |
 
 use std::io;
 use std::sync::Arc;
@@ -19,7 +19,10 @@ use crate::store::{Bytes, Response, text};
 
 const SET: u8 = 1;
 const GET: u8 = 2;
+/// The code that the cache's program sends.
 const JOIN: u8 = 4;
+/// The code in the cache's description, which [`crate::store::compat`] writes.
+const DOCUMENTED_JOIN: u8 = 3;
 
 const DONE: u8 = 1;
 const ERROR: u8 = 2;
@@ -103,7 +106,7 @@ async fn read_request(pipeline: &mut Pipeline) -> io::Result<Request> {
             millis: read_number(pipeline).await?.cast_signed(),
         },
         GET => Request::Get { key: read_string(pipeline).await? },
-        JOIN => {
+        JOIN | DOCUMENTED_JOIN => {
             let (name, _address) = (read_string(pipeline).await?, read_string(pipeline).await?);
             Request::Join { name }
         }

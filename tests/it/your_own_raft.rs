@@ -152,6 +152,17 @@ fn the_tap_marks_the_testers_that_it_recognises_and_restores_them() {
 }
 
 #[test]
+fn the_tap_recommends_make_where_each_server_is_a_program() {
+    let root = tempfile::tempdir().unwrap();
+    let [network, programs] = ["labrpc", "main"].map(|name| root.path().join(name));
+    fs::create_dir(&network).and(fs::create_dir(&programs)).unwrap();
+    fs::write(network.join("labrpc.go"), NETWORK).unwrap();
+    assert!(run(&["tap"], &network).0.contains("`RAFT_TAP=logs go test`"));
+    fs::write(programs.join("raft1d.go"), "package main").unwrap();
+    assert!(run(&["tap"], &network).0.contains("`RAFT_TAP=logs make RUN=\"-run 3A\" raft1`"));
+}
+
+#[test]
 fn the_files_of_one_run_are_judged_together() {
     let folder = tempfile::tempdir().unwrap();
     let lines: Vec<String> =

@@ -16,6 +16,7 @@ fn the_cache_port_answers_byte_for_byte_at_a_follower() {
     assert_eq!(answer(get), "\x01\x01\0\0\0v");
     assert_eq!(answer(b"\x01\x01\0\0\0k\x01\0\0\0v\xff\xff\xff\x7f"), "\x01", "24 days to live");
     assert_eq!(answer(b"\x04\x01\0\0\0n\x01\0\0\0a"), "\x02");
+    assert_eq!(answer(b"\x03\x01\0\0\0n\x01\0\0\0a"), "\x02", "the other code of JOIN");
     assert_eq!(answer(b"\x01\0\0\0\0\x01\0\0\0v\0\0\0\0"), "\x02", "an empty key");
     assert_eq!(answer(b"\x02\xff\xff\xff\x7f"), "", "a length beyond the limit");
     assert_eq!(answer(b"\x01\x01\0\0\0k\x01\0\0\0w\x05\0\0\0"), "\x01");
