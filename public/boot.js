@@ -114,11 +114,13 @@ function deferClicks(loadLastPart) {
 }
 
 // Keeps frames and events from the app until all of it has loaded, and then repeats the presses and keys. Any of them might
-// call a part that the network doesn't deliver.
+// call a part that the network doesn't deliver. Only a first visit's first election goes on, because its code has arrived.
 function holdApp() {
   const [frames, events, released] = [[], [], new AbortController()];
   const requestFrame = requestAnimationFrame;
-  window.requestAnimationFrame = (callback) => -frames.push(callback);
+  const isElecting = () => isFirstVisit && !document.querySelector('[data-server][data-role=leader]');
+  window.requestAnimationFrame = (callback) =>
+    frames.length === 0 && isElecting() ? requestFrame(callback) : -frames.push(callback);
   const hold = (event) => {
     if (event.target.closest?.('#first-picture, .told-instead')) return;
     event.stopImmediatePropagation();
@@ -140,6 +142,7 @@ function holdApp() {
 
 let waits = 0;
 let canHold = false;
+let isFirstVisit = false;
 const showWait = (change) => {
   document.getElementById('waiting').hidden = (waits += change) === 0;
   if (waits > 0 && canHold && !('whole' in page.dataset)) {
@@ -171,6 +174,7 @@ if (typeof WebAssembly === 'undefined') {
     // A query or fragment can open any view, so it needs all styles.
     const lacksStyles = !getComputedStyle(page).getPropertyValue('--ink');
     const needsAll = isCached || isTranslated || location.search || location.hash || lacksStyles;
+    isFirstVisit = !needsAll;
     if (needsAll) await loadStyles();
     else if (later.length > 0) page.dataset.begins = '';
     const [more, all] = await start(at(js), at(wasm), later);

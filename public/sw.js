@@ -181,8 +181,9 @@ async function get(url, attempt = 1) {
   try {
     const response = await fetch(url, { cache: 'no-cache', signal: AbortSignal.timeout(attempt * MAX_REQUEST_MILLIS) });
     if (response.status >= 500) throw new Error(`${url} answers ${response.status}`);
-    await response.clone().blob();
-    return response;
+    // Copy the response, because the timeout would destroy its body even after the download has ended.
+    const body = await response.blob();
+    return new Response(body.size > 0 ? body : null, response);
   } catch (error) {
     if (attempt === MAX_ATTEMPTS) throw error;
     await new Promise((done) => setTimeout(done, 300 * attempt));

@@ -1,6 +1,6 @@
-// Keeps the page true while the browser translates it.
+// Keeps the page updating under Chrome's automatic translation.
 //
-// A translator replaces text nodes by <font> elements, and the app goes on changing the nodes that are gone. So before the app
+// The translator replaces text nodes by <font> elements, and the app goes on changing the nodes that are gone. So before the app
 // touches an element that was translated, that element gets its own nodes back. The translator then sees new text.
 
 // The app's children of each translated element, and the element of each of those children.

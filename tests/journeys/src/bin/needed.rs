@@ -3,7 +3,8 @@
 //! one line each.
 //!
 //! Coverage depends on the run, the frame rate, the screen and the pointer, so the page is visited under
-//! varying conditions until no new regions appear.
+//! varying conditions until no new regions appear. The visits run on a virtual clock, so the result doesn't depend on
+//! how busy the machine is.
 
 use std::collections::BTreeSet;
 
@@ -14,6 +15,8 @@ use serde_json::json;
 /// before a further find was four.
 const MAX_VISITS_WITHOUT_GAIN: usize = 8;
 const MAX_VISITS: usize = 60;
+/// Enough visits to try every frame interval with every share of overruns.
+const MIN_VISITS: usize = FRAME_INTERVALS_MS.len() * OVERRUNS_IN_TEN.len();
 
 /// Makes the page start as if it were split, and suppresses what it does once fully loaded.
 const SIMULATE_SPLIT_MODULE: &str =
@@ -34,23 +37,33 @@ const FRAME_INTERVALS_MS: [u32; 5] = [16, 60, 250, 4, 100];
 /// order, which runs code that a fast machine rarely reaches.
 const OVERRUNS_IN_TEN: [u32; 4] = [0, 10, 2, 5];
 
-/// Runs animation frames back to back, makes the clock jump at random, and disables saving so that every
-/// visit is a first one.
+/// Runs animation frames back to back on a virtual clock, which also fires the timeouts. The clock jumps at random, from
+/// a seed. Saving is disabled, so that every visit is a first one.
 const FAKE_TIMING: &str = "Storage.prototype.setItem = () => {};
-    const wanted = new Map(), { port1, port2 } = new MessageChannel(), clock = Date.now;
+    const wanted = new Map(), timeouts = new Map(), { port1, port2 } = new MessageChannel();
+    const began = Date.now(), [setRealTimeout, clearRealTimeout] = [setTimeout, clearTimeout];
+    const random = () => (seed = seed * 48271 % 2147483647) / 2147483647;
     let last = 0, now = 0, lost = 0;
     let seen = () => true, see;
     globalThis.until = what => (seen = what, new Promise(then => see = then));
     port1.onmessage = () => {
         const due = [...wanted.values()];
         wanted.clear();
-        now += frame * (0.2 + 1.6 * Math.random());
+        now += frame * (0.2 + 1.6 * random());
+        for (const [at, fire] of timeouts.values()) if (at <= now) fire();
         due.forEach(deed => deed(now));
         if (seen()) see?.();
     };
     requestAnimationFrame = deed => (wanted.set(++last, deed), port2.postMessage(0), last);
     cancelAnimationFrame = id => wanted.delete(id);
-    Date.now = () => clock.call(Date) + (lost += Math.random() * 10 < late ? 20 : 0);";
+    // The loader's long timeouts watch the network, and stay real. So does any timeout while the page asks for no frame.
+    setTimeout = (deed, delay = 0) => {
+        const fire = () => (clearTimeout(id), deed()), id = setRealTimeout(fire, delay);
+        if (delay < 5000) timeouts.set(id, [now + delay, fire]);
+        return id;
+    };
+    clearTimeout = id => (timeouts.delete(id), clearRealTimeout(id));
+    Date.now = () => Math.round(began + now + (lost += random() * 10 < late ? 20 : 0));";
 
 /// Runs until shortly after startup or the first leader, and returns the coverage marks, which are exports of
 /// the page's module. It waits inside the page, because polling from outside would let the page run too far.
@@ -96,7 +109,7 @@ fn main() {
 async fn collect_coverage(page: &Page, startup_only: bool) -> BTreeSet<u32> {
     let mut needed = BTreeSet::new();
     let (mut quiet, mut visits) = (0, 0);
-    while quiet < MAX_VISITS_WITHOUT_GAIN && visits < MAX_VISITS {
+    while (quiet < MAX_VISITS_WITHOUT_GAIN || visits < MIN_VISITS) && visits < MAX_VISITS {
         let before = needed.len();
         needed.extend(visit(page, startup_only, visits).await);
         quiet = if needed.len() == before { quiet + 1 } else { 0 };
@@ -119,7 +132,7 @@ async fn visit(page: &Page, startup_only: bool, number: usize) -> Vec<u32> {
         OVERRUNS_IN_TEN[number % OVERRUNS_IN_TEN.len()],
     );
     let held = if startup_only { WITHHOLD_SECOND_PART } else { "" };
-    let script = json!({ "source": format!("{{ const frame = {frame}, late = {late}; {FAKE_TIMING} {IN_ENGLISH} {held} }}") });
+    let script = json!({ "source": format!("{{ const frame = {frame}, late = {late}; let seed = {number} + 1; {FAKE_TIMING} {IN_ENGLISH} {held} }}") });
     let added = page.devtools("Page.addScriptToEvaluateOnNewDocument", script).await;
     page.emulate_screen(screen, theme).await;
     // An embed starts with the second part already loaded.

@@ -1,6 +1,6 @@
 //! The site where people meet it: on a bad network, translated by the browser, and inside somebody's slides.
 
-use journeys::{Mishap, Page, Site, journey, journey_allowing_errors, journey_with_site};
+use journeys::{Mishap, Page, SCREENS, Site, journey, journey_allowing_errors, journey_with_site};
 use serde_json::json;
 
 /// Returns the names of the files that the page has fetched.
@@ -82,6 +82,37 @@ fn while_the_last_part_is_missing_the_page_says_so_and_keeps_a_press() {
         let before: String = page.eval(time, vec![]).await;
         page.wait_for("time", async |page| (page.eval::<String>(time, vec![]).await != before).then_some(()))
             .await;
+    });
+}
+
+#[test]
+fn the_first_election_needs_no_last_part_on_any_screen() {
+    journey_allowing_errors("without the last part", async |page: Page| {
+        for screen in &SCREENS {
+            page.emulate_screen(screen, "light").await;
+            let _site = visit_with(&page, "_rest.wasm", Mishap::KeepsFailing, "").await;
+            page.wait_for_text("Waiting for the network").await;
+            page.wait_for("a leader", async |page| page.leader().await).await;
+        }
+    });
+}
+
+/// Runs the service worker's download with a timeout that ends right after the response has arrived.
+const READ_AFTER_THE_TIMEOUT: &str = "const done = arguments[0];
+    (async () => {
+        const [source, timeout] = [await (await fetch('sw.js')).text(), new AbortController()];
+        const load = new Function('addEventListener', 'AbortSignal', `${source}; return get`);
+        const response = await load(() => {}, { timeout: () => timeout.signal })('index.html');
+        timeout.abort();
+        return response.text();
+    })().then(done, error => done(String(error)))";
+
+#[test]
+fn a_downloaded_file_outlives_its_timeout() {
+    journey("a slow offline copy", async |page: Page| {
+        page.navigate(&format!("{}boot.js", page.address().await)).await;
+        let text: String = page.eval_async(READ_AFTER_THE_TIMEOUT, vec![]).await;
+        assert!(text.contains("<title>Raftarium</title>"), "{text}");
     });
 }
 
