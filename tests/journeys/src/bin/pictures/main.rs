@@ -3,7 +3,7 @@
 
 mod animation;
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use animation::Animation;
 use base64::Engine;
@@ -30,49 +30,70 @@ const SEEK: &str = "const [moment, done] = arguments;
     slider.dispatchEvent(new Event('input', { bubbles: true }));
     requestAnimationFrame(() => requestAnimationFrame(() => done(null)))";
 
+/// The screen for Figure 7.
+const LECTURE_SCREEN: Screen =
+    Screen { name: "figure-7", size: (1280, 720), phone: false, presenter_view: true };
+
 fn main() {
     long_journey("pictures", async |page: Page| {
-        let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs");
         for screen in &SCREENS {
-            page.reload_on_screen(screen, "light").await;
+            open_fresh_page(&page, screen).await;
             page.open_run(screen).await;
-            let _: Value = page.eval(CLOSE_SCRIPT, vec![]).await;
-            page.wait_until_idle().await;
-            let file = docs.join(format!("{}.png", screen.name));
-            std::fs::write(file, page.screenshot().await).expect("docs/ can be written");
+            save_screenshot(&page, screen.name).await;
         }
-        page.reload_on_screen(&SCREENS[0], "light").await;
+        open_fresh_page(&page, &SCREENS[0]).await;
         page.open_file(&sample_run_path(), &SCREENS[0]).await;
-        let _: Value = page.eval(CLOSE_SCRIPT, vec![]).await;
-        page.wait_until_idle().await;
-        std::fs::write(docs.join("stage.png"), page.screenshot().await).expect("docs/ can be written");
+        save_screenshot(&page, "stage").await;
+
+        open_fresh_page(&page, &SCREENS[0]).await;
         let _: Value = page.eval("location.hash = '#logs'", vec![]).await;
         page.wait_for_text("These logs can happen.").await;
-        std::fs::write(docs.join("puzzles.png"), page.screenshot().await).expect("docs/ can be written");
-        let lecture = Screen { name: "figure-7", size: (1280, 720), phone: false, presenter_view: true };
-        page.emulate_screen(&lecture, "light").await;
+        save_screenshot(&page, "puzzles").await;
+
+        open_fresh_page(&page, &LECTURE_SCREEN).await;
         page.click_button("Present").await;
         let _: Value =
             page.eval("location.hash = '#lesson=08-repairing-logs&step=the-first-try'", vec![]).await;
         page.wait_for_text("Which followers can take it at once?").await;
-        page.wait_until_idle().await;
-        std::fs::write(docs.join("figure-7.png"), page.screenshot().await).expect("docs/ can be written");
-        page.reload_on_screen(&ANIMATION_SCREEN, "light").await;
-        page.open_file(&docs.join("election.raft"), &ANIMATION_SCREEN).await;
-        let _: Value = page.eval(CLOSE_SCRIPT, vec![]).await;
-        page.open_panes(&["History"]).await;
-        page.wait_until_idle().await;
-        let mut film = Animation::default();
-        for (from, to, step) in SCENES {
-            for moment in (from..=to).step_by(step as usize) {
-                let _: Value = page.eval_async(SEEK, vec![json!(moment)]).await;
-                film.add(&scaled_screenshot(&page).await);
-            }
-        }
-        let bytes = film.finish();
-        assert!(bytes.len() < 1_500_000, "{} bytes are too many for a front page", bytes.len());
-        std::fs::write(docs.join("election.png"), bytes).expect("docs/ can be written");
+        save_screenshot(&page, LECTURE_SCREEN.name).await;
+
+        open_fresh_page(&page, &ANIMATION_SCREEN).await;
+        film_election(&page).await;
     });
+}
+
+fn docs_folder() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs")
+}
+
+/// Opens the page as a first visit, so that nothing of the previous picture is left.
+async fn open_fresh_page(page: &Page, screen: &Screen) {
+    page.reload_on_screen(screen, "light").await;
+    assert_eq!(page.count(".teaches, .has-puzzles").await, 0, "a lesson or a puzzle is still open");
+}
+
+async fn save_screenshot(page: &Page, name: &str) {
+    let _: Value = page.eval(CLOSE_SCRIPT, vec![]).await;
+    page.wait_until_idle().await;
+    let file = docs_folder().join(format!("{name}.png"));
+    std::fs::write(file, page.screenshot().await).expect("docs/ can be written");
+}
+
+async fn film_election(page: &Page) {
+    page.open_file(&docs_folder().join("election.raft"), &ANIMATION_SCREEN).await;
+    let _: Value = page.eval(CLOSE_SCRIPT, vec![]).await;
+    page.open_panes(&["History"]).await;
+    page.wait_until_idle().await;
+    let mut film = Animation::default();
+    for (from, to, step) in SCENES {
+        for moment in (from..=to).step_by(step as usize) {
+            let _: Value = page.eval_async(SEEK, vec![json!(moment)]).await;
+            film.add(&scaled_screenshot(page).await);
+        }
+    }
+    let bytes = film.finish();
+    assert!(bytes.len() < 1_500_000, "{} bytes are too many for a front page", bytes.len());
+    std::fs::write(docs_folder().join("election.png"), bytes).expect("docs/ can be written");
 }
 
 async fn scaled_screenshot(page: &Page) -> Vec<u8> {
