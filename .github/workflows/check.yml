@@ -1,22 +1,29 @@
-# Runs all checks in the container that .ci/run expects: Debian, as root.
+# Runs all checks in the container that .ci/run expects: Debian, as root. Once a week, and before a release, it also tests
+# the installations. The weekly run also tries the native tests on Windows and macOS.
 name: check
 
 on:
   pull_request:
+  schedule:
+    - cron: "17 4 * * 1"
   workflow_call:
+    inputs:
+      installations:
+        type: boolean
+        default: false
 
 permissions:
   contents: read
 
 concurrency:
-  group: check-${{ github.ref }}
+  group: check-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
   check:
     runs-on: ubuntu-24.04
     container: rust:1.95.0-bookworm
-    timeout-minutes: 90
+    timeout-minutes: 150 # a private repository has two cores, and its first run has no cache
     env:
       CARGO_TERM_COLOR: always
       HOME: /root # GitHub's default has none of the files that rustup and Chromium need
@@ -25,6 +32,8 @@ jobs:
         with:
           persist-credentials: false
           fetch-depth: 0 # for the earlier releases
+      # The container runs as root in a folder of the runner's user, and git refuses to work in another user's folder.
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       # Caches the compiled dependencies and tools until a lock file changes.
       - uses: actions/cache@cdf6c1fa76f9f475f3d7449005a359c84ca0f306 # v5.0.3
         with:
@@ -37,7 +46,22 @@ jobs:
             target
           key: check-${{ hashFiles('Cargo.lock', 'Trunk.toml', 'rust-toolchain.toml') }}
           restore-keys: check-
-      - run: .ci/run
+      - run: .ci/run ${{ (inputs.installations || github.event_name == 'schedule') && '--all' || '' }}
+
+  other-systems:
+    if: github.event_name == 'schedule'
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [windows-2025, macos-15]
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+      - run: rustup toolchain install
+      - run: cargo xtask test
 
   # Checks licences, and security advisories from a downloaded database.
   dependencies:

@@ -10,11 +10,6 @@ on:
 permissions:
   contents: read
 
-# One deployment at a time; a running one is never cancelled.
-concurrency:
-  group: pages
-  cancel-in-progress: false
-
 jobs:
   check:
     uses: ./.github/workflows/check.yml
@@ -22,6 +17,10 @@ jobs:
   build:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
+    # A later push replaces a running build, so an older page is never deployed after a newer one.
+    concurrency:
+      group: pages-build
+      cancel-in-progress: true
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
@@ -48,6 +47,10 @@ jobs:
     needs: build
     runs-on: ubuntu-24.04
     timeout-minutes: 10
+    # One deployment at a time; a running one is never cancelled.
+    concurrency:
+      group: pages
+      cancel-in-progress: false
     permissions:
       pages: write
       id-token: write

@@ -19,6 +19,11 @@ defaults:
     shell: bash
 
 jobs:
+  check:
+    uses: ./.github/workflows/check.yml
+    with:
+      installations: true
+
   page:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
@@ -70,7 +75,7 @@ jobs:
 
   publish:
     if: github.ref_type == 'tag'
-    needs: program
+    needs: [check, program]
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:

@@ -23,7 +23,10 @@ const MAX_PAGE_REQUESTS: u32 = 600;
 /// Makes the files that are the same for every system. A run without a tag only rehearses.
 pub(crate) fn pack(tag: Option<&str>) -> Outcome {
     tag.map_or(Ok(()), |tag| check_tag(tag, &installed::version()?))?;
-    released::test_upgrade()?;
+    match released::has_earlier_release()? {
+        true => released::test_upgrade()?,
+        false => println!("xtask: Left out: the upgrade, because this history has no earlier release"),
+    }
     gather(&installed::package()?, &npm::pack()?)
 }
 

@@ -7,10 +7,11 @@ use crate::command::{cargo, executable_name, root, run};
 use crate::{Outcome, npm, sources};
 
 /// The commits whose programs must keep working, oldest first. CONTRIBUTING.md states the promise.
-const RELEASES: [&str; 3] = [
+const RELEASES: [&str; 4] = [
     "567b522948d2405c8bcac2afd0afd87d4ac91ed8",
     "8ce973d1d81ac1f26096b7efbc73c2343cd3aec6",
     "85a0f56616a4255085e1bed309e2d0a39489bf84",
+    "d6ee057d0a3281baa6294eb2adbd34b1458c10f7",
 ];
 
 /// A release's integration tests, and the files that they include, as git's pathspecs.
@@ -23,7 +24,7 @@ const FOLDER: &str = "target/released";
 /// Type-checks the native integration tests of each release in a copy of today's workspace.
 pub(crate) fn check_tests() -> Outcome {
     let copy = root().join(FOLDER).join("today");
-    for (nth, commit) in RELEASES.into_iter().filter(|commit| is_available(commit)).enumerate() {
+    for (nth, commit) in list_available()?.into_iter().enumerate() {
         println!("xtask: The tests of {commit}");
         match nth {
             0 => sources::copy_workspace(&copy)?,
@@ -35,13 +36,16 @@ pub(crate) fn check_tests() -> Outcome {
     Ok(())
 }
 
-/// Returns whether the clone has a release, and says so if it doesn't.
-fn is_available(commit: &str) -> bool {
-    let is_there = sources::has_commit(commit);
-    if !is_there {
-        println!("xtask: Left out: the tests of {commit}, which this clone lacks");
+/// Returns the releases that the clone has, and names the others.
+fn list_available() -> Outcome<Vec<&'static str>> {
+    let mut available = Vec::new();
+    for commit in RELEASES {
+        match sources::has_commit(commit)? {
+            true => available.push(commit),
+            false => println!("xtask: Left out: the tests of {commit}, which this clone lacks"),
+        }
     }
-    is_there
+    Ok(available)
 }
 
 /// Empties a copy's `tests/`, except for the journeys, which are a member of the workspace.
@@ -56,10 +60,17 @@ fn remove_tests(copy: &Path) -> std::io::Result<()> {
     Ok(())
 }
 
+/// Returns whether the latest release is in this repository's history. A copy that began a new history has no release
+/// to upgrade from. A shallow clone may have one, so it counts as having it.
+pub(crate) fn has_earlier_release() -> Outcome<bool> {
+    let [.., latest] = RELEASES;
+    Ok(sources::has_commit(latest)? || sources::is_shallow()?)
+}
+
 /// Extracts the latest release, and returns its folder.
 fn extract_latest() -> Outcome<PathBuf> {
     let [.., latest] = RELEASES;
-    if !sources::has_commit(latest) {
+    if !sources::has_commit(latest)? {
         return Err(format!("this clone lacks the release {latest}; `git fetch --unshallow` gets it"));
     }
     let old = root().join(FOLDER).join(latest);
