@@ -152,6 +152,8 @@ fn add_below(folder: &Path, before: &str, names: &mut Vec<String>) -> std::io::R
         let name = format!("{before}{}", entry.file_name().to_string_lossy());
         match entry.path().is_dir() {
             true => add_below(&entry.path(), &format!("{name}/"), names)?,
+            // macOS leaves this file in each folder that the Finder has shown.
+            false if entry.file_name() == ".DS_Store" => {}
             false => names.push(name),
         }
     }

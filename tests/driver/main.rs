@@ -3,6 +3,8 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod format_2;
+#[path = "../common/long_runs.rs"]
+mod long_runs;
 mod random;
 mod replay;
 mod requests;

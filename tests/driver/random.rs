@@ -9,6 +9,7 @@ use rand_core::Rng;
 use rand_pcg::Pcg32;
 
 use super::*;
+use crate::long_runs::{is_long_run, sized};
 
 const SETTINGS: [&str; 4] = [
     "",
@@ -68,7 +69,7 @@ fn random_run(seed: u64) -> MemoryCluster {
 #[test]
 fn random_runs_replay_from_every_epoch() {
     let (mut kinds, mut failures) = (BTreeSet::new(), Vec::new());
-    for seed in 0..std::env::var("SEEDS").map_or(60, |seeds| seeds.parse().unwrap()) {
+    for seed in 0..std::env::var("SEEDS").map_or(sized(2, 60), |seeds| seeds.parse().unwrap()) {
         let cluster = random_run(seed);
         let epochs: BTreeSet<_> = cluster.servers.values().flat_map(|server| server.journal.keys()).collect();
         for epoch in epochs {
@@ -87,7 +88,7 @@ fn random_runs_replay_from_every_epoch() {
         }
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
-    for rare in ["late", "lost", "skip", "propose"] {
+    for rare in ["late", "lost", "skip", "propose"].into_iter().filter(|_| is_long_run()) {
         assert!(kinds.contains(rare), "no run has `real {rare}`");
     }
 }

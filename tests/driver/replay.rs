@@ -10,6 +10,7 @@ use raftarium::why::{self, RootCause, Subject};
 use raftarium::words::caption;
 
 use super::*;
+use crate::long_runs::sized;
 
 fn first_segments(cluster: &MemoryCluster) -> Vec<(Segment, Liveness)> {
     let decode = |mut bytes: &[u8]| Segment::decode(&mut bytes).unwrap();
@@ -126,13 +127,16 @@ fn a_run_is_never_larger_than_a_script_may_be() {
 fn the_run_of_a_day_begins_at_its_newest_saved_disks() {
     let mut cluster = MemoryCluster::new(3, ClusterInfo::new(1, "").unwrap());
     cluster.kill(ServerId(3), 0);
-    for _ in 0..24 * 60 {
+    let minutes = sized(30, 24 * 60);
+    for _ in 0..minutes {
         ask(&mut cluster, ServerId(1), "INCR minutes").unwrap();
         cluster.run(Micros::millis(60_000));
     }
     let script = script_from(&cluster, cluster.newest_epoch());
     assert!(script.len() < 1 << 20, "{} bytes", script.len());
-    assert_holds(&(script + "expect all holds minutes=1440\nexpect S3 state=crashed\nexpect linearizable"));
+    assert_holds(&format!(
+        "{script}expect all holds minutes={minutes}\nexpect S3 state=crashed\nexpect linearizable"
+    ));
 }
 
 #[test]
@@ -164,7 +168,7 @@ fn a_forged_saved_state_causes_no_panic() {
     let mut panics = Vec::new();
     for (server, saved) in recording.setup.saved.iter().enumerate() {
         let state = decompress_to_vec_zlib(&saved.bytes[1..]).unwrap();
-        for at in 0..state.len() {
+        for at in (0..state.len()).step_by(sized(13, 1)) {
             // The last number is a billion.
             for number in [&[0][..], &[1], &[99], &[128, 128, 128, 128, 4]] {
                 let forged = compress_to_vec_zlib(&[&state[..at], number, &state[at + 1..]].concat(), 0);

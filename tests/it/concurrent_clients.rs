@@ -10,6 +10,8 @@ use raftarium::sim::settings::Reads;
 use raftarium::sim::statement::{Operation, ReadMode};
 use raftarium::store::{Command, Response};
 
+use crate::long_runs::sized;
+
 /// Checks twenty clients that continuously increment a counter. `corrupt` may alter their answers.
 fn check_concurrent_increments(line: &str, corrupt: impl Fn(i64) -> i64) -> (Verdict, Vec<String>) {
     let words: Vec<_> = line.split(' ').map(Into::into).collect();
@@ -25,7 +27,7 @@ fn check_concurrent_increments(line: &str, corrupt: impl Fn(i64) -> i64) -> (Ver
     let (mut count, mut calls) = (0, [(0u64, None::<i64>); 20]);
     (0..20).for_each(|client| record(begins(client, 0)));
     let mut chance = 12_345u64;
-    for _ in 0..680 {
+    for _ in 0..sized(460, 680) {
         chance = chance.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         let client = (chance >> 33) as usize % 20;
         let (nth, answer) = &mut calls[client];
@@ -44,7 +46,7 @@ fn check_concurrent_increments(line: &str, corrupt: impl Fn(i64) -> i64) -> (Ver
 
 #[test]
 fn twenty_concurrent_clients_get_a_verdict() {
-    for line in ["APPEND x 1", "INCR n"] {
+    for line in ["INCR n", "APPEND x 1"].into_iter().take(sized(1, 2)) {
         assert_eq!(check_concurrent_increments(line, |answer| answer), (Verdict::Linearizable, vec![]));
     }
     // Two increments get the same answer.

@@ -1,6 +1,7 @@
 //! Tests `raftarium fuzz`: correct Raft passes, and faults are found and can be replayed.
 
 use crate::command_line::{raftarium, text};
+use crate::long_runs::{is_long_run, sized};
 
 /// Runs `raftarium fuzz`, and returns its report and exit status.
 fn fuzz(arguments: &str) -> (String, Option<i32>) {
@@ -16,9 +17,20 @@ fn count(report: &str, name: &str) -> u64 {
 
 #[test]
 fn fuzzing_finds_no_fault_and_exercises_everything() {
-    let (report, status) = fuzz("--seeds 0..300");
+    let seeds = sized(20, 300);
+    let (report, status) = fuzz(&format!("--seeds 0..{seeds}"));
     assert_eq!(status, Some(0), "{report}");
-    assert!(report.starts_with("300 seeds, "), "{report}");
+    assert!(report.starts_with(&format!("{seeds} seeds, ")), "{report}");
+    let (made, not_promised) = (count(&report, "made"), count(&report, "not promised"));
+    assert_eq!(made + not_promised, seeds);
+    assert!(made > 2 * not_promised, "{report}");
+    if is_long_run() {
+        check_coverage(&report);
+    }
+}
+
+/// Checks that every fault, change and setting came up, and that every rule decided something.
+fn check_coverage(report: &str) {
     let faults =
         "kill start wipe pause resume clock partition heal hold release drop deliver duplicate timeout";
     let changes = "transfer add promote remove reconfigure snapshot sync beat settle write";
@@ -41,15 +53,12 @@ fn fuzzing_finds_no_fault_and_exercises_everything() {
         "crash in the midst of a write",
     ];
     for name in names.chain(more) {
-        assert!(count(&report, name) > 0, "{name} never came up:\n{report}");
+        assert!(count(report, name) > 0, "{name} never came up:\n{report}");
     }
     let (_, rules) = report.split_once("rules that decided").unwrap();
     for line in rules.lines() {
         assert!(!line.ends_with(" 0"), "{line} decided nothing");
     }
-    let (made, not_promised) = (count(&report, "made"), count(&report, "not promised"));
-    assert_eq!(made + not_promised, 300);
-    assert!(made > 2 * not_promised, "{report}");
 }
 
 /// Breaks a rule and replays the script that is printed.
@@ -69,15 +78,19 @@ fn check(rule: &str, seeds: &str, found: &str, shown: &str) {
 #[test]
 fn a_safety_violation_is_found_and_its_script_reproduces_it() {
     check("one-vote-a-term", "0..30", "monotonic", "monotonic is broken");
-    check("vote-for-fresh-log", "0..30", "leader-completeness", "leader-completeness is broken");
-    check("delete-the-whole-tail", "0..100", "log-matching", "log-matching is broken");
     check("session-once", "0..30", "linearizability", "linearizability is broken");
+    if is_long_run() {
+        check("vote-for-fresh-log", "0..30", "leader-completeness", "leader-completeness is broken");
+        check("delete-the-whole-tail", "0..100", "log-matching", "log-matching is broken");
+    }
 }
 
 #[test]
 fn a_liveness_failure_is_found_and_its_script_reproduces_it() {
     check("random-timeout", "0..60", "stuck: no leader", "1 failed");
-    check("candidate-yields", "0..60", "stuck", "1 failed");
+    if is_long_run() {
+        check("candidate-yields", "0..60", "stuck", "1 failed");
+    }
 }
 
 #[test]
@@ -123,6 +136,7 @@ fn bad_arguments_are_explained() {
 }
 
 #[test]
+#[ignore = "needs 2,000 runs; `cargo xtask long-runs` runs it"]
 fn unrestricted_fuzzing_covers_the_whole_language() {
     let (report, status) = fuzz("--anything --seeds 1500..3500 --events 1000 --keep-going --coverage");
     assert_eq!(status, Some(0), "{report}");
@@ -139,6 +153,6 @@ fn coverage_gaps_fail_only_with_the_coverage_flag() {
 
 #[test]
 fn unrestricted_fuzzing_finds_no_fault() {
-    let (report, status) = fuzz("--anything --seeds 0..300 --events 1000");
+    let (report, status) = fuzz(&format!("--anything --seeds 0..{} --events 1000", sized(30, 300)));
     assert_eq!(status, Some(0), "{report}");
 }

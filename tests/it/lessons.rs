@@ -13,6 +13,7 @@ use raftarium::lesson::read::Part;
 use raftarium::lesson::{Fault, Passage, Stage};
 
 use crate::command_line::{raftarium, text};
+use crate::long_runs::{is_long_run, sized};
 
 fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons")
@@ -25,8 +26,8 @@ fn files() -> Files {
         for path in fs::read_dir(folder_now).unwrap().map(|entry| entry.unwrap().path()) {
             if path.is_dir() {
                 folders.push(path);
-            } else {
-                let name = path.strip_prefix(folder()).unwrap().display().to_string();
+            } else if !path.ends_with(".DS_Store") {
+                let name = path.strip_prefix(folder()).unwrap().display().to_string().replace('\\', "/");
                 files.insert(name, fs::read_to_string(path).unwrap());
             }
         }
@@ -58,9 +59,15 @@ fn no_solution_has_a_redundant_statement() {
 
 #[test]
 fn no_attempt_ends_without_a_true_remark() {
-    let attempts = try_attempts(&Course::read(&files(), &lists()).0);
+    let (mut course, _) = Course::read(&files(), &lists());
+    if !is_long_run() {
+        course.lessons.truncate(3);
+        course.challenges.truncate(3);
+    }
+    let attempts = try_attempts(&course);
     assert!(attempts.warnings.is_empty(), "{}", format_faults(&attempts.warnings));
-    assert!(attempts.accepted > 100 && attempts.solvable > 100 && attempts.too_late > 10, "{attempts}");
+    assert!(attempts.accepted.min(attempts.solvable) > sized(0, 100), "{attempts}");
+    assert!(attempts.too_late > 10 || !is_long_run(), "{attempts}");
 }
 
 #[test]
@@ -329,7 +336,12 @@ fn the_example_in_the_reference_is_a_lesson() {
 #[test]
 fn the_command_line_checks_and_builds() {
     let lessons = folder();
-    let output = raftarium(&["lesson", "check", lessons.to_str().unwrap()], "");
+    let draft = tempfile::tempdir().unwrap();
+    let lesson = "---\ntitle: Mine\nminutes: 5\nquestion: Who leads?\n---\n\n## A step\n\nS1 leads (§5.2).\n\n\
+                  ```show\ncluster 3\nrun until leader S1\n```\n";
+    fs::write(draft.path().join("lesson.md"), lesson).unwrap();
+    let checked = sized(draft.path(), &lessons);
+    let output = raftarium(&["lesson", "check", checked.to_str().unwrap()], "");
     assert_eq!(output.status.code(), Some(0), "{}", text(&output.stdout));
     let missing = raftarium(&["lesson", "check", "no/such/folder"], "");
     assert_eq!(missing.status.code(), Some(2));

@@ -17,6 +17,8 @@ mod layering;
 mod lesson_pages;
 mod lessons;
 mod linearize;
+#[path = "../common/long_runs.rs"]
+mod long_runs;
 mod palette;
 mod phrases;
 mod puzzles;

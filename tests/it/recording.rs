@@ -15,6 +15,8 @@ use raftarium::sim::event::Event;
 use raftarium::sim::statement::{Party, Refused, Setup, Statement};
 use raftarium::world::World;
 
+use crate::long_runs::sized;
+
 /// Returns a player after a number of random statements.
 fn random_player(seed: u64, steps: usize) -> Player {
     let mut world = World::new(seed);
@@ -159,7 +161,7 @@ impl Observer for Log {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(12))]
+    #![proptest_config(ProptestConfig::with_cases(sized(1, 12)))]
 
     #[test]
     fn stepping_back_and_forward_restores_the_state(seed in any::<u64>(), steps in 1..900usize, back in 1..400usize) {

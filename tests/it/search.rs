@@ -10,6 +10,8 @@ use raftarium::search::every::scope::Scope;
 use raftarium::search::every::{Counterexample, Exploration};
 use raftarium::search::{Job, Search, ShrunkCounterexample, Task};
 
+use crate::long_runs::{is_long_run, sized};
+
 /// Returns a small search task for a rule.
 fn task(rule: &str) -> Task {
     let rule = Rule::named(rule).unwrap();
@@ -51,13 +53,16 @@ fn check(rule: &str, min: usize, seed: u64) {
 fn counterexamples_are_at_most_twice_the_minimum_length() {
     check("majority-elects", 2, 13);
     check("one-vote-a-term", 4, 17);
-    check("vote-for-fresh-log", 6, 17);
-    check("commit-own-term", 14, 13);
-    check("change-after-own-commit", 12, 5);
+    if is_long_run() {
+        check("vote-for-fresh-log", 6, 17);
+        check("commit-own-term", 14, 13);
+        check("change-after-own-commit", 12, 5);
+    }
 }
 
 /// Both need a snapshot that later entries overtake. The seed and the budget are the page's.
 #[test]
+#[ignore = "needs thousands of runs; `cargo xtask long-runs` runs it"]
 fn the_rules_about_late_snapshots_are_broken_too() {
     for rule in ["keep-log-behind-snapshot", "ignore-old-snapshot"] {
         let found = first_counterexample(Task { seed: 1, budget: 20_000, ..task(rule) }, 40);
@@ -69,7 +74,8 @@ fn the_rules_about_late_snapshots_are_broken_too() {
 /// As a recording, a counterexample takes time and ends with the same violation.
 #[test]
 fn a_counterexample_replays_as_a_recording() {
-    for (rule, seed) in [("majority-elects", 13), ("vote-for-fresh-log", 4), ("session-once", 13)] {
+    let searches = [("majority-elects", 13), ("vote-for-fresh-log", 4), ("session-once", 13)];
+    for (rule, seed) in searches.into_iter().take(sized(1, searches.len())) {
         let found =
             first_counterexample(Task { seed, ..task(rule) }, 40).unwrap_or_else(|| panic!("{rule} stands"));
         let text = found.recording();
@@ -91,17 +97,19 @@ fn a_counterexample_replays_as_a_recording() {
 #[test]
 fn nothing_is_found_with_all_rules_on() {
     for rule in ["one-vote-a-term", "commit-own-term", "lease-within-timeout", "new-disk-new-server"] {
-        let found = first_counterexample(Task { kept: true, target: None, budget: 400, ..task(rule) }, 40);
+        let found =
+            first_counterexample(Task { kept: true, target: None, budget: sized(20, 400), ..task(rule) }, 40);
         assert!(found.is_none(), "{}", found.unwrap().script());
     }
 }
 
 #[test]
 fn the_search_is_deterministic() {
-    let mut one = Search::new(Task { budget: 600, ..task("one-vote-a-term") });
+    let (budget, rule) = sized((100, "majority-elects"), (600, "one-vote-a-term"));
+    let mut one = Search::new(Task { budget, ..task(rule) });
     while one.step() {}
     // Run each step's jobs out of order, as parallel execution would.
-    let mut other = Search::new(Task { budget: 600, ..task("one-vote-a-term") });
+    let mut other = Search::new(Task { budget, ..task(rule) });
     loop {
         let jobs = other.jobs();
         if jobs.is_empty() {
@@ -117,10 +125,13 @@ fn the_search_is_deterministic() {
 
 #[test]
 fn a_search_respects_its_limits() {
-    let mut search = Search::new(Task { budget: 100, servers: Some(5), ..task("persist-vote") });
+    let budget = sized(20, 100);
+    let mut search = Search::new(Task { budget, servers: Some(5), ..task("persist-vote") });
     while search.step() {}
-    assert_eq!(search.runs(), 100);
-    let found = first_counterexample(Task { actions: 4, ..task("one-vote-a-term") }, 40).unwrap();
+    assert_eq!(search.runs(), budget);
+    let found =
+        first_counterexample(Task { actions: 4, ..task(sized("majority-elects", "one-vote-a-term")) }, 40)
+            .unwrap();
     assert!(found.length.events <= 4);
     let found = first_counterexample(Task { servers: Some(5), ..task("majority-elects") }, 40).unwrap();
     assert_eq!(found.setup.servers, 5);
@@ -135,5 +146,6 @@ fn explore(scope: Scope) -> Option<Counterexample> {
 
 #[test]
 fn no_run_of_a_small_world_breaks_an_invariant() {
-    assert_eq!(explore(Scope::default()), None);
+    let full = Scope::default();
+    assert_eq!(explore(Scope { actions: sized(full.actions - 2, full.actions), ..full }), None);
 }

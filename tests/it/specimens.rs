@@ -24,8 +24,9 @@ fn folder() -> PathBuf {
 fn files(name: &str) -> Vec<(String, String)> {
     let entries = fs::read_dir(folder().join(name)).expect("there are specimens");
     let mut files: Vec<(String, String)> = entries
-        .map(|entry| {
-            let path = entry.expect("a file").path();
+        .map(|entry| entry.expect("a file").path())
+        .filter(|path| !path.ends_with(".DS_Store"))
+        .map(|path| {
             let name = path.file_stem().expect("a name").to_string_lossy().into_owned();
             (name, fs::read_to_string(&path).expect("a text"))
         })

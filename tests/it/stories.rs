@@ -9,6 +9,8 @@ use raftarium::script::run::NoObserver;
 use raftarium::script::{Script, parse_line, run};
 use raftarium::story::audit;
 
+use crate::long_runs::{is_long_run, sized};
+
 /// All scripts, those in folders too, in order.
 pub fn scripts() -> Vec<(String, String)> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/scripts");
@@ -79,7 +81,7 @@ fn audit_visits(seeds: Range<u64>) {
         "idea.split.two",
         "story.gone",
     ];
-    for name in wanted {
+    for name in wanted.into_iter().filter(|_| is_long_run()) {
         assert!(shown.contains(name), "no visit showed {name}");
     }
 }
@@ -87,10 +89,10 @@ fn audit_visits(seeds: Range<u64>) {
 // Two tests, so that they run side by side.
 #[test]
 fn every_sentence_is_true_in_a_thousand_random_visits() {
-    audit_visits(0..1_000);
+    audit_visits(0..sized(5, 1_000));
 }
 
 #[test]
 fn every_sentence_is_true_in_another_thousand() {
-    audit_visits(1_000..2_000);
+    audit_visits(1_000..sized(1_005, 2_000));
 }

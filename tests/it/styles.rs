@@ -34,7 +34,9 @@ fn has_does_not_watch_what_changes_in_every_frame() {
 
 fn all_styles() -> String {
     let entries = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/styles")).unwrap();
-    let files = entries.map(|entry| entry.unwrap().path()).filter(|path| path.is_file());
+    let files = entries
+        .map(|entry| entry.unwrap().path())
+        .filter(|path| path.extension().is_some_and(|end| end == "css"));
     files.map(|file| fs::read_to_string(file).unwrap()).collect()
 }
 

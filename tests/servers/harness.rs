@@ -8,6 +8,7 @@ use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicU16, Ordering};
 use std::time::{Duration, Instant};
 
+use nix::sys::resource::{Resource, getrlimit, setrlimit};
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 use raftarium::service::client::{Client, HttpError, LONG_TIMEOUT};
@@ -99,6 +100,9 @@ pub struct TestEnv {
 
 impl TestEnv {
     pub fn new() -> TestEnv {
+        // macOS allows 256 open files at first, and the tests that run side by side hold more sockets than that.
+        let (soft, hard) = getrlimit(Resource::RLIMIT_NOFILE).unwrap();
+        setrlimit(Resource::RLIMIT_NOFILE, soft.max(hard.min(4096)), hard).unwrap();
         // These are below the ports that the system hands out, so a killed server finds its own still free.
         static NEXT: AtomicU16 = AtomicU16::new(21_000);
         let reserved = eventually(|| {

@@ -1,6 +1,6 @@
 //! The kill test: clients read and write while servers are killed, stopped, cut off, moved and replaced at random.
 //!
-//! `SEED=7 MINUTES=60 cargo test --release --test servers kill -- --nocapture` runs rounds with that seed and the
+//! `RAFTARIUM_LONG_RUNS=1 SEED=7 MINUTES=60 cargo test --release --test servers kill -- --nocapture` runs rounds with that seed and the
 //! following ones for an hour.
 
 mod nemesis;
@@ -15,15 +15,22 @@ use rand_core::Rng;
 use rand_pcg::Pcg32;
 
 use crate::harness::{TestEnv, assert_contains, eventually};
+use crate::long_runs::sized;
 use nemesis::{Fault, Nemesis};
 
 const SERVERS: u16 = 5;
 const CLIENTS: u64 = 8;
-const OPERATIONS: u64 = 10_000;
-/// Clients and faults wait for each other, so that every machine sees the same number of faults.
-const OPERATIONS_PER_FAULT: u64 = 250;
 /// A key that lives 50 ms must be gone after this time. The rest allows for the servers' clocks to differ.
 const EXPIRED_AFTER: Duration = Duration::from_millis(400);
+
+fn count_operations() -> u64 {
+    sized(1_000, 10_000)
+}
+
+/// Clients and faults wait for each other, so that every machine sees the same number of faults.
+fn count_operations_per_fault() -> u64 {
+    sized(50, 250)
+}
 
 #[test]
 fn nothing_is_lost_or_stale() {
@@ -78,9 +85,12 @@ fn run_round(seed: u64, settings: &str, clock_skew_flags: &str) -> BTreeMap<Faul
         // Without this, the clients would wait for their turn forever after the nemesis has failed.
         let _release = Release(round);
         while !clients.iter().any(|client| client.is_finished()) {
-            let due = round.allowed.fetch_add(OPERATIONS_PER_FAULT, Ordering::Relaxed).min(OPERATIONS);
+            let due = round
+                .allowed
+                .fetch_add(count_operations_per_fault(), Ordering::Relaxed)
+                .min(count_operations());
             eventually(|| (round.answered.load(Ordering::Relaxed) >= due).then_some(()));
-            if due == OPERATIONS / 2 {
+            if due == count_operations() / 2 {
                 // A replay begins no earlier than the journal of the newest server, so this is the last whole one.
                 let run = env.replay(round.port(0), "");
                 assert!(run.matches(" real request ").count() as u64 >= due);
@@ -110,7 +120,7 @@ struct Release<'a>(&'a Round);
 
 impl Drop for Release<'_> {
     fn drop(&mut self) {
-        self.0.answered.fetch_max(OPERATIONS, Ordering::Relaxed);
+        self.0.answered.fetch_max(count_operations(), Ordering::Relaxed);
     }
 }
 
@@ -123,9 +133,9 @@ impl Round {
     fn run_client(&self, seed: u64, id: u64) {
         let (mut random, mut count, mut process, mut lease) = (Pcg32::new(seed, id), 0, id, None);
         let has_turn = || self.answered.load(Ordering::Relaxed) < self.allowed.load(Ordering::Relaxed);
-        while self.answered.load(Ordering::Relaxed) < OPERATIONS {
+        while self.answered.load(Ordering::Relaxed) < count_operations() {
             // The nemesis has time limits of its own, and one of its turns may wait for several things.
-            while !has_turn() && self.answered.load(Ordering::Relaxed) < OPERATIONS {
+            while !has_turn() && self.answered.load(Ordering::Relaxed) < count_operations() {
                 thread::sleep(Duration::from_millis(20));
             }
             thread::sleep(Duration::from_micros(random.next_u64() % 8000));

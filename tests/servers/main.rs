@@ -7,6 +7,8 @@ mod cluster;
 mod failures;
 mod harness;
 mod kill;
+#[path = "../common/long_runs.rs"]
+mod long_runs;
 mod machine;
 mod names;
 mod operations;

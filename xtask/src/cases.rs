@@ -10,13 +10,14 @@ use std::process::{Child, Stdio};
 use std::time::{Duration, Instant};
 
 use crate::Outcome;
-use crate::command::{built_program, cargo, command, root, run};
+use crate::command::{built_program, command, root, run};
+use crate::long_runs::optimised_cargo;
 
 /// Ends a script that hangs. Normally a script takes less than a second.
 const TIMEOUT: Duration = Duration::from_secs(600);
 
 pub fn run_folder(folder: &Path) -> Outcome {
-    run(&mut cargo(&["build", "--locked", "--bin", "raftarium"]))?;
+    run(&mut optimised_cargo(&["build", "--locked", "--bin", "raftarium"]))?;
     let listed = required_cases()?;
     let found = find_scripts(folder)?;
     let (ours, others): (Vec<_>, Vec<_>) = found.iter().partition(|name| listed.contains(*name));

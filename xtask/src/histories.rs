@@ -10,12 +10,13 @@ use std::time::Instant;
 
 use crate::Outcome;
 use crate::command::{built_program, cargo, command, executable_name, root, run};
+use crate::long_runs::optimised_cargo;
 
 /// The number of histories that the benchmark lists.
 const MAX_LISTED_HISTORIES: usize = 5;
 
 pub fn check_folder(folder: &Path) -> Outcome {
-    run(&mut cargo(&["build", "--locked", "--bin", "raftarium"]))?;
+    run(&mut optimised_cargo(&["build", "--locked", "--bin", "raftarium"]))?;
     let (verdicts, program) = (read_verdicts(folder)?, built_program("raftarium"));
     let check = |(name, is): &(String, bool)| check_history(&program, &folder.join(name), *is).err();
     let wrong: Vec<String> = verdicts.iter().filter_map(check).collect();

@@ -4,7 +4,7 @@
 //! or shell scripts.
 //!
 //! Read on in this order: [`pins`] says which versions, [`tools`] gets them, [`page`] builds and
-//! serves with the program in `xtask/page`, [`finish`] makes it smaller, [`browser`] finds Chromium, [`test`] tests, [`journeys`] drives the page, [`cases`] runs scripts by the folder,
+//! serves with the program in `xtask/page`, [`finish`] makes it smaller, [`browser`] finds Chromium, [`test`] and [`long_runs`] test, [`journeys`] drives the page, [`cases`] runs scripts by the folder,
 //! [`histories`] judges recorded histories, [`installed`] packs and installs the command line, [`npm`] the library, [`bench`] measures,
 //! [`release`] has the workflows' steps, [`released`] checks against earlier releases, and [`sources`] copies files for that and for packing.
 
@@ -16,6 +16,7 @@ mod finish;
 mod histories;
 mod installed;
 mod journeys;
+mod long_runs;
 mod npm;
 mod page;
 mod pins;
@@ -39,7 +40,9 @@ cargo xtask build [--release]                       set up what is missing, buil
 cargo xtask build --release --dist FOLDER           the same, into another folder
 cargo xtask test                                    the native tests, which need only Rust
 cargo xtask test --browser [--no-native]            also the WebAssembly tests, the npm package and the journeys, in Chromium, Firefox and WebKit
-cargo xtask test --all [--no-native]                also the installations and Trunk
+cargo xtask test --trunk [--no-native]              also the page built by Trunk
+cargo xtask test --all [--no-native]                also the installations and a rehearsed release
+cargo xtask long-runs                               the random runs and searches of the native tests at their full size, optimised
 cargo xtask firefox                                 all journeys that work in Firefox
 cargo xtask screens [--update]                      compare screenshots with tests/screens, or update them
 cargo xtask lessons                                 render the lessons into dist/
@@ -91,6 +94,7 @@ fn run(words: &[&str]) -> Outcome {
         ["build", "--release", "--dist", folder] => page::publish_into(&root().join(folder)),
         ["build-for-tests"] => page::build_release(&root().join(journeys::RELEASE_FOLDER), &[]),
         ["test", flags @ ..] => test::run_tiers(&test::Tiers::parse(flags)?),
+        ["long-runs"] => long_runs::test(),
         ["firefox"] => journeys::test_in_firefox(),
         ["screens"] => journeys::compare_screenshots(false),
         ["screens", "--update"] => journeys::compare_screenshots(true),

@@ -11,7 +11,7 @@ use crate::journeys::{self, AXE, RELEASE_FOLDER};
 use crate::{installed, npm, page, tools};
 
 /// The seeds for `raftarium fuzz` in every test run.
-const FUZZ_SEEDS: &str = "0..2000";
+const FUZZ_SEEDS: &str = "0..20";
 
 /// The journeys that a second Chromium runs after Firefox, with axe's, so that both finish at about the same time.
 const IN_BACKGROUND: [&str; 5] = ["classroom::", "deployment::", "hostile::", "screens::", "stage::"];
@@ -21,25 +21,25 @@ const IN_BACKGROUND: [&str; 5] = ["classroom::", "deployment::", "hostile::", "s
 pub struct Tiers {
     native: bool,
     browser: bool,
+    trunk: bool,
     installations: bool,
 }
 
 impl Tiers {
     pub fn parse(flags: &[&str]) -> Outcome<Tiers> {
-        let (native, browser, installations) = match flags {
-            [] | ["--no-browser"] => (true, false, false),
-            ["--browser"] => (true, true, false),
-            ["--all"] => (true, true, true),
-            ["--browser", "--no-native"] | ["--no-native", "--browser"] => (false, true, false),
-            ["--all", "--no-native"] | ["--no-native", "--all"] => (false, true, true),
-            _ => {
-                let flags = flags.join(" ");
-                return Err(format!(
-                    "test takes --browser or --all, and with these --no-native; not `{flags}`"
-                ));
-            }
-        };
-        Ok(Tiers { native, browser, installations })
+        let has = |flag| flags.contains(&flag);
+        let (installations, native) = (has("--all"), !has("--no-native"));
+        let trunk = installations || has("--trunk");
+        let browser = trunk || has("--browser");
+        let is_known =
+            |flag: &&str| ["--browser", "--no-browser", "--trunk", "--all", "--no-native"].contains(flag);
+        if !flags.iter().all(is_known) || !(native || browser) || browser && has("--no-browser") {
+            let flags = flags.join(" ");
+            return Err(format!(
+                "test takes --browser, --trunk or --all, and with these --no-native; not `{flags}`"
+            ));
+        }
+        Ok(Tiers { native, browser, trunk, installations })
     }
 
     /// Names the tiers that don't run, each with the command that runs it.
@@ -50,7 +50,9 @@ impl Tiers {
                 self.browser,
                 "the WebAssembly tests, the npm package, the journeys and the page builder's tests: `cargo xtask test --browser`",
             ),
-            (self.installations, "installing with cargo, and building with Trunk: `cargo xtask test --all`"),
+            (self.trunk, "building with Trunk: `cargo xtask test --trunk`"),
+            (self.installations, "installing with cargo, and a rehearsed release: `cargo xtask test --all`"),
+            (false, "the random runs and searches at their full size: `cargo xtask long-runs`"),
             (
                 false,
                 "installing from a git URL: `cargo xtask installed`; all journeys in Firefox: `cargo xtask firefox`",
@@ -69,7 +71,7 @@ pub fn run_tiers(tiers: &Tiers) -> Outcome {
         test_natively(&mut sections);
     }
     if let Some(browser) = &browser {
-        test_in_browsers(&mut sections, browser, tiers.installations)?;
+        test_in_browsers(&mut sections, browser, tiers)?;
     }
     sections.print_summary()
 }
@@ -109,7 +111,7 @@ fn other_integration_tests() -> Outcome<Vec<String>> {
     Ok(names.filter(|name| name != "servers").collect())
 }
 
-fn test_in_browsers(sections: &mut Sections, browser: &Browser, with_installations: bool) -> Outcome {
+fn test_in_browsers(sections: &mut Sections, browser: &Browser, tiers: &Tiers) -> Outcome {
     tools::add_target()?;
     let is_optimized = tools::add_wasm_opt()?.is_some();
     sections.run_section("The page builder and the other tools", || {
@@ -120,8 +122,10 @@ fn test_in_browsers(sections: &mut Sections, browser: &Browser, with_installatio
     // The linker and wasm-opt use one core, so other sections run meanwhile.
     let page = start_release_build();
     sections.run_section("Chromium: the WebAssembly build", || run(&mut web_tests(browser)?));
-    if with_installations {
+    if tiers.trunk {
         sections.run_section("The page, built by Trunk", || installed::test_trunk(browser));
+    }
+    if tiers.installations {
         sections.run_section("The library for Rust, in a project of its own", installed::test_library);
     }
     sections.run_section("The release page, built in the background", || page?.wait());
@@ -132,7 +136,7 @@ fn test_in_browsers(sections: &mut Sections, browser: &Browser, with_installatio
         None => sections.left_out.push("the npm package, which needs npm on the path"),
     }
     test_journeys(sections, browser, is_optimized)?;
-    if with_installations {
+    if tiers.installations {
         sections.run_section("A release, rehearsed: installed from the packed crate", || {
             installed::test_from_crate(browser, RELEASE_FOLDER)
         });
@@ -259,6 +263,7 @@ mod tests {
                 && left_out(&["--browser"]).contains("--all")
         );
         assert!(!left_out(&["--all"]).contains("xtask test"));
+        assert!(!left_out(&["--trunk"]).contains("Trunk") && left_out(&["--trunk"]).contains("--all"));
         assert!(left_out(&["--all", "--no-native"]).contains("native"));
         assert_eq!(Tiers::parse(&["--no-browser"]), Tiers::parse(&[]));
         assert!(Tiers::parse(&["--no-native"]).is_err());

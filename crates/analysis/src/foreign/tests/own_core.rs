@@ -356,6 +356,11 @@ fn judge_processes(seed: u64, broken: Option<Rule>) -> Run {
     judge(&writer.style.rename(&files.concat()))
 }
 
+/// Returns `quick` in an ordinary test run, and `full` under `cargo xtask long-runs`.
+fn sized<T>(quick: T, full: T) -> T {
+    if std::env::var_os("RAFTARIUM_LONG_RUNS").is_some() { full } else { quick }
+}
+
 fn check_seeds(seeds: std::ops::Range<u64>) {
     check_runs(seeds, judge_seed);
 }
@@ -383,16 +388,16 @@ fn check_runs(seeds: std::ops::Range<u64>, judge_seed: fn(u64, Option<Rule>) -> 
 
 #[test]
 fn with_all_rules_on_there_is_no_alarm_and_no_hint() {
-    check_seeds(0..500);
+    check_seeds(0..sized(20, 500));
 }
 
 #[test]
 fn with_all_rules_on_there_is_no_alarm_in_further_runs() {
-    check_seeds(500..1_000);
+    check_seeds(500..sized(520, 1_000));
 }
 
 #[test]
-#[ignore = "takes a minute; .ci/run runs it"]
+#[ignore = "takes a minute; `cargo xtask long-runs` runs it"]
 fn with_all_rules_on_there_is_no_alarm_in_many_runs() {
     check_seeds(1_000..3_000);
 }
@@ -441,5 +446,5 @@ fn a_rule_that_is_off_is_named() {
             judge_processes(seed, Some(*rule)).fault.is_some_and(|fault| fault.rule.info().id == *id)
         })
     };
-    assert_eq!(revealed.into_iter().filter(is_missed).collect::<Vec<_>>(), []);
+    assert_eq!(revealed.into_iter().take(sized(4, revealed.len())).filter(is_missed).collect::<Vec<_>>(), []);
 }

@@ -11,9 +11,9 @@ use super::*;
 fn sources(folder: &Path) -> Vec<String> {
     let paths = fs::read_dir(folder).unwrap().map(|file| file.unwrap().path());
     let read = |path: PathBuf| match path.extension() {
-        None => sources(&path),
+        None if path.is_dir() => sources(&path),
         Some(end) if end == "rs" => vec![fs::read_to_string(path).unwrap()],
-        Some(_) => Vec::new(),
+        _ => Vec::new(),
     };
     paths
         .filter(|path| path.file_stem().is_some_and(|name| !name.to_string_lossy().ends_with("tests")))

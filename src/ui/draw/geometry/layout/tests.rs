@@ -1,6 +1,7 @@
 //! Checks that walls, verdicts and clients have room in every kind of split.
 
 use super::*;
+use crate::long_runs::sized;
 use crate::ui::draw::geometry::wall::THICKNESS;
 use crate::ui::draw::geometry::{Anchor, ServerPosition};
 
@@ -26,7 +27,7 @@ fn walls_separate_exactly_the_groups_and_touch_no_server() {
     let many = [format!("a{}", "b".repeat(24)), "ab".repeat(12), "abc".repeat(3)];
     let few = ["ab", "abb", "aba", "abc", "abab", "aabbb", "abbba", "ababa", "abbbb", "abccc", "abcde"];
     for size in [(896.0, 457.0), (768.0, 300.0), (362.0, 270.0)] {
-        for letters in few.into_iter().chain(many.iter().map(String::as_str)) {
+        for letters in few.into_iter().chain(many.iter().skip(sized(2, 0)).map(String::as_str)) {
             let Layout { plan, walls, .. } = split_layout(size, letters);
             let servers = || plan.servers.values().map(|place| place.at).zip(letters.chars());
             for (at, group) in servers() {
@@ -68,7 +69,7 @@ fn every_split() -> impl Iterator<Item = (String, Layout)> {
     let splits = [3, 5, 7]
         .into_iter()
         .flat_map(|all| (1..=all / 2).flat_map(move |few| (0..all).map(move |turn| (all, few, turn))));
-    splits.flat_map(|(all, few, turn): (u16, u16, u16)| {
+    splits.step_by(sized(4, 1)).flat_map(|(all, few, turn): (u16, u16, u16)| {
         STAGES.map(|(width, height, presenting)| {
             let servers: Vec<ServerId> = (1..=all).map(ServerId).collect();
             let (small, large): (Vec<_>, Vec<_>) = servers.iter().partition(|id| (id.0 + turn) % all < few);

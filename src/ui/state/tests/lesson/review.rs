@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::*;
+use crate::long_runs::sized;
 use crate::ui::state::lesson::data;
 use crate::ui::state::lesson::progress::FILE_HEADER;
 use crate::ui::state::lesson::renaming::rename_servers;
@@ -59,7 +60,7 @@ fn questions_that_no_longer_exist_are_passed_over() {
 #[test]
 fn renaming_keeps_the_right_answer_of_every_question() {
     let (mut all, mut renamed) = (0, 0);
-    for lesson in files().values().filter_map(|text| data::lesson(text).ok()) {
+    for lesson in files().values().filter_map(|text| data::lesson(text).ok()).step_by(sized(4, 1)) {
         for (step, original) in lesson.steps.iter().enumerate() {
             let Part::Ask(ask) = &original.part else { continue };
             all += 1;

@@ -1,0 +1,64 @@
+//! `cargo xtask long-runs`: the random runs and searches at their full size.
+//!
+//! `cargo xtask test` compiles without the optimiser, which takes half the time, and tries only a few seeds of each.
+
+use std::process::Command;
+
+use crate::Outcome;
+use crate::command::{cargo, run};
+
+const FUZZ_SEEDS: &str = "0..2000";
+/// The default of the proptest crate.
+const PROPERTY_CASES: &str = "256";
+
+/// The unit tests that have a full size, but take less time at that size than the optimiser would.
+const UNOPTIMISED_TESTS: [&str; 10] = [
+    "store::",
+    "host::",
+    "script::",
+    "check::",
+    "service::",
+    "words::",
+    "recording::",
+    "geometry::",
+    "chunked_vec::",
+    "renaming_",
+];
+
+/// Creates a cargo command that optimises the five crates.
+pub(crate) fn optimised_cargo(arguments: &[&str]) -> Command {
+    let mut optimised = cargo(&["--config", ".cargo/optimised.toml"]);
+    optimised.args(arguments);
+    optimised
+}
+
+/// Runs all long tests, continuing after a failure.
+pub(crate) fn test() -> Outcome {
+    let mut unit_tests = cargo(&["unit", "--locked", "--no-fail-fast", "--"]);
+    unit_tests.args(UNOPTIMISED_TESTS);
+    // Without the top package, cargo would choose other features and compile the simulator again.
+    let mut judge_tests =
+        optimised_cargo(&["test", "--locked", "--lib", "-praftarium", "-praftarium-analysis"]);
+    judge_tests.args(["--", "own_core::", "--include-ignored", "--skip", "in_3000_runs"]);
+    let commands = [
+        unit_tests,
+        optimised_cargo(&[
+            "test",
+            "--locked",
+            "--no-fail-fast",
+            "--test=it",
+            "--test=driver",
+            "--test=bytes",
+            "--",
+            "--include-ignored",
+        ]),
+        optimised_cargo(&["test", "--locked", "--test", "servers", "kill::"]),
+        optimised_cargo(&["run", "--locked", "--", "fuzz", "--seeds", FUZZ_SEEDS]),
+        judge_tests,
+    ];
+    let fails = |mut command: Command| {
+        run(command.env("RAFTARIUM_LONG_RUNS", "1").env("PROPTEST_CASES", PROPERTY_CASES)).err()
+    };
+    let failed: Vec<String> = commands.into_iter().filter_map(fails).collect();
+    if failed.is_empty() { Ok(()) } else { Err(failed.join("\n       ")) }
+}
