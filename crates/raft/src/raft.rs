@@ -57,6 +57,15 @@
 //! Read the modules in order: a server's messages ([`message`]), its data ([`log`], [`configuration`]), its rules
 //! ([`rules`]) and its reports ([`note`]), then the server itself ([`server`]) as voter, candidate, follower and
 //! leader.
+//!
+//! # Where the tests are
+//!
+//! This crate's `tests/examples.rs` has five short examples, from an election to Figure 8. Most tests of the protocol
+//! need the simulator, and are in the repository's root:
+//!
+//! - `tests/scripts/` has commented scenarios, such as `figure8.raft`. `cargo it stories` runs them.
+//! - `tests/scripts/rules/` shows what goes wrong when a rule is switched off. `cargo it rules` runs those scripts.
+//! - `cargo it fuzz` checks Raft's invariants after every event of random runs; see `docs/faults.md`.
 
 pub mod message;
 
@@ -185,7 +194,8 @@ impl fmt::Display for Index {
 }
 
 impl ServerId {
-    /// A placeholder in statements for the current leader. No server has this number.
+    /// Stands for the word `leader` in the simulator's scripts, as in `kill leader`. The simulator replaces it by the
+    /// current leader's id. No server has this number, and the protocol never uses it.
     pub const LEADER: ServerId = ServerId(0);
 }
 

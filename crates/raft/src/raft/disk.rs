@@ -79,6 +79,7 @@ impl Server {
                 self.advance_commit(context);
             }
         }
+        // A candidate's vote for itself is now durable. It counts only if the election is still the current one.
         if done.own_vote_in == Some(self.current_term) {
             self.count_vote(self.id, context);
         }

@@ -58,8 +58,12 @@ impl Server {
 
     /// On conversion to candidate, start election: increment currentTerm, vote for self, reset
     /// election timer, send RequestVote RPCs to all other servers (Figure 2).
+    ///
+    /// `ordered` is set if the leader asked for this election with TimeoutNow.
     fn start_election(&mut self, ordered: bool, context: &mut StepContext) {
         self.enter_term(self.current_term.next(), Some(self.id), context);
+        // The server's own vote is counted only when it is on the disk, in `synced` (disk.rs). Until then, a crash
+        // could make the server forget that vote, and vote for another candidate in the same term.
         self.role = Role::Candidate { votes: Vec::new() };
         self.reset_election_timer(context.now, context.rng);
         context.note(Note::ElectionStarted { term: self.current_term, ordered });
@@ -96,11 +100,18 @@ impl Server {
     }
 
     /// RequestVote, receiver implementation (Figure 2).
+    ///
+    /// Figure 2's conditions are in `vote_denial` (the term and `votedFor`) and `log_denial` (the candidate's log).
     pub(super) fn on_request_vote(&mut self, request: RequestVote, context: &mut StepContext) {
         let to = request.candidate_id;
+        // With stickiness, a server that has just heard from a leader neither votes nor adopts the candidate's term
+        // (D 4.2.3). A refusal can delay an election, but can't produce a second leader.
         let near = !request.transfer && self.leader_is_near(context);
         if !near {
+            // Not in Figure 2, and without effect unless this server is a leader that is removing the candidate. If
+            // that removal can't be committed, the leader undoes it now, before the higher term makes it a follower.
             self.take_back_removal(to, request.term, context);
+            // Figure 2, all servers: adopt a higher term. That clears `votedFor`, so it comes before the decision.
             self.see_term(request.term, to, false, context);
         }
         let denial = if near { Some(Denial::LeaderNear) } else { self.vote_denial(&request) };
@@ -109,6 +120,8 @@ impl Server {
                 context.note(Note::VoteDenied { to, term: request.term, pre: false, why });
             }
             None => {
+                // `step` puts the write of this vote before the reply, so the candidate never counts a vote that
+                // this server could forget in a crash.
                 self.vote(Some(to), context);
                 self.reset_election_timer(context.now, context.rng);
                 context.note(Note::VoteGranted { to, term: self.current_term, pre: false });
@@ -149,6 +162,10 @@ impl Server {
         self.options.lease && self.heard_leader_at.is_some_and(|heard| now < heard + shortest)
     }
 
+    /// Returns why this server must refuse its vote, or `None` if it may grant the vote.
+    ///
+    /// A server votes for one candidate in a term, and any two majorities share a server, so two candidates can't both
+    /// win that term. The same candidate gets the vote again if it asks again, because the first reply may be lost.
     fn vote_denial(&self, request: &RequestVote) -> Option<Denial> {
         if self.is_stale(request.term) {
             return Some(Denial::StaleTerm);
@@ -163,13 +180,18 @@ impl Server {
         }
     }
 
-    /// The election restriction: no vote for a log that is less up to date (§5.4.1).
+    /// Returns why the candidate's log is less up to date than this server's log, or `None` if it isn't (§5.4.1).
+    ///
+    /// A committed entry is on a majority, and a winner needs the votes of a majority, so at least one of its voters
+    /// has that entry. This check makes that voter refuse a candidate without the entry. So every leader begins its
+    /// term with all committed entries.
     fn log_denial(&self, request: &RequestVote) -> Option<Denial> {
         if !self.rules.keep(Rule::VoteForFreshLog) {
             return None;
         }
         let (own_term, own_index) = (self.log.last_term(), self.log.last_index());
         let (term, index) = (request.last_log_term, request.last_log_index);
+        // The last term counts before the length: a deposed leader may have a long log of uncommitted entries.
         let by_term = self.rules.keep(Rule::FreshByTerm);
         if by_term && term != own_term {
             let older = Denial::OlderLastTerm { own: own_term, theirs: term };

@@ -44,7 +44,23 @@ pub struct Prefix {
     pub configuration: Arc<Configuration>,
 }
 
-/// A prefix and the entries after it, without a gap.
+/// A server's log in memory: a compacted prefix, and the entries after it.
+///
+/// The type itself ensures these invariants:
+///
+/// - Indexes are consecutive. The first entry has the index `prefix.index + 1`, which is 1 if nothing is compacted.
+/// - The term at `prefix.index` is known, so the consistency check of AppendEntries works right after a snapshot.
+/// - A configuration is in force at every index: that of the latest configuration entry, or else that of the prefix.
+///
+/// A [`Server`](super::Server) with all its rules switched on also ensures these:
+///
+/// - Terms never decrease from one entry to the next, and never exceed the server's current term.
+/// - If two servers' logs have an entry with the same index and term, they are identical up to that entry (§5.3).
+/// - A leader only appends. A follower deletes entries only if they conflict with its leader's log (§5.3).
+/// - A committed entry is never changed, and leaves the log only when a snapshot replaces it (§5.4).
+/// - The prefix covers only committed entries (§7).
+///
+/// A log writes nothing to the disk. The server reports each change as an [`Effect::Persist`](super::Effect::Persist).
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Log {
     /// What comes before the first entry.

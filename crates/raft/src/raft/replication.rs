@@ -115,6 +115,10 @@ impl Server {
         progress.next_index <= self.log.last_index() && progress.inflight() < max_inflight
     }
 
+    /// Sends one AppendEntries that continues from the follower's nextIndex.
+    ///
+    /// Without `with_entries` it is a heartbeat, whose consistency check still shows whether the logs match. `round`
+    /// numbers the heartbeats that confirm leadership for reads (D 6.4), and is zero if the message confirms nothing.
     fn send_append(&mut self, to: ServerId, with_entries: bool, round: u64, context: &mut StepContext) {
         let pipelining = self.options.max_inflight > 1;
         let max = if with_entries { self.options.max_batch.max(1) as usize } else { 0 };
@@ -253,6 +257,9 @@ impl Server {
             return;
         }
         let term = self.log.term(index).unwrap_or_default();
+        // A majority doesn't make an entry of an earlier term safe: a server whose last entry has a later term can
+        // still be elected and overwrite it (Figure 8). Once a majority has an entry of the current term, no such
+        // server can win, so that entry commits all entries before it.
         if term != self.current_term && self.rules.keep(Rule::CommitOwnTerm) {
             context.note(Note::CommitHeldBack { index, term, why: Rule::CommitOwnTerm });
             return;

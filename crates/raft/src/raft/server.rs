@@ -95,7 +95,10 @@ pub(super) enum FollowerRead {
 }
 
 impl Server {
-    /// Creates a server from what its disk holds. `restarted` is set if it has run before.
+    /// Creates a server from what its disk holds.
+    ///
+    /// Set `restarted` if the server has run before. With stickiness, it then refuses votes for the minimum election
+    /// timeout, because a leader's lease may rely on a heartbeat that the server acknowledged just before it stopped.
     ///
     /// There is no [`Effect::Restore`] for `durable.snapshot`: the caller loads it into the state machine.
     pub fn new(
@@ -219,7 +222,10 @@ impl Server {
         }
     }
 
-    /// Marks the entries up to `index` as committed, for `given`.
+    /// Marks the entries up to `index` as committed, and applies them.
+    ///
+    /// This isn't part of Raft, and checks no majority. The simulator uses it to begin a run in a state that a script
+    /// describes with the statement `given`. A real cluster must not call it.
     pub fn given_commit(&mut self, index: Index, chance: &mut dyn RandomSource, effects: &mut Vec<Effect>) {
         let mut context = StepContext::new(Time(0), chance, effects);
         self.commit_index = index.min(self.log.last_index()).max(self.commit_index);
@@ -270,7 +276,10 @@ impl Server {
     }
 
     /// If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower (Figure 2,
-    /// all servers). `refusal` is set if the term comes from a refused pre-vote.
+    /// all servers).
+    ///
+    /// A higher term means that another server may have been elected, so this server must stop leading or campaigning.
+    /// `refusal` is set if the term comes from a refused pre-vote. It changes only the note, not what the server does.
     pub(super) fn see_term(&mut self, term: Term, from: ServerId, refusal: bool, context: &mut StepContext) {
         if term <= self.current_term {
             return;
