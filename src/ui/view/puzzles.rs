@@ -105,7 +105,7 @@ fn PuzzleScreen(props: &Props) -> Html {
             storage::set(NUMBER_KEY, &number.to_string());
         }
     });
-    // The typed table waits while one practises.
+    // Remembers the address of the table that the user typed, so that they get it back after the practice puzzles.
     let own = use_mut_ref(|| LOGS_FRAGMENT.to_string());
     if number.is_none() {
         own.replace(props.puzzles.fragment());

@@ -11,8 +11,9 @@ use super::names::{Corrections, Matching, Meaning, Part, matches, plain};
 /// The number of different sets of field names that are read. Messages with others are not understood.
 const MAX_LAYOUTS: usize = 1_000;
 
-/// An answer that isn't yet known to be a yes or a no: the call, the answer's hash, and the matching.
-type Code = (CallId, u64, usize);
+/// A reply whose value, such as `1` or `"OK"`, isn't yet known to mean yes or no. It holds the call, the hash of that
+/// value, and an index into [`Bodies::matchings`].
+type UndecodedReply = (CallId, u64, usize);
 
 /// What the names alone say about a request.
 #[derive(Clone, Debug)]
@@ -49,9 +50,9 @@ pub(super) struct Bodies {
     /// The RPCs that have carried entries, by the hash of their name.
     carriers: Vec<u64>,
     /// The replies to AppendEntries whose answer is a number or a word.
-    codes: Vec<Code>,
+    codes: Vec<UndecodedReply>,
     /// The replies whose answer may be in a field with an unknown name.
-    guesses: Vec<Code>,
+    guesses: Vec<UndecodedReply>,
     /// The hash of the first vote request's [`Marker::Variant`] fields.
     vote_variant: Option<u64>,
     has_vote_variants: bool,
@@ -332,11 +333,12 @@ impl Bodies {
     fn guess_answers(&self, calls: &mut [Call]) {
         calls.iter_mut().for_each(|call| call.likely_answer = call.answer);
         let [no, yes] = [false, true].map(|flag| Json::Bool(flag).hash());
-        let (votes, appends): (Vec<Code>, Vec<Code>) =
+        let (votes, appends): (Vec<UndecodedReply>, Vec<UndecodedReply>) =
             self.guesses.iter().partition(|(id, ..)| calls[*id].rpc == Rpc::Vote);
         let winner = calls.iter().find(|call| call.rpc == Rpc::Append).map(|call| (call.from, call.term));
-        let elects =
-            |(id, code, _): &Code| *code == yes && Some((calls[*id].from, calls[*id].term)) == winner;
+        let elects = |(id, code, _): &UndecodedReply| {
+            *code == yes && Some((calls[*id].from, calls[*id].term)) == winner
+        };
         let yeses =
             [votes.iter().any(elects).then_some(yes), find_yes(&appends, calls).filter(|code| *code != no)];
         for (codes, yes) in [votes, appends].iter().zip(yeses) {
@@ -374,7 +376,7 @@ fn is_current(call: &Call) -> bool {
 }
 
 /// Returns the code for yes. Every log matches an empty one, so that is the usual answer to such a request.
-fn find_yes(codes: &[Code], calls: &[Call]) -> Option<u64> {
+fn find_yes(codes: &[UndecodedReply], calls: &[Call]) -> Option<u64> {
     let start = codes.iter().filter_map(|(id, ..)| calls[*id].position).map(|position| position.index).min();
     let from_start = codes.iter().filter(|(id, ..)| {
         is_current(&calls[*id])
@@ -385,7 +387,7 @@ fn find_yes(codes: &[Code], calls: &[Call]) -> Option<u64> {
     counts.iter().max_by_key(|(_, count)| **count).map(|(code, _)| *code)
 }
 
-fn has_two_codes(codes: &[Code]) -> bool {
+fn has_two_codes(codes: &[UndecodedReply]) -> bool {
     let flags =
         [Json::Number(0), Json::Number(1), Json::Bool(false), Json::Bool(true)].map(|flag| flag.hash());
     codes.iter().all(|(_, code, _)| flags.contains(code))

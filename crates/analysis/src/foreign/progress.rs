@@ -81,8 +81,11 @@ fn find_elections(log: &Log, calls: &[&Call]) -> BTreeSet<Term> {
     voters.into_keys().map(|(term, _)| term).collect()
 }
 
-/// Describes the follower that refused the most AppendEntries of the last leader in a row at the end, for another reason
-/// than their term. Also returns the first refusal.
+/// Describes a follower that is still refusing the last leader's AppendEntries when the run ends.
+///
+/// For each follower, it counts the refusals since the follower last accepted a request other than a heartbeat.
+/// Requests with a stale term don't count. Returns the step of the first refusal and a sentence, for the follower with
+/// the highest count, or `None` if no follower has [`MIN_REFUSALS`].
 fn describe_refusals(log: &Log, calls: &[&Call]) -> Option<(StepId, String)> {
     let mut refusals = BTreeMap::new();
     let appends = calls.iter().filter(|call| call.rpc == Rpc::Append && call.from != call.to);

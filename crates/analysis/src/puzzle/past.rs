@@ -67,14 +67,14 @@ pub(super) async fn search(table: &Table, later_terms: usize) -> Past {
     }
     let prefixes = Prefixes::of(&table.logs);
     let mut search = Search::new(table, &prefixes, later_terms);
-    if let Some(history) = search.attempt(usize::MAX).await {
+    if let Some(history) = search.find_history(usize::MAX).await {
         return Past::Possible(history);
     }
     // Letting the last leaders do without votes shows the election that no history gets past. The attempts share their
     // steps, so none succeeds after the first has given up.
     let is_written = |term: &usize| table.logs.iter().any(|log| log.contains(term));
     for term in (1..=highest_term(&table.logs)).rev().filter(is_written) {
-        let mut attempt = search.attempt(term).await.unwrap_or_default();
+        let mut attempt = search.find_history(term).await.unwrap_or_default();
         attempt.retain(|reign| reign.term <= term);
         if let Some(failed) = attempt.pop() {
             return Past::NoVotes(attempt, failed);
@@ -123,7 +123,7 @@ struct Search<'a> {
     /// Every way to choose the voters that a leader needs besides itself.
     electorates: Vec<Vec<usize>>,
     /// The first term whose leader needs no votes if it wrote entries.
-    waived_from: usize,
+    votes_waived_from: usize,
     /// For each term, the sets that can't be reached by its end.
     failed: Vec<Vec<Sets>>,
     steps: usize,
@@ -140,17 +140,19 @@ impl<'a> Search<'a> {
             (0..bit(table.logs.len())).map(|set| members(set).collect()).collect();
         electorates.retain(|voters| voters.len() + 1 == majority(&table.logs));
         electorates.sort();
-        Search { table, prefixes, terms, electorates, waived_from: 0, failed: Vec::new(), steps: 0 }
+        Search { table, prefixes, terms, electorates, votes_waived_from: 0, failed: Vec::new(), steps: 0 }
     }
 
-    async fn attempt(&mut self, waived_from: usize) -> Option<Vec<Reign>> {
-        (self.waived_from, self.failed) = (waived_from, vec![Vec::new(); self.terms.len()]);
+    /// Returns reigns that lead from empty logs to the table, or `None` if it finds none. From the term
+    /// `votes_waived_from` on, a leader that wrote entries needs no votes; with `usize::MAX`, every leader needs them.
+    async fn find_history(&mut self, votes_waived_from: usize) -> Option<Vec<Reign>> {
+        (self.votes_waived_from, self.failed) = (votes_waived_from, vec![Vec::new(); self.terms.len()]);
         let mut goal = [Set::MAX; MAX_SERVERS];
         for (server, log) in self.table.logs.iter().enumerate() {
             goal[server] = self.prefixes.set_where(|it| it == log || self.table.unknown.contains(&server));
         }
         let choices = self.reach(self.terms.len() - 1, goal).await?;
-        Some(self.pick_logs(choices))
+        Some(self.build_reigns(choices))
     }
 
     /// Returns the reigns that take empty logs into the sets `after` by the end of `term`.
@@ -174,15 +176,16 @@ impl<'a> Search<'a> {
         };
         for base in members(bases) {
             if found.is_none() {
-                found = self.reach_by_leader(term, after, base, top.unwrap_or(base)).await;
+                found = self.try_each_leader(term, after, base, top.unwrap_or(base)).await;
             }
         }
         self.failed[term].push(after);
         found
     }
 
-    /// Like [`Search::reach`], with a leader that is elected with the log `base` and extends it to `top`.
-    async fn reach_by_leader(
+    /// Like [`Search::reach`], but `term` has a leader, which is elected with the log `base` and extends it to `top`.
+    /// Tries each server as that leader, with each set of voters.
+    async fn try_each_leader(
         &mut self,
         term: usize,
         after: Sets,
@@ -200,7 +203,7 @@ impl<'a> Search<'a> {
         let mut leaders: Vec<usize> =
             (0..logs.len()).filter(|server| after[*server] & bit(top) != 0).collect();
         leaders.sort_by_key(|server| !logs[*server].starts_with(&all[top].log));
-        let is_waived = base != top && term >= self.waived_from;
+        let is_waived = base != top && term >= self.votes_waived_from;
         for leader in leaders {
             for nth in 0..if is_waived { 1 } else { self.electorates.len() } {
                 let voters = if is_waived { &[][..] } else { &self.electorates[nth] };
@@ -220,8 +223,9 @@ impl<'a> Search<'a> {
         None
     }
 
-    /// Picks one log from each set. Entries that stay are copied as early as possible, and others only if needed.
-    fn pick_logs(&self, choices: Vec<Choice>) -> Vec<Reign> {
+    /// Turns the search's choices into reigns, by picking one log from each server's set of possible logs. Entries that
+    /// stay are copied as early as possible, and others only if needed.
+    fn build_reigns(&self, choices: Vec<Choice>) -> Vec<Reign> {
         let all = &self.prefixes.0;
         let mut now = vec![0; self.table.logs.len()];
         let reign = |Choice { term, leader, voters, top, after }| {

@@ -127,7 +127,7 @@ impl Table {
             words(&row.label).chain(words(&row.rest)).any(|it| is_among(it, &DOWN_WORDS)).then_some(server),
         );
         self.logs.push(log);
-        self.notes.extend(row.doubts(&s).map(|note| note.to_string()));
+        self.notes.extend(row.describe_ignored_parts(&s).map(|note| note.to_string()));
         Ok(())
     }
 }
@@ -261,8 +261,9 @@ fn move_numbers_to_labels(rows: &mut [Row]) {
 }
 
 impl Row {
-    /// Returns the notes about what the row may have meant to say, and the table doesn't hold.
-    fn doubts(&self, s: &str) -> impl Iterator<Item = Phrase> + use<> {
+    /// Returns notes on what the row seems to say but the table ignores: that the server leads, a gap written as
+    /// spaces, or that it is down with a log that isn't given. `s` is the server's name.
+    fn describe_ignored_parts(&self, s: &str) -> impl Iterator<Item = Phrase> + use<> {
         let has_no_log = words(&self.rest).all(|it| is_among(it, &DOWN_WORDS));
         let has = |list| words(&self.label).chain(words(&self.rest)).any(|it| is_among(it, list));
         let spaces = self.rest.trim().split(|it| it != ' ').map(str::len).filter(|n| *n > 0);

@@ -92,7 +92,8 @@ impl Scene {
         self.old_voters > 0
     }
 
-    /// Returns a sentence that counts on one majority, unless a joint change needs two.
+    /// Returns `usual`, a sentence that assumes a single majority. During a joint change that would be wrong, so it
+    /// returns a sentence that names both majorities instead: that of the old voters, and that of the new voters.
     pub(super) fn unless_joint(&self, usual: Phrase) -> Phrase {
         if !self.is_joint() {
             return usual;

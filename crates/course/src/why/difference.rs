@@ -62,7 +62,8 @@ fn describe_event(event: &Event) -> Option<Phrase> {
     if has(|note| matches!(note, Note::ChangeGivenUp { why: GivenUp::TakenBack, .. })) {
         Some(phrase!("differs.takes_back"))
     } else if has(|note| matches!(note, Note::ChangeGivenUp { why: GivenUp::TooSlow, .. })) {
-        // Giving up on a slow learner is the dissertation's (D 4.2.1).
+        // If a new server was too slow to catch up, the dissertation gives up too (D 4.2.1), so nothing differs.
+        // Otherwise the change failed because too few of its voters answered, which is Raftarium's own rule.
         (!has(|note| matches!(note, Note::CatchUpGivenUp { .. }))).then(|| phrase!("differs.waits"))
     } else if asks_for_change {
         let has_begun = has(|note| matches!(note, Note::Configured { .. } | Note::CatchUpRound { .. }));

@@ -24,7 +24,8 @@ pub struct ChunkedVec<T> {
     tail: Tail<T>,
     /// The number of items in all volumes.
     bound: usize,
-    /// The number of dropped items at the start of the first volume.
+    /// The number of items that `forget` has removed from the front of the list, but that are still stored. Memory
+    /// is freed only a whole [`Volume`] at a time, so item 0 of the list is at this position in `full`.
     skipped: usize,
 }
 

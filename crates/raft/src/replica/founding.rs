@@ -70,7 +70,8 @@ impl Replica {
             return Ok(());
         }
         if !is_new {
-            // The number of this start must be stored before a command carries it.
+            // Each restart begins a new session, whose id (`Session::start`) goes into every command. Store that id
+            // first, so that the session after the next restart gets a higher id and isn't ignored as an older one.
             self.writes.start_over();
         }
         if !founders.voters.is_empty() && (1..RECOVERED).contains(&self.cluster) && !self.has_list_of(listed)

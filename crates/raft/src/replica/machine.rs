@@ -166,7 +166,10 @@ impl Replica {
         }
     }
 
-    /// Takes another session if the log has a later start of this node, which happens after a start from an old copy.
+    /// Switches to a new session id if the cluster has already applied commands from a later session of this node.
+    ///
+    /// That happens when the node was started from an old copy of its storage, such as a backup. The cluster ignores
+    /// the commands of an older session, so without a new id none of this node's commands would be applied.
     fn renew_replaced_session(&mut self) {
         if self.machine.sessions.is_replaced(&self.peers[ME].id, self.session) {
             self.session.storage = self.random.token();

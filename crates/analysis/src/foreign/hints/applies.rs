@@ -31,9 +31,10 @@ impl Window<'_> {
 /// What one server has applied since its latest start.
 #[derive(Default)]
 struct Applier {
-    /// The latest index of a command, or else of its first snapshot, and its step.
+    /// The index of the last command that the server applied, and the step of the message log that shows it. Before
+    /// the first command, the index and step of the first snapshot that it applied. `None` if it has applied nothing.
     latest: Option<(Index, StepId)>,
-    /// The same for a snapshot, if no command has come since.
+    /// The index and step of the last snapshot that it applied; `None` if there is none, or a command has followed.
     snapshot: Option<(Index, StepId)>,
     /// The latest index before its crash. The old applier may go on for a moment, even after the start.
     ghost: Option<Index>,
@@ -233,7 +234,8 @@ pub(super) fn find_missing_apply(window: &Window) -> Option<Sighting> {
             informed.entry(call.to).or_insert(call.replied?);
         }
     }
-    let overdue = informed.into_iter().filter(|(_, step)| window.since(*step) >= window.pace.patience());
+    let overdue =
+        informed.into_iter().filter(|(_, step)| window.since(*step) >= window.pace.max_normal_delay());
     overdue.take(MAX_LOOKUPS).find_map(|(id, step)| {
         let (index, apply) = applied[id];
         // A no-op need not be applied, and then the indexes of `apply` may differ from those of the messages.

@@ -144,7 +144,8 @@ impl<'a> Interregnum<'a> {
 }
 
 pub(super) fn find_hasty_candidate<'a>(window: &Window<'a>) -> Option<Sighting> {
-    // Without a reset, a campaign comes at most one heartbeat after the last one.
+    // If heartbeats don't reset a follower's election timer, the timer fires between two heartbeats. The follower then
+    // starts an election at most one heartbeat interval after it last heard from its leader.
     let Pace { heartbeat, timeout } = window.pace;
     let soon = heartbeat.map_or(timeout, |interval| interval + interval / 8).clamp(timeout / 4, timeout / 3);
     let mut heard: Vec<Option<&Call>> = vec![None; window.log.servers.len()];

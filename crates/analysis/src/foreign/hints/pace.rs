@@ -36,8 +36,9 @@ impl Pace {
         Pace { heartbeat, timeout: timeout.min(MAX_TIME).max(3 * heartbeat.unwrap_or(0)) }
     }
 
-    /// Returns how long a server may take for something that needs no election.
-    pub(super) fn patience(self) -> u64 {
+    /// Returns how long a server may take for something that needs no election, such as stepping down or applying an
+    /// entry. A longer delay can cause a hint. The manual calls this time "a while".
+    pub(super) fn max_normal_delay(self) -> u64 {
         (3 * self.timeout / 2).max(8 * self.heartbeat.unwrap_or(0))
     }
 

@@ -9,7 +9,7 @@ use crate::foreign::text::seconds;
 
 /// The number of requests that a leader repeats in vain.
 const MIN_REPEATS: usize = 5;
-/// The number of moves by one entry that make a repair slow.
+/// How often a leader must move a follower's `nextIndex` by just one entry before the hint `slow-catch-up` is given.
 const MIN_MOVES: usize = 10;
 /// The number of heartbeats that are a flood if they come in a short time.
 const FLOOD: usize = 100;
@@ -63,7 +63,7 @@ pub(super) fn find_repeated_refusals(window: &Window) -> Option<Sighting> {
     pairs.into_iter().find_map(|((leader, follower), refusals)| {
         let ((lowest, refusal), first, last) = (refusals.lowest?, refusals.repeats.first()?, refusals.repeats.last()?);
         let (repeats, time) = (refusals.repeats.len(), window.between(first.sent, last.sent));
-        if repeats < MIN_REPEATS || time < window.pace.patience() {
+        if repeats < MIN_REPEATS || time < window.pace.max_normal_delay() {
             return None;
         }
         let text = format!(
@@ -107,7 +107,7 @@ pub(super) fn find_stuck_commit(window: &Window) -> Option<Sighting> {
     let follower = log.call_at(step)?.to;
     let latest = later().rfind(|call| call.to == follower).and_then(|call| counting.tip_of(log, call));
     let is_beyond = index > committed + 1 || latest.is_none_or(|tip| tip >= index);
-    if time < window.pace.patience() || later().count() < MIN_REPEATS || !is_beyond {
+    if time < window.pace.max_normal_delay() || later().count() < MIN_REPEATS || !is_beyond {
         return None;
     }
     let text = format!(
@@ -159,8 +159,8 @@ fn judge_catch_up(window: &Window, calls: &[&Call]) -> Option<Sighting> {
         lowest = lowest.min(previous_index(call));
     }
     let (first, last) = (moves.first()?, moves.last()?);
-    let (time, patience) = (window.between(first.sent, last.sent), window.pace.patience());
-    if moves.len() < MIN_MOVES + jumps || time < patience || window.since(last.sent) > patience {
+    let (time, max_delay) = (window.between(first.sent, last.sent), window.pace.max_normal_delay());
+    if moves.len() < MIN_MOVES + jumps || time < max_delay || window.since(last.sent) > max_delay {
         return None;
     }
     let text = format!(

@@ -101,7 +101,7 @@ pub(super) fn find_stuck_handler(window: &Window) -> Option<Sighting> {
             window.log.call_at(*step).is_some_and(|call| matches!(call.rpc, Rpc::Append | Rpc::Snapshot))
         };
         let is_asked = server.waiting.len() >= MIN_WAITING && server.waiting.iter().any(is_leaders);
-        let is_long = window.since(first) >= window.pace.patience();
+        let is_long = window.since(first) >= window.pace.max_normal_delay();
         (is_long && !hides_answers && (is_silent || is_asked)).then_some((first, id, server))
     };
     let (first, id, server) =

@@ -78,7 +78,7 @@ pub(super) fn find_stubborn_leader(window: &Window) -> Option<Sighting> {
         // Threads of an earlier term may go on sending after their server has stepped down.
         let has_moved_on = window.shown.last[leader].is_some_and(|(shown, _)| shown > term);
         let time = window.between(first, last);
-        (told.len() >= MIN_REPLIES && time >= window.pace.patience() && !has_moved_on).then(|| {
+        (told.len() >= MIN_REPLIES && time >= window.pace.max_normal_delay() && !has_moved_on).then(|| {
             let text = format!(
                 "{} gets {} replies with a higher term, but still sends as leader of term {term} {} after the first",
                 window.name(leader),
@@ -99,7 +99,7 @@ pub(super) fn find_hidden_term(window: &Window) -> Option<Sighting> {
         let (higher, shown) = window.shown.higher_term(first)?;
         let time = window.between(first.sent, last.sent);
         let is_hidden = calls.len() >= MIN_REPLIES
-            && time >= window.pace.patience()
+            && time >= window.pace.max_normal_delay()
             && calls.iter().all(|call| call.reply_term <= Some(term))
             && !window.log.matchings.iter().any(Matching::lacks_reply_term);
         let text = || {

@@ -68,8 +68,10 @@ impl Node {
         known.is_none_or(|known| known == disk)
     }
 
-    /// Whether this server is the only voter, and no entry gives this name a disk. Nothing can be committed without
-    /// the only voter, so if another log has such an entry, this one is from an old copy.
+    /// Whether this server is the only voter, and neither its log nor its store records a disk id for `other`.
+    ///
+    /// Nothing can be committed without the only voter. So if `other` says that its disk id is committed, this server
+    /// must be running on an old copy of its folder, made before `other` joined.
     fn is_alone_without(&self, other: ServerId) -> bool {
         let (server, store) = (&self.host().server, &self.host().store);
         let mut logged = server.log.iter().filter_map(|(_, entry)| system_command(&entry.payload));
