@@ -97,6 +97,7 @@ fn test_natively(sections: &mut Sections) {
 fn integration_commands() -> Outcome<Vec<Command>> {
     let mut tests = cargo(&["test", "--locked", "--no-fail-fast", "--bins", "--examples"]);
     tests.args(other_integration_tests()?.iter().flat_map(|name| ["--test", name]));
+    tests.args(["--test", "examples"]); // of the core's crate
     let fuzz = cargo(&["run", "--locked", "--", "fuzz", "--seeds", FUZZ_SEEDS]);
     Ok(vec![tests, cargo(&["test", "--locked", "--doc"]), fuzz])
 }
