@@ -1,5 +1,5 @@
 //! The names that methods had in release 0.1.0, for programs written against it. Each calls the method that new code
-//! uses. Old names of types and functions are aliases in their modules, and in `ui/old_paths.rs`.
+//! uses. Old names of types and functions are aliases in their modules, and in `ui/legacy/old_paths.rs`.
 
 use crate::raft::{Micros, ServerId, Time};
 use crate::recording::{Bound, Frame, Player};

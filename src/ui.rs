@@ -18,6 +18,6 @@ pub mod page;
 pub mod state;
 pub mod view;
 
-mod old_paths;
+mod legacy;
 #[doc(hidden)]
-pub use old_paths::*;
+pub use legacy::old_paths::*;

@@ -327,7 +327,8 @@ impl App {
         if stays {
             return false;
         }
-        let before = std::mem::replace(&mut self.ring, RingFrame::of(&self.model));
+        let next = self.ring.next(&self.model);
+        let before = std::mem::replace(&mut self.ring, next);
         has_changed || !Rc::ptr_eq(&before.frame, &self.ring.frame)
     }
 

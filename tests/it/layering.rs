@@ -151,6 +151,8 @@ fn layers_of_the_user_interface_point_one_way() {
                 "{}: name the layer with `crate::ui::`",
                 file.display()
             );
+            // An item that has moved to `legacy` keeps its earlier path, and nothing else may name that folder.
+            let text = text.replace("#[doc(hidden)]\npub use crate::ui::legacy::", "");
             for used in text.split("crate::ui::").skip(1).map(first_word) {
                 assert!(may_use.contains(&used), "{}: {layer} may not use {used}", file.display());
             }

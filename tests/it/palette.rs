@@ -10,7 +10,9 @@ mod perception;
 use perception::{Rgb, Vision, contrast, difference};
 
 /// Minimum CIEDE2000 difference between the colours of neighbouring terms.
-const MIN_TERM_DIFFERENCE: f64 = 13.5;
+const MIN_TERM_DIFFERENCE: f64 = 20.0;
+/// Minimum difference between a saved entry, which is solid, and a copied one, which is nearly as light as a card.
+const MIN_STATE_DIFFERENCE: f64 = 20.0;
 /// The minimum contrasts of WCAG 2.2.
 const MIN_TEXT_CONTRAST: f64 = 4.5;
 const MIN_GRAPHICS_CONTRAST: f64 = 3.0;
@@ -24,8 +26,8 @@ type Tokens = BTreeMap<String, [Rgb; 2]>;
 fn adjacent_term_colours_differ_for_every_kind_of_colour_vision() {
     let tokens = tokens();
     for vision in Vision::ALL {
-        for term in 0..6 {
-            let of = |term: u32| tokens[&format!("--term-{}", term % 6)][0];
+        for term in 0..10 {
+            let of = |term: u32| tokens[&format!("--term-{}", term % 10)][0];
             let apart = difference(vision.simulate(of(term)), vision.simulate(of(term + 1)));
             assert!(
                 apart >= MIN_TERM_DIFFERENCE,
@@ -36,9 +38,18 @@ fn adjacent_term_colours_differ_for_every_kind_of_colour_vision() {
 }
 
 #[test]
+fn no_term_colour_is_as_pale_as_a_card() {
+    let tokens = tokens();
+    for term in 0..10 {
+        let apart = difference(tokens[&format!("--term-{term}")][0], tokens["--raised"][0]);
+        assert!(apart >= MIN_STATE_DIFFERENCE, "term {term}: {apart:.1}");
+    }
+}
+
+#[test]
 fn text_on_term_colours_has_contrast() {
     let tokens = tokens();
-    for term in 0..6 {
+    for term in 0..10 {
         let (fill, text) = (tokens[&format!("--term-{term}")], tokens[&format!("--term-{term}-on")]);
         for (fill, text) in fill.into_iter().zip(text) {
             let found = contrast(fill, text);
@@ -98,7 +109,7 @@ fn every_text_and_background_pair_has_enough_contrast() {
 #[test]
 fn term_colours_contrast_with_the_dark_background() {
     let tokens = tokens();
-    for (term, back) in (0..6).flat_map(|term| ["--surface", "--raised"].map(|back| (term, back))) {
+    for (term, back) in (0..10).flat_map(|term| ["--surface", "--raised"].map(|back| (term, back))) {
         let found = contrast(tokens[&format!("--term-{term}")][1], tokens[back][1]);
         assert!(found >= MIN_GRAPHICS_CONTRAST, "term {term} on {back}: {found:.2}");
     }

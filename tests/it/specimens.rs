@@ -9,9 +9,11 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 
 use crate::command_line::{raftarium, text};
+use raftarium::lesson::parcel;
 use raftarium::raft::Time;
 use raftarium::recording::link::{Link, MARK};
 use raftarium::recording::{CORE, Player, Recording};
+use raftarium::words::language::Language;
 
 /// The prefix of files that the app saves.
 const SAVED_FILE_PREFIX: &str = "# A run of Raftarium, left at ";
@@ -105,6 +107,24 @@ fn links_open() {
         assert!((&link.recording, link.end) == (&recorded.0, recorded.1), "{name}: it holds another run");
         play(&name, link.recording, link.end);
     }
+}
+
+#[test]
+fn a_lesson_in_a_link_opens() {
+    let link = fs::read_to_string(folder().join("own-lesson.txt")).expect("a specimen");
+    let files = parcel::decode(&link).expect("a link").expect("a lesson");
+    let texts: Vec<&String> = files.values().collect();
+    assert!(
+        texts[0].starts_with("---\ntitle: One leader\n") && texts[0].ends_with("leader S1\n```\n"),
+        "{texts:?}"
+    );
+}
+
+#[test]
+fn an_old_translation_opens_with_all_its_phrases() {
+    let phrases = fs::read_to_string(folder().join("phrases.txt")).expect("a specimen");
+    let language = Language::translation(&phrases).expect("a translation");
+    assert_eq!(language.names().count(), phrases.lines().count());
 }
 
 #[test]

@@ -15,11 +15,12 @@ pub const RELEASE_FOLDER: &str = "target/given";
 pub const AXE: &str = "axe::";
 
 /// Journeys that need Chromium's DevTools (axe, screen sizes, touch, dragging, throttling, languages) or only count bytes or words.
-const NOT_IN_FIREFOX: [&str; 14] = [
+const NOT_IN_FIREFOX: [&str; 15] = [
     "deployment::",
     "classroom::",
     "languages::no_english",
     "languages::the_browsers",
+    "ring::",
     "stage::a_crowded_ring",
     "stage::a_long_verdict",
     AXE,

@@ -33,6 +33,8 @@ mod scene;
 #[doc(hidden)] // internal
 pub mod sides;
 mod standing;
+#[doc(hidden)] // internal
+pub mod tallies;
 mod trace;
 #[doc(hidden)] // internal
 pub mod voters;

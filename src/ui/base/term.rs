@@ -2,7 +2,11 @@
 
 use crate::raft::Term;
 
-/// Returns the CSS class with a term's colour.
+/// The CSS classes of the colours, by the last digit of a term.
+pub(crate) const HUES: [&str; 10] =
+    ["hue-0", "hue-1", "hue-2", "hue-3", "hue-4", "hue-5", "hue-6", "hue-7", "hue-8", "hue-9"];
+
+/// Returns the CSS class with a term's colour. Term 0, before the first election, is grey.
 pub fn hue(term: Term) -> &'static str {
-    ["hue-0", "hue-1", "hue-2", "hue-3", "hue-4", "hue-5"][(term.0 % 6) as usize]
+    if term.0 == 0 { "hue-none" } else { HUES[(term.0 % 10) as usize] }
 }

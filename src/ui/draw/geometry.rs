@@ -1,18 +1,21 @@
 //! Positions on the stage, in CSS pixels of the measured box.
 //!
 //! There is no `viewBox`: [`Scale`] chooses the sizes, so that text stays readable on a phone. Servers are evenly
-//! spaced on an ellipse, the first at the top. Labels are outside it, where no message flies. Messages keep to the
-//! right of their link, so a request and its reply never collide.
+//! spaced on an ellipse, the first at the top. Labels are outside it, where no message flies ([`placement`]).
+//! Messages travel on their link ([`flight`]).
 
 pub mod curve;
 pub mod ellipse;
+pub(crate) mod flight;
 pub(crate) mod label;
 pub mod lane;
 pub mod layout;
+pub(crate) mod placement;
 pub(crate) mod popup;
 pub mod rect;
 #[cfg(test)]
 mod tests;
+pub(crate) mod text;
 pub mod wall;
 
 use std::collections::BTreeMap;
@@ -22,6 +25,7 @@ pub use crate::ui::draw::geometry::lane::{Lane, progress};
 
 use crate::raft::ServerId;
 use crate::sim::statement::{ClientId, Party};
+use crate::ui::draw::geometry::rect::Rect;
 
 /// A position relative to the upper left corner of the box.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -52,7 +56,7 @@ pub struct Scale {
     pub k: f64,
     /// Whether labels are beside the discs, rather than only above and below.
     pub beside: bool,
-    /// Whether there is room to write out the roles.
+    /// Whether each server has room kept free for its role. Otherwise labels take what room they find.
     pub roles: bool,
 }
 
@@ -106,7 +110,7 @@ pub enum Anchor {
 
 impl Anchor {
     /// Returns the fraction of the text that is left of its anchor.
-    fn share(self) -> f64 {
+    pub(crate) fn share(self) -> f64 {
         match self {
             Anchor::Start => 0.0,
             Anchor::Middle => 0.5,
@@ -130,8 +134,12 @@ const MIN_WIDTH_FOR_SIDE_LABELS: f64 = 42.0;
 /// The minimum ratio of width to height for labels beside the discs.
 const MIN_ASPECT_FOR_SIDE_LABELS: f64 = 1.4;
 /// The maximum number of servers with written roles, and how far discs may shrink to make room for them.
-const MAX_SERVERS_WITH_ROLES: usize = 7;
+const MAX_SERVERS_WITH_ROLES: usize = 9;
 const MIN_SCALE_WITH_ROLES: f64 = 0.65;
+/// Discs shrink below this radius only where they would touch.
+const MIN_RADIUS: f64 = 20.0;
+/// The smallest type of labels in the presenter view.
+const PRESENTED_FONT: f64 = 20.0;
 /// The size of a client's tag.
 pub const TAG_SIZE: Size = Size { width: 34.0, height: 22.0 };
 
@@ -145,16 +153,16 @@ impl Scale {
             |scale: &Scale| scale.roles && (servers <= 5 || ellipse::labels_fit(size, *scale, servers));
         let with_roles = sizes().take_while(|by| servers <= 5 || *by > MIN_SCALE_WITH_ROLES).map(scale);
         let without = || sizes().map(scale).map(|scale| Scale { roles: false, ..scale });
-        let named = with_roles.filter(is_roomy).find(is_named);
+        let named = with_roles.filter(|scale| scale.radius >= MIN_RADIUS && is_roomy(scale)).find(is_named);
         named.or_else(|| without().find(is_roomy)).unwrap_or_else(|| Scale { roles: false, ..scale(0.2) })
     }
 
     fn shrunk(size: Size, servers: usize, present: bool, by: f64) -> Scale {
-        let share = if present { 0.105 } else { 0.095 };
+        let share = if present { 0.09 } else { 0.095 };
         let radius = (size.height.min(size.width * 0.74) * share).clamp(21.0, 84.0) * by;
         let min_font = match (present, size.width < MIN_LAPTOP_WIDTH) {
             (_, true) => 13.0,
-            (true, false) => 20.0,
+            (true, false) => PRESENTED_FONT,
             (false, false) => 14.0,
         };
         let font = (radius * 0.36).max(min_font).round();
@@ -228,6 +236,26 @@ impl Plan {
         self.bows = curve::link_curves(&self.servers, &self.clients, self.scale, self.size);
     }
 
+    /// Returns the box of the client's tag at `at`, with the words that stand beside it.
+    fn tag_box(&self, at: Point) -> Rect {
+        let (Scale { font, k, beside, .. }, is_below) = (self.scale, at.y > self.size.height / 2.0);
+        let tag = Size { width: TAG_SIZE.width * k.max(1.0), height: TAG_SIZE.height * k.max(1.0) };
+        let words = match (self.worded, beside || is_below) {
+            (false, _) => Size::default(),
+            (true, true) => Size { width: font * if beside { 10.0 } else { 4.5 }, height: 2.3 * font },
+            (true, false) => Size { width: 7.0 * font, height: 0.0 },
+        };
+        let inwards = if at.x > self.size.width / 2.0 { -0.5 } else { 0.5 };
+        let center = Point {
+            x: at.x + inwards * words.width,
+            y: at.y + words.height * if is_below { 0.5 } else { -0.5 },
+        };
+        Rect {
+            center,
+            size: Size { width: tag.width + words.width, height: tag.height + words.height + 6.0 },
+        }
+    }
+
     /// Returns the position of a server or client.
     pub fn at(&self, party: Party) -> Option<Point> {
         match party {
@@ -236,11 +264,9 @@ impl Plan {
         }
     }
 
-    /// Returns the path of a message, to the right of its link.
+    /// Returns the part of a link that lies between its two parties' edges.
     pub fn lane(&self, from: Party, to: Party) -> Option<Lane> {
-        let gap = |party| self.scale.gap(party);
-        let lane = Lane::new(self.at(from)?, self.at(to)?, gap(from), gap(to), 12.0 * self.scale.k);
-        Some(lane.curved(self.curve_offset(from, to)))
+        Some(self.link(from, to)?.trimmed(self.scale.gap(from), self.scale.gap(to)))
     }
 
     /// Returns the path of a link, from centre to centre.

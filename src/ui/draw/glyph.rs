@@ -1,10 +1,13 @@
 //! Functions that draw servers, messages, links and clients as SVG, in CSS pixels.
 //!
-//! Colour only ever means term: a class such as `hue-4` sets `--c` and `--on`. Role, faults and selection use shape,
-//! stroke and pattern. Geometry is in attributes and paint in classes, because the content security policy forbids
+//! Colour only ever means term: a class such as `hue-4` sets `--c` and `--on`. Role, faults and selection use fill,
+//! shape and stroke. Geometry is in attributes and paint in classes, because the content security policy forbids
 //! `style` attributes.
 
+pub(crate) mod ballot;
 pub mod client;
+pub(crate) mod count;
+pub(crate) mod label;
 pub mod link;
 pub mod message;
 pub mod server;
@@ -57,7 +60,7 @@ impl Anchor {
     }
 }
 
-/// Defines the hatch pattern of crashed servers. Its SVG must always be displayed, because browsers use the first
+/// Defines the hatch pattern of the charts. Its SVG must always be displayed, because browsers use the first
 /// pattern with an id and ignore hidden ones.
 pub fn definitions() -> Html {
     html! {
@@ -96,8 +99,8 @@ mod tests {
 
     #[test]
     fn neighbouring_terms_differ_and_hues_repeat() {
-        assert_eq!(hue(Term(0)), "hue-0");
+        assert_eq!(hue(Term(0)), "hue-none");
         assert_eq!(hue(Term(5)), "hue-5");
-        assert_eq!(hue(Term(6)), hue(Term(0)));
+        assert_eq!([7, 10, 11].map(|term| hue(Term(term))), ["hue-7", "hue-0", "hue-1"]);
     }
 }

@@ -1,8 +1,11 @@
 //! Which component fills which region of the page. A pane that is closed isn't drawn at all.
 
+use std::rc::Rc;
+
 use yew::prelude::*;
 
 use crate::story;
+use crate::story::tallies::Tallies;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
 use crate::ui::page::App;
@@ -58,7 +61,6 @@ impl App {
         let is_pinned = screen.open.has(Pane::Inspector) && !screen.folded && model.is_workbench();
         let is_empty = |machine| cells::log(machine).last_index().0 == 0;
         let subject = lesson::subject::of(model);
-        let is_ring_tight = in_lesson || model.frame.cluster.network.any_cut();
         let classes = [
             ("app", true),
             ("has-console", panes.has(Pane::Console)),
@@ -79,10 +81,6 @@ impl App {
             ("has-puzzles", model.shows_puzzles()),
             ("no-entries", in_lesson && model.frame.cluster.machines.values().all(is_empty)),
             ("has-many-lanes", model.frame.cluster.machines.len() > MAX_LOW_HISTORY_LANES),
-            (
-                "grows-for-signs",
-                is_ring_tight && !story::voters::voter_groups(&model.frame.cluster).is_empty(),
-            ),
             ("about-logs", subject.has_logs),
             ("without-data", !subject.has_data),
             ("has-task", model.learning.task().is_some()),
@@ -190,7 +188,7 @@ impl App {
             cleared: stage::cleared_servers(model),
             // The page's own write has no answer under the field, so its client stays and says what it did.
             omits_idle_clients: stage::is_free_play(model) && !model.guide.has_only_auto_write,
-            has_hints: story.is_your_turn && !model.has_menu(),
+            has_hints: story.is_your_turn && !model.has_menu() && self.ring.tallies.ballots.is_empty(),
             filling: stage::filling_servers(model),
         };
         html! {
@@ -204,6 +202,7 @@ impl App {
                 </section>
                 <div class="cluster">
                     <ContextProvider<FreePlay> context={play}>
+                    <ContextProvider<Rc<Tallies>> context={self.ring.tallies.clone()}>
                     <Ring frame={self.ring.frame.clone()} now={self.ring.now} selection={model.selection} select={self.select.clone()}
                         say={self.on_statement.clone()} still={model.playback.still} blink={model.min_visible_flight()} present={model.screen.present}
                         lost={self.ring.lost.clone()} parting={model.screen.parting} part={self.on_partition_edit.clone()} grasp={self.on_message_drag.clone()}
@@ -211,6 +210,7 @@ impl App {
                         playing={model.playback.playing} upcoming={requests::upcoming(&model.learning, &model.frame.cluster)}
                         picked={answers::picked_servers(model)} pick={send.reform(|id| Msg::Learn(LessonMsg::Sweep(id)))}
                         next_set={NextSetCommand::of(model)} deed={self.on_action.clone()} />
+                    </ContextProvider<Rc<Tallies>>>
                     </ContextProvider<FreePlay>>
                 </div>
                 { self.outer_regions.members.clone() }

@@ -8,10 +8,12 @@ use std::rc::Rc;
 
 use crate::check::Violation;
 use crate::raft::Time;
+use crate::raft::note::{CommittedBy, Note};
 use crate::recording::Frame;
 use crate::sim::event::{Event, EventId, Trigger};
 use crate::story::voters::describe_joint_event;
 use crate::ui::state::announcements::to_sentence;
+use crate::words::language::current::has_paper_words;
 use crate::words::language::{phrase, translate};
 use crate::words::{self, Sentence, Weight};
 
@@ -80,7 +82,7 @@ impl CaptionState {
         let event = match before {
             _ if playing && !back => self.most_important_unshown(events).unwrap_or(latest),
             Some(before) if before.0.abs_diff(latest.id.0) <= 1 => latest,
-            Some(before) if before < latest.id => most_important_after(events, before).unwrap_or(latest),
+            Some(before) if before < latest.id => most_important_of_jump(events, before).unwrap_or(latest),
             _ => most_important_at_same_time(events, latest),
         };
         let weight = words::weight(event);
@@ -191,6 +193,7 @@ impl CaptionState {
                 .unwrap_or_else(|| words::caption_after(before, event)),
         };
         let Sentence { text, section } = sentence;
+        let text = if has_paper_words() { text } else { say_saved(text, event) };
         let shown = CaptionText { at: Some(event.at), text, section, broken: false, event: Some(event.id) };
         let event = shown.event;
         *self = CaptionState {
@@ -203,10 +206,28 @@ impl CaptionState {
     }
 }
 
+/// Puts a leader's commit into everyday words. The sentences about events use the paper's, because traces print them too.
+fn say_saved(text: String, event: &Event) -> String {
+    event.notes().fold(text, |text, (s, note)| match note {
+        Note::Committed { index, by: CommittedBy::Majority } => text.replace(
+            &phrase!("committed.majority", s = s, index = *index).to_string(),
+            &phrase!("committed.saved", s = s, index = *index).to_string(),
+        ),
+        _ => text,
+    })
+}
+
 /// Returns the most important event after `before`; of equally important ones, the latest.
 fn most_important_after(events: &[Event], before: EventId) -> Option<&Event> {
     let known = events.partition_point(|event| event.id <= before);
     events[known..].iter().max_by_key(|event| words::weight(event))
+}
+
+/// Returns the most important event that a jump from `before` has passed. What came before its last statement is old news.
+fn most_important_of_jump(events: &[Event], before: EventId) -> Option<&Event> {
+    let passed = &events[events.partition_point(|event| event.id <= before)..];
+    let start = passed.iter().rposition(|event| matches!(event.trigger, Trigger::Act(_)));
+    passed[start.unwrap_or(0)..].iter().max_by_key(|event| words::weight(event))
 }
 
 /// Returns the most important of the events that happened at the same time as `latest`.

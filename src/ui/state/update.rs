@@ -383,10 +383,9 @@ fn closes_explanation(msg: &Msg) -> bool {
     )
 }
 
-/// Returns whether the message's effect is hard to understand without the history.
+/// Returns whether the message zooms or scrolls the history, which must be open for that.
 fn needs_history(msg: &Msg) -> bool {
-    let goes_back = matches!(msg, Msg::Step(Direction::Back) | Msg::Turn(Direction::Back) | Msg::Start);
-    goes_back || matches!(msg, Msg::GoTo(_) | Msg::Zoom { .. } | Msg::Pan(_) | Msg::Whole)
+    matches!(msg, Msg::Zoom { .. } | Msg::Pan(_) | Msg::Whole)
 }
 
 /// Returns whether the message goes to another moment or another run.

@@ -8,11 +8,13 @@ use crate::raft::log::Payload;
 use crate::raft::{ServerId, Term};
 use crate::sim::cluster::Cluster;
 use crate::story::sides::sides;
+use crate::story::tallies::Delivery;
 use crate::ui::base::moment::Moment;
-use crate::ui::draw::geometry::{Point, Scale};
+use crate::ui::draw::geometry::{Lane, Point, Scale};
+use crate::ui::draw::glyph::ballot::ballot;
+use crate::ui::draw::glyph::count::{CountMark, Detail};
 use crate::ui::draw::glyph::hue;
-use crate::ui::draw::glyph::link::CUT_CROSS;
-use crate::ui::draw::glyph::message::{append_reply_shape, heartbeat, reply_pill, request_pill, value_box};
+use crate::ui::draw::glyph::message::{Form, Shape, lost};
 use crate::ui::draw::glyph::server::{RoleMark, ServerMark, StateMark, disc};
 use crate::ui::draw::glyph::timer::timer;
 use crate::ui::draw::glyph::votes::Votes;
@@ -38,6 +40,7 @@ enum Topic {
     Timer,
     Leader,
     Election,
+    Count,
     Learner,
     Paused,
     Crashed,
@@ -81,6 +84,7 @@ fn topics(cluster: Option<&Cluster>, plain: bool) -> Vec<Topic> {
     let all = [
         (Topic::Timer, has_role("follower") || has_role("candidate")),
         (Topic::Leader, has_role("leader")),
+        (Topic::Count, has_role("leader") || has_role("candidate") || has_role("pre-candidate")),
         (Topic::Entries, has_entry(|_| true)),
         (Topic::Noop, has_entry(|entry| entry.payload == Payload::Noop)),
         (Topic::Bookkeeping, !plain && has_entry(|_| true)),
@@ -110,15 +114,23 @@ fn items(topic: Topic, plain: bool) -> Vec<(Html, &'static str)> {
         ],
         Topic::Leader => vec![
             (running(RoleMark::Leader), phrase!("role.leader").text()),
-            (drawing(heartbeat()), phrase!("legend.heartbeat").text()),
-            (drawing(value_box("x=1")), phrase!("legend.sends_data").text()),
-            (drawing(append_reply_shape(true)), phrase!("legend.receipt").text()),
+            (message(Shape::Heartbeat, ""), phrase!("legend.heartbeat").text()),
+            (message(Shape::HeartbeatReply, ""), phrase!("legend.heartbeat.reply").text()),
+            (
+                message(Shape::Entries { term: None, is_stack: false, is_noop: false }, "x=1"),
+                phrase!("legend.sends_data").text(),
+            ),
+            (message(Shape::Yes { is_pre: false }, ""), phrase!("legend.receipt").text()),
+            (message(Shape::No, ""), phrase!("legend.refusal").text()),
+            (drawing(lost(&Form::new(Shape::Heartbeat, ""), false)), phrase!("legend.lost").text()),
         ],
         Topic::Election => vec![
             (running(RoleMark::Candidate(votes)), phrase!("role.candidate").text()),
-            (drawing(request_pill(phrase!("pill.vote").text(), None)), asks),
-            (drawing(reply_pill(phrase!("pill.yes").text(), None)), phrase!("legend.gives_vote").text()),
+            (message(Shape::VoteRequest { is_pre: false }, ""), asks),
+            (answer(true), phrase!("legend.gives_vote").text()),
+            (answer(false), phrase!("legend.refuses_vote").text()),
         ],
+        Topic::Count => vec![(count(), phrase!("legend.count").text())],
         Topic::Learner => vec![(running(RoleMark::Learner), phrase!("legend.learner_no").text())],
         Topic::Paused => {
             vec![(server(RoleMark::Follower, StateMark::Paused, None), phrase!("log.paused").text())]
@@ -132,19 +144,37 @@ fn items(topic: Topic, plain: bool) -> Vec<(Html, &'static str)> {
             (entry("applied"), phrase!("legend.saved_applied").text()),
         ],
         Topic::Noop => {
-            vec![(html! { <span class="entry">{ crown() }</span> }, phrase!("legend.leaders_first").text())]
+            vec![(
+                html! { <span class="entry committed">{ crown() }</span> },
+                phrase!("legend.leaders_first").text(),
+            )]
         }
         Topic::Bookkeeping => POINTERS.iter().map(|(class, name)| (pointer(class), *name)).collect(),
         Topic::Conflict => {
             vec![(html! { <b class="differs">{ "≠" }</b> }, phrase!("legend.differs_from").text())]
         }
         Topic::Snapshot => vec![(entry("compacted"), phrase!("legend.snapshot").text())],
-        Topic::Cut => vec![(
-            drawing(html! { <path class="ink-line" d={CUT_CROSS} stroke-width="2.4" /> }),
-            phrase!("legend.cut_link").text(),
-        )],
+        Topic::Cut => vec![(html! { <span class="bricks short"></span> }, phrase!("legend.cut_link").text())],
         Topic::Wall => vec![(html! { <span class="bricks"></span> }, phrase!("legend.no_message").text())],
     }
+}
+
+fn message(shape: Shape, words: &str) -> Html {
+    drawing(Form::new(shape, words).draw())
+}
+
+fn answer(is_yes: bool) -> Html {
+    let lane = Lane::new(Point { x: -24.0, y: 0.0 }, Point { x: 24.0, y: 0.0 }, 0.0, 0.0, 0.0);
+    drawing(
+        html! { <g class={classes!("ballot", if is_yes { "yes" } else { "no" })}>{ ballot(lane, is_yes, Delivery::Arrived, 0.9) }</g> },
+    )
+}
+
+fn count() -> Html {
+    let got = vec![String::new()];
+    let count =
+        CountMark { got, needed: 2, voters: 3, lead: "", group: None, is_pre: false, detail: Detail::Dots };
+    drawing(html! { <g transform="translate(-24 0)">{ count.draw_sample(14.0) }</g> })
 }
 
 fn drawing(content: Html) -> Html {
@@ -181,6 +211,9 @@ mod tests {
         let listed = |lines| topics(Some(&cluster(lines)), true);
         assert_eq!(listed("kill S1"), [Topic::Timer, Topic::Crashed]);
         assert_eq!(listed("partition S1 | S2 S3"), [Topic::Timer, Topic::Wall]);
-        assert_eq!(listed("timeout S1\nsettle"), [Topic::Timer, Topic::Leader, Topic::Entries, Topic::Noop]);
+        assert_eq!(
+            listed("timeout S1\nsettle"),
+            [Topic::Timer, Topic::Leader, Topic::Count, Topic::Entries, Topic::Noop]
+        );
     }
 }

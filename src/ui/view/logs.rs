@@ -1,6 +1,6 @@
 //! The logs: a table with a row for each server and a column for each index. [`LogTable`] decides what fits.
 //!
-//! An entry is striped until it is saved, outlined until its server applies it, and then solid.
+//! An entry only gains ink: it is pale until it is saved, then solid, and underlined once its server has applied it.
 
 pub(crate) mod row;
 
@@ -9,12 +9,15 @@ use yew::prelude::*;
 
 use crate::raft::{Index, ServerId};
 use crate::sim::cluster::Cluster;
-use crate::story::log::{Column, LogCell, LogGroup, LogTable, Room};
+use crate::story::log::{Column, LogCell, LogGroup, LogLine, LogTable, Room};
+use crate::story::saved::Status;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
+use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::draw::motion::AnimatedStyle;
 use crate::ui::state::msg::Msg;
 use crate::ui::view::stage::{count_fitting, use_measure};
+use crate::words::count_letters;
 use crate::words::language::phrase;
 
 /// The width of a table that isn't measured, in characters, and that of a character, in pixels.
@@ -22,6 +25,8 @@ const DEFAULT_LETTERS: usize = 80;
 const DEFAULT_LETTER_WIDTH: f64 = 8.0;
 /// The number of characters by which a square may grow.
 const MAX_STRETCH: f64 = 1.6;
+/// The free characters that a row needs for its nextIndex and matchIndex in digits.
+const MIN_LETTERS_FOR_NUMBERS: usize = 9;
 
 /// What the logs show.
 #[derive(Properties, PartialEq)]
@@ -89,6 +94,10 @@ fn header(table: &LogTable, is_plain: bool, turn: &Callback<Option<Index>>) -> H
         html! { <button class="link-button" onclick={turn.reform(move |_| to)}>{ label }</button> }
     };
     let (older, newer) = table.hidden;
+    let has_commands =
+        |line: &LogLine| line.cells.iter().any(|cell| matches!(cell, LogCell::Entry { key: Some(_), .. }));
+    let has_key =
+        table.hidden == (0, 0) && table.groups.iter().flat_map(|group| &group.rows).any(has_commands);
     let subtitle = match table.columns.iter().filter(|column| !column.has_label).count() {
         0 if !table.has_terms => phrase!("log.subtitle"),
         squares if !table.has_terms && squares < table.columns.len() => phrase!("log.terms.some"),
@@ -99,6 +108,8 @@ fn header(table: &LogTable, is_plain: bool, turn: &Callback<Option<Index>>) -> H
             <h2>{ phrase!("log.title").text() }</h2>
             if !is_plain {
                 <ul class="pointers">{ legend_items() }</ul>
+            } else if has_key && table.columns.iter().all(|column| column.has_label || column.count > 1) {
+                <ul class="pointers">{ state_items() }</ul>
             } else {
                 <span>{ subtitle.text() }</span>
             }
@@ -127,7 +138,14 @@ pub(crate) fn draw_table(
     };
     let group = |(nth, it): (usize, &LogGroup)| {
         let braced = table.columns[..it.saved].iter().map(width).sum();
-        group(it, nth > 0, table, selection, [head, braced], notes)
+        let rest = letters.saturating_sub(table.letters());
+        let widths = Widths {
+            head,
+            braced,
+            letter,
+            has_numbers: rest >= MIN_LETTERS_FOR_NUMBERS + (stretch * squares as f64) as usize,
+        };
+        group(it, nth > 0, table, selection, widths, notes)
     };
     let is_empty = table
         .groups
@@ -147,14 +165,26 @@ pub(crate) fn draw_table(
     }
 }
 
-/// Draws one side's logs. Under them, a brace begins `head` pixels from the left and is `braced` pixels wide. If the words
-/// need that room, the brace is cut off and has no end, because an end in another place would be false.
+/// The widths that a group needs, in pixels.
+#[derive(Clone, Copy)]
+struct Widths {
+    /// The servers' names, after which the brace begins.
+    head: usize,
+    /// The saved columns.
+    braced: usize,
+    letter: f64,
+    /// Whether there is room after a row to write out its nextIndex and matchIndex.
+    has_numbers: bool,
+}
+
+/// Draws one side's logs, and under them the brace. If the words need its room, the brace is cut off and has no end, because
+/// an end in another place would be false. A brace that is too short for its word has the word after it.
 fn group(
     group: &LogGroup,
     follows_wall: bool,
     table: &LogTable,
     selection: Option<Selection>,
-    [head, braced]: [usize; 2],
+    Widths { head, braced, letter, has_numbers }: Widths,
     notes: &[row::RowNotes],
 ) -> Html {
     let (LogGroup { rows, saved, waiting }, all) =
@@ -164,6 +194,12 @@ fn group(
     let brace_end = html! {
         <svg width={braced.to_string()} height="14" aria-hidden="true"><path d={format!("M{}.5 0v3q0 3.5-4 3.5", braced.saturating_sub(5))} /></svg>
     };
+    let word = phrase!("log.saved").text();
+    let is_short = (braced as f64) < (count_letters(word) + 3) as f64 * letter;
+    let short_brace = html! {
+        <svg width={braced.to_string()} height="14" aria-hidden="true"><path d={format!("M.5 0v3q0 3.5 4 3.5H{}.5q4 0 4-3.5v-3", braced.saturating_sub(9))} /></svg>
+    };
+    let has_receipts = rows.iter().any(|row| row.has_receipt);
     html! {
         <tbody>
             if follows_wall {
@@ -171,10 +207,15 @@ fn group(
                     <div class="bricks" role="img" aria-label={phrase!("log.wall").text()}></div>
                 </td></tr>
             }
-            <>{ for rows.iter().enumerate().map(|(nth, line)| row::draw(line, table, selection, notes.get(nth))) }</>
+            <>{ for rows.iter().enumerate().map(|(nth, line)| row::draw(line, table, selection, notes.get(nth), has_numbers)) }</>
             <tr class="under"><td colspan={all}><div>
                 { strut }
-                if *saved > 0 { <b>{ brace_end }<span class="brace">{ phrase!("log.saved").text() }</span></b> }
+                if *saved > 0 && is_short {
+                    <b class="short">{ short_brace }<span>{ word }</span></b>
+                } else if *saved > 0 {
+                    <b>{ brace_end }<span class="brace">{ word }</span></b>
+                }
+                if has_receipts { <span class="receipt" aria-hidden="true">{ OutlineIcon::TICK.view() }</span> }
                 <span class="waits">{ waiting }</span>
             </div></td></tr>
         </tbody>
@@ -223,6 +264,16 @@ fn parse_server_and_index(place: &str) -> Option<(ServerId, Index)> {
 pub fn static_view(cluster: &Cluster) -> Html {
     let room = Room { letters: DEFAULT_LETTERS, rows: usize::MAX, has_paper_words: true, ..Room::default() };
     html! { <div class="log">{ draw_table(&LogTable::of(cluster, room), (DEFAULT_LETTERS, DEFAULT_LETTER_WIDTH), None, &[]) }</div> }
+}
+
+/// Draws a list item for each state of an entry.
+fn state_items() -> Html {
+    let states = [
+        (Status::Stored, phrase!("log.key.copied")),
+        (Status::Committed, phrase!("log.saved")),
+        (Status::Applied, phrase!("log.key.applied")),
+    ];
+    states.into_iter().map(|(status, name)| html! { <li><i class={classes!("entry", status.name())}></i>{ name.text() }</li> }).collect()
 }
 
 /// Draws a list item for each index of Figure 2 that points into a log.

@@ -5,24 +5,32 @@
 pub mod cases;
 pub(crate) mod sample_history;
 
+use std::rc::Rc;
+
 use yew::prelude::*;
 
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::ClientId;
+use crate::story::tallies::Tallies;
+use crate::ui::draw::geometry::layout::{Layout, LayoutInput};
 use crate::ui::draw::geometry::{Plan, Point, Size};
 use crate::ui::draw::glyph::client::client;
 use crate::ui::draw::glyph::link::{LinkMark, link};
-use crate::ui::draw::glyph::message::{duplicate_outline, held_badge, hue_of, lost_cross, shape};
-use crate::ui::draw::glyph::server::{ServerMark, server};
+use crate::ui::draw::glyph::message::{Form, duplicate_outline, held_badge, hue_of, lost, shape};
+use crate::ui::draw::glyph::server::{ServerMark, named_disc};
 use crate::ui::draw::glyph::timer::timer;
 use crate::ui::draw::glyph::{definitions, svg_translate};
 use crate::ui::view::logs::static_view;
 use crate::ui::view::marks::cases::{Case, LINKS, LOGS, MESSAGES, SERVERS};
+use crate::ui::view::ring::labels::{self, Facts};
 use crate::ui::view::ring::scene::Scene;
+use crate::ui::view::ring::standing::draw_ballots;
 
 /// The size of a server's sample.
 const SERVER_SAMPLE_SIZE: Size = Size { width: 300.0, height: 150.0 };
+/// The size of a sample of votes.
+const VOTE_SAMPLE_SIZE: Size = Size { width: 500.0, height: 250.0 };
 /// The size of a link's sample.
 const LINK_SAMPLE_SIZE: Size = Size { width: 300.0, height: 110.0 };
 /// The size of a client's sample.
@@ -35,9 +43,11 @@ pub fn Marks() -> Html {
         <main class="marks-page">
             { definitions() }
             <h1>{ "Marks" }</h1>
-            <p>{ "Hue means term, and nothing else. Requests are filled, answers are hollow. Nothing is shown by colour alone." }</p>
+            <p>{ "Hue means term, and nothing else. A disc’s fill shows the role, and a message’s shape its kind. Black counts towards a majority. Nothing is shown by colour alone." }</p>
             <h2>{ "Servers" }</h2>
             <div class="gallery">{ for SERVERS.iter().filter_map(server_sample) }</div>
+            <h2>{ "Votes and receipts" }</h2>
+            <div class="gallery wide">{ for cases::VOTES.iter().filter_map(vote_sample) }</div>
             <h2>{ "Messages" }</h2>
             <div class="gallery small">{ for MESSAGES.iter().filter_map(message_sample) }</div>
             <h2>{ "Links" }</h2>
@@ -68,21 +78,61 @@ fn server_sample(case: &Case) -> Option<Html> {
     let who = if case.name == "learner" { ServerId(4) } else { ServerId(1) };
     let mark: &ServerMark = scene.servers.iter().find(|mark| mark.id == who)?;
     // The second of two servers has its label on the right.
-    let plan = Plan::new(Size { width: 700.0, height: 330.0 }, false, &[ServerId(2), who], &[]);
-    let mut place = *plan.servers.get(&who)?;
-    place.at = Point { x: 70.0, y: SERVER_SAMPLE_SIZE.height / 2.0 };
+    let mut layout = Layout::new(&LayoutInput {
+        size: Size { width: 700.0, height: 330.0 },
+        servers: vec![ServerId(2), who],
+        ..LayoutInput::default()
+    });
+    let at = Point { x: 70.0, y: 3.0 * SERVER_SAMPLE_SIZE.height / 2.0 };
+    let plan = Rc::make_mut(&mut layout.plan);
+    plan.servers.retain(|id, _| *id == who);
+    plan.servers.get_mut(&who)?.at = at;
+    let scale = plan.scale;
     let due = scene.timers.iter().find(|timer| timer.server == mark.id);
     let timer = due.map(|mark| {
         let left = (mark.due - cluster.now).0 as f64 / mark.longest.0.max(1) as f64;
-        timer(place.at, plan.scale, left, !mark.runs)
+        timer(at, scale, left, !mark.runs)
     });
+    // The label is placed further down, where the ring keeps no corner free.
     let drawn = html! {
-        <g data-server={who.to_string()} data-role={mark.role_name()} data-state={mark.state_name()} data-term={mark.term.to_string()}>
+        <g data-server={who.to_string()} data-role={mark.role_name()} data-state={mark.state_name()} data-term={mark.term.to_string()}
+            transform={svg_translate(Point { x: 0.0, y: -SERVER_SAMPLE_SIZE.height })}>
             <g class="timers">{ timer.unwrap_or_default() }</g>
-            { server(mark, place, plan.scale, case.name == "selected") }
+            { named_disc(mark, at, scale, case.name == "selected", None) }
+            { sample_labels(&scene, &Tallies::of(&cluster, &[]), &layout) }
         </g>
     };
     Some(figure(case.name, case.says, sample_svg(SERVER_SAMPLE_SIZE, drawn)))
+}
+
+/// Draws three servers with their votes and counts.
+fn vote_sample(case: &Case) -> Option<Html> {
+    let player = case.run_script()?;
+    let cluster = &player.checked().cluster;
+    let (scene, tallies) = (Scene::of(cluster, &Scene::default()), Tallies::of(cluster, player.events()));
+    let layout = Layout::new(&LayoutInput {
+        size: VOTE_SAMPLE_SIZE,
+        servers: scene.server_ids(),
+        ..LayoutInput::default()
+    });
+    let drawn = html! {
+        <>
+            <g>{ draw_ballots(&tallies.ballots, &layout.plan) }</g>
+            { discs(&scene, &layout.plan) }{ sample_labels(&scene, &tallies, &layout) }
+        </>
+    };
+    Some(figure(case.name, case.says, sample_svg(VOTE_SAMPLE_SIZE, drawn)))
+}
+
+fn discs(scene: &Scene, plan: &Plan) -> Html {
+    let disc = |mark: &ServerMark| Some(named_disc(mark, plan.at(mark.id.into())?, plan.scale, false, None));
+    html! { <g>{ for scene.servers.iter().filter_map(disc) }</g> }
+}
+
+fn sample_labels(scene: &Scene, tallies: &Tallies, layout: &Layout) -> Html {
+    let facts =
+        Facts { scene, tallies, groups: &[], plan: &layout.plan, is_plain: false, is_real_time: true };
+    labels::view(&labels::place(&facts.list_wishes(), layout, &[]), layout.plan.scale.font)
 }
 
 /// Draws the message that the case's last line sends.
@@ -91,14 +141,13 @@ fn message_sample(case: &Case) -> Option<Html> {
     let more = match case.name {
         "copy" => duplicate_outline(),
         "held" => held_badge(),
-        "lost" => lost_cross(),
         _ => Html::default(),
     };
     let drawn = html! {
         <g class={classes!("message-mark", hue_of(&packet))} data-message={packet.id.to_string()} data-kind={packet.kind()}>
             <g transform={svg_translate(Point { x: 48.0, y: 30.0 })}>
                 { if case.name == "tail" { html! { <path class="tail" d="M-44 0H0" stroke-width="3" /> } } else { Html::default() } }
-                { shape(&packet) }{ more }
+                { if case.name == "lost" { lost(&Form::of(&packet, &[]), true) } else { shape(&packet) } }{ more }
             </g>
         </g>
     };
@@ -110,12 +159,8 @@ fn link_sample(case: &Case) -> Option<Html> {
     let scene = Scene::of(&case.final_cluster()?, &Scene::default());
     let mark: &LinkMark = scene.links.first()?;
     let plan = Plan::new(LINK_SAMPLE_SIZE, false, &[ServerId(1), ServerId(2)], &[]);
-    let servers = scene
-        .servers
-        .iter()
-        .filter_map(|mark| Some(server(mark, *plan.servers.get(&mark.id)?, plan.scale, false)));
     let drawn = html! {
-        <g data-link={mark.name()}>{ link(mark, &plan, case.name == "selected-link")? }{ for servers }</g>
+        <g data-link={mark.name()}>{ link(mark, &plan, case.name == "selected-link")? }{ discs(&scene, &plan) }</g>
     };
     Some(figure(case.name, case.says, sample_svg(LINK_SAMPLE_SIZE, drawn)))
 }

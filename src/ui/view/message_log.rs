@@ -22,7 +22,7 @@ use crate::foreign::log::{Index, Log, ServerId, StepId, Term};
 use crate::foreign::palette::Palette;
 use crate::foreign::scene::Scene;
 use crate::foreign::{Corrections, MAX_PAGE_BYTES, Run, seconds};
-use crate::ui::base::term::hue;
+use crate::ui::base::term::HUES;
 use crate::ui::draw::icons;
 
 /// The time between steps while playing, in milliseconds.
@@ -270,7 +270,7 @@ fn caption(run: &Run, now: StepId, opening: StepId, seek: &Callback<StepId>) -> 
 
 /// Returns the colour of a term in the author's numbers, which may be negative.
 fn hue_of(palette: &Palette, term: Term) -> &'static str {
-    hue(crate::raft::Term(palette.hue(term)))
+    HUES[palette.hue(term) as usize]
 }
 
 /// Returns the end of a server's name, which fits into its disc.

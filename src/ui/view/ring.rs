@@ -9,7 +9,9 @@ pub mod gesture;
 pub mod groups;
 pub(crate) mod handlers;
 mod hints;
+pub(crate) mod labels;
 pub mod layers;
+mod losses;
 pub mod menu;
 pub mod message_dots;
 pub(crate) mod message_drag;
@@ -17,10 +19,10 @@ pub mod messages;
 pub mod picture;
 pub mod scene;
 pub mod scenery;
+pub(crate) mod standing;
 pub mod stroke;
 mod sweep;
 pub mod touch;
-mod voters;
 pub mod wording;
 pub mod zones;
 
@@ -39,7 +41,6 @@ use crate::sim::statement::ClientId;
 use crate::sim::statement::Statement;
 use crate::story::log::label_changes;
 use crate::story::sides::sides;
-use crate::story::voters::voter_groups;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::geometry::layout::LayoutInput;
@@ -58,6 +59,7 @@ use crate::ui::view::ring::handlers::{bar_action, on_click, on_double_click, on_
 use crate::ui::view::ring::picture::Picture;
 use crate::ui::view::ring::scene::Scene;
 use crate::ui::view::ring::scenery::{Bubble, Scenery, use_scenery};
+use crate::ui::view::ring::standing::{LabelBoxes, use_standing_marks, use_tallies};
 use crate::ui::view::ring::touch::{OwnedStage, use_touch};
 use crate::ui::view::ring::wording::Wording;
 
@@ -165,6 +167,15 @@ pub fn Ring(props: &Props) -> Html {
     let plan = scenery.layout.plan.clone();
     let bubble =
         props.suggestion.clone().filter(|(server, _)| size.width > 0.0 && plan.servers.contains_key(server));
+    // In real time, pulses, calls and the names of messages would only flicker.
+    let is_slow = props.blink == Micros(0);
+    let tallies = use_tallies(&props.frame, props.quiz, !is_slow);
+    let bubble_box =
+        use_memo((scenery.clone(), bubble.as_ref().map(|(server, _)| *server)), |(scenery, server)| {
+            Some(scenery.layout.place_bubble(scenery.layout.plan.at((*server)?.into())?))
+        });
+    let (standing, label_boxes) =
+        use_standing_marks(&props.frame, &scene, &scenery, &tallies, wording, !is_slow, *bubble_box);
     let bubble = bubble
         .map(|(server, content)| html! { <Bubble scenery={scenery.clone()} {server}>{ content }</Bubble> });
     let groups = use_groups(props.parting, &scene);
@@ -196,19 +207,12 @@ pub fn Ring(props: &Props) -> Html {
     let menu = menu_at.filter(|_| props.selection.is_some()).map(|at| {
         menu::menu(at, *size, &scene, props.selection, &bar_action(props), set_menu.reform(|()| None))
     });
-    // In real time these would only flicker.
-    let is_slow = props.blink == Micros(0);
     let event = props.frame.event.as_ref().filter(|_| is_slow);
     let clients = props.frame.cluster.clients.values().filter(|_| is_slow);
     let calls: Vec<_> = clients.filter_map(|client| Some((client.id, client.open.as_ref()?.asked))).collect();
     let packets = scene.flights.iter().map(|it| &*it.packet).chain(props.lost.iter().map(|it| &*it.packet));
-    let mut packets = packets.filter(|_| is_slow && props.plain).peekable();
     let labels =
-        if packets.peek().is_some() { label_changes(&props.frame.cluster, packets) } else { Vec::new() };
-    let groups_of_voters = voter_groups(&props.frame.cluster);
-    let signs_fit = voters::has_room_for_signs(&scenery, props.present);
-    let signs = (!groups_of_voters.is_empty() && !signs_fit)
-        .then(|| voters::signs_below(&groups_of_voters, props.quiz));
+        if is_slow { label_changes(&props.frame.cluster, packets, !props.plain) } else { Vec::new() };
     let picture = html! {
         <Picture scene={scene.clone()} plan={plan.clone()} now={props.now} still={props.still} blink={props.blink} selection={props.selection}
             lost={props.lost.clone()} latest={event.map(|event| event.at)} pulse={event.and_then(pulse_target)} groups={(*groups).clone()}
@@ -216,7 +220,7 @@ pub fn Ring(props: &Props) -> Html {
             pulled={drag.and_then(|drag| drag.dragged_server())}
             {stroke} playing={props.playing}
             zones={touch.zones.clone()} hint={drag.and_then(|drag| Some((drag.at(), drag.hint(&stage)?)))}>
-            if !groups_of_voters.is_empty() { { voters::layer(groups_of_voters, &scenery, props.quiz, signs_fit) } }
+            { standing }
             <Buttons scene={scene.clone()} plan={plan.clone()} selection={props.selection} groups={(*groups).clone()}
                 cards={scenery.layout.cards.clone()} picked={props.picked.clone()} press={on_click(props, &groups)} strike={on_double_click(props, &scene)} />
         </Picture>
@@ -225,11 +229,12 @@ pub fn Ring(props: &Props) -> Html {
         <div class="ring">
             <div class={classes!("field", scenery.previous.is_some().then_some("regrouped"))} ref={field} onpointerdown={down} oncontextmenu={context} onpointermove={touch.moved} onpointerup={touch.up}
                 onpointercancel={touch.cancelled} onkeydown={on_key_down(props, groups.as_ref())}>
-                { if size.width > 0.0 { picture } else { html! { <div></div> } } }
+                <ContextProvider<LabelBoxes> context={label_boxes}>
+                    { if size.width > 0.0 { picture } else { html! { <div></div> } } }
+                </ContextProvider<LabelBoxes>>
                 <div>{ for bubble }</div>
                 <div>{ for menu }</div>
             </div>
-            { signs.unwrap_or_default() }
             if groups.is_some() || props.selection.is_some() { { bar(&scene, props, groups.as_ref(), &bar_action(props)) } }
         </div>
     }

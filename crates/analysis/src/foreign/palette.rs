@@ -6,7 +6,7 @@ use super::Run;
 use super::log::{StepId, Term};
 use super::scene::Cell;
 
-const HUES: Term = 6;
+const HUES: Term = 10;
 /// The number of hints whose scenes are looked at, because each takes a pass over the log.
 const MAX_HINTS: usize = 3;
 
@@ -23,7 +23,7 @@ impl Palette {
         palette
     }
 
-    /// Returns the number of a term's colour, below six.
+    /// Returns the number of a term's colour, below ten.
     pub fn hue(&self, term: Term) -> u64 {
         self.0.get(&term).copied().unwrap_or(term).rem_euclid(HUES) as u64
     }

@@ -4,13 +4,11 @@
 mod columns;
 mod labels;
 
-use std::collections::BTreeSet;
-
 use super::saved::{SavedEntries, Status, highest_index, log_of as log};
 use super::sides::sides;
 use super::standing::{is_old_leader, outsider_label};
+use super::tallies::{CountRow, list_receipts};
 use crate::raft::log::Log;
-use crate::raft::quorum::majority;
 use crate::raft::server::Role;
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
@@ -19,8 +17,8 @@ use crate::words;
 use crate::words::language::{Phrase, phrase};
 
 pub use columns::{Column, SNAPSHOT_LETTERS};
-pub(super) use labels::name_servers;
 pub use labels::{Label, key_name, label_changes, name_members};
+pub(super) use labels::{command_label, name_servers};
 
 /// The characters that a row keeps free for its server's name, for the name with a role, and for the receipt.
 const NAME_LETTERS: usize = 5;
@@ -76,6 +74,8 @@ pub struct LogLine {
     /// The first index in sight at which the leader has another entry; `None` if there is none.
     pub conflict: Option<Index>,
     pub pointers: Pointers,
+    /// The term of the last entry in its snapshot; zero if it has none.
+    pub snapshot_term: Term,
 }
 
 /// The indexes of Figure 2 that point into a log. All are `None` in everyday words.
@@ -228,45 +228,34 @@ impl<'a> Builder<'a> {
         let saved = columns.iter().take_while(is_braced).count();
         // One log with a doomed entry ends the brace, so saved entries after it are named.
         let last_saved = || columns[saved..].iter().rfind(|it| logs().any(|log| is_saved(log, it.index)));
-        let waiting = waiting.or_else(|| last_saved().map(|it| phrase!("log.saved.until", index = it.index)));
-        LogGroup { rows, saved, waiting: waiting.as_ref().map_or_else(String::new, Phrase::to_string) }
+        let waiting = waiting
+            .or_else(|| last_saved().map(|it| phrase!("log.saved.until", index = it.index).to_string()));
+        LogGroup { rows, saved, waiting: waiting.unwrap_or_default() }
     }
 
     /// Returns what the last entry of a group waits for, and the voters whose receipt for it the leader has.
-    fn count_receipts(&self, servers: &[ServerId], newest: &Log) -> (Option<Phrase>, Vec<ServerId>) {
+    fn count_receipts(&self, servers: &[ServerId], newest: &Log) -> (Option<String>, Vec<ServerId>) {
         let (index, term) = (newest.last_index(), newest.last_term());
         let leader = servers.iter().find_map(|id| {
             let machine = &self.cluster.machines[id];
             let server = &machine.host.as_ref()?.server;
-            let Role::Leader(leader) = &server.role else { return None };
-            (server.log.term(index) == Some(term)).then_some((machine, server, leader))
+            (server.is_leader() && server.log.term(index) == Some(term)).then_some((machine, server))
         });
-        let Some((machine, server, leader)) = leader else {
-            return (Some(phrase!("log.unsaved")), Vec::new());
+        let Some((machine, server)) = leader else {
+            return (Some(phrase!("log.unsaved").to_string()), Vec::new());
         };
         if term != server.current_term {
-            return (Some(phrase!("log.older_term")), Vec::new());
+            return (Some(phrase!("log.older_term").to_string()), Vec::new());
         }
-        let has_receipt = |id: &ServerId| match leader.progress.get(id) {
-            Some(progress) => progress.match_index >= index,
-            None => *id == server.id && machine.disk.durable.log.term(index) == Some(term),
+        let mut receipts = list_receipts(machine, server, index);
+        receipts.retain(|id| server.configuration().is_voter(*id));
+        let waiting = match &CountRow::list(server.configuration(), &receipts)[..] {
+            [row] => (row.got.len() < row.needed())
+                .then(|| phrase!("log.receipts", n = row.got.len(), needed = row.needed()).to_string()),
+            rows => CountRow::describe_joint(rows),
         };
-        let configuration = server.configuration();
-        let count = |voters: &BTreeSet<ServerId>| voters.iter().filter(|id| has_receipt(id)).count();
-        let is_short = |voters: &BTreeSet<ServerId>| count(voters) < majority(voters.len());
-        let share = |voters: &BTreeSet<ServerId>| format!("{}/{}", count(voters), voters.len());
-        let receipts = configuration.all_voters().into_iter().filter(has_receipt).collect();
-        let waiting = match (&configuration.outgoing, &configuration.voters) {
-            (Some(old), new) if is_short(old) || is_short(new) => {
-                phrase!("log.receipts.joint", old = share(old), new = share(new))
-            }
-            (None, voters) if is_short(voters) => {
-                phrase!("log.receipts", n = count(voters), needed = majority(voters.len()))
-            }
-            // After a change of voters, the leader counts again only at its next receipt.
-            _ => phrase!("log.unsaved"),
-        };
-        (Some(waiting), receipts)
+        // After a change of voters, the leader counts again only at its next receipt.
+        (waiting.or_else(|| Some(phrase!("log.unsaved").to_string())), receipts)
     }
 
     fn row(&self, id: ServerId, columns: &[Column], has_receipt: bool) -> LogLine {
@@ -288,6 +277,7 @@ impl<'a> Builder<'a> {
             has_receipt,
             conflict: columns.iter().map(|column| column.index).find(differs).filter(|_| !self.room.is_quiz),
             pointers: self.pointers(id),
+            snapshot_term: own.prefix.term,
         }
     }
 

@@ -144,12 +144,12 @@ fn columns(cluster: &Cluster, room: Room) -> (String, (u64, u64)) {
 }
 
 #[test]
-fn as_room_gets_short_entries_become_squares_then_fold_and_only_then_leave() {
+fn as_room_gets_short_entries_fold_then_become_squares_and_only_then_leave() {
     let writes = "SET x 1\nsettle\n".repeat(4);
     let cluster = after(&format!("{writes}timeout S2\nsettle\n{writes}beat S2\nsettle"));
     let within = |letters| columns(&cluster, Room { letters, ..ROOM });
     assert_eq!(within(99), ("1* 2* 3* 4* 5* 6* 7* 8* 9* 10*".into(), (0, 0)));
-    assert_eq!(within(47), ("1 2 3 4 5 6 7 8 9* 10*".into(), (0, 0)));
+    assert_eq!(within(47), ("1–5* 6–7 8* 9* 10*".into(), (0, 0)));
     assert_eq!(within(37), ("1 2 3 4 5 6 7 8 9 10".into(), (0, 0)));
     assert_eq!(within(21), ("1–5 6–8 9 10".into(), (0, 0)), "each term has its own fold");
     assert_eq!(within(17), ("6–8 9 10".into(), (5, 0)));
@@ -212,7 +212,7 @@ fn a_change_of_members_reads_the_same_in_the_log_of_the_new_server() {
 fn a_joint_configuration_names_both_groups() {
     let cluster = after("set changes=book membership=joint\nreconfigure S2 S3");
     assert_eq!(log(&cluster, ROOM)[0], "S1 []a [S1–3 → S2,3]s ✓");
-    assert_eq!(log(&cluster, ROOM)[3], "1 saved; old 1/3, new 0/2");
+    assert_eq!(log(&cluster, ROOM)[3], "1 saved; needs old and new voters");
 }
 
 #[test]

@@ -7,8 +7,7 @@ use super::saved::log_of;
 use super::scene::running_servers;
 use crate::raft::ServerId;
 use crate::raft::note::{CommittedBy, Note};
-use crate::raft::quorum::majority;
-use crate::raft::server::{Role, Server};
+use crate::raft::server::Server;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail};
 use crate::words::language::phrase;
@@ -24,10 +23,6 @@ pub struct VoterGroup {
     pub servers: Vec<ServerId>,
     /// Its age and members: `Old: S1–3`.
     pub title: String,
-    /// How far it is from a majority: `1× entry 4, needs 2`. If servers count different groups, it names the server.
-    pub count: String,
-    /// The same without the count, which might answer a lesson's question: `majority: 2`.
-    pub majority: String,
 }
 
 /// Returns the groups, oldest first; empty if all running servers count the same voters.
@@ -37,49 +32,25 @@ pub fn voter_groups(cluster: &Cluster) -> Vec<VoterGroup> {
     let servers = || running_servers(cluster).filter(|server| !server.configuration().voters.is_empty());
     let Some(first) = servers().next().map(Server::configuration) else { return Vec::new() };
     let agrees = |it: &Server| !it.configuration().is_joint() && it.configuration().voters == first.voters;
-    if servers().all(agrees) { Vec::new() } else { list_groups(cluster, servers().collect()) }
+    if servers().all(agrees) { Vec::new() } else { list_groups(servers().collect()) }
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn list_groups(cluster: &Cluster, mut servers: Vec<&Server>) -> Vec<VoterGroup> {
+fn list_groups(mut servers: Vec<&Server>) -> Vec<VoterGroup> {
     servers.sort_by_key(|it| (it.log.term(it.configuration_index()), it.configuration_index()));
     let mut sets: Vec<&BTreeSet<ServerId>> = Vec::new();
     for voters in servers.iter().flat_map(|server| sets_of(server)) {
         sets.retain(|known| *known != voters);
         sets.push(voters);
     }
-    let shown = &sets[sets.len().saturating_sub(MAX_GROUPS)..];
-    // Each group is counted by the most advanced server that needs it.
-    let counter = |voters: &BTreeSet<ServerId>| {
-        let users = servers.iter().filter(|server| sets_of(server).any(|own| own == voters));
-        let is_active = |server: &Server| !matches!(server.role, Role::Follower { .. });
-        users.max_by_key(|it| (it.current_term, is_active(it), it.log.last_index()))
-    };
-    let counters: BTreeSet<ServerId> = shown.iter().filter_map(|voters| Some(counter(voters)?.id)).collect();
-    let count = |server: &Server, voters: &BTreeSet<ServerId>| match count_towards_majority(
-        cluster, server, voters,
-    ) {
-        count if counters.len() > 1 => phrase!("voters.counted_by", s = server.id, count = count).to_string(),
-        count => count,
-    };
     let group = |(nth, voters): (usize, &&BTreeSet<ServerId>)| {
-        let (names, needed) = (name_servers(voters), majority(voters.len()));
         let title = match nth {
-            0 => phrase!("voters.old", servers = names),
-            _ => phrase!("voters.new", servers = names),
+            0 => phrase!("voters.old", servers = name_servers(voters)),
+            _ => phrase!("voters.new", servers = name_servers(voters)),
         };
-        let majority = phrase!("voters.majority", needed = needed).to_string();
-        // A follower with an empty log has nothing to count.
-        let counting = counter(voters)
-            .filter(|it| it.log.last_index().0 > 0 || !matches!(it.role, Role::Follower { .. }));
-        VoterGroup {
-            servers: voters.iter().copied().collect(),
-            title: title.to_string(),
-            count: counting.map_or_else(|| majority.clone(), |server| count(server, voters)),
-            majority,
-        }
+        VoterGroup { servers: voters.iter().copied().collect(), title: title.to_string() }
     };
-    shown.iter().enumerate().map(group).collect()
+    sets[sets.len().saturating_sub(MAX_GROUPS)..].iter().enumerate().map(group).collect()
 }
 
 /// Describes an event in which a server commits, wins or counts a vote under a joint configuration; `None` for any other.
@@ -111,19 +82,6 @@ fn sets_of(server: &Server) -> impl Iterator<Item = &BTreeSet<ServerId>> {
     server.configuration().outgoing.iter().chain([&server.configuration().voters])
 }
 
-/// Counts a candidate's votes among these voters, or the copies of another server's last entry.
-fn count_towards_majority(cluster: &Cluster, server: &Server, voters: &BTreeSet<ServerId>) -> String {
-    let needed = majority(voters.len());
-    if let Role::Candidate { votes } = &server.role {
-        let n = votes.iter().filter(|id| voters.contains(id)).count();
-        return phrase!("label.votes", n = n, needed = needed).to_string();
-    }
-    let (index, term) = (server.log.last_index(), server.log.last_term());
-    let logs = voters.iter().filter_map(|id| cluster.machines.get(id)).map(log_of);
-    let n = logs.filter(|log| index < log.prefix.index || log.term(index) == Some(term)).count();
-    phrase!("voters.copies", n = n, index = index, needed = needed).to_string()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -131,13 +89,13 @@ mod tests {
 
     fn groups(lines: &str) -> Vec<String> {
         let cluster = cluster(&format!("set timers=off fsync=0ms changes=book\ntimeout S1\nsettle\n{lines}"));
-        voter_groups(&cluster).iter().map(|it| format!("{}; {}", it.title, it.count)).collect()
+        voter_groups(&cluster).into_iter().map(|it| it.title).collect()
     }
 
     #[test]
-    fn each_group_of_a_joint_change_has_its_own_count() {
+    fn a_joint_change_has_two_groups() {
         let joint = "set membership=joint\nreconfigure S2 S3\ndeliver S1 -> S2 AppendEntries";
-        assert_eq!(groups(joint), ["Old: S1–3; 2× entry 2, needs 2", "New: S2,3; 1× entry 2, needs 2"]);
+        assert_eq!(groups(joint), ["Old: S1–3", "New: S2,3"]);
     }
 
     #[test]
@@ -169,7 +127,7 @@ mod tests {
     #[test]
     fn there_are_groups_only_while_servers_disagree() {
         assert!(groups("add S4 learner\nsettle").is_empty());
-        let expected = ["Old: S1–3; S3 has 1 vote, needs 2", "New: S1,2; S1 has 1× entry 2, needs 2"];
+        let expected = ["Old: S1–3", "New: S1,2"];
         assert_eq!(groups("remove S3\ntimeout S3"), expected);
         assert!(groups("remove S3\nsettle\nkill S3").is_empty());
     }

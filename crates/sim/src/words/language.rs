@@ -24,6 +24,10 @@ use std::sync::LazyLock;
 
 use crate::raft::rules::Rule;
 
+/// Phrases that English no longer has. A translation that still has them stays valid.
+const RETIRED_PHRASES: [&str; 4] =
+    ["voters.copies", "voters.counted_by", "voters.majority", "log.receipts.joint"];
+
 #[doc(hidden)] // internal
 pub use messages::translate;
 pub(crate) use tables::TableText;
@@ -119,7 +123,7 @@ impl Language {
         for (line, name, _) in phrase_lines(text) {
             let name = name.unwrap_or_default();
             let Some(known) = ENGLISH.parts(name).map(slot_names) else {
-                match TableText::all().any(|text| text.entry().0 == name) {
+                match RETIRED_PHRASES.contains(&name) || TableText::all().any(|text| text.entry().0 == name) {
                     true => continue,
                     false => return error_at(line, format!("English has no phrase {name}")),
                 }

@@ -59,12 +59,10 @@ impl Obstacles<'_> {
             let depth = side * step * tries as f64 / from.distance(to).max(1.0);
             Point { x: (from.y - to.y) * depth, y: (to.x - from.x) * depth }
         };
-        let clear = scale.radius * TIMER_RADIUS + 9.0 * scale.k;
-        // Messages keep right of the link, so both of its sides must be free.
-        let clearance = |curve: &Point| {
-            let side = |aside: f64| Lane::new(from, to, scale.gap(a), scale.gap(b), aside).curved(*curve);
-            clearance(&side(12.0 * scale.k), &others).min(clearance(&side(-12.0 * scale.k), &others))
-        };
+        let clear = scale.radius * TIMER_RADIUS + 12.0 * scale.k;
+        let link = Lane::new(from, to, 0.0, 0.0, 0.0);
+        let clearance =
+            |curve: &Point| clearance(&link.curved(*curve).trimmed(scale.gap(a), scale.gap(b)), &others);
         let passes = |curve: &Point| clearance(curve) > clear;
         let curve = match b {
             Party::Server(_) => (0..MAX_TRIES).map(inwards).find(passes).unwrap_or(inwards(MAX_TRIES)),

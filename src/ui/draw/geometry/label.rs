@@ -6,8 +6,8 @@ use crate::ui::draw::geometry::ellipse::MAX_LABEL_WIDTH_EM;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::{Anchor, Point, Scale, ServerPosition, Size, TIMER_RADIUS};
 
-/// The distance between two of a candidate's vote pips, in em.
-pub(crate) const PIP_SPACING: f64 = 0.86;
+/// The room for each voter in a count, in em.
+const PIP_SPACING: f64 = 0.86;
 
 /// The number of half ems by which a label may slide. Further away it wouldn't seem to belong to its server.
 const MAX_SLIDE_STEPS: usize = 7;

@@ -4,6 +4,9 @@ use crate::raft::Time;
 use crate::ui::draw::geometry::Point;
 use crate::ui::draw::glyph::px;
 
+/// The share of a lane that trimming may take. The rest keeps a message moving between two close discs.
+const MAX_TRIMMED_SHARE: f64 = 0.94;
+
 /// A directed path: a line or a quadratic curve.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Lane {
@@ -43,16 +46,23 @@ impl Lane {
         }
     }
 
-    /// Returns the rest of the lane after this many pixels, but at least half of it.
-    pub(crate) fn starting_later(self, by: f64) -> Lane {
-        let share = (by / self.start.distance(self.end).max(1.0)).clamp(0.0, 0.5);
-        let start = self.at(share);
-        let middle = if self.is_straight() {
-            start.toward(self.end, 0.5)
-        } else {
-            self.control_point.toward(self.end, share)
-        };
-        Lane { start, control_point: middle, ..self }
+    /// Returns the lane without this many pixels at its start and at its end. If it is too short for that, both gaps shrink.
+    pub(crate) fn trimmed(self, start_gap: f64, end_gap: f64) -> Lane {
+        // Near an end, a curve runs at twice the distance to its control point.
+        let share = |gap: f64, end: Point| gap / (2.0 * end.distance(self.control_point)).max(1.0);
+        let (before, after) = (share(start_gap, self.start), share(end_gap, self.end));
+        let shrink = (MAX_TRIMMED_SHARE / (before + after)).min(1.0);
+        self.part(before * shrink, 1.0 - after * shrink)
+    }
+
+    /// Returns the part between two fractions.
+    pub(crate) fn part(self, from: f64, to: f64) -> Lane {
+        let straight = Lane::new(self.at(from), self.at(to), 0.0, 0.0, 0.0);
+        if self.is_straight() {
+            return Lane { along: self.along, ..straight };
+        }
+        let (middle, apex) = (straight.control_point, self.at((from + to) / 2.0));
+        straight.curved(Point { x: apex.x - middle.x, y: apex.y - middle.y })
     }
 
     /// Returns whether it has no curve.
@@ -65,6 +75,23 @@ impl Lane {
         let (onward, homeward) =
             (self.start.toward(self.control_point, share), self.control_point.toward(self.end, share));
         onward.toward(homeward, share)
+    }
+
+    /// Returns the parallel path that is this many pixels to the right.
+    pub(crate) fn moved_right(&self, right: f64) -> Lane {
+        let moved = |at: Point| Point { x: at.x - self.along.y * right, y: at.y + self.along.x * right };
+        Lane {
+            start: moved(self.start),
+            end: moved(self.end),
+            control_point: moved(self.control_point),
+            ..*self
+        }
+    }
+
+    /// Returns the point that is this many pixels to the right of the point at a fraction of the path.
+    pub(crate) fn beside(&self, share: f64, right: f64) -> Point {
+        let at = self.at(share);
+        Point { x: at.x - self.along.y * right, y: at.y + self.along.x * right }
     }
 
     /// Returns SVG path data for the part between two fractions.

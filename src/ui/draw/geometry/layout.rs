@@ -7,10 +7,12 @@ use std::rc::Rc;
 use crate::raft::ServerId;
 use crate::sim::statement::ClientId;
 use crate::ui::draw::geometry::label::label_box;
+use crate::ui::draw::geometry::placement::Obstacles;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::wall::{self, Split, Wall};
 use crate::ui::draw::geometry::{
-    Lane, MIN_LAPTOP_WIDTH, MIN_TOUCH_SIZE, Plan, Point, Scale, Size, TIMER_RADIUS, curve,
+    Lane, MAX_SERVERS_WITH_ROLES, MIN_LAPTOP_WIDTH, MIN_TOUCH_SIZE, PRESENTED_FONT, Plan, Point, Scale, Size,
+    TIMER_RADIUS, curve,
 };
 
 /// Maximum number of partition groups that get a sign. With more, only shading shows the majority.
@@ -143,14 +145,24 @@ impl Layout {
         plan.bows = curves;
     }
 
-    /// Returns SVG path data for a client's line. It has gaps where it would cross a verdict, the seat, or the label of
-    /// a server that `has_label`.
-    pub(crate) fn path_around_texts(&self, line: &Lane, has_label: impl Fn(ServerId) -> bool) -> String {
-        let Plan { scale, servers, .. } = &*self.plan;
-        let labelled = servers.iter().filter(|(id, _)| has_label(**id));
-        let labels = labelled.map(|(_, place)| label_box(place, *scale, servers.len()));
+    /// Returns what labels must avoid.
+    #[inline(never)] // Keeps it out of the code that a first visit loads first.
+    pub(crate) fn obstacles(&self) -> Obstacles<'_> {
+        let plan = &self.plan;
+        let tags = plan.clients.values().filter(|_| self.cards.is_empty()).map(|at| plan.tag_box(*at));
+        let boxes =
+            self.cards.iter().chain(&self.verdict_boxes).copied().chain(tags).chain([self.seat()]).collect();
+        Obstacles {
+            layout: self,
+            boxes,
+            lines: if plan.servers.len() <= MAX_SERVERS_WITH_ROLES { self.links() } else { Vec::new() },
+        }
+    }
+
+    /// Returns SVG path data for a client's line. It has gaps where it would cross a verdict, the seat, or one of the `labels`.
+    pub(crate) fn path_around_texts(&self, line: &Lane, labels: &[Rect]) -> String {
         let texts: Vec<Rect> =
-            labels.chain(self.verdict_boxes.iter().copied()).chain([self.seat()]).collect();
+            labels.iter().chain(&self.verdict_boxes).copied().chain([self.seat()]).collect();
         let share = |step: u8| f64::from(step) / 48.0;
         let steps: Vec<(u8, bool)> = (0..48)
             .map(|step| (step, [(line.at(share(step)), line.at(share(step + 1)))]))
@@ -177,7 +189,15 @@ impl Layout {
 
 /// Returns the box of the seat that adds a server. The stylesheet puts it into the upper left corner.
 fn seat_box(scale: Scale) -> Rect {
-    let size = Size { width: scale.font * if scale.beside { 13.0 } else { 7.0 }, height: 3.5 * scale.font };
+    // Only the presenter view has large type in a narrow ring, and there the seat has no words.
+    let width = if scale.beside {
+        13.0
+    } else if scale.font < PRESENTED_FONT {
+        7.0
+    } else {
+        4.2
+    };
+    let size = Size { width: scale.font * width, height: 3.5 * scale.font };
     Rect { center: Point { x: size.width / 2.0, y: size.height / 2.0 }, size }
 }
 

@@ -73,13 +73,14 @@ fn the_first_server_is_at_the_top_and_a_single_one_in_the_middle() {
 }
 
 #[test]
-fn a_request_and_its_reply_keep_apart() {
-    for plan in PLANS.iter().filter(|plan| plan.servers.len() > 1) {
-        let (one, other) = (ServerId(1).into(), ServerId(2).into());
-        let there = plan.lane(one, other).unwrap();
-        let back = plan.lane(other, one).unwrap();
-        let aside = 24.0 * plan.scale.k;
-        assert!(there.at(0.3).distance(back.at(0.7)) >= aside - 0.01);
+fn a_message_stays_on_its_link_even_in_a_curve() {
+    let plan = plan(DESKTOP, false, 13);
+    assert!(!plan.bows.is_empty());
+    for (from, to) in plan.bows.keys() {
+        let (link, lane) = (plan.link(*from, *to).unwrap(), plan.lane(*from, *to).unwrap());
+        let nearest =
+            (0..=500).map(|step| link.at(f64::from(step) / 500.0).distance(lane.at(0.3))).fold(1e9, f64::min);
+        assert!(nearest < 1.0, "{from} to {to}: {nearest}");
     }
 }
 

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use crate::raft::ServerId;
 use crate::ui::draw::geometry::label::{label_box, move_off_discs};
 use crate::ui::draw::geometry::rect::Rect;
-use crate::ui::draw::geometry::{Point, Scale, ServerPosition, Size, ellipse};
+use crate::ui::draw::geometry::{MIN_RADIUS, Point, Scale, ServerPosition, Size, ellipse};
 
 /// Extra room between two groups, as a multiple of the distance between neighbours, in the order tried.
 const GROUP_GAPS: [f64; 9] = [0.12, 0.25, 0.45, 0.7, 1.0, 1.5, 2.2, 3.2, 4.5];
@@ -70,8 +70,8 @@ pub(super) fn arrange(
     let wrapped = servers.iter().rev().take_while(|id| groups[0].contains(id)).count();
     let mut groups = groups.to_vec();
     groups[0].rotate_right(wrapped);
-    let attempt = |shrink: f64, gap: f64| {
-        let scale = scale.with_radius(scale.radius * shrink);
+    let attempt = |shrink: f64, gap: f64, min_radius: f64| {
+        let scale = scale.with_radius((scale.radius * shrink).max(min_radius));
         let mut places = ellipse::positions_on_rim(size, scale, &rim_fractions(&groups, wrapped, gap));
         move_off_discs(&mut places, scale, -margin..size.width + margin);
         let are_apart = ellipse::are_apart(&places, scale, scale.radius * 0.3);
@@ -84,10 +84,12 @@ pub(super) fn arrange(
             shrink < MIN_SCALE_FOR_LABELS || walls.iter().all(|wall| wall.avoids(&labels, scale));
         (are_apart && is_legible, Split { walls, scale, positions: places, floors })
     };
-    let mut attempts = (0..12)
-        .flat_map(|step| GROUP_GAPS.map(|gap| (1.0 - f64::from(step) * 0.05, gap)))
-        .map(|(shrink, gap)| attempt(shrink, gap));
-    attempts.find(|(fits, split)| *fits && split.has_room()).unwrap_or_else(|| attempt(0.5, 1.0)).1
+    let shrinks = || (0..12).flat_map(|step| GROUP_GAPS.map(|gap| (1.0 - f64::from(step) * 0.05, gap)));
+    // Small discs are the last resort, after walls that touch a label.
+    let mut attempts = [MIN_RADIUS.min(scale.radius), 0.0]
+        .into_iter()
+        .flat_map(|min_radius| shrinks().map(move |(shrink, gap)| attempt(shrink, gap, min_radius)));
+    attempts.find(|(fits, split)| *fits && split.has_room()).unwrap_or_else(|| attempt(0.5, 1.0, 0.0)).1
 }
 
 impl Split {

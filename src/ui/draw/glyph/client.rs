@@ -51,11 +51,14 @@ pub(crate) fn card(mark: &ClientMark, title: &str, rect: Rect, font: f64, class:
     let room = (width - 2.0 * x) / 0.5;
     let told = shorten(&mark.told, (room / (font * 0.8).max(12.0)).round() as usize);
     let size = (room / count_letters(&told) as f64).min(font * 0.95).max(12.0);
+    // A long title shrinks before it is cut, because its end tells two writes apart.
+    let title = text::cut(title, (0.9 * room / (font * 0.7).max(12.0)) as usize);
+    let title_size = (0.9 * room / count_letters(&title) as f64).min(font * 0.95).max(12.0);
     let class = classes!("client", mark.open.then_some("open"), class);
     html! {
         <g key={mark.id.to_string()} {class} transform={svg_translate(rect.corner())}>
             <rect class="client-tag" width={px(width)} height={px(height)} rx="8" />
-            <text class="id" x={px(x)} y={px(height / 2.0 - font * 0.24)} font-size={px((font * 0.95).max(12.0))}>{ text::cut(title, (room / font) as usize) }</text>
+            <text class="id" x={px(x)} y={px(height / 2.0 - font * 0.24)} font-size={px(title_size)}>{ title }</text>
             <text class="word" x={px(x)} y={px(height / 2.0 + font * 0.9)} font-size={px(size)}>{ told }</text>
         </g>
     }

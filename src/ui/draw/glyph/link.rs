@@ -1,13 +1,20 @@
-//! A link: a thin line, dashed if slow, dotted with a cross if cut.
+//! A link: a thin line, dashed if slow. A cut is a piece of wall. In a one-way cut, the line stays, and an arrow beside it
+//! hits the wall.
 
 use yew::prelude::*;
 
 use crate::sim::statement::{Ends, Party};
-use crate::ui::draw::geometry::{Plan, Point};
-use crate::ui::draw::glyph::px;
+use crate::ui::draw::geometry::wall::Wall;
+use crate::ui::draw::geometry::{Lane, Plan};
+use crate::ui::draw::glyph::wall::wall;
+use crate::ui::draw::glyph::{px, svg_translate_and_scale};
 use crate::words::language::phrase;
 
-pub(crate) const CUT_CROSS: &str = "M-7-7L7 7M7-7L-7 7";
+/// How far to the right of its link a blocked direction is drawn, at scale 1.
+pub(crate) const BLOCKED_OFFSET: f64 = 14.0;
+
+/// The size of the bricks, relative to those of a split.
+const BRICK_SCALE: f64 = 0.75;
 
 /// The visible state of a link in both directions.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -45,7 +52,7 @@ impl LinkMark {
     }
 
     fn dashes(&self) -> Option<&'static str> {
-        match (self.cut.0 || self.cut.1, self.slow) {
+        match (self.cut.0 && self.cut.1, self.slow) {
             (true, _) => Some("1 7"),
             (false, true) => Some("12 6"),
             (false, false) => None,
@@ -67,22 +74,29 @@ pub fn link(mark: &LinkMark, plan: &Plan, selected: bool) -> Option<Html> {
     Some(html! {
         <g key={key.clone()} {class}>
             <path class="line" d={d.clone()} stroke-dasharray={mark.dashes()} />
-            <g>{ if mark.cut.0 { cut_bars(plan, mark, true) } else { Html::default() } }</g>
-            <g>{ if mark.cut.1 { cut_bars(plan, mark, false) } else { Html::default() } }</g>
+            <g class="bars">{ for cut.then(|| barrier(plan, mark)).flatten() }</g>
             <path class="reach" {d} data-link={key} />
         </g>
     })
 }
 
-/// Draws a cross near the sender of a cut direction.
-fn cut_bars(plan: &Plan, mark: &LinkMark, onward: bool) -> Html {
-    let (from, to) = if onward { mark.ends } else { (mark.ends.1, mark.ends.0) };
-    let Some(lane) = plan.lane(from, to) else { return Html::default() };
-    let k = plan.scale.k;
-    let place = lane.at(0.12);
-    let back = if mark.cut.0 && mark.cut.1 { 12.0 * k } else { 1.5 * k };
-    let at = Point { x: place.x + lane.along.y * back, y: place.y - lane.along.x * back };
-    let turned =
-        format!("translate({} {}) rotate({}) scale({})", px(at.x), px(at.y), px(lane.degrees()), px(k));
-    html! { <path class="bars" d={CUT_CROSS} stroke-width="2.4" transform={turned} /> }
+/// Draws the piece of wall that cuts a link, and for a one-way cut the arrow that runs into it.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn barrier(plan: &Plan, mark: &LinkMark) -> Option<Html> {
+    let (from, to) = if mark.cut.0 { mark.ends } else { (mark.ends.1, mark.ends.0) };
+    let (lane, k) = (plan.lane(from, to)?, plan.scale.k.max(0.7));
+    let beside = |share: f64, right: f64| lane.beside(share, right * k);
+    if mark.cut.0 && mark.cut.1 {
+        return Some(wall(Wall { from: beside(0.5, -17.0), to: beside(0.5, 17.0) }, k * BRICK_SCALE));
+    }
+    let (start, middle) = (beside(0.0, BLOCKED_OFFSET), beside(0.5, BLOCKED_OFFSET));
+    let arrow = Lane::new(start, middle, 0.0, 7.0 * k, 0.0);
+    let head = format!("{} rotate({})", svg_translate_and_scale(arrow.end, k), px(arrow.degrees()));
+    Some(html! {
+        <>
+            <path class="blocked" d={arrow.path(0.0, 1.0)} stroke-dasharray="5 4" />
+            <path class="blocked" d="M-8-5L0 0L-8 5" transform={head} />
+            { wall(Wall { from: beside(0.5, 4.0), to: beside(0.5, 32.0) }, k * BRICK_SCALE) }
+        </>
+    })
 }

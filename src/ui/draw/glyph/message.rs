@@ -1,4 +1,5 @@
-//! A message in the colour of its term. Requests are filled and show what they carry; replies are hollow.
+//! A message. Its shape tells its kind with or without words, and its colour tells its term. Black means that it counts
+//! towards a majority.
 
 use yew::prelude::*;
 
@@ -8,74 +9,207 @@ use crate::raft::message::Message;
 use crate::sim::packet::{Answer, Body, Packet};
 use crate::store::text::cut;
 use crate::ui::base::label::{command_label, compact, entry_label};
-use crate::ui::draw::geometry::{Point, Size};
-use crate::ui::draw::glyph::{CHECK, CROSS, CROWN, hue, px, svg_translate};
+use crate::ui::draw::geometry::Size;
+use crate::ui::draw::geometry::flight::WORD_HEIGHT;
+use crate::ui::draw::geometry::text::text_width;
+use crate::ui::draw::glyph::{CHECK, CROSS, CROWN, hue, px};
 use crate::words::count_letters;
 use crate::words::language::{Phrase, phrase};
 
-/// An AppendEntries with more entries shows the first one and the number of the others.
-const MAX_CELLS: usize = 2;
 const MAX_LETTERS: usize = 12;
+const FONT: f64 = 13.0;
+/// The width of a letter in the typeface of commands.
 const LETTER_WIDTH: f64 = 7.8;
-const APPEND_ENTRIES: &str = "AppendEntries";
-
-const ROUNDED_BOX_PATH: &str =
-    "M-7-10H7A3 3 0 0 1 10-7V7A3 3 0 0 1 7 10H-7A3 3 0 0 1-10 7V-7A3 3 0 0 1-7-10Z";
+/// The diameters of a message without words, and of a heartbeat.
+const MARK_SIZE: f64 = 20.0;
+const DOT_SIZE: f64 = 13.0;
 
 /// An entry whose words depend on the entries before it, and those words.
 pub(crate) type EntryLabel = (Entry, String);
+
+/// What a message looks like.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Form {
+    pub shape: Shape,
+    /// Its words; empty if it has none, or no room for them.
+    pub words: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Shape {
+    Heartbeat,
+    HeartbeatReply,
+    /// A pale box like an entry in the log, with the term of its last entry. Several entries are a stack.
+    Entries {
+        term: Option<Term>,
+        is_stack: bool,
+        is_noop: bool,
+    },
+    Snapshot,
+    VoteRequest {
+        is_pre: bool,
+    },
+    /// A vote or a receipt.
+    Yes {
+        is_pre: bool,
+    },
+    No,
+    TakeOver,
+    Read {
+        is_reply: bool,
+    },
+    /// A client's request, or the answer to it.
+    Client {
+        is_reply: bool,
+    },
+}
 
 /// Returns the colour class of a message's term, or `None` for a client's message.
 pub fn hue_of(packet: &Packet) -> Option<&'static str> {
     packet.body.term().map(hue)
 }
 
-/// Draws a message around the origin, about 24 pixels high.
+/// Draws a message with its words around the origin, about 22 pixels high.
 pub fn shape(packet: &Packet) -> Html {
-    shape_for_wording(packet, false, &[])
+    Form::of(packet, &[]).draw()
 }
 
-/// Like [`shape`]. Unless `plain`, requests have the names that the paper gives them.
-pub(crate) fn shape_for_wording(packet: &Packet, plain: bool, labels: &[EntryLabel]) -> Html {
-    match &packet.body {
-        Body::Server(message) => raft_message_shape(message, plain, labels),
-        Body::Request(asked) => value_box(&compact(&command_label(&asked.operation.command))),
-        Body::Reply(answered) => reply_pill(&answer_label(&answered.answer), None),
-        Body::Watch(_) => request_pill(phrase!("pill.watch").text(), None),
-        Body::News(_) => reply_pill(phrase!("pill.news").text(), None),
+impl Form {
+    pub fn new(shape: Shape, words: &str) -> Form {
+        Form { shape, words: words.into() }
     }
-}
 
-fn raft_message_shape(message: &Message, plain: bool, labels: &[EntryLabel]) -> Html {
-    let vote = |granted| if granted { phrase!("pill.yes").text() } else { phrase!("pill.no").text() };
-    let request =
-        |word: Phrase, dashes| request_pill(if plain { word.text() } else { message.kind() }, dashes);
-    let named = |shape: Html, above: f64| match plain {
-        true => shape,
-        false => {
-            html! { <>{ shape }<text class="kind" y={px(-above)} font-size="13" text-anchor="middle">{ message.kind() }</text></> }
+    /// Returns the form of a message, with its words.
+    pub fn of(packet: &Packet, labels: &[EntryLabel]) -> Form {
+        let client = |is_reply, words: &str| Form::new(Shape::Client { is_reply }, &cut(words, MAX_LETTERS));
+        match &packet.body {
+            Body::Server(message) => Form::of_raft_message(message, labels),
+            Body::Request(asked) => client(false, &compact(&command_label(&asked.operation.command))),
+            Body::Reply(answered) => client(true, &answer_label(&answered.answer)),
+            Body::Watch(_) => client(false, phrase!("pill.watch").text()),
+            Body::News(_) => client(true, phrase!("pill.news").text()),
         }
-    };
-    match message {
-        Message::RequestVote(_) => request(phrase!("pill.vote"), None),
-        Message::PreVote(_) => request(phrase!("pill.prevote"), Some("3 3")),
-        Message::RequestVoteReply(m) => reply_pill(vote(m.vote_granted), None),
-        Message::PreVoteReply(m) => reply_pill(vote(m.vote_granted), Some("5 3")),
-        Message::AppendEntries(m) if m.entries.is_empty() => named(heartbeat(), 14.0),
-        Message::AppendEntries(m) => named(entries(&m.entries, m.term, labels), 20.0),
-        Message::AppendEntriesReply(m) if m.success && m.match_index == m.prev_log_index => heartbeat_reply(),
-        Message::AppendEntriesReply(m) => append_reply_shape(m.success),
-        Message::InstallSnapshot(_) => request(phrase!("pill.snapshot"), None),
-        Message::InstallSnapshotReply(_) => reply_pill(phrase!("pill.snapshot").text(), None),
-        Message::TimeoutNow(_) => request(phrase!("pill.take_over"), None),
-        Message::ReadIndex(_) => request(phrase!("pill.read"), None),
-        Message::ReadIndexReply(_) => reply_pill(phrase!("pill.read.reply").text(), None),
+    }
+
+    fn of_raft_message(message: &Message, labels: &[EntryLabel]) -> Form {
+        let worded = |shape, words: Phrase| Form::new(shape, words.text());
+        let answer = |is_granted, is_pre| match is_granted {
+            true => worded(Shape::Yes { is_pre }, phrase!("pill.yes")),
+            false => worded(Shape::No, phrase!("pill.no")),
+        };
+        match message {
+            Message::RequestVote(_) => worded(Shape::VoteRequest { is_pre: false }, phrase!("pill.vote")),
+            Message::PreVote(_) => worded(Shape::VoteRequest { is_pre: true }, phrase!("pill.prevote")),
+            Message::RequestVoteReply(reply) => answer(reply.vote_granted, false),
+            Message::PreVoteReply(reply) => answer(reply.vote_granted, true),
+            Message::AppendEntries(request) => Form::of_entries(&request.entries, labels),
+            Message::AppendEntriesReply(reply) if !reply.success => answer(false, false),
+            // The answer to a heartbeat confirms no entry, so it has no tick.
+            Message::AppendEntriesReply(reply) if reply.match_index == reply.prev_log_index => {
+                Form::new(Shape::HeartbeatReply, "")
+            }
+            Message::AppendEntriesReply(_) | Message::InstallSnapshotReply(_) => {
+                Form::new(Shape::Yes { is_pre: false }, "")
+            }
+            Message::InstallSnapshot(_) => worded(Shape::Snapshot, phrase!("pill.snapshot")),
+            Message::TimeoutNow(_) => worded(Shape::TakeOver, phrase!("pill.take_over")),
+            Message::ReadIndex(_) => worded(Shape::Read { is_reply: false }, phrase!("pill.read")),
+            Message::ReadIndexReply(_) => worded(Shape::Read { is_reply: true }, phrase!("pill.read.reply")),
+        }
+    }
+
+    fn of_entries(entries: &[Entry], labels: &[EntryLabel]) -> Form {
+        let Some(last) = entries.last() else { return Form::new(Shape::Heartbeat, "") };
+        let (is_stack, is_noop) = (entries.len() > 1, entries.len() == 1 && last.payload == Payload::Noop);
+        let words = match labels.iter().find(|(known, _)| known == last) {
+            _ if is_stack => phrase!("count.entries", n = entries.len()).to_string(),
+            _ if is_noop => String::new(),
+            Some((_, label)) => label.clone(),
+            None => cut(&compact(&entry_label(&last.payload)), MAX_LETTERS),
+        };
+        Form { shape: Shape::Entries { term: Some(last.term), is_stack, is_noop }, words }
+    }
+
+    /// Returns the form without its words if they would make it wider than `max_width`. A client's messages keep theirs.
+    pub fn fitted(self, max_width: f64) -> Form {
+        let keeps_words = self.size().width <= max_width || matches!(self.shape, Shape::Client { .. });
+        if keeps_words { self } else { Form::new(self.shape, "") }
+    }
+
+    /// Returns whether it is a heartbeat or the answer to one, which may pass underneath other messages.
+    pub fn is_quiet(&self) -> bool {
+        matches!(self.shape, Shape::Heartbeat | Shape::HeartbeatReply)
+    }
+
+    /// Returns whether it asks for something, rather than answers.
+    pub fn is_request(&self) -> bool {
+        match self.shape {
+            Shape::Heartbeat
+            | Shape::Entries { .. }
+            | Shape::Snapshot
+            | Shape::VoteRequest { .. }
+            | Shape::TakeOver => true,
+            Shape::HeartbeatReply | Shape::Yes { .. } | Shape::No => false,
+            Shape::Read { is_reply } | Shape::Client { is_reply } => !is_reply,
+        }
+    }
+
+    fn is_typed(&self) -> bool {
+        matches!(self.shape, Shape::Entries { is_stack: false, .. } | Shape::Client { is_reply: false })
+    }
+
+    pub fn size(&self) -> Size {
+        let padding = if self.shape == Shape::Snapshot { 20.0 } else { 14.0 };
+        let width = match self.words.is_empty() {
+            true if self.is_quiet() => return Size { width: DOT_SIZE, height: DOT_SIZE },
+            true if self.shape == Shape::Snapshot => {
+                return Size { width: 1.5 * MARK_SIZE, height: WORD_HEIGHT };
+            }
+            true => return Size { width: MARK_SIZE, height: MARK_SIZE },
+            false if self.is_typed() => count_letters(&self.words) as f64 * LETTER_WIDTH + 11.0,
+            false => text_width(&self.words, FONT) + padding,
+        };
+        Size { width: width.max(1.4 * MARK_SIZE), height: WORD_HEIGHT }
+    }
+
+    /// Draws it around the origin.
+    pub fn draw(&self) -> Html {
+        let size = self.size();
+        let round = |class: &'static str| rounded_box(class, size, size.height / 2.0);
+        let line = |class: &'static str, d: &'static str| html! { <path {class} {d} stroke-width="2.2" transform="scale(.9)" /> };
+        let crown =
+            |class: &'static str| html! { <path {class} d={CROWN} transform="translate(0 4.5) scale(.7)" /> };
+        let (outline, ink, symbol) = match self.shape {
+            Shape::Heartbeat => (round("filled"), "", Html::default()),
+            Shape::HeartbeatReply => (round("hollow"), "", Html::default()),
+            Shape::Entries { term, is_stack, is_noop } => (
+                entry_boxes(size, term, is_stack),
+                "ink",
+                if is_noop { crown("ink") } else { Html::default() },
+            ),
+            Shape::Snapshot => (hexagon(size), "on", Html::default()),
+            Shape::VoteRequest { is_pre: false } => (round("filled"), "on", text("?", "on")),
+            Shape::VoteRequest { is_pre: true } => (round("pale dashed"), "ink", text("?", "ink")),
+            Shape::Yes { is_pre } => {
+                (round(if is_pre { "counts pre" } else { "counts" }), "paper", line("paper-line", CHECK))
+            }
+            Shape::No => (round("refuses"), "ink", line("ink-line", CROSS)),
+            Shape::TakeOver => (round("filled"), "on", crown("on")),
+            Shape::Read { is_reply } => {
+                (round(if is_reply { "hollow" } else { "pale" }), "ink", text("R", "ink"))
+            }
+            Shape::Client { is_reply } => {
+                (rounded_box("spoken", size, if is_reply { 8.0 } else { 3.0 }), "ink", Html::default())
+            }
+        };
+        let class = classes!(ink, self.is_typed().then_some("mono"));
+        html! { <>{ outline }{ if self.words.is_empty() { symbol } else { text(&self.words, class) } }</> }
     }
 }
 
 fn answer_label(answer: &Answer) -> String {
     match answer {
-        Answer::Done(response) => cut(&response.to_string(), MAX_LETTERS),
+        Answer::Done(response) => response.to_string(),
         Answer::NotLeader(Some(leader)) => phrase!("pill.redirect", s = *leader).to_string(),
         Answer::NotLeader(None) => phrase!("pill.not_me").to_string(),
         Answer::LeadershipLost(_) => phrase!("pill.unsure").to_string(),
@@ -83,120 +217,32 @@ fn answer_label(answer: &Answer) -> String {
     }
 }
 
-pub(crate) fn heartbeat() -> Html {
-    html! { <circle class="filled" r="7.5" stroke-width="1.5" /> }
+fn rounded_box(class: &'static str, Size { width, height }: Size, radius: f64) -> Html {
+    html! { <rect {class} x={px(-width / 2.0)} y={px(-height / 2.0)} width={px(width)} height={px(height)} rx={px(radius)} /> }
 }
 
-/// Draws the answer to a heartbeat. It confirms no entry, so it has no tick.
-fn heartbeat_reply() -> Html {
-    hollow_outline("M-6 0a6 6 0 0 0 12 0a6 6 0 0 0-12 0Z".into(), None)
-}
-
-/// Draws a filled pill with a word.
-pub(crate) fn request_pill(word: &str, dashes: Option<&'static str>) -> Html {
-    html! { <><path class="filled" d={pill(word, 12.0)} stroke-width="1.5" stroke-dasharray={dashes} />{ text(word, "on") }</> }
-}
-
-/// Draws a hollow pill with a word.
-pub(crate) fn reply_pill(word: &str, dashes: Option<&'static str>) -> Html {
-    html! { <>{ hollow_outline(pill(word, 10.5).into(), dashes) }{ text(word, "ink") }</> }
-}
-
-/// Draws the reply to an AppendEntries: a tick or a cross.
-pub(crate) fn append_reply_shape(success: bool) -> Html {
-    html! { <>{ hollow_outline(ROUNDED_BOX_PATH.into(), None) }<path class="ink-line" d={if success { CHECK } else { CROSS }} stroke-width="2.2" /></> }
-}
-
-/// Draws a filled box with a value.
-pub(crate) fn value_box(label: &str) -> Html {
-    html! { <>{ filled_box(value_box_width(label), 24.0) }{ text(&cut(label, MAX_LETTERS), "on mono") }</> }
-}
-
-fn value_box_width(label: &str) -> f64 {
-    count_letters(label).clamp(2, MAX_LETTERS) as f64 * LETTER_WIDTH + 16.0
-}
-
-fn filled_box(width: f64, height: f64) -> Html {
-    html! { <rect class="filled" x={px(-width / 2.0)} y={px(-height / 2.0)} width={px(width)} height={px(height)} rx="5" stroke-width="1.5" /> }
-}
-
-fn pill(word: &str, radius: f64) -> String {
-    let (half, r) = (px(count_letters(word) as f64 * 3.5), px(radius));
-    format!("M-{half}-{r}H{half}A{r} {r} 0 0 1 {half} {r}H-{half}A{r} {r} 0 0 1-{half}-{r}Z")
-}
-
-/// Draws an outline as a band in the term's colour.
-fn hollow_outline(d: AttrValue, dashes: Option<&'static str>) -> Html {
+/// Draws one pale box or a stack, in the colour of the entries' own term, which may be older than the message's.
+fn entry_boxes(size: Size, term: Option<Term>, is_stack: bool) -> Html {
     html! {
-        <>
-            <path class="rim" d={d.clone()} stroke-width="5" />
-            <path class="band" {d} stroke-width="3" stroke-dasharray={dashes} />
-        </>
+        <g class={term.map(hue)}>
+            if is_stack { <g transform="translate(3 -3)">{ rounded_box("pale", size, 3.0) }</g> }
+            { rounded_box("pale", size, 3.0) }
+        </g>
     }
 }
 
-/// Returns the size of a message's shape.
-pub(crate) fn size_of(shape: &Html) -> Size {
-    let text = visible_text(shape);
-    // The name of an AppendEntries is above its other words.
-    let (below, name) = text.split_at(text.strip_suffix(APPEND_ENTRIES).map_or(text.len(), str::len));
-    let words = count_letters(below).max(name.len()) as f64 * LETTER_WIDTH;
-    let height = if name.is_empty() { 24.0 } else { 44.0 };
-    Size { width: total_box_width(shape).max(words + 16.0).max(22.0), height }
+fn hexagon(Size { width, height }: Size) -> Html {
+    let (tip, side, half) = (px(width / 2.0), px(width / 2.0 - 0.35 * height), px(height / 2.0));
+    html! { <path class="filled" d={format!("M-{tip} 0L-{side}-{half}H{side}L{tip} 0L{side} {half}H-{side}Z")} /> }
 }
 
-/// Returns the width of the boxes in a drawing, which stand side by side unless one frames the others.
-fn total_box_width(drawing: &Html) -> f64 {
-    match drawing {
-        Html::VTag(tag) if tag.tag() == "rect" => {
-            let attribute =
-                |name| tag.attributes.iter().find(|(key, _)| *key == name).map(|(_, value)| value);
-            let width = attribute("width").filter(|_| attribute("height") == Some("24"));
-            width.and_then(|width| width.parse().ok()).unwrap_or_default()
-        }
-        Html::VTag(tag) => tag.children().map(total_box_width).unwrap_or_default(),
-        Html::VList(list) => list.iter().map(total_box_width).sum(),
-        _ => 0.0,
-    }
+fn text(words: &str, class: impl Into<Classes>) -> Html {
+    html! { <text class={class.into()} y="4.5" font-size="13" font-weight="640" text-anchor="middle">{ words.to_owned() }</text> }
 }
 
-/// Returns the words in a drawing of a message, each followed by a space.
-pub(crate) fn visible_text(drawing: &Html) -> String {
-    match drawing {
-        Html::VText(text) => text.text.to_string(),
-        Html::VTag(tag) => tag.children().map(visible_text).unwrap_or_default(),
-        Html::VList(list) => list.iter().map(visible_text).collect(),
-        _ => String::new(),
-    }
-}
-
-fn text(word: &str, class: &'static str) -> Html {
-    html! { <text {class} y="4.4" font-size="13" font-weight="620" text-anchor="middle">{ format!("{word} ") }</text> }
-}
-
-/// Draws entries in the colours of their own terms. Older ones get a frame in the colour of the message's term.
-fn entries(entries: &[Entry], term: Term, labels: &[EntryLabel]) -> Html {
-    let (shown, others) = entries.split_at(if entries.len() > MAX_CELLS { 1 } else { entries.len() });
-    let cells = shown.iter().map(|entry| {
-        let known = labels.iter().find(|(known, _)| known == entry).map(|(_, label)| label.clone());
-        (
-            known.unwrap_or_else(|| compact(&entry_label(&entry.payload))),
-            entry.term,
-            entry.payload == Payload::Noop,
-        )
-    });
-    let count = others.last().map(|last| (format!("+{}", others.len()), last.term, false));
-    let cells: Vec<_> = cells.chain(count).collect();
-    let width: f64 = cells.iter().map(|(label, ..)| value_box_width(label)).sum();
-    let frame = shown.iter().any(|entry| entry.term != term).then(|| filled_box(width + 8.0, 32.0));
-    let mut right = -width / 2.0;
-    let cells = cells.iter().map(|(label, term, crowned)| {
-        let width = value_box_width(label);
-        right += width;
-        let crown = || html! { <>{ filled_box(width, 24.0) }<path class="on" d={CROWN} transform="translate(0 5) scale(.85)" /></> };
-        html! { <g class={hue(*term)} transform={svg_translate(Point { x: right - width / 2.0, y: 0.0 })}>{ if *crowned { crown() } else { value_box(label) } }</g> }
-    });
-    frame.into_iter().chain(cells).collect()
+/// Draws a refusal without words.
+pub(crate) fn refusal() -> Html {
+    Form::new(Shape::No, "").draw()
 }
 
 /// Draws the extra outline of a duplicated message.
@@ -204,22 +250,35 @@ pub fn duplicate_outline() -> Html {
     html! { <circle class="copied" r="20" stroke-width="1.2" /> }
 }
 
-/// Draws the pause sign of a held message, below it because its name may be above.
+/// Draws the pause sign below a held message.
 pub fn held_badge() -> Html {
     html! {
-        <g transform="translate(0 20)">
+        <g transform="translate(0 18)">
             <path d="M-3-4V4M3-4V4" class="paper-line" stroke-width="6" />
             <path d="M-3-4V4M3-4V4" class="ink-line" stroke-width="2.6" />
         </g>
     }
 }
 
-/// Draws the cross over a lost message.
+/// Draws the stroke through a lost message.
 pub fn lost_cross() -> Html {
     html! {
-        <g transform="scale(2.1)">
-            <path d={CROSS} class="paper-line" stroke-width="5" />
-            <path d={CROSS} class="ink-line" stroke-width="2" />
+        <g>
+            <path d="M-12 12L12-12" class="paper-line" stroke-width="5.5" />
+            <path d="M-12 12L12-12" class="ink-line" stroke-width="2.4" />
         </g>
+    }
+}
+
+/// Draws a lost message: faded and struck through. `has_room` allows the word "lost" below it.
+pub(crate) fn lost(form: &Form, has_room: bool) -> Html {
+    html! {
+        <>
+            <g opacity="0.5">{ Form::new(form.shape, "").draw() }</g>
+            <g transform={form.is_quiet().then_some("scale(.75)")}>{ lost_cross() }</g>
+            if has_room && !form.is_quiet() {
+                <text class="lost-word" y="25" font-size="13" text-anchor="middle">{ phrase!("pill.lost").text() }</text>
+            }
+        </>
     }
 }

@@ -1,12 +1,16 @@
-//! A server: a disc in the colour of its term with its name inside, and marks for its role, faults, votes and disk.
+//! A server: a disc with its name and term inside, and badges for its faults and its disk. The fill shows the role, and the
+//! hue shows the term. The words beside it are a [`label`](super::label).
 
 use yew::prelude::*;
 
+#[doc(hidden)]
+pub use crate::ui::legacy::labelled_server::server;
+
 use crate::raft::{ServerId, Term};
-use crate::ui::draw::geometry::{Anchor, Label, Point, Scale, ServerPosition, TIMER_RADIUS};
-use crate::ui::draw::glyph::votes::{Votes, pips};
-use crate::ui::draw::glyph::{CROWN, hue, px, svg_translate, svg_translate_and_scale};
-use crate::words::count_letters;
+use crate::ui::draw::geometry::text::text_width;
+use crate::ui::draw::geometry::{Point, Scale, ServerPosition, TIMER_RADIUS};
+use crate::ui::draw::glyph::votes::Votes;
+use crate::ui::draw::glyph::{hue, px, svg_translate, svg_translate_and_scale};
 use crate::words::language::phrase;
 
 /// The visible state of a server.
@@ -85,54 +89,74 @@ impl ServerMark {
 
 /// The smallest radii of discs with room for `S25`, and for a term under the name.
 const MIN_RADIUS_FOR_NAME: f64 = 13.0;
-const MIN_RADIUS_FOR_TERM: f64 = 17.0;
+pub(crate) const MIN_RADIUS_FOR_TERM: f64 = 16.0;
+/// The radius of a leader's disc, relative to the others'. It takes a part of the room of their timers.
+const LEADER_RADIUS: f64 = 1.12;
 
-/// Draws a server with its name, term and role.
-pub fn server(mark: &ServerMark, place: ServerPosition, scale: Scale, selected: bool) -> Html {
-    labelled_server(mark, place, scale, selected, None)
-}
-
-/// Like [`server`]. `fill` is the percentage of the log that a new server has.
-pub(crate) fn labelled_server(
+/// Draws a server with its name and term. `fill` is the percentage of the log that a new server has.
+pub(crate) fn named_disc(
     mark: &ServerMark,
-    place: ServerPosition,
+    at: Point,
     scale: Scale,
     selected: bool,
     fill: Option<u64>,
 ) -> Html {
-    let crashed = mark.state == StateMark::Crashed;
-    let mut class =
-        classes!("server", hue(mark.term), (!mark.member).then_some("outside"), crashed.then_some("crashed"));
-    class.push(fill.map(|_| "filling"));
-    let term = Some(mark.term);
-    // A ring without roles has the term in their place.
-    let fits = scale.radius >= MIN_RADIUS_FOR_TERM || scale.roles;
+    let class = classes!(
+        "server",
+        hue(mark.term),
+        role_class(mark.role),
+        (!mark.member).then_some("outside"),
+        fill.map(|_| "filling")
+    );
     html! {
-        <g key={mark.id.to_string()} {class} transform={svg_translate(place.at)}>
-            { body(mark, scale, selected) }
-            <g>{ for fill.map(|percent| empty_part(percent, scale.radius - scale.k)) }</g>
+        <g key={mark.id.to_string()} {class} transform={svg_translate(at)}>
+            { body(mark.role, scale, selected) }
+            <g>{ for fill.map(|percent| empty_part(percent, scale.radius - rim_width(scale))) }</g>
             { badges(mark, scale) }
-            { name(mark.id, term.filter(|_| fits), scale) }
-            if mark.has_slow_disk { { slow_disk_badge(place.label, scale) } }
-            if !mark.member && !scale.roles { { removed_badge(mark.word, scale) } }
-            { label(mark, term.filter(|_| !fits && mark.member), place.label, scale) }
+            { name(mark.id, Some(mark.term).filter(|_| scale.radius >= MIN_RADIUS_FOR_TERM), scale) }
         </g>
     }
 }
 
 /// Draws a disc and its badges around the origin, without text.
 pub fn disc(mark: &ServerMark, scale: Scale, selected: bool) -> Html {
-    html! { <>{ body(mark, scale, selected) }{ badges(mark, scale) }</> }
+    html! { <g class={role_class(mark.role)}>{ body(mark.role, scale, selected) }{ badges(mark, scale) }</g> }
 }
 
-fn body(mark: &ServerMark, scale: Scale, selected: bool) -> Html {
-    let crashed = mark.state == StateMark::Crashed;
+/// Returns the class that chooses the fill of a disc, and the colour of its text.
+pub(crate) fn role_class(role: RoleMark) -> &'static str {
+    match role {
+        RoleMark::Follower => "follower",
+        RoleMark::Learner => "learner",
+        RoleMark::Candidate(votes) if votes.pre => "candidate pre",
+        RoleMark::Candidate(_) => "candidate",
+        RoleMark::Leader => "leader",
+        RoleMark::None => "crashed",
+    }
+}
+
+fn rim_width(scale: Scale) -> f64 {
+    (scale.radius / 7.5).max(2.5)
+}
+
+/// Draws a disc without text or badges, inside an element that has the [`role_class`].
+pub(crate) fn body(role: RoleMark, scale: Scale, selected: bool) -> Html {
+    let (radius, line) = (scale.radius, 2.0 * scale.k.max(0.7));
+    let (r, width) = match role {
+        RoleMark::Leader => (radius * LEADER_RADIUS, line),
+        RoleMark::None => (radius, line * 0.8),
+        RoleMark::Follower | RoleMark::Learner | RoleMark::Candidate(_) => {
+            (radius - rim_width(scale) / 2.0, rim_width(scale))
+        }
+    };
+    let dashes = matches!(role, RoleMark::Candidate(_)).then(|| {
+        html! { <circle class="dashes" r={px(radius - line / 3.0)} stroke-width={px(line * 1.2)} pathLength="32" /> }
+    });
     html! {
         <>
             <g class="halo">{ if selected { halo(scale) } else { Html::default() } }</g>
-            <g>{ leader_ring(mark, scale) }</g>
-            <circle class={if crashed { "disc down" } else { "disc" }} r={px(scale.radius)}
-                stroke-width={px(1.8 * scale.k)} stroke-dasharray={outline_dashes(mark)} />
+            <circle class="disc" r={px(r)} stroke-width={px(width)} />
+            <g>{ for dashes }</g>
         </>
     }
 }
@@ -145,54 +169,25 @@ fn empty_part(percent: u64, radius: f64) -> Html {
     html! { <path class="paper" d={format!("M-{x} {y}A{r} {r} 0 {is_large} 1 {x} {y}Z", y = px(level))} /> }
 }
 
-/// Returns the dash pattern of the outline; `None` for a voting follower or a leader.
-fn outline_dashes(mark: &ServerMark) -> Option<&'static str> {
-    match (&mark.role, mark.state) {
-        (_, StateMark::Crashed) => Some("4 4"),
-        (RoleMark::Candidate(_), _) => Some("7 4"),
-        (RoleMark::Learner, _) => Some("2 4"),
-        _ if !mark.member => Some("2 4"),
-        _ => None,
-    }
-}
-
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn halo(scale: Scale) -> Html {
     html! { <circle r={px(scale.radius * TIMER_RADIUS + 7.0 * scale.k)} stroke-width={px(7.0 * scale.k)} /> }
 }
 
-/// Draws the name inside a disc, and the term under it. A term that is wider than the disc gets a plate.
+/// Draws the name inside a disc, and the term under it in the longest form that fits.
 fn name(id: ServerId, term: Option<Term>, Scale { radius, font, .. }: Scale) -> Html {
-    let (large, small) = ((radius * 0.57).max((radius * 0.7).min(17.0)), (radius * 0.34).max(font * 0.9));
-    let (large, small) = (large.max(small.min(radius * 0.8)).max(12.0), small.max(12.0));
+    let (large, small) = ((radius * 0.57).max((radius * 0.66).min(17.0)), (radius * 0.34).max(font * 0.9));
+    let (large, small) = (large.max(12.0), small.min(radius * 0.42).max(12.0));
     let name = if radius < MIN_RADIUS_FOR_NAME { id.0.to_string() } else { id.to_string() };
-    let y = large * 0.36 - if term.is_some() { small * 0.55 } else { 0.0 };
+    let y = large * 0.36 - if term.is_some() { small * 0.52 } else { 0.0 };
     let term = term.map(|term| {
-        let word = phrase!("label.term", term = term).to_string();
-        // The estimate is tight for a long word.
-        let half = label_width(&word, small) / 2.0 + if count_letters(&word) > 8 { 2.5 } else { 0.0 };
-        let has_plate = half > radius * 0.78;
-        let baseline = y + small * if has_plate { 1.15 } else { 0.6 } + if has_plate { 0.0 } else { large * 0.36 };
-        html! {
-            <g class={has_plate.then_some("plated")}>
-                if has_plate {
-                    <rect x={px(-half - 3.0)} y={px(baseline - small * 0.9)} width={px(2.0 * half + 6.0)} height={px(small * 1.15)} rx="5" />
-                }
-                <text class="term" y={px(baseline)} font-size={px(small)}>{ word }</text>
-            </g>
-        }
+        // The widths of Latin letters are estimated generously, so they may reach the rim.
+        let size_for = |words: &str| (if words.is_ascii() { 1.62 } else { 1.4 } * radius / text_width(words, 1.0)).min(small);
+        let long = Some(phrase!("label.term", term = term).to_string()).filter(|words| size_for(words) >= 11.5);
+        let words = long.unwrap_or_else(|| short_term(term));
+        html! { <text class="term" y={px(y + small * 0.66 + large * 0.25)} font-size={px(size_for(&words).max(12.0))}>{ words }</text> }
     });
     html! { <g><text class="disc-name" y={px(y)} font-size={px(large)}>{ name }</text>{ for term }</g> }
-}
-
-/// Draws a leader's solid ring. Other servers have their timer there.
-fn leader_ring(mark: &ServerMark, scale: Scale) -> Html {
-    match mark.role {
-        RoleMark::Leader => html! {
-            <circle class="second-ring" r={px(scale.radius * TIMER_RADIUS)} stroke-width={px(3.0 * scale.k)} />
-        },
-        _ => Html::default(),
-    }
 }
 
 /// Draws the status badges on the rim: paused, disk busy, clock off.
@@ -254,86 +249,11 @@ fn clock_badge(percent: u32, edge: f64, k: f64) -> Html {
     }
 }
 
-/// Draws the words "slow disk" outside the timer: above the disc, or below it if its label is above.
-fn slow_disk_badge(label: Label, scale: Scale) -> Html {
-    let k = scale.k.max(0.9);
-    let distance = scale.radius * TIMER_RADIUS + 12.0 * k;
-    let y = if label.at.y < -scale.radius { distance } else { -distance };
-    word_badge(phrase!("label.slow_disk").text(), y, k)
-}
-
-/// Draws the word of a removed server on its upper rim, in a ring that is too crowded for roles.
-fn removed_badge(word: &'static str, scale: Scale) -> Html {
-    let k = (scale.font / 14.0).max(1.0);
-    word_badge(word, -scale.radius - 7.0 * k, k)
-}
-
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-fn word_badge(word: &'static str, y: f64, k: f64) -> Html {
-    let half = (label_width(word, 12.0) / 2.0 + 4.0).max(33.0);
-    html! {
-        <g transform={svg_translate_and_scale(Point { x: 0.0, y }, k)}>
-            <rect class="badge" x={px(-half)} y="-9.5" width={px(2.0 * half)} height="19" rx="9.5" />
-            <text class="on-badge" y="4.2" font-size="12" text-anchor="middle">{ word }</text>
-        </g>
-    }
-}
-
-/// Draws the role with a leader's crown or a candidate's votes. In a crowded ring `term` replaces the role.
-fn label(mark: &ServerMark, term: Option<Term>, label: Label, scale: Scale) -> Html {
-    let crown = mark.role == RoleMark::Leader;
-    let votes = if let RoleMark::Candidate(votes) = mark.role { Some(votes) } else { None };
-    let word = match votes {
-        _ if !scale.roles => term.map(short_term).unwrap_or_default(),
-        Some(votes) if !scale.beside && mark.member && mark.state == StateMark::Running => votes.describe(),
-        _ => mark.word.into(),
-    };
-    // A phone has room for the votes, but not for what they need.
-    let (head, tail) = word.split_at(word.find([',', '，']).unwrap_or(word.len()));
-    let is_quiet = !scale.roles || mark.role == RoleMark::Follower && mark.state == StateMark::Running;
-    let x = label.at.x + if crown { room_for_crown(label.anchor, scale) } else { 0.0 };
-    html! {
-        <g>
-            <text class={if is_quiet { "word" } else { "id" }} x={px(x)} y={px(label.at.y)} font-size={px(scale.font)}
-                text-anchor={label.anchor.attribute()}>{ head }if !tail.is_empty() { <tspan class="wide-only">{ tail }</tspan> }</text>
-            <g>{ if crown { crowned_label(label, &word, scale) } else { Html::default() } }</g>
-            <g>{ for votes.filter(|_| scale.roles && scale.beside).map(|votes| pips(votes, label, scale, &word)) }</g>
-        </g>
-    }
-}
-
 /// Returns a term for a crowded ring, which has room for one letter before the number. A longer word is left out.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn short_term(term: Term) -> String {
+pub(crate) fn short_term(term: Term) -> String {
     let (word, number) = (phrase!("label.term.short", term = term).to_string(), term.to_string());
     if word.chars().count() > number.len() + 1 { number } else { word }
-}
-
-/// Returns how far a label shifts to make room for the crown.
-fn room_for_crown(anchor: Anchor, scale: Scale) -> f64 {
-    let room = scale.font * 1.6;
-    match anchor {
-        Anchor::Start => room,
-        Anchor::Middle => room / 2.0,
-        Anchor::End => -room,
-    }
-}
-
-/// Estimates the width of a label.
-pub(crate) fn label_width(word: &str, font: f64) -> f64 {
-    count_letters(word) as f64 * font * 0.52
-}
-
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-fn crowned_label(label: Label, word: &str, scale: Scale) -> Html {
-    let half = scale.font * 0.62;
-    let x = match label.anchor {
-        Anchor::Start => label.at.x + half,
-        Anchor::End => label.at.x - half,
-        Anchor::Middle => label.at.x - label_width(word, scale.font) / 2.0 - scale.font * 0.25,
-    };
-    let at = Point { x, y: label.at.y - 0.5 };
-    html! { <path class="crown" d={CROWN} transform={svg_translate_and_scale(at, scale.font * 0.066)} /> }
 }
 
 /// Draws the letter of a server's group while a partition is edited.

@@ -40,7 +40,7 @@ pub fn drawing(cluster: &Cluster, palette: &Palette) -> Drawing {
 pub(crate) fn drawing_in_words(cluster: &Cluster, palette: &Palette, has_paper_words: bool) -> Drawing {
     let room = Room { letters: MAX_LETTERS, rows: usize::MAX, has_paper_words, ..Room::default() };
     let table = LogTable::of(cluster, room);
-    let mut marks = stripes(palette);
+    let mut marks = text(MARGIN, 16.0, 15.0, "start", palette.ink_2, phrase!("log.index").text());
     for (column, Place { x, width, .. }) in places(&table, 0.0) {
         marks += &text(x + width / 2.0, 16.0, 15.0, "middle", palette.ink_2, &column.heading());
     }
@@ -61,7 +61,11 @@ pub(crate) fn drawing_in_words(cluster: &Cluster, palette: &Palette, has_paper_w
             y += ROW_HEIGHT;
         }
     }
-    legend::draw(&mut marks, MARGIN, y + 12.0, palette, has_paper_words);
+    let cells = table.groups.iter().flat_map(|group| &group.rows).flat_map(|row| &row.cells);
+    let term = cells
+        .filter_map(|cell| if let LogCell::Entry { term, .. } = cell { Some(*term) } else { None })
+        .max();
+    legend::draw(&mut marks, (MARGIN, y + 12.0), term.unwrap_or(Term(1)), palette, has_paper_words);
     Drawing { marks, width: right.max(legend::SIZE.0) + MARGIN, height: y + 12.0 + legend::SIZE.1 }
 }
 
@@ -79,18 +83,6 @@ fn text(x: f64, y: f64, size: f64, anchor: &str, fill: &str, words: &str) -> Str
     format!(
         r#"<text x="{x}" y="{y}" font-size="{size}" font-weight="600" text-anchor="{anchor}" fill="{fill}">{words}</text>"#
     )
-}
-
-/// Defines a stripe pattern for each colour.
-fn stripes(palette: &Palette) -> String {
-    let one = |n: u64| {
-        let hue = palette::term_colours(Term(n)).0;
-        format!(
-            r#"<pattern id="stored-{n}" width="9" height="9" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="9" height="9" fill="{}"/><rect width="3" height="9" fill="{hue}"/></pattern>"#,
-            palette.raised
-        )
-    };
-    format!("<defs>{}</defs>", (0..6).map(one).collect::<String>())
 }
 
 fn draw_row(to: &mut String, table: &LogTable, line: &LogLine, y: f64, palette: &Palette) {
@@ -111,7 +103,14 @@ fn draw_row(to: &mut String, table: &LogTable, line: &LogLine, y: f64, palette: 
         pointers.extend(here.map(|(kind, _)| pointer(kind, place, palette)));
     };
     for ((column, place), cell) in places(table, y).zip(&line.cells) {
-        *to += &draw_cell(cell, place, (column.has_label, table.has_terms), palette);
+        let marks = CellMarks {
+            has_term: table.has_terms,
+            begins_conflict: table.has_terms && line.conflict == Some(column.index),
+        };
+        *to += &match cell {
+            LogCell::InSnapshot => snapshot(place, line.snapshot_term),
+            LogCell::Missing | LogCell::Entry { .. } => draw_entry(cell, column, place, marks, palette),
+        };
         point(column.first(), column.index, place);
         edge = place.x + place.width + GAP;
     }
@@ -131,65 +130,61 @@ fn pointer(kind: usize, Place { x, y, width }: Place, Palette { ink, surface, ..
     format!(r#"<path d="{shape}" fill="{ink}" stroke="{surface}" stroke-width="2" paint-order="stroke"/>"#)
 }
 
-/// Draws the box of an entry.
+/// Draws the box of an entry: pale, solid, or solid and underlined.
 fn entry_box(Place { x, y, width }: Place, term: Term, status: Status, palette: &Palette) -> String {
-    let (Palette { ink, raised, .. }, hue) = (palette, palette::term_colours(term).0);
-    let rect = |inset: f64, paint: String| {
-        let (x, y, width, height) = (x + inset, y + inset, width - 2.0 * inset, HEIGHT - 2.0 * inset);
-        format!(r#"<rect x="{x}" y="{y}" width="{width}" height="{height}" rx="4" {paint}/>"#)
-    };
-    match status {
-        Status::Stored => {
-            rect(0.0, format!(r#"fill="url(#stored-{})" stroke="{ink}" stroke-dasharray="4 3""#, term.0 % 6))
-        }
-        Status::Committed => {
-            rect(0.0, format!(r#"fill="{hue}" stroke="{ink}""#)) + &rect(4.0, format!(r#"fill="{raised}""#))
-        }
-        Status::Applied => rect(0.0, format!(r#"fill="{hue}" stroke="{ink}""#)),
-    }
+    let (ink, hue) = (palette.ink, palette::term_colours(term).0);
+    let paint = if status == Status::Stored { r#" fill-opacity="0.18" stroke-dasharray="5 3""# } else { "" };
+    let rect = format!(
+        r#"<rect x="{x}" y="{y}" width="{width}" height="{HEIGHT}" rx="4" fill="{hue}" stroke="{hue}" stroke-width="2"{paint}/>"#
+    );
+    let (left, foot, length) = (x - 1.0, y + HEIGHT - 2.0, width + 2.0);
+    let underline =
+        format!(r#"<rect x="{left}" y="{foot}" width="{length}" height="4.5" rx="1" fill="{ink}"/>"#);
+    if status == Status::Applied { rect + &underline } else { rect }
 }
 
-fn draw_cell(cell: &LogCell, place: Place, (has_label, has_term): (bool, bool), palette: &Palette) -> String {
-    let (Place { x, y, width }, Palette { ink, ink_2, raised, sunk, .. }) = (place, palette);
-    let (term, label, status) = match cell {
-        LogCell::Missing => return String::new(),
-        LogCell::InSnapshot => {
-            return format!(
-                r#"<rect x="{x}" y="{y}" width="{width}" height="{HEIGHT}" rx="4" fill="{sunk}" stroke="{ink_2}" stroke-width="3"/>"#
-            );
+/// Draws the hexagon of a snapshot, with its word if there is room.
+fn snapshot(Place { x, y, width }: Place, term: Term) -> String {
+    let ((hue, on), side, half) = (palette::term_colours(term), width - 18.0, HEIGHT / 2.0);
+    let word = if width >= 8.0 * LETTER_WIDTH { phrase!("log.snapshot.short").text() } else { "…" };
+    format!(r#"<path d="M{x} {}l9-{half}h{side}l9 {half}l-9 {half}h-{side}z" fill="{hue}"/>"#, y + half)
+        + &text(x + width / 2.0, y + half + 6.0, 16.0, "middle", on, word)
+}
+
+/// What an entry shows besides its label.
+#[derive(Clone, Copy)]
+struct CellMarks {
+    has_term: bool,
+    begins_conflict: bool,
+}
+
+fn draw_entry(cell: &LogCell, column: Column, place: Place, marks: CellMarks, palette: &Palette) -> String {
+    let LogCell::Entry { term, label, status, .. } = cell else { return String::new() };
+    let label = match label {
+        _ if !column.has_label => Label::Blank,
+        Label::Blank if column.count > 1 => {
+            Label::Words(phrase!("count.entries", n = column.count).to_string())
         }
-        LogCell::Entry { term, label, status, .. } => {
-            (*term, if has_label { label } else { &Label::Blank }, *status)
-        }
+        Label::Blank | Label::Crown | Label::Words(_) => label.clone(),
     };
     // The crown takes the place of two spaces.
-    let words = match (label, has_term) {
+    let words = match (&label, marks.has_term) {
         (Label::Blank, _) => term.to_string(),
-        (Label::Crown, true) => format!("{term}\u{a0}\u{a0}\u{a0}"),
-        (Label::Crown, false) => "\u{a0}\u{a0}".into(),
-        (Label::Words(words), true) => format!("{term}\u{a0}\u{a0}{words}"),
+        (Label::Crown, _) => format!("{term}\u{a0}\u{a0}\u{a0}"),
+        (Label::Words(words), true) => format!("{term}|{words}"),
         (Label::Words(words), false) => words.clone(),
     };
-    let (middle, half) = (x + width / 2.0, count_letters(&words) as f64 * LETTER_WIDTH / 2.0);
-    let fill = if status == Status::Applied { palette::term_colours(term).1 } else { ink };
-    let mut drawn = entry_box(place, term, status, palette);
-    if status == Status::Stored {
-        let _ = write!(
-            drawn,
-            r#"<rect x="{}" y="{}" width="{}" height="22" rx="3" fill="{raised}"/>"#,
-            middle - half - 2.0,
-            y + 6.0,
-            2.0 * half + 4.0
-        );
+    let words = if marks.begins_conflict { format!("≠{words}") } else { words };
+    let (middle, half) = (place.x + place.width / 2.0, count_letters(&words) as f64 * LETTER_WIDTH / 2.0);
+    let (y, fill) = (
+        place.y + HEIGHT / 2.0,
+        if *status == Status::Stored { palette.ink } else { palette::term_colours(*term).1 },
+    );
+    let mut drawn = entry_box(place, *term, *status, palette);
+    if label == Label::Crown {
+        let x = middle + half - LETTER_WIDTH;
+        let _ = write!(drawn, r#"<path d="{CROWN}" transform="translate({x} {y})" fill="{fill}"/>"#);
     }
-    if *label == Label::Crown {
-        let _ = write!(
-            drawn,
-            r#"<path d="{CROWN}" transform="translate({} {})" fill="{fill}"/>"#,
-            middle + half - LETTER_WIDTH,
-            y + HEIGHT / 2.0
-        );
-    }
-    let words = text(middle, y + HEIGHT / 2.0 + 6.5, 18.0, "middle", fill, &words);
+    let words = text(middle, y + 6.0, 18.0, "middle", fill, &words);
     drawn + &format!(r#"<g font-family="JetBrains Mono, monospace">{words}</g>"#)
 }

@@ -47,14 +47,18 @@ pub const DARK: Palette = Palette {
     rule: "#2a2f36",
 };
 
-/// The fill and text colour for each term modulo six.
-const TERM_COLOURS: [(&str, &str); 6] = [
-    ("#e69f00", "#15181d"),
+/// The fill and text colour for each last digit of a term.
+const TERM_COLOURS: [(&str, &str); 10] = [
+    ("#776600", "#ffffff"),
     ("#0072b2", "#ffffff"),
-    ("#d55e00", "#15181d"),
-    ("#56b4e9", "#15181d"),
-    ("#cc79a7", "#15181d"),
-    ("#009e73", "#15181d"),
+    ("#e69f00", "#15181d"),
+    ("#aa4466", "#ffffff"),
+    ("#55cccc", "#15181d"),
+    ("#dd7733", "#15181d"),
+    ("#aa77ee", "#15181d"),
+    ("#007755", "#ffffff"),
+    ("#bbbb77", "#15181d"),
+    ("#99bbff", "#15181d"),
 ];
 
 /// Returns the light or the dark theme.
@@ -64,7 +68,7 @@ pub fn for_theme(dark: bool) -> &'static Palette {
 
 /// Returns the fill and text colour of a term.
 pub fn term_colours(term: Term) -> (&'static str, &'static str) {
-    TERM_COLOURS[(term.0 % 6) as usize]
+    if term.0 == 0 { (LIGHT.edge, LIGHT.ink) } else { TERM_COLOURS[(term.0 % 10) as usize] }
 }
 
 #[cfg(test)]

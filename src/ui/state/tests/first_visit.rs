@@ -30,6 +30,8 @@ fn panes_open_when_needed_and_stay_open_for_the_next_visit() {
     update(&mut model, Msg::Escape);
     assert_eq!((model.panes(), model.screen.panel), (Panes::default(), Panel::Logs));
     update(&mut model, Msg::Step(Direction::Back));
+    assert_eq!(model.panes(), Panes::default(), "going back opens nothing");
+    update(&mut model, Msg::Toggle(Pane::History));
     assert!(!model.is_workbench() && model.errands.contains(&SideEffect::KeepPanes));
     update(&mut model, Msg::Toggle(Pane::Legend));
     let panes = Panes::read(&model.screen.panes_to_save().write());

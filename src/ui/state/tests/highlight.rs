@@ -111,7 +111,7 @@ fn seek_shows_the_most_important_skipped_event() {
     command::run_command_line(&mut model, &format!("kill {leader}"));
     command::run_command_line(&mut model, "run 900ms");
     let shown = &model.telling.told;
-    assert!(["leads term 2", "commits up to"].iter().any(|words| shown.text.contains(words)), "{shown:?}");
+    assert!(["leads term 2", "has saved entry"].iter().any(|words| shown.text.contains(words)), "{shown:?}");
     command::run_command_line(&mut model, "SET x 1");
     command::run_command_line(&mut model, "settle");
     assert!(!model.telling.told.text.contains("changes nothing"), "{:?}", model.telling.told);

@@ -82,7 +82,11 @@ fn search_for_the_next_turning_point_is_bounded() {
     assert_eq!(model.telling.told.text, "No commit comes in the next 10 s.");
     command::run_command_line(&mut model, "c1: SET x 1");
     update(&mut model, Msg::Turn(Direction::Onward));
-    assert!(model.now > here.at && model.telling.told.text.contains("commit"), "{}", model.telling.told.text);
+    assert!(
+        model.now > here.at && model.telling.told.text.contains("has saved"),
+        "{}",
+        model.telling.told.text
+    );
 }
 
 #[test]

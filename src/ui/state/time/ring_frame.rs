@@ -7,6 +7,7 @@ use crate::raft::{Micros, Time};
 use crate::recording::Frame;
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
+use crate::story::tallies::Tallies;
 use crate::ui::state::caption::CaptionText;
 use crate::ui::state::model::Model;
 use crate::ui::state::time::lost::{LostMark, is_dot};
@@ -19,6 +20,7 @@ pub(crate) struct RingFrame {
     pub frame: Rc<Frame>,
     pub now: Time,
     pub lost: Rc<Vec<LostMark>>,
+    pub tallies: Rc<Tallies>,
     /// The edition and the caption of the texts at that time.
     texts: (u32, Rc<CaptionText>),
 }
@@ -26,8 +28,22 @@ pub(crate) struct RingFrame {
 impl RingFrame {
     /// Returns the model's present.
     pub fn of(model: &Model) -> RingFrame {
+        let (events, last) = (model.player.events(), model.frame.event.as_ref().map(|event| event.id));
+        let events = &events[..events.partition_point(|event| Some(event.id) <= last)];
+        RingFrame::with_tallies(model, Rc::new(Tallies::of(&model.frame.cluster, events)))
+    }
+
+    /// Returns the model's present. Between two events, it keeps the tallies.
+    pub fn next(&self, model: &Model) -> RingFrame {
+        match Rc::ptr_eq(&self.frame, &model.frame) {
+            true => RingFrame::with_tallies(model, self.tallies.clone()),
+            false => RingFrame::of(model),
+        }
+    }
+
+    fn with_tallies(model: &Model, tallies: Rc<Tallies>) -> RingFrame {
         let texts = (model.reading.edition, model.reading.told.clone());
-        RingFrame { frame: model.frame.clone(), now: model.now, lost: model.lost.clone(), texts }
+        RingFrame { frame: model.frame.clone(), now: model.now, lost: model.lost.clone(), tallies, texts }
     }
 
     /// Returns whether the ring may go on showing this frame. A change of role or term always shows at once.

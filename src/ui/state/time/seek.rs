@@ -31,6 +31,9 @@ const BUDGET_WHEN_RELEASED: u32 = 4_000;
 const MAX_SYNCHRONOUS_EVENTS: u32 = if cfg!(test) { 10_000 } else { 100_000 };
 
 const MAX_SHOWN_LOSSES: usize = 12;
+/// A lost message is shown for this long, and with a stopped clock for this many events.
+const MAX_LOSS_AGE: Micros = Micros::millis(14);
+const MAX_LOSS_EVENTS: usize = 16;
 
 /// Moves the player towards `goal` by one frame's budget of events.
 #[inline(never)]
@@ -273,14 +276,27 @@ pub(crate) fn sync_with_player(model: &mut Model) {
     let known = model.frame.event.as_ref().map(|event| event.id);
     let fresh = &events[events.partition_point(|event| Some(event.id) <= known)..];
     model.frame = frame;
-    update_losses(&mut model.lost, fresh);
+    match model.min_visible_flight() > Micros(0) {
+        true => add_losses(&mut model.lost, fresh),
+        false => set_losses(&mut model.lost, events),
+    }
     model.trails.0.borrow_mut().sync(events);
     model.telling.update(&model.frame, events, model.playback.playing);
     clear_stale_selection(model);
 }
 
-/// Adds newly lost messages, or clears the list if there are no new events, as after seeking back.
-fn update_losses(lost: &mut Rc<Vec<LostMark>>, fresh: &[Event]) {
+/// Keeps the messages that were lost in the latest events, so that a paused picture is the same however it was reached.
+fn set_losses(lost: &mut Rc<Vec<LostMark>>, events: &[Event]) {
+    let (latest, now) =
+        (&events[events.len().saturating_sub(MAX_LOSS_EVENTS)..], events.last().map(|event| event.at));
+    let recent = lost_in(&latest[latest.partition_point(|event| Some(event.at + MAX_LOSS_AGE) <= now)..]);
+    if **lost != recent {
+        *lost = Rc::new(recent);
+    }
+}
+
+/// Adds newly lost messages, or clears the list if there are no new events. In real time a loss fades long after its moment.
+fn add_losses(lost: &mut Rc<Vec<LostMark>>, fresh: &[Event]) {
     let new = lost_in(fresh);
     if !new.is_empty() {
         let lost = Rc::make_mut(lost);

@@ -31,10 +31,11 @@ pub(super) fn draw(
     table: &LogTable,
     selection: Option<Selection>,
     notes: Option<&RowNotes>,
+    has_numbers: bool,
 ) -> Html {
     let cells = match line.ends_at {
         Some(end) => bar(end, table),
-        None => cells(line, table, selection, notes),
+        None => cells(line, table, selection, notes, has_numbers),
     };
     html! {
         <tr key={line.servers[0].0} class={classes!(line.leads.then_some("leads"), line.is_down.then_some("down"))}>
@@ -70,8 +71,14 @@ fn head(line: &LogLine, table: &LogTable, notes: Option<&RowNotes>) -> Html {
     }
 }
 
-/// Draws the entries, and after them the receipt or the sign of a conflict.
-fn cells(line: &LogLine, table: &LogTable, selection: Option<Selection>, notes: Option<&RowNotes>) -> Html {
+/// Draws the entries, and after them the receipt and the leader's two indexes in digits.
+fn cells(
+    line: &LogLine,
+    table: &LogTable,
+    selection: Option<Selection>,
+    notes: Option<&RowNotes>,
+    has_numbers: bool,
+) -> Html {
     let count = |cell: LogCell| line.cells.iter().filter(|it| **it == cell).count();
     let (compacted, missing) = (count(LogCell::InSnapshot), count(LogCell::Missing));
     let end = line.cells.len() - missing;
@@ -81,9 +88,10 @@ fn cells(line: &LogLine, table: &LogTable, selection: Option<Selection>, notes: 
         let last = table.columns.last().map_or(Index(0), |column| column.index);
         let index = column.map_or(last.next(), |column| column.index);
         let remark = notes.filter(|_| column.is_none()).map(|notes| notes.remark.clone());
-        let sign = remark.or_else(|| (nth == 0).then(|| sign(line, table.has_terms)));
+        let sign = remark.or_else(|| (nth == 0 && line.has_receipt).then(receipt));
+        let numbers = (has_numbers && column.is_none()).then(|| numbers(line.pointers));
         // An empty log has its commitIndex before the first column.
-        html! { <td class="after">{ for sign }{ pointers(line.pointers, index, index, index.0 == 1) }</td> }
+        html! { <td class="after">{ for numbers }{ for sign }{ pointers(line.pointers, index, index, index.0 == 1) }</td> }
     };
     html! {
         <>
@@ -94,14 +102,16 @@ fn cells(line: &LogLine, table: &LogTable, selection: Option<Selection>, notes: 
     }
 }
 
-fn sign(line: &LogLine, shows_conflicts: bool) -> Html {
-    if line.has_receipt {
-        html! { <span class="receipt" role="img" aria-label={phrase!("log.receipt").text()}>{ OutlineIcon::TICK.view() }</span> }
-    } else if line.conflict.is_some() && shows_conflicts {
-        html! { <b class="differs" role="img" aria-label={phrase!("log.differs").text()} title={phrase!("log.differs").text()}>{ "≠" }</b> }
-    } else {
-        Html::default()
-    }
+fn receipt() -> Html {
+    html! { <span class="receipt" role="img" aria-label={phrase!("log.receipt").text()}>{ OutlineIcon::TICK.view() }</span> }
+}
+
+/// Writes out nextIndex and matchIndex, each after its mark.
+fn numbers(Pointers { next, matched, .. }: Pointers) -> Html {
+    let number = |(class, name): (&'static str, &'static str), index: Option<Index>| {
+        index.map(|index| html! { <span title={name}><i {class}></i><span class="out-of-sight">{ name }</span>{ index.to_string() }</span> })
+    };
+    html! { <span class="numbers">{ for number(POINTERS[1], next) }{ for number(POINTERS[2], matched) }</span> }
 }
 
 /// Draws the marks that point at the indexes of a cell. With `is_first`, a commitIndex of zero is drawn before it.
@@ -134,7 +144,7 @@ fn snapshot(line: &LogLine, columns: &[Column]) -> Html {
     let has_word = columns.iter().map(|column| column.letters).sum::<usize>() >= SNAPSHOT_LETTERS;
     html! {
         <td colspan={columns.len().to_string()} aria-label={name} title={name} data-snapshot={format!("{}:{last}", line.servers[0])}>
-            <div class="entry compacted"><span>{ if has_word { phrase!("log.snapshot.short").text() } else { "…" } }</span></div>
+            <div class={classes!("entry", "compacted", hue(line.snapshot_term))}><span>{ if has_word { phrase!("log.snapshot.short").text() } else { "…" } }</span></div>
             { pointers(line.pointers, columns[0].first(), last, false) }
         </td>
     }
@@ -157,11 +167,17 @@ fn entry(
         None => (status.name().into(), describe_entry(&line.cells[at], column, conflicts)),
     };
     let name = AttrValue::from(name);
+    // A term's first entry always shows the number, because colours repeat.
+    let has_term = table.has_terms || *label == Label::Crown;
     let label = match label {
         Label::Crown if column.has_label => Some(crown()),
         Label::Words(words) if column.has_label => Some(html! { <span>{ words }</span> }),
+        Label::Blank if column.has_label && column.count > 1 => {
+            Some(html! { <span>{ phrase!("count.entries", n = column.count).to_string() }</span> })
+        }
         Label::Blank | Label::Crown | Label::Words(_) => None,
     };
+    let begins_conflict = table.has_terms && line.conflict == Some(column.index);
     let class = classes!(
         "entry",
         hue(*term),
@@ -175,7 +191,8 @@ fn entry(
             data-status={if conflicts { "conflict" } else { status.name() }} data-about={key.clone()}
             data-fold={(column.count > 1).then(|| column.index.to_string())} aria-label={name.clone()} title={name}>
             <div {class}><span>
-                if table.has_terms || label.is_none() { <b class="entry-term">{ term.to_string() }</b> }{ for label }
+                if begins_conflict { <b class="differs" title={phrase!("log.differs").text()}>{ "≠" }</b> }
+                if has_term || label.is_none() { <b class="entry-term">{ term.to_string() }</b> }{ for label }
             </span></div>
             { pointers(line.pointers, column.first(), column.index, column.first().0 == 1) }
         </td>

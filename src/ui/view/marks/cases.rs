@@ -27,7 +27,7 @@ const fn case(name: &'static str, says: &'static str, script: &'static str) -> C
 /// Samples of the states of server S1.
 pub const SERVERS: &[Case] = &[
     case("follower", "A follower: the arc shows the time until its election timeout", "cluster 3"),
-    case("leader", "A leader: a second ring and a crown", "set timers=off fsync=0ms\ntimeout S1\nsettle"),
+    case("leader", "A leader: solid, with a crown", "set timers=off fsync=0ms\ntimeout S1\nsettle"),
     case(
         "candidate",
         "A candidate: its votes, and a bar that marks the majority",
@@ -61,6 +61,30 @@ pub const SERVERS: &[Case] = &[
     case("selected", "Selected", "cluster 3"),
 ];
 
+/// Samples of votes and counts.
+pub(super) const VOTES: &[Case] = &[
+    case(
+        "votes",
+        "An arrow for a yes, and a cross at the server that says no",
+        "set timers=off fsync=0ms\ntimeout S2\ntimeout S3\ndeliver S2 -> S1 RequestVote\ndeliver S3 -> S1 RequestVote\ndeliver S1 -> S3\ndeliver S1 -> S2",
+    ),
+    case(
+        "pre-votes",
+        "Pre-votes are lighter",
+        "cluster 5\nset timers=off fsync=0ms prevote=on\ntimeout S2\ndeliver S2 -> S4\ndeliver S4 -> S2",
+    ),
+    case(
+        "receipts",
+        "A leader counts receipts",
+        "set timers=off fsync=0ms\ntimeout S2\nsettle\nSET x 1 @S2\ndeliver c1 -> S2",
+    ),
+    case(
+        "joint",
+        "A joint change needs two majorities",
+        "set timers=off fsync=0ms membership=joint changes=book\ntimeout S2\nsettle\nreconfigure S1 S2",
+    ),
+];
+
 /// Messages; the last one sent is drawn.
 pub const MESSAGES: &[Case] = &[
     case("request-vote", "asks for a vote", "send S1 -> S2 RequestVote term=1"),
@@ -70,14 +94,10 @@ pub const MESSAGES: &[Case] = &[
     case("pre-vote-granted", "would give its vote", "send S2 -> S1 PreVoteReply term=1 voteGranted=true"),
     case(
         "entries",
-        "brings entries, each in the hue of its term",
+        "brings entries, in the hue of the last one’s term",
         "send S1 -> S2 AppendEntries term=4 entries=1,2,3,4",
     ),
-    case(
-        "many-entries",
-        "brings more than can be drawn",
-        "send S1 -> S2 AppendEntries term=5 entries=4,4,4,5,5,5,5",
-    ),
+    case("many-entries", "brings many entries", "send S1 -> S2 AppendEntries term=5 entries=4,4,4,5,5,5,5"),
     case("heartbeat", "heartbeat", "send S1 -> S2 AppendEntries term=1"),
     case("success", "has stored them", "send S2 -> S1 AppendEntriesReply term=1 success=true"),
     case("failure", "refuses them", "send S2 -> S1 AppendEntriesReply term=2 success=false"),
@@ -98,6 +118,10 @@ pub const MESSAGES: &[Case] = &[
     case("term-4", "term 4", "send S1 -> S2 RequestVote term=4"),
     case("term-5", "term 5", "send S1 -> S2 RequestVote term=5"),
     case("term-6", "term 6", "send S1 -> S2 RequestVote term=6"),
+    case("term-7", "term 7", "send S1 -> S2 RequestVote term=7"),
+    case("term-8", "term 8", "send S1 -> S2 RequestVote term=8"),
+    case("term-9", "term 9", "send S1 -> S2 RequestVote term=9"),
+    case("term-10", "term 10", "send S1 -> S2 RequestVote term=10"),
     case("copy", "a copy that the network made", "send S1 -> S2 RequestVote term=1"),
     case("held", "held by hand", "send S1 -> S2 RequestVote term=1"),
     case("lost", "lost here", "send S1 -> S2 RequestVote term=1"),
@@ -180,7 +204,7 @@ impl Case {
     }
 
     /// Runs the script. Returns `None` if a line is refused.
-    fn run_script(&self) -> Option<Player> {
+    pub(super) fn run_script(&self) -> Option<Player> {
         let mut setup = Setup { servers: 3, ..Setup::default() };
         let mut acts: Vec<Statement> = Vec::new();
         for line in self.script.lines() {
@@ -205,7 +229,7 @@ mod tests {
 
     #[test]
     fn every_case_runs() {
-        for case in [SERVERS, LINKS, CLIENTS, LOGS].concat() {
+        for case in [SERVERS, VOTES, LINKS, CLIENTS, LOGS].concat() {
             assert!(case.final_cluster().is_some(), "{}: {}", case.name, case.script);
         }
         for case in MESSAGES {

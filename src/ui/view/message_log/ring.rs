@@ -9,13 +9,17 @@ use crate::foreign::Run;
 use crate::foreign::log::{Answer, Call, Event, Log, Rpc, StepId};
 use crate::foreign::palette::Palette;
 use crate::foreign::scene::{Role, Scene, ServerScene};
-use crate::ui::draw::geometry::Point;
-use crate::ui::draw::glyph::message::{
-    append_reply_shape, heartbeat, lost_cross, reply_pill, request_pill, value_box,
-};
+use crate::story::tallies::Delivery;
+use crate::ui::draw::geometry::{Lane, Point, Scale};
+use crate::ui::draw::glyph::ballot::ballot;
+use crate::ui::draw::glyph::count::{CountMark, Detail};
+use crate::ui::draw::glyph::message::{Form, Shape, lost_cross};
+use crate::ui::draw::glyph::server::{RoleMark, body, role_class};
+use crate::ui::draw::glyph::votes::Votes;
 use crate::ui::draw::glyph::{CROWN, px, svg_translate, svg_translate_and_scale};
 
 const RADIUS: f64 = 31.0;
+const SCALE: Scale = Scale { radius: RADIUS, font: 15.0, k: 1.0, beside: false, roles: true };
 /// The half axes of the ring.
 const RING: Point = Point { x: 170.0, y: 122.0 };
 /// With more servers than this, links and messages would hide each other.
@@ -46,6 +50,22 @@ pub(super) fn view(run: &Run, scene: &Scene, palette: &Palette, now: StepId) -> 
         let ends = [at(place_of(scene, call.from)?), at(place_of(scene, call.to)?)];
         Some(message(&run.log, palette, call, ends, now, Some(call.sent) == current))
     });
+    let vote = |(place, voter): (usize, &ServerScene)| {
+        let to = place_of(scene, voter.vote.filter(|id| *id != voter.id && linked > 0)?)?;
+        let candidate = Some(&scene.servers[to])
+            .filter(|it| matches!(it.role, Role::Candidate(_)) && it.term == voter.term)?;
+        let [voter, candidate] = [voter, candidate].map(|server| run.log.servers[server.id].clone());
+        let arrow = ballot(
+            Lane::new(at(place), at(to), RADIUS + 4.0, RADIUS + 4.0, 0.0),
+            true,
+            Delivery::Arrived,
+            1.0,
+        );
+        Some(
+            html! { <g class="ballot yes" data-vote="yes" data-voter={voter} data-candidate={candidate}>{ arrow }</g> },
+        )
+    };
+    let votes = scene.servers.iter().enumerate().filter_map(vote);
     let blamed = run.fault.as_ref().filter(|fault| fault.step == now).map(|fault| fault.server);
     let servers = scene
         .servers
@@ -53,8 +73,8 @@ pub(super) fn view(run: &Run, scene: &Scene, palette: &Palette, now: StepId) -> 
         .enumerate()
         .map(|(place, one)| server(&run.log, scene, palette, one, at(place), blamed == Some(one.id)));
     html! {
-        <svg class="ring log-ring" viewBox="-240 -188 480 376" role="img" aria-label="The servers and their messages. The table of logs says the same.">
-            <g>{ for links }</g><g>{ for servers }</g><g>{ for messages }</g>
+        <svg class="ring log-ring" viewBox="-240 -206 480 412" role="img" aria-label="The servers and their messages. The table of logs says the same.">
+            <g>{ for links }</g><g>{ for votes }</g><g>{ for servers }</g><g>{ for messages }</g>
         </svg>
     }
 }
@@ -79,12 +99,19 @@ fn server(
     at: Point,
     is_blamed: bool,
 ) -> Html {
-    let class = classes!(
-        "server",
-        server.term.map_or("unknown", |term| hue_of(palette, term)),
-        server.is_down.then_some("crashed")
-    );
-    let is_dashed = server.is_down || matches!(server.role, Role::Candidate(_));
+    let role = match server.role {
+        _ if server.is_down => RoleMark::None,
+        Role::Unknown | Role::Follower => RoleMark::Follower,
+        Role::Candidate(got) => RoleMark::Candidate(Votes {
+            got,
+            needed: scene.majority,
+            voters: scene.servers.len(),
+            pre: false,
+        }),
+        Role::Leader => RoleMark::Leader,
+    };
+    let class =
+        classes!("server", server.term.map_or("unknown", |term| hue_of(palette, term)), role_class(role));
     let (term, size) = (
         server.term.map_or("t ?".into(), |term| format!("t ≥ {term}")),
         (8.0 / scene.servers.len() as f64).min(1.0),
@@ -97,16 +124,25 @@ fn server(
     html! {
         <g {class} transform={svg_translate_and_scale(at, size)} data-log-server={log.servers[server.id].clone()}>
             if is_blamed { <circle class="blamed" r={px(RADIUS + 9.0)} /> }
-            if server.role == Role::Leader { <circle class="second-ring" r={px(RADIUS + 5.0)} stroke-width="3" /> }
-            <circle class={classes!("disc", server.is_down.then_some("down"))} r={px(RADIUS)} stroke-width="1.8" stroke-dasharray={is_dashed.then_some("7 4")} />
+            { body(role, SCALE, false) }
             <text class="disc-name" y="-1" font-size="18">{ short_name(log, server.id) }</text>
             <text class="term" y="16" font-size="14">{ term }</text>
             <g transform={svg_translate(label)}>
                 <text class={if server.role == Role::Leader { "id" } else { "word" }} font-size="15" text-anchor="middle">{ describe_role(scene, server) }</text>
                 if server.role == Role::Leader { <path class="crown" d={CROWN} transform="translate(-36 0)" /> }
+                if let RoleMark::Candidate(votes) = role { { count(votes, if at.y < 0.0 { -25.0 } else { 15.0 }) } }
             </g>
         </g>
     }
+}
+
+/// Draws a candidate's votes, centred at the height `y`.
+fn count(Votes { got, needed, voters, .. }: Votes, y: f64) -> Html {
+    let (got, detail) =
+        (vec![String::new(); got], if voters > MAX_LINKED_SERVERS { Detail::Digits } else { Detail::Dots });
+    let count =
+        CountMark { got, needed, voters: voters.max(needed), lead: "", group: None, is_pre: false, detail };
+    html! { <g transform={svg_translate(Point { x: -count.size(SCALE.font).width / 2.0, y })}>{ count.draw(SCALE.font) }</g> }
 }
 
 /// Draws a call where it is: on its way, at its receiver, or as a reply on its way back.
@@ -131,21 +167,21 @@ fn message(
         x: from.x + (dx * distance - dy * 9.0) / length,
         y: from.y + (dy * distance + dx * 9.0) / length,
     };
-    let shape = match (call.rpc, call.answer, log.entry_count(call)) {
-        (Rpc::Append, Answer::Yes | Answer::No, _) if has(call.replied) => {
-            append_reply_shape(call.answer == Answer::Yes)
-        }
-        (_, Answer::Yes, _) if has(call.replied) => reply_pill("yes", None),
-        (_, Answer::No, _) if has(call.replied) => reply_pill("no", None),
-        _ if has(call.replied) => reply_pill("reply", None),
-        (Rpc::Vote, ..) => request_pill("vote?", None),
-        (Rpc::Snapshot, ..) => request_pill("snapshot", None),
-        (Rpc::Append, _, 0) if call.entries.is_some() || call.is_heartbeat => heartbeat(),
-        (Rpc::Append, _, count @ 1..) => value_box(&format!("+{count}")),
-        _ => request_pill("?", Some("3 3")),
+    let yes = Shape::Yes { is_pre: false };
+    let entries = |is_stack| Shape::Entries { term: None, is_stack, is_noop: false };
+    let form = match (call.rpc, call.answer, log.entry_count(call)) {
+        (Rpc::Append, Answer::Yes, _) if has(call.replied) => Form::new(yes, ""),
+        (_, Answer::Yes, _) if has(call.replied) => Form::new(yes, "yes"),
+        (_, Answer::No, _) if has(call.replied) => Form::new(Shape::No, "no"),
+        _ if has(call.replied) => Form::new(Shape::Client { is_reply: true }, "reply"),
+        (Rpc::Vote, ..) => Form::new(Shape::VoteRequest { is_pre: false }, "vote?"),
+        (Rpc::Snapshot, ..) => Form::new(Shape::Snapshot, "snapshot"),
+        (Rpc::Append, _, 0) if call.entries.is_some() || call.is_heartbeat => Form::new(Shape::Heartbeat, ""),
+        (Rpc::Append, _, count @ 1..) => Form::new(entries(count > 1), &format!("+{count}")),
+        _ => Form::new(Shape::Client { is_reply: false }, "?"),
     };
     let term = call.reply_term.filter(|_| has(call.replied)).unwrap_or(call.term);
     let hue = matches!(call.rpc, Rpc::Vote | Rpc::Append | Rpc::Snapshot).then(|| hue_of(palette, term));
     let cross = (is_current && matches!(log.steps[now].event, Event::Lost(_))).then(lost_cross);
-    html! { <g class={classes!(hue, (!is_current).then_some("earlier"))} transform={svg_translate(at)}>{ shape }{ for cross }</g> }
+    html! { <g class={classes!(hue, (!is_current).then_some("earlier"))} transform={svg_translate(at)}>{ form.draw() }{ for cross }</g> }
 }

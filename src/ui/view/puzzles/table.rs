@@ -86,7 +86,7 @@ fn legend(safety: &Safety) -> Html {
 /// Returns the class of a fate's pattern, and its words.
 fn describe_fate(fate: Fate) -> (&'static str, &'static str) {
     match fate {
-        Fate::Safe => ("applied", phrase!("puzzle.fate.safe").text()),
+        Fate::Safe => ("committed", phrase!("puzzle.fate.safe").text()),
         Fate::CanBeLost => ("stored", phrase!("puzzle.fate.lost").text()),
         Fate::Undecided => ("unjudged", phrase!("puzzle.fate.undecided").text()),
     }

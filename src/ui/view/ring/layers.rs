@@ -14,7 +14,7 @@ use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::{Plan, Point, Scale, ServerPosition, TIMER_RADIUS};
 use crate::ui::draw::glyph::client::{ClientMark, card, client};
 use crate::ui::draw::glyph::link::{LinkMark, link};
-use crate::ui::draw::glyph::server::{ServerMark, group_letter, labelled_server};
+use crate::ui::draw::glyph::server::{ServerMark, group_letter, named_disc};
 use crate::ui::draw::glyph::timer::{dash_offset, moving_arc, track};
 use crate::ui::draw::glyph::{px, svg_translate};
 use crate::ui::draw::motion::{AnimatedStyles, DisplayTime, children, use_motion};
@@ -54,6 +54,26 @@ pub fn Links(props: &LinksProps) -> Html {
             <g>{ links(false) }</g>
         </g>
     }
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct SpokesProps {
+    pub hubs: Vec<ServerId>,
+    pub links: Rc<Vec<LinkMark>>,
+    pub plan: Rc<Plan>,
+    pub scenery: Option<Scenery>,
+}
+
+/// Draws the working links of some servers as one path, while the stylesheet hides all working links.
+#[component]
+pub(super) fn Spokes(SpokesProps { hubs, links, plan, scenery }: &SpokesProps) -> Html {
+    let is_spoke = |LinkMark { ends, cut, slow }: &&LinkMark| {
+        let is_walled = scenery.as_ref().is_some_and(|scenery| scenery.separates(ends.0, ends.1));
+        hubs.iter().any(|hub| [ends.0, ends.1].contains(&(*hub).into()))
+            && !(cut.0 || cut.1 || *slow || is_walled)
+    };
+    let paths = links.iter().filter(is_spoke).filter_map(|mark| plan.link(mark.ends.0, mark.ends.1));
+    html! { <path class="spokes" d={paths.map(|link| link.path(0.0, 1.0)).collect::<String>()} /> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -105,7 +125,7 @@ struct DiscProps {
 /// Draws one server, and only when it has changed.
 #[component]
 fn Disc(props: &DiscProps) -> Html {
-    labelled_server(&props.mark, props.place, props.scale, props.selected, props.fill)
+    named_disc(&props.mark, props.place.at, props.scale, props.selected, props.fill)
 }
 
 #[derive(Properties, PartialEq)]

@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 use crate::raft::Time;
 use crate::sim::packet::Packet;
+use crate::ui::base::term;
 use crate::ui::draw::geometry::lane::{Lane, progress};
 use crate::ui::draw::geometry::{Plan, Point, TIMER_RADIUS};
 use crate::ui::draw::glyph::timer;
@@ -21,8 +22,8 @@ use crate::ui::view::ring::scene::{self, FlightMark, TimerMark};
 const DOT_RADIUS: f64 = 7.0;
 const SMALL_DOT_RADIUS: f64 = 4.0;
 const MIN_COUNT_FOR_SMALL_DOTS: usize = 100;
-/// Six colours for terms, and one for messages without a term.
-const HUES: usize = 7;
+/// The colours of terms, and one for messages without a term.
+const HUES: usize = term::HUES.len() + 1;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -69,8 +70,7 @@ pub fn MessageDots(props: &Props) -> Html {
             }
         }
     });
-    let swatch =
-        |hue: usize| html! { <i key={hue} class={(hue + 1 < HUES).then(|| format!("hue-{hue}"))}></i> };
+    let swatch = |hue: usize| html! { <i key={hue} class={term::HUES.get(hue).copied()}></i> };
     let dense = web_sys::window().as_ref().map_or(1.0, Window::device_pixel_ratio);
     let pixels = |length: f64| ((length * dense) as u32).to_string();
     html! {
@@ -85,7 +85,7 @@ fn by_hue<'a>(packets: impl Iterator<Item = &'a Packet>, plan: &Plan) -> [Vec<Do
     let mut dots_by_hue: [Vec<Dot>; HUES] = Default::default();
     for packet in packets {
         if let Some(lane) = plan.lane(packet.from, packet.to) {
-            let hue = packet.body.term().map_or(HUES - 1, |term| (term.0 % 6) as usize);
+            let hue = packet.body.term().map_or(HUES - 1, |term| (term.0 % term::HUES.len() as u64) as usize);
             dots_by_hue[hue].push(Dot { lane, sent_at: packet.sent_at, arrives_at: packet.arrives_at });
         }
     }

@@ -12,16 +12,18 @@ use crate::sim::event::EventId;
 use crate::sim::statement::ClientId;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::geometry::{Lane, Plan, Point};
+use crate::ui::draw::glyph::link::LinkMark;
 use crate::ui::draw::glyph::message::EntryLabel;
 use crate::ui::draw::glyph::px;
 use crate::ui::state::time::lost::LostMark;
 use crate::ui::view::ring::gesture::DraggedMessage;
 use crate::ui::view::ring::groups::Groups;
 use crate::ui::view::ring::hints::Hints;
-use crate::ui::view::ring::layers::{Clients, Links, PulseRing, Servers, Timers};
+use crate::ui::view::ring::layers::{Clients, Links, PulseRing, Servers, Spokes, Timers};
 use crate::ui::view::ring::messages::{Flights, Losses};
 use crate::ui::view::ring::scene::Scene;
 use crate::ui::view::ring::scenery::{Scenery, Split};
+use crate::ui::view::ring::standing::LabelBoxes;
 use crate::ui::view::ring::wording::Wording;
 use crate::ui::view::ring::zones::{self, Zones};
 use crate::words::count_letters;
@@ -105,9 +107,9 @@ pub fn Picture(props: &Props) -> Html {
     let timers: Vec<_> = scene.timers.iter().filter(|mark| on_canvas && mark.runs).copied().collect();
     let calls =
         props.calls.iter().filter_map(|(client, server)| plan.link((*client).into(), (*server).into()));
-    let has_label = |id| scene.servers.iter().any(|mark| mark.id == id && !mark.word.is_empty());
+    let LabelBoxes(label_boxes) = use_context().unwrap_or_default();
     let path_of = |line: Lane| match scenery {
-        Some(scenery) => scenery.layout.path_around_texts(&line, has_label),
+        Some(scenery) => scenery.layout.path_around_texts(&line, &label_boxes),
         None => line.path(0.0, 1.0),
     };
     let calls: String = calls.map(path_of).collect();
@@ -119,11 +121,15 @@ pub fn Picture(props: &Props) -> Html {
         Some(Selection::Client(id)) => client = Some(id),
         Some(Selection::Event(_)) | None => {}
     }
+    let hubs = scene.hubs(server);
     html! {
         <>
             <svg class="picture" role="img" aria-label={scene.summary.clone() + &split}>
                 <g>{ for scenery.clone().filter(|scenery| scenery.previous.is_some() || !scenery.sides.is_empty()).map(|scenery| html! { <Split {scenery} {quiz} /> }) }</g>
-                <Links links={scene.links.clone()} plan={plan.clone()} selected={link} scenery={scenery.clone()} />
+                <g class={(!hubs.is_empty()).then_some("only-hubs")}>
+                    <Spokes {hubs} links={scene.links.clone()} plan={plan.clone()} scenery={scenery.clone()} />
+                    <Links links={scene.links.clone()} plan={plan.clone()} selected={link} scenery={scenery.clone()} />
+                </g>
             </svg>
             <svg class="air" aria-hidden="true">
                 <path class="call-line" d={calls} />
@@ -138,7 +144,9 @@ pub fn Picture(props: &Props) -> Html {
             <Flights {timers} flights={scene.flights.clone()} plan={plan.clone()} now={*now} still={*still} blink={props.blink}
                 selected={message} playing={props.playing} {plain} labels={props.labels.clone()} carried={*carried} />
             <svg class="air" aria-hidden="true">
-                <Losses lost={props.lost.clone()} plan={plan.clone()} latest={props.latest} scenery={scenery.clone()} {plain} labels={props.labels.clone()} />
+                <ContextProvider<Rc<Vec<LinkMark>>> context={scene.links.clone()}>
+                    <Losses lost={props.lost.clone()} plan={plan.clone()} latest={props.latest} scenery={scenery.clone()} />
+                </ContextProvider<Rc<Vec<LinkMark>>>>
             </svg>
             // Above the messages, so that none hides a server's name.
             <svg class="air" aria-hidden="true">

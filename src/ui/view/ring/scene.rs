@@ -37,6 +37,9 @@ const MAX_CLIENT_LETTERS: usize = 24;
 /// The number of clients that the plain stage has corners for. It draws those that wait, and then the latest.
 const MAX_PLAIN_CLIENTS: usize = 3;
 
+/// The number of servers up to which every link is drawn.
+const MAX_FULLY_LINKED: usize = 5;
+
 /// Everything on the stage.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Scene {
@@ -127,6 +130,18 @@ impl Scene {
     /// Returns the servers' ids in order.
     pub fn server_ids(&self) -> Vec<ServerId> {
         self.servers.iter().map(|mark| mark.id).collect()
+    }
+
+    /// Returns the servers whose links alone are drawn: leaders, candidates and the selected server. It is empty if all
+    /// links are drawn, as in a small cluster, where beginners need to see a network.
+    pub(super) fn hubs(&self, selected: Option<ServerId>) -> Vec<ServerId> {
+        let is_hub = |mark: &&ServerMark| matches!(mark.role, RoleMark::Leader | RoleMark::Candidate(_));
+        let hubs: Vec<ServerId> = self.servers.iter().filter(is_hub).map(|mark| mark.id).collect();
+        if self.servers.len() <= MAX_FULLY_LINKED || hubs.is_empty() {
+            Vec::new()
+        } else {
+            hubs.into_iter().chain(selected).collect()
+        }
     }
 
     /// Returns the state of a message's receiver, or `None` if that is a client.

@@ -20,9 +20,9 @@ use crate::words::language::phrase;
 pub struct Scenery {
     /// Where everything is.
     pub layout: Rc<Layout>,
-    /// The previous layout, if a split or a heal replaced it. Only such a change is animated.
+    /// The previous layout, if a split, a heal or a change of servers replaced it. Only such a change is animated.
     pub previous: Option<Rc<Layout>>,
-    /// Counts splits and heals. As a key it restarts their animations.
+    /// Counts those changes. As a key it restarts their animations.
     pub generation: u32,
     /// The sides; empty unless the network is split.
     pub sides: Vec<Side>,
@@ -68,6 +68,16 @@ pub(crate) fn use_scenery(input: LayoutInput, sides: &[Side]) -> Scenery {
             generation: scenery.generation + 1,
             sides,
         },
+        Some((old, scenery))
+            if old.servers != input.servers && old.size == input.size && old.groups.is_empty() =>
+        {
+            Scenery {
+                layout: layout(),
+                previous: Some(scenery.layout),
+                generation: scenery.generation + 1,
+                sides,
+            }
+        }
         Some((_, scenery)) => Scenery { layout: layout(), previous: None, sides, ..scenery },
         None => Scenery { layout: layout(), previous: None, generation: 0, sides },
     };

@@ -23,6 +23,9 @@ use crate::ui::view::button::{button, icon_button, send_on_click};
 use crate::ui::view::stage::{find_all, use_measure};
 use crate::words::language::phrase;
 
+/// The number of messages that a menu tries not to cover.
+const MAX_AVOIDED_MESSAGES: usize = 24;
+
 /// With more servers than this, a phone has no room for the seat's label.
 const MAX_ROOMY_SERVERS: usize = 5;
 
@@ -90,7 +93,7 @@ fn PressMenu(Props { menu, send, .. }: &Props) -> Html {
     }
 }
 
-/// Moves the menu to where it covers as few servers as possible.
+/// Moves the menu to where it covers as few servers and messages as possible.
 fn place(area: &NodeRef, menu: &NodeRef, pressed: &[ServerId]) -> Option<()> {
     let field = area.cast::<Element>()?.get_bounding_client_rect();
     let rect_of = |element: &Element| {
@@ -103,7 +106,11 @@ fn place(area: &NodeRef, menu: &NodeRef, pressed: &[ServerId]) -> Option<()> {
     let is_pressed =
         |it: &&Element| pressed.iter().any(|id| it.get_attribute("data-server") == Some(id.to_string()));
     let pressed: Vec<Rect> = all.iter().filter(is_pressed).map(rect_of).collect();
-    let discs: Vec<Rect> = all.iter().map(rect_of).collect();
+    let discs: Vec<Rect> = all
+        .iter()
+        .chain(find_all(".message:not(.quiet) .form").iter().take(MAX_AVOIDED_MESSAGES))
+        .map(rect_of)
+        .collect();
     let size = Size { width: field.width(), height: field.height() };
     let corner = popup::place(rect_of(&menu.cast()?).size, size, &pressed, &discs).corner();
     AnimatedStyle::of(menu, "--x")?.set(format!("{}px", px(corner.x)));

@@ -26,6 +26,7 @@ mod opening;
 mod panic_recovery;
 mod puzzles;
 mod release_build;
+mod ring;
 mod screen_reader;
 mod screens;
 mod stage;

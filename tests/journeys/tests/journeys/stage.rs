@@ -3,7 +3,7 @@
 use journeys::{Page, Screen, THEMES, journey};
 use serde_json::json;
 
-const FIND_FAULTS: &str = include_str!("stage/faults.js");
+pub const FIND_FAULTS: &str = include_str!("stage/faults.js");
 
 const SCREENS: [Screen; 3] = [
     Screen { name: "laptop", size: (1366, 768), phone: false, presenter_view: false },

@@ -18,11 +18,11 @@ fn the_fault_shows_the_entry_that_it_is_about() {
 #[test]
 fn a_run_opens_at_its_evidence_whose_terms_differ_in_colour() {
     let mut script = Script::replicated();
-    script.restart("c").send("bc", "RequestVote", vote(7, (0, 0)));
+    script.restart("c").send("bc", "RequestVote", vote(11, (0, 0)));
     let run = script.judge();
     assert_eq!(run.log.describe(run.opening_step())[0], "b answers AppendEntries from a");
     let palette = Palette::of(&run);
-    assert_ne!(palette.hue(1), palette.hue(7));
+    assert_ne!(palette.hue(1), palette.hue(11));
     let run = Script::replicated().apply("a", 1, 1).apply("a", 1, 1).restart("c").judge();
     assert_eq!(run.log.steps[run.opening_step()].line, 18);
 }

@@ -1,13 +1,14 @@
 //! Fits the logs into their width. As room gets short, the table gives up one thing after the other:
 //!
-//! 1. Entries drop their commands, the oldest first, and become squares with their term.
-//! 2. The beginning on which all logs agree is folded. A folded column has one term and one state in each log.
+//! 1. The beginning on which all logs agree is folded into "17 entries". A folded column has one term and one state in each log.
+//! 2. Entries drop their commands, the oldest first, and become squares with their term.
 //! 3. The oldest columns are left out, and the reader turns back to them.
 
 use super::{Builder, Label, log};
 use crate::raft::log::Payload;
 use crate::raft::{Index, ServerId};
 use crate::words::count_letters;
+use crate::words::language::phrase;
 
 /// The width of a square with a term of two digits, of a crown, and of what surrounds a label, in characters.
 const SQUARE_LETTERS: usize = 3;
@@ -18,6 +19,8 @@ const PADDING_LETTERS: usize = 3;
 pub const SNAPSHOT_LETTERS: usize = 11;
 /// The number of newest entries that are never folded.
 const MIN_UNFOLDED: u64 = 2;
+/// Fewer entries aren't worth the words "2 entries".
+const MIN_FOLDED: u64 = 3;
 /// In longer logs the newest entry keeps its command, even if others are folded for it.
 const MAX_SHORT_LOG: u64 = 12;
 
@@ -73,11 +76,43 @@ impl Builder<'_> {
         }
         let mut columns = self.collect_back(self.end, letters, &|index| self.column(index, Index(0)));
         let is_whole = columns.first().is_none_or(|oldest| oldest.first().0 == 1);
+        if is_whole && self.add_labels(&mut columns, letters) {
+            return (columns, true);
+        }
+        if let Some(columns) = self.fold_for_labels(letters) {
+            return (columns, false);
+        }
         if !is_whole {
             columns = self.fold(letters);
+            self.add_labels(&mut columns, letters);
         }
-        let has_all_labels = self.add_labels(&mut columns, letters);
-        (columns, is_whole && has_all_labels)
+        (columns, false)
+    }
+
+    /// Folds as little of the agreed beginning as it takes for all later entries to show their commands. Returns `None`
+    /// if no fold is enough.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    fn fold_for_labels(&self, letters: usize) -> Option<Vec<Column>> {
+        let agreed = self.find_agreed().min(self.end.0.saturating_sub(MIN_UNFOLDED));
+        let fold_up_to = |last: u64| {
+            let columns = self.collect_back(self.end, letters, &|index| match index.0 > last {
+                true => self.with_label(self.column(index, Index(0))),
+                false => self.with_count(self.column(index, Index(last))),
+            });
+            (columns.first()?.first().0 == 1 && total_letters(&columns) <= letters).then_some(columns)
+        };
+        (MIN_FOLDED..=agreed).rev().map_while(fold_up_to).last()
+    }
+
+    /// Widens a folded column for the number of its entries, or for the word "snapshot".
+    fn with_count(&self, column: Column) -> Column {
+        if column.index <= self.compacted() {
+            return self.with_label(column);
+        }
+        let letters =
+            count_letters(&phrase!("count.entries", n = column.count).to_string()) + PADDING_LETTERS;
+        let letters = letters + if self.room.shows_terms() { column.letters.min(SQUARE_LETTERS) } else { 0 };
+        if column.count >= MIN_FOLDED { Column { letters, has_label: true, ..column } } else { column }
     }
 
     /// Returns the columns that end at an index and fit, oldest first. There is at least one, unless the index is zero.
@@ -209,7 +244,8 @@ impl Builder<'_> {
             let term = if self.room.shows_terms() { count_digits(entry.term.0) + 1 } else { 0 };
             widest = widest.max(match self.label(log, column.index) {
                 Label::Blank => 0,
-                Label::Crown => term + CROWN_LETTERS + PADDING_LETTERS - 1,
+                // A term's first entry always shows the number, because colours repeat.
+                Label::Crown => count_digits(entry.term.0) + CROWN_LETTERS + PADDING_LETTERS - 1,
                 Label::Words(words) => term + count_letters(&words) + PADDING_LETTERS,
             });
         }

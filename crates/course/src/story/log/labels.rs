@@ -60,6 +60,12 @@ pub(super) fn label(cluster: &Cluster, own: &Log, index: Index, has_paper_words:
             Some(command) => Some(trace::label(&command)),
             None => words::system_label(&entry.payload),
         },
+        Payload::Configuration(new) if has_paper_words && new.is_joint() => Some("C_old,new".into()),
+        Payload::Configuration(_)
+            if has_paper_words && own.configuration_at(index.previous()).1.is_joint() =>
+        {
+            Some("C_new".into())
+        }
         Payload::Configuration(new) => {
             // A server that joined later doesn't know the first configuration, but its entry must read the same.
             let logs = cluster.machines.values().map(log).filter(|_| !has_paper_words);
@@ -72,12 +78,18 @@ pub(super) fn label(cluster: &Cluster, own: &Log, index: Index, has_paper_words:
     words.map_or(Label::Blank, Label::Words)
 }
 
-/// Returns each change of members that these messages carry, with the everyday words that it has in the log.
+/// Returns the words of the client's command at an index; `None` for any other entry.
+pub(in crate::story) fn command_label(own: &Log, index: Index) -> Option<String> {
+    command(&own.get(index)?.payload).map(|command| trace::label(&command))
+}
+
+/// Returns each change of members that these messages carry, with the words that it has in the log.
 #[doc(hidden)] // internal
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn label_changes<'a>(
     cluster: &Cluster,
     packets: impl Iterator<Item = &'a Packet>,
+    has_paper_words: bool,
 ) -> Vec<(Entry, String)> {
     let mut labels = Vec::new();
     for packet in packets {
@@ -86,7 +98,7 @@ pub fn label_changes<'a>(
         for (entry, index) in entries.filter(|(entry, _)| matches!(entry.payload, Payload::Configuration(_)))
         {
             let own = cluster.machines.values().map(log).find(|own| own.get(index) == Some(entry));
-            if let Some(Label::Words(words)) = own.map(|own| label(cluster, own, index, false)) {
+            if let Some(Label::Words(words)) = own.map(|own| label(cluster, own, index, has_paper_words)) {
                 labels.push((entry.clone(), words));
             }
         }

@@ -168,3 +168,9 @@ fn a_scenario_is_translated_by_its_english_text() {
         assert_eq!(german.translate_scenario(other), other);
     }
 }
+
+#[test]
+fn a_translation_may_have_a_retired_phrase_but_no_unknown_one() {
+    assert!(Language::translation("voters.majority = Mehrheit: {needed}").is_ok());
+    assert!(Language::translation("voters.minority = Minderheit").is_err());
+}

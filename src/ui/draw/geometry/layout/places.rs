@@ -90,27 +90,6 @@ impl Layout {
         cheapest(self.boxes_around(server, size, scale.floor_radius() + 8.0), cost)
     }
 
-    /// Returns a box for the sign of each group of voters, at least this wide. One that finds no free place takes the
-    /// corner where it hides least.
-    pub(crate) fn place_signs_of_voters(&self, groups: &[Vec<Point>], min_width: f64) -> Vec<Rect> {
-        let mut layout = Layout { floors: groups.to_vec(), ..self.clone() };
-        let Plan { size: field, scale, .. } = *self.plan;
-        let size = Size { width: sign_size(scale).width.max(min_width), ..sign_size(scale) };
-        let corner = |x, y| Rect { center: Point { x, y }, size }.clamped_to(field);
-        for corners in groups {
-            let free = if corners.is_empty() {
-                None
-            } else {
-                layout.place_beside(corners, &mut shrinking(size, scale))
-            };
-            let spare =
-                [field.height, 0.0].into_iter().flat_map(|y| [0.0, field.width].map(|x| corner(x, y)));
-            let sign = free.unwrap_or_else(|| cheapest(spare, |sign| layout.overlap_depth(sign)));
-            layout.verdict_boxes.push(sign);
-        }
-        layout.verdict_boxes.split_off(self.verdict_boxes.len())
-    }
-
     /// Returns the box of a group's verdict, without a size if it has no room.
     pub(super) fn place_sign(&self, floor: &[Point]) -> Rect {
         let scale = self.plan.scale;
@@ -163,7 +142,7 @@ impl Layout {
     }
 
     /// Returns the links within each group as straight pieces.
-    fn links(&self) -> Vec<(Point, Point)> {
+    pub(super) fn links(&self) -> Vec<(Point, Point)> {
         let ids = || self.plan.servers.keys().copied();
         let pairs =
             ids().flat_map(|one| ids().filter(move |other| one < *other).map(move |other| (one, other)));

@@ -118,7 +118,7 @@ fn the_line_of_a_client_has_a_gap_where_it_would_cross_a_verdict() {
     let pieces = |y: f64| {
         let Point { x, .. } = layout.verdict_boxes[0].center;
         let line = Lane::new(Point { x: x - 100.0, y }, Point { x: x + 100.0, y }, 0.0, 0.0, 0.0);
-        layout.path_around_texts(&line, |_| false).matches('M').count()
+        layout.path_around_texts(&line, &[]).matches('M').count()
     };
     assert_eq!([layout.verdict_boxes[0].center.y, -50.0].map(pieces), [2, 1]);
 }

@@ -4,7 +4,7 @@
 // Moving messages pass over lines, and the link that skips ahead is off the screen.
 const SKIPPED = '.skip, .message, .lost, .hits, .reels, noscript';
 // These lie on an opaque shape, under which the lines end.
-const ON_A_SHAPE = '.disc-name, .term, .on-badge, .client *, .notice *';
+const ON_A_SHAPE = '.disc-name, .term, .on-badge, .client *, .notice *, .plated *';
 const LINES = '.call-line, .link .line, .walls path, .walls line';
 
 const texts = [];
@@ -58,7 +58,7 @@ for (const line of document.querySelectorAll(LINES)) {
         if (crosses) faults.push(`"${text}" is crossed by .${line.closest('[class]').className.baseVal}`);
     }
 }
-const messages = [...document.querySelectorAll('.message .whole')].filter(it => it.checkVisibility({ opacityProperty: true }));
+const messages = [...document.querySelectorAll('.message:not(.quiet) .form')].filter(it => it.checkVisibility({ opacityProperty: true }));
 for (const one of messages) {
     const { left, right, top, bottom } = one.getBoundingClientRect();
     const inner = { left: left + 7, right: right - 7, top: top + 7, bottom: bottom - 7 };
@@ -69,6 +69,6 @@ for (const one of messages) {
 const removed = document.querySelectorAll('.hit[data-member=false]').length;
 const translated = key => globalThis.language?.phrases.match(new RegExp(`^${key} = (.*)`, 'm'))?.[1];
 const words = ['leaving', 'removed', 'didn’t join', translated('log.leaving'), translated('log.removed')];
-const worded = whole.filter(it => words.includes(it.text) && it.element.closest('.server')).length;
+const worded = whole.filter(it => words.includes(it.text) && it.element.closest('.server-labels')).length;
 if (worded !== removed) faults.push(`${worded} of ${removed} removed servers say so`);
 return [...new Set(faults)];

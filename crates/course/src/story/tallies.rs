@@ -1,0 +1,42 @@
+//! Who voted for whom, and how far each candidate and leader is from its majority.
+//!
+//! The cluster's state doesn't record refusals, or that a majority has just been reached. So both are read from the latest
+//! events. The result depends only on the moment, not on how it was reached.
+
+mod ballots;
+mod counts;
+#[cfg(test)]
+mod tests;
+
+use crate::sim::cluster::Cluster;
+use crate::sim::event::Event;
+
+pub use ballots::{Ballot, Delivery};
+pub(super) use counts::list_receipts;
+pub use counts::{Count, CountRow, Subject};
+
+/// The number of latest events that are read. Only a candidate that has been paused for long has an older election, and then
+/// its refusals are no longer shown.
+const MAX_READ_EVENTS: usize = 3_000;
+
+/// The votes and counts of one moment.
+#[derive(Clone, Debug, Default, PartialEq)]
+#[doc(hidden)] // internal
+pub struct Tallies {
+    /// The answers in all elections that are under way or were just won.
+    pub ballots: Vec<Ballot>,
+    /// One count for each candidate, and for each leader that waits for a majority or has just got one.
+    pub counts: Vec<Count>,
+}
+
+impl Tallies {
+    /// Returns the tallies of a cluster. `events` are those that led to it, oldest first.
+    pub fn of(cluster: &Cluster, events: &[Event]) -> Tallies {
+        let events = &events[events.len().saturating_sub(MAX_READ_EVENTS)..];
+        let counts = counts::list(cluster, events);
+        let electing: Vec<&Count> = counts.iter().filter(|count| count.subject.is_election()).collect();
+        let ballots =
+            if electing.is_empty() { Vec::new() } else { ballots::list(cluster, events, &electing) };
+        Tallies { ballots, counts }
+    }
+}

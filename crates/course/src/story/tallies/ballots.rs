@@ -1,0 +1,132 @@
+//! Finds each server's answer to each candidate.
+
+use super::counts::{Count, Subject};
+use crate::raft::ServerId;
+use crate::raft::message::Message;
+use crate::raft::note::{Denial, Note};
+use crate::raft::server::Effect;
+use crate::sim::cluster::Cluster;
+use crate::sim::event::{Event, EventDetail};
+use crate::sim::packet::{Body, Packet};
+
+/// One server's answer to a candidate.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[doc(hidden)] // internal
+pub struct Ballot {
+    pub voter: ServerId,
+    pub candidate: ServerId,
+    /// Whether it answers a pre-vote.
+    pub is_pre: bool,
+    /// Why the vote was refused; `None` for a yes.
+    pub denial: Option<Denial>,
+    pub delivery: Delivery,
+}
+
+/// Whether the candidate has got an answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[doc(hidden)] // internal
+pub enum Delivery {
+    /// It waits for the voter's disk, is in flight, or waits at a paused candidate.
+    OnItsWay,
+    Arrived,
+    /// The network lost it, or the voter crashed before it sent it.
+    Lost,
+}
+
+/// Returns the answers in the elections of these counts, ordered by candidate and voter.
+#[inline(never)] // Keeps it out of the code that a first visit loads first.
+pub(super) fn list(cluster: &Cluster, events: &[Event], elections: &[&Count]) -> Vec<Ballot> {
+    let mut ballots = read_events(events, elections);
+    for count in elections {
+        // If the election began before the first of the events, the state still knows who voted yes.
+        let has_voted = |id: &ServerId| {
+            let server = cluster.machines[id].host.as_ref().map(|host| &host.server);
+            let vote = server.map(|server| (server.current_term, server.voted_for));
+            is_counted(count, *id)
+                || count.subject == Subject::Votes && vote == Some((count.term, Some(count.server)))
+        };
+        for voter in cluster.machines.keys().copied().filter(|id| *id != count.server && has_voted(id)) {
+            add(&mut ballots, new_ballot(voter, count, None, Delivery::Arrived));
+        }
+        for ballot in ballots.iter_mut().filter(|ballot| ballot.candidate == count.server) {
+            if is_counted(count, ballot.voter) {
+                ballot.delivery = Delivery::Arrived;
+            } else if is_on_its_way(cluster, ballot) {
+                ballot.delivery = Delivery::OnItsWay;
+            } else if ballot.denial.is_none() && !count.is_reached && is_missed(count, ballot.voter) {
+                let is_queued = cluster.machines[&count.server].paused;
+                ballot.delivery = if is_queued { Delivery::OnItsWay } else { Delivery::Lost };
+            }
+        }
+    }
+    ballots.sort_by_key(|ballot| (ballot.candidate, ballot.voter));
+    ballots
+}
+
+/// Reads the answers from the events, back to the start of each election.
+fn read_events(events: &[Event], elections: &[&Count]) -> Vec<Ballot> {
+    let (mut ballots, mut lost, mut open) = (Vec::new(), Vec::new(), elections.to_vec());
+    for detail in events.iter().rev().flat_map(|event| event.news.iter().rev()) {
+        let (voter, to, term, is_pre, denial) = match detail {
+            _ if open.is_empty() => break,
+            EventDetail::Server(id, Note::VoteGranted { to, term, pre }) => (*id, *to, *term, *pre, None),
+            EventDetail::Server(id, Note::VoteDenied { to, term, pre, why }) => {
+                (*id, *to, *term, *pre, Some(*why))
+            }
+            EventDetail::Server(id, Note::ElectionStarted { .. } | Note::PreVoteStarted { .. }) => {
+                open.retain(|count| count.server != *id);
+                continue;
+            }
+            EventDetail::Lost(packet, _) if is_answer(packet) => {
+                lost.push((packet.from, packet.to));
+                continue;
+            }
+            _ => continue,
+        };
+        // A pre-vote asks about the next term.
+        let asked = |count: &Count| match count.subject == Subject::PreVotes {
+            true => (count.server, count.term.next(), true),
+            false => (count.server, count.term, false),
+        };
+        if let Some(count) = open.iter().find(|count| asked(count) == (to, term, is_pre)) {
+            let delivery =
+                if lost.contains(&(voter.into(), to.into())) { Delivery::Lost } else { Delivery::Arrived };
+            add(&mut ballots, new_ballot(voter, count, denial, delivery));
+        }
+    }
+    ballots
+}
+
+fn new_ballot(voter: ServerId, count: &Count, denial: Option<Denial>, delivery: Delivery) -> Ballot {
+    Ballot { voter, candidate: count.server, is_pre: count.subject == Subject::PreVotes, denial, delivery }
+}
+
+/// Adds an answer unless that voter's is known. A duplicated request is answered twice, and then a yes is what counts.
+fn add(ballots: &mut Vec<Ballot>, new: Ballot) {
+    match ballots.iter_mut().find(|known| (known.voter, known.candidate) == (new.voter, new.candidate)) {
+        Some(known) if known.denial.is_some() && new.denial.is_none() => *known = new,
+        Some(_) => {}
+        None => ballots.push(new),
+    }
+}
+
+fn is_counted(count: &Count, voter: ServerId) -> bool {
+    count.rows.iter().any(|row| row.got.contains(&voter))
+}
+
+/// Returns whether a voter's yes would be in the count if it had arrived.
+fn is_missed(count: &Count, voter: ServerId) -> bool {
+    count.rows.iter().any(|row| row.voters.contains(&voter) && row.got.len() < row.needed())
+}
+
+fn is_answer(packet: &Packet) -> bool {
+    matches!(packet.body, Body::Server(Message::RequestVoteReply(_) | Message::PreVoteReply(_)))
+}
+
+fn is_on_its_way(cluster: &Cluster, Ballot { voter, candidate, .. }: &Ballot) -> bool {
+    let mut packets = cluster.network.in_flight.values().map(|flight| &*flight.packet);
+    let mut held_back = cluster.machines[voter].host.iter().flat_map(|host| host.held_back());
+    packets
+        .any(|packet| is_answer(packet) && (packet.from, packet.to) == ((*voter).into(), (*candidate).into()))
+        || held_back.any(|effect| matches!(effect, Effect::Send { to, .. } if to == candidate))
+}

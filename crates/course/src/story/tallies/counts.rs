@@ -1,0 +1,257 @@
+//! Counts a candidate's votes and a leader's receipts.
+
+use std::collections::BTreeSet;
+
+use crate::raft::configuration::Configuration;
+use crate::raft::note::{CommittedBy, Note};
+use crate::raft::quorum::majority;
+use crate::raft::server::{Role, Server};
+use crate::raft::{Index, Micros, ServerId, Term};
+use crate::sim::cluster::Cluster;
+use crate::sim::event::{Event, EventDetail};
+use crate::sim::machine::Machine;
+use crate::story::log::{command_label, name_servers};
+use crate::words::language::phrase;
+
+/// How long a count stays after it has reached its majority. At the usual speed of 1/100, that is two seconds.
+const HOLD: Micros = Micros::millis(20);
+/// The same while the next entry is already waiting for its count.
+const SHORT_HOLD: Micros = Micros::millis(8);
+/// An entry that has waited for less than this would only flicker in real time.
+const MIN_STALL: Micros = Micros::millis(100);
+
+/// What a candidate or leader has collected towards its majority.
+#[derive(Clone, Debug, PartialEq)]
+#[doc(hidden)] // internal
+pub struct Count {
+    pub server: ServerId,
+    pub term: Term,
+    pub subject: Subject,
+    /// One row, or two in a joint change, the old voters first. Empty for [`Subject::OlderEntries`].
+    pub rows: Vec<CountRow>,
+    /// Whether the election has just been won, or the entry has just been committed.
+    pub is_reached: bool,
+    /// Whether it is about an entry that is being committed at the usual pace.
+    pub is_fleeting: bool,
+}
+
+/// What is counted.
+#[derive(Clone, Debug, PartialEq)]
+#[doc(hidden)] // internal
+pub enum Subject {
+    Votes,
+    PreVotes,
+    /// The receipts for an entry. `command` is `None` unless the entry holds a client's command.
+    Receipts {
+        index: Index,
+        command: Option<String>,
+    },
+    /// Nothing, because all uncommitted entries are of earlier terms, and a leader doesn't count those (§5.4.2).
+    OlderEntries,
+}
+
+/// The count among one set of voters.
+#[derive(Clone, Debug, PartialEq)]
+#[doc(hidden)] // internal
+pub struct CountRow {
+    pub voters: BTreeSet<ServerId>,
+    /// The voters whose vote or receipt has arrived; at most a majority.
+    pub got: Vec<ServerId>,
+}
+
+impl Subject {
+    pub fn is_election(&self) -> bool {
+        matches!(self, Subject::Votes | Subject::PreVotes)
+    }
+}
+
+impl CountRow {
+    /// Returns a row for each set of which a configuration needs a majority.
+    pub(crate) fn list(configuration: &Configuration, got: &[ServerId]) -> Vec<CountRow> {
+        let row = |voters: &BTreeSet<ServerId>| CountRow {
+            voters: voters.clone(),
+            got: got.iter().copied().filter(|id| voters.contains(id)).take(majority(voters.len())).collect(),
+        };
+        configuration.outgoing.iter().chain([&configuration.voters]).map(row).collect()
+    }
+
+    pub fn needed(&self) -> usize {
+        majority(self.voters.len())
+    }
+
+    /// Says what the two rows of a joint change still need, such as `needs 1 more of S3–5`; `None` if both are full.
+    pub fn describe_joint(rows: &[CountRow]) -> Option<String> {
+        let mut short = rows.iter().filter(|row| row.got.len() < row.needed());
+        let (first, is_alone) = (short.next()?, short.next().is_none());
+        let phrase = match is_alone {
+            true => phrase!(
+                "tally.more",
+                n = first.needed() - first.got.len(),
+                servers = name_servers(&first.voters)
+            ),
+            false => phrase!("tally.both"),
+        };
+        Some(phrase.to_string())
+    }
+}
+
+impl Count {
+    /// Says how far the count has come, such as `2 votes, needs 3`.
+    pub fn describe(&self) -> String {
+        let phrase = match (&self.subject, &self.rows[..]) {
+            (Subject::OlderEntries, _) => phrase!("log.older_term"),
+            (Subject::Votes, _) if self.is_reached => phrase!("tally.elected"),
+            (Subject::Votes, [row]) => phrase!("label.votes", n = row.got.len(), needed = row.needed()),
+            (Subject::PreVotes, [row]) => phrase!("label.prevotes", n = row.got.len(), needed = row.needed()),
+            (Subject::Receipts { .. }, [_]) if self.is_reached => phrase!("tally.majority"),
+            (Subject::Receipts { .. }, [row]) => {
+                phrase!("log.receipts", n = row.got.len(), needed = row.needed())
+            }
+            (_, rows) => {
+                return CountRow::describe_joint(rows)
+                    .unwrap_or_else(|| phrase!("tally.both.reached").to_string());
+            }
+        };
+        phrase.to_string()
+    }
+}
+
+/// Returns the counts of all candidates and leaders.
+pub(super) fn list(cluster: &Cluster, events: &[Event]) -> Vec<Count> {
+    let count = |machine: &Machine| {
+        let server = &machine.host.as_ref()?.server;
+        match &server.role {
+            Role::Follower { .. } => None,
+            Role::Candidate { votes } => Some(count_votes(server, Subject::Votes, votes)),
+            Role::PreCandidate { votes } => Some(count_votes(server, Subject::PreVotes, votes)),
+            Role::Leader(_) => count_for_leader(machine, server, events),
+        }
+    };
+    cluster.machines.values().filter_map(count).collect()
+}
+
+/// Counts votes. The server's own vote counts only once it is on the disk, but it has been cast, so it is shown.
+fn count_votes(server: &Server, subject: Subject, votes: &[ServerId]) -> Count {
+    let others = votes.iter().copied().filter(|id| *id != server.id);
+    let got: Vec<ServerId> = [server.id].into_iter().chain(others).collect();
+    new_count(server, subject, CountRow::list(server.configuration(), &got))
+}
+
+fn new_count(server: &Server, subject: Subject, rows: Vec<CountRow>) -> Count {
+    Count {
+        server: server.id,
+        term: server.current_term,
+        subject,
+        rows,
+        is_reached: false,
+        is_fleeting: false,
+    }
+}
+
+/// Returns a server's notes with their events, the newest first.
+fn notes_of(id: ServerId, events: &[Event]) -> impl Iterator<Item = (&Event, &Note)> {
+    events.iter().rev().flat_map(move |event| {
+        event.news.iter().rev().filter_map(move |detail| match detail {
+            EventDetail::Server(server, note) if *server == id => Some((event, note)),
+            _ => None,
+        })
+    })
+}
+
+/// Returns the events of the last `span` of time.
+fn latest(events: &[Event], span: Micros) -> &[Event] {
+    let now = events.last().map(|event| event.at).unwrap_or_default();
+    &events[events.partition_point(|event| event.at + span <= now)..]
+}
+
+/// Returns the majority that a leader has just got, or else the count of its oldest uncommitted entry.
+fn count_for_leader(machine: &Machine, server: &Server, events: &[Event]) -> Option<Count> {
+    let mut uncommitted = (server.commit_index.0 + 1..=server.log.last_index().0).map(Index);
+    let waiting = uncommitted.find(|index| server.log.term(*index) == Some(server.current_term));
+    let receipts = |index, configuration, late: &[ServerId]| {
+        let mut got = list_receipts(machine, server, index);
+        got.sort_by_key(|id| late.contains(id));
+        let command = command_label(&server.log, index);
+        new_count(server, Subject::Receipts { index, command }, CountRow::list(configuration, &got))
+    };
+    match (find_majority(server, waiting, events), waiting) {
+        (Some(Majority::Elected), _) => Some(Count {
+            is_reached: true,
+            ..count_votes(server, Subject::Votes, &list_voters(server.id, events))
+        }),
+        (Some(Majority::Committed { index, last_index, late }), _) => {
+            let count = receipts(index, server.log.configuration_at(last_index).1, &late);
+            Some(Count { is_reached: true, is_fleeting: true, ..count })
+        }
+        (None, Some(index)) => {
+            let is_appended =
+                |(_, note): (_, &Note)| *note == Note::Appended { index, term: server.current_term };
+            let is_fleeting = notes_of(server.id, latest(events, MIN_STALL)).any(is_appended);
+            Some(Count { is_fleeting, ..receipts(index, server.configuration(), &[]) })
+        }
+        (None, None) => (server.commit_index < server.log.last_index())
+            .then(|| new_count(server, Subject::OlderEntries, Vec::new())),
+    }
+}
+
+/// A majority that a leader has just got.
+enum Majority {
+    Elected,
+    /// `last_index` is where its log ended then, and `late` are the followers whose receipts came afterwards.
+    Committed {
+        index: Index,
+        last_index: Index,
+        late: Vec<ServerId>,
+    },
+}
+
+/// Returns the majority that is still to be shown. With a stopped clock no time passes, so it also gives way as soon as
+/// there is news of the `waiting` entry.
+fn find_majority(leader: &Server, waiting: Option<Index>, events: &[Event]) -> Option<Majority> {
+    let (mut late, mut last_index, mut news) = (Vec::new(), leader.log.last_index(), None);
+    let recent = latest(events, HOLD);
+    for (event, note) in notes_of(leader.id, recent) {
+        let is_outdated = news.is_some_and(|news| news != event.id);
+        match note {
+            Note::Appended { index, .. } => {
+                last_index = index.previous();
+                news = news.or(Some(event.id));
+            }
+            Note::Matched { follower, index } => {
+                late.push(*follower);
+                news = news.or(waiting.is_some_and(|waiting| waiting <= *index).then_some(event.id));
+            }
+            Note::Committed { index, by: CommittedBy::Majority } => {
+                let is_too_old = waiting.is_some() && event.at + SHORT_HOLD <= recent.last()?.at;
+                return (!is_outdated && !is_too_old).then_some(Majority::Committed {
+                    index: *index,
+                    last_index,
+                    late,
+                });
+            }
+            Note::Elected { .. } => return (!is_outdated && late.is_empty()).then_some(Majority::Elected),
+            _ => {}
+        }
+    }
+    None
+}
+
+/// Returns the servers whose votes a leader counted in its election, the earliest first.
+fn list_voters(leader: ServerId, events: &[Event]) -> Vec<ServerId> {
+    let notes =
+        notes_of(leader, events).take_while(|(_, note)| !matches!(note, Note::ElectionStarted { .. }));
+    let voter =
+        |(_, note): (_, &Note)| if let Note::VoteCounted { from, .. } = note { Some(*from) } else { None };
+    let mut voters: Vec<ServerId> = notes.filter_map(voter).collect();
+    voters.reverse();
+    voters
+}
+
+/// Returns the servers whose receipt for an entry a leader has, itself first. Its own counts once the entry is on its disk.
+pub(crate) fn list_receipts(machine: &Machine, server: &Server, index: Index) -> Vec<ServerId> {
+    let Role::Leader(leader) = &server.role else { return Vec::new() };
+    let disk = &machine.disk.durable.log;
+    let is_stored = index <= disk.prefix.index || disk.term(index) == server.log.term(index);
+    let others = leader.progress.iter().filter(|(_, progress)| progress.match_index >= index);
+    is_stored.then_some(server.id).into_iter().chain(others.map(|(id, _)| *id)).collect()
+}

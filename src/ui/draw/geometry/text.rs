@@ -1,0 +1,36 @@
+//! Estimates the room of texts, so that they can be placed without a browser.
+
+/// Returns the width of a text in Inter at a semibold weight. It errs on the wide side.
+pub(crate) fn text_width(text: &str, font: f64) -> f64 {
+    let em = |letter: char| match letter {
+        'i' | 'j' | 'l' | 'í' | 'I' | ' ' | '.' | ',' | ':' | ';' | '’' | '\'' | '!' | '|' => 0.29,
+        'f' | 'r' | 't' | '(' | ')' | '/' => 0.41,
+        'm' | 'w' | 'M' | 'W' | '…' | '→' | '%' | '@' => 0.94,
+        'A'..='Z' => 0.72,
+        '0'..='9' | '=' | '+' => 0.66,
+        '\u{2e80}'.. => 1.02,
+        _ => 0.6,
+    };
+    text.chars().map(em).sum::<f64>() * font
+}
+
+/// Breaks a text into two lines that are as equal as possible. A text without a space or a Chinese colon stays one line.
+pub(crate) fn break_in_two(text: &str) -> Vec<&str> {
+    let breaks = text.match_indices([' ', '：', '，']).map(|(at, mark)| text.split_at(at + mark.len()));
+    let longer =
+        |(first, second): &(&str, &str)| text_width(first, 10.0).max(text_width(second, 10.0)) as u32;
+    let best = breaks.map(|(first, second)| (first.trim_end(), second)).min_by_key(longer);
+    best.map_or(vec![text], |(first, second)| vec![first, second])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_text_breaks_near_its_middle() {
+        assert_eq!(break_in_two("no to S2: already voted"), ["no to S2:", "already voted"]);
+        assert_eq!(break_in_two("拒绝：日志太短"), ["拒绝：", "日志太短"]);
+        assert_eq!(break_in_two("crashed"), ["crashed"]);
+    }
+}

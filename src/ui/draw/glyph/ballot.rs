@@ -1,0 +1,35 @@
+//! An answer to a candidate, which stays on the screen: an arrow for a yes, and a cross with a dotted line for a no.
+
+use yew::prelude::*;
+
+use crate::story::tallies::Delivery;
+use crate::ui::draw::geometry::Lane;
+use crate::ui::draw::glyph::message::{lost_cross, refusal};
+use crate::ui::draw::glyph::{px, svg_translate_and_scale};
+
+/// The length of an arrow's head, and the radius of a refusal's cross, at scale 1.
+const HEAD_LENGTH: f64 = 13.0;
+const CROSS_RADIUS: f64 = 8.0;
+/// How much of its way a lost answer is drawn.
+const LOST_SHARE: f64 = 0.6;
+
+/// Draws an answer along a lane from the voter's edge to the candidate's. The cross of a no is at the voter, who refused.
+/// While a refusal is on its way, its message is the cross.
+pub(crate) fn ballot(lane: Lane, is_yes: bool, delivery: Delivery, k: f64) -> Html {
+    let is_lost = delivery == Delivery::Lost;
+    let lane = if is_lost { lane.part(0.0, LOST_SHARE) } else { lane };
+    let end = format!("{} rotate({})", svg_translate_and_scale(lane.end, k), px(lane.degrees_at(1.0)));
+    let cross = lane.trimmed(CROSS_RADIUS * k, 0.0).start;
+    let line = lane.trimmed(0.0, if is_yes && !is_lost { HEAD_LENGTH * k * 0.8 } else { 0.0 });
+    html! {
+        <>
+            <path class="line" d={line.path(0.0, 1.0)} stroke-width={px(k * if is_yes { 3.0 } else { 1.8 })} />
+            if is_lost {
+                <g transform={svg_translate_and_scale(lane.end, k * 0.8)}>{ lost_cross() }</g>
+            } else {
+                <path class="head" d={if is_yes { "M-1 0L-13 5.5V-5.5Z" } else { "M-7-4L-1 0L-7 4" }} transform={end} />
+            }
+            if !is_yes && delivery != Delivery::OnItsWay { <g transform={svg_translate_and_scale(cross, k * CROSS_RADIUS / 10.0)}>{ refusal() }</g> }
+        </>
+    }
+}

@@ -1,0 +1,87 @@
+//! A label beside a server: lines of text and counts, one below the other.
+
+use yew::prelude::*;
+
+use crate::ui::draw::geometry::text::text_width;
+use crate::ui::draw::geometry::{Anchor, Point, Size};
+use crate::ui::draw::glyph::count::CountMark;
+use crate::ui::draw::glyph::{CROWN, px, svg_translate, svg_translate_and_scale};
+
+/// The height of a line of text, and the width of the crown with its space, in em.
+const LINE_HEIGHT: f64 = 1.22;
+const CROWN_WIDTH: f64 = 1.55;
+
+/// One line of a label.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Line {
+    /// A role, in large type.
+    Title(String),
+    /// A leader's role, after a crown.
+    Crowned(String),
+    /// A result, in small bold type.
+    Strong(String),
+    Plain(String),
+    Faint(String),
+    Count(CountMark),
+}
+
+/// Returns the size of all type in a label but its title.
+fn small(font: f64) -> f64 {
+    (font * 0.86).max(12.0)
+}
+
+impl Line {
+    fn size(&self, font: f64) -> Size {
+        let of_text = |text, font| Size { width: text_width(text, font), height: font * LINE_HEIGHT };
+        match self {
+            Line::Title(text) => of_text(text, font),
+            Line::Crowned(text) => {
+                Size { width: text_width(text, font) + font * CROWN_WIDTH, ..of_text(text, font) }
+            }
+            Line::Strong(text) | Line::Plain(text) | Line::Faint(text) => of_text(text, small(font)),
+            Line::Count(count) => count.size(small(font)),
+        }
+    }
+
+    /// Draws it at a point, which is halfway down the line and where its anchor is.
+    fn draw(&self, at: Point, anchor: Anchor, font: f64) -> Html {
+        let text = |class: &'static str, words: &str, x: f64, size: f64| {
+            html! { <text {class} x={px(x)} y={px(at.y + size * 0.35)} font-size={px(size)} text-anchor={anchor.attribute()}>{ words.to_owned() }</text> }
+        };
+        let left = at.x - self.size(font).width * anchor.share();
+        match self {
+            Line::Title(words) => text("id", words, at.x, font),
+            Line::Strong(words) => text("id", words, at.x, small(font)),
+            Line::Plain(words) => text("plain", words, at.x, small(font)),
+            Line::Faint(words) => text("word", words, at.x, small(font)),
+            Line::Count(count) => {
+                html! { <g transform={svg_translate(Point { x: left, y: at.y })}>{ count.draw(small(font)) }</g> }
+            }
+            Line::Crowned(words) => {
+                let crown = svg_translate_and_scale(
+                    Point { x: left + font * 0.62, y: at.y + font * 0.36 },
+                    font * 0.066,
+                );
+                let x = at.x + font * CROWN_WIDTH * (1.0 - anchor.share());
+                html! { <g><path class="crown" d={CROWN} transform={crown} />{ text("id", words, x, font) }</g> }
+            }
+        }
+    }
+}
+
+pub(crate) fn size_of(lines: &[Line], font: f64) -> Size {
+    let add =
+        |all: Size, line: Size| Size { width: all.width.max(line.width), height: all.height + line.height };
+    lines.iter().map(|line| line.size(font)).fold(Size::default(), add)
+}
+
+/// Draws a label with its upper left corner at a point.
+pub(crate) fn draw(lines: &[Line], corner: Point, anchor: Anchor, font: f64) -> Html {
+    let (x, mut top) = (corner.x + size_of(lines, font).width * anchor.share(), corner.y);
+    let draw = |line: &Line| {
+        let height = line.size(font).height;
+        top += height;
+        line.draw(Point { x, y: top - height / 2.0 }, anchor, font)
+    };
+    lines.iter().map(draw).collect()
+}

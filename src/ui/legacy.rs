@@ -1,0 +1,7 @@
+//! What exists only for programs that were written against earlier releases.
+//!
+//! The page uses none of it. An item that has moved here is re-exported at its earlier path.
+
+pub(crate) mod labelled_server;
+pub(super) mod old_paths;
+pub(crate) mod pips;

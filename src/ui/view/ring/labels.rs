@@ -1,0 +1,249 @@
+//! Chooses the words that stand beside each server, in versions from long to short, and has them placed.
+
+mod sentences;
+#[cfg(test)]
+mod tests;
+
+use yew::prelude::*;
+
+use crate::raft::ServerId;
+use crate::story::tallies::{Count, Subject, Tallies};
+use crate::story::voters::VoterGroup;
+use crate::ui::draw::geometry::layout::Layout;
+use crate::ui::draw::geometry::placement::{Need, Place, Request};
+use crate::ui::draw::geometry::rect::Rect;
+use crate::ui::draw::geometry::text::break_in_two;
+use crate::ui::draw::geometry::{Anchor, Plan, Point, Size, TIMER_RADIUS};
+use crate::ui::draw::glyph::count::{CountMark, Detail};
+use crate::ui::draw::glyph::label::{self, Line};
+use crate::ui::draw::glyph::server::{MIN_RADIUS_FOR_TERM, RoleMark, ServerMark, StateMark, short_term};
+use crate::ui::draw::glyph::{hue, px, svg_translate};
+use crate::ui::view::ring::scene::Scene;
+use crate::words::language::phrase;
+
+pub(super) use sentences::describe_ballot;
+
+/// In a larger cluster there is no room for the voters' words, or for their names in a count.
+const MAX_WORDED_SERVERS: usize = 9;
+/// A count of more voters is only written in digits.
+const MAX_DOTS: usize = 13;
+
+/// Everything that the labels speak of.
+pub(crate) struct Facts<'a> {
+    pub scene: &'a Scene,
+    pub tallies: &'a Tallies,
+    /// The groups of voters, while servers disagree about the members.
+    pub groups: &'a [VoterGroup],
+    pub plan: &'a Plan,
+    pub is_plain: bool,
+    /// Whether messages are only dots, so that their names would flicker.
+    pub is_real_time: bool,
+}
+
+/// A label that has no place yet.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Wish {
+    server: ServerId,
+    hue: &'static str,
+    /// Its lines, in versions from long to short.
+    versions: Vec<Vec<Line>>,
+    need: Need,
+    is_at_home: bool,
+}
+
+/// A label in its place.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct PlacedLabel {
+    pub server: ServerId,
+    hue: &'static str,
+    pub lines: Vec<Line>,
+    pub place: Place,
+    /// The centre of its server's disc.
+    disc: Point,
+}
+
+impl Facts<'_> {
+    /// Returns the labels of all servers, the most important first.
+    pub fn list_wishes(&self) -> Vec<Wish> {
+        let mut wishes: Vec<Wish> = self.scene.servers.iter().flat_map(|mark| self.wishes_of(mark)).collect();
+        wishes.iter_mut().for_each(|wish| wish.versions.retain(|lines| !lines.is_empty()));
+        wishes.iter_mut().for_each(|wish| wish.versions.dedup());
+        wishes.retain(|wish| !wish.versions.is_empty());
+        wishes.sort_by_key(|wish| wish.need);
+        wishes
+    }
+
+    /// Returns a server's labels: its role, its count and its remarks. Where they would be beside the disc, role and count
+    /// are one label. Above or below it, there is room for only one line.
+    fn wishes_of(&self, mark: &ServerMark) -> Vec<Wish> {
+        let wish = |versions, need, is_at_home| Wish {
+            server: mark.id,
+            hue: hue(mark.term),
+            versions,
+            need,
+            is_at_home,
+        };
+        let (roles, remarks) = (self.roles(mark), sentences::remarks(self, mark));
+        let is_follower = mark.role == RoleMark::Follower && mark.state == StateMark::Running && mark.member;
+        let has_term = self.plan.scale.radius >= MIN_RADIUS_FOR_TERM;
+        let term = wish(vec![vec![Line::Faint(short_term(mark.term))]], Need::High, false);
+        let mut wishes: Vec<Wish> = (!has_term).then_some(term).into_iter().collect();
+        if is_follower && !remarks.is_empty() {
+            wishes.push(wish(remarks, Need::High, true));
+            return wishes;
+        }
+        let count = self.tallies.counts.iter().find(|count| count.server == mark.id);
+        let counts = count.map(|count| self.count_versions(count));
+        let is_beside = self.plan.scale.roles
+            && self.plan.servers.get(&mark.id).is_some_and(|it| it.label.anchor != Anchor::Middle);
+        match counts {
+            Some(counts) if is_beside => {
+                let with_role =
+                    counts.iter().flat_map(|count| roles.first().map(|role| [&role[..], count].concat()));
+                wishes.push(wish(with_role.chain(counts.last().cloned()).collect(), Need::Always, true));
+            }
+            Some(counts) => wishes.extend([wish(roles, Need::High, true), wish(counts, Need::Always, false)]),
+            None => wishes.push(wish(roles, if is_follower { Need::Low } else { Need::High }, true)),
+        }
+        wishes.push(wish(remarks, Need::Medium, false));
+        wishes.push(wish(
+            vec![sentences::sending(self, mark)],
+            if is_follower { Need::Low } else { Need::Medium },
+            false,
+        ));
+        wishes
+    }
+
+    /// Returns the versions of a server's role.
+    fn roles(&self, mark: &ServerMark) -> Vec<Vec<Line>> {
+        let word = mark.word.to_owned();
+        let broken = || break_in_two(mark.word).into_iter().map(|line| Line::Strong(line.into())).collect();
+        match mark.role {
+            _ if word.is_empty() => Vec::new(),
+            RoleMark::Leader => vec![vec![Line::Crowned(word)], broken()],
+            RoleMark::Follower if mark.state == StateMark::Running && mark.member => {
+                match self.scene.servers.len() {
+                    ..=MAX_WORDED_SERVERS => vec![vec![Line::Faint(word)]],
+                    _ => Vec::new(),
+                }
+            }
+            _ if !mark.member => vec![vec![Line::Faint(word)]],
+            RoleMark::Follower | RoleMark::Learner | RoleMark::Candidate(_) | RoleMark::None => {
+                vec![vec![Line::Title(word)], broken()]
+            }
+        }
+    }
+
+    /// Returns the versions of a count. It loses its sentences first, then its names, and then its cells.
+    fn count_versions(&self, count: &Count) -> Vec<Vec<Line>> {
+        let (subject, total) = (sentences::subject(count, self.is_plain), count.describe());
+        let broken: Vec<Line> =
+            break_in_two(&total).into_iter().map(|line| Line::Plain(line.into())).collect();
+        let total =
+            [if count.is_reached && subject.is_empty() { Line::Strong(total) } else { Line::Plain(total) }];
+        let [named, dots, digits] =
+            [Detail::Names, Detail::Dots, Detail::Digits].map(|detail| self.count_lines(count, detail));
+        if count.rows.is_empty() {
+            return vec![total.into(), broken];
+        }
+        let result = if count.is_reached && subject.is_empty() { &total[..] } else { &subject };
+        vec![
+            [&subject[..], &named, &total].concat(),
+            [&subject[..], &dots, &total].concat(),
+            [&subject[..], &named, &broken].concat(),
+            [&subject[..], &dots, &broken].concat(),
+            [&dots[..], &total].concat(),
+            [&dots[..], &broken].concat(),
+            [result, &dots].concat(),
+            dots,
+            digits,
+        ]
+    }
+
+    fn count_lines(&self, count: &Count, detail: Detail) -> Vec<Line> {
+        let leads = match count.rows.len() {
+            1 => ["", ""],
+            _ => [phrase!("tally.old").text(), phrase!("tally.new").text()],
+        };
+        let lines = count.rows.iter().zip(leads).map(|(row, lead)| {
+            let has_short_names =
+                row.voters.len() <= MAX_WORDED_SERVERS && row.voters.iter().all(|id| id.0 < 10);
+            let detail = match detail {
+                _ if row.voters.len() > MAX_DOTS => Detail::Digits,
+                Detail::Names if !has_short_names => Detail::Dots,
+                detail => detail,
+            };
+            let group = self.groups.iter().find(|group| group.servers.iter().eq(&row.voters));
+            Line::Count(CountMark {
+                got: row.got.iter().map(ServerId::to_string).collect(),
+                needed: row.needed(),
+                voters: row.voters.len().max(row.needed()),
+                lead,
+                group: group.map(|group| group.title.clone()),
+                is_pre: count.subject == Subject::PreVotes,
+                detail,
+            })
+        });
+        lines.collect()
+    }
+}
+
+/// Places labels around the servers, clear of the `taken` boxes too. A label without room is left out.
+pub(crate) fn place(wishes: &[Wish], layout: &Layout, taken: &[Rect]) -> Vec<PlacedLabel> {
+    if wishes.is_empty() {
+        return Vec::new();
+    }
+    let font = layout.plan.scale.font;
+    let request = |wish: &Wish| Request {
+        server: wish.server,
+        sizes: wish.versions.iter().map(|lines| label::size_of(lines, font)).collect(),
+        need: wish.need,
+        is_at_home: wish.is_at_home,
+    };
+    let mut obstacles = layout.obstacles();
+    obstacles.boxes.extend(taken);
+    let places = obstacles.place(&wishes.iter().map(request).collect::<Vec<_>>());
+    let placed = |(wish, place): (&Wish, Option<Place>)| {
+        let (place, disc) = (place?, layout.plan.at(wish.server.into())?);
+        Some(PlacedLabel {
+            server: wish.server,
+            hue: wish.hue,
+            lines: wish.versions[place.version].clone(),
+            place,
+            disc,
+        })
+    };
+    let mut labels: Vec<PlacedLabel> = wishes.iter().zip(places).filter_map(placed).collect();
+    labels.sort_by_key(|label| label.server);
+    labels
+}
+
+/// Returns the boxes of the badges that show a wrong clock. They reach beyond their disc.
+pub(super) fn clock_boxes(scene: &Scene, plan: &Plan) -> Vec<Rect> {
+    let k = plan.scale.k.max(0.9);
+    let badge = |mark: &ServerMark| {
+        let at = plan.at(mark.id.into()).filter(|_| mark.clock.is_some())?;
+        let center = Point { y: at.y - plan.scale.radius * TIMER_RADIUS, ..at };
+        Some(Rect { center, size: Size { width: 58.0 * k, height: 19.0 * k } })
+    };
+    scene.servers.iter().filter_map(badge).collect()
+}
+
+/// Draws the labels. Each server's are relative to its disc, so that they glide with it.
+pub(crate) fn view(labels: &[PlacedLabel], font: f64) -> Html {
+    let one = |PlacedLabel { lines, place, disc, .. }: &PlacedLabel| {
+        let (corner, Size { width, height }) = (place.rect.corner(), place.rect.size);
+        let corner = Point { x: corner.x - disc.x, y: corner.y - disc.y };
+        html! {
+            <g class={place.covers_links.then_some("plated")}>
+                if place.covers_links { <rect class="plate" x={px(corner.x - 2.0)} y={px(corner.y)} width={px(width + 4.0)} height={px(height)} rx="4" /> }
+                <g>{ label::draw(lines, corner, place.anchor, font) }</g>
+            </g>
+        }
+    };
+    let of_server = |own: &[PlacedLabel]| {
+        let PlacedLabel { server, hue, disc, .. } = &own[0];
+        html! { <g key={server.0} class={classes!("server-labels", *hue)} data-labels={server.to_string()} transform={svg_translate(*disc)}>{ for own.iter().map(one) }</g> }
+    };
+    html! { <g>{ for labels.chunk_by(|one, next| one.server == next.server).map(of_server) }</g> }
+}

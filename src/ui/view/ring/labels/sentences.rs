@@ -1,0 +1,181 @@
+//! The short sentences beside a server: how it voted, whom it can't hear, and what it is sending or counting.
+
+use super::{Facts, MAX_WORDED_SERVERS};
+use crate::raft::ServerId;
+use crate::raft::message::Message;
+use crate::raft::note::Denial;
+use crate::sim::packet::Body;
+use crate::sim::statement::Party;
+use crate::store::text::cut;
+use crate::story::tallies::{Ballot, Count, Delivery, Subject};
+use crate::ui::draw::geometry::text::break_in_two;
+use crate::ui::draw::glyph::label::Line;
+use crate::ui::draw::glyph::link::LinkMark;
+use crate::ui::draw::glyph::server::ServerMark;
+use crate::words::language::{Phrase, phrase};
+
+/// The number of refusals that a server's label explains. Its other ones have only their mark.
+const MAX_EXPLAINED_REFUSALS: usize = 2;
+const MAX_COMMAND_LETTERS: usize = 12;
+
+/// A remark in its long and its short form.
+type Remark = (Vec<Line>, Vec<Line>);
+
+fn broken(text: &Phrase) -> Vec<Line> {
+    break_in_two(&text.to_string()).into_iter().map(|line| Line::Plain(line.into())).collect()
+}
+
+fn plain(text: &Phrase) -> Vec<Line> {
+    vec![Line::Plain(text.to_string())]
+}
+
+/// Returns the versions of all that is to be said about a server, apart from its role and count.
+pub(super) fn remarks(facts: &Facts, mark: &ServerMark) -> Vec<Vec<Line>> {
+    let slow_disk =
+        mark.has_slow_disk.then(|| plain(&phrase!("label.slow_disk"))).map(|lines| (lines.clone(), lines));
+    let mut all: Vec<Remark> = Vec::new();
+    if facts.scene.servers.len() <= MAX_WORDED_SERVERS {
+        all.extend(votes(facts, mark.id));
+        all.extend(membership(facts, mark.id));
+    }
+    all.extend(deafness(&facts.scene.links, mark.id).into_iter().chain(slow_disk));
+    let Some((_, first)) = all.first() else { return Vec::new() };
+    let long = all.iter().flat_map(|(long, _)| long.clone()).collect();
+    vec![long, all.iter().flat_map(|(_, short)| short.clone()).collect(), first.clone()]
+}
+
+/// Returns a server's answers to the candidates. After a yes, a refusal of a rival needs no further reason.
+fn votes(facts: &Facts, voter: ServerId) -> Vec<Remark> {
+    let own = || facts.tallies.ballots.iter().filter(move |ballot| ballot.voter == voter);
+    let yes = own().find(|ballot| ballot.denial.is_none());
+    let given = yes.map(|yes| {
+        let short = phrase!("tally.yes.short", s = yes.candidate);
+        (
+            if yes.delivery == Delivery::Lost || yes.is_pre {
+                broken(&answer(yes))
+            } else {
+                plain(&answer(yes))
+            },
+            plain(&short),
+        )
+    });
+    let refusal = |ballot: &Ballot| {
+        let why = ballot.denial?;
+        if yes.is_some_and(|yes| why == Denial::AlreadyVoted(yes.candidate)) {
+            return Some((
+                vec![Line::Faint(phrase!("tally.no.so", s = ballot.candidate).to_string())],
+                Vec::new(),
+            ));
+        }
+        Some((broken(&answer(ballot)), plain(&short_reason(why))))
+    };
+    let mut refusals: Vec<Remark> = own().filter_map(refusal).take(MAX_EXPLAINED_REFUSALS).collect();
+    if let [(_, first), (_, second)] = &mut refusals[..]
+        && first == second
+    {
+        second.clear();
+    }
+    given.into_iter().chain(refusals).collect()
+}
+
+/// Returns an answer from the voter's side, such as `no: S5’s log is too short`.
+fn answer(Ballot { voter, candidate, is_pre, denial, delivery }: &Ballot) -> Phrase {
+    let s = *candidate;
+    match denial {
+        None if *delivery == Delivery::Lost => phrase!("tally.yes.lost", s = s),
+        None if *is_pre => phrase!("tally.yes.pre", s = s),
+        None => phrase!("tally.yes", s = s),
+        Some(Denial::AlreadyVoted(other)) if other == voter => phrase!("tally.no.own", s = s),
+        Some(Denial::AlreadyVoted(other)) => phrase!("tally.no.voted", s = s, other = *other),
+        Some(Denial::StaleTerm) => phrase!("tally.no.term", s = s),
+        Some(Denial::OlderLastTerm { .. }) => phrase!("tally.no.older", s = s),
+        Some(Denial::ShorterLog { .. }) => phrase!("tally.no.shorter", s = s),
+        Some(Denial::LeaderNear) => phrase!("tally.no.leader", s = s),
+    }
+}
+
+fn short_reason(why: Denial) -> Phrase {
+    match why {
+        Denial::AlreadyVoted(_) => phrase!("tally.no.voted.short"),
+        Denial::StaleTerm => phrase!("tally.no.term.short"),
+        Denial::OlderLastTerm { .. } => phrase!("tally.no.older.short"),
+        Denial::ShorterLog { .. } => phrase!("tally.no.shorter.short"),
+        Denial::LeaderNear => phrase!("tally.no.leader.short"),
+    }
+}
+
+/// Describes an answer for a screen reader and a tooltip.
+pub(crate) fn describe_ballot(ballot: &Ballot) -> String {
+    format!("{}, {}", ballot.voter, answer(ballot))
+}
+
+/// Says whether a server is among the old or the new voters. A change of one server needs only one majority, so it gets
+/// no such words.
+fn membership(facts: &Facts, id: ServerId) -> Option<Remark> {
+    let [old, .., new] = facts.groups else { return None };
+    let differences =
+        |one: &[ServerId], other: &[ServerId]| one.iter().filter(|id| !other.contains(id)).count();
+    let is_joint = facts.tallies.counts.iter().any(|count| count.rows.len() > 1);
+    if !is_joint && differences(&old.servers, &new.servers) + differences(&new.servers, &old.servers) < 2 {
+        return None;
+    }
+    let (long, short) = match (old.servers.contains(&id), new.servers.contains(&id)) {
+        (true, true) => (phrase!("tally.voter.both"), phrase!("tally.voter.both.short")),
+        (true, false) => (phrase!("tally.voter.old"), phrase!("tally.old")),
+        (false, true) => (phrase!("tally.voter.new"), phrase!("tally.new")),
+        (false, false) => return None,
+    };
+    Some((plain(&long), plain(&short)))
+}
+
+/// Says whom a server can't hear because of a one-way cut.
+fn deafness(links: &[LinkMark], id: ServerId) -> Option<Remark> {
+    let sender = |link: &LinkMark| match link.cut {
+        (true, false) if link.ends.1 == Party::from(id) => Some(link.ends.0.to_string()),
+        (false, true) if link.ends.0 == Party::from(id) => Some(link.ends.1.to_string()),
+        _ => None,
+    };
+    let senders: Vec<String> = links.iter().filter_map(sender).collect();
+    let text = (!senders.is_empty()).then(|| phrase!("label.deaf", servers = senders.join(", ")))?;
+    Some((plain(&text), broken(&text)))
+}
+
+/// Says which entry a leader counts receipts for; empty for an election.
+pub(super) fn subject(count: &Count, is_plain: bool) -> Vec<Line> {
+    let Subject::Receipts { index, command } = &count.subject else { return Vec::new() };
+    let command = command.as_deref().filter(|_| is_plain).map(|command| cut(command, MAX_COMMAND_LETTERS));
+    let what = command.unwrap_or_else(|| phrase!("tally.entry", index = *index).to_string());
+    vec![match count.is_reached {
+        true => Line::Strong(phrase!("tally.saved", what = what).to_string()),
+        false => Line::Faint(phrase!("tally.saving", what = what).to_string()),
+    }]
+}
+
+/// Names the most important request that a server has in flight. The paper's names are too long to fly, and in a small
+/// ring so are the everyday words.
+pub(super) fn sending(facts: &Facts, mark: &ServerMark) -> Vec<Line> {
+    let packets = facts.scene.flights.iter().filter(|_| !facts.is_real_time).map(|flight| &flight.packet);
+    let describe = |body: &Body| {
+        let Body::Server(message) = body else { return None };
+        let (rank, everyday) = match message {
+            Message::InstallSnapshot(_) => (3, Some(phrase!("label.sends.snapshot"))),
+            Message::AppendEntries(it) if it.entries.is_empty() => return None,
+            Message::AppendEntries(it) => {
+                (2, (it.entries.len() > 1).then(|| phrase!("label.sends.entries", n = it.entries.len())))
+            }
+            Message::RequestVote(_)
+            | Message::PreVote(_)
+            | Message::TimeoutNow(_)
+            | Message::ReadIndex(_) => (1, None),
+            Message::RequestVoteReply(_)
+            | Message::PreVoteReply(_)
+            | Message::AppendEntriesReply(_)
+            | Message::InstallSnapshotReply(_)
+            | Message::ReadIndexReply(_) => return None,
+        };
+        Some((rank, if facts.is_plain { everyday?.to_string() } else { message.kind().into() }))
+    };
+    let own =
+        packets.filter(|packet| packet.from == mark.id.into()).filter_map(|packet| describe(&packet.body));
+    own.max_by_key(|(rank, _)| *rank).map(|(_, words)| Line::Faint(words)).into_iter().collect()
+}

@@ -1,0 +1,184 @@
+//! Tests of the labels and votes over random runs, at several sizes of the stage and in each language.
+
+use std::collections::BTreeSet;
+use std::process::Command;
+
+use super::*;
+use crate::long_runs::sized;
+use crate::raft::note::Note;
+use crate::raft::server::Role;
+use crate::recording::Player;
+use crate::sim::cluster::Cluster;
+use crate::sim::event::Event;
+use crate::story::sides::sides;
+use crate::story::voters::voter_groups;
+use crate::ui::draw::geometry::MIN_LAPTOP_WIDTH;
+use crate::ui::draw::geometry::layout::LayoutInput;
+use crate::ui::view::ring::wording::Wording;
+use crate::words::language::current::select_phrases;
+use crate::world::World;
+
+/// The ring's size and whether it is presented, in windows of 1366×768, 1280×720 with open panes, 1280×720 presented, and
+/// 390×844.
+const STAGES: [(f64, f64, bool); 4] =
+    [(851.0, 384.0, false), (706.0, 250.0, false), (667.0, 457.0, true), (390.0, 234.0, false)];
+/// Names the language in which the test program runs. A program can choose its language only once.
+const LANGUAGE_VARIABLE: &str = "RAFTARIUM_TEST_LANGUAGE";
+
+/// Calls `check` at moments of random runs with three to nine servers, and at every moment of their elections.
+fn visit_moments(mut check: impl FnMut(&Player, &str)) {
+    for seed in 0..sized(7, 280) {
+        let mut world = World::new(seed);
+        world.setup.servers = 3 + (seed % 7) as u16;
+        let Ok(mut player) = Player::new(world.setup.clone()) else { continue };
+        for step in 0..sized(150, 400) {
+            match world.statement(&player.checked().cluster) {
+                Some(statement) => drop(player.act(statement)),
+                None => drop(player.step()),
+            }
+            let cluster = &player.checked().cluster;
+            if cluster.machines.len() <= 9
+                && (step % 10 == 0 || step % 3 == 0 && !candidates(cluster).is_empty())
+            {
+                check(&player, &format!("seed {seed}, step {step}"));
+            }
+        }
+    }
+}
+
+fn candidates(cluster: &Cluster) -> Vec<ServerId> {
+    let servers = cluster.machines.values().filter_map(|machine| Some(&machine.host.as_ref()?.server));
+    servers
+        .filter(|it| matches!(it.role, Role::Candidate { .. } | Role::PreCandidate { .. }))
+        .map(|it| it.id)
+        .collect()
+}
+
+fn lay_out(
+    player: &Player,
+    (width, height, presenting): (f64, f64, bool),
+    is_plain: bool,
+) -> (Layout, Vec<PlacedLabel>) {
+    let cluster = &player.checked().cluster;
+    let scene = Scene::with_wording(cluster, &Scene::default(), Wording { plain: is_plain, quiz: false });
+    let groups: Vec<Vec<ServerId>> = sides(cluster).into_iter().map(|side| side.servers).collect();
+    let layout = Layout::new(&LayoutInput {
+        size: Size { width, height },
+        presenting,
+        client_cards: true,
+        servers: scene.server_ids(),
+        clients: scene.client_ids(),
+        client_groups: scene.clients.iter().filter(|_| !groups.is_empty()).map(|_| 0).collect(),
+        groups,
+    });
+    let (tallies, groups) = (Tallies::of(cluster, player.events()), voter_groups(cluster));
+    let facts = Facts {
+        scene: &scene,
+        tallies: &tallies,
+        groups: &groups,
+        plan: &layout.plan,
+        is_plain,
+        is_real_time: false,
+    };
+    let labels = place(&facts.list_wishes(), &layout, &clock_boxes(&scene, &layout.plan));
+    (layout, labels)
+}
+
+#[test]
+fn no_labels_overlap_and_every_candidate_has_a_count() {
+    if let Ok(code) = std::env::var(LANGUAGE_VARIABLE) {
+        let path = format!("{}/lessons/languages/{code}/phrases.txt", env!("CARGO_MANIFEST_DIR"));
+        select_phrases(&std::fs::read_to_string(path).unwrap());
+        assert_ne!(phrase!("tally.elected").text(), "elected");
+    }
+    let (mut counted, mut is_plain) = (0, false);
+    visit_moments(|player, moment| {
+        is_plain = !is_plain;
+        for stage in STAGES {
+            let (layout, labels) = lay_out(player, stage, is_plain);
+            for (nth, label) in labels.iter().enumerate() {
+                let rect = label.place.rect;
+                let others =
+                    labels[..nth].iter().map(|other| other.place.rect).chain(layout.obstacles().boxes);
+                let covered: f64 = others.map(|other| rect.overlap(other)).sum();
+                let on_discs: f64 = layout
+                    .plan
+                    .servers
+                    .values()
+                    .map(|it| rect.circle_overlap(it.at, layout.plan.scale.radius))
+                    .sum();
+                assert_eq!((covered, on_discs), (0.0, 0.0), "{moment}, {stage:?}: {label:?}");
+            }
+            let (radius, discs) = (layout.plan.scale.radius, layout.plan.servers.values().map(|it| it.at));
+            if stage.0 > MIN_LAPTOP_WIDTH {
+                let nearest = |one: Point| {
+                    discs
+                        .clone()
+                        .filter(|other| *other != one)
+                        .map(|other| one.distance(other))
+                        .fold(f64::MAX, f64::min)
+                };
+                assert!(
+                    radius >= 20.0 && discs.clone().all(|disc| nearest(disc) > 2.3 * radius),
+                    "{moment}, {stage:?}: {radius}"
+                );
+            }
+            for id in candidates(&player.checked().cluster) {
+                let mut lines =
+                    labels.iter().filter(|label| label.server == id).flat_map(|label| &label.lines);
+                assert!(lines.any(|line| matches!(line, Line::Count(_))), "{moment}, {stage:?}: {id}");
+                counted += 1;
+            }
+        }
+    });
+    assert!(counted > 100, "only {counted} candidates were seen");
+}
+
+#[test]
+fn the_same_holds_in_spanish_and_chinese() {
+    let name = module_path!().split_once("::").unwrap().1.to_owned()
+        + "::no_labels_overlap_and_every_candidate_has_a_count";
+    for code in ["es", "zh"] {
+        let mut test = Command::new(std::env::current_exe().unwrap());
+        let output = test.args(["--exact", &name]).env(LANGUAGE_VARIABLE, code).output().unwrap();
+        let report = String::from_utf8_lossy(&output.stdout);
+        assert!(report.contains("ok. 1 passed"), "{code}: {report}");
+    }
+}
+
+#[test]
+fn every_answer_in_a_current_election_has_a_ballot() {
+    let mut refusals = 0;
+    visit_moments(|player, moment| {
+        let cluster = &player.checked().cluster;
+        let ballots = Tallies::of(cluster, player.events()).ballots;
+        for candidate in candidates(cluster) {
+            let server = &cluster.machines[&candidate].host.as_ref().unwrap().server;
+            let is_pre = matches!(server.role, Role::PreCandidate { .. });
+            let asked =
+                (candidate, if is_pre { server.current_term.next() } else { server.current_term }, is_pre);
+            let mut answered = BTreeSet::new();
+            for (id, note) in player.events().iter().flat_map(Event::notes) {
+                match note {
+                    Note::ElectionStarted { .. } | Note::PreVoteStarted { .. } if id == candidate => {
+                        answered.clear()
+                    }
+                    Note::VoteGranted { to, term, pre } | Note::VoteDenied { to, term, pre, .. }
+                        if (*to, *term, *pre) == asked =>
+                    {
+                        answered.insert(id);
+                    }
+                    _ => {}
+                }
+            }
+            let own = || ballots.iter().filter(|ballot| ballot.candidate == candidate);
+            assert_eq!(
+                own().map(|ballot| ballot.voter).collect::<BTreeSet<_>>(),
+                answered,
+                "{moment}: {candidate}"
+            );
+            refusals += own().filter(|ballot| ballot.denial.is_some()).count();
+        }
+    });
+    assert!(refusals > 0);
+}
