@@ -139,7 +139,7 @@ const MIN_SCALE_WITH_ROLES: f64 = 0.65;
 /// Discs shrink below this radius only where they would touch.
 const MIN_RADIUS: f64 = 20.0;
 /// The smallest type of labels in the presenter view.
-const PRESENTED_FONT: f64 = 20.0;
+pub(crate) const PRESENTED_FONT: f64 = 20.0;
 /// The size of a client's tag.
 pub const TAG_SIZE: Size = Size { width: 34.0, height: 22.0 };
 

@@ -178,7 +178,7 @@ struct Widths {
 }
 
 /// Draws one side's logs, and under them the brace. If the words need its room, the brace is cut off and has no end, because
-/// an end in another place would be false. A brace that is too short for its word has the word after it.
+/// an end in another place would be false. A brace that is too short for its word has the word beside it.
 fn group(
     group: &LogGroup,
     follows_wall: bool,
@@ -209,11 +209,14 @@ fn group(
             }
             <>{ for rows.iter().enumerate().map(|(nth, line)| row::draw(line, table, selection, notes.get(nth), has_numbers)) }</>
             <tr class="under"><td colspan={all}><div>
-                { strut }
-                if *saved > 0 && is_short {
-                    <b class="short">{ short_brace }<span>{ word }</span></b>
-                } else if *saved > 0 {
-                    <b>{ brace_end }<span class="brace">{ word }</span></b>
+                if *saved == 0 {
+                    { strut }
+                } else if !is_short {
+                    { strut }<b>{ brace_end }<span class="brace">{ word }</span></b>
+                } else if waiting.is_empty() {
+                    { strut }<b class="short">{ short_brace }<span>{ word }</span></b>
+                } else {
+                    <b class="before">{ strut }<span>{ word }</span></b><b class="short">{ short_brace }</b>
                 }
                 if has_receipts { <span class="receipt" aria-hidden="true">{ OutlineIcon::TICK.view() }</span> }
                 <span class="waits">{ waiting }</span>

@@ -53,15 +53,15 @@ impl Page {
         self.devtools("Emulation.setEmulatedMedia", feature).await;
     }
 
-    /// Reloads the page on the given screen with empty storage, and without the fragment that names an open lesson.
+    /// Reloads the page on the given screen with empty local storage.
     pub async fn reload_on_screen(&self, screen: &Screen, theme: &str) {
         self.emulate_screen(screen, theme).await;
-        let address = self.address().await.split('#').next().unwrap_or_default().to_owned();
+        let address = self.address().await;
         // Clear storage from another document of the same origin, because the page saves its run as it
         // unloads.
         let beside = url::Url::parse(&address).and_then(|address| address.join("boot.js"));
         self.navigate(beside.expect("an address").as_str()).await;
-        let _: Value = self.eval("localStorage.clear(); sessionStorage.clear()", vec![]).await;
+        let _: Value = self.eval("localStorage.clear()", vec![]).await;
         self.navigate(&address).await;
         self.wait_for("the page", async |page| (page.count(".run-name").await == 1).then_some(())).await;
     }

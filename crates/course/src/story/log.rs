@@ -218,6 +218,7 @@ impl<'a> Builder<'a> {
             !is_saved(newest, last) && columns.iter().any(|column| column.index == last)
         });
         let (waiting, receipts) = newest.map(|log| self.count_receipts(servers, log)).unwrap_or_default();
+        let waiting = waiting.filter(|_| !self.room.is_quiz);
         let is_braced = |Column { index, .. }: &&Column| {
             logs().any(|log| is_saved(log, *index))
                 && logs().all(|log| is_saved(log, *index) || log.last_index() < *index)

@@ -216,6 +216,13 @@ fn a_joint_configuration_names_both_groups() {
 }
 
 #[test]
+fn a_question_hides_what_an_entry_waits_for() {
+    let cluster = after("kill S2\nkill S3\nSET x 1\nsettle");
+    let last_line = |is_quiz| log(&cluster, Room { is_quiz, ..ROOM }).pop().unwrap();
+    assert_eq!([last_line(false), last_line(true)], ["1 saved; 1 receipt, needs 2", "1 saved; "]);
+}
+
+#[test]
 fn only_the_earlier_of_two_leaders_is_old_and_no_question_is_given_away() {
     let cluster = after("partition S1 | S2 S3\ntimeout S2\nsettle");
     let roles = |is_quiz| {

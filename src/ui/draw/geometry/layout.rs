@@ -11,8 +11,8 @@ use crate::ui::draw::geometry::placement::Obstacles;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::wall::{self, Split, Wall};
 use crate::ui::draw::geometry::{
-    Lane, MAX_SERVERS_WITH_ROLES, MIN_LAPTOP_WIDTH, MIN_TOUCH_SIZE, PRESENTED_FONT, Plan, Point, Scale, Size,
-    TIMER_RADIUS, curve,
+    Lane, MAX_SERVERS_WITH_ROLES, MIN_LAPTOP_WIDTH, MIN_RADIUS, MIN_TOUCH_SIZE, PRESENTED_FONT, Plan, Point,
+    Scale, Size, TIMER_RADIUS, curve,
 };
 
 /// Maximum number of partition groups that get a sign. With more, only shading shows the majority.
@@ -86,7 +86,10 @@ impl Layout {
             (layout, misfits == 0)
         };
         let has_all_signs = |layout: &Layout| layout.verdict_boxes.iter().all(|sign| sign.size.width > 0.0);
-        let attempts = RING_INSETS.into_iter().map(attempt).filter(has_all_signs).map(add_cards);
+        // The discs keep their size before signs and cards do.
+        let min_radius = MIN_RADIUS.min(attempt(0.0).plan.scale.radius);
+        let attempts = RING_INSETS.into_iter().map(attempt).filter(|it| it.plan.scale.radius >= min_radius);
+        let attempts = attempts.filter(has_all_signs).map(add_cards);
         let mut fitting = attempts.filter(|(_, fits)| *fits).map(|(layout, _)| layout);
         // A narrower ring is better than small type.
         let mut layout = match fitting.next() {

@@ -20,6 +20,8 @@ pub(crate) enum Line {
     Crowned(String),
     /// A result, in small bold type.
     Strong(String),
+    /// The term of a server whose disc is too small for it.
+    Term(String),
     Plain(String),
     Faint(String),
     Count(CountMark),
@@ -34,7 +36,7 @@ impl Line {
     fn size(&self, font: f64) -> Size {
         let of_text = |text, font| Size { width: text_width(text, font), height: font * LINE_HEIGHT };
         match self {
-            Line::Title(text) => of_text(text, font),
+            Line::Title(text) | Line::Term(text) => of_text(text, font),
             Line::Crowned(text) => {
                 Size { width: text_width(text, font) + font * CROWN_WIDTH, ..of_text(text, font) }
             }
@@ -51,6 +53,7 @@ impl Line {
         let left = at.x - self.size(font).width * anchor.share();
         match self {
             Line::Title(words) => text("id", words, at.x, font),
+            Line::Term(words) => text("term", words, at.x, font),
             Line::Strong(words) => text("id", words, at.x, small(font)),
             Line::Plain(words) => text("plain", words, at.x, small(font)),
             Line::Faint(words) => text("word", words, at.x, small(font)),

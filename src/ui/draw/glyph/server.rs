@@ -8,7 +8,7 @@ pub use crate::ui::legacy::labelled_server::server;
 
 use crate::raft::{ServerId, Term};
 use crate::ui::draw::geometry::text::text_width;
-use crate::ui::draw::geometry::{Point, Scale, ServerPosition, TIMER_RADIUS};
+use crate::ui::draw::geometry::{PRESENTED_FONT, Point, Scale, ServerPosition, TIMER_RADIUS};
 use crate::ui::draw::glyph::votes::Votes;
 use crate::ui::draw::glyph::{hue, px, svg_translate, svg_translate_and_scale};
 use crate::words::language::phrase;
@@ -89,7 +89,7 @@ impl ServerMark {
 
 /// The smallest radii of discs with room for `S25`, and for a term under the name.
 const MIN_RADIUS_FOR_NAME: f64 = 13.0;
-pub(crate) const MIN_RADIUS_FOR_TERM: f64 = 16.0;
+const MIN_RADIUS_FOR_TERM: f64 = 16.0;
 /// The radius of a leader's disc, relative to the others'. It takes a part of the room of their timers.
 const LEADER_RADIUS: f64 = 1.12;
 
@@ -113,7 +113,7 @@ pub(crate) fn named_disc(
             { body(mark.role, scale, selected) }
             <g>{ for fill.map(|percent| empty_part(percent, scale.radius - rim_width(scale))) }</g>
             { badges(mark, scale) }
-            { name(mark.id, Some(mark.term).filter(|_| scale.radius >= MIN_RADIUS_FOR_TERM), scale) }
+            { name(mark.id, Some(mark.term).filter(|_| has_room_for_term(scale)), scale) }
         </g>
     }
 }
@@ -174,18 +174,27 @@ fn halo(scale: Scale) -> Html {
     html! { <circle r={px(scale.radius * TIMER_RADIUS + 7.0 * scale.k)} stroke-width={px(7.0 * scale.k)} /> }
 }
 
-/// Draws the name inside a disc, and the term under it in the longest form that fits.
+/// Returns whether a server's term fits into its disc. Otherwise it is a label.
+pub(crate) fn has_room_for_term(scale: Scale) -> bool {
+    scale.radius >= MIN_RADIUS_FOR_TERM.max(0.95 * scale.font)
+}
+
+/// Draws the name inside a disc, and the term under it in the longest form that fits. The term's type never shrinks much
+/// below that of the labels, because the back row must read it.
 fn name(id: ServerId, term: Option<Term>, Scale { radius, font, .. }: Scale) -> Html {
-    let (large, small) = ((radius * 0.57).max((radius * 0.66).min(17.0)), (radius * 0.34).max(font * 0.9));
-    let (large, small) = (large.max(12.0), small.min(radius * 0.42).max(12.0));
+    let smallest = if font < PRESENTED_FONT { 12.0 } else { 0.9 * PRESENTED_FONT };
+    let small = (radius * 0.36).max(smallest);
+    let large =
+        (radius * 0.57).max((radius * 0.66).min(17.0)).max(if term.is_some() { smallest } else { 12.0 });
     let name = if radius < MIN_RADIUS_FOR_NAME { id.0.to_string() } else { id.to_string() };
-    let y = large * 0.36 - if term.is_some() { small * 0.52 } else { 0.0 };
+    let y = large * 0.36 - if term.is_some() { small * 0.5 } else { 0.0 };
     let term = term.map(|term| {
-        // The widths of Latin letters are estimated generously, so they may reach the rim.
-        let size_for = |words: &str| (if words.is_ascii() { 1.62 } else { 1.4 } * radius / text_width(words, 1.0)).min(small);
-        let long = Some(phrase!("label.term", term = term).to_string()).filter(|words| size_for(words) >= 11.5);
-        let words = long.unwrap_or_else(|| short_term(term));
-        html! { <text class="term" y={px(y + small * 0.66 + large * 0.25)} font-size={px(size_for(&words).max(12.0))}>{ words }</text> }
+        // The widths of Latin letters are estimated generously, so they may come nearer to the rim.
+        let size_for = |words: &str| (if words.is_ascii() { 1.58 } else { 1.4 } * radius / text_width(words, 1.0)).min(small);
+        let long = Some(phrase!("label.term", term = term).to_string()).filter(|words| size_for(words) >= smallest);
+        let short = Some(short_term(term)).filter(|words| size_for(words) >= smallest);
+        let words = long.or(short).unwrap_or_else(|| term.to_string());
+        html! { <text class="term" y={px(y + small * 0.66 + large * 0.25)} font-size={px(size_for(&words).max(smallest))}>{ words }</text> }
     });
     html! { <g><text class="disc-name" y={px(y)} font-size={px(large)}>{ name }</text>{ for term }</g> }
 }

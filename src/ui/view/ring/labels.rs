@@ -16,7 +16,7 @@ use crate::ui::draw::geometry::text::break_in_two;
 use crate::ui::draw::geometry::{Anchor, Plan, Point, Size, TIMER_RADIUS};
 use crate::ui::draw::glyph::count::{CountMark, Detail};
 use crate::ui::draw::glyph::label::{self, Line};
-use crate::ui::draw::glyph::server::{MIN_RADIUS_FOR_TERM, RoleMark, ServerMark, StateMark, short_term};
+use crate::ui::draw::glyph::server::{RoleMark, ServerMark, StateMark, has_room_for_term, short_term};
 use crate::ui::draw::glyph::{hue, px, svg_translate};
 use crate::ui::view::ring::scene::Scene;
 use crate::words::language::phrase;
@@ -85,8 +85,8 @@ impl Facts<'_> {
         };
         let (roles, remarks) = (self.roles(mark), sentences::remarks(self, mark));
         let is_follower = mark.role == RoleMark::Follower && mark.state == StateMark::Running && mark.member;
-        let has_term = self.plan.scale.radius >= MIN_RADIUS_FOR_TERM;
-        let term = wish(vec![vec![Line::Faint(short_term(mark.term))]], Need::High, false);
+        let has_term = has_room_for_term(self.plan.scale);
+        let term = wish(vec![vec![Line::Term(short_term(mark.term))]], Need::Always, false);
         let mut wishes: Vec<Wish> = (!has_term).then_some(term).into_iter().collect();
         if is_follower && !remarks.is_empty() {
             wishes.push(wish(remarks, Need::High, true));

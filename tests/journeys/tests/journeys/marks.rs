@@ -20,10 +20,12 @@ fn each_mark_is_drawn_in_each_state() {
         for status in ["stored", "committed", "applied", "conflict"] {
             check(&format!("[data-entry][data-status={status}]"), 1).await;
         }
-        check("[data-mark=cut-one-way] .bars", 1).await;
-        check("[data-mark=cut] .bars", 2).await;
+        check("[data-mark=cut-one-way] .blocked", 2).await;
+        check("[data-mark=cut] .bars > *", 1).await;
         check("[data-mark=writing] .disk", 1).await;
-        check("[data-mark=candidate] .vote", 5).await;
+        check("[data-mark=candidate] [data-count='1/3'] .cell", 5).await;
+        check("[data-vote=yes]", 2).await;
+        check("[data-vote=no]", 1).await;
         check(".entry.compacted", 1).await;
         page.wait_for("the history", async |page| {
             (page.count("[data-mark=history] .lane-name").await >= 5).then_some(())

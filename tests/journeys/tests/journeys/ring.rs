@@ -22,9 +22,10 @@ const DISCS: &str = "const discs = [...document.querySelectorAll('.stage .server
 
 /// Opens a script in a fresh page, paused at its end.
 async fn open(page: &Page, screen: &Screen, language: &str, script: &str) {
+    page.eval::<()>("history.replaceState(null, '', location.pathname)", vec![]).await;
     page.reload_on_screen(screen, THEMES[0]).await;
     let mut address = url::Url::parse(&page.address().await).expect("an address");
-    address.set_query(Some(&format!("lang={language}&at={}", script.len())));
+    address.set_query(Some(&format!("lang={language}")));
     address.set_fragment(Some(&format!("script={}", script.replace("; ", "%0A"))));
     page.navigate(address.as_str()).await;
     let field = format!("html[lang={language}] #command");

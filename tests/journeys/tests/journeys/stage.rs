@@ -120,9 +120,8 @@ fn a_crowded_ring_on_a_phone_can_be_read() {
             for _ in 0..8 {
                 enter("run 7ms").await;
                 assert_eq!(page.eval::<Vec<String>>(FIND_FAULTS, vec![]).await, [""; 0], "{line}");
-                words += &page
-                    .eval::<String>("return document.querySelector('.messages').textContent", vec![])
-                    .await;
+                words +=
+                    &page.eval::<String>("return document.querySelector('.log').textContent", vec![]).await;
             }
         }
         assert!(

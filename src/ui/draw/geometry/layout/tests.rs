@@ -251,3 +251,30 @@ fn the_count_of_votes_is_inside_a_low_box() {
         assert!(outline.map(|at| at.y).fold(0.0, f64::max) + 2.0 < height, "{height}");
     }
 }
+
+#[test]
+fn discs_keep_their_size_in_every_split_on_a_laptop() {
+    // The ring at 1280×720: beside the console, with all panes, and in a presented lesson.
+    for (width, height, presenting) in [(612.0, 340.0, false), (706.0, 280.0, false), (731.0, 280.0, true)] {
+        for sizes in [
+            &[1, 8][..],
+            &[4, 5],
+            &[2, 3, 4],
+            &[3, 3, 3],
+            &[1, 1, 7],
+            &[2, 2, 2, 3],
+            &[2, 5],
+            &[1, 2, 2],
+            &[1; 5],
+        ] {
+            let servers: Vec<ServerId> = (1..=sizes.iter().sum::<usize>() as u16).map(ServerId).collect();
+            let mut rest = servers.iter().copied();
+            let groups = sizes.iter().map(|size| rest.by_ref().take(*size).collect()).collect();
+            let (size, clients, client_groups) = (Size { width, height }, vec![ClientId(1)], vec![0]);
+            let input =
+                LayoutInput { size, presenting, client_cards: true, servers, clients, groups, client_groups };
+            let radius = Layout::new(&input).plan.scale.radius;
+            assert!(radius >= 20.0, "{sizes:?} in {size:?}: {radius}");
+        }
+    }
+}

@@ -68,6 +68,8 @@ fn docs_folder() -> PathBuf {
 
 /// Opens the page as a first visit, so that nothing of the previous picture is left.
 async fn open_fresh_page(page: &Page, screen: &Screen) {
+    let forget_lesson = "history.replaceState(null, '', location.pathname); sessionStorage.clear()";
+    let _: Value = page.eval(forget_lesson, vec![]).await;
     page.reload_on_screen(screen, "light").await;
     assert_eq!(page.count(".teaches, .has-puzzles").await, 0, "a lesson or a puzzle is still open");
 }

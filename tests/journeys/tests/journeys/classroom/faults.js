@@ -11,11 +11,11 @@ function inkOf(term) {
 
 function findFaults() {
     const faults = [];
-    for (const term of all('.log .entry-term, .server .term')) {
+    for (const term of all('.log .entry-term, .ring .term')) {
         const size = parseFloat(getComputedStyle(term).fontSize);
         if (size < MIN_TERM_SIZE) faults.push(`"${term.textContent}" has ${size} pixels`);
     }
-    if (all('.server .term').length !== all('.cluster .server').length) faults.push('a server has no term');
+    if (all('.cluster .term').length !== all('.cluster .server').length) faults.push('a server has no term');
 
     for (const term of all('.log .entry-term')) {
         const mark = all('.log td > i').find(it => touch(it.getBoundingClientRect(), inkOf(term)));

@@ -9,6 +9,7 @@ const found = new Set();
 let looks = 0;
 // The table is fitted some frames after it has changed.
 async function look() {
+    document.querySelector('.log')?.getAnimations({ subtree: true }).forEach(sliding => sliding.finish());
     for (let frame = 0; frame < MAX_FRAMES && findFaults().length > 0; frame++) await nextFrame();
     findFaults().forEach(fault => found.add(fault));
     looks++;
