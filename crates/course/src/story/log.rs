@@ -261,7 +261,15 @@ impl<'a> Builder<'a> {
 
     fn row(&self, id: ServerId, columns: &[Column], has_receipt: bool) -> LogLine {
         let machine = &self.cluster.machines[&id];
-        let (own, leader) = (log(machine), self.leader.map(|id| log(&self.cluster.machines[&id])));
+        let own = log(machine);
+        // A leader that has been overtaken by a later term will overwrite nothing here.
+        let has_power = |id: &ServerId| {
+            self.cluster.machines[id]
+                .host
+                .as_ref()
+                .is_some_and(|host| host.server.current_term >= own.last_term())
+        };
+        let leader = self.leader.filter(has_power).map(|id| log(&self.cluster.machines[&id]));
         let end = own.last_index();
         let ends_before = columns.first().is_some_and(|it| it.first().0 > 1 && end < it.first());
         let differs = |index: &Index| {

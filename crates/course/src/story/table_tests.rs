@@ -216,6 +216,18 @@ fn a_joint_configuration_names_both_groups() {
 }
 
 #[test]
+fn only_a_leader_that_is_not_overtaken_has_conflicts() {
+    let conflicts = |lines: &str| {
+        let cluster =
+            after(&format!("partition S1 | S2 S3\nSET x 1 @S1\nsettle\ntimeout S2\nsettle\n{lines}"));
+        let rows = LogTable::of(&cluster, ROOM).groups.into_iter().flat_map(|group| group.rows);
+        rows.map(|row| row.conflict).collect::<Vec<_>>()
+    };
+    assert_eq!(conflicts(""), [Some(Index(2)), None, None]);
+    assert_eq!(conflicts("kill S2"), [None; 3]);
+}
+
+#[test]
 fn a_question_hides_what_an_entry_waits_for() {
     let cluster = after("kill S2\nkill S3\nSET x 1\nsettle");
     let last_line = |is_quiz| log(&cluster, Room { is_quiz, ..ROOM }).pop().unwrap();

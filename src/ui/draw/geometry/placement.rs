@@ -41,8 +41,10 @@ pub(crate) enum Need {
     Always,
     /// It may cover links.
     High,
-    /// It gets its place after the counts have grown, and covers nothing.
+    /// It may cover links too, but gets its place only after the counts have grown.
     Medium,
+    /// It covers nothing.
+    Modest,
     /// It takes only the room that all others leave.
     Low,
 }
@@ -107,8 +109,8 @@ impl Obstacles<'_> {
         if places[nth].is_none() {
             let licences: &[Licence] = match request.need {
                 Need::Always => &[Licence::Nothing, Licence::CoverLinks, Licence::Stray],
-                Need::High => &[Licence::Nothing, Licence::CoverLinks],
-                Need::Medium | Need::Low => &[Licence::Nothing],
+                Need::High | Need::Medium => &[Licence::Nothing, Licence::CoverLinks],
+                Need::Modest | Need::Low => &[Licence::Nothing],
             };
             let place = licences.iter().find_map(|licence| self.find(request, shortest, *licence, places));
             places[nth] =

@@ -7,7 +7,7 @@ mod tests;
 use yew::prelude::*;
 
 use crate::raft::ServerId;
-use crate::story::tallies::{Count, Subject, Tallies};
+use crate::story::tallies::{Count, Delivery, Subject, Tallies};
 use crate::story::voters::VoterGroup;
 use crate::ui::draw::geometry::layout::Layout;
 use crate::ui::draw::geometry::placement::{Need, Place, Request};
@@ -105,10 +105,14 @@ impl Facts<'_> {
             Some(counts) => wishes.extend([wish(roles, Need::High, true), wish(counts, Need::Always, false)]),
             None => wishes.push(wish(roles, if is_follower { Need::Low } else { Need::High }, true)),
         }
-        wishes.push(wish(remarks, Need::Medium, false));
+        // A label that covers links would be under the messages of a leader, or under the server's own answer.
+        let is_answering =
+            self.tallies.ballots.iter().any(|it| it.voter == mark.id && it.delivery == Delivery::OnItsWay);
+        let is_sending = mark.role == RoleMark::Leader || is_answering;
+        wishes.push(wish(remarks, if is_sending { Need::Modest } else { Need::Medium }, false));
         wishes.push(wish(
-            vec![sentences::sending(self, mark)],
-            if is_follower { Need::Low } else { Need::Medium },
+            sentences::sending(self, mark),
+            if is_follower { Need::Low } else { Need::Modest },
             false,
         ));
         wishes
@@ -147,6 +151,12 @@ impl Facts<'_> {
             return vec![total.into(), broken];
         }
         let result = if count.is_reached && subject.is_empty() { &total[..] } else { &subject };
+        let needs = match &count.rows[..] {
+            [row] if !count.is_reached => {
+                vec![Line::Plain(phrase!("tally.needs", needed = row.needed()).to_string())]
+            }
+            _ => total.to_vec(),
+        };
         vec![
             [&subject[..], &named, &total].concat(),
             [&subject[..], &dots, &total].concat(),
@@ -154,6 +164,7 @@ impl Facts<'_> {
             [&subject[..], &dots, &broken].concat(),
             [&dots[..], &total].concat(),
             [&dots[..], &broken].concat(),
+            [&dots[..], &needs].concat(),
             [result, &dots].concat(),
             dots,
             digits,

@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::raft::Time;
 use crate::sim::packet::{MessageId, Packet};
-use crate::ui::draw::geometry::{Lane, Plan, Size, progress};
+use crate::ui::draw::geometry::{Lane, Plan, Point, Size, progress};
 use crate::ui::draw::glyph::link::{BLOCKED_OFFSET, LinkMark};
 use crate::ui::draw::glyph::message::{EntryLabel, Form, hue_of, lost};
 use crate::ui::draw::glyph::{px, svg_translate_and_scale};
@@ -66,8 +66,10 @@ fn lost_message(props: &LossesProps, links: &[LinkMark], LostMark { packet, at }
     let (plan, k, form) = (&props.plan, props.plan.message_scale(), Form::of(packet, &[]));
     let size = Size { width: SIZE.width * k, height: SIZE.height * k };
     let lane = plan.flight_lane(packet.from, packet.to, size, form.is_request())?;
-    let shape = lost(&form, plan.servers.len() <= MAX_WORDED_SERVERS);
     let start = lane.at(progress(packet.sent_at, packet.arrives_at, *at));
+    let word = Point { y: start.y + size.height, ..start };
+    let is_clear = plan.servers.values().all(|disc| disc.at.distance(word) > plan.scale.radius + size.height);
+    let shape = lost(&form, is_clear && plan.servers.len() <= MAX_WORDED_SERVERS);
     let rest = plan.lane(packet.from, packet.to)?;
     let split = props.scenery.iter().filter(|scenery| scenery.separates(packet.from, packet.to));
     let walls = split

@@ -79,16 +79,15 @@ impl CountRow {
         majority(self.voters.len())
     }
 
-    /// Says what the two rows of a joint change still need, such as `needs 1 more of S3–5`; `None` if both are full.
+    /// Says what the two rows of a joint change still need, such as `needs 1 more of S4,5`; `None` if both are full.
     pub fn describe_joint(rows: &[CountRow]) -> Option<String> {
         let mut short = rows.iter().filter(|row| row.got.len() < row.needed());
         let (first, is_alone) = (short.next()?, short.next().is_none());
+        let missing = first.voters.iter().copied().filter(|id| !first.got.contains(id)).collect();
         let phrase = match is_alone {
-            true => phrase!(
-                "tally.more",
-                n = first.needed() - first.got.len(),
-                servers = name_servers(&first.voters)
-            ),
+            true => {
+                phrase!("tally.more", n = first.needed() - first.got.len(), servers = name_servers(&missing))
+            }
             false => phrase!("tally.both"),
         };
         Some(phrase.to_string())
@@ -124,6 +123,13 @@ pub(super) fn list(cluster: &Cluster, events: &[Event]) -> Vec<Count> {
             Role::Follower { .. } => None,
             Role::Candidate { votes } => Some(count_votes(server, Subject::Votes, votes)),
             Role::PreCandidate { votes } => Some(count_votes(server, Subject::PreVotes, votes)),
+            // The only voter has nobody to wait for.
+            Role::Leader(_)
+                if !server.configuration().is_joint()
+                    && server.configuration().voters == [server.id].into() =>
+            {
+                None
+            }
             Role::Leader(_) => count_for_leader(machine, server, events),
         }
     };

@@ -103,6 +103,11 @@ fn a_reached_count_goes_away_after_a_while() {
 }
 
 #[test]
+fn a_single_server_counts_nothing() {
+    assert_eq!(tally(1, "timeout S1\nSET x 1\ndeliver c1 -> S1"), (vec![], vec![]));
+}
+
+#[test]
 fn a_joint_change_needs_both_majorities() {
     let joint = format!(
         "set membership=joint\n{ELECTED}\nadd S4 learner\nsettle\nadd S5 learner\nsettle\nreconfigure S3 S4 S5"
@@ -113,7 +118,7 @@ fn a_joint_change_needs_both_majorities() {
         tally(3, &format!("{joint}{}", answers.collect::<String>())).1
     };
     assert_eq!(after(&[]), ["S1: needs old and new voters"]);
-    assert_eq!(after(&["S3"]), ["S1: needs 1 more of S3–5"]);
+    assert_eq!(after(&["S3"]), ["S1: needs 1 more of S4,5"]);
     assert_eq!(after(&["S3", "S4"]), ["S1: both majorities agree!"]);
 }
 

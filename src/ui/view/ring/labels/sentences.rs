@@ -11,7 +11,7 @@ use crate::story::tallies::{Ballot, Count, Delivery, Subject};
 use crate::ui::draw::geometry::text::break_in_two;
 use crate::ui::draw::glyph::label::Line;
 use crate::ui::draw::glyph::link::LinkMark;
-use crate::ui::draw::glyph::server::ServerMark;
+use crate::ui::draw::glyph::server::{RoleMark, ServerMark};
 use crate::words::language::{Phrase, phrase};
 
 /// The number of refusals that a server's label explains. Its other ones have only their mark.
@@ -35,7 +35,7 @@ pub(super) fn remarks(facts: &Facts, mark: &ServerMark) -> Vec<Vec<Line>> {
         mark.has_slow_disk.then(|| plain(&phrase!("label.slow_disk"))).map(|lines| (lines.clone(), lines));
     let mut all: Vec<Remark> = Vec::new();
     if facts.scene.servers.len() <= MAX_WORDED_SERVERS {
-        all.extend(votes(facts, mark.id));
+        all.extend(votes(facts, mark));
         all.extend(membership(facts, mark.id));
     }
     all.extend(deafness(&facts.scene.links, mark.id).into_iter().chain(slow_disk));
@@ -45,8 +45,8 @@ pub(super) fn remarks(facts: &Facts, mark: &ServerMark) -> Vec<Vec<Line>> {
 }
 
 /// Returns a server's answers to the candidates. After a yes, a refusal of a rival needs no further reason.
-fn votes(facts: &Facts, voter: ServerId) -> Vec<Remark> {
-    let own = || facts.tallies.ballots.iter().filter(move |ballot| ballot.voter == voter);
+fn votes(facts: &Facts, mark: &ServerMark) -> Vec<Remark> {
+    let own = || facts.tallies.ballots.iter().filter(move |ballot| ballot.voter == mark.id);
     let yes = own().find(|ballot| ballot.denial.is_none());
     let given = yes.map(|yes| {
         let short = phrase!("tally.yes.short", s = yes.candidate);
@@ -65,6 +65,12 @@ fn votes(facts: &Facts, voter: ServerId) -> Vec<Remark> {
             return Some((
                 vec![Line::Faint(phrase!("tally.no.so", s = ballot.candidate).to_string())],
                 Vec::new(),
+            ));
+        }
+        if why == Denial::LeaderNear && mark.role == RoleMark::Leader {
+            return Some((
+                broken(&phrase!("tally.no.leads", s = ballot.candidate)),
+                plain(&short_reason(why)),
             ));
         }
         Some((broken(&answer(ballot)), plain(&short_reason(why))))
@@ -140,8 +146,11 @@ fn deafness(links: &[LinkMark], id: ServerId) -> Option<Remark> {
     Some((plain(&text), broken(&text)))
 }
 
-/// Says which entry a leader counts receipts for; empty for an election.
+/// Says which entry a leader counts receipts for, or in everyday words that an election is only a pre-vote.
 pub(super) fn subject(count: &Count, is_plain: bool) -> Vec<Line> {
+    if is_plain && count.subject == Subject::PreVotes {
+        return vec![Line::Faint(phrase!("tally.trial").to_string())];
+    }
     let Subject::Receipts { index, command } = &count.subject else { return Vec::new() };
     let command = command.as_deref().filter(|_| is_plain).map(|command| cut(command, MAX_COMMAND_LETTERS));
     let what = command.unwrap_or_else(|| phrase!("tally.entry", index = *index).to_string());
@@ -153,7 +162,7 @@ pub(super) fn subject(count: &Count, is_plain: bool) -> Vec<Line> {
 
 /// Names the most important request that a server has in flight. The paper's names are too long to fly, and in a small
 /// ring so are the everyday words.
-pub(super) fn sending(facts: &Facts, mark: &ServerMark) -> Vec<Line> {
+pub(super) fn sending(facts: &Facts, mark: &ServerMark) -> Vec<Vec<Line>> {
     let packets = facts.scene.flights.iter().filter(|_| !facts.is_real_time).map(|flight| &flight.packet);
     let describe = |body: &Body| {
         let Body::Server(message) = body else { return None };
@@ -173,9 +182,17 @@ pub(super) fn sending(facts: &Facts, mark: &ServerMark) -> Vec<Line> {
             | Message::InstallSnapshotReply(_)
             | Message::ReadIndexReply(_) => return None,
         };
-        Some((rank, if facts.is_plain { everyday?.to_string() } else { message.kind().into() }))
+        let versions = match facts.is_plain {
+            true => vec![everyday?.to_string()],
+            false => vec![phrase!("label.sends", kind = message.kind()).to_string(), message.kind().into()],
+        };
+        Some((rank, versions))
     };
     let own =
         packets.filter(|packet| packet.from == mark.id.into()).filter_map(|packet| describe(&packet.body));
-    own.max_by_key(|(rank, _)| *rank).map(|(_, words)| Line::Faint(words)).into_iter().collect()
+    own.max_by_key(|(rank, _)| *rank)
+        .into_iter()
+        .flat_map(|(_, versions)| versions)
+        .map(|words| vec![Line::Faint(words)])
+        .collect()
 }
