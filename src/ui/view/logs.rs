@@ -199,7 +199,7 @@ fn group(
     let short_brace = html! {
         <svg width={braced.to_string()} height="14" aria-hidden="true"><path d={format!("M.5 0v3q0 3.5 4 3.5H{}.5q4 0 4-3.5v-3", braced.saturating_sub(9))} /></svg>
     };
-    let has_receipts = rows.iter().any(|row| row.has_receipt);
+    let has_receipts = !waiting.is_empty() && rows.iter().any(|row| row.has_receipt);
     html! {
         <tbody>
             if follows_wall {

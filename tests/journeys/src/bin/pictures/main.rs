@@ -17,18 +17,22 @@ const SCENES: [(u32, u32, u32); 5] =
 
 /// The screen for the animation: large enough for the whole layout, and scaled down afterwards.
 const ANIMATION_SCREEN: Screen =
-    Screen { name: "stage", size: (1100, 800), phone: false, presenter_view: false };
-const SCALE: f64 = 0.64;
+    Screen { name: "stage", size: (1200, 720), phone: false, presenter_view: false };
+const SCALE: f64 = 0.7;
 
 /// Closes the script bar, which would only clutter the picture.
 const CLOSE_SCRIPT: &str = "document.querySelector('[aria-label=\"Close the script\"]')?.click()";
 
-/// Seeks with the history's slider and waits for the next paint.
+/// Seeks with the history's slider. The history is open only meanwhile, so that the picture has a large ring.
 const SEEK: &str = "const [moment, done] = arguments;
-    const slider = document.querySelector('input[aria-label=Moment]');
-    slider.value = moment;
-    slider.dispatchEvent(new Event('input', { bubbles: true }));
-    requestAnimationFrame(() => requestAnimationFrame(() => done(null)))";
+    const painted = () => new Promise(then => requestAnimationFrame(() => requestAnimationFrame(then)));
+    const toggle = () => [...document.querySelectorAll('.dock button')].find(it => it.textContent === 'History').click();
+    toggle();
+    painted().then(() => {
+        const slider = document.querySelector('input[aria-label=Moment]');
+        slider.value = moment;
+        slider.dispatchEvent(new Event('input', { bubbles: true }));
+    }).then(painted).then(toggle).then(painted).then(painted).then(() => done(null))";
 
 /// The screen for Figure 7.
 const LECTURE_SCREEN: Screen =
@@ -77,6 +81,7 @@ async fn open_fresh_page(page: &Page, screen: &Screen) {
 async fn save_screenshot(page: &Page, name: &str) {
     let _: Value = page.eval(CLOSE_SCRIPT, vec![]).await;
     page.wait_until_idle().await;
+    let _: Value = page.eval("scrollTo(0, 0)", vec![]).await;
     let file = docs_folder().join(format!("{name}.png"));
     std::fs::write(file, page.screenshot().await).expect("docs/ can be written");
 }
@@ -84,7 +89,6 @@ async fn save_screenshot(page: &Page, name: &str) {
 async fn film_election(page: &Page) {
     page.open_file(&docs_folder().join("election.raft"), &ANIMATION_SCREEN).await;
     let _: Value = page.eval(CLOSE_SCRIPT, vec![]).await;
-    page.open_panes(&["History"]).await;
     page.wait_until_idle().await;
     let mut film = Animation::default();
     for (from, to, step) in SCENES {
