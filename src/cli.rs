@@ -120,7 +120,7 @@ enum Command {
     ///
     /// Exit status: 0 if all runs can be played, 2 otherwise.
     Digest(digest::Digest),
-    /// Prints the events of a run in a format for other tools.
+    /// Prints a run as a diagram, or its events in a format for other tools.
     ///
     /// Exit status: 0 on success, 2 otherwise.
     Export(export::Export),

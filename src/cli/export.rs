@@ -1,20 +1,24 @@
-//! `raftarium export --as FORM FILE`: prints a run in a format for other tools.
+//! `raftarium export --as FORM FILE`: prints a run as a diagram, or in a format for other tools.
 
 use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::{Args, ValueEnum};
 
+use raftarium_course::diagram::{self, Refusal, Request};
+
 use super::file;
 use super::output::Output;
 use crate::check::CheckedCluster;
 use crate::export::{Exporter, Form};
+use crate::raft::Time;
 use crate::script::error::escaped;
 use crate::script::file::MAX_SCRIPT_BYTES;
 use crate::script::run::Observer;
-use crate::script::{self, Script};
+use crate::script::{self, Line, Script};
 use crate::sim::event::Event;
 use crate::store::text::quoted;
+use crate::words::language::current::select_paper_words;
 
 /// The arguments of `raftarium export`.
 #[derive(Debug, Args)]
@@ -25,6 +29,15 @@ pub struct Export {
     /// The case to export, if the script has several.
     #[arg(long, value_name = "NAME")]
     case: Option<String>,
+    /// For `svg`: the words of the diagram.
+    #[arg(long, value_name = "WORDS")]
+    words: Option<Words>,
+    /// For `svg`: the time of the run at which the diagram begins, such as `250ms`.
+    #[arg(long, value_name = "TIME", value_parser = parse_time)]
+    from: Option<Time>,
+    /// For `svg`: the time at which the diagram ends.
+    #[arg(long, value_name = "TIME", value_parser = parse_time)]
+    to: Option<Time>,
     /// The recording or script, or a link to a run; `-` is the standard input.
     #[arg(value_name = "FILE")]
     file: PathBuf,
@@ -39,25 +52,70 @@ enum FormatName {
     Shiviz,
     /// A trace for the TLA+ specification of etcd's Raft.
     Tla,
+    /// A space-time diagram, with a row for each server and arrows for the messages.
+    Svg,
+}
+
+/// The values of `--words`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+enum Words {
+    /// "vote?" and "saved". This is the default.
+    Everyday,
+    /// "RequestVote" and "committed".
+    Paper,
 }
 
 /// Prints the run in the chosen format.
 pub fn export(arguments: &Export) -> ExitCode {
     let name = escaped(&arguments.file.display().to_string());
-    match read_case(arguments, &name) {
-        Ok(script) => {
-            let form = match arguments.form {
-                FormatName::Jsonl => Form::JsonLines,
-                FormatName::Shiviz => Form::ShiViz,
-                FormatName::Tla => Form::Tla,
-            };
-            script::run(&script, &mut Printer { form, exporter: None, output: Output::new() });
-            ExitCode::SUCCESS
-        }
+    match read_case(arguments, &name)
+        .and_then(|script| print(&script, arguments).map_err(|why| format!("{name}: {why}")))
+    {
+        Ok(()) => ExitCode::SUCCESS,
         Err(why) => {
             eprintln!("{why}");
             ExitCode::from(2)
         }
+    }
+}
+
+fn print(script: &Script, arguments: &Export) -> Result<(), String> {
+    let form = match arguments.form {
+        FormatName::Jsonl => Form::JsonLines,
+        FormatName::Shiviz => Form::ShiViz,
+        FormatName::Tla => Form::Tla,
+        FormatName::Svg => return print_diagram(script, arguments),
+    };
+    if arguments.words.is_some() || arguments.from.or(arguments.to).is_some() {
+        return Err("--words, --from and --to work only with --as svg".into());
+    }
+    script::run(script, &mut Printer { form, exporter: None, output: Output::new() });
+    Ok(())
+}
+
+fn print_diagram(script: &Script, &Export { words, from, to, .. }: &Export) -> Result<(), String> {
+    let request =
+        Request { from: from.unwrap_or_default(), to, has_paper_words: words == Some(Words::Paper) };
+    if to.is_some_and(|to| to < request.from) {
+        return Err("--to must not be before --from".into());
+    }
+    select_paper_words(request.has_paper_words);
+    let document = diagram::export(script, request).map_err(|why| match why {
+        Refusal::TooLong(full) => format!(
+            "{why}. Draw a part of it with --from and --to, such as --to {}ms",
+            full.0.saturating_sub(1) / 1_000
+        ),
+        Refusal::EndsEarlier(_) => format!("{why}, before --from"),
+    })?;
+    Output::new().line(document);
+    Ok(())
+}
+
+/// Reads a time as the script language does.
+fn parse_time(text: &str) -> Result<Time, String> {
+    match script::parse_line(&format!("at {text}")) {
+        Ok(Some(Line::At { time, nth: None, line: None })) => Ok(time),
+        _ => Err("expected a time with its unit, such as 250ms or 1.5s".into()),
     }
 }
 

@@ -81,3 +81,35 @@ fn a_run_of_another_version_plays_with_a_warning() {
     let again = text(&raftarium(&["link", &link], "").stdout).trim().to_owned();
     assert_eq!(again, link);
 }
+
+#[test]
+fn a_diagram_has_the_chosen_words_and_part() {
+    let script = "cluster 3\ntimeout S1\nrun 100ms\nSET x 1\nrun 100ms";
+    let has = |options: &[&str]| {
+        let output = raftarium(&[&["export", "--as", "svg", "-"], options].concat(), script);
+        let document = text(&output.stdout);
+        assert!(document.starts_with("<svg ") && document.ends_with("</svg>\n"), "{}", text(&output.stderr));
+        [">vote?<", ">RequestVote<", ">x = 1 saved<", ">x = 1 committed<"]
+            .map(|words| document.contains(words))
+    };
+    assert_eq!(has(&[]), [true, false, true, false]);
+    assert_eq!(has(&["--words", "paper"]), [false, true, false, true]);
+    assert_eq!(has(&["--to", "90ms"]), [true, false, false, false]);
+    assert_eq!(has(&["--from", "0.09s"]), [false, false, true, false]);
+}
+
+#[test]
+fn a_diagram_that_cannot_be_drawn_is_refused_with_the_reason() {
+    let endless = "cluster 3\nset loss=100%\nrun 3000s";
+    for (options, script, reason) in [
+        (&["svg"][..], endless, "Draw a part of it with --from and --to, such as --to "),
+        (&["svg", "--from", "2s"], "run 1s", "the run ends at 1.000 s, before --from"),
+        (&["svg", "--from", "2s", "--to", "1s"], "run 3s", "--to must not be before --from"),
+        (&["svg", "--to", "soon"], "run 1s", "expected a time with its unit"),
+        (&["jsonl", "--to", "1s"], "run 1s", "work only with --as svg"),
+    ] {
+        let output = raftarium(&[&["export", "-", "--as"], options].concat(), script);
+        assert_eq!((output.status.code(), output.stdout.len()), (Some(2), 0), "{options:?}");
+        assert!(text(&output.stderr).contains(reason), "{}", text(&output.stderr));
+    }
+}

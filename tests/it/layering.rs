@@ -31,6 +31,7 @@ const MODULES: &[(&str, &[&str])] = &[
         "lesson",
         &["story", "examples", "recording", "script", "words", "check", "sim", "host", "raft", "store"],
     ),
+    ("diagram", &["story", "script", "words", "check", "sim", "host", "raft", "store"]),
     ("live", &["recording", "script", "words", "sim", "host", "raft", "store"]),
     ("story", &["why", "examples", "words", "check", "sim", "host", "raft", "store"]),
     ("recording", &["script", "figures", "words", "check", "sim", "host", "raft", "store"]),

@@ -12,7 +12,7 @@ const FUZZ_SEEDS: &str = "0..2000";
 const PROPERTY_CASES: &str = "256";
 
 /// The unit tests that have a full size, but take less time at that size than the optimiser would.
-const UNOPTIMISED_TESTS: [&str; 10] = [
+const UNOPTIMISED_TESTS: [&str; 11] = [
     "store::",
     "host::",
     "script::",
@@ -21,6 +21,7 @@ const UNOPTIMISED_TESTS: [&str; 10] = [
     "words::",
     "recording::",
     "geometry::",
+    "ring::labels::",
     "chunked_vec::",
     "renaming_",
 ];

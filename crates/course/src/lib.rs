@@ -4,7 +4,8 @@
 //!
 //! 1. [`mod@why`]: a problem's cause and remedy, and the rule that decided.
 //! 2. [`story`]: the first screen's buttons, sentences, log and data.
-//! 3. [`lesson`]: reads, plays and grades lessons and challenges. The feature `texts` parses their Markdown.
+//! 3. `diagram`: a run as a space-time diagram. Internal.
+//! 4. [`lesson`]: reads, plays and grades lessons and challenges. The feature `texts` parses their Markdown.
 //!
 //! What always holds:
 //!
@@ -17,6 +18,8 @@
 use raftarium_raft::raft;
 use raftarium_sim::{check, examples, host, recording, script, sim, store, words};
 
+#[doc(hidden)] // internal
+pub mod diagram;
 pub mod lesson;
 pub mod story;
 pub mod why;

@@ -16,6 +16,8 @@ pub mod audit;
 #[doc(hidden)] // internal
 pub mod card;
 #[doc(hidden)] // internal
+pub mod colours;
+#[doc(hidden)] // internal
 pub mod data;
 mod headline;
 mod health;
@@ -36,6 +38,8 @@ mod standing;
 #[doc(hidden)] // internal
 pub mod tallies;
 mod trace;
+#[doc(hidden)] // internal
+pub mod typeface;
 #[doc(hidden)] // internal
 pub mod voters;
 mod writes;

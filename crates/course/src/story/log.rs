@@ -17,6 +17,7 @@ use crate::words;
 use crate::words::language::{Phrase, phrase};
 
 pub use columns::{Column, SNAPSHOT_LETTERS};
+pub(crate) use labels::label as entry_label;
 pub use labels::{Label, key_name, label_changes, name_members};
 pub(super) use labels::{command_label, name_servers};
 

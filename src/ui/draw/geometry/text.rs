@@ -1,17 +1,10 @@
 //! Estimates the room of texts, so that they can be placed without a browser.
 
-/// Returns the width of a text in Inter at a semibold weight. It errs on the wide side.
+use crate::story::typeface;
+
+/// Returns the width of a text in pixels. It errs on the wide side.
 pub(crate) fn text_width(text: &str, font: f64) -> f64 {
-    let em = |letter: char| match letter {
-        'i' | 'j' | 'l' | 'í' | 'I' | ' ' | '.' | ',' | ':' | ';' | '’' | '\'' | '!' | '|' => 0.29,
-        'f' | 'r' | 't' | '(' | ')' | '/' => 0.41,
-        'm' | 'w' | 'M' | 'W' | '…' | '→' | '%' | '@' => 0.94,
-        'A'..='Z' => 0.72,
-        '0'..='9' | '=' | '+' => 0.66,
-        '\u{2e80}'.. => 1.02,
-        _ => 0.6,
-    };
-    text.chars().map(em).sum::<f64>() * font
+    f64::from(typeface::text_width(text)) * font / 100.0
 }
 
 /// Breaks a text into two lines that are as equal as possible. A text without a space or a Chinese colon stays one line.

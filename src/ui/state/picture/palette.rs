@@ -47,20 +47,6 @@ pub const DARK: Palette = Palette {
     rule: "#2a2f36",
 };
 
-/// The fill and text colour for each last digit of a term.
-const TERM_COLOURS: [(&str, &str); 10] = [
-    ("#776600", "#ffffff"),
-    ("#0072b2", "#ffffff"),
-    ("#e69f00", "#15181d"),
-    ("#aa4466", "#ffffff"),
-    ("#55cccc", "#15181d"),
-    ("#dd7733", "#15181d"),
-    ("#aa77ee", "#15181d"),
-    ("#007755", "#ffffff"),
-    ("#bbbb77", "#15181d"),
-    ("#99bbff", "#15181d"),
-];
-
 /// Returns the light or the dark theme.
 pub fn for_theme(dark: bool) -> &'static Palette {
     if dark { &DARK } else { &LIGHT }
@@ -68,7 +54,7 @@ pub fn for_theme(dark: bool) -> &'static Palette {
 
 /// Returns the fill and text colour of a term.
 pub fn term_colours(term: Term) -> (&'static str, &'static str) {
-    if term.0 == 0 { (LIGHT.edge, LIGHT.ink) } else { TERM_COLOURS[(term.0 % 10) as usize] }
+    crate::story::colours::term_colours(term)
 }
 
 #[cfg(test)]
@@ -80,7 +66,7 @@ mod tests {
     #[test]
     fn the_colours_are_those_of_the_stylesheet() {
         let check = |line: String| assert!(TOKENS.contains(&line), "{line}");
-        for (n, (hue, on)) in TERM_COLOURS.iter().enumerate() {
+        for (n, (hue, on)) in (0..10).map(|n| (n, term_colours(Term(10 + n)))) {
             check(format!("--term-{n}: {hue}; --term-{n}-on: {on};"));
         }
         let pairs = [

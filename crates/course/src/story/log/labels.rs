@@ -52,7 +52,7 @@ pub(super) fn has_placeholders(log: &Log) -> bool {
 }
 
 /// Returns the label of the entry at an index.
-pub(super) fn label(cluster: &Cluster, own: &Log, index: Index, has_paper_words: bool) -> Label {
+pub(crate) fn label(cluster: &Cluster, own: &Log, index: Index, has_paper_words: bool) -> Label {
     let Some(entry) = own.get(index) else { return Label::Blank };
     let words = match &entry.payload {
         Payload::Noop => return Label::Crown,

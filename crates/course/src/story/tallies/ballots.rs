@@ -8,6 +8,7 @@ use crate::raft::server::Effect;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail};
 use crate::sim::packet::{Body, Packet};
+use crate::words::language::{Phrase, phrase};
 
 /// One server's answer to a candidate.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -31,6 +32,25 @@ pub enum Delivery {
     Arrived,
     /// The network lost it, or the voter crashed before it sent it.
     Lost,
+}
+
+impl Ballot {
+    /// Describes the answer from the voter's side, such as `no: S5’s log is too short`.
+    pub fn describe(&self) -> Phrase {
+        let Ballot { voter, candidate, is_pre, denial, delivery } = self;
+        let s = *candidate;
+        match denial {
+            None if *delivery == Delivery::Lost => phrase!("tally.yes.lost", s = s),
+            None if *is_pre => phrase!("tally.yes.pre", s = s),
+            None => phrase!("tally.yes", s = s),
+            Some(Denial::AlreadyVoted(other)) if other == voter => phrase!("tally.no.own", s = s),
+            Some(Denial::AlreadyVoted(other)) => phrase!("tally.no.voted", s = s, other = *other),
+            Some(Denial::StaleTerm) => phrase!("tally.no.term", s = s),
+            Some(Denial::OlderLastTerm { .. }) => phrase!("tally.no.older", s = s),
+            Some(Denial::ShorterLog { .. }) => phrase!("tally.no.shorter", s = s),
+            Some(Denial::LeaderNear) => phrase!("tally.no.leader", s = s),
+        }
+    }
 }
 
 /// Returns the answers in the elections of these counts, ordered by candidate and voter.

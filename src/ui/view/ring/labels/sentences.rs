@@ -52,9 +52,9 @@ fn votes(facts: &Facts, mark: &ServerMark) -> Vec<Remark> {
         let short = phrase!("tally.yes.short", s = yes.candidate);
         (
             if yes.delivery == Delivery::Lost || yes.is_pre {
-                broken(&answer(yes))
+                broken(&yes.describe())
             } else {
-                plain(&answer(yes))
+                plain(&yes.describe())
             },
             plain(&short),
         )
@@ -73,7 +73,7 @@ fn votes(facts: &Facts, mark: &ServerMark) -> Vec<Remark> {
                 plain(&short_reason(why)),
             ));
         }
-        Some((broken(&answer(ballot)), plain(&short_reason(why))))
+        Some((broken(&ballot.describe()), plain(&short_reason(why))))
     };
     let mut refusals: Vec<Remark> = own().filter_map(refusal).take(MAX_EXPLAINED_REFUSALS).collect();
     if let [(_, first), (_, second)] = &mut refusals[..]
@@ -82,22 +82,6 @@ fn votes(facts: &Facts, mark: &ServerMark) -> Vec<Remark> {
         second.clear();
     }
     given.into_iter().chain(refusals).collect()
-}
-
-/// Returns an answer from the voter's side, such as `no: S5’s log is too short`.
-fn answer(Ballot { voter, candidate, is_pre, denial, delivery }: &Ballot) -> Phrase {
-    let s = *candidate;
-    match denial {
-        None if *delivery == Delivery::Lost => phrase!("tally.yes.lost", s = s),
-        None if *is_pre => phrase!("tally.yes.pre", s = s),
-        None => phrase!("tally.yes", s = s),
-        Some(Denial::AlreadyVoted(other)) if other == voter => phrase!("tally.no.own", s = s),
-        Some(Denial::AlreadyVoted(other)) => phrase!("tally.no.voted", s = s, other = *other),
-        Some(Denial::StaleTerm) => phrase!("tally.no.term", s = s),
-        Some(Denial::OlderLastTerm { .. }) => phrase!("tally.no.older", s = s),
-        Some(Denial::ShorterLog { .. }) => phrase!("tally.no.shorter", s = s),
-        Some(Denial::LeaderNear) => phrase!("tally.no.leader", s = s),
-    }
 }
 
 fn short_reason(why: Denial) -> Phrase {
@@ -112,7 +96,7 @@ fn short_reason(why: Denial) -> Phrase {
 
 /// Describes an answer for a screen reader and a tooltip.
 pub(crate) fn describe_ballot(ballot: &Ballot) -> String {
-    format!("{}, {}", ballot.voter, answer(ballot))
+    format!("{}, {}", ballot.voter, ballot.describe())
 }
 
 /// Says whether a server is among the old or the new voters. A change of one server needs only one majority, so it gets

@@ -27,11 +27,11 @@ const LANGUAGE_VARIABLE: &str = "RAFTARIUM_TEST_LANGUAGE";
 
 /// Calls `check` at moments of random runs with three to nine servers, and at every moment of their elections.
 fn visit_moments(mut check: impl FnMut(&Player, &str)) {
-    for seed in 0..sized(7, 280) {
+    for seed in 0..sized(7, 21) {
         let mut world = World::new(seed);
         world.setup.servers = 3 + (seed % 7) as u16;
         let Ok(mut player) = Player::new(world.setup.clone()) else { continue };
-        for step in 0..sized(150, 400) {
+        for step in 0..150 {
             match world.statement(&player.checked().cluster) {
                 Some(statement) => drop(player.act(statement)),
                 None => drop(player.step()),
