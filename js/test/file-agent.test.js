@@ -79,7 +79,9 @@ test('a folder that cannot be flushed is no error, but a broken disk is', async 
   const handle = await files.open(file);
   await handle.close();
   let code = 'EINVAL';
-  context.mock.method(Object.getPrototypeOf(handle), 'sync', () => Promise.reject(Object.assign(new Error(), { code })));
+  context.mock.method(Object.getPrototypeOf(handle), 'sync', () =>
+    Promise.reject(Object.assign(new Error(), { code })),
+  );
   await agent.persist(node, { n: 2 });
   assert.deepEqual(await agent.restore(node), [{ n: 2 }]);
   code = 'EIO';

@@ -27,23 +27,27 @@ test('of nodes that start at once, one gets the file, even under a long path', P
   assert.deepEqual(readdirSync(folder), ['node-a.jsonl', 'node-b.jsonl']);
 });
 
-test('without /proc, a short link to a long path and another TMPDIR lead to the same lock', PATIENT, async (context) => {
-  const [folder, link] = [path.join(newFolder(), 'x'.repeat(120)), path.join(newFolder(), 'link')];
-  mkdirSync(folder);
-  symlinkSync(folder, link, 'junction');
-  const [{ existsSync }, { env }] = [fs, process];
-  fs.existsSync = (file) => !`${file}`.startsWith('/proc/') && existsSync(file);
-  syncBuiltinESMExports();
-  context.after(() => {
-    [fs.existsSync, process.env] = [existsSync, env];
+test(
+  'without /proc, a short link to a long path and another TMPDIR lead to the same lock',
+  PATIENT,
+  async (context) => {
+    const [folder, link] = [path.join(newFolder(), 'x'.repeat(120)), path.join(newFolder(), 'link')];
+    mkdirSync(folder);
+    symlinkSync(folder, link, 'junction');
+    const [{ existsSync }, { env }] = [fs, process];
+    fs.existsSync = (file) => !`${file}`.startsWith('/proc/') && existsSync(file);
     syncBuiltinESMExports();
-  });
-  const first = await start(folder);
-  process.env = { ...env, TMPDIR: newFolder() };
-  const others = [await start(link), await start(folder)];
-  await Promise.all([first, ...others].map((node) => node.destroy()));
-  assert.deepEqual([first.started, ...others.map(({ error }) => error?.reason)], [true, 'locked', 'locked']);
-});
+    context.after(() => {
+      [fs.existsSync, process.env] = [existsSync, env];
+      syncBuiltinESMExports();
+    });
+    const first = await start(folder);
+    process.env = { ...env, TMPDIR: newFolder() };
+    const others = [await start(link), await start(folder)];
+    await Promise.all([first, ...others].map((node) => node.destroy()));
+    assert.deepEqual([first.started, ...others.map(({ error }) => error?.reason)], [true, 'locked', 'locked']);
+  },
+);
 
 test('another process blocks a start until it is killed', PATIENT, async (context) => {
   const folder = newFolder();

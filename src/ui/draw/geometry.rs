@@ -236,7 +236,7 @@ impl Plan {
         self.bows = curve::link_curves(&self.servers, &self.clients, self.scale, self.size);
     }
 
-    /// Returns the box of the client's tag at `at`, with the words that stand beside it.
+    /// Returns the box of the client's tag at `at`, with the words beside it.
     fn tag_box(&self, at: Point) -> Rect {
         let (Scale { font, k, beside, .. }, is_below) = (self.scale, at.y > self.size.height / 2.0);
         let tag = Size { width: TAG_SIZE.width * k.max(1.0), height: TAG_SIZE.height * k.max(1.0) };

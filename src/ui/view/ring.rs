@@ -41,6 +41,7 @@ use crate::sim::statement::ClientId;
 use crate::sim::statement::Statement;
 use crate::story::log::label_changes;
 use crate::story::sides::sides;
+use crate::story::voters::voter_groups;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::geometry::layout::LayoutInput;
@@ -56,6 +57,7 @@ use crate::ui::view::ring::buttons::Buttons;
 use crate::ui::view::ring::gesture::Gesture;
 use crate::ui::view::ring::groups::Groups;
 use crate::ui::view::ring::handlers::{bar_action, on_click, on_double_click, on_key_down};
+use crate::ui::view::ring::labels::Facts;
 use crate::ui::view::ring::picture::Picture;
 use crate::ui::view::ring::scene::Scene;
 use crate::ui::view::ring::scenery::{Bubble, Scenery, use_scenery};
@@ -174,8 +176,16 @@ pub fn Ring(props: &Props) -> Html {
         use_memo((scenery.clone(), bubble.as_ref().map(|(server, _)| *server)), |(scenery, server)| {
             Some(scenery.layout.place_bubble(scenery.layout.plan.at((*server)?.into())?))
         });
-    let (standing, label_boxes) =
-        use_standing_marks(&props.frame, &scene, &scenery, &tallies, wording, !is_slow, *bubble_box);
+    let voters = voter_groups(&props.frame.cluster);
+    let facts = Facts {
+        scene: &scene,
+        tallies: &tallies,
+        groups: &voters,
+        plan: &plan,
+        is_plain: props.plain,
+        is_real_time: !is_slow,
+    };
+    let (standing, label_boxes) = use_standing_marks(facts, &tallies, &scenery, *bubble_box);
     let bubble = bubble
         .map(|(server, content)| html! { <Bubble scenery={scenery.clone()} {server}>{ content }</Bubble> });
     let groups = use_groups(props.parting, &scene);

@@ -1,4 +1,4 @@
-//! Places the labels that stand beside the servers, so that none covers another.
+//! Places the labels beside the servers, so that none covers another.
 //!
 //! A label has several versions, from long to short. First each label gets a place for its shortest version, and then, in
 //! the order of their importance, they grow as far as the others allow. So a long label never takes the last place of a

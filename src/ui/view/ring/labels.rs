@@ -1,4 +1,4 @@
-//! Chooses the words that stand beside each server, in versions from long to short, and has them placed.
+//! Chooses the words beside each server, in versions from long to short, and has them placed.
 
 mod sentences;
 #[cfg(test)]

@@ -6,15 +6,13 @@ use yew::prelude::*;
 
 use crate::recording::Frame;
 use crate::story::tallies::{Ballot, Delivery, Tallies};
-use crate::story::voters::{VoterGroup, voter_groups};
+use crate::story::voters::VoterGroup;
 use crate::ui::base::moment::Moment;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::{Plan, TIMER_RADIUS};
 use crate::ui::draw::glyph::ballot::ballot;
 use crate::ui::view::ring::labels::{self, Facts, PlacedLabel, describe_ballot};
-use crate::ui::view::ring::scene::Scene;
 use crate::ui::view::ring::scenery::Scenery;
-use crate::ui::view::ring::wording::Wording;
 
 /// The boxes of the labels, which a client's line must not cross. It is a context.
 #[derive(Clone, Default, PartialEq)]
@@ -40,16 +38,12 @@ pub(super) fn use_tallies(frame: &Rc<Frame>, quiz: bool, is_real_time: bool) -> 
 /// Returns the drawing of votes and labels, and the labels' boxes. Labels are placed again only when their words change.
 #[hook]
 pub(super) fn use_standing_marks(
-    frame: &Frame,
-    scene: &Scene,
-    scenery: &Scenery,
+    facts: Facts<'_>,
     tallies: &Rc<Tallies>,
-    wording: Wording,
-    is_real_time: bool,
+    scenery: &Scenery,
     bubble: Option<Rect>,
 ) -> (Html, LabelBoxes) {
-    let (plan, groups) = (&scenery.layout.plan, voter_groups(&frame.cluster));
-    let facts = Facts { scene, tallies, groups: &groups, plan, is_plain: wording.plain, is_real_time };
+    let (scene, groups, plan) = (facts.scene, facts.groups.to_vec(), &scenery.layout.plan);
     let taken: Vec<Rect> = labels::clock_boxes(scene, plan).into_iter().chain(bubble).collect();
     let placed = use_memo((facts.list_wishes(), scenery.clone(), taken), |(wishes, scenery, taken)| {
         let labels = labels::place(wishes, &scenery.layout, taken);
