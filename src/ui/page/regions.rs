@@ -1,11 +1,8 @@
 //! Which component fills which region of the page. A pane that is closed isn't drawn at all.
 
-use std::rc::Rc;
-
 use yew::prelude::*;
 
 use crate::story;
-use crate::story::tallies::Tallies;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
 use crate::ui::page::App;
@@ -202,15 +199,13 @@ impl App {
                 </section>
                 <div class="cluster">
                     <ContextProvider<FreePlay> context={play}>
-                    <ContextProvider<Rc<Tallies>> context={self.ring.tallies.clone()}>
                     <Ring frame={self.ring.frame.clone()} now={self.ring.now} selection={model.selection} select={self.select.clone()}
                         say={self.on_statement.clone()} still={model.playback.still} blink={model.min_visible_flight()} present={model.screen.present}
                         lost={self.ring.lost.clone()} parting={model.screen.parting} part={self.on_partition_edit.clone()} grasp={self.on_message_drag.clone()}
                         plain={!has_paper_words()} quiz={model.learning.is_asking()} {suggestion}
                         playing={model.playback.playing} upcoming={requests::upcoming(&model.learning, &model.frame.cluster)}
                         picked={answers::picked_servers(model)} pick={send.reform(|id| Msg::Learn(LessonMsg::Sweep(id)))}
-                        next_set={NextSetCommand::of(model)} deed={self.on_action.clone()} />
-                    </ContextProvider<Rc<Tallies>>>
+                        next_set={NextSetCommand::of(model)} deed={self.on_action.clone()} tallies={self.ring.tallies.clone()} />
                     </ContextProvider<FreePlay>>
                 </div>
                 { self.outer_regions.members.clone() }

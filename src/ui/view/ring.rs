@@ -41,6 +41,7 @@ use crate::sim::statement::ClientId;
 use crate::sim::statement::Statement;
 use crate::story::log::label_changes;
 use crate::story::sides::sides;
+use crate::story::tallies::Tallies;
 use crate::story::voters::voter_groups;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
@@ -61,7 +62,7 @@ use crate::ui::view::ring::labels::Facts;
 use crate::ui::view::ring::picture::Picture;
 use crate::ui::view::ring::scene::Scene;
 use crate::ui::view::ring::scenery::{Bubble, Scenery, use_scenery};
-use crate::ui::view::ring::standing::{LabelBoxes, use_standing_marks, use_tallies};
+use crate::ui::view::ring::standing::{shown_tallies, use_standing_marks};
 use crate::ui::view::ring::touch::{OwnedStage, use_touch};
 use crate::ui::view::ring::wording::Wording;
 
@@ -126,6 +127,9 @@ pub struct Props {
     /// Runs the action of a button in the stage bar.
     #[prop_or_default]
     pub deed: Callback<msg::UserAction>,
+    /// The votes and counts of the frame; `None` reads them from the frame's own event alone.
+    #[prop_or_default]
+    pub tallies: Option<Rc<Tallies>>,
 }
 
 impl PartialEq for Props {
@@ -171,11 +175,8 @@ pub fn Ring(props: &Props) -> Html {
         props.suggestion.clone().filter(|(server, _)| size.width > 0.0 && plan.servers.contains_key(server));
     // In real time, pulses, calls and the names of messages would only flicker.
     let is_slow = props.blink == Micros(0);
-    let tallies = use_tallies(&props.frame, props.quiz, !is_slow);
-    let bubble_box =
-        use_memo((scenery.clone(), bubble.as_ref().map(|(server, _)| *server)), |(scenery, server)| {
-            Some(scenery.layout.place_bubble(scenery.layout.plan.at((*server)?.into())?))
-        });
+    let tallies = shown_tallies(props, !is_slow);
+    let bubble_at = bubble.as_ref().and_then(|(server, _)| plan.at((*server).into()));
     let voters = voter_groups(&props.frame.cluster);
     let facts = Facts {
         scene: &scene,
@@ -185,7 +186,7 @@ pub fn Ring(props: &Props) -> Html {
         is_plain: props.plain,
         is_real_time: !is_slow,
     };
-    let (standing, label_boxes) = use_standing_marks(facts, &tallies, &scenery, *bubble_box);
+    let (standing, label_boxes) = use_standing_marks(facts, &scenery, bubble_at);
     let bubble = bubble
         .map(|(server, content)| html! { <Bubble scenery={scenery.clone()} {server}>{ content }</Bubble> });
     let groups = use_groups(props.parting, &scene);
@@ -228,7 +229,7 @@ pub fn Ring(props: &Props) -> Html {
             lost={props.lost.clone()} latest={event.map(|event| event.at)} pulse={event.and_then(pulse_target)} groups={(*groups).clone()}
             scenery={scenery.clone()} {wording} {calls} {labels} misled={find_misled(&props.frame)} carried={drag.and_then(|drag| drag.dragged_message())}
             pulled={drag.and_then(|drag| drag.dragged_server())}
-            {stroke} playing={props.playing}
+            {stroke} {label_boxes} playing={props.playing}
             zones={touch.zones.clone()} hint={drag.and_then(|drag| Some((drag.at(), drag.hint(&stage)?)))}>
             { standing }
             <Buttons scene={scene.clone()} plan={plan.clone()} selection={props.selection} groups={(*groups).clone()}
@@ -239,9 +240,7 @@ pub fn Ring(props: &Props) -> Html {
         <div class="ring">
             <div class={classes!("field", scenery.previous.is_some().then_some("regrouped"))} ref={field} onpointerdown={down} oncontextmenu={context} onpointermove={touch.moved} onpointerup={touch.up}
                 onpointercancel={touch.cancelled} onkeydown={on_key_down(props, groups.as_ref())}>
-                <ContextProvider<LabelBoxes> context={label_boxes}>
-                    { if size.width > 0.0 { picture } else { html! { <div></div> } } }
-                </ContextProvider<LabelBoxes>>
+                { if size.width > 0.0 { picture } else { html! { <div></div> } } }
                 <div>{ for bubble }</div>
                 <div>{ for menu }</div>
             </div>

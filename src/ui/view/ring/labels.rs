@@ -63,13 +63,31 @@ pub(crate) struct PlacedLabel {
 }
 
 impl Facts<'_> {
+    /// Returns whether there is nothing to say about any server, as on the first screen before its election.
+    pub fn is_blank(&self) -> bool {
+        let Facts { scene, tallies, groups, plan, .. } = self;
+        let is_unusual = |mark: &ServerMark| !mark.word.is_empty() || mark.has_slow_disk;
+        let has_traffic =
+            !scene.flights.is_empty() || scene.links.iter().any(|link| link.cut.0 != link.cut.1);
+        tallies.counts.is_empty()
+            && groups.is_empty()
+            && !has_traffic
+            && has_room_for_term(plan.scale)
+            && !scene.servers.iter().any(is_unusual)
+    }
+
     /// Returns the labels of all servers, the most important first.
     pub fn list_wishes(&self) -> Vec<Wish> {
-        let mut wishes: Vec<Wish> = self.scene.servers.iter().flat_map(|mark| self.wishes_of(mark)).collect();
-        wishes.iter_mut().for_each(|wish| wish.versions.retain(|lines| !lines.is_empty()));
-        wishes.iter_mut().for_each(|wish| wish.versions.dedup());
-        wishes.retain(|wish| !wish.versions.is_empty());
-        wishes.sort_by_key(|wish| wish.need);
+        let mut wishes: Vec<Wish> = Vec::new();
+        for mark in self.scene.servers.iter() {
+            for mut wish in self.wishes_of(mark) {
+                wish.versions.retain(|lines| !lines.is_empty());
+                wish.versions.dedup();
+                if !wish.versions.is_empty() {
+                    wishes.insert(wishes.partition_point(|other| other.need <= wish.need), wish);
+                }
+            }
+        }
         wishes
     }
 
@@ -224,8 +242,10 @@ pub(crate) fn place(wishes: &[Wish], layout: &Layout, taken: &[Rect]) -> Vec<Pla
             disc,
         })
     };
-    let mut labels: Vec<PlacedLabel> = wishes.iter().zip(places).filter_map(placed).collect();
-    labels.sort_by_key(|label| label.server);
+    let mut labels: Vec<PlacedLabel> = Vec::new();
+    for label in wishes.iter().zip(places).filter_map(placed) {
+        labels.insert(labels.partition_point(|other| other.server <= label.server), label);
+    }
     labels
 }
 

@@ -56,24 +56,21 @@ pub fn Links(props: &LinksProps) -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
-pub(super) struct SpokesProps {
-    pub hubs: Vec<ServerId>,
-    pub links: Rc<Vec<LinkMark>>,
-    pub plan: Rc<Plan>,
-    pub scenery: Option<Scenery>,
-}
-
-/// Draws the working links of some servers as one path, while the stylesheet hides all working links.
-#[component]
-pub(super) fn Spokes(SpokesProps { hubs, links, plan, scenery }: &SpokesProps) -> Html {
+/// Returns the path of the working links of some servers. It is drawn while the stylesheet hides all working links.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn spokes(
+    hubs: &[ServerId],
+    links: &[LinkMark],
+    plan: &Plan,
+    scenery: Option<&Scenery>,
+) -> String {
     let is_spoke = |LinkMark { ends, cut, slow }: &&LinkMark| {
-        let is_walled = scenery.as_ref().is_some_and(|scenery| scenery.separates(ends.0, ends.1));
+        let is_walled = scenery.is_some_and(|scenery| scenery.separates(ends.0, ends.1));
         hubs.iter().any(|hub| [ends.0, ends.1].contains(&(*hub).into()))
             && !(cut.0 || cut.1 || *slow || is_walled)
     };
     let paths = links.iter().filter(is_spoke).filter_map(|mark| plan.link(mark.ends.0, mark.ends.1));
-    html! { <path class="spokes" d={paths.map(|link| link.path(0.0, 1.0)).collect::<String>()} /> }
+    paths.map(|link| link.path(0.0, 1.0)).collect()
 }
 
 #[derive(Properties, PartialEq)]

@@ -27,6 +27,9 @@ pub struct LossesProps {
     /// The layout of partition walls and client cards; `None` draws neither.
     #[prop_or_default]
     pub scenery: Option<Scenery>,
+    /// The links, so that a message can stop at a cut.
+    #[prop_or_default]
+    pub links: Rc<Vec<LinkMark>>,
     /// Has no effect; a lost message has no words of its own.
     #[prop_or_default]
     pub plain: bool,
@@ -35,17 +38,17 @@ pub struct LossesProps {
     pub labels: Vec<EntryLabel>,
 }
 
-/// Draws the messages that were just lost. A context has the links, so that a message can stop at a cut.
+/// Draws the messages that were just lost.
 #[component]
 pub fn Losses(props: &LossesProps) -> Html {
-    let links = use_context::<Rc<Vec<LinkMark>>>().unwrap_or_default();
     // Each keeps its first drawing, so that a later heal doesn't replay its animation. It goes when the servers move.
     let cache = use_mut_ref(Vec::<(MessageId, Rc<Plan>, Html)>::new);
     let known = cache.take();
     let draw = |(nth, mark): (usize, &LostMark)| {
         let (id, ends) = (mark.packet.id, |packet: &Packet| (packet.from, packet.to));
         let first = known.iter().find(|(known, ..)| *known == id).cloned();
-        let first = first.or_else(|| Some((id, props.plan.clone(), lost_message(props, &links, mark)?)))?;
+        let first =
+            first.or_else(|| Some((id, props.plan.clone(), lost_message(props, &props.links, mark)?)))?;
         cache.borrow_mut().push(first.clone());
         let (_, plan, drawing) = first;
         // Several losses on one link would lie on top of each other.

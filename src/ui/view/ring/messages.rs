@@ -3,6 +3,7 @@
 //! A message's form is decided once, and its position follows from virtual time. Very many or very fast messages are
 //! drawn as dots ([`crate::ui::view::ring::message_dots`]).
 
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 use yew::prelude::*;
@@ -62,8 +63,11 @@ pub struct FlightsProps {
 pub fn Flights(props: &FlightsProps) -> Html {
     let (bodies, tails) = (use_node_ref(), use_node_ref());
     let marks = use_mut_ref(<[AnimatedStyles; 2]>::default);
-    let room = use_memo(props.plan.clone(), |plan| WordRoom::of(plan));
-    let traffic = Traffic::of(props, &room);
+    let room = use_memo(props.plan.clone(), |_| OnceCell::new());
+    let traffic = match props.flights.is_empty() {
+        true => Traffic::default(),
+        false => Traffic::of(props, room.get_or_init(|| WordRoom::of(&props.plan))),
+    };
     let drawn: Html = traffic.routes.iter().map(|route| message_box(props, route)).collect();
     let lines: Html =
         traffic.routes.iter().filter(|route| route.has_tail).map(|route| tail(route, &props.plan)).collect();
@@ -103,6 +107,7 @@ fn is_dot(props: &FlightsProps, mark: &FlightMark) -> bool {
 struct WordRoom(Vec<(Party, f64)>);
 
 impl WordRoom {
+    #[inline(never)] // Keeps it out of the code that a first visit loads first.
     fn of(plan: &Plan) -> WordRoom {
         WordRoom(plan.servers.keys().map(|id| ((*id).into(), plan.max_message_width((*id).into()))).collect())
     }
@@ -117,6 +122,7 @@ impl WordRoom {
 }
 
 /// The messages that are drawn in full. Both lists have the same order.
+#[derive(Default)]
 struct Traffic {
     routes: Vec<Route>,
     flights: Vec<Flight>,
@@ -135,6 +141,7 @@ struct Route {
 }
 
 impl Traffic {
+    #[inline(never)] // Keeps it out of the code that a first visit loads first.
     fn of(props: &FlightsProps, room: &WordRoom) -> Traffic {
         let (plan, k) = (&props.plan, props.plan.message_scale());
         let one = |mark: &FlightMark| {
@@ -191,6 +198,7 @@ impl Traffic {
     }
 
     /// Returns a message's progress and position. A message delivered by hand finishes its path while time is stopped.
+    #[inline(never)] // Keeps it out of the code that a first visit loads first.
     fn place(&self, nth: usize, at: &DisplayTime) -> (f64, Point) {
         let (route, gone) = (&self.routes[nth], self.flights[nth].progress(at.now));
         let by_hand = at.travelling.filter(|(id, _)| *id == route.mark.packet.id);
@@ -204,6 +212,7 @@ impl Traffic {
     }
 
     /// Returns the animations of a message's flight and of its tail.
+    #[inline(never)] // Keeps it out of the code that a first visit loads first.
     fn animations(&self, nth: usize) -> (Animation, Option<Animation>) {
         let (route, Flight { sent_at, arrives_at, .. }) = (&self.routes[nth], self.flights[nth]);
         let share = |step: u32| f64::from(step) / f64::from(CURVE_SEGMENTS);
@@ -238,6 +247,7 @@ fn moved(point: Point, by: Point) -> Point {
 
 impl Route {
     /// Returns the transform that stretches the tail from its root to the message at `tip`.
+    #[inline(never)] // Keeps it out of the code that a first visit loads first.
     fn tail_transform(&self, share: f64, tip: Point) -> String {
         let root = self.root.unwrap_or_else(|| self.lane.at((share - TAIL_FRACTION).max(0.0)));
         let (x, y, along) = (tip.x - root.x, tip.y - root.y, self.lane.along);
@@ -255,6 +265,7 @@ impl Route {
 }
 
 /// Draws a message in its own movable box.
+#[inline(never)] // Keeps it out of the code that a first visit loads first.
 fn message_box(props: &FlightsProps, Route { mark, form, drag_position, .. }: &Route) -> Html {
     let packet = &mark.packet;
     let name = AttrValue::from(words::message_label(packet));
@@ -288,6 +299,7 @@ fn message_box(props: &FlightsProps, Route { mark, form, drag_position, .. }: &R
 }
 
 /// Draws a message's tail, pointing right from its root; the caller turns and stretches it.
+#[inline(never)] // Keeps it out of the code that a first visit loads first.
 fn tail(Route { mark, root, .. }: &Route, plan: &Plan) -> Html {
     let width = plan.scale.k * if root.is_some() { 2.2 } else { 3.6 };
     html! {
@@ -298,6 +310,7 @@ fn tail(Route { mark, root, .. }: &Route, plan: &Plan) -> Html {
 }
 
 /// Draws a message's path as an arrow, for reduced motion.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn arrow(Route { mark, lane, .. }: &Route, plan: &Plan) -> Html {
     let head = format!(
         "translate({} {}) rotate({}) scale({})",

@@ -11,19 +11,18 @@ use crate::raft::{Micros, ServerId, Time};
 use crate::sim::event::EventId;
 use crate::sim::statement::ClientId;
 use crate::ui::base::selection::Selection;
+use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::{Lane, Plan, Point};
-use crate::ui::draw::glyph::link::LinkMark;
 use crate::ui::draw::glyph::message::EntryLabel;
 use crate::ui::draw::glyph::px;
 use crate::ui::state::time::lost::LostMark;
 use crate::ui::view::ring::gesture::DraggedMessage;
 use crate::ui::view::ring::groups::Groups;
 use crate::ui::view::ring::hints::Hints;
-use crate::ui::view::ring::layers::{Clients, Links, PulseRing, Servers, Spokes, Timers};
+use crate::ui::view::ring::layers::{Clients, Links, PulseRing, Servers, Timers, spokes};
 use crate::ui::view::ring::messages::{Flights, Losses};
 use crate::ui::view::ring::scene::Scene;
 use crate::ui::view::ring::scenery::{Scenery, Split};
-use crate::ui::view::ring::standing::LabelBoxes;
 use crate::ui::view::ring::wording::Wording;
 use crate::ui::view::ring::zones::{self, Zones};
 use crate::words::count_letters;
@@ -91,6 +90,9 @@ pub struct Props {
     /// The words that the log has for changes of members.
     #[prop_or_default]
     pub labels: Vec<EntryLabel>,
+    /// The boxes of the servers' labels, which a client's line must not cross.
+    #[prop_or_default]
+    pub label_boxes: Rc<Vec<Rect>>,
     /// Content between the servers and the messages.
     #[prop_or_default]
     pub children: Html,
@@ -107,9 +109,8 @@ pub fn Picture(props: &Props) -> Html {
     let timers: Vec<_> = scene.timers.iter().filter(|mark| on_canvas && mark.runs).copied().collect();
     let calls =
         props.calls.iter().filter_map(|(client, server)| plan.link((*client).into(), (*server).into()));
-    let LabelBoxes(label_boxes) = use_context().unwrap_or_default();
     let path_of = |line: Lane| match scenery {
-        Some(scenery) => scenery.layout.path_around_texts(&line, &label_boxes),
+        Some(scenery) => scenery.layout.path_around_texts(&line, &props.label_boxes),
         None => line.path(0.0, 1.0),
     };
     let calls: String = calls.map(path_of).collect();
@@ -127,7 +128,7 @@ pub fn Picture(props: &Props) -> Html {
             <svg class="picture" role="img" aria-label={scene.summary.clone() + &split}>
                 <g>{ for scenery.clone().filter(|scenery| scenery.previous.is_some() || !scenery.sides.is_empty()).map(|scenery| html! { <Split {scenery} {quiz} /> }) }</g>
                 <g class={(!hubs.is_empty()).then_some("only-hubs")}>
-                    <Spokes {hubs} links={scene.links.clone()} plan={plan.clone()} scenery={scenery.clone()} />
+                    <path class="spokes" d={if hubs.is_empty() { String::new() } else { spokes(&hubs, &scene.links, plan, scenery.as_ref()) }} />
                     <Links links={scene.links.clone()} plan={plan.clone()} selected={link} scenery={scenery.clone()} />
                 </g>
             </svg>
@@ -144,9 +145,7 @@ pub fn Picture(props: &Props) -> Html {
             <Flights {timers} flights={scene.flights.clone()} plan={plan.clone()} now={*now} still={*still} blink={props.blink}
                 selected={message} playing={props.playing} {plain} labels={props.labels.clone()} carried={*carried} />
             <svg class="air" aria-hidden="true">
-                <ContextProvider<Rc<Vec<LinkMark>>> context={scene.links.clone()}>
-                    <Losses lost={props.lost.clone()} plan={plan.clone()} latest={props.latest} scenery={scenery.clone()} />
-                </ContextProvider<Rc<Vec<LinkMark>>>>
+                <Losses lost={props.lost.clone()} plan={plan.clone()} latest={props.latest} scenery={scenery.clone()} links={scene.links.clone()} />
             </svg>
             // Above the messages, so that none hides a server's name.
             <svg class="air" aria-hidden="true">

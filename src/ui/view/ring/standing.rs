@@ -4,66 +4,80 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::recording::Frame;
 use crate::story::tallies::{Ballot, Delivery, Tallies};
 use crate::story::voters::VoterGroup;
-use crate::ui::base::moment::Moment;
 use crate::ui::draw::geometry::rect::Rect;
-use crate::ui::draw::geometry::{Plan, TIMER_RADIUS};
+use crate::ui::draw::geometry::{Plan, Point, TIMER_RADIUS};
 use crate::ui::draw::glyph::ballot::ballot;
-use crate::ui::view::ring::labels::{self, Facts, PlacedLabel, describe_ballot};
+use crate::ui::view::ring::Props;
+use crate::ui::view::ring::labels::{self, Facts, PlacedLabel, Wish, describe_ballot};
 use crate::ui::view::ring::scenery::Scenery;
 
-/// The boxes of the labels, which a client's line must not cross. It is a context.
-#[derive(Clone, Default, PartialEq)]
-pub(super) struct LabelBoxes(pub Rc<Vec<Rect>>);
-
 /// Returns the tallies that may be shown. A lesson's question hides them all, and real time those that would only flicker.
-/// Without a context, the frame's own event is all that is known of the past.
-#[hook]
-pub(super) fn use_tallies(frame: &Rc<Frame>, quiz: bool, is_real_time: bool) -> Rc<Tallies> {
-    let known = use_context::<Rc<Tallies>>();
-    let own = Moment(frame.clone());
-    use_memo((known.ok_or(own), quiz, is_real_time), |(known, quiz, is_real_time)| {
-        let mut tallies = match known {
-            _ if *quiz => Tallies::default(),
-            Ok(tallies) => (**tallies).clone(),
-            Err(moment) => Tallies::of(&moment.cluster, moment.event.as_slice()),
-        };
-        tallies.counts.retain(|count| !(*is_real_time && count.is_fleeting));
-        tallies
-    })
+pub(super) fn shown_tallies(props: &Props, is_real_time: bool) -> Tallies {
+    let mut tallies = match &props.tallies {
+        _ if props.quiz => Tallies::default(),
+        Some(tallies) => (**tallies).clone(),
+        None => Tallies::of(&props.frame.cluster, props.frame.event.as_slice()),
+    };
+    tallies.counts.retain(|count| !(is_real_time && count.is_fleeting));
+    tallies
 }
 
-/// Returns the drawing of votes and labels, and the labels' boxes. Labels are placed again only when their words change.
+/// What the standing marks are drawn from.
+#[derive(PartialEq)]
+struct Input {
+    wishes: Vec<Wish>,
+    tallies: Tallies,
+    groups: Vec<VoterGroup>,
+    scenery: Scenery,
+    clocks: Vec<Rect>,
+    /// The disc at which a speech bubble points.
+    bubble: Option<Point>,
+}
+
+/// Returns the drawing of votes and labels, and the labels' boxes. They are drawn again only when they change.
 #[hook]
 pub(super) fn use_standing_marks(
     facts: Facts<'_>,
-    tallies: &Rc<Tallies>,
     scenery: &Scenery,
-    bubble: Option<Rect>,
-) -> (Html, LabelBoxes) {
-    let (scene, groups, plan) = (facts.scene, facts.groups.to_vec(), &scenery.layout.plan);
-    let taken: Vec<Rect> = labels::clock_boxes(scene, plan).into_iter().chain(bubble).collect();
-    let placed = use_memo((facts.list_wishes(), scenery.clone(), taken), |(wishes, scenery, taken)| {
-        let labels = labels::place(wishes, &scenery.layout, taken);
-        let boxes = LabelBoxes(Rc::new(labels.iter().map(|label| label.place.rect).collect()));
-        (Rc::new(labels), boxes)
-    });
-    let (labels, boxes) = (*placed).clone();
-    (html! { <StandingMarks {labels} {groups} tallies={tallies.clone()} plan={plan.clone()} /> }, boxes)
+    bubble: Option<Point>,
+) -> (Html, Rc<Vec<Rect>>) {
+    let cache = use_mut_ref(|| None::<(Input, Html, Rc<Vec<Rect>>)>);
+    match facts.is_blank() {
+        true => (html! { <svg class="air tallies" aria-hidden="true"></svg> }, Rc::default()),
+        false => redraw(&facts, scenery, bubble, &mut cache.borrow_mut()),
+    }
 }
 
-#[derive(Properties, PartialEq)]
-struct Props {
-    labels: Rc<Vec<PlacedLabel>>,
-    tallies: Rc<Tallies>,
-    groups: Vec<VoterGroup>,
-    plan: Rc<Plan>,
+#[inline(never)] // Keeps it out of the code that a first visit loads first.
+fn redraw(
+    facts: &Facts,
+    scenery: &Scenery,
+    bubble: Option<Point>,
+    cache: &mut Option<(Input, Html, Rc<Vec<Rect>>)>,
+) -> (Html, Rc<Vec<Rect>>) {
+    let (wishes, clocks) = (facts.list_wishes(), labels::clock_boxes(facts.scene, facts.plan));
+    let input = Input {
+        wishes,
+        tallies: facts.tallies.clone(),
+        groups: facts.groups.to_vec(),
+        scenery: scenery.clone(),
+        clocks,
+        bubble,
+    };
+    let known = cache.take().filter(|(known, ..)| *known == input);
+    let (_, drawing, boxes) = cache.insert(known.unwrap_or_else(|| {
+        let mut taken = input.clocks.clone();
+        taken.extend(bubble.map(|disc| scenery.layout.place_bubble(disc)));
+        let labels = labels::place(&input.wishes, &scenery.layout, &taken);
+        let drawing = draw(&labels, &input.tallies, &input.groups, facts.plan);
+        (input, drawing, Rc::new(labels.iter().map(|label| label.place.rect).collect()))
+    }));
+    (drawing.clone(), boxes.clone())
 }
 
-#[component]
-fn StandingMarks(Props { labels, tallies, groups, plan }: &Props) -> Html {
+fn draw(labels: &[PlacedLabel], tallies: &Tallies, groups: &[VoterGroup], plan: &Plan) -> Html {
     let description = describe(tallies, groups);
     // Programs find a group of voters by its count, or here while nobody counts it.
     let is_counted = |group: &VoterGroup| {

@@ -79,7 +79,6 @@ pub(super) fn list(cluster: &Cluster, events: &[Event], elections: &[&Count]) ->
             }
         }
     }
-    ballots.sort_by_key(|ballot| (ballot.candidate, ballot.voter));
     ballots
 }
 
@@ -126,7 +125,8 @@ fn add(ballots: &mut Vec<Ballot>, new: Ballot) {
     match ballots.iter_mut().find(|known| (known.voter, known.candidate) == (new.voter, new.candidate)) {
         Some(known) if known.denial.is_some() && new.denial.is_none() => *known = new,
         Some(_) => {}
-        None => ballots.push(new),
+        None => ballots
+            .insert(ballots.partition_point(|it| (it.candidate, it.voter) < (new.candidate, new.voter)), new),
     }
 }
 

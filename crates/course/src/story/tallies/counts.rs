@@ -80,6 +80,7 @@ impl CountRow {
     }
 
     /// Says what the two rows of a joint change still need, such as `needs 1 more of S4,5`; `None` if both are full.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn describe_joint(rows: &[CountRow]) -> Option<String> {
         let mut short = rows.iter().filter(|row| row.got.len() < row.needed());
         let (first, is_alone) = (short.next()?, short.next().is_none());
@@ -137,6 +138,7 @@ pub(super) fn list(cluster: &Cluster, events: &[Event]) -> Vec<Count> {
 }
 
 /// Counts votes. The server's own vote counts only once it is on the disk, but it has been cast, so it is shown.
+#[inline(never)] // Keeps it out of the code that a first visit loads first.
 fn count_votes(server: &Server, subject: Subject, votes: &[ServerId]) -> Count {
     let others = votes.iter().copied().filter(|id| *id != server.id);
     let got: Vec<ServerId> = [server.id].into_iter().chain(others).collect();
@@ -171,12 +173,14 @@ fn latest(events: &[Event], span: Micros) -> &[Event] {
 }
 
 /// Returns the majority that a leader has just got, or else the count of its oldest uncommitted entry.
+#[inline(never)] // Keeps it out of the code that a first visit loads first.
 fn count_for_leader(machine: &Machine, server: &Server, events: &[Event]) -> Option<Count> {
     let mut uncommitted = (server.commit_index.0 + 1..=server.log.last_index().0).map(Index);
     let waiting = uncommitted.find(|index| server.log.term(*index) == Some(server.current_term));
     let receipts = |index, configuration, late: &[ServerId]| {
-        let mut got = list_receipts(machine, server, index);
-        got.sort_by_key(|id| late.contains(id));
+        let (mut later, mut got): (Vec<ServerId>, Vec<ServerId>) =
+            list_receipts(machine, server, index).into_iter().partition(|id| late.contains(id));
+        got.append(&mut later);
         let command = command_label(&server.log, index);
         new_count(server, Subject::Receipts { index, command }, CountRow::list(configuration, &got))
     };

@@ -36,15 +36,18 @@ pub(super) fn remarks(facts: &Facts, mark: &ServerMark) -> Vec<Vec<Line>> {
     let mut all: Vec<Remark> = Vec::new();
     if facts.scene.servers.len() <= MAX_WORDED_SERVERS {
         all.extend(votes(facts, mark));
-        all.extend(membership(facts, mark.id));
+        all.extend(if facts.groups.is_empty() { None } else { membership(facts, mark.id) });
     }
-    all.extend(deafness(&facts.scene.links, mark.id).into_iter().chain(slow_disk));
+    if facts.scene.links.iter().any(|link| link.cut.0 != link.cut.1) {
+        all.extend(deafness(&facts.scene.links, mark.id));
+    }
+    all.extend(slow_disk);
     let Some((_, first)) = all.first() else { return Vec::new() };
     let long = all.iter().flat_map(|(long, _)| long.clone()).collect();
     vec![long, all.iter().flat_map(|(_, short)| short.clone()).collect(), first.clone()]
 }
 
-/// Returns a server's answers to the candidates. After a yes, a refusal of a rival needs no further reason.
+/// Returns a server's answers to the candidates.
 fn votes(facts: &Facts, mark: &ServerMark) -> Vec<Remark> {
     let own = || facts.tallies.ballots.iter().filter(move |ballot| ballot.voter == mark.id);
     let yes = own().find(|ballot| ballot.denial.is_none());
@@ -59,6 +62,18 @@ fn votes(facts: &Facts, mark: &ServerMark) -> Vec<Remark> {
             plain(&short),
         )
     });
+    let has_refused = own().any(|ballot| ballot.denial.is_some());
+    let mut all = if has_refused { refusals(facts, mark, yes) } else { Vec::new() };
+    if let Some(given) = given {
+        all.insert(0, given);
+    }
+    all
+}
+
+/// Explains a server's refusals. After its `yes`, a refusal of a rival needs no further reason.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn refusals(facts: &Facts, mark: &ServerMark, yes: Option<&Ballot>) -> Vec<Remark> {
+    let own = facts.tallies.ballots.iter().filter(|ballot| ballot.voter == mark.id);
     let refusal = |ballot: &Ballot| {
         let why = ballot.denial?;
         if yes.is_some_and(|yes| why == Denial::AlreadyVoted(yes.candidate)) {
@@ -75,13 +90,13 @@ fn votes(facts: &Facts, mark: &ServerMark) -> Vec<Remark> {
         }
         Some((broken(&ballot.describe()), plain(&short_reason(why))))
     };
-    let mut refusals: Vec<Remark> = own().filter_map(refusal).take(MAX_EXPLAINED_REFUSALS).collect();
+    let mut refusals: Vec<Remark> = own.filter_map(refusal).take(MAX_EXPLAINED_REFUSALS).collect();
     if let [(_, first), (_, second)] = &mut refusals[..]
         && first == second
     {
         second.clear();
     }
-    given.into_iter().chain(refusals).collect()
+    refusals
 }
 
 fn short_reason(why: Denial) -> Phrase {
@@ -101,6 +116,7 @@ pub(crate) fn describe_ballot(ballot: &Ballot) -> String {
 
 /// Says whether a server is among the old or the new voters. A change of one server needs only one majority, so it gets
 /// no such words.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn membership(facts: &Facts, id: ServerId) -> Option<Remark> {
     let [old, .., new] = facts.groups else { return None };
     let differences =
@@ -119,6 +135,7 @@ fn membership(facts: &Facts, id: ServerId) -> Option<Remark> {
 }
 
 /// Says whom a server can't hear because of a one-way cut.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn deafness(links: &[LinkMark], id: ServerId) -> Option<Remark> {
     let sender = |link: &LinkMark| match link.cut {
         (true, false) if link.ends.1 == Party::from(id) => Some(link.ends.0.to_string()),
