@@ -163,6 +163,7 @@ impl Layout {
     }
 
     /// Returns SVG path data for a client's line. It has gaps where it would cross a verdict, the seat, or one of the `labels`.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn path_around_texts(&self, line: &Lane, labels: &[Rect]) -> String {
         let texts: Vec<Rect> =
             labels.iter().chain(&self.verdict_boxes).copied().chain([self.seat()]).collect();

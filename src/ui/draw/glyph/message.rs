@@ -207,6 +207,7 @@ impl Form {
     }
 }
 
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn answer_label(answer: &Answer) -> String {
     match answer {
         Answer::Done(response) => response.to_string(),
@@ -231,6 +232,7 @@ fn entry_boxes(size: Size, term: Option<Term>, is_stack: bool) -> Html {
     }
 }
 
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn hexagon(Size { width, height }: Size) -> Html {
     let (tip, side, half) = (px(width / 2.0), px(width / 2.0 - 0.35 * height), px(height / 2.0));
     html! { <path class="filled" d={format!("M-{tip} 0L-{side}-{half}H{side}L{tip} 0L{side} {half}H-{side}Z")} /> }

@@ -107,6 +107,7 @@ fn receipt() -> Html {
 }
 
 /// Writes out nextIndex and matchIndex, each after its mark.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn numbers(Pointers { next, matched, .. }: Pointers) -> Html {
     let number = |(class, name): (&'static str, &'static str), index: Option<Index>| {
         index.map(|index| html! { <span title={name}><i {class}></i><span class="out-of-sight">{ name }</span>{ index.to_string() }</span> })
@@ -127,6 +128,7 @@ fn pointers(Pointers { commit, next, matched }: Pointers, first: Index, last: In
 }
 
 /// Draws how much a log has that ends before the columns.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn bar(end: Index, table: &LogTable) -> Html {
     let all = table.columns.last().map_or(0, |last| last.index.0) + table.hidden.1;
     let text = phrase!("log.part", n = end.0, all = all).to_string();

@@ -105,6 +105,7 @@ impl Builder<'_> {
     }
 
     /// Widens a folded column for the number of its entries, or for the word "snapshot".
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn with_count(&self, column: Column) -> Column {
         if column.index <= self.compacted() {
             return self.with_label(column);

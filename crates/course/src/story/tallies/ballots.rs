@@ -37,18 +37,25 @@ pub enum Delivery {
 impl Ballot {
     /// Describes the answer from the voter's side, such as `no: S5’s log is too short`.
     pub fn describe(&self) -> Phrase {
-        let Ballot { voter, candidate, is_pre, denial, delivery } = self;
-        let s = *candidate;
-        match denial {
-            None if *delivery == Delivery::Lost => phrase!("tally.yes.lost", s = s),
-            None if *is_pre => phrase!("tally.yes.pre", s = s),
+        let s = self.candidate;
+        match self.denial {
+            None if self.delivery == Delivery::Lost => phrase!("tally.yes.lost", s = s),
+            None if self.is_pre => phrase!("tally.yes.pre", s = s),
             None => phrase!("tally.yes", s = s),
-            Some(Denial::AlreadyVoted(other)) if other == voter => phrase!("tally.no.own", s = s),
-            Some(Denial::AlreadyVoted(other)) => phrase!("tally.no.voted", s = s, other = *other),
-            Some(Denial::StaleTerm) => phrase!("tally.no.term", s = s),
-            Some(Denial::OlderLastTerm { .. }) => phrase!("tally.no.older", s = s),
-            Some(Denial::ShorterLog { .. }) => phrase!("tally.no.shorter", s = s),
-            Some(Denial::LeaderNear) => phrase!("tally.no.leader", s = s),
+            Some(why) => self.describe_refusal(why),
+        }
+    }
+
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    fn describe_refusal(&self, why: Denial) -> Phrase {
+        let s = self.candidate;
+        match why {
+            Denial::AlreadyVoted(other) if other == self.voter => phrase!("tally.no.own", s = s),
+            Denial::AlreadyVoted(other) => phrase!("tally.no.voted", s = s, other = other),
+            Denial::StaleTerm => phrase!("tally.no.term", s = s),
+            Denial::OlderLastTerm { .. } => phrase!("tally.no.older", s = s),
+            Denial::ShorterLog { .. } => phrase!("tally.no.shorter", s = s),
+            Denial::LeaderNear => phrase!("tally.no.leader", s = s),
         }
     }
 }
