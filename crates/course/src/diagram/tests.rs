@@ -63,7 +63,7 @@ fn a_split_vote_with_a_stopped_clock_is_spread_out_by_its_order() {
 
 #[test]
 fn heartbeats_and_repeats_are_folded() {
-    let waiting = |time: &str| lay_out(&format!("{ELECTED}kill S3\nSET x 1\nrun {time}"));
+    let waiting = |time: &str| lay_out(&format!("{ELECTED}cut S3 -> S1\nSET x 1\nrun {time}"));
     let (short, long) = (waiting("1s"), waiting("30s"));
     assert_eq!(short.arrows, long.arrows);
     assert!(long.width < short.width + 50, "{} and {}", short.width, long.width);
