@@ -15,7 +15,9 @@ const RELEASES: [&str; 4] = [
 ];
 
 /// A release's integration tests, and the files that they include, as git's pathspecs.
-const TESTS: [&str; 4] = ["tests", ":!tests/journeys", "fuzz/src", "src/words/languages/english.txt"];
+const TESTS: [&str; 3] = ["tests", ":!tests/journeys", "fuzz/src"];
+/// The tests of the first three releases also include this file, which has moved since.
+const OLD_PHRASES: &str = "src/words/languages/english.txt";
 
 /// The folder for copies of the sources. Their builds stay out of `target/` itself, because cargo would take a copy and
 /// the checkout for one package.
@@ -30,7 +32,9 @@ pub(crate) fn check_tests() -> Outcome {
             0 => sources::copy_workspace(&copy)?,
             _ => remove_tests(&copy).map_err(|error| format!("{}: {error}", copy.display()))?,
         }
-        sources::extract(commit, &TESTS, &copy)?;
+        let paths: Vec<&str> =
+            TESTS.into_iter().chain(RELEASES[..3].contains(&commit).then_some(OLD_PHRASES)).collect();
+        sources::extract(commit, &paths, &copy)?;
         run(cargo(&["check", "--locked", "--test", "*", "--target-dir", "../checked"]).current_dir(&copy))?;
     }
     Ok(())
