@@ -14,10 +14,11 @@ const RELEASES: [&str; 4] = [
     "d6ee057d0a3281baa6294eb2adbd34b1458c10f7",
 ];
 
-/// A release's integration tests, and the files that they include, as git's pathspecs.
+/// A release's integration tests, as git's pathspecs.
 const TESTS: [&str; 3] = ["tests", ":!tests/journeys", "fuzz/src"];
-/// The tests of the first three releases also include this file, which has moved since.
-const OLD_PHRASES: &str = "src/words/languages/english.txt";
+/// The other files that those tests include: in the first three releases, and in later ones.
+const EARLY_INCLUDES: &[&str] = &["src/words/languages/english.txt"];
+const LATER_INCLUDES: &[&str] = &["index.html", "public/language.js"];
 
 /// The folder for copies of the sources. Their builds stay out of `target/` itself, because cargo would take a copy and
 /// the checkout for one package.
@@ -32,9 +33,8 @@ pub(crate) fn check_tests() -> Outcome {
             0 => sources::copy_workspace(&copy)?,
             _ => remove_tests(&copy).map_err(|error| format!("{}: {error}", copy.display()))?,
         }
-        let paths: Vec<&str> =
-            TESTS.into_iter().chain(RELEASES[..3].contains(&commit).then_some(OLD_PHRASES)).collect();
-        sources::extract(commit, &paths, &copy)?;
+        let included = if RELEASES[..3].contains(&commit) { EARLY_INCLUDES } else { LATER_INCLUDES };
+        sources::extract(commit, &[&TESTS, included].concat(), &copy)?;
         run(cargo(&["check", "--locked", "--test", "*", "--target-dir", "../checked"]).current_dir(&copy))?;
     }
     Ok(())
