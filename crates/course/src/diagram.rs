@@ -7,7 +7,7 @@
 //! 2. `layout` gives the step its place in time, and `labels` gives each caption a place where it covers no other.
 //! 3. The result is a `figure`, which `svg` writes as a file.
 //!
-//! [`export`] does all this for a script.
+//! `export` does all this for a script.
 
 mod captions;
 mod export;
