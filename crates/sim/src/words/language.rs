@@ -268,11 +268,10 @@ fn later_parts(name: &str) -> Option<&'static Vec<Part>> {
 /// Returns the name and the English of everything that a language's `phrases.txt` may translate.
 #[doc(hidden)] // internal
 pub fn english_phrases() -> Vec<(String, String)> {
-    let lines =
-        [FIRST_ENGLISH_FILE, STAGE_ENGLISH_FILE, LATER_ENGLISH_FILE].into_iter().flat_map(phrase_lines);
-    let phrases = lines.map(|(_, name, text)| (name.unwrap_or_default().into(), text.into()));
-    phrases
-        .chain(paper::english_twins())
+    let files = [FIRST_ENGLISH_FILE, STAGE_ENGLISH_FILE, LATER_ENGLISH_FILE, paper::PAPER_ENGLISH_FILE];
+    let lines = files.into_iter().flat_map(phrase_lines);
+    lines
+        .map(|(_, name, text)| (name.unwrap_or_default().into(), text.into()))
         .chain(TableText::all().map(TableText::entry).map(|(key, english)| (key, english.into())))
         .collect()
 }

@@ -1,43 +1,18 @@
 //! The paper's words. A phrase with everyday words for committing has a twin, `paper.NAME`, that uses the paper's.
 //!
-//! The English twins are made by replacing words, so a new phrase can't be forgotten. Translations list theirs.
+//! English lists its twins in a file of their own, and a translation among its other phrases.
 
 use std::sync::LazyLock;
 
-use super::{LATER_ENGLISH_FILE, Language, Part, STAGE_ENGLISH_FILE, phrase_lines};
+use super::{Language, Part};
 
 /// The beginning of the names of the twins.
 const PREFIX: &str = "paper.";
 
-/// What is replaced, in this order.
-const REPLACEMENTS: [(&str, &str); 10] = [
-    ("saved (committed)", "committed"),
-    ("saved", "committed"),
-    ("Saved", "Committed"),
-    ("saving", "committing"),
-    ("Saving", "Committing"),
-    ("save", "commit"),
-    ("a receipt", "an ack"),
-    ("receipt", "ack"),
-    ("{acks}", "{receipts}"), // A slot keeps its name.
-    ("sends data", "AppendEntries"),
-];
+pub(super) const PAPER_ENGLISH_FILE: &str = include_str!("../languages/english-paper.txt");
 
-static TWINS: LazyLock<Language> = LazyLock::new(|| {
-    let lines: Vec<String> = english_twins().map(|(name, text)| format!("{name} = {text}")).collect();
-    Language::read(&lines.join("\n")).expect("a test reads it too")
-});
-
-/// Returns the name and the English of each twin. The other phrases that say "save" are about files.
-pub(super) fn english_twins() -> impl Iterator<Item = (String, String)> {
-    let stage = phrase_lines(STAGE_ENGLISH_FILE).filter(|(_, name, _)| *name != Some("top.unsaved"));
-    let legend = phrase_lines(LATER_ENGLISH_FILE)
-        .filter(|(_, name, _)| name.is_some_and(|name| name.starts_with("legend.")));
-    stage.chain(legend).filter_map(|(_, name, text)| {
-        let twin = REPLACEMENTS.iter().fold(text.to_string(), |text, (from, to)| text.replace(from, to));
-        (twin != text).then(|| (format!("{PREFIX}{}", name.unwrap_or_default()), twin))
-    })
-}
+static TWINS: LazyLock<Language> =
+    LazyLock::new(|| Language::read(PAPER_ENGLISH_FILE).expect("a test reads it too"));
 
 /// Returns the parts of an English twin, by its own name.
 pub(super) fn twin_named(name: &str) -> Option<&'static Vec<Part>> {
@@ -57,7 +32,11 @@ impl Language {
 
 #[cfg(test)]
 mod tests {
+    use super::super::{LATER_ENGLISH_FILE, STAGE_ENGLISH_FILE, parse_template, phrase_lines, slot_names};
     use super::*;
+
+    /// The phrases of the stage in which "save" doesn't mean "commit".
+    const NOT_ABOUT_COMMITS: [&str; 1] = ["top.unsaved"];
 
     fn twin(language: &Language, name: &str) -> Option<Vec<Part>> {
         language.twin_of(name).cloned()
@@ -76,15 +55,33 @@ mod tests {
     }
 
     #[test]
-    fn a_twin_has_the_slots_of_its_phrase() {
-        let english = Language::english();
-        let slots = |parts: &[Part]| {
-            parts.iter().filter(|it| matches!(it, Part::Slot(_))).cloned().collect::<Vec<_>>()
-        };
-        let stage = Language::read(STAGE_ENGLISH_FILE).unwrap();
-        for (name, parts) in &stage.phrases {
-            twin(english, name).inspect(|twin| assert_eq!(slots(twin), slots(parts), "{name}"));
+    fn a_twin_was_written_for_todays_phrase_and_has_its_slots() {
+        let lines: Vec<&str> = PAPER_ENGLISH_FILE.lines().collect();
+        for (line, name, _) in phrase_lines(PAPER_ENGLISH_FILE) {
+            let name = name.unwrap();
+            let everyday = Language::english().parts(&name[PREFIX.len()..]).expect(name);
+            let source = lines[line - 2].strip_prefix("#: ").expect(name);
+            assert_eq!(parse_template(source).unwrap(), everyday, "{name} is stale");
+            assert_eq!(slot_names(&TWINS.phrases[name]), slot_names(everyday), "{name}");
         }
+    }
+
+    #[test]
+    fn the_stage_has_no_everyday_word_for_committing_in_the_papers_words() {
+        let english = Language::english();
+        let legend = phrase_lines(LATER_ENGLISH_FILE).filter(|it| it.1.unwrap().starts_with("legend."));
+        let names = phrase_lines(STAGE_ENGLISH_FILE).chain(legend).map(|(_, name, _)| name.unwrap());
+        let is_everyday = |part: &Part| match part {
+            Part::Text(text) | Part::Choice { one: text, .. } => {
+                ["save", "saving", "receipt"].iter().any(|word| text.to_lowercase().contains(word))
+            }
+            Part::Slot(_) => false,
+        };
+        let has_everyday_word = |name: &&str| {
+            english.twin_of(name).map(Vec::as_slice).or(english.parts(name)).unwrap().iter().any(is_everyday)
+        };
+        let found: Vec<&str> = names.filter(has_everyday_word).collect();
+        assert_eq!(found, NOT_ABOUT_COMMITS, "add their twins to english-paper.txt");
     }
 
     #[test]
