@@ -25,10 +25,10 @@
   }
 
   class RaftCluster extends HTMLElement {
-    static observedAttributes = ['scenario', 'link', 'slowed', 'height', 'words'];
+    static observedAttributes = ['scenario', 'link', 'slowed', 'height', 'words', 'view'];
 
     #frame;
-    // The end of the frame's address: the words, and the fragment.
+    // The end of the frame's address: the words, the view, and the fragment.
     #fragment;
     #isReady = false;
     #origin;
@@ -105,7 +105,8 @@
     // Shows an empty frame for what the element now names. A frame that only changed its address would add to the history.
     #render() {
       if (!this.isConnected || document.readyState === 'loading') return;
-      const fragment = (this.getAttribute('words') === 'paper' ? '&words=paper' : '') + this.#readFragment();
+      const option = (name, value) => (this.getAttribute(name) === value ? `&${name}=${value}` : '');
+      const fragment = option('words', 'paper') + option('view', 'history') + this.#readFragment();
       if (fragment !== this.#fragment) {
         if (this.#frame) this.#removeFrame();
         this.#fragment = fragment;

@@ -5,6 +5,8 @@ use std::cell::RefCell;
 use raftarium::check::CheckedCluster;
 use raftarium::raft::Time;
 use raftarium::recording::{Bound, Player};
+use raftarium::sim::event::EventId;
+use raftarium_course::diagram::{Level, Sheet, Style};
 
 use crate::rows::{Row, rows};
 use crate::work::Work;
@@ -69,5 +71,26 @@ pub extern "C" fn go_to(milliseconds: u32) -> u32 {
         let player = player.as_mut().expect("a recorded run");
         player.seek(Time(u64::from(milliseconds) * 1_000));
         player.frame().event.as_ref().map_or(0, |event| event.id.0 as u32)
+    })
+}
+
+/// Lays out what the History shows when it is opened at the player's moment. Returns the number of events laid out.
+#[unsafe(no_mangle)]
+pub extern "C" fn open_history() -> u32 {
+    PLAYER.with_borrow(|player| {
+        let player = player.as_ref().expect("a recorded run");
+        let sheet = Sheet::open(player, Style::default(), player.timeline().last(), 900);
+        (sheet.last_event().0 - sheet.first_event().0) as u32
+    })
+}
+
+/// Lays out this many events from the start of the recorded run, with an arrow for each message. Returns the width.
+#[unsafe(no_mangle)]
+pub extern "C" fn lay_out(events: u32) -> i32 {
+    PLAYER.with_borrow(|player| {
+        let player = player.as_ref().expect("a recorded run");
+        let mut sheet = Sheet::open(player, Style { level: Level::Messages, ..Style::default() }, EventId(0), 0);
+        sheet.extend_to(player, EventId(events.into()));
+        sheet.figure().width
     })
 }

@@ -5,11 +5,10 @@ use std::process::ExitCode;
 
 use clap::{Args, ValueEnum};
 
-use raftarium_course::diagram::{self, Refusal, Request};
-
 use super::file;
 use super::output::Output;
 use crate::check::CheckedCluster;
+use crate::diagram::{self, Refusal, Request};
 use crate::export::{Exporter, Form};
 use crate::raft::Time;
 use crate::script::error::escaped;

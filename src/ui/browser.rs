@@ -39,7 +39,7 @@ use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::run::sharing::ShareMsg;
 use crate::ui::state::run::{embed, saved_run};
 use crate::ui::state::screen::{Preferences, Screen, Theme};
-use crate::ui::state::types::panes::Panes;
+use crate::ui::state::types::panes::{Pane, Panes};
 use crate::words::language::current::has_paper_words;
 
 const THEME_KEY: &str = "theme";
@@ -65,6 +65,10 @@ pub fn startup_input() -> StartupInput {
     let theme = embed::requested_theme(&query).filter(|_| embedded).map(String::from);
     // An embed neither restores nor saves the user's runs.
     let here = if embedded { None } else { run_storage::last_open_in_tab() };
+    let mut panes =
+        load_setting(PANES_KEY).filter(|_| !embedded).map(|panes| Panes::read(&panes)).unwrap_or_default();
+    // An earlier release saved the History among the panes.
+    panes.set(Pane::History, embed::requests_history(&query));
     StartupInput {
         look: Preferences {
             theme: theme
@@ -80,10 +84,7 @@ pub fn startup_input() -> StartupInput {
         progress: lessons::load_progress(),
         returns: here.is_some(),
         left_open: if embedded { None } else { here.or_else(run_storage::last_open) },
-        panes: load_setting(PANES_KEY)
-            .filter(|_| !embedded)
-            .map(|panes| Panes::read(&panes))
-            .unwrap_or_default(),
+        panes,
         embedded,
         fragment: current_fragment(),
     }
@@ -114,7 +115,8 @@ fn save_words(screen: &Screen) {
 
 /// Returns the page's address as it is shared, without a fragment.
 pub(crate) fn shared_url() -> String {
-    embed::shared_url(&window().location().href().unwrap_or_default(), has_paper_words())
+    let has_history = matches!(document().query_selector(".app[data-view=history]"), Ok(Some(_)));
+    embed::shared_url(&window().location().href().unwrap_or_default(), has_paper_words(), has_history)
 }
 
 /// Returns whether an input method takes a key. Safari ends the composition before it reports Enter, and then only the

@@ -7,4 +7,6 @@ pub mod glyph;
 pub(crate) mod icons;
 pub(crate) mod measure;
 pub mod motion;
-pub mod strip;
+
+#[doc(hidden)]
+pub use crate::ui::legacy::history::strip;

@@ -2,6 +2,7 @@
 //!
 //! The page uses none of it. An item that has moved here is re-exported at its earlier path.
 
+pub mod history;
 pub(crate) mod labelled_server;
 pub(super) mod old_paths;
 pub(crate) mod pips;

@@ -20,7 +20,6 @@ use yew::prelude::*;
 
 use crate::recording::Bound;
 use crate::sim::statement::Statement;
-use crate::ui::base::history_offset::HistoryOffset;
 use crate::ui::base::selection::Selection;
 use crate::ui::browser::live::Subscription;
 use crate::ui::browser::notes::NotesSender;
@@ -38,10 +37,8 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect, UserAction};
 use crate::ui::state::picture::cells;
 use crate::ui::state::run::runs;
-use crate::ui::state::time::picture::parts::Picture;
 use crate::ui::state::time::ring_frame::RingFrame;
 use crate::ui::state::types::live::{LiveMsg, Tracking};
-use crate::ui::state::types::panes::Pane;
 use crate::ui::state::update::update;
 use crate::ui::view;
 use crate::words::language::current::{has_paper_words, select_paper_words};
@@ -94,10 +91,6 @@ struct OuterRegions {
     revisions: [Option<u32>; 3],
     /// The frame timestamp at which each [`RegionGroup`] was rendered.
     drawn_at: [f64; 3],
-    /// The rendered history picture, which the scroll animation is relative to.
-    picture: Rc<Picture>,
-    /// The offsets at which it was rendered.
-    seen: HistoryOffset,
     story: Story,
     /// `None` if the page has nothing to do with real servers.
     live_bar: Option<Html>,
@@ -113,7 +106,7 @@ struct OuterRegions {
 enum RegionGroup {
     /// The command field, the logs and the data.
     Logs,
-    /// The transport and the history.
+    /// The transport and the strip of the whole run.
     Timeline,
     /// Header, health line, buttons, rail, inspector and dialogs.
     Panels,
@@ -127,7 +120,7 @@ pub enum AppMsg {
     Wake,
     /// The second WebAssembly part has loaded.
     More,
-    /// The last WebAssembly part has loaded, which an embedded page needs for its history.
+    /// The last WebAssembly part has loaded, which an embedded page needs for its strip of the whole run.
     Loaded,
     /// A message for the model.
     Send(Msg),
@@ -203,7 +196,7 @@ impl Component for App {
                 return self.draw_outer_regions(false);
             }
             AppMsg::Loaded => {
-                self.model.screen.open.set(Pane::History, true);
+                self.model.screen.has_strip = true;
                 self.model.reading.edition += 1;
                 return self.draw_outer_regions(false);
             }
@@ -252,11 +245,12 @@ impl Component for App {
         class.push(
             self.model.live.as_ref().filter(|live| live.tracking == Tracking::Soon).map(|_| "awaits-live"),
         );
+        let view = if self.model.shows_history() { "history" } else { "ring" };
         let words = if has_paper_words() { "paper" } else { "everyday" };
         html! {
             <ContextProvider<Motion> context={self.motion.clone()}>
             // Components keep their texts until their properties change, so other words need new components.
-            <><div key={words} {class} data-panel={self.model.screen.panel.name()} data-words={words}>
+            <><div key={words} {class} data-panel={self.model.screen.panel.name()} data-words={words} data-view={view}>
                 { definitions() }
                 { self.outer_regions.before.clone() }
                 { self.outer_regions.live_bar.clone().unwrap_or_default() }
@@ -341,15 +335,13 @@ impl App {
 
     /// Returns the current time and offsets for animations.
     fn display_time(&self) -> DisplayTime {
-        let Model { now, latest, window, stretch, player, .. } = &self.model;
+        let Model { now, viewport, stretch, player, .. } = &self.model;
         let next = self.frames.clock.and_then(|_| player.next_at());
-        let is_still =
-            self.model.min_visible_flight().0 > 0 && window.blurs_in_real_time() && !window.is_dragged();
         DisplayTime {
             now: if self.motion.newer_moment().is_some() { self.ring.now } else { *now },
-            seen: if is_still { self.outer_regions.seen } else { window.offsets_at(*now) },
+            seen: viewport.offsets(),
             course: self.frames.clock,
-            next: next.map(|next| (next, window.ahead(next, *latest).offsets_at(next))),
+            next: next.map(|next| (next, viewport.offsets())),
             travelling: stretch.as_ref().and_then(|stretch| stretch.travelling(player)),
         }
     }
@@ -373,8 +365,6 @@ impl App {
     #[inline(never)]
     fn draw_due_regions(&mut self, in_parts: bool) -> bool {
         let edition = Some(self.model.reading.edition);
-        let picture = self.model.window.picture.clone();
-        let is_moved = !Rc::ptr_eq(&picture, &self.outer_regions.picture);
         let mut due = vec![RegionGroup::Logs, RegionGroup::Timeline, RegionGroup::Panels];
         due.retain(|part| self.outer_regions.revisions[*part as usize] != edition);
         let now = self.frames.played_until();
@@ -383,13 +373,9 @@ impl App {
                 (now - self.outer_regions.drawn_at[*part as usize]).abs() >= self.min_interval(*part)
             });
         }
-        // Render the oldest part first, unless the history has a new picture, which its animation needs at
-        // once.
-        due.sort_by_key(|part| {
-            (!(is_moved && *part == RegionGroup::Timeline), self.outer_regions.revisions[*part as usize])
-        });
-        // During a long seek every frame has a new picture, so render two parts or the others would starve.
-        let is_on_its_way = self.model.goal.is_some() && !self.model.window.is_dragged();
+        due.sort_by_key(|part| self.outer_regions.revisions[*part as usize]);
+        // During a long seek every frame is new, so render two parts or the last would starve.
+        let is_on_its_way = self.model.goal.is_some();
         due.truncate(match (in_parts, is_on_its_way) {
             (false, _) => 3,
             (true, true) => 2,
@@ -398,10 +384,7 @@ impl App {
         for part in &due {
             match part {
                 RegionGroup::Logs => self.outer_regions.store = self.store(),
-                RegionGroup::Timeline => {
-                    self.outer_regions.seen = self.model.window.offsets_at(self.model.now);
-                    (self.outer_regions.picture, self.outer_regions.time) = (picture.clone(), self.time())
-                }
+                RegionGroup::Timeline => self.outer_regions.time = self.time(),
                 RegionGroup::Panels => {
                     self.outer_regions.story = self.story();
                     self.outer_regions.members = view::stage::members::view(&self.model, &self.send);
@@ -422,7 +405,7 @@ impl App {
     fn min_interval(&self, part: RegionGroup) -> f64 {
         match part {
             RegionGroup::Logs if !cells::are_logs_long(&self.model.frame.cluster) => 0.0,
-            RegionGroup::Logs if self.model.window.is_dragged() => LOGS_RENDER_INTERVAL,
+            RegionGroup::Logs if self.model.viewport.is_scrubbing() => LOGS_RENDER_INTERVAL,
             RegionGroup::Logs | RegionGroup::Panels if self.model.min_visible_flight().0 > 0 => {
                 REAL_TIME_RENDER_INTERVAL_MS + 2.0 * self.model.reading.last_delay() / 1_000.0
             }

@@ -6,6 +6,7 @@ pub mod caption;
 pub mod console;
 pub mod find;
 pub(crate) mod guide;
+pub(crate) mod history;
 pub(crate) mod items;
 pub mod keys;
 pub mod lesson;

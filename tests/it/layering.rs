@@ -31,9 +31,9 @@ const MODULES: &[(&str, &[&str])] = &[
         "lesson",
         &["story", "examples", "recording", "script", "words", "check", "sim", "host", "raft", "store"],
     ),
-    ("diagram", &["story", "script", "words", "check", "sim", "host", "raft", "store"]),
+    ("diagram", &["story", "recording", "script", "words", "check", "sim", "host", "raft", "store"]),
     ("live", &["recording", "script", "words", "sim", "host", "raft", "store"]),
-    ("story", &["why", "examples", "words", "check", "sim", "host", "raft", "store"]),
+    ("story", &["why", "examples", "recording", "words", "check", "sim", "host", "raft", "store"]),
     ("recording", &["script", "figures", "words", "check", "sim", "host", "raft", "store"]),
 ];
 
@@ -65,6 +65,7 @@ const FEATURES: &[&[&str]] = &[
     &["live"],
     &["statements"],
     &["picture"],
+    &["history"],
     &["find"],
     &["console"],
     &["run::runs", "run::scenario", "run::sharing"],

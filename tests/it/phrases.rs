@@ -16,7 +16,7 @@ const STAGE: &str = "story ui/base ui/draw/glyph ui/page/regions ui/state/announ
     ui/view/guide ui/view/health ui/view/notice ui/view/ring ui/view/scenarios ui/view/stage ui/view/why
     lesson/describe lesson/too_late ui/state/live/banner ui/view/about ui/view/dialogs ui/view/dock ui/view/header
     ui/view/legend ui/view/live ui/view/preferences ui/view/transport ui/view/lesson/aside ui/view/lesson/ask
-    ui/view/lesson/bar ui/view/lesson/list ui/view/lesson/review ui/view/lesson/sequence ui/view/lesson/task
+    ui/view/lesson/bar ui/view/lesson/list ui/view/lesson/review ui/view/diagram/tools ui/view/lesson/task
     ui/view/notes ui/view/script_runner ui/view/inspector/entry ui/view/inspector/packet ui/view/lesson/results
     ui/state/lesson/presenter";
 

@@ -1,31 +1,32 @@
-//! A run as a space-time diagram: a row for each server, time from left to right, and an arrow for each message that matters.
+//! A run as a space-time diagram: a line for each server, and an arrow for each message that matters.
 //!
 //! Events are placed one by one, oldest first, without looking at later ones. So what has been drawn stays where it is when
 //! the run goes on.
 //!
-//! 1. `step` decides what of an event is worth drawing, and `captions` finds the words for it.
+//! 1. `reader` decides what of an event is worth drawing, and `captions` finds the words for it. The result is a `step`.
 //! 2. `layout` gives the step its place in time, and `labels` gives each caption a place where it covers no other.
-//! 3. The result is a `figure`, which `svg` writes as a file.
+//! 3. The result is a `figure`. `svg` draws it, and `places` says what is where in it.
 //!
-//! `export` does all this for a script.
+//! A `sheet` does all this for the part of a player's run that is in sight, and `export` for a file.
 
 mod captions;
 mod export;
 mod figure;
 mod labels;
 mod layout;
+mod places;
+mod reader;
+mod sheet;
 mod step;
-mod svg;
+mod style;
+pub mod svg;
 #[cfg(test)]
 mod tests;
 
-pub use export::{Refusal, Request, export};
-
-/// How much of a run is drawn, and in which words.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Style {
-    /// Whether only the messages that decide something get arrows: counted votes, new entries, and what deposes a leader.
-    /// Otherwise all messages do, except heartbeats and repeats that change nothing.
-    is_outline: bool,
-    has_paper_words: bool,
-}
+pub use export::{Drawing, Refusal, Request, draw_events, export};
+pub use figure::{ArrowKind, Caption, Figure, Flight, Line, Look, Mark, Standing, Tone};
+pub use layout::Layout;
+pub use places::{Entry, Place, Target};
+pub use sheet::{POINTER_LENGTH, Sheet};
+pub use step::{End, Post, Step};
+pub use style::{Level, Style};

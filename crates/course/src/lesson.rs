@@ -21,6 +21,8 @@ pub mod pasted;
 pub mod stage;
 mod too_late;
 pub mod verdict;
+#[doc(hidden)] // internal
+pub mod view;
 
 #[cfg(feature = "texts")]
 pub mod check;

@@ -39,6 +39,8 @@ mod standing;
 pub mod tallies;
 mod trace;
 #[doc(hidden)] // internal
+pub mod turning;
+#[doc(hidden)] // internal
 pub mod typeface;
 #[doc(hidden)] // internal
 pub mod voters;

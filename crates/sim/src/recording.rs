@@ -19,6 +19,7 @@ mod truncation;
 mod keyframes;
 mod notes;
 mod read;
+mod replay;
 mod rewind;
 mod scripted;
 mod wait_condition;
@@ -42,6 +43,8 @@ pub use moment::Moment;
 pub use origin::{CORE, Origin};
 pub use player::Player;
 pub use read::ReadError;
+#[doc(hidden)] // internal
+pub use replay::Replay;
 
 /// A run: the set-up and the statements with their moments, in order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

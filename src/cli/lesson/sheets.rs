@@ -1,5 +1,6 @@
 //! The plain pages: lessons to be read and printed without the app, and without WebAssembly.
 
+use super::diagrams::{self, Diagrams};
 use super::notes;
 use super::page::{
     NAME_AND_DATE_FIELDS, collapsed_section, escape_html, link_url, page, render_blank_lines, render_script,
@@ -10,6 +11,7 @@ use crate::lesson::course::{Course, Entry};
 use crate::lesson::describe::describe;
 use crate::lesson::markdown::{html, html_inline};
 use crate::lesson::read::{Ask, Lesson, Part, Sheet, Step, Task};
+use crate::lesson::view::View;
 
 /// Returns the name and content of each file.
 pub fn render_pages(course: &Course) -> Vec<(String, String)> {
@@ -76,8 +78,8 @@ fn render_lesson(course: &Course, lesson: &Lesson, before: Option<&Lesson>, next
         );
     }
     body += "</ol>\n";
-    for (at, is) in lesson.steps.iter().enumerate() {
-        body += &render_step(course, id, at + 1, is);
+    for (at, (step, diagrams)) in lesson.steps.iter().zip(diagrams::draw(lesson)).enumerate() {
+        body += &render_step(course, id, at + 1, step, &diagrams);
     }
     let link = |word: &str, lesson: &Lesson| {
         format!("<a href=\"{}.html\">{word}: {}</a> ", lesson.id, escape_html(&lesson.title))
@@ -88,22 +90,24 @@ fn render_lesson(course: &Course, lesson: &Lesson, before: Option<&Lesson>, next
     page(&format!("{id}.html"), &lesson.title, &body)
 }
 
-fn render_step(course: &Course, lesson: &str, number: usize, step: &Step) -> String {
+fn render_step(course: &Course, lesson: &str, number: usize, step: &Step, diagrams: &Diagrams) -> String {
     let (id, title) = (&step.id, escape_html(&step.title.text));
     let mut body = format!(
         "<section class=\"step\" id=\"{id}\">\n<h2><span class=\"number\">{number}</span> {title}</h2>\n{}",
         render_prose(&step.prose)
     );
+    body += &diagrams.shown;
     body += &format!(
         "<p class=\"do-it\"><a href=\"../#lesson={lesson}&amp;step={id}\">Open this step in the app</a></p>\n"
     );
-    if let Some(show) = &step.show {
-        body += &collapsed_section("The script of this step", &render_script(&show.text));
+    if let Some(show) = step.show.as_ref().map(|show| View::strip(&show.text)).filter(|show| !show.is_empty())
+    {
+        body += &collapsed_section("The script of this step", &render_script(show));
     }
     body += &match &step.part {
         Part::Read => String::new(),
-        Part::Ask(is) => render_question(is),
-        Part::Do(is) => render_task(is),
+        Part::Ask(is) => render_question(is, &diagrams.answered),
+        Part::Do(is) => render_task(is, &diagrams.answered),
         Part::Challenge(id) => {
             let link = format!("challenge:{}", id.text);
             let title = escape_html(course.title_of(&link).unwrap_or("To the challenge"));
@@ -113,7 +117,7 @@ fn render_step(course: &Course, lesson: &str, number: usize, step: &Step) -> Str
     body + "</section>\n"
 }
 
-fn render_question(ask: &Ask) -> String {
+fn render_question(ask: &Ask, diagram: &str) -> String {
     let mut body = format!(
         "<div class=\"task\">\n<p class=\"kind\">Your prediction</p>\n{}<ol class=\"choices\" type=\"A\">\n",
         render_prose(&ask.question)
@@ -132,11 +136,11 @@ fn render_question(ask: &Ask) -> String {
         }
         answer += "</p>\n";
     }
-    answer += &format!("<p>The run answers with</p>\n{}", render_script(&ask.reveal.text));
+    answer += &format!("<p>The run answers with</p>\n{}{diagram}", render_script(&ask.reveal.text));
     body + &collapsed_section("Answer", &answer) + "</div>\n"
 }
 
-fn render_task(task: &Task) -> String {
+fn render_task(task: &Task, diagram: &str) -> String {
     let goals: String = task
         .goals
         .iter()
@@ -151,7 +155,8 @@ fn render_task(task: &Task) -> String {
     }
     let then =
         task.explanation.as_ref().map(|then| format!("<p>{}</p>\n", render_inline(then))).unwrap_or_default();
-    body + &collapsed_section("Solution", &(render_script(&task.solution.text) + &then)) + "</div>\n"
+    body + &collapsed_section("Solution", &(render_script(&task.solution.text) + diagram + &then))
+        + "</div>\n"
 }
 
 fn render_challenges(sheets: &[Sheet]) -> String {
@@ -169,7 +174,7 @@ fn render_challenges(sheets: &[Sheet]) -> String {
             "<p class=\"do-it\"><a href=\"../#challenge={id}\">Open this challenge in the app</a></p>\n"
         );
         body += &collapsed_section("The script with which it begins", &render_script(&challenge.start.text));
-        body += &format!("{}</section>\n", render_task(&sheet.task));
+        body += &format!("{}</section>\n", render_task(&sheet.task, ""));
     }
     page("challenges.html", "Challenges", &body)
 }

@@ -8,6 +8,7 @@ use yew::Callback;
 
 use crate::lesson::parcel;
 use crate::ui::browser::{document, fetching, picture as page};
+use crate::ui::state::history;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::picture::{self, Format, Title, View, palette};
@@ -50,15 +51,18 @@ fn download(name: &str, url: &str) {
 
 /// Downloads a view as a picture, or sends [`Msg::Unsaved`] with the reason.
 pub fn save_picture(model: &Model, view: View, format: Format, send: &Callback<Msg>) {
-    let palette = palette::for_theme(model.screen.is_dark());
-    let capture = |view| page::capture_drawing(&document(), view);
-    let drawing = match view == View::Stage {
-        true => capture(View::Ring).map(|ring| picture::stage::drawing(&ring, model, palette)),
-        false => picture::drawing(model, view, palette).or_else(|| capture(view)),
+    let is_history = matches!(view, View::History | picture::WHOLE_HISTORY);
+    let palette = if is_history { &palette::PAPER } else { palette::for_theme(model.screen.is_dark()) };
+    let capture =
+        || page::capture_drawing(&document(), View::Ring).ok_or("the ring is not on the screen".to_owned());
+    let drawing = match view {
+        _ if is_history => history::draw(model, view == picture::WHOLE_HISTORY),
+        View::Stage => capture().map(|ring| picture::stage::drawing(&ring, model, palette)),
+        _ => picture::drawing(model, view, palette).map_or_else(capture, Ok),
     };
-    let Some(drawing) = drawing else {
-        send.emit(Msg::Unsaved("it is not on the screen".into()));
-        return;
+    let drawing = match drawing {
+        Ok(drawing) => drawing,
+        Err(why) => return send.emit(Msg::Unsaved(why)),
     };
     let title = Title::of(model, run_link());
     let name = format!("{} {}", model.runs.name, view.word());

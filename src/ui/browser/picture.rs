@@ -1,4 +1,4 @@
-//! Exports the ring or the history from the live page as SVG, with computed styles written as attributes.
+//! Exports the ring from the live page as SVG, with computed styles written as attributes.
 
 use std::fmt::Write;
 

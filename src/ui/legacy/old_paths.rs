@@ -328,39 +328,43 @@ pub mod header {
     pub use crate::ui::view::header::{Header, Props, is_modified, modified_tag, rules_off};
 }
 pub mod history {
-    pub use crate::ui::view::history::{History, Props, SharedPicture as Shared, static_view as still, view};
+    pub use crate::ui::legacy::history::view::{
+        History, Props, SharedPicture as Shared, static_view as still, view,
+    };
     pub mod cuts {
-        pub use crate::ui::view::history::cuts::brackets;
+        pub use crate::ui::legacy::history::view::cuts::brackets;
     }
     pub mod linked {
-        pub use crate::ui::view::history::highlights::{Highlights as Linked, collect as linked, view};
+        pub use crate::ui::legacy::history::view::highlights::{
+            Highlights as Linked, collect as linked, view,
+        };
     }
     pub mod overview {
         pub use crate::ui::state::time::overview::Overview;
-        pub use crate::ui::view::history::overview::view;
+        pub use crate::ui::view::overview::view;
     }
     pub mod picture {
-        pub use crate::ui::state::time::picture::parts::{
+        pub use crate::ui::legacy::history::picture::parts::{
             CallBar, CallEnd, ClientRow, Flights, HitTarget as Hit, Picture, Row, TermSpans as Stretches,
         };
-        pub use crate::ui::state::time::picture::{
+        pub use crate::ui::legacy::history::picture::{
             Canvas, MAX_MESSAGE_LINES as MOST_LINES, is_zoomed_far_out as is_distant,
         };
         pub mod ruler {
-            pub use crate::ui::state::time::picture::ruler::clip_range as ends;
+            pub use crate::ui::legacy::history::picture::ruler::clip_range as ends;
         }
     }
     pub mod strip {
-        pub use crate::ui::draw::strip::{Strip, StripStyles as Marks, use_strip};
+        pub use crate::ui::legacy::history::strip::{Strip, StripStyles as Marks, use_strip};
     }
     pub mod upright {
-        pub use crate::ui::state::time::vertical::{
+        pub use crate::ui::legacy::history::vertical::{
             EventSymbol as Mark, Row, Rows, VerticalHistory as Upright,
         };
-        pub use crate::ui::view::history::vertical::{Props, VerticalHistoryPanel as Sheet, view};
+        pub use crate::ui::legacy::history::view::vertical::{Props, VerticalHistoryPanel as Sheet, view};
     }
     pub mod window {
-        pub use crate::ui::state::time::window::{LABEL_HEIGHT as NAME, Margins, Window};
+        pub use crate::ui::legacy::history::window::{LABEL_HEIGHT as NAME, Margins, Window};
     }
 }
 pub mod inspector {

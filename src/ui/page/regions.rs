@@ -19,7 +19,6 @@ use crate::ui::view::caption::Caption;
 use crate::ui::view::dialogs::Dialogs;
 use crate::ui::view::dock::{self, Dock};
 use crate::ui::view::header::{Header, is_modified};
-use crate::ui::view::history::{self, vertical};
 use crate::ui::view::inspector::Inspector;
 use crate::ui::view::legend::Legend;
 use crate::ui::view::logs::{self, Logs, LogsWithTerms};
@@ -32,8 +31,8 @@ use crate::ui::view::{self, embed, health, notice};
 use crate::words::language::current::has_paper_words;
 use crate::words::language::phrase;
 
-/// The number of servers above which the history is higher.
-const MAX_LOW_HISTORY_LANES: usize = 5;
+/// The number of servers above which ring and logs need more height.
+const MAX_FEW_SERVERS: usize = 5;
 
 /// The parts of the stage that describe the whole cluster, as they were drawn last.
 #[derive(Default)]
@@ -61,7 +60,7 @@ impl App {
         let classes = [
             ("app", true),
             ("has-console", panes.has(Pane::Console)),
-            ("has-history", panes.has(Pane::History)),
+            ("has-history", model.shows_history()),
             ("has-inspector", panes.has(Pane::Inspector)),
             ("has-legend", panes.has(Pane::Legend)),
             ("bench", model.is_workbench()),
@@ -77,7 +76,7 @@ impl App {
             ("teaches", in_lesson),
             ("has-puzzles", model.shows_puzzles()),
             ("no-entries", in_lesson && model.frame.cluster.machines.values().all(is_empty)),
-            ("has-many-lanes", model.frame.cluster.machines.len() > MAX_LOW_HISTORY_LANES),
+            ("has-many-lanes", model.frame.cluster.machines.len() > MAX_FEW_SERVERS),
             ("about-logs", subject.has_logs),
             ("without-data", !subject.has_data),
             ("has-task", model.learning.task().is_some()),
@@ -123,7 +122,8 @@ impl App {
                         <Inspector moment={self.moment()} trails={model.trails.clone()} selection={model.selection}
                             asked={model.asked.clone()} {portrait} send={send.clone()} />
                     }
-                    if panes.has(Pane::Legend) { <Legend moment={self.moment()} plain={!has_paper_words()} /> }
+                    if panes.has(Pane::Legend) && model.shows_history() { { view::legend::of_history(&model.frame.cluster) } }
+                    else if panes.has(Pane::Legend) { <Legend moment={self.moment()} plain={!has_paper_words()} /> }
                 </div>
                 <Dialogs {open} runs={model.runs.clone()} palette={model.palette.clone()} look={model.screen.look}
                     branches={model.branches.clone()} beside={model.beside.clone()} said={model.said_beside.clone()}
@@ -198,6 +198,7 @@ impl App {
                     { story.health.clone() }
                 </section>
                 <div class="cluster">
+                    if model.viewport.scene.is_some() { { view::diagram::view(model, send) } } else {
                     <ContextProvider<FreePlay> context={play}>
                     <Ring frame={self.ring.frame.clone()} now={self.ring.now} selection={model.selection} select={self.select.clone()}
                         say={self.on_statement.clone()} still={model.playback.still} blink={model.min_visible_flight()} present={model.screen.present}
@@ -207,6 +208,7 @@ impl App {
                         picked={answers::picked_servers(model)} pick={send.reform(|id| Msg::Learn(LessonMsg::Sweep(id)))}
                         next_set={NextSetCommand::of(model)} deed={self.on_action.clone()} tallies={self.ring.tallies.clone()} />
                     </ContextProvider<FreePlay>>
+                    }
                 </div>
                 { self.outer_regions.members.clone() }
                 { story.action_buttons.clone() }
@@ -216,26 +218,25 @@ impl App {
         }
     }
 
-    /// Draws the store: command, log and data. On a phone the history may take its place.
+    /// Draws the store: command, log and data. The History draws logs and data by itself.
     pub(super) fn store(&self) -> Html {
         let (model, send, quiz) = (&self.model, &self.send, self.model.learning.is_asking());
         let subject = lesson::subject::of(model);
         let (moment, selection, plain) = (self.moment(), model.selection, !has_paper_words());
         let logs = logs::Props { moment, selection, fresh: false, plain, quiz, send: send.clone() };
         html! {
-            <>
-                <div class={classes!("store", model.has_stage_field().then_some("has-field"))} onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
-                    { field::view(model, send) }
+            <div class={classes!("store", model.has_stage_field().then_some("has-field"))} onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
+                { field::view(model, send) }
+                if !model.shows_history() {
                     if subject.has_terms { <LogsWithTerms ..logs /> } else { <Logs ..logs /> }
                     <DataSheet moment={self.moment()} {quiz} has_example={guide::begins_with_idle_write(model)}
                         is_brief={!subject.has_data} />
-                </div>
-                { vertical::view(model, &self.send) }
-            </>
+                }
+            </div>
         }
     }
 
-    /// Draws the bottom bar and the history.
+    /// Draws the bottom bar, and the strip of the whole run.
     pub(super) fn time(&self) -> Html {
         let (model, send, screen) = (&self.model, &self.send, &self.model.screen);
         let mut panes = model.panes();
@@ -247,7 +248,7 @@ impl App {
                     <PlaybackButtons playing={model.playback.playing} send={send.clone()} />
                     { clock_and_slowdown(model.now, model.pace(), (model.playback.stop, model.playback.slowdown()), send) }
                     if screen.embedded {
-                        { embed::full_page_link() }
+                        { dock::view_switch(has_history, send) }{ embed::full_page_link() }
                     } else {
                         if screen.present {
                             { dock::presenter(&notes::slide(model), has_history, send) }
@@ -257,10 +258,7 @@ impl App {
                         <Dock {panes} panel={screen.panel} in_lesson={model.learning.link.is_some()} send={send.clone()} />
                     }
                 </div>
-                if has_history {
-                    { view::lesson::sequence::view(model, send).unwrap_or_else(|| history::view(model, send)) }
-                    { history::overview::view(model, send) }
-                }
+                if has_history || screen.has_strip { { view::overview::view(model, send) } }
             </section>
         }
     }

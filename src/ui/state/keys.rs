@@ -158,7 +158,7 @@ pub const ACTIONS: &[Action] = &[
     action(Screen, "Hide or show both side panels", &["\\"], Msg::Fold),
     action(Screen, "Close or deselect", &["Escape"], Msg::Escape),
     action(Screen, "Show the console", &[], Msg::Rail(Rail::Console)),
-    action(Screen, "Show or hide the history", &[], Msg::Toggle(Pane::History)),
+    action(Screen, "Show or hide the history", &["v"], Msg::Toggle(Pane::History)),
     action(Screen, "Show or hide the inspector", &[], Msg::Toggle(Pane::Inspector)),
     action(Screen, "Show or hide the legend", &[], Msg::Toggle(Pane::Legend)),
     action(Screen, "All scenarios", &[], Msg::Show(Dialog::Scenarios)),

@@ -18,6 +18,7 @@ use crate::ui::state::time::lost::LostMark;
 use crate::ui::state::time::playback::Playback;
 use crate::ui::state::time::throttled_frame::ThrottledFrame;
 use crate::ui::state::time::vertical::VerticalHistory;
+use crate::ui::state::time::viewport::Viewport;
 use crate::ui::state::time::window::Window;
 use crate::ui::state::types::article::Article;
 use crate::ui::state::types::branches::Branches;
@@ -80,9 +81,11 @@ pub struct Model {
     /// The search for a run that breaks a rule.
     pub searching: Rc<SearchState>,
     pub palette: Rc<Palette>,
-    /// The history's viewport.
+    /// What the History shows.
+    pub(crate) viewport: Viewport,
+    /// The page doesn't use it. Programs of earlier releases may draw a strip with it.
     pub window: Window,
-    /// The vertical history for phones.
+    /// The same for their list on a phone.
     pub upright: VerticalHistory,
     /// The run's branches and the undo stack.
     pub branches: Branches,
@@ -107,7 +110,7 @@ pub struct Model {
     pub notice: Option<Notice>,
     /// The target of a seek that takes several frames.
     pub goal: Option<Time>,
-    /// Whether the pointer that drags the playhead has moved since the last frame.
+    /// Has no effect; programs of earlier releases may read it.
     pub hand_moved: bool,
     /// Whether the user has been warned that this version plays the run differently.
     pub told_of_origin: bool,

@@ -50,6 +50,9 @@ pub const VIEWS: [(View, &str); 9] = [
     (View::Figure("availability"), "Availability"),
 ];
 
+/// The diagram of the whole run. [`View::History`] is the part that is in sight.
+pub(crate) const WHOLE_HISTORY: View = View::Figure("whole history");
+
 /// The height of the title and of the line below the drawing.
 const HEADER_HEIGHT: f64 = 56.0;
 const FOOTER_HEIGHT: f64 = 28.0;
@@ -65,7 +68,7 @@ impl Title {
     }
 }
 
-/// Draws a view from the model. Returns `None` for views that are copied from the page.
+/// Draws a view from the model. Returns `None` for the ring, which is copied from the page, and for the History.
 pub fn drawing(model: &Model, view: View, palette: &Palette) -> Option<Drawing> {
     match view {
         View::Logs => Some(logs::drawing_in_words(&model.frame.cluster, palette, model.has_paper_words())),
@@ -104,19 +107,7 @@ pub fn svg_document(title: &Title, drawing: &Drawing, palette: &Palette, faces: 
 
 /// Escapes text for XML.
 pub fn escape_xml(text: &str) -> String {
-    let mut escaped = String::with_capacity(text.len());
-    for letter in text.chars() {
-        match letter {
-            '&' => escaped.push_str("&amp;"),
-            '<' => escaped.push_str("&lt;"),
-            '>' => escaped.push_str("&gt;"),
-            '"' => escaped.push_str("&quot;"),
-            // XML doesn't allow control characters.
-            letter if letter.is_control() => escaped.push('\u{fffd}'),
-            letter => escaped.push(letter),
-        }
-    }
-    escaped
+    crate::diagram::svg::escape(text)
 }
 
 #[cfg(test)]

@@ -27,10 +27,6 @@ impl Model {
             (panes.has(Pane::Inspector) || inspects) && !screen.folded && !screen.embedded,
         );
         panes.set(Pane::Console, panes.has(Pane::Console) && !screen.folded);
-        if self.has_lesson_history() {
-            let has_room = || !self.learning.is_for_beginners() && !lesson::subject::of(self).has_logs;
-            panes.set(Pane::History, screen.lesson_history.unwrap_or_else(has_room));
-        }
         panes
     }
 
@@ -62,15 +58,13 @@ impl Model {
         self.screen.wants_paper_words || is_chosen_by_lesson && !self.screen.overrules_lessons
     }
 
-    fn has_lesson_history(&self) -> bool {
-        self.learning.link.is_some() && !self.screen.present
-    }
-
     /// Returns whether to use the dense layout, with smaller type: in a lesson, or with two or
     /// more panes open.
     pub(crate) fn is_workbench(&self) -> bool {
         self.learning.link.is_some()
-            || (self.screen.open.iter().count() > 1 && !self.screen.present && !self.screen.embedded)
+            || (self.screen.open.iter().filter(|pane| *pane != Pane::History).count() > 1
+                && !self.screen.present
+                && !self.screen.embedded)
     }
 }
 
@@ -78,11 +72,11 @@ impl Model {
 pub(crate) fn toggle(model: &mut Model, pane: Pane) {
     let opens = !model.panes().has(pane);
     match pane {
-        Pane::History if model.has_lesson_history() => return model.screen.lesson_history = Some(opens),
         Pane::Console if opens || model.screen.rail == Rail::Learn => {
             return model.screen.show_rail(Rail::Console);
         }
         Pane::Console if model.learning.link.is_some() => return model.screen.show_rail(Rail::Learn),
+        Pane::History if opens && model.learning.link.is_none() => model.screen.panel = Panel::History,
         Pane::Inspector if opens => (model.screen.folded, model.screen.panel) = (false, Panel::Server),
         Pane::Console | Pane::History | Pane::Inspector | Pane::Legend => {}
     }
@@ -125,7 +119,9 @@ pub(crate) fn open_rail(model: &mut Model, rail: Rail) {
 /// Shows another panel on a phone.
 pub(crate) fn open_panel(model: &mut Model, panel: Panel) {
     let screen = &mut model.screen;
+    let has_history = screen.open.has(Pane::History) && panel != Panel::Logs;
     (screen.panel, screen.open, screen.folded) = (panel, Panes::default(), false);
+    screen.open.set(Pane::History, has_history);
     panel.pane().into_iter().for_each(|pane| screen.open.set(pane, true));
     if panel == Panel::Rail && screen.rail == Rail::Learn {
         screen.rail = Rail::Console;

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use crate::lesson::view::View;
 use crate::recording::Player;
 use crate::recording::link::locks::Locks;
 use crate::sim::statement::{Refused, Setup};
@@ -10,13 +11,12 @@ use crate::ui::state::console::state::ConsoleState;
 use crate::ui::state::find::event_list::found::EventMatches;
 use crate::ui::state::find::operation_log;
 use crate::ui::state::find::reads::Comparison;
-use crate::ui::state::guide;
-use crate::ui::state::lesson;
 use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::run::{runs, sharing};
 use crate::ui::state::time::playback::Playback;
 use crate::ui::state::time::throttled_frame::ThrottledFrame;
 use crate::ui::state::time::vertical::VerticalHistory;
+use crate::ui::state::time::viewport::Viewport;
 use crate::ui::state::time::window::Window;
 use crate::ui::state::types::article::Article;
 use crate::ui::state::types::branches::Branches;
@@ -24,10 +24,12 @@ use crate::ui::state::types::guide::Guide;
 use crate::ui::state::types::last_statement::LastStatement;
 use crate::ui::state::types::lesson::LessonState;
 use crate::ui::state::types::live::Tracking;
+use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::runs::Runs;
 use crate::ui::state::types::screen::{Panel, Screen};
 use crate::ui::state::types::sharing::Sharing;
 use crate::ui::state::types::stage::Stage;
+use crate::ui::state::{guide, history, lesson};
 
 impl Model {
     /// Creates the model. It opens the run in the URL or the last saved one, or else a new cluster of five
@@ -51,6 +53,7 @@ impl Model {
             comparison: Rc::new(Comparison { key: "x".into(), ..Comparison::default() }),
             searching: Rc::default(),
             palette: Rc::default(),
+            viewport: Viewport::default(),
             window: Window::default(),
             upright: VerticalHistory::default(),
             branches: Branches::default(),
@@ -95,6 +98,11 @@ impl Model {
             false => sharing::open(&mut model, &remembered.fragment),
         }
         model.branches.clear_undo_stack();
+        // The view that the address asks for holds until a lesson chooses another one than the ring.
+        if remembered.panes.has(Pane::History) && model.learning.link.is_some() {
+            model.screen.lesson_view = Some(View::Ring);
+        }
+        history::sync(&mut model, None);
         model
     }
 
@@ -128,8 +136,6 @@ impl Model {
         self.playback = Playback::new(&self.player, self.playback.still);
         if !leaves_real_run {
             self.playback.stop = stop;
-        } else {
-            self.window.fit_speed(self.playback.slowdown());
         }
         self.telling = CaptionState::default();
         self.telling.update(&self.frame, &[], true);
@@ -144,8 +150,8 @@ impl Model {
         self.lost = Rc::default();
         self.trails = operation_log::SharedOperationLog::default();
         Rc::make_mut(&mut self.comparison).tried.clear();
-        self.window.begin();
-        self.upright = VerticalHistory::default();
+        // The next step of a lesson often continues the same run, whose picture should stay where it is.
+        self.viewport.doubt();
         (self.now, self.latest) = (self.player.now(), self.player.now());
     }
 }

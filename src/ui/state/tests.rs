@@ -8,6 +8,7 @@ pub(crate) mod event_list;
 pub(crate) mod explain;
 mod first_visit;
 pub(crate) mod highlight;
+mod history;
 pub(crate) mod lesson;
 mod live;
 pub(crate) mod newcomers;
@@ -24,8 +25,6 @@ mod stage;
 pub(crate) mod transcript;
 mod typing;
 mod visits;
-
-use std::rc::Rc;
 
 use crate::raft::{ServerId, Time};
 use crate::sim::statement::{ClientId, Statement};
@@ -404,38 +403,6 @@ fn the_past_can_be_changed_and_what_came_later_is_undone() {
 }
 
 #[test]
-fn dragging_the_history_seeks() {
-    let (mut model, _) = with_a_leader();
-    let x = model.window.playhead(Time(50_000));
-    update(&mut model, Msg::Grab { x, y: 1e6 });
-    assert!(model.now.0.abs_diff(50_000) < 1_000, "{:?}", model.now);
-    update(&mut model, Msg::Drag(1e9));
-    assert_eq!(model.now, model.latest);
-}
-
-#[test]
-fn text_updates_are_throttled_during_a_drag_and_then_catch_up() {
-    let (mut model, _) = with_a_leader();
-    update(&mut model, Msg::PlayOrPause);
-    let x = model.window.playhead(Time(170_000));
-    update(&mut model, Msg::Grab { x, y: 1e6 });
-    let mut read = 0;
-    for pixels in 0..60 {
-        let before = model.reading.frame.clone();
-        update(&mut model, Msg::Drag(x + f64::from(pixels)));
-        update(&mut model, Msg::Tick(1_000_000.0 / 60.0));
-        read += u32::from(!Rc::ptr_eq(&before, &model.reading.frame));
-    }
-    assert!((1..=10).contains(&read), "{read} in a second");
-    let mut frames = 0;
-    while model.needs_frames() {
-        update(&mut model, Msg::Tick(1_000_000.0 / 60.0));
-        frames += 1;
-    }
-    assert!(frames < 10 && Rc::ptr_eq(&model.reading.frame, &model.frame), "{frames} frames");
-}
-
-#[test]
 fn a_late_close_event_does_not_close_the_next_dialog() {
     let (mut model, _) = with_a_leader();
     update(&mut model, Msg::Show(Dialog::Keys));
@@ -444,22 +411,6 @@ fn a_late_close_event_does_not_close_the_next_dialog() {
     assert_eq!(model.screen.dialog, Some(Dialog::Palette));
     update(&mut model, Msg::Closed(Dialog::Palette));
     assert_eq!(model.screen.dialog, None);
-}
-
-#[test]
-fn pinch_does_not_seek() {
-    let (mut model, _) = with_a_leader();
-    let now = model.now;
-    for touched in [50_000, 20_000] {
-        let x = model.window.playhead(Time(touched));
-        update(&mut model, Msg::Grab { x, y: 1e6 });
-        assert_ne!(model.now, now);
-    }
-    update(&mut model, Msg::Pinch { apart: 80.0, x: 440.0 });
-    update(&mut model, Msg::Pinch { apart: 160.0, x: 440.0 });
-    update(&mut model, Msg::Drag(300.0));
-    update(&mut model, Msg::LetGo);
-    assert_eq!(model.now, now);
 }
 
 #[test]

@@ -1,14 +1,16 @@
-//! Playback, seeking, and the layout of the history.
+//! Playback, seeking, and the part of the run that the History shows.
 
 pub mod lost;
 pub(crate) mod notes;
 pub mod origins;
 pub mod overview;
-pub mod picture;
 pub mod playback;
 pub(crate) mod ring_frame;
+pub(crate) mod room;
 pub(crate) mod scrubbing;
 pub(crate) mod seek;
 pub mod throttled_frame;
-pub mod vertical;
-pub mod window;
+pub(crate) mod viewport;
+
+#[doc(hidden)]
+pub use crate::ui::legacy::history::{picture, vertical, window};

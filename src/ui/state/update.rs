@@ -23,23 +23,22 @@ use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::scenario;
 use crate::ui::state::run::{assignment, branches, compare_runs, origins, runs, sharing};
-use crate::ui::state::screen::{self, Dialog, Panel};
+use crate::ui::state::screen::{self, Dialog};
 use crate::ui::state::statements::{self, apply_from_ui, perform};
 use crate::ui::state::time::notes;
-use crate::ui::state::time::picture::parts::Picture;
 use crate::ui::state::time::scrubbing;
 use crate::ui::state::time::seek::{self, continue_seek, sync_with_player};
 use crate::ui::state::types::explain::ExplainMsg;
 use crate::ui::state::types::live::LiveMsg;
 use crate::ui::state::types::panes::Pane;
-use crate::ui::state::{article, guide, puzzles, stage, typing};
+use crate::ui::state::{article, guide, history, puzzles, stage, typing};
 use crate::why::Subject;
 
 /// Applies a message and returns whether to re-render. If only time has passed, animations move without a
 /// render.
 pub fn update(model: &mut Model, msg: Msg) -> bool {
     let (frame, told) = (model.frame.clone(), model.reading.told.clone());
-    let panes = model.screen.panes_to_save();
+    let (panes, scene) = (model.screen.panes_to_save(), model.viewport.scene.clone());
     let effects = model.errands.len();
     let mut needs_full_render = change(model, msg);
     if model.live.is_some() {
@@ -52,7 +51,11 @@ pub fn update(model: &mut Model, msg: Msg) -> bool {
     }
     article::report_changes(model);
     model.reading.edition += u32::from(needs_full_render);
-    needs_full_render || !Rc::ptr_eq(&frame, &model.frame) || !Rc::ptr_eq(&told, &model.reading.told)
+    let has_new_scene = model.viewport.scene.as_ref().map(Rc::as_ptr) != scene.as_ref().map(Rc::as_ptr);
+    needs_full_render
+        || has_new_scene
+        || !Rc::ptr_eq(&frame, &model.frame)
+        || !Rc::ptr_eq(&told, &model.reading.told)
 }
 
 /// Applies a message and returns whether more than the ring and the caption must be re-rendered.
@@ -77,7 +80,7 @@ fn change(model: &mut Model, msg: Msg) -> bool {
 /// Returns the real time to count towards the next text update while time is moving, or `None` to update text
 /// at once.
 fn throttle_elapsed(model: &Model, wall: Option<f64>) -> Option<f64> {
-    match model.window.is_dragged() {
+    match model.viewport.is_scrubbing() {
         true => Some(wall.unwrap_or(0.0)),
         false => wall.filter(|_| model.playback.playing || model.goal.is_some()),
     }
@@ -86,7 +89,6 @@ fn throttle_elapsed(model: &Model, wall: Option<f64>) -> Option<f64> {
 /// The time-dependent inputs of the views around the stage. They re-render when this changes.
 struct RenderKey {
     frame: Rc<Frame>,
-    picture: Rc<Picture>,
     playing: bool,
     script_progress: Option<(usize, bool)>,
     digits: usize,
@@ -100,7 +102,6 @@ impl RenderKey {
     fn of(model: &Model) -> RenderKey {
         RenderKey {
             frame: model.reading.frame.clone(),
-            picture: model.window.picture.clone(),
             playing: model.playback.playing,
             script_progress: model.stepping.as_ref().map(|script| (script.said, script.goes)),
             digits: clock::digits(model.now).len(),
@@ -117,7 +118,6 @@ impl PartialEq for RenderKey {
         Rc::ptr_eq(&self.frame, &other.frame)
             && self.shows_suggestion == other.shows_suggestion
             && self.banner == other.banner
-            && Rc::ptr_eq(&self.picture, &other.picture)
             && Rc::ptr_eq(&self.lesson, &other.lesson)
             && Rc::ptr_eq(&self.event_list, &other.event_list)
             && (self.playing, self.script_progress, self.digits)
@@ -141,8 +141,10 @@ fn apply_message(model: &mut Model, msg: Msg) {
         model.last_key.take_if(|_| !matches!(msg, Msg::Key { .. }));
     }
     model.guide.shows_events |= is_seek(&msg);
-    if needs_history(&msg) && !model.screen.present && model.learning.link.is_none() {
+    model.viewport.is_panned &= !is_seek(&msg);
+    if needs_history(&msg) && !model.shows_history() {
         model.screen.open.set(Pane::History, true);
+        history::sync(model, None);
     }
     stage::before_message(model, &msg);
     model.is_paused_by_explanation &= !(is_seek(&msg) || matches!(msg, Msg::PlayOrPause));
@@ -228,14 +230,10 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::Edit(edit) => editing::edit(model, edit),
         Msg::GoToCommand => screen::go_to_command(model),
         Msg::Palette(change) => apply_palette_input(model, change),
-        Msg::Measured { width, height } => model.window.measured(width, height),
+        Msg::Measured { width, height } => model.viewport.measure(width, height),
         Msg::Grab { x, y } => scrubbing::press(model, x, y),
         Msg::Drag(x) => scrubbing::drag(model, x),
-        Msg::LetGo => {
-            if let Some(event) = scrubbing::release(model) {
-                select(model, Some(Selection::Event(event)));
-            }
-        }
+        Msg::LetGo => scrubbing::release(model).into_iter().for_each(|pressed| select(model, Some(pressed))),
         Msg::Leave => scrubbing::cancel_press(model),
         Msg::Zoom { factor, x } => scrubbing::zoom(model, factor, x),
         Msg::Pan(pixels) => scrubbing::pan(model, pixels),
@@ -313,27 +311,17 @@ fn sync_views(model: &mut Model, wall: Option<f64>) {
     guide::sync(model);
     screen::sync_panel(model);
     let is_real_time = model.min_visible_flight().0 > 0;
-    let real_time_frame = wall.filter(|_| is_real_time && !model.window.is_dragged());
-    if let Some(wall) = real_time_frame {
+    let is_dragged = model.viewport.is_scrubbing();
+    if let Some(wall) = wall.filter(|_| is_real_time && !is_dragged) {
         model.reading.postpone_after(wall);
     }
-    model.reading.update(&model.frame, throttle_elapsed(model, wall), model.window.is_dragged());
-    if !(model.window.is_dragged() || is_real_time) || Rc::ptr_eq(&model.reading.frame, &model.frame) {
+    model.reading.update(&model.frame, throttle_elapsed(model, wall), is_dragged);
+    if !(is_dragged || is_real_time) || Rc::ptr_eq(&model.reading.frame, &model.frame) {
         model.reading.told = model.telling.told.clone();
     }
-    model.window.large = model.screen.present;
-    // A closed history would cost frames in real time, and bytes on a first visit.
-    if !(is_real_time || model.guide.idle_time.is_some()) || model.panes().has(Pane::History) {
-        let (frame, now, latest) = (&model.reading.frame, model.now, model.latest);
-        if !(real_time_frame.is_some() && model.window.scroll_within_picture(frame, now, latest)) {
-            model.window.update(&model.player, frame, now, latest);
-        }
-    }
+    history::sync(model, wall);
     if Rc::ptr_eq(&model.reading.frame, &model.frame) {
         event_list::sync(model);
-        if model.screen.panel == Panel::History {
-            model.upright.sync(&model.player);
-        }
     }
 }
 
@@ -367,7 +355,6 @@ fn is_seek(msg: &Msg) -> bool {
             | Msg::Latest
             | Msg::Seek(_)
             | Msg::GoTo(_)
-            | Msg::Grab { .. }
             | Msg::BeforeViolation
     )
 }
@@ -390,7 +377,7 @@ fn needs_history(msg: &Msg) -> bool {
 
 /// Returns whether the message goes to another moment or another run.
 fn changes_time_or_run(msg: &Msg) -> bool {
-    let plays = matches!(msg, Msg::PlayOrPause | Msg::Page(_));
+    let plays = matches!(msg, Msg::PlayOrPause | Msg::Page(_) | Msg::Grab { .. });
     is_seek(msg) || plays || matches!(msg, Msg::Fork(_) | Msg::List(_) | Msg::Learn(_) | Msg::Ask(_))
 }
 

@@ -1,18 +1,15 @@
 //! The dialog that compares two runs: their first difference, both histories at the same time, and a table of
 //! results.
 
-use std::rc::Rc;
-
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use crate::diagram::svg::{self, NAMES_WIDTH, Paint};
 use crate::raft::Time;
 use crate::ui::base::clock;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::compare_runs::{CompareMsg, HISTORY_SIZE, RunComparison};
-use crate::ui::state::time::picture::parts::Picture;
-use crate::ui::view::history::{SharedPicture, static_view};
 
 /// Renders the dialog's content.
 pub fn view(beside: Option<&RunComparison>, send: &Callback<Msg>) -> Html {
@@ -44,13 +41,20 @@ pub fn view(beside: Option<&RunComparison>, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// Renders one run's history at a fixed scale. A narrow screen crops it around the playhead.
+/// Renders one run's history, with the playhead at its centre.
 fn run_history(beside: &RunComparison, index: usize) -> Html {
-    let picture = &beside.pictures[index];
-    let name = &beside.names[index];
-    let now = HISTORY_SIZE.0 / 2.0;
-    let (names, lanes) =
-        (format!("0 0 34 {}", HISTORY_SIZE.1), format!("0 0 {} {}", HISTORY_SIZE.0, HISTORY_SIZE.1));
+    let ((figure, event), name, width) =
+        (&beside.figures[index], &beside.names[index], HISTORY_SIZE.0 as i32);
+    let left = figure.position(*event, beside.at) - (width - NAMES_WIDTH) / 2;
+    let marks = svg::draw_still(
+        figure,
+        &Paint::page(&format!("beside-{index}-")),
+        (left, width),
+        (*event, beside.at),
+        "",
+    );
+    let picture =
+        format!(r#"<svg viewBox="0 0 {width} {}" aria-hidden="true">{marks}</svg>"#, figure.extent());
     html! {
         <figure key={index}>
             <figcaption>
@@ -58,22 +62,9 @@ fn run_history(beside: &RunComparison, index: usize) -> Html {
                 { for beside.modified[index].iter().map(|mark| html! { <span class="modified">{ mark }</span> }) }
                 { " " }{ &beside.told[index] }
             </figcaption>
-            <div class="beside-lanes">
-                <svg class="beside-names" viewBox={names} aria-hidden="true">{ lane_names(picture) }</svg>
-                <svg class="history" viewBox={lanes} preserveAspectRatio="xMidYMid slice" role="img" aria-label={format!("{name}: {}", beside.told[index])}>
-                    { static_view(&SharedPicture(Rc::clone(picture))) }
-                    <line class="playhead" x1={now.to_string()} x2={now.to_string()} y1="0" y2={picture.floor.to_string()} />
-                </svg>
-            </div>
+            <div class="beside-lanes" tabindex="0" role="img" aria-label={format!("{name}: {}", beside.told[index])}>{ Html::from_html_unchecked(picture.into()) }</div>
         </figure>
     }
-}
-
-fn lane_names(picture: &Picture) -> Html {
-    let servers = picture.rows.iter().map(|row| (row.server.to_string(), row.y));
-    let lanes = servers.chain(picture.clients.iter().map(|row| (row.client.to_string(), row.y)));
-    let name = |(name, y): (String, f64)| html! { <text key={name.clone()} class="lane-name" x="8" y={(y + 4.5).to_string()}>{ name }</text> };
-    html! { <g>{ for lanes.map(name) }</g> }
 }
 
 fn table(beside: &RunComparison) -> Html {

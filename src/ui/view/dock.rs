@@ -43,7 +43,7 @@ pub(crate) fn Dock(props: &Props) -> Html {
             <div class="phone-tabs" role="group" aria-label={phrase!("dock.panel").text()}>
                 if props.in_lesson { { choose((OutlineIcon::BOOK, phrase!("dock.lesson").text()), Panel::Learn) } }
                 { choose((OutlineIcon::LOGS, phrase!("dock.data").text()), Panel::Logs) }
-                { for Pane::ALL.into_iter().map(|pane| choose(label(pane), Panel::of(pane))) }
+                { for Pane::ALL.into_iter().map(|pane| if pane == Pane::History { toggle(pane) } else { choose(label(pane), Panel::of(pane)) }) }
             </div>
         </>
     }
@@ -62,6 +62,11 @@ fn tab((icon, name): (OutlineIcon, &'static str), is_open: bool, msg: Msg, send:
     html! { <button class="btn plain" aria-pressed={is_open.to_string()} onclick={send_on_click(msg, send)}>{ icon.view() }{ name }</button> }
 }
 
+/// Draws the button that switches between the ring and the History.
+pub(crate) fn view_switch(has_history: bool, send: &Callback<Msg>) -> Html {
+    tab(label(Pane::History), has_history, Msg::Toggle(Pane::History), send)
+}
+
 /// Draws the presenter's buttons for paging and for leaving the presenter view.
 pub(crate) fn presenter(slide: &Slide, has_history: bool, send: &Callback<Msg>) -> Html {
     html! {
@@ -71,7 +76,7 @@ pub(crate) fn presenter(slide: &Slide, has_history: bool, send: &Callback<Msg>) 
             { button("btn page", phrase!("dock.back").text(), Msg::Page(Direction::Back), send) }
             { button("btn page primary", phrase!("dock.next").text(), Msg::Page(Direction::Onward), send) }
             { words_switch("btn plain", send) }
-            { tab(label(Pane::History), has_history, Msg::Toggle(Pane::History), send) }
+            { view_switch(has_history, send) }
             { button("btn plain", phrase!("dock.start_over").text(), Msg::StartOver, send) }
             { icon_button("btn plain", icons::close(), phrase!("dock.end_presenting").text(), Msg::Present, send) }
         </div>

@@ -4,6 +4,7 @@
 
 use yew::prelude::*;
 
+use crate::diagram::svg::{Paint, list_key};
 use crate::raft::log::Payload;
 use crate::raft::{ServerId, Term};
 use crate::sim::cluster::Cluster;
@@ -19,6 +20,7 @@ use crate::ui::draw::glyph::server::{RoleMark, ServerMark, StateMark, disc};
 use crate::ui::draw::glyph::timer::timer;
 use crate::ui::draw::glyph::votes::Votes;
 use crate::ui::state::picture::cells::{Stored, Table, VisibleColumns};
+use crate::ui::view::diagram::raw_svg;
 use crate::ui::view::logs::row::{POINTERS, crown};
 use crate::words;
 use crate::words::language::phrase;
@@ -68,6 +70,24 @@ pub fn Legend(Props { moment, plain }: &Props) -> Html {
             <header><h2>{ phrase!("legend.legend").text() }</h2><a href="#marks" target="_blank" rel="noopener">{ phrase!("legend.all_marks").text() }</a></header>
             <ul>{ (*list).clone() }</ul>
             <p>{ phrase!("legend.term", term = term).to_string() }</p>
+        </section>
+    }
+}
+
+/// Draws the legend of the History.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn of_history(cluster: &Cluster) -> Html {
+    let term =
+        cluster.machines.values().map(|machine| machine.disk.durable.current_term).fold(Term(1), Term::max);
+    let item = |(sample, name): (String, String)| {
+        let sample = raw_svg("history-key", &format!(r#"<g transform="translate(2 10)">{sample}</g>"#));
+        html! { <li><span class="sample">{ sample }</span>{ name }</li> }
+    };
+    html! {
+        <section class="legend" aria-label={phrase!("legend.legend").text()} tabindex="0">
+            <header><h2>{ phrase!("legend.legend").text() }</h2></header>
+            <ul>{ for list_key(&Paint::page("history-"), term).into_iter().map(item) }</ul>
+            <p>{ phrase!("diagram.key.steps").text() }</p>
         </section>
     }
 }

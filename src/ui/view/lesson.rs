@@ -12,7 +12,6 @@ pub(crate) mod links;
 pub(crate) mod list;
 mod results;
 pub mod review;
-pub(crate) mod sequence;
 pub(crate) mod task;
 
 use std::rc::Rc;

@@ -9,6 +9,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::diagram::Level;
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::ClientId;
@@ -57,8 +58,8 @@ pub fn Marks() -> Html {
             <h2>{ "Logs" }</h2>
             { for LOGS.iter().filter_map(logs_sample) }
             <h2>{ "History" }</h2>
-            <figure data-mark="history"><sample_history::SampleHistory whole=true /><figcaption>{ "Two leaders, a pause, links cut and healed, a crash and a start, lost messages, commits as squares, and what a client asked" }</figcaption></figure>
-            <figure data-mark="due"><sample_history::SampleHistory whole=false /><figcaption>{ "The end of that run, with the pending timers after the playhead" }</figcaption></figure>
+            <figure data-mark="history" tabindex="0">{ sample_history::view(Level::Steps) }<figcaption>{ "Two leaders, a pause, links cut and healed, a crash and a start, lost messages, commits, and what a client asked" }</figcaption></figure>
+            <figure data-mark="outline" tabindex="0">{ sample_history::view(Level::Outline) }<figcaption>{ "The same run as an outline" }</figcaption></figure>
         </main>
     }
 }

@@ -6,6 +6,7 @@
 mod history;
 mod logs;
 mod ring;
+mod steps;
 mod why;
 
 use std::cell::RefCell;
@@ -104,7 +105,7 @@ struct Viewer {
     body: NodeRef,
     /// The verdict's part that doesn't depend on the step.
     verdict: Html,
-    palette: Palette,
+    palette: Rc<Palette>,
     /// The step at which the run opened.
     opening: StepId,
     /// Listens on the window, because the focused button may disappear.
@@ -124,7 +125,7 @@ impl Component for Viewer {
         };
         let _keys = web_sys::window().map(|window| EventListener::new(&window, "keydown", pressed));
         let (dialog, body) = Default::default();
-        let (palette, opening) = (Palette::of(run), run.opening_step());
+        let (palette, opening) = (Rc::new(Palette::of(run)), run.opening_step());
         Viewer { now: opening, pages: 0, timer: None, dialog, body, verdict, palette, opening, _keys }
     }
 
@@ -190,7 +191,8 @@ impl Component for Viewer {
                     </div>
                     <footer>
                         { self.transport(ctx) }
-                        { history::view(run, &scene, &self.palette, now, &link.callback(ViewerMsg::Seek)) }
+                        <history::History run={run.clone()} palette={self.palette.clone()} {now} seek={link.callback(ViewerMsg::Seek)}
+                            servers={scene.servers.iter().map(|server| server.id).collect::<Vec<_>>()} />
                         <p class="log-legend">{ history::LEGEND }</p>
                     </footer>
                 </dialog>

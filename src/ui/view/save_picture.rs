@@ -3,15 +3,20 @@
 use yew::prelude::*;
 
 use crate::ui::state::msg::Msg;
-use crate::ui::state::picture::{Format, VIEWS, View};
+use crate::ui::state::picture::{Format, VIEWS, View, WHOLE_HISTORY};
 use crate::words::language::{phrase, translate};
 
 /// Renders the dialog's content.
 pub fn view(send: &Callback<Msg>) -> Html {
+    let rows = |(view, name): &(View, &'static str)| {
+        html! {
+            <>{ row(*view, name, send) }if *view == View::History { { row(WHOLE_HISTORY, phrase!("picture.whole_history").text(), send) } }</>
+        }
+    };
     html! {
         <div class="pictures">
             <p>{ phrase!("picture.picture_titled").text() }</p>
-            <ul>{ row(View::Stage, phrase!("picture.ring_log").text(), send) }{ for VIEWS.iter().map(|(view, name)| row(*view, name, send)) }</ul>
+            <ul>{ row(View::Stage, phrase!("picture.ring_log").text(), send) }{ for VIEWS.iter().map(rows) }</ul>
         </div>
     }
 }
@@ -21,5 +26,5 @@ fn row(view: View, name: &'static str, send: &Callback<Msg>) -> Html {
         let press = send.reform(move |_: MouseEvent| Msg::SavePicture(view, format));
         html! { <button class="btn" aria-label={phrase!("picture.save_as", name = translate(name), format = word).to_string()} onclick={press}>{ word }</button> }
     };
-    html! { <li key={name}><b>{ translate(name) }</b>{ save(Format::Svg, "SVG") }{ save(Format::Png, "PNG") }</li> }
+    html! { <li><b>{ translate(name) }</b>{ save(Format::Svg, "SVG") }{ save(Format::Png, "PNG") }</li> }
 }

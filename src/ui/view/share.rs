@@ -7,7 +7,7 @@ use crate::recording::link::MAX_LINK_LENGTH;
 use crate::recording::link::locks::Lock;
 use crate::ui::browser::clipboard;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::picture::{Format, View};
+use crate::ui::state::picture::{Format, View, WHOLE_HISTORY};
 use crate::ui::state::run::embed;
 use crate::ui::state::run::runs::RunsMsg;
 use crate::ui::state::run::sharing::{LinkOption, ShareMsg, Sharing, describe_copy};
@@ -76,12 +76,12 @@ fn Share(props: &Props) -> Html {
                 <button class={classes!("btn", if long { "primary" } else { "plain" })} autofocus={long} onclick={file}>{ phrase!("share.save_file").text() }</button>
                 { copy_button(phrase!("share.copy_link").text(), ShareMsg::Copy, !long) }
             </div>
-            <div class="row">
-                <span class="for-slides">{ phrase!("share.ring_log").text() }</span>
-                { button("btn", "PNG", Msg::SavePicture(View::Stage, Format::Png), send) }
-                { button("btn", "SVG", Msg::SavePicture(View::Stage, Format::Svg), send) }
-                { button("btn plain", phrase!("share.other_pictures").text(), Msg::Show(Dialog::Picture), send) }
-            </div>
+            if embed::requests_history(page) {
+                { picture_row(phrase!("picture.visible_history").text(), View::History, false, send) }
+                { picture_row(phrase!("picture.whole_history").text(), WHOLE_HISTORY, true, send) }
+            } else {
+                { picture_row(phrase!("share.ring_log").text(), View::Stage, true, send) }
+            }
             <details>
                 <summary>{ phrase!("share.how_opens").text() }</summary>
                 if *in_lesson { { link_target(sharing, send) } }
@@ -101,6 +101,18 @@ fn Share(props: &Props) -> Html {
                 <div class="row">{ copy_button(phrase!("share.copy_snippet").text(), ShareMsg::CopySnippet, false) }</div>
             </details>
             <details open={sharing.is_assignment}><summary>{ phrase!("share.make_assignment").text() }</summary>{ assignment(sharing, send) }</details>
+        </div>
+    }
+}
+
+/// Renders the buttons that save a view. The last row also leads to the other pictures.
+fn picture_row(name: &'static str, view: View, is_last: bool, send: &Callback<Msg>) -> Html {
+    html! {
+        <div class="row" role="group" aria-label={name}>
+            <span class="for-slides">{ name }</span>
+            { button("btn", "PNG", Msg::SavePicture(view, Format::Png), send) }
+            { button("btn", "SVG", Msg::SavePicture(view, Format::Svg), send) }
+            if is_last { { button("btn plain", phrase!("share.other_pictures").text(), Msg::Show(Dialog::Picture), send) } }
         </div>
     }
 }

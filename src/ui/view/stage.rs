@@ -49,7 +49,7 @@ pub(crate) fn mark_pointed_key(event: PointerEvent) {
 }
 
 /// Returns a handler with which the arrow keys move among these buttons, so that they need only one tab stop.
-fn move_focus_with_arrows(selector: &'static str) -> impl Fn(KeyboardEvent) {
+pub(super) fn move_focus_with_arrows(selector: &'static str) -> impl Fn(KeyboardEvent) {
     move |event| {
         let buttons = find_all(selector);
         let at = buttons.iter().position(|it| Some(it) == event.target_dyn_into::<Element>().as_ref());
@@ -66,6 +66,6 @@ fn move_focus_with_arrows(selector: &'static str) -> impl Fn(KeyboardEvent) {
 }
 
 /// Returns the `tabindex` of a button in a group that [`move_focus_with_arrows`] serves.
-fn tab_index(nth: usize) -> &'static str {
+pub(super) fn tab_index(nth: usize) -> &'static str {
     if nth == 0 { "0" } else { "-1" }
 }

@@ -69,7 +69,7 @@ impl Page {
     /// Opens the recorded run, and waits until nothing moves any more.
     pub async fn open_run(&self, screen: &Screen) {
         if !screen.phone {
-            self.open_panes(&["Console", "History", "Inspector", "Legend"]).await;
+            self.open_panes(&["Console", "Inspector", "Legend"]).await;
         }
         self.open_file(&sample_run_path(), screen).await;
     }

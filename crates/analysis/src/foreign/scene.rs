@@ -9,8 +9,8 @@ use super::{Hint, Run};
 
 /// The number of indexes in a scene.
 pub const COLUMNS: Index = 10;
-/// The number of steps whose terms a scene remembers.
-pub const HISTORY_STEPS: usize = 48;
+/// Within this many steps of a fault or a hint, the logs show its index.
+const NEAR_STEPS: usize = 48;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
@@ -45,8 +45,6 @@ pub struct ServerScene {
     pub commit: Option<Index>,
     /// Its log from [`Scene::first_index`] on.
     pub cells: Vec<Cell>,
-    /// Its term after each of the latest steps, the newest last; `None` while it is down or unknown.
-    pub terms: Vec<Option<Term>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -93,8 +91,7 @@ impl Run {
             (0..clusters.len()).filter(|id| clusters[*id] == clusters[anchor.unwrap_or(0)]).collect();
         let mut judge = Judge::new(log, self.counting, members.len());
         let has_links = log.steps.iter().any(|step| matches!(step.event, Event::Link { .. }));
-        let (mut cuts, mut calls, mut terms) =
-            (BTreeSet::new(), BTreeMap::new(), vec![Vec::new(); members.len()]);
+        let (mut cuts, mut calls) = (BTreeSet::new(), BTreeMap::new());
         let (fault, mut logs) = (self.fault.as_ref().filter(|fault| fault.step == now), None);
         for step in 0..=now {
             // The fault is judged by what was known before it, so that is what its scene shows.
@@ -115,21 +112,13 @@ impl Run {
             if is_member && self.judged_to.is_none_or(|last| step <= last) {
                 judge.step(step);
             }
-            if step + HISTORY_STEPS > now {
-                let term =
-                    |id| Some(judge.servers.get(id).filter(|server: &&Server| !server.is_down)?.bound?.0);
-                terms.iter_mut().zip(&members).for_each(|(terms, id)| terms.push(term(id)));
-            }
         }
         let (first, logs) = logs.unwrap_or_else(|| self.describe_logs(&judge, &members, now, pages));
-        let describe = |((id, terms), cells): ((&ServerId, _), _)| ServerScene {
-            terms,
-            cells,
-            ..self.describe_server(&judge, *id)
-        };
+        let describe =
+            |(id, cells): (&ServerId, _)| ServerScene { cells, ..self.describe_server(&judge, *id) };
         let column = |index: Index| usize::try_from(index - first).ok();
         Scene {
-            servers: members.iter().zip(terms).zip(logs).map(describe).collect(),
+            servers: members.iter().zip(logs).map(describe).collect(),
             disputed: fault.and_then(|fault| Some((fault.server, column(fault.index?)?))),
             majority: members.len() / 2 + 1,
             first_index: self.counting.own_index(first),
@@ -164,10 +153,10 @@ impl Run {
         let near = self
             .fault
             .as_ref()
-            .filter(|fault| fault.step.abs_diff(now) <= HISTORY_STEPS || fault.evidence.contains(&now));
+            .filter(|fault| fault.step.abs_diff(now) <= NEAR_STEPS || fault.evidence.contains(&now));
         let hinted = self
             .hint_at(now)
-            .or_else(|| self.hints.iter().find(|hint| hint.step.abs_diff(now) <= HISTORY_STEPS));
+            .or_else(|| self.hints.iter().find(|hint| hint.step.abs_diff(now) <= NEAR_STEPS));
         let position =
             |fault: &Fault| Some(self.counting.index(self.log.call_at(fault.step)?.position?.index));
         let longest = || {
@@ -215,7 +204,6 @@ impl Run {
             role,
             commit: led.filter(|led| led.announced > 0).map(|led| self.counting.own_index(led.announced)),
             cells: Vec::new(),
-            terms: Vec::new(),
         }
     }
 }

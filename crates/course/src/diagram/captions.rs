@@ -1,28 +1,29 @@
 //! The words of a diagram.
 
-use super::Style;
-use super::figure::{Caption, Cuts, Reign, Tone};
-use super::step::is_load;
+use super::figure::{ArrowKind, Caption, Cuts, Figure, Reign, TOP_ROW, Tone};
+use super::step::Step;
+use super::style::{Level, Style};
+use crate::check::invariants::Violation;
 use crate::raft::log::{Entry, Payload};
-use crate::raft::note::{CommittedBy, Denial, Note, Refusal};
+use crate::raft::message::Message;
+use crate::raft::note::{CommittedBy, Denial, Note, Refusal, SteppedDown};
 use crate::raft::server::Role;
-use crate::raft::{Index, ServerId};
+use crate::raft::{Index, ServerId, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, Outcome, Trigger};
 use crate::sim::machine::Machine;
-use crate::sim::statement::{ClientId, Party, Statement};
+use crate::sim::packet::{Body, Packet};
+use crate::sim::statement::{Party, Statement};
 use crate::store::text::{cut, escaped};
 use crate::story::log::{Label, entry_label};
 use crate::story::saved::log_of;
 use crate::story::tallies::{Ballot, Delivery};
-use crate::words::language::{Phrase, phrase};
+use crate::words::language::{Phrase, phrase, scenario_text, translate};
 
 /// The longest command, answer or statement, in characters.
 const MAX_LETTERS: usize = 28;
 /// The number of cut links that are named.
 const MAX_NAMED_LINKS: usize = 3;
-/// The row of what belongs to no server.
-const TOP_ROW: Party = Party::Client(ClientId(0));
 
 /// Finds the words for one event.
 pub(super) struct Writer<'a> {
@@ -35,12 +36,22 @@ pub(super) struct Writer<'a> {
 }
 
 fn caption(row: impl Into<Party>, tone: Tone, words: impl ToString) -> Caption {
-    Caption { row: row.into(), lines: vec![words.to_string()], tone, is_needed: true }
+    Caption::new(row.into(), tone, words.to_string())
 }
 
 impl Caption {
-    fn needed_if(self, is_needed: bool) -> Caption {
+    /// Returns a caption that must find room.
+    pub fn new(row: Party, tone: Tone, words: String) -> Caption {
+        Caption { row, lines: vec![words], tone, is_needed: true, is_verdict: false }
+    }
+
+    /// Returns the caption so that it may be left out, unless it is needed.
+    pub fn needed_if(self, is_needed: bool) -> Caption {
         Caption { is_needed, ..self }
+    }
+
+    fn verdict(self) -> Caption {
+        Caption { is_verdict: true, ..self }
     }
 
     fn above(mut self, words: impl ToString) -> Caption {
@@ -50,25 +61,73 @@ impl Caption {
 }
 
 impl Writer<'_> {
-    /// Returns the captions of the event. Of the servers' notes, only `notes` are described.
-    pub fn captions(&self, notes: &[(ServerId, &Note)]) -> Vec<Caption> {
+    /// Returns the captions of the event, whose step is complete but for them. Only these notes of the servers are described.
+    pub fn captions(
+        &self,
+        step: &Step,
+        notes: &[(ServerId, Note)],
+        violation: Option<&Violation>,
+    ) -> Vec<Caption> {
+        if self.style.level == Level::Terms {
+            return Vec::new();
+        }
+        let broken = violation.map(|it| phrase!("diagram.broken", what = translate(it.invariant.name())));
         let statement = match &self.event.trigger {
             Trigger::Act(statement) => describe_statement(statement),
             _ => None,
         };
-        let details = self.event.news.iter().filter_map(|detail| self.describe_detail(detail));
+        let details = self.event.news.iter().filter_map(|detail| self.describe_detail(detail, step));
         let notes = notes.iter().filter_map(|(id, note)| {
             self.describe_election(*id, note).or_else(|| self.describe_log(*id, note))
         });
-        statement
-            .into_iter()
-            .chain(details)
-            .chain(notes)
-            .filter(|it| it.is_needed || !self.style.is_outline)
-            .collect()
+        let mut captions: Vec<Caption> =
+            broken.map(|words| caption(TOP_ROW, Tone::Alarm, words)).into_iter().collect();
+        captions.extend(statement.into_iter().chain(details).chain(notes));
+        captions.extend(step.cuts.iter().flat_map(|cuts| self.describe_cuts(cuts)));
+        captions.extend(self.describe_heartbeats(step));
+        captions.retain(|it| it.is_needed || !self.style.is_outline());
+        captions
     }
 
-    fn describe_detail(&self, detail: &EventDetail) -> Option<Caption> {
+    /// Names the servers that are cut off on each of their rows, so that rows that aren't neighbours are seen as one side.
+    fn describe_cuts(&self, cuts: &Cuts) -> Vec<Caption> {
+        if *cuts == Cuts::default() {
+            return vec![caption(TOP_ROW, Tone::Strong, phrase!("diagram.healed"))];
+        }
+        if self.style.is_upright() {
+            return vec![caption(TOP_ROW, Tone::Strong, cuts.describe())];
+        }
+        let names = |ids: &[ServerId]| {
+            cut(&ids.iter().map(ServerId::to_string).collect::<Vec<_>>().join(", "), MAX_LETTERS)
+        };
+        let on_side = |side: &Vec<ServerId>, id: ServerId| {
+            let others: Vec<ServerId> = side.iter().copied().filter(|other| *other != id).collect();
+            let words = match others[..] {
+                [] => phrase!("diagram.alone"),
+                _ => phrase!("diagram.apart", servers = names(&others)),
+            };
+            caption(id, Tone::Lasting, words)
+        };
+        let deaf = self.cluster.machines.keys().filter_map(|id| {
+            let unheard: Vec<ServerId> =
+                cuts.links.iter().filter(|(_, to)| to == id).map(|(from, _)| *from).collect();
+            (!unheard.is_empty())
+                .then(|| caption(*id, Tone::Lasting, phrase!("label.deaf", servers = names(&unheard))))
+        });
+        cuts.smaller_sides().flat_map(|side| side.iter().map(|id| on_side(side, *id))).chain(deaf).collect()
+    }
+
+    /// Names heartbeats that have arrows. After a client's request, they confirm that the leader may answer a read.
+    fn describe_heartbeats(&self, step: &Step) -> Option<Caption> {
+        let (post, _) =
+            step.sent.iter().find(|(post, is_notable)| *is_notable && post.kind == ArrowKind::Beat)?;
+        Some(match step.ended.iter().any(|end| matches!(end.post.from, Party::Client(_))) {
+            true => caption(post.from, Tone::Boxed, phrase!("diagram.confirms")),
+            false => caption(post.from, Tone::Plain, phrase!("legend.heartbeat")).needed_if(false),
+        })
+    }
+
+    fn describe_detail(&self, detail: &EventDetail, step: &Step) -> Option<Caption> {
         let (row, words) = match detail {
             EventDetail::Crashed { server, .. } => (*server, phrase!("diagram.crashes")),
             EventDetail::Started { server } if (self.is_known)(*server) => {
@@ -76,14 +135,14 @@ impl Writer<'_> {
             }
             EventDetail::Stalled { server, paused: true } => (*server, phrase!("log.paused")),
             EventDetail::Stalled { server, paused: false } => (*server, phrase!("diagram.resumes")),
-            EventDetail::Invoked { client, command, .. } if !is_load(self.cluster, *client) => {
+            EventDetail::Invoked { client, command, .. } if step.calls.contains(&(*client, true)) => {
                 return Some(caption(
                     *client,
                     Tone::Strong,
                     cut(&format!("{client}: {command}"), MAX_LETTERS),
                 ));
             }
-            EventDetail::Closed { client, asked, outcome, .. } if !is_load(self.cluster, *client) => {
+            EventDetail::Closed { client, asked, outcome, .. } if step.calls.contains(&(*client, false)) => {
                 let result = match outcome {
                     Outcome::Answered(response) => response.to_string(),
                     Outcome::NotLeader => phrase!("tag.no_leader", s = *asked).to_string(),
@@ -112,7 +171,7 @@ impl Writer<'_> {
             it.host.as_ref().is_some_and(|host| matches!(host.server.role, Role::Candidate { .. }))
         };
         let is_contested =
-            || !self.style.is_outline && self.cluster.machines.values().filter(is_candidate).count() > 1;
+            || !self.style.is_outline() && self.cluster.machines.values().filter(is_candidate).count() > 1;
         Some(match *note {
             Note::ElectionStarted { .. } => {
                 caption(id, Tone::Boxed, name("RequestVote", phrase!("pill.vote")))
@@ -125,20 +184,23 @@ impl Writer<'_> {
                 caption(id, Tone::Boxed, name("InstallSnapshot", phrase!("pill.snapshot")))
             }
             Note::VoteGranted { to, pre, .. } => {
-                caption(id, Tone::Plain, answer(to, pre, None).describe()).needed_if(is_contested())
+                caption(id, Tone::Plain, answer(to, pre, None).describe()).needed_if(is_contested()).verdict()
             }
             Note::VoteDenied { why: Denial::AlreadyVoted(_), .. } => {
-                caption(id, Tone::Plain, phrase!("tally.no.voted.short")).needed_if(false)
+                caption(id, Tone::Plain, phrase!("tally.no.voted.short")).needed_if(false).verdict()
             }
             Note::VoteDenied { to, pre, why, .. } => {
-                caption(id, Tone::Plain, answer(to, pre, Some(why)).describe())
+                caption(id, Tone::Plain, answer(to, pre, Some(why)).describe()).verdict()
             }
             Note::VoteCounted { from, votes, needed, pre: false }
                 if from != id && votes < needed && is_contested() =>
             {
-                caption(id, Tone::Plain, phrase!("label.votes", n = votes, needed = needed))
+                caption(id, Tone::Plain, phrase!("label.votes", n = votes, needed = needed)).verdict()
             }
-            Note::Elected { .. } => caption(id, Tone::Strong, phrase!("tally.elected")),
+            Note::Elected { .. } => caption(id, Tone::Crown, phrase!("tally.elected")),
+            Note::SteppedDown { was: "leader", why: SteppedDown::HigherTerm } => {
+                caption(id, Tone::Strong, phrase!("diagram.steps_down")).above(phrase!("diagram.newer_term"))
+            }
             Note::SteppedDown { was: "leader", .. } => {
                 caption(id, Tone::Strong, phrase!("diagram.steps_down"))
             }
@@ -154,7 +216,7 @@ impl Writer<'_> {
             Label::Blank | Label::Crown => None,
         };
         let entry = |index: Index| phrase!("tally.entry", index = index).to_string();
-        let is_detailed = !self.style.is_outline;
+        let is_detailed = !self.style.is_outline();
         Some(match *note {
             Note::Appended { index, term } if self.style.has_paper_words => {
                 caption(id, Tone::Entry(term), words_of(index)?).above("AppendEntries")
@@ -165,10 +227,18 @@ impl Writer<'_> {
                 let words = words_of(index).filter(|_| log.get(index).is_some_and(is_command));
                 let tone = if words.is_some() { Tone::Strong } else { Tone::Plain };
                 let what = words.unwrap_or_else(|| entry(index));
-                caption(id, tone, phrase!("tally.saved", what = what)).needed_if(tone == Tone::Strong)
+                caption(id, tone, phrase!("tally.saved", what = what))
+                    .needed_if(tone == Tone::Strong)
+                    .verdict()
             }
             Note::CommitHeldBack { index, term, .. } => caption(id, Tone::Strong, phrase!("log.unsaved"))
-                .above(phrase!("diagram.from_term", index = index, term = term)),
+                .above(phrase!("diagram.from_term", index = index, term = term))
+                .verdict(),
+            Note::Accepted { last, stored: stored @ 2.., .. } => {
+                let from = Index(last.0 + 1 - stored as u64);
+                caption(id, Tone::Plain, phrase!("diagram.gets", from = from, to = last))
+                    .needed_if(is_detailed)
+            }
             Note::Deleted { from, to } if from == to => {
                 caption(id, Tone::Strong, phrase!("diagram.deletes", index = from))
             }
@@ -203,11 +273,10 @@ fn describe_statement(statement: &Statement) -> Option<Caption> {
     use Statement::*;
     match statement {
         Note(text) => {
+            let text = scenario_text(text);
             let mark = text.split_inclusive(')').next().filter(|_| text.starts_with('('));
-            let words = [Some(text.as_str()), mark]
-                .into_iter()
-                .flatten()
-                .find(|it| it.chars().count() <= MAX_LETTERS)?;
+            let words =
+                [Some(text), mark].into_iter().flatten().find(|it| it.chars().count() <= MAX_LETTERS)?;
             Some(caption(TOP_ROW, Tone::Boxed, escaped(words.as_bytes())))
         }
         Set(_)
@@ -250,9 +319,40 @@ fn describe_statement(statement: &Statement) -> Option<Caption> {
     }
 }
 
+/// Returns what a message is, in a word or two.
+pub(super) fn name_message(packet: &Packet, kind: ArrowKind, style: Style) -> &'static str {
+    let is_yes = kind == ArrowKind::Yes;
+    let words = match &packet.body {
+        Body::Server(Message::RequestVoteReply(_)) if style.has_paper_words => {
+            return if is_yes { "RequestVoteReply, voteGranted" } else { "RequestVoteReply, !voteGranted" };
+        }
+        Body::Server(Message::AppendEntriesReply(_)) if style.has_paper_words => {
+            return if is_yes { "AppendEntriesReply, success" } else { "AppendEntriesReply, !success" };
+        }
+        _ if style.has_paper_words => return packet.kind(),
+        _ if kind == ArrowKind::Beat => phrase!("legend.heartbeat"),
+        Body::Server(Message::RequestVote(_)) => phrase!("legend.asks_vote"),
+        Body::Server(Message::RequestVoteReply(_)) if is_yes => phrase!("legend.gives_vote"),
+        Body::Server(Message::RequestVoteReply(_)) => phrase!("legend.refuses_vote"),
+        Body::Server(Message::PreVote(_)) => phrase!("pill.prevote"),
+        Body::Server(Message::AppendEntries(_)) => phrase!("legend.sends_data"),
+        Body::Server(Message::AppendEntriesReply(_)) if is_yes => phrase!("legend.receipt"),
+        Body::Server(Message::InstallSnapshot(_)) => phrase!("label.sends.snapshot"),
+        Body::Server(Message::TimeoutNow(_)) => phrase!("pill.take_over"),
+        Body::Server(Message::ReadIndex(_)) => phrase!("pill.read"),
+        Body::Request(_) => phrase!("diagram.key.request"),
+        Body::Reply(_) if is_yes => phrase!("diagram.answer"),
+        Body::Watch(_) => phrase!("pill.watch"),
+        Body::News(_) => phrase!("pill.news"),
+        Body::Server(_) if is_yes => phrase!("pill.yes"),
+        Body::Server(_) | Body::Reply(_) => phrase!("legend.refusal"),
+    };
+    words.text()
+}
+
 impl Cuts {
     /// Names the sides and the cut links, such as `split: S1 S2 | S3 S4 S5`.
-    pub fn describe(&self) -> String {
+    pub(super) fn describe(&self) -> String {
         let names = |side: &Vec<ServerId>| side.iter().map(ServerId::to_string).collect::<Vec<_>>().join(" ");
         let sides = self.sides.iter().map(names).collect::<Vec<_>>().join(" | ");
         let link = |&(from, to): &(ServerId, ServerId)| match self.links.contains(&(to, from)) {
@@ -270,16 +370,22 @@ impl Cuts {
 
 impl Reign {
     /// Returns the words on a term's ribbon, in versions from long to short.
-    pub fn describe(&self) -> [String; 4] {
+    pub fn describe(&self, figure: &Figure) -> [String; 5] {
         let term = phrase!("label.term", term = self.term).to_string();
-        let led = match self.leader {
-            Some(leader) => format!("{term} · {}", phrase!("diagram.leads", s = leader)),
-            None => format!("{term} · {}", phrase!("diagram.no_leader")),
+        let who = match self.leader {
+            Some(leader) => phrase!("diagram.leads", s = figure.name(leader.into())),
+            None => phrase!("diagram.no_leader"),
         };
+        let led = format!("{term} · {who}");
         let busy = match self.routine_answers {
             0 => led.clone(),
             n => format!("{led} · {}", phrase!("diagram.answers", n = n)),
         };
-        [busy, led, term, self.term.to_string()]
+        [busy, led, format!("{} · {who}", self.term), term, self.term.to_string()]
     }
+}
+
+/// Writes a time as the page's clock does: `1.862 s`.
+pub(super) fn name_time(at: Time) -> String {
+    format!("{}.{:03} s", at.0 / 1_000_000, at.0 / 1_000 % 1_000)
 }

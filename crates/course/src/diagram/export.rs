@@ -1,27 +1,31 @@
-//! Runs a script, and writes a part of its run as an SVG file.
+//! Draws a part of a run as one picture: from a script for the command line, or from a player for the page.
 
 use std::fmt;
+use std::ops::RangeInclusive;
 
 use super::layout::Layout;
-use super::{Style, svg};
+use super::reader::Reader;
+use super::style::{Level, Style};
+use super::svg::{self, Paint};
 use crate::check::CheckedCluster;
 use crate::raft::Time;
+use crate::recording::Player;
 use crate::script::Script;
 use crate::script::run::{Observer, Report, run_case_within};
 use crate::sim::cluster::Cluster;
-use crate::sim::event::Event;
+use crate::sim::event::{Event, EventId};
 use crate::words::format_time;
 
 /// A wider diagram of all steps becomes an outline, and a wider outline is refused. Both are in pixels.
-const MAX_DETAILED_WIDTH: i32 = 3_600;
-const MAX_OUTLINE_WIDTH: i32 = 6_000;
+const MAX_WIDTHS: [(Level, i32); 2] = [(Level::Steps, 3_600), (Level::Outline, 6_000)];
 /// A running script can't be interrupted, only limited. So it is tried with these numbers of events in turn, and a run
 /// that is too long, or that goes on far beyond the wanted part, isn't played to its end.
 const EVENT_LIMITS: [u64; 4] = [10_000, 100_000, 1_000_000, 10_000_000];
+/// The number of a player's events that one picture may replay.
+const MAX_REPLAYED_EVENTS: u64 = 150_000;
 
 /// The part of a run that is drawn, and its wording.
 #[derive(Clone, Copy, Debug, Default)]
-#[doc(hidden)] // internal
 pub struct Request {
     pub from: Time,
     /// `None` for the end of the run.
@@ -30,9 +34,16 @@ pub struct Request {
     pub has_paper_words: bool,
 }
 
+/// SVG elements that need no other file, and their size.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Drawing {
+    pub marks: String,
+    pub width: i32,
+    pub height: i32,
+}
+
 /// Why there is no diagram.
 #[derive(Clone, Copy, Debug, PartialEq)]
-#[doc(hidden)] // internal
 pub enum Refusal {
     /// The run doesn't fit into one figure. The part before this time does.
     TooLong(Time),
@@ -55,27 +66,84 @@ impl fmt::Display for Refusal {
 ///
 /// # Errors
 /// If even its outline is too wide, or if the run ends before the wanted part.
-#[doc(hidden)] // internal
 pub fn export(script: &Script, request: Request) -> Result<String, Refusal> {
     let mut reached = request.from;
     for limit in EVENT_LIMITS {
         let mut drawer =
-            Drawer { request, layouts: None, kept: None, is_past_the_end: false, now: request.from };
+            Drawer { request, drafts: None, kept: None, is_past_the_end: false, now: request.from };
         let run = |case| run_case_within(script, case, &mut Report::default(), &mut drawer, limit).is_ok();
         let has_ended = script.cases.first().is_none_or(run);
         if has_ended || drawer.is_past_the_end || drawer.is_full() {
-            return drawer.finish();
+            return drawer.finish().map(|drawing| svg::document(&drawing));
         }
         reached = drawer.now;
     }
     Err(Refusal::TooLong(reached))
 }
 
-/// Lays out a run in detail and as an outline, and gives up each layout when it gets too wide.
+/// Draws the run from just after the first of these events to the last, at the first level that stays within its width.
+///
+/// # Errors
+/// If no level does, or if there are too many events.
+pub fn draw_events(
+    player: &Player,
+    events: RangeInclusive<EventId>,
+    widths: &[(Level, i32)],
+    has_paper_words: bool,
+    paint: &Paint,
+) -> Result<Drawing, Refusal> {
+    let (first, last) = events.into_inner();
+    let mut replay = player.replay_from(first..=first);
+    replay.run(player, first, &mut |_, _| true);
+    let cluster = &replay.checked().cluster;
+    let mut drafts = Drafts::new(cluster, replay.last_event(), cluster.now, widths, has_paper_words);
+    if last.0.saturating_sub(first.0) <= MAX_REPLAYED_EVENTS {
+        replay.run(player, last, &mut |event, checked| drafts.push(event, checked));
+    }
+    let cluster = &replay.checked().cluster;
+    let drawing = drafts.finish(cluster, cluster.now, paint).filter(|_| replay.last_event() >= last);
+    drawing.ok_or(Refusal::TooLong(cluster.now))
+}
+
+/// The same part of a run at several levels, each with the width at which it is given up.
+struct Drafts(Vec<(Reader, Layout, i32)>);
+
+impl Drafts {
+    fn new(
+        cluster: &Cluster,
+        last: EventId,
+        at: Time,
+        widths: &[(Level, i32)],
+        has_paper_words: bool,
+    ) -> Drafts {
+        let begin = |&(level, width): &(Level, i32)| {
+            let style = Style { level, has_paper_words, ..Style::default() };
+            let (reader, first) = Reader::new(cluster, last, at, style);
+            (reader, Layout::new(style, Vec::new(), first), width)
+        };
+        Drafts(widths.iter().map(begin).collect())
+    }
+
+    /// Adds an event. Returns whether a level still fits.
+    fn push(&mut self, event: &Event, checked: &CheckedCluster) -> bool {
+        self.0.retain_mut(|(reader, layout, width)| {
+            layout.push(reader.read(event, checked));
+            layout.figure().width <= *width
+        });
+        !self.0.is_empty()
+    }
+
+    /// Draws the first level that fits; `None` if none does.
+    fn finish(&self, cluster: &Cluster, now: Time, paint: &Paint) -> Option<Drawing> {
+        self.0.first().map(|(_, layout, _)| svg::draw_file(layout, cluster, now, paint))
+    }
+}
+
+/// Passes the wanted part of a script's run to the drafts.
 struct Drawer {
     request: Request,
-    /// The layouts that still fit, each with its style; `None` before the wanted part.
-    layouts: Option<Vec<(Layout, Style)>>,
+    /// `None` before the wanted part.
+    drafts: Option<Drafts>,
     /// The latest state before the wanted part, and later the latest state within it.
     kept: Option<Cluster>,
     is_past_the_end: bool,
@@ -85,24 +153,21 @@ struct Drawer {
 
 impl Drawer {
     fn is_full(&self) -> bool {
-        self.layouts.as_ref().is_some_and(Vec::is_empty)
+        self.drafts.as_ref().is_some_and(|drafts| drafts.0.is_empty())
     }
 
-    fn begin(&self, cluster: &Cluster) -> Vec<(Layout, Style)> {
-        let styles = [false, true]
-            .map(|is_outline| Style { is_outline, has_paper_words: self.request.has_paper_words });
-        styles.map(|style| (Layout::new(cluster, self.request.from, style), style)).into()
+    fn begin(&self, cluster: &Cluster) -> Drafts {
+        Drafts::new(cluster, EventId(0), self.request.from, &MAX_WIDTHS, self.request.has_paper_words)
     }
 
-    fn finish(mut self) -> Result<String, Refusal> {
+    fn finish(mut self) -> Result<Drawing, Refusal> {
         let cluster = self
             .kept
             .take()
             .filter(|_| self.now >= self.request.from)
             .ok_or(Refusal::EndsEarlier(self.now))?;
-        let layouts = self.layouts.take().unwrap_or_else(|| self.begin(&cluster));
-        let (layout, style) = layouts.into_iter().next().ok_or(Refusal::TooLong(self.now))?;
-        Ok(svg::write(&layout.finish(self.now), &cluster, style))
+        let drafts = self.drafts.take().unwrap_or_else(|| self.begin(&cluster));
+        drafts.finish(&cluster, self.now, &Paint::print()).ok_or(Refusal::TooLong(self.now))
     }
 }
 
@@ -121,13 +186,10 @@ impl Observer for Drawer {
             return;
         }
         if event.at >= from {
-            let mut layouts =
-                self.layouts.take().unwrap_or_else(|| self.begin(self.kept.as_ref().unwrap_or(cluster)));
-            layouts.iter_mut().for_each(|(layout, _)| layout.push(event, cluster));
-            layouts.retain(|(layout, style)| {
-                layout.width() <= if style.is_outline { MAX_OUTLINE_WIDTH } else { MAX_DETAILED_WIDTH }
-            });
-            (self.layouts, self.now) = (Some(layouts), event.at);
+            let mut drafts =
+                self.drafts.take().unwrap_or_else(|| self.begin(self.kept.as_ref().unwrap_or(cluster)));
+            drafts.push(event, watched);
+            (self.drafts, self.now) = (Some(drafts), event.at);
         }
         // Copying the state takes time, so that is done only if this event may be the last before an end of the wanted part.
         let end = if event.at < from { Some(from) } else { to };

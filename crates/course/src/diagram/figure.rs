@@ -1,31 +1,54 @@
-//! A diagram that has been laid out. Positions are in pixels, and `x` is zero where the drawn part of the run begins.
+//! A diagram that has been laid out. Positions are in pixels: `x` runs along time and `y` across the rows, also if the
+//! picture is turned so that time runs down.
 
-use crate::raft::{ServerId, Term, Time};
-use crate::sim::packet::MessageId;
-use crate::sim::statement::Party;
+use super::step::Post;
+use super::style::Style;
+use crate::raft::{Micros, ServerId, Term, Time};
+use crate::sim::event::EventId;
+use crate::sim::statement::{ClientId, Party};
 
-/// The height of the clients' row, and the distance between two rows.
-pub(super) const CLIENTS_Y: i32 = 84;
-pub(super) const ROW_HEIGHT: i32 = 76;
+/// The row of what belongs to no server.
+pub(super) const TOP_ROW: Party = Party::Client(ClientId(0));
+/// A shorter quiet time isn't marked as a fold.
+const MIN_FOLD: Micros = Micros::millis(30);
+/// The room for the labels under the last row, for the bar of cut links, and for the times under the axis.
+const FOOT_HEIGHTS: [i32; 3] = [30, 23, 21];
 
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(super) struct Figure {
-    /// The servers from top to bottom. One that joins is added at the bottom.
-    pub rows: Vec<ServerId>,
-    pub lanes: Vec<Span<(ServerId, Look)>>,
-    pub terms: Vec<Span<Reign>>,
+pub struct Figure {
+    pub style: Style,
+    /// The servers from top to bottom, with their names. One that joins is added at the bottom.
+    pub rows: Vec<(ServerId, String)>,
+    pub(super) lanes: Vec<Span<(ServerId, Look)>>,
+    pub(super) terms: Vec<Span<Reign>>,
     /// The times in which links were cut.
-    pub cuts: Vec<Span<Cuts>>,
+    pub(super) cuts: Vec<Span<Cuts>>,
     /// The quiet times, which are shortened.
-    pub folds: Vec<Span<()>>,
-    /// The clients' requests, each with the track in their row that it is on.
-    pub calls: Vec<Span<i32>>,
-    pub arrows: Vec<Arrow>,
-    pub marks: Vec<(i32, ServerId, Mark)>,
-    pub labels: Vec<Label>,
+    pub(super) folds: Vec<Span<()>>,
+    /// The clients' requests.
+    pub(super) calls: Vec<Span<ClientId>>,
+    pub(super) arrows: Vec<Arrow>,
+    pub(super) marks: Vec<Placed>,
+    pub(super) ticks: Vec<Placed>,
+    pub(super) labels: Vec<Label>,
     /// The moments that the axis names.
-    pub stamps: Vec<(i32, Time)>,
+    pub(super) stamps: Vec<(i32, Time)>,
+    /// Never empty in a figure of a run.
+    pub(super) stops: Vec<Stop>,
+    /// Where it begins and ends.
+    pub begin: i32,
     pub width: i32,
+}
+
+/// A step that took room. It decides the position of every moment until the next such step.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Stop {
+    pub event: EventId,
+    pub at: Time,
+    pub x: i32,
+    /// Until this time, messages are in flight and time is drawn wide.
+    pub stretched_until: Time,
+    pub is_busy: bool,
 }
 
 /// Something that lasts. `to` is `None` while it goes on.
@@ -38,13 +61,13 @@ pub(super) struct Span<T> {
 
 /// What a server's line shows.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) struct Look {
+pub struct Look {
     pub standing: Standing,
     pub term: Term,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) enum Standing {
+pub enum Standing {
     Leader,
     Candidate,
     Follower,
@@ -54,74 +77,105 @@ pub(super) enum Standing {
 }
 
 /// The time in which a term is the highest.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Reign {
     pub term: Term,
     pub leader: Option<ServerId>,
-    /// The number of requests of a `load` that were answered. They have no marks of their own.
+    /// The number of routine requests that were answered. They have no arrows of their own.
     pub routine_answers: usize,
 }
 
 /// The cut links between servers.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(super) struct Cuts {
+pub struct Cuts {
     /// The sides of a split; empty if there is none.
     pub sides: Vec<Vec<ServerId>>,
     /// Sender and receiver of each cut direction that the sides don't explain.
     pub links: Vec<(ServerId, ServerId)>,
 }
 
+/// A message that has arrived or was lost.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Arrow {
-    pub message: MessageId,
-    pub from: Party,
-    pub to: Party,
+    pub post: Post,
     pub line: Line,
-    pub kind: ArrowKind,
-    pub fate: Fate,
+    pub is_lost: bool,
+    pub ended_in: EventId,
+}
+
+/// A message that is on its way.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Flight {
+    pub post: Post,
+    /// Where it left.
+    pub left: i32,
+    pub is_held: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) enum ArrowKind {
+pub enum ArrowKind {
     Request,
-    /// A vote, a receipt, or a client's result.
+    /// A heartbeat.
+    Beat,
+    /// A vote or a receipt that counts towards a majority, or a client's result.
     Yes,
+    /// A yes that decides nothing, because the majority was there already.
+    Late,
     No,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) enum Fate {
-    Arrived,
-    Lost,
-    InFlight,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) enum Mark {
+pub enum Mark {
     /// The server stored entries, of which the last has this term.
     Stored(Term),
     Saved,
+    Applied,
     Overwritten,
     Snapshot,
     Crash,
     Start,
+    /// A note in the run's script.
+    Note,
+    /// A guarantee broke.
+    Violation,
+    /// The leader sent heartbeats.
+    Beat,
+    /// A routine request was answered.
+    Answered,
+}
+
+/// A mark on its row.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Placed {
+    pub x: i32,
+    pub row: Party,
+    pub mark: Mark,
+    pub event: EventId,
 }
 
 /// Words about something that happened on a row.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Caption {
+pub struct Caption {
     pub row: Party,
     pub lines: Vec<String>,
     pub tone: Tone,
     /// Whether its event moves to the right until there is room for it. Otherwise it may be left out.
     pub is_needed: bool,
+    /// Whether it names a vote, a count or a commit, which might answer a lesson's question.
+    pub is_verdict: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) enum Tone {
+pub enum Tone {
     /// A turning point, in bold type.
     Strong,
+    /// The same after a crown.
+    Crown,
     Plain,
+    /// A state that begins with its step, and lasts.
+    Lasting,
+    /// A broken guarantee.
+    Alarm,
     /// The name of a broadcast, in a box.
     Boxed,
     /// An entry, in a box with the colour of its term.
@@ -132,10 +186,13 @@ pub(super) enum Tone {
 pub(super) struct Label {
     pub caption: Caption,
     pub area: Area,
+    /// Its event, and where that is.
+    pub event: EventId,
+    pub x: i32,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) struct Line {
+pub struct Line {
     pub from: (i32, i32),
     pub to: (i32, i32),
 }
@@ -149,17 +206,111 @@ pub(super) struct Area {
 }
 
 impl Figure {
-    /// Returns the height of a party's row. All clients share one.
+    /// Returns the position of a party's row. All clients share one.
     pub fn y(&self, party: Party) -> i32 {
-        let Party::Server(id) = party else { return CLIENTS_Y };
-        let above = self.rows.iter().position(|row| *row == id).unwrap_or(self.rows.len());
-        CLIENTS_Y + ROW_HEIGHT * (above as i32 + 1)
+        let Party::Server(id) = party else { return self.style.clients_at };
+        let above = self.rows.iter().position(|(row, _)| *row == id).unwrap_or(self.rows.len());
+        self.style.clients_at + self.style.row_distance * (above as i32 + 1)
+    }
+
+    /// Returns where the rows end, with their labels. If time runs down, the margin begins there.
+    pub fn bottom(&self) -> i32 {
+        let Style { clients_at, row_distance, .. } = self.style;
+        let below = if self.style.is_upright() { row_distance / 2 } else { FOOT_HEIGHTS[0] };
+        clients_at + row_distance * self.rows.len() as i32 + below
+    }
+
+    /// Returns the position of the time axis. If time runs down, there is none, and this is the end of the rows.
+    pub fn axis(&self) -> i32 {
+        self.bottom() + if self.style.is_upright() { 0 } else { FOOT_HEIGHTS[1] }
+    }
+
+    /// Returns its size across time.
+    pub fn extent(&self) -> i32 {
+        self.axis() + if self.style.is_upright() { self.style.margin } else { FOOT_HEIGHTS[2] }
+    }
+
+    /// Returns whether there is room for a row of clients. A log of another Raft has none.
+    pub(super) fn has_clients(&self) -> bool {
+        self.style.clients_at > super::labels::RIBBON_HEIGHT
+    }
+
+    pub(super) fn name(&self, party: Party) -> String {
+        let row = self.rows.iter().find(|(id, _)| Party::Server(*id) == party);
+        row.map_or_else(|| party.to_string(), |(_, name)| name.clone())
+    }
+
+    /// Returns the highest term in it; zero before the first election.
+    pub fn latest_term(&self) -> Term {
+        self.terms.last().map_or(Term(0), |span| span.what.term)
+    }
+
+    /// Returns a copy with only what reaches in between two positions.
+    pub fn crop(&self, from: i32, to: i32) -> Figure {
+        fn keep<T: Clone>(items: &[T], is_kept: impl Fn(&T) -> bool) -> Vec<T> {
+            items.iter().filter(|item| is_kept(item)).cloned().collect()
+        }
+        let reaches = |begin: i32, end: Option<i32>| begin <= to && end.is_none_or(|end| end >= from);
+        // Marks and times are drawn around their positions.
+        let is_near = |x: i32| reaches(x - 30, Some(x + 30));
+        let first = self.stops.partition_point(|stop| stop.x <= from).saturating_sub(1);
+        let last = (self.stops.partition_point(|stop| stop.x <= to) + 1).min(self.stops.len());
+        Figure {
+            style: self.style,
+            rows: self.rows.clone(),
+            lanes: keep(&self.lanes, |it| reaches(it.from, it.to)),
+            terms: keep(&self.terms, |it| reaches(it.from, it.to)),
+            cuts: keep(&self.cuts, |it| reaches(it.from, it.to)),
+            folds: keep(&self.folds, |it| reaches(it.from, it.to)),
+            calls: keep(&self.calls, |it| reaches(it.from, it.to)),
+            arrows: keep(&self.arrows, |it| reaches(it.line.from.0, Some(it.line.to.0))),
+            marks: keep(&self.marks, |it| is_near(it.x)),
+            ticks: keep(&self.ticks, |it| is_near(it.x)),
+            labels: keep(&self.labels, |it| reaches(it.area.left, Some(it.area.right()))),
+            stamps: keep(&self.stamps, |it| is_near(it.0)),
+            stops: self.stops[first..last].to_vec(),
+            begin: self.begin.max(from),
+            width: self.width,
+        }
+    }
+}
+
+impl Stop {
+    /// Returns the position of a later time. A quiet time grows only with its logarithm.
+    pub fn position_at(self, at: Time, style: Style) -> i32 {
+        let (stretched_speed, busy_speed) = style.speeds();
+        let stretched =
+            at.min(self.stretched_until).0.saturating_sub(self.at.0) * stretched_speed / 1_000_000;
+        let quiet = at.0.saturating_sub(self.stretched_until.0);
+        let rest = if self.is_busy {
+            quiet / 1_000 * busy_speed / 1_000
+        } else {
+            // The logarithm is linear between two powers of two.
+            let (units, growth) = (64 + quiet / 64, style.fold_growth());
+            growth * u64::from(units.ilog2() - 6) + growth * units / (1 << units.ilog2()) - growth
+        };
+        self.x.saturating_add(i32::try_from(stretched + rest).unwrap_or(i32::MAX)).min(i32::MAX / 2)
+    }
+
+    /// Returns the fold between it and a later time; `None` if that is too short, or busy.
+    pub fn fold_until(self, at: Time, style: Style) -> Option<Span<()>> {
+        let (from, to) = (self.position_at(self.stretched_until, style) + 4, self.position_at(at, style) - 4);
+        let is_long = at >= self.stretched_until + MIN_FOLD && from < to;
+        (is_long && !self.is_busy).then_some(Span { from, to: Some(to), what: () })
+    }
+}
+
+impl Cuts {
+    /// Returns every side of a split but the largest.
+    pub(super) fn smaller_sides(&self) -> impl Iterator<Item = &Vec<ServerId>> {
+        let largest = self.sides.iter().max_by_key(|side| side.len());
+        self.sides.iter().filter(move |side| Some(*side) != largest)
     }
 }
 
 impl Line {
     /// Returns the point that is `part` of `whole` along the line.
-    pub fn at(self, part: i32, whole: i32) -> (i32, i32) {
+    pub(super) fn at(self, part: i32, whole: i32) -> (i32, i32) {
         let along = |from: i32, to: i32| {
             from + (i64::from(to - from) * i64::from(part) / i64::from(whole.max(1))) as i32
         };
@@ -174,6 +325,10 @@ impl Area {
 
     pub fn bottom(self) -> i32 {
         self.top + self.height
+    }
+
+    pub fn contains(self, x: i32, y: i32) -> bool {
+        (self.left..self.right()).contains(&x) && (self.top..self.bottom()).contains(&y)
     }
 
     /// Returns whether two areas overlap, or are less than `gap` apart side by side.

@@ -1,11 +1,15 @@
-//! Finds places for the captions of one step, above or below their rows. An older label is never moved.
+//! Finds places for the captions of one step, above or below their rows, or in the margin if time runs down.
+//! An older label is never moved.
 
 use super::figure::{Area, Caption, Figure, Label, Line, Tone};
+use super::step::Step;
 use crate::sim::statement::Party;
 use crate::story::typeface::text_width;
 
 pub(super) const FONT: i32 = 13;
 pub(super) const LINE_HEIGHT: i32 = 16;
+pub(super) const CROWN_WIDTH: i32 = 18;
+pub(super) const RIBBON_HEIGHT: i32 = 21;
 /// The free pixels between a label and its row, and between two labels side by side.
 const ROW_GAP: i32 = 10;
 const LABEL_GAP: i32 = 8;
@@ -23,6 +27,29 @@ pub(super) fn width_of(text: &str) -> i32 {
     text_width(text) as i32 * FONT / 90
 }
 
+/// Cuts a text off with `…` where it gets wider than `width`.
+pub(super) fn shorten(text: &str, width: i32) -> String {
+    let ends = text.char_indices().map(|(at, _)| format!("{}…", &text[..at]));
+    let cut = || ends.take_while(|words| width_of(words) <= width).last().unwrap_or_default();
+    if width_of(text) <= width { text.into() } else { cut() }
+}
+
+/// Breaks a text into lines of at most this width, at spaces where possible.
+fn wrap(text: &str, width: i32) -> Vec<String> {
+    let mut lines = vec![String::new()];
+    for letter in text.chars() {
+        let line = lines.last_mut().expect("there is one");
+        line.push(letter);
+        if width_of(line.trim_end()) > width && line.chars().count() > 1 {
+            let at = line.trim_end().rfind(' ').map_or(line.len() - letter.len_utf8(), |space| space + 1);
+            let rest = line.split_off(at);
+            line.truncate(line.trim_end().len());
+            lines.push(rest);
+        }
+    }
+    lines
+}
+
 /// The surroundings of a step.
 pub(super) struct Room<'a> {
     pub figure: &'a Figure,
@@ -34,8 +61,14 @@ pub(super) struct Room<'a> {
 
 impl Room<'_> {
     /// Returns the position of a step, which is at least `earliest`, and its labels.
-    pub fn place(&self, captions: &[Caption], earliest: i32) -> (i32, Vec<Label>) {
-        let attempt = |x: i32| self.try_at(captions, x).map(|(cost, labels)| (cost + x, x, labels));
+    pub fn place(&self, step: &Step, earliest: i32) -> (i32, Vec<Label>) {
+        if step.captions.is_empty() {
+            return (earliest, Vec::new());
+        }
+        if self.figure.style.is_upright() {
+            return self.stack(step, earliest);
+        }
+        let attempt = |x: i32| self.try_at(step, x).map(|(cost, labels)| (cost + x, x, labels));
         // Beyond all older labels there is always room, so this ends.
         let first = (0..).find_map(|nth| attempt(earliest + nth * PUSH)).expect("the range is endless");
         let later =
@@ -46,8 +79,29 @@ impl Room<'_> {
         (x, labels)
     }
 
+    /// Puts the labels under each other in the margin. Those that aren't needed are left out if the step had to move.
+    fn stack(&self, step: &Step, earliest: i32) -> (i32, Vec<Label>) {
+        let (margin, top) = (self.figure.style.margin, self.figure.bottom());
+        let free = self.taken.last().map_or(0, |area| area.right()) + LINE_HEIGHT / 2 + 2;
+        let captions = step.captions.iter().filter(|it| it.is_needed || free <= earliest + PUSH);
+        let (x, mut labels) = (earliest.max(free), Vec::<Label>::new());
+        for caption in captions {
+            let words = match caption.row {
+                Party::Server(_) => {
+                    format!("{}: {}", self.figure.name(caption.row), caption.lines.join(", "))
+                }
+                Party::Client(_) => caption.lines.join(", "),
+            };
+            let lines = wrap(&words, margin - 8 - if caption.tone == Tone::Crown { CROWN_WIDTH } else { 0 });
+            let left = labels.last().map_or(x - LINE_HEIGHT / 2 - 2, |label| label.area.right());
+            let area = Area { left, top, width: LINE_HEIGHT * lines.len() as i32 + 4, height: margin };
+            labels.push(Label { caption: Caption { lines, ..caption.clone() }, area, event: step.event, x });
+        }
+        (if labels.is_empty() { earliest } else { x }, labels)
+    }
+
     /// Returns the labels at one position and their cost; `None` if an older label is in the way of a needed one.
-    fn try_at(&self, captions: &[Caption], x: i32) -> Option<(i32, Vec<Label>)> {
+    fn try_at(&self, Step { captions, event, .. }: &Step, x: i32) -> Option<(i32, Vec<Label>)> {
         let (arrows, mut labels, mut total) = ((self.arrows_at)(x), Vec::<Label>::new(), 0);
         let in_order =
             captions.iter().filter(|it| it.is_needed).chain(captions.iter().filter(|it| !it.is_needed));
@@ -65,7 +119,7 @@ impl Room<'_> {
             {
                 Some((cost, area)) if caption.is_needed || cost < ARROW_COST => {
                     total += if caption.is_needed { cost } else { 0 };
-                    labels.push(Label { caption: caption.clone(), area });
+                    labels.push(Label { caption: caption.clone(), area, event: *event, x });
                 }
                 // If the step's own labels take all places, moving wouldn't help.
                 None if caption.is_needed && !places.is_empty() => return None,
@@ -77,17 +131,24 @@ impl Room<'_> {
 
     /// Returns the places of a caption, each with a cost that grows with its distance from the event.
     fn places(&self, caption: &Caption, x: i32) -> impl Iterator<Item = (i32, Area)> + use<> {
-        let padding = if matches!(caption.tone, Tone::Boxed | Tone::Entry(_)) { 5 } else { 1 };
-        let width = caption.lines.iter().map(|line| width_of(line)).max().unwrap_or(0) + 2 * padding;
+        let padding = if matches!(caption.tone, Tone::Boxed | Tone::Entry(_) | Tone::Alarm) { 5 } else { 1 };
+        let crown = if caption.tone == Tone::Crown { CROWN_WIDTH } else { 0 };
+        let width = caption.lines.iter().map(|line| width_of(line)).max().unwrap_or(0) + 2 * padding + crown;
         let (y, height) =
             (self.figure.y(caption.row), LINE_HEIGHT * caption.lines.len() as i32 + padding / 2);
-        let above = y - ROW_GAP - height;
+        let gap = ROW_GAP.min((self.figure.style.row_distance - LINE_HEIGHT) / 2);
+        let (above, bottom) = (y - gap - height, self.figure.bottom());
+        let higher = above - LINE_HEIGHT - 3;
         let other =
-            if matches!(caption.row, Party::Client(_)) { above - LINE_HEIGHT - 3 } else { y + ROW_GAP };
+            if matches!(caption.row, Party::Client(_)) && higher > RIBBON_HEIGHT { higher } else { y + gap };
         let lefts =
             [(0, x - width / 2), (2, x - width * 3 / 4), (2, x - width / 4), (4, x + 4 - width), (4, x - 4)];
-        [(0, above), (1, other)].into_iter().flat_map(move |(side, top)| {
-            lefts.map(|(cost, left)| (side + cost, Area { left, top, width, height }))
-        })
+        let lefts = if caption.tone == Tone::Lasting { [(0, x + 2); 5] } else { lefts };
+        // Between close rows, a label is read as that of the row under it.
+        let below_cost = if self.figure.style.row_distance < 3 * LINE_HEIGHT { ARROW_COST / 2 } else { 1 };
+        let sides = [(0, above), (below_cost, other)].into_iter();
+        sides.filter(move |(_, top)| *top > RIBBON_HEIGHT && top + height <= bottom).flat_map(
+            move |(side, top)| lefts.map(|(cost, left)| (side + cost, Area { left, top, width, height })),
+        )
     }
 }

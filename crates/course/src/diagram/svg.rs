@@ -1,136 +1,106 @@
-//! Writes a figure as an SVG document that needs no other file. Colour only repeats what numbers and line styles say, so
-//! the document can be printed in black and white.
+//! Draws a figure as SVG text, for the page and for files. Colour only repeats what numbers and line styles say, so a
+//! figure can be printed in black and white.
+//!
+//! The page stacks the [`layers`] and moves them by itself. [`draw_still`] and [`draw_file`] join them into one picture.
 
+mod layers;
 mod legend;
 mod logs;
 mod shapes;
 
-use super::Style;
-use super::figure::{CLIENTS_Y, Cuts, Figure, Label, Line, ROW_HEIGHT, Reign, Span, Tone};
-use super::labels::{FONT, LINE_HEIGHT, width_of};
-use crate::sim::cluster::Cluster;
-use crate::story::colours::term_colours;
-use crate::words::language::phrase;
-use shapes::{FAINT, FOLD, GREY, INK, rect, text};
+pub use layers::Layers;
+pub use legend::{draw_key, list_key};
+pub use logs::{Holdings, LogRoom};
+pub use shapes::{Paint, escape};
 
-/// The width of the rows' names, and the space around the whole.
-const NAMES_WIDTH: i32 = 72;
+use super::export::Drawing;
+use super::figure::Figure;
+use super::labels::FONT;
+use super::layout::Layout;
+use super::sheet::POINTER_LENGTH;
+use crate::raft::Time;
+use crate::sim::cluster::Cluster;
+use crate::sim::event::EventId;
+use crate::words::language::phrase;
+use shapes::rect;
+
+/// The width of the rows' names.
+pub const NAMES_WIDTH: i32 = 58;
+/// The space around a file's picture, and the room for its logs.
 const MARGIN: i32 = 16;
-/// The top and the height of the terms' ribbon. The bars of cut links are as high.
-const RIBBON_TOP: i32 = 8;
-const BAR_HEIGHT: i32 = 22;
+const LOGS_WIDTH: i32 = 470;
 /// A shorter figure is widened, for its legend.
 const MIN_WIDTH: i32 = 860;
 
-/// Returns the document. `cluster` is the state at the figure's end, whose logs stand at the right.
-pub(super) fn write(figure: &Figure, cluster: &Cluster, style: Style) -> String {
-    let bottom = CLIENTS_Y + ROW_HEIGHT * figure.rows.len() as i32 + ROW_HEIGHT * 2 / 3;
-    let axis = bottom + if figure.cuts.is_empty() { 0 } else { BAR_HEIGHT + 4 };
-    let (logs, logs_width) = logs::draw(figure, cluster, style);
-    let width = MIN_WIDTH.max(NAMES_WIDTH + figure.width + logs_width + MARGIN);
-    let (legend, legend_height) = legend::draw(figure, style, axis + 52, width - NAMES_WIDTH - MARGIN);
-    let height = axis + 52 + legend_height;
-    let end = |to: Option<i32>| to.unwrap_or(figure.width);
-    let layers = [
-        all(&figure.folds, |fold| {
-            rect(fold.from, RIBBON_TOP + BAR_HEIGHT, end(fold.to) - fold.from, axis - BAR_HEIGHT, FOLD)
-        }),
-        all(&figure.cuts, |span| draw_cuts(figure, span, bottom)),
-        all(&figure.terms, |span| draw_reign(span, end(span.to))),
-        draw_rows(figure),
-        all(&figure.calls, |call| {
-            rect(call.from, CLIENTS_Y - 2 + 5 * call.what, end(call.to) - call.from, 4, GREY)
-        }),
-        all(&figure.lanes, |Span { from, to, what: (id, look) }| {
-            shapes::lane(*from, end(*to), figure.y((*id).into()), *look)
-        }),
-        all(&figure.arrows, |arrow| shapes::arrow(arrow.line, arrow.kind, arrow.fate)),
-        all(&figure.marks, |(x, id, mark)| shapes::mark(*x, figure.y((*id).into()), *mark)),
-        all(&figure.labels, draw_label),
-        draw_axis(figure, axis),
-        logs,
-        legend,
-    ];
+/// Returns a drawing as a document.
+pub fn document(Drawing { marks, width, height }: &Drawing) -> String {
     format!(
-        r#"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" viewBox="0 0 {width} {height}" font-family="Inter, Arial, Helvetica, sans-serif" font-size="{FONT}">
+        r#"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" viewBox="0 0 {width} {height}" role="img">
 <title>{title}</title>
-{definitions}{background}<g transform="translate({NAMES_WIDTH} 0)">
-{layers}</g>
-</svg>"#,
-        title = shapes::escape(phrase!("diagram.title").text()),
-        definitions = shapes::definitions(),
-        background = rect(0, 0, width, height, "#ffffff"),
-        layers = layers.concat(),
+{marks}</svg>"#,
+        title = escape(phrase!("diagram.title").text()),
     )
 }
 
-fn all<T>(items: &[T], draw: impl Fn(&T) -> String) -> String {
-    items.iter().map(draw).collect()
-}
-
-/// Draws the names of the rows, and the line of the clients' row.
-fn draw_rows(figure: &Figure) -> String {
-    let name = |y: i32, words: &str| {
-        text(-12, y + 5, words, &format!(r#"text-anchor="end" font-weight="600" fill="{INK}""#))
-    };
-    let line = shapes::line(
-        Line { from: (0, CLIENTS_Y), to: (figure.width, CLIENTS_Y) },
-        FAINT,
-        r#"stroke-width="1""#,
+/// Draws all that has been laid out, with a legend. `cluster` is the state at the time `now`, whose logs are at the right.
+pub(super) fn draw_file(layout: &Layout, cluster: &Cluster, now: Time, paint: &Paint) -> Drawing {
+    let (figure, last) = (layout.figure(), EventId(u64::MAX));
+    let position = figure.position(last, now);
+    let last_cuts = figure.cuts.last().filter(|span| span.to.is_none());
+    let after_cuts = last_cuts.map_or(0, |span| span.from + super::labels::width_of(&span.what.describe()));
+    let end = (position + POINTER_LENGTH).max(figure.width.max(after_cuts) + MARGIN);
+    let layers = Layers { figure, paint, latest: last };
+    let room = LogRoom { left: end + 28, width: LOGS_WIDTH };
+    let (logs, logs_width) = Holdings { figure, cluster, paint }.draw_final_logs(room);
+    let width = MIN_WIDTH.max(NAMES_WIDTH + end + logs_width + 2 * MARGIN);
+    let (legend, legend_height) =
+        legend::draw(figure, paint, figure.extent() + 22, width - NAMES_WIDTH - 2 * MARGIN);
+    let height = figure.extent() + 22 + legend_height;
+    let flights: String =
+        layout.flights().map(|flight| layers.flight(&flight, true, position, flight.progress(now))).collect();
+    let parts = [
+        layers.background(0, end),
+        layers.foreground(),
+        flights,
+        layers.titles(0, end, end),
+        layers.names(),
+        logs,
+        legend,
+    ];
+    let marks = format!(
+        "{}{}<g transform=\"translate({} 8)\" font-family=\"Inter, Arial, Helvetica, sans-serif\" font-size=\"{FONT}\">\n{}</g>\n",
+        paint.definitions(),
+        rect(0, 0, width, height + 8, paint.surface),
+        NAMES_WIDTH + MARGIN,
+        parts.concat()
     );
-    line + &name(CLIENTS_Y, phrase!("diagram.clients").text())
-        + &all(&figure.rows, |id| name(figure.y((*id).into()), &id.to_string()))
+    Drawing { marks, width, height: height + 8 }
 }
 
-/// Hatches the rows of every side but the largest, and names the cuts in a bar under the rows.
-fn draw_cuts(figure: &Figure, Span { from, to, what: cuts }: &Span<Cuts>, bottom: i32) -> String {
-    let width = to.unwrap_or(figure.width) - from;
-    let largest = cuts.sides.iter().max_by_key(|side| side.len());
-    let smaller = cuts
-        .sides
-        .iter()
-        .filter(|side| Some(*side) != largest)
-        .zip(["url(#rising)", "url(#falling)"].into_iter().cycle());
-    let rows = smaller.flat_map(|(side, fill)| {
-        side.iter()
-            .map(move |id| rect(*from, figure.y((*id).into()) - ROW_HEIGHT / 2, width, ROW_HEIGHT, fill))
-    });
-    let words = text(from + 6, bottom + 15, &cuts.describe(), r##"font-weight="600" fill="#ffffff""##);
-    rows.collect::<String>() + &rect(*from, bottom, width - 2, BAR_HEIGHT, GREY) + &words
-}
-
-fn draw_reign(Span { from, what: reign, .. }: &Span<Reign>, to: i32) -> String {
-    let (fill, ink) = term_colours(reign.term);
-    let words =
-        reign.describe().into_iter().find(|words| width_of(words) + 12 <= to - from).unwrap_or_default();
-    rect(*from, RIBBON_TOP, (to - from - 2).max(0), BAR_HEIGHT, fill)
-        + &text(from + 6, RIBBON_TOP + 15, &words, &format!(r#"font-weight="600" fill="{ink}""#))
-}
-
-fn draw_label(Label { caption, area }: &Label) -> String {
-    let (frame, ink) = match caption.tone {
-        Tone::Strong | Tone::Plain => (r##"fill="#ffffff" fill-opacity="0.85""##.into(), INK),
-        Tone::Boxed => (format!(r##"fill="#ffffff" stroke="{INK}""##), INK),
-        Tone::Entry(term) => {
-            (format!(r#"fill="{}" stroke="{INK}""#, term_colours(term).0), term_colours(term).1)
-        }
-    };
-    let first = area.top + (area.height - LINE_HEIGHT * caption.lines.len() as i32) / 2 + 12;
-    let line = |(nth, words): (usize, &String)| {
-        let weight = if nth == 0 && caption.tone != Tone::Plain { 600 } else { 400 };
-        let look = format!(r#"text-anchor="middle" font-weight="{weight}" fill="{ink}""#);
-        text(area.left + area.width / 2, first + LINE_HEIGHT * nth as i32, words, &look)
-    };
-    shapes::rounded(*area, &frame) + &caption.lines.iter().enumerate().map(line).collect::<String>()
-}
-
-/// Draws the axis. It names only moments, each with a tick at its place.
-fn draw_axis(figure: &Figure, y: i32) -> String {
-    let line = |from, to| shapes::line(Line { from, to }, GREY, r#"stroke-width="1""#);
-    let stamp = |(x, at): &(i32, crate::raft::Time)| {
-        let words = format!("{}.{:03} s", at.0 / 1_000_000, at.0 / 1_000 % 1_000);
-        line((*x, y + 8), (*x, y + 14))
-            + &text(*x, y + 28, &words, &format!(r#"text-anchor="middle" fill="{GREY}""#))
-    };
-    line((0, y + 8), (figure.width, y + 8)) + &all(&figure.stamps, stamp)
+/// Draws the part of a figure from `left` on, in a picture of this width, with the rows' names. What comes after the moment
+/// `now` is pale. `extra` is drawn over the figure, in its coordinates.
+pub fn draw_still(
+    figure: &Figure,
+    paint: &Paint,
+    (left, width): (i32, i32),
+    now: (EventId, Time),
+    extra: &str,
+) -> String {
+    let (length, position) = (width - NAMES_WIDTH, figure.position(now.0, now.1));
+    let (near, height) = (figure.crop(left, left + length), figure.extent());
+    let layers = Layers { figure: &near, paint, latest: now.0 };
+    let end = figure.width.max(position).min(left + length);
+    let parts = [
+        layers.background(left.max(figure.begin), end),
+        layers.veil(position, left + length),
+        layers.foreground(),
+        layers.titles(left.max(figure.begin), end, position),
+        layers.playhead(position),
+    ];
+    format!(
+        r#"{}<g transform="translate({NAMES_WIDTH} 0)" font-size="{FONT}">{}<svg width="{length}" height="{height}" viewBox="{left} 0 {length} {height}">{}{extra}</svg></g>"#,
+        paint.definitions(),
+        layers.names(),
+        parts.concat()
+    )
 }

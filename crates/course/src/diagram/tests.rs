@@ -4,36 +4,30 @@ use std::collections::BTreeMap;
 
 use raftarium_sim::world::World;
 
-use super::figure::{ArrowKind, Fate, Figure, Standing};
-use super::layout::Layout;
+use super::reader::Reader;
 use super::*;
 use crate::check::CheckedCluster;
-use crate::raft::Time;
+use crate::raft::{ServerId, Time};
+use crate::recording::{Player, Recording};
 use crate::script::Script;
-use crate::script::run::{Observer, run};
-use crate::sim::event::{Event, EventDetail};
+use crate::sim::event::{EventDetail, EventId};
 use crate::sim::packet::MessageId;
 
-const STEPS: Style = Style { is_outline: false, has_paper_words: false };
 const ELECTED: &str = "cluster 3\ntimeout S1\nrun 100ms\n";
 
-struct Collector(Option<Layout>, Time);
+fn play(script: &str) -> Player {
+    let (recording, end) = Recording::of_text(script).unwrap();
+    let mut player = Player::open(recording).unwrap();
+    player.run_to(end);
+    player
+}
 
-impl Observer for Collector {
-    fn began(&mut self, watched: &CheckedCluster) {
-        self.0 = Some(Layout::new(&watched.cluster, Time(0), STEPS));
-    }
-
-    fn event(&mut self, event: &Event, watched: &CheckedCluster) {
-        self.0.as_mut().unwrap().push(event, &watched.cluster);
-        self.1 = event.at;
-    }
+fn open(player: &Player, style: Style) -> Sheet {
+    Sheet::open(player, style, player.timeline().last(), 1_000)
 }
 
 fn lay_out(script: &str) -> Figure {
-    let mut collector = Collector(None, Time(0));
-    run(&Script::parse(script).unwrap(), &mut collector);
-    collector.0.unwrap().finish(collector.1)
+    open(&play(script), Style::default()).figure().clone()
 }
 
 fn words_on(figure: &Figure, row: &str) -> Vec<String> {
@@ -55,10 +49,10 @@ fn a_split_vote_with_a_stopped_clock_is_spread_out_by_its_order() {
             && words_on(&figure, "S3").contains(&"voted for S4".into())
     );
     assert!(words_on(&figure, "S1").contains(&"2 votes, needs 3".into()));
-    let count = |kind| figure.arrows.iter().filter(|arrow| arrow.kind == kind).count();
+    let count = |kind| figure.arrows.iter().filter(|arrow| arrow.post.kind == kind).count();
     assert_eq!([ArrowKind::Request, ArrowKind::Yes, ArrowKind::No].map(count), [6, 2, 4]);
     assert!(figure.arrows.iter().all(|arrow| arrow.line.to.0 >= arrow.line.from.0 + 40));
-    assert_eq!(figure.terms[0].what.describe()[0], "term 1 · no leader");
+    assert_eq!(figure.terms[0].what.describe(&figure)[0], "term 1 · no leader");
 }
 
 #[test]
@@ -66,7 +60,7 @@ fn heartbeats_and_repeats_are_folded() {
     let waiting = |time: &str| lay_out(&format!("{ELECTED}cut S3 -> S1\nSET x 1\nrun {time}"));
     let (short, long) = (waiting("1s"), waiting("30s"));
     assert_eq!(short.arrows, long.arrows);
-    assert!(long.width < short.width + 50, "{} and {}", short.width, long.width);
+    assert!(long.width < short.width + 60, "{} and {}", short.width, long.width);
     assert!(words_on(&long, "S1").ends_with(&["x = 1".into(), "x = 1 saved".into()]));
 }
 
@@ -78,78 +72,128 @@ fn a_heartbeat_that_deposes_a_leader_has_an_arrow() {
         figure
             .arrows
             .iter()
-            .any(|arrow| arrow.to == reign.what.0.into() && Some(arrow.line.to.0) == reign.to)
+            .any(|arrow| arrow.post.to == reign.what.0.into() && Some(arrow.line.to.0) == reign.to)
     );
     assert_eq!(figure.cuts[0].what.describe(), "split: S1 | S2 S3");
 }
 
 #[test]
-fn a_load_is_summed_up() {
-    let figure = lay_out(&format!("{ELECTED}load c1 rate=50/s\nrun 2s"));
+fn servers_on_one_side_name_each_other_although_their_rows_are_apart() {
+    let figure = lay_out("cluster 5\npartition S1 S3 | S2 S4 S5\nheal\ncut S2 -> S4");
+    let words = ["S1", "S2", "S3", "S4"].map(|row| words_on(&figure, row).join("; "));
+    assert_eq!(words, ["cut off with S3", "", "cut off with S1", "can’t hear S2"]);
+}
+
+#[test]
+fn a_load_is_summed_up_but_a_write_of_ones_own_and_an_election_are_drawn() {
+    let loaded = format!("{ELECTED}load c1 rate=50/s\nrun 2s\n");
+    let figure = lay_out(&loaded);
     assert_eq!(figure.arrows.len(), lay_out(ELECTED).arrows.len());
-    assert!(figure.terms[0].what.routine_answers > 20);
+    assert!(figure.terms[0].what.routine_answers > 20 && figure.has_mark(Mark::Answered));
+    let figure = lay_out(&format!("{loaded}c2: SET own 1\nrun 200ms\nkill S1\nrun 2s"));
+    assert!(words_on(&figure, "S1").ends_with(&["own = 1", "own = 1 saved", "crashes"].map(String::from)));
+    assert!([words_on(&figure, "S2"), words_on(&figure, "S3")].concat().contains(&"elected".into()));
+}
+
+#[test]
+fn a_broken_guarantee_is_named_where_it_breaks() {
+    let script = "cluster 3\nbreak one-vote-a-term\nset timers=off fsync=0ms\ntimeout S1\ntimeout S3\ndeliver S1 -> S2\ndeliver S2 -> S1\ndeliver S3 -> S2\ndeliver S2 -> S3\nexpect violated election-safety";
+    assert!(words_on(&lay_out(script), "c0").contains(&"broken: Election Safety".into()));
 }
 
 #[test]
 fn in_random_runs_arrows_are_true_labels_are_apart_and_nothing_moves() {
     let mut losses = 0;
     for seed in 0..24 {
-        let (mut world, style) =
-            (World::new(seed), Style { is_outline: seed % 3 == 2, has_paper_words: seed % 2 == 1 });
+        let mut world = World::new(seed);
         let mut watched = CheckedCluster::new(&world.setup).unwrap();
-        let [mut early, mut whole] = [(); 2].map(|()| Layout::new(&watched.cluster, Time(0), style));
-        let (mut messages, mut halfway) = (BTreeMap::<MessageId, _>::new(), Time(0));
+        let level = [Level::Steps, Level::Messages, Level::Steps, Level::Outline][seed as usize % 4];
+        let style = Style { level, has_paper_words: seed % 5 < 2, ..Style::default() };
+        let servers = watched.cluster.machines.len();
+        let style = [style, style.fit_height(380, servers), style.fit_width(360, servers)][seed as usize % 3];
+        let (mut reader, first) = Reader::new(&watched.cluster, EventId(0), Time(0), style);
+        let (mut layout, mut early) = (Layout::new(style, Vec::new(), first), Figure::default());
+        let (mut messages, mut queued, mut playhead) = (BTreeMap::<MessageId, _>::new(), Vec::new(), 0);
         for step in 0..400 {
-            let mut on_event = |event: &Event, watched: &CheckedCluster| {
-                whole.push(event, &watched.cluster);
-                if step < 200 {
-                    early.push(event, &watched.cluster);
-                    halfway = event.at;
-                }
-                for detail in &event.news {
-                    if let EventDetail::Sent(packet) | EventDetail::Lost(packet, _) = detail {
-                        messages.insert(
-                            packet.id,
-                            (packet.from, packet.to, matches!(detail, EventDetail::Lost(..))),
-                        );
-                    }
-                }
-            };
             let events = match world.statement(&watched.cluster) {
                 Some(statement) => watched.act(&statement).unwrap_or_default(),
                 None => watched.step().into_iter().collect(),
             };
-            events.iter().for_each(|event| on_event(event, &watched));
+            for event in &events {
+                layout.push(reader.read(event, &watched));
+                let position = layout.figure().position(event.id, event.at);
+                assert!(
+                    std::mem::replace(&mut playhead, position) <= position,
+                    "seed {seed}: time runs back"
+                );
+                for detail in &event.news {
+                    // A message that waits at a paused server has arrived, even if a crash discards it later.
+                    if let EventDetail::Sent(packet)
+                    | EventDetail::Lost(packet, _)
+                    | EventDetail::Queued(packet) = detail
+                    {
+                        let is_lost = matches!(detail, EventDetail::Lost(..)) && !queued.contains(&packet.id);
+                        queued.extend(matches!(detail, EventDetail::Queued(_)).then_some(packet.id));
+                        messages.insert(packet.id, (packet.from, packet.to, is_lost));
+                    }
+                }
+            }
+            if step == 200 {
+                early = layout.figure().clone();
+            }
         }
-        let (early, whole) = (early.finish(halfway), whole.finish(watched.cluster.now));
-        for arrow in &whole.arrows {
-            assert_eq!(
-                messages[&arrow.message],
-                (arrow.from, arrow.to, arrow.fate == Fate::Lost),
-                "seed {seed}"
-            );
-            assert_eq!(arrow.line.from.1, whole.y(arrow.from));
-            assert_eq!(
-                arrow.fate == Fate::InFlight,
-                watched.cluster.network.in_flight.values().any(|it| it.packet.id == arrow.message)
-            );
-            assert!(arrow.line.from.0 < arrow.line.to.0, "seed {seed}: {arrow:?}");
-            losses += usize::from(arrow.fate == Fate::Lost);
+        let (whole, in_flight) = (layout.figure(), &watched.cluster.network.in_flight);
+        for arrow @ super::figure::Arrow { post, line, is_lost, .. } in &whole.arrows {
+            assert_eq!(messages[&post.id], (post.from, post.to, *is_lost), "seed {seed}");
+            assert!(line.from.1 == whole.y(post.from) && (*is_lost || line.to.1 == whole.y(post.to)));
+            assert!(line.from.0 < line.to.0 && !in_flight.contains_key(&post.id), "seed {seed}: {arrow:?}");
+            losses += usize::from(*is_lost);
         }
+        assert!(layout.flights().all(|flight| in_flight.contains_key(&flight.post.id)), "seed {seed}");
         for (nth, label) in whole.labels.iter().enumerate() {
-            assert!(
-                whole.labels[..nth].iter().all(|other| !label.area.touches(other.area, 0)),
-                "seed {seed}: {label:?}"
-            );
+            let is_apart = |other: &super::figure::Label| !label.area.touches(other.area, 0);
+            assert!(whole.labels[..nth].iter().all(is_apart), "seed {seed}: {label:?}");
         }
-        let settled: Vec<_> = early.arrows.into_iter().filter(|arrow| arrow.fate != Fate::InFlight).collect();
-        assert!(whole.arrows.starts_with(&settled), "seed {seed}");
+        assert!(
+            whole.arrows.starts_with(&early.arrows) && whole.stops.starts_with(&early.stops),
+            "seed {seed}"
+        );
         assert!(
             whole.labels.starts_with(&early.labels) && whole.marks.starts_with(&early.marks),
             "seed {seed}"
         );
     }
     assert!(losses > 0);
+}
+
+#[test]
+fn a_long_run_is_laid_out_from_a_keyframe_near_its_end() {
+    let player = play(&format!("{ELECTED}{}", "SET x 1\nrun 100ms\n".repeat(150)));
+    let sheet = open(&player, Style::default());
+    assert!(sheet.first_event().0 + 2_100 > sheet.last_event().0 && sheet.first_event() > EventId(0));
+    assert!(sheet.figure().width >= 1_000);
+    assert_eq!(words_on(sheet.figure(), "c1").last().unwrap(), "c1: OK");
+}
+
+#[test]
+fn a_position_leads_back_to_its_moment_and_an_arrow_to_its_message() {
+    let player = play(&format!("{ELECTED}run 400ms\nSET x 1\nrun 100ms"));
+    let sheet = open(&player, Style::default());
+    let figure = sheet.figure();
+    let quiet = player.events().iter().rfind(|event| event.at <= Time(300_000)).unwrap().id;
+    let Place::At(found) = figure.place_at(figure.position(quiet, Time(300_000)), player.now()) else {
+        panic!()
+    };
+    assert!(found.0.abs_diff(300_000) < 40_000, "{found:?}");
+    let elected = figure.labels.iter().find(|label| label.caption.tone == Tone::Crown).unwrap();
+    // The leader's disk write follows at the same place.
+    let found = figure.place_at(elected.x, player.now());
+    assert!(matches!(found, Place::After(event) if event.0.abs_diff(elected.event.0) <= 1), "{found:?}");
+    let request = figure.arrows.iter().rfind(|it| it.post.to == ServerId(3).into()).unwrap();
+    let (x, y) = request.line.at(3, 4);
+    assert!(matches!(figure.target_at(x, y), Some(Target::Message { id, .. }) if id == request.post.id));
+    let entries: Vec<String> = figure.entries(0, elected.x).into_iter().map(|entry| entry.words).collect();
+    assert!(entries.contains(&"S1 → S2: asks for a vote".into()) && entries.contains(&"S1: elected".into()));
 }
 
 #[test]
@@ -167,7 +211,7 @@ fn a_long_run_becomes_an_outline_and_a_longer_one_is_refused() {
     let writes = |count: usize| {
         svg(&(ELECTED.to_owned() + &"SET x 1\nrun 100ms\n".repeat(count) + "run 1s"), Request::default())
     };
-    assert_eq!([2, 20].map(|count| writes(count).unwrap().contains("outline")), [false, true]);
+    assert_eq!([2, 20].map(|count| writes(count).unwrap().contains("an outline")), [false, true]);
     assert!(matches!(writes(200), Err(Refusal::TooLong(at)) if at < Time(20_000_000)));
 }
 

@@ -14,6 +14,9 @@ use super::{Fault, Passage};
 /// The words that may follow a block's opening fence.
 pub const DIRECTIVES: [&str; 7] = ["show", "ask", "reveal", "do", "solution", "challenge", "notes"];
 
+/// One more such word. The length of [`DIRECTIVES`] is part of its type, so it can't be added there.
+pub(super) const VIEW: &str = "view";
+
 /// A Markdown file, split into its parts.
 #[derive(Clone, Debug)]
 pub struct Page {
@@ -41,7 +44,7 @@ pub struct Section {
 /// A fenced block with a directive.
 #[derive(Clone, Debug)]
 pub struct Block {
-    /// One of [`DIRECTIVES`].
+    /// One of [`DIRECTIVES`], or `view`.
     pub word: String,
     /// The rest of the opening fence's line.
     pub argument: String,
@@ -198,11 +201,12 @@ impl SectionSplitter<'_> {
         let small = word.to_lowercase();
         match small.as_str() {
             "" | "text" => return,
-            word if DIRECTIVES.contains(&word) => {}
+            word if DIRECTIVES.contains(&word) || word == VIEW => {}
             word => {
                 let known = DIRECTIVES.join(", ");
-                let message =
-                    format!("unknown directive `{word}`; there are {known}, and text for what is only shown");
+                let message = format!(
+                    "unknown directive `{word}`; there are {known}, {VIEW}, and text for what is only shown"
+                );
                 faults.push(self.source.fault_at(lines.start - 1, message));
                 return;
             }

@@ -8,7 +8,8 @@ use std::sync::Arc;
 
 use super::attempt::Assignment;
 use super::data::Dial;
-use super::markdown::{Block, Page, Section, page};
+use super::markdown::{Block, Page, Section, VIEW, page};
+use super::view::View;
 use super::{Challenge, Fault, Goal, Means, Passage};
 use crate::raft::Micros;
 use crate::script::parse_line;
@@ -208,6 +209,7 @@ impl Reader<'_> {
     fn read_step(&mut self, section: &Section) -> Step {
         let blocks = &section.blocks;
         let show = self.unique_block(blocks, "show").and_then(|block| self.read_script(block));
+        let show = self.add_view(show, blocks);
         let found = ["ask", "do", "challenge"].map(|word| self.unique_block(blocks, word));
         if found.iter().flatten().count() > 1 {
             self.faults.push(
@@ -240,6 +242,17 @@ impl Reader<'_> {
             notes: notes.collect(),
             time: self.lecture_duration(blocks),
         }
+    }
+
+    /// Returns the step's script with the view that the step chooses, if it chooses one.
+    fn add_view(&mut self, show: Option<Passage>, blocks: &[Block]) -> Option<Passage> {
+        let Some(Block { argument, body, .. }) = self.unique_block(blocks, VIEW) else { return show };
+        let Some(view) = View::named(&format!("{argument} {}", body.text)) else {
+            self.faults.push(body.fault_above("expected `ring` or `history` in a `view` block"));
+            return show;
+        };
+        let show = show.unwrap_or_else(|| Passage { text: String::new(), ..body.clone() });
+        Some(Passage { text: view.add_to(&show.text), ..show })
     }
 
     /// Returns the sum of the durations that the notes give.

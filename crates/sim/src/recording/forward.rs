@@ -108,10 +108,13 @@ impl Player {
     }
 
     fn record_event(&mut self, mut event: Event) -> StepResult {
-        let broke = self.checked.witness.violations().last().is_some_and(|latest| latest.event == event.id);
-        self.timeline.record(&event, &self.checked.cluster, broke);
-        self.take_digest(event.id, event.at);
-        self.figures.record_event(&event, &self.checked.cluster);
+        if self.keyframes.can_grow() {
+            let broke =
+                self.checked.witness.violations().last().is_some_and(|latest| latest.event == event.id);
+            self.timeline.record(&event, &self.checked.cluster, broke);
+            self.take_digest(event.id, event.at);
+            self.figures.record_event(&event, &self.checked.cluster);
+        }
         if self.played_events == self.events.len() {
             // A list of the exact size saves megabytes. Shrinking the old one would leave holes in the heap.
             let mut news = Vec::with_capacity(event.news.len());

@@ -101,6 +101,11 @@ impl Keyframes {
         Keyframes { can_grow: false, ..Keyframes::new(first) }
     }
 
+    /// Returns whether new keyframes are added. They aren't in a temporary player.
+    pub fn can_grow(&self) -> bool {
+        self.can_grow
+    }
+
     /// Returns the keyframe at the start of the run.
     pub fn first(&self) -> &Keyframe {
         &self.frames[0]

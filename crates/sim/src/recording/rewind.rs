@@ -95,8 +95,8 @@ impl Player {
         beside.events
     }
 
-    /// Returns a temporary player at a keyframe. It takes no keyframes of its own.
-    fn temporary_player(&self, copy: Keyframe) -> Player {
+    /// Returns a temporary player at a keyframe. It takes no keyframes of its own, and keeps no summaries.
+    pub(super) fn temporary_player(&self, copy: Keyframe) -> Player {
         Player {
             recording: self.recording.clone(),
             timeline: Timeline::default(),

@@ -56,7 +56,7 @@ pub fn sync(model: &mut Model) {
     if model.screen.rail != Rail::Events {
         return;
     }
-    let is_paused = !model.playback.is_advancing() && model.goal.is_none() && !model.window.is_dragged();
+    let is_paused = !model.playback.is_advancing() && model.goal.is_none() && !model.viewport.is_scrubbing();
     if let Some(listing) = model.found.sync(&model.player, &model.listing.filter, is_paused) {
         model.listing = Rc::new(listing);
     }

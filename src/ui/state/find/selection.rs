@@ -1,5 +1,6 @@
 //! Selection and hovering.
 
+use crate::diagram::Target;
 use crate::ui::base::selection::Selection;
 use crate::ui::state::find::explain::{self, ExplainMsg};
 use crate::ui::state::find::highlight;
@@ -17,8 +18,11 @@ pub(crate) fn hover_by_attribute(model: &mut Model, at: Option<(&'static str, St
 
 /// Sets the hovered item to the event at a point in the history. Returns whether to re-render.
 pub(crate) fn hover_in_history(model: &mut Model, x: f64, y: f64) -> bool {
-    let event = model.window.hit(x, y, model.now);
-    set_hovered(model, event.map(Selection::Event))
+    let item = model.viewport.target_at(x, y, model.now).map(|target| match target {
+        Target::Message { id, ended_in: None, .. } => Selection::Message(id),
+        Target::Message { ended_in: Some(event), .. } | Target::Event(event) => Selection::Event(event),
+    });
+    set_hovered(model, item)
 }
 
 /// Sets the hovered item. Returns true only if the history's highlights change; other views are highlighted

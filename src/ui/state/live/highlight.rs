@@ -110,7 +110,6 @@ pub(super) fn replay(model: &mut Model) {
     (model.selection, model.asked) = (None, None);
     seek::seek(model, Time(began.0.saturating_sub(OPENING_PAUSE / u64::from(model.playback.slowdown()))));
     model.playback.playing = true;
-    model.window.fit_speed(model.playback.slowdown());
     model.live.iter_mut().for_each(|live| live.replays_highlight = true);
 }
 

@@ -127,7 +127,6 @@ pub(super) fn start(model: &mut Model) {
     }
     (model.goal, model.stepping, model.asked, model.notice, model.selection) = Default::default();
     (model.playback.playing, model.screen.dialog, model.guide.idle_time) = (true, None, None);
-    model.window.fit_speed(1);
     model.errands.push(SideEffect::Learn(LessonEffect::Address(FRAGMENT.into())));
     let Some(live) = &mut model.live else { return };
     live.tracking = if is_continued { Tracking::At(model.player.now()) } else { Tracking::Soon };
@@ -186,7 +185,7 @@ fn show_loaded(model: &mut Model, player: Player) {
     let (before, was_real) = (UndoStep::of(model), shows_real_run(model));
     let is_same_run = was_real && before.run.setup == player.recording().setup;
     let is_worth_keeping = !before.branches.is_empty() || autosave::needs_saving(model);
-    let kept = (model.notice.take(), model.selection, model.guide.tried.clone(), model.window.clone());
+    let kept = (model.notice.take(), model.selection, model.guide.tried.clone());
     let mut branches = take(&mut model.branches);
     model.begin_with(player);
     if was_real {
@@ -196,10 +195,8 @@ fn show_loaded(model: &mut Model, player: Player) {
         model.runs.seen.set(None);
         Rc::make_mut(&mut model.talk).clear();
     }
-    model.window.fit_speed(1);
     if is_same_run {
-        (model.branches, model.talk, model.window) = (branches, before.console, kept.3);
-        model.window.redraw();
+        (model.branches, model.talk) = (branches, before.console);
     } else {
         if was_real && is_worth_keeping {
             let text = phrase!("live.recording_has").text();

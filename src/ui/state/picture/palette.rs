@@ -35,6 +35,9 @@ pub const LIGHT: Palette = Palette {
     rule: "#dcd9d2",
 };
 
+/// The light theme on white, for printing.
+pub(crate) const PAPER: Palette = Palette { surface: "#ffffff", ..LIGHT };
+
 /// The dark theme.
 pub const DARK: Palette = Palette {
     surface: "#0f1215",

@@ -4,25 +4,25 @@ use std::mem::discriminant;
 use std::rc::Rc;
 
 use crate::compare::{self};
+use crate::diagram::{Figure, Sheet, Style};
 use crate::raft::Time;
 use crate::raft::rules::Rule;
 use crate::recording::{Player, Recording};
 use crate::script::{self, Line};
+use crate::sim::event::EventId;
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::model::Model;
-use crate::ui::state::time::picture::Canvas;
-use crate::ui::state::time::picture::parts::Picture;
-use crate::ui::state::time::window::{LABEL_HEIGHT, Margins};
 use crate::ui::state::types::screen::Dialog;
 use crate::words;
+use crate::words::language::current::has_paper_words;
 
 pub use crate::ui::state::types::compare_runs::{CompareMsg, RunComparison};
 
 const MAX_COMPARED_EVENTS: usize = 300_000;
 
-/// The time shown on each side of the playhead, in microseconds.
+/// How far the runs are played beyond the playhead, in microseconds.
 const HALF_WINDOW: u64 = 200_000;
 
 /// Applies a user action to the comparison.
@@ -118,6 +118,7 @@ fn start_comparison(model: &mut Model, name: String, other: &Recording, latest: 
                 at,
                 comparison,
                 pictures: Default::default(),
+                figures: Default::default(),
                 told: Default::default(),
                 modified: [own, other].map(broken_rules_label),
             };
@@ -163,38 +164,25 @@ impl RunComparison {
     pub(crate) fn seek(&mut self, at: Time) {
         self.at = at;
         self.players.iter_mut().for_each(|player| player.seek(Time(at.0 + HALF_WINDOW)));
-        let lanes = self
-            .players
-            .iter()
-            .map(|player| player.timeline().lanes.len() + player.frame().cluster.clients.len());
-        let lanes = lanes.max().unwrap_or_default();
         for (index, player) in self.players.iter().enumerate() {
-            self.pictures[index] = Rc::new(picture(player, at, lanes));
             let latest = player.events().iter().rev().find(|event| event.at <= at);
+            self.figures[index] = lay_out(player, latest.map_or(EventId(0), |event| event.id), at);
             self.told[index] = latest.map_or(String::new(), |event| words::caption(event).text);
         }
     }
 }
 
-/// The width and height of one history in SVG units. The playhead is at its centre.
+/// The width of one history in SVG units, with the playhead at its centre, and the least height of its rows together.
 pub const HISTORY_SIZE: (f64, f64) = (900.0, 150.0);
 
-fn picture(player: &Player, at: Time, lanes: usize) -> Picture {
-    let (start, end) = (at.0 as f64 - HALF_WINDOW as f64, at.0 + HALF_WINDOW);
-    let margins = Margins { left: 0.0, right: 0.0, top: 12.0, bottom: 18.0 };
-    let canvas = Canvas {
-        margins,
-        height: HISTORY_SIZE.1,
-        name: LABEL_HEIGHT,
-        origin: start,
-        left: 0.0,
-        end: end as f64,
-        scale: HISTORY_SIZE.0 / (2 * HALF_WINDOW) as f64,
-        latest: at,
-        afar: false,
-        lanes,
-    };
-    let events = player.events_between(Time(at.0.saturating_sub(HALF_WINDOW + 100_000)), Time(end), 4_000);
-    let flights = canvas.flights(&player.frame(), player.timeline(), &events);
-    canvas.draw(&player.frame(), player.timeline(), Rc::new(flights))
+/// Lays out a run on both sides of the moment `at`, when `event` is its latest event.
+fn lay_out(player: &Player, event: EventId, at: Time) -> (Rc<Figure>, EventId) {
+    let (half, rows) = (HISTORY_SIZE.0 as i32 / 2, player.timeline().lanes.len().max(1) as i32);
+    let row_distance = (HISTORY_SIZE.1 as i32 / rows).max(26);
+    let style =
+        Style { has_paper_words: has_paper_words(), clients_at: 50, row_distance, ..Style::default() };
+    let mut sheet = Sheet::open(player, style, event, half);
+    let playhead = sheet.figure().position(event, at);
+    sheet.fill_until(player, playhead + half);
+    (Rc::new(sheet.figure().crop(playhead - half, playhead + half)), event)
 }

@@ -7,6 +7,7 @@ pub const SIZES: [(u32, u32); 3] = [(480, 360), (640, 480), (960, 540)];
 
 /// The query parameter that selects the embedded layout.
 const EMBED: &str = "embed";
+const HISTORY_VIEW: &str = "view=history";
 
 /// Returns whether a URL's query contains `embed`.
 pub fn is_requested(query: &str) -> bool {
@@ -24,9 +25,16 @@ pub(crate) fn requests_paper_words(query: &str) -> Option<bool> {
     query.split(['?', '&']).find_map(|pair| pair.strip_prefix("words=")).map(|words| words == "paper")
 }
 
-/// Returns the address that is shared: a URL without its fragment, and with no query but that of the paper's words.
-pub(crate) fn shared_url(address: &str, has_paper_words: bool) -> String {
-    format!("{}{}", base_url(address), if has_paper_words { "?words=paper" } else { "" })
+/// Returns whether a URL's query asks for the History in the ring's place.
+pub(crate) fn requests_history(query: &str) -> bool {
+    query.split(['?', '&']).any(|pair| pair == HISTORY_VIEW)
+}
+
+/// Returns the address that is shared: a URL without its fragment, and with no query but that of the words and the view.
+pub(crate) fn shared_url(address: &str, has_paper_words: bool, has_history: bool) -> String {
+    let pairs = [has_paper_words.then_some("words=paper"), has_history.then_some(HISTORY_VIEW)];
+    let query = pairs.into_iter().flatten().collect::<Vec<_>>().join("&");
+    format!("{}{}{query}", base_url(address), if query.is_empty() { "" } else { "?" })
 }
 
 /// Returns the `<raft-cluster>` element that embeds a link, after the script that defines it.
@@ -37,8 +45,9 @@ pub(crate) fn element_snippet(page: &str, fragment: &str) -> String {
         None => format!("link=\"{}\"", fragment.replace('&', "&amp;")),
     };
     let words = if requests_paper_words(page) == Some(true) { " words=\"paper\"" } else { "" };
+    let view = if requests_history(page) { " view=\"history\"" } else { "" };
     format!(
-        "<script src=\"{folder}raft-cluster.js\"></script>\n<raft-cluster {attribute}{words}></raft-cluster>"
+        "<script src=\"{folder}raft-cluster.js\"></script>\n<raft-cluster {attribute}{words}{view}></raft-cluster>"
     )
 }
 
@@ -49,7 +58,7 @@ pub fn base_url(address: &str) -> &str {
 
 /// Returns the `<iframe>` element that embeds a link.
 pub fn snippet(page: &str, fragment: &str, (width, height): (u32, u32)) -> String {
-    let fragment = fragment.replace('&', "&amp;");
+    let [page, fragment] = [page, fragment].map(|text| text.replace('&', "&amp;"));
     let separator = if page.contains('?') { "&amp;" } else { "?" };
     format!(
         "<iframe src=\"{page}{separator}{EMBED}{fragment}\" width=\"{width}\" height=\"{height}\" title=\"Raftarium: a live Raft cluster\" \
@@ -84,11 +93,20 @@ mod tests {
 
     #[test]
     fn the_papers_words_travel_with_a_link_and_an_element() {
-        let shared = shared_url("https://example.org/raft/?lang=es#run=AQ", true);
+        let shared = shared_url("https://example.org/raft/?lang=es#run=AQ", true, false);
         assert_eq!(shared, "https://example.org/raft/?words=paper");
         assert!(element_snippet(&shared, "#scenario=crash").contains(r#"scenario="crash" words="paper">"#));
         let asked = ["?embed&words=paper", "?words=everyday", "?keywords=paper"].map(requests_paper_words);
         assert_eq!(asked, [Some(true), Some(false), None]);
+    }
+
+    #[test]
+    fn the_history_travels_with_a_link_and_an_element() {
+        let shared = shared_url("https://example.org/?lang=es#run=AQ", true, true);
+        assert_eq!(shared, "https://example.org/?words=paper&view=history");
+        assert!(element_snippet(&shared, "#scenario=crash").contains(r#" words="paper" view="history">"#));
+        assert!(snippet(&shared, "", SIZES[0]).contains("?words=paper&amp;view=history&amp;embed"));
+        assert_eq!(["?embed&view=history", "?preview=history"].map(requests_history), [true, false]);
     }
 
     #[test]

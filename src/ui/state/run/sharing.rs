@@ -27,7 +27,6 @@ use crate::ui::state::run::{assignment, branches, loading, runs, scenario};
 use crate::ui::state::screen::Dialog;
 use crate::ui::state::time::notes;
 use crate::ui::state::time::playback::SPEEDS;
-use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::plan::Plan;
 use crate::words::language::phrase;
 
@@ -74,7 +73,6 @@ pub(crate) fn describe_copy(done: bool) -> &'static str {
 fn show_dialog(model: &mut Model, locks: Locks) {
     model.guide.resumes_after_sharing |= model.playback.playing && !model.is_live();
     model.playback.playing = false;
-    model.window.settle();
     let options = Options { locks, ..Options::default() };
     let of_lesson =
         model.learning.is_staged() || model.shows_puzzles() || model.guide.unmodified_scenario().is_some();
@@ -135,11 +133,10 @@ fn run_fragment(model: &Model) -> String {
     Link { recording, end: model.latest, now, options, view }.encode_with(&model.player.origin())
 }
 
-/// Captures the current zoom, speed, caption and selection.
+/// Captures the current speed, caption and selection.
 fn capture_view(model: &Model) -> View {
-    let (from, to) = model.window.visible_range();
     View {
-        seen: Some((from as u64, (to - from) as u64)),
+        seen: None,
         slowed: Some(SPEEDS[model.playback.stop]),
         told: model.telling.told.event.filter(|_| model.guide.shows_events).map(|event| event.0),
         selected: model.selection.and_then(highlight::format_attribute),
@@ -150,9 +147,6 @@ fn capture_view(model: &Model) -> View {
 fn restore_view(model: &mut Model, view: &View) {
     let stop = SPEEDS.iter().position(|stop| Some(*stop) == view.slowed);
     model.playback.stop = stop.unwrap_or(model.playback.stop);
-    if let Some(seen) = view.seen {
-        model.window.open_at(seen, model.now, model.latest);
-    }
     if let Some(event) = view.told {
         model.telling.show_event(EventId(event), model.player.events(), &model.frame);
     }
@@ -271,9 +265,7 @@ fn apply_options(model: &mut Model, options: Options) {
     let screen = &mut model.screen;
     screen.embedded |= options.embedded;
     screen.set_presenting(options.presenting);
-    if options.embedded {
-        screen.open.set(Pane::History, true);
-    }
+    screen.has_strip |= options.embedded;
     screen.folded |= options.without_console;
     model.errands.push(SideEffect::Paint);
     assignment::lock(model, options.locks);

@@ -242,62 +242,8 @@ fn compared_branches_share_a_playhead() {
 }
 
 #[test]
-fn clicking_an_event_in_the_history_seeks_to_it() {
-    let (mut model, _) = with_a_leader();
-    command::run_command_line(&mut model, "run 500ms");
-    update(&mut model, Msg::Measured { width: 1200.0, height: 150.0 });
-    let hit = model.window.picture.flights.hits[0];
-    let place = (hit.from.0 + model.window.shift(), hit.from.1);
-    let event = model.window.hit(place.0, place.1, model.now).unwrap();
-    let pressed = Msg::Grab { x: place.0, y: place.1 };
-    update(&mut model, pressed.clone());
-    update(&mut model, Msg::Drag(place.0 + 2.0)); // a shake is no drag
-    update(&mut model, Msg::LetGo);
-    assert_eq!(model.player.events().last().map(|event| event.id), Some(event));
-    assert_eq!(model.selection, Some(Selection::Event(event)));
-    // A drag, a pinch or a cancelled press must not select the event.
-    update(&mut model, Msg::Select(None));
-    update(&mut model, Msg::Latest);
-    for moved in [Msg::Drag(place.0 - 60.0), Msg::Pinch { apart: 80.0, x: 440.0 }, Msg::Leave] {
-        update(&mut model, pressed.clone());
-        update(&mut model, moved);
-        update(&mut model, Msg::LetGo);
-        assert_eq!(model.selection, None);
-    }
-}
-
-#[test]
-fn swiping_across_the_history_does_not_seek() {
-    let (mut model, _) = with_a_leader();
-    let before = model.now;
-    let x = model.window.playhead(Time(before.0 / 2));
-    update(&mut model, Msg::Grab { x, y: 1e6 });
-    update(&mut model, Msg::Drag(x + 2.0));
-    assert!(model.now < before);
-    update(&mut model, Msg::Leave);
-    assert_eq!(model.now, before);
-    assert!(!model.window.is_dragged());
-}
-
-#[test]
-fn playhead_moves_at_once_and_the_player_catches_up() {
-    let (mut model, _) = with_a_leader();
-    command::run_command_line(&mut model, "run 60s");
-    command::run_command_line(&mut model, "run 60s");
-    update(&mut model, Msg::Whole);
-    let x = model.window.playhead(Time(55_000_000));
-    update(&mut model, Msg::Grab { x, y: 1e6 });
-    assert!(model.now.0.abs_diff(55_000_000) < 300_000, "{:?}", model.now);
-    for _ in 0..20 {
-        update(&mut model, Msg::Tick(16_000.0));
-    }
-    assert!(model.goal.is_none() && model.player.now() == model.now);
-}
-
-#[test]
 fn a_link_opens_the_same_run_at_the_same_moment() {
     let (mut model, leader) = model_with_two_branches();
-    update(&mut model, Msg::Zoom { factor: 0.5, x: Some(200.0) });
     update(&mut model, Msg::Speed(4));
     // Stop between two requests that have the same timestamp.
     command::run_command_line(&mut model, "c1: SET x 1");
@@ -320,10 +266,6 @@ fn a_link_opens_the_same_run_at_the_same_moment() {
     );
     assert_eq!((other.selection, other.playback.stop), (model.selection, 4));
     assert_eq!(other.telling.told, model.telling.told);
-    let [(from, to), (other_from, other_to)] = [model.window.visible_range(), other.window.visible_range()];
-    assert_eq!((from, to), (other_from, other_to), "the same stretch is seen");
-    assert_eq!(other.window.picture, model.window.picture);
-    assert_eq!(other.window.overview, model.window.overview);
     assert!(other.screen.folded && !other.playback.playing);
     update(&mut model, Msg::Share(ShareMsg::Switch(LinkOption::Here)));
     let link = Link::decode(&model.sharing.fragment).unwrap();

@@ -32,11 +32,12 @@ fn panes_open_when_needed_and_stay_open_for_the_next_visit() {
     update(&mut model, Msg::Step(Direction::Back));
     assert_eq!(model.panes(), Panes::default(), "going back opens nothing");
     update(&mut model, Msg::Toggle(Pane::History));
+    update(&mut model, Msg::Toggle(Pane::Inspector));
     assert!(!model.is_workbench() && model.errands.contains(&SideEffect::KeepPanes));
     update(&mut model, Msg::Toggle(Pane::Legend));
     let panes = Panes::read(&model.screen.panes_to_save().write());
     let next_visit = Model::new(StartupInput { panes, ..StartupInput::default() });
-    assert_eq!((next_visit.panes().write().as_str(), next_visit.is_workbench()), ("history legend", true));
+    assert_eq!((next_visit.panes().write().as_str(), next_visit.is_workbench()), ("inspector legend", true));
 }
 
 #[test]
@@ -47,7 +48,7 @@ fn presenting_puts_the_panes_away_and_brings_them_back() {
     update(&mut model, Msg::Toggle(Pane::History));
     assert_eq!(model.panes().write(), "history");
     update(&mut model, Msg::Present);
-    assert_eq!(model.panes().write(), "console legend");
+    assert_eq!(model.panes().write(), "console history legend", "the view stays");
 }
 
 #[test]

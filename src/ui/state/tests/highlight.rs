@@ -3,7 +3,7 @@
 use super::*;
 use crate::raft::Index;
 use crate::ui::state::find::highlight::{highlighted, parse_attribute};
-use crate::ui::view::history::highlights::collect;
+use crate::ui::view::diagram::highlights::collect;
 
 fn sample_run() -> Model {
     let (mut model, _) = with_a_leader();
@@ -11,6 +11,7 @@ fn sample_run() -> Model {
         command::run_command_line(&mut model, line);
     }
     update(&mut model, Msg::Select(None));
+    update(&mut model, Msg::Toggle(crate::ui::state::types::panes::Pane::History));
     model
 }
 
@@ -36,8 +37,8 @@ fn event_highlights_its_row_servers_message_and_entry() {
     ] {
         assert!(is_highlighted(&model, &selector), "{selector} of {:?}", highlighted(&model));
     }
-    assert_eq!(collect(&model).spots.len(), 1);
-    assert_eq!(collect(&model).strokes.len(), 1, "the message that brought it");
+    assert_eq!(collect(&model).points.len(), 1);
+    assert_eq!(collect(&model).lines.len(), 1, "the message that brought it");
     update(&mut model, Msg::PointAt(None));
     assert!(highlighted(&model).is_empty());
 }
@@ -69,7 +70,7 @@ fn entry_highlights_its_events_only_while_paused() {
     let committed =
         known.iter().find(|event| crate::words::caption(event).text.contains("commits up to index 2"));
     assert!(is_highlighted(&model, &format!("[data-event=\"{}\"]", committed.unwrap().id.0)));
-    assert!(collect(&model).spots.len() >= 5, "each server stored it");
+    assert!(collect(&model).points.len() >= 5, "each server stored it");
     model.playback.playing = true;
     assert_eq!(highlighted(&model).len(), 1, "nobody reads that while time moves");
 }
@@ -93,19 +94,6 @@ fn data_attributes_parse_to_selections() {
 }
 
 #[test]
-fn history_shows_the_chain_of_causes() {
-    let mut model = sample_run();
-    let leader = model.frame.cluster.leader().unwrap();
-    update(&mut model, Msg::Select(Some(Selection::Server(leader))));
-    update(&mut model, Msg::Ask(ExplainMsg::Selected));
-    let chain = collect(&model).chain;
-    assert_eq!(chain.len(), model.asked.as_ref().unwrap().why.steps.len());
-    assert!(chain.is_sorted_by(|a, b| a.0 <= b.0), "time runs to the right: {chain:?}");
-    update(&mut model, Msg::List(crate::ui::state::find::event_list::EventListMsg::Note("here".into())));
-    assert_eq!(collect(&model).notes.len(), 1);
-}
-
-#[test]
 fn seek_shows_the_most_important_skipped_event() {
     let (mut model, leader) = with_a_leader();
     command::run_command_line(&mut model, &format!("kill {leader}"));
@@ -115,21 +103,6 @@ fn seek_shows_the_most_important_skipped_event() {
     command::run_command_line(&mut model, "SET x 1");
     command::run_command_line(&mut model, "settle");
     assert!(!model.telling.told.text.contains("changes nothing"), "{:?}", model.telling.told);
-}
-
-#[test]
-fn hovering_in_the_history_highlights_the_event() {
-    let mut model = sample_run();
-    update(&mut model, Msg::Measured { width: 1200.0, height: 150.0 });
-    let hit = model.window.picture.flights.hits[0];
-    let (x, y) = (hit.from.0 + model.window.shift(), hit.from.1);
-    assert!(update(&mut model, Msg::Hover { x, y }), "what is drawn over the lanes is drawn anew");
-    let event = model.window.hit(x, y, model.now).unwrap();
-    assert_eq!(model.pointed, Some(Selection::Event(event)));
-    assert!(is_highlighted(&model, &format!("[data-event=\"{}\"]", event.0)));
-    update(&mut model, Msg::Hover { x: -50.0, y: -50.0 });
-    assert!(highlighted(&model).is_empty());
-    assert!(!update(&mut model, Msg::Hover { x: -60.0, y: -50.0 }), "nothing changed");
 }
 
 #[test]

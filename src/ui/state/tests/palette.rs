@@ -83,7 +83,7 @@ fn search_for_the_next_turning_point_is_bounded() {
     command::run_command_line(&mut model, "c1: SET x 1");
     update(&mut model, Msg::Turn(Direction::Onward));
     assert!(
-        model.now > here.at && model.telling.told.text.contains("has saved"),
+        model.now > here.at && model.telling.told.text.contains("appends entry 2"),
         "{}",
         model.telling.told.text
     );

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::{has_leader, new_model, play_until, watch};
+use super::{has_leader, new_model, play_until};
 use crate::ui::state::console::command::run_command_line;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
@@ -44,26 +44,11 @@ fn texts_change_ten_times_a_second_and_less_often_on_a_slow_device() {
 }
 
 #[test]
-fn the_history_is_drawn_with_the_texts_and_keeps_up_without_events() {
+fn the_history_scrolls_in_every_frame_but_is_drawn_only_with_the_texts() {
     let mut model = under_load();
-    let drawings = play(&mut model, 20, |model| model.reading.edition);
-    assert!((2..=3).contains(&drawings), "{drawings} drawings");
-    ["load c1 off", "set timers=off"].iter().for_each(|line| assert!(run_command_line(&mut model, line)));
-    let is_filled = |model: &Model| {
-        let (from, to) = model.window.visible_range();
-        (0.0..2.0 * (to - from)).contains(&(model.now.0 as f64 - model.window.picture.origin))
-    };
-    assert!(is_filled(&model) && (0..3).all(|_| play(&mut model, 60, is_filled) == 0));
-}
-
-#[test]
-fn a_press_on_a_still_history_hits_the_moment_that_is_shown() {
-    let mut model = under_load();
-    let moves = play(&mut model, 20, |model| model.window.moment(500.0));
-    assert!((2..=3).contains(&moves), "the moment under the pointer changed {moves} times");
-    model.window.fit_speed(1);
-    watch(&mut model, 9);
-    assert_eq!(play(&mut model, 20, |model| model.window.moment(500.0)), 20, "zoomed out, it scrolls");
+    let drawings = play(&mut model, 20, |model| model.viewport.scene.as_ref().map(|scene| scene.event()));
+    assert!((2..=4).contains(&drawings), "{drawings} drawings");
+    assert_eq!(play(&mut model, 20, |model| model.viewport.offsets().playhead), 20);
 }
 
 #[test]

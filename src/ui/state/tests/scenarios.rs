@@ -76,6 +76,10 @@ fn the_clicker_goes_from_note_to_note() {
 #[test]
 fn without_notes_the_clicker_goes_to_turning_points() {
     let mut model = new_model();
-    update(&mut model, Msg::Page(Direction::Onward));
-    assert!(has_leader(&model));
+    // A timeout, the first vote, and the vote that makes a majority.
+    let leaders = [(); 3].map(|()| {
+        update(&mut model, Msg::Page(Direction::Onward));
+        has_leader(&model)
+    });
+    assert_eq!(leaders, [false, false, true]);
 }

@@ -1,97 +1,152 @@
-//! Applies pressing, dragging and zooming to the history.
+//! Applies pressing, dragging and zooming to the History. Positions are in pixels of the screen from the beginning of the
+//! picture: `x` along time, and `y` across it.
 
+use crate::diagram::{Level, Place, Target};
 use crate::raft::Time;
 use crate::sim::event::EventId;
+use crate::ui::base::selection::Selection;
 use crate::ui::state::model::Model;
-use crate::ui::state::time::seek::{continue_seek, sync_with_player};
+use crate::ui::state::time::seek::{self, sync_with_player};
+use crate::ui::state::time::viewport::{Gesture, Press};
 
 /// How far the pointer must move before a press becomes a drag, in pixels.
 const DRAG_THRESHOLD: f64 = 4.0;
+/// Zoom factors change the level once their product has this logarithm. That is two notches of a wheel.
+const ZOOM_PER_LEVEL: f64 = 0.38;
 
-/// Multiplies the visible duration by `factor`.
+/// Zooms out if `factor` is above one, and in otherwise, around `x` or the playhead.
 pub(crate) fn zoom(model: &mut Model, factor: f64, x: Option<f64>) {
-    model.pointed = None;
-    model.window.zoom(factor, x, model.now, model.latest);
+    let viewport = &mut model.viewport;
+    viewport.gesture.zoom += factor.clamp(0.01, 100.0).ln();
+    if viewport.gesture.zoom.abs() >= ZOOM_PER_LEVEL {
+        let step = std::mem::take(&mut viewport.gesture.zoom).signum() as isize;
+        let level = (viewport.level as usize).checked_add_signed(step).and_then(|nth| Level::ALL.get(nth));
+        level.into_iter().for_each(|level| viewport.set_level(*level, x, &model.player));
+        model.pointed = None;
+    }
 }
 
-/// Scrolls the history to the right by `pixels`.
+/// Scrolls towards later times by `pixels`.
 pub(crate) fn pan(model: &mut Model, pixels: f64) {
     model.pointed = None;
-    model.window.pan(pixels, model.now);
+    if pixels < 0.0 {
+        model.viewport.load_earlier(&model.player);
+    }
+    model.viewport.pan(pixels, &model.player, model.latest);
 }
 
-/// Centres the history on a fraction of the run, from 0 to 1.
+/// Shows a fraction of the run, from 0 to 1. If the playhead is there, the picture moves with it again.
 pub(crate) fn center_on(model: &mut Model, fraction: f64) {
-    model.pointed = None;
-    model.window.center(fraction, model.now, model.latest);
+    let at = Time((fraction.clamp(0.0, 1.0) * model.latest.0 as f64) as u64);
+    (model.pointed, model.viewport.is_panned) = (None, false);
+    if at.0.abs_diff(model.now.0) > 1_000
+        && let Some(event) = model.player.events_between(at, model.latest, 1).first()
+    {
+        model.viewport.look_at(&model.player, event.id, event.at);
+    }
 }
 
-/// Toggles between the whole run and the default zoom.
+/// Chooses the nearest level at which the whole run is in sight, or else the farthest. A second call returns to the default.
 pub(crate) fn toggle_whole_run(model: &mut Model) {
-    model.pointed = None;
-    model.window.toggle_whole_run(model.now, model.latest);
+    let Model { viewport, player, pointed, .. } = model;
+    (*pointed, viewport.is_panned) = (None, false);
+    if viewport.level == Level::Terms || viewport.level > Level::Steps && viewport.shows_whole_run(player) {
+        return viewport.set_level(Level::Steps, None, player);
+    }
+    for level in [Level::Steps, Level::Outline, Level::Terms] {
+        viewport.set_level(level, None, player);
+        if viewport.shows_whole_run(player) {
+            break;
+        }
+    }
 }
 
-/// Zooms with two fingers, undoing the seek that the first finger caused.
+/// Scrolls and zooms with two fingers, which are this far apart around `x`.
 pub(crate) fn pinch(model: &mut Model, distance: f64, x: f64) {
-    if let Some(before) = model.window.take_drag_start() {
-        continue_seek(model, before);
+    model.viewport.gesture.press = None;
+    if let Some((before, middle)) = model.viewport.gesture.pinch.replace((distance, x)) {
+        model.viewport.pan(middle - x, &model.player, model.latest);
+        zoom(model, before / distance.max(1.0), Some(x));
     }
-    model.window.pinch(distance, x, model.now, model.latest);
 }
 
-/// Cancels a press that turned out to be a swipe, and undoes its seek.
+/// Starts a press. Nothing happens until it ends, because it may still become a drag or a pinch.
+pub(crate) fn press(model: &mut Model, x: f64, y: f64) {
+    model.viewport.gesture = Gesture { press: Some(Press::Rests(x, y)), ..Gesture::default() };
+}
+
+/// Moves the playhead if the drag began on it, and otherwise scrolls the picture.
+pub(crate) fn drag(model: &mut Model, x: f64) {
+    let viewport = &mut model.viewport;
+    let press = match viewport.gesture.press {
+        Some(Press::Rests(from, _)) if (from - x).abs() <= DRAG_THRESHOLD => return,
+        Some(Press::Rests(from, _)) if viewport.is_on_playhead(from) => Press::Scrubs,
+        Some(Press::Rests(from, _) | Press::Pans(from)) => {
+            viewport.pan(from - x, &model.player, model.latest);
+            Press::Pans(x)
+        }
+        Some(Press::Scrubs) => Press::Scrubs,
+        None => return,
+    };
+    viewport.gesture.press = Some(press);
+    if press == Press::Scrubs {
+        seek_to_position(model, x);
+    }
+}
+
+/// Ends a press without an effect.
 pub(crate) fn cancel_press(model: &mut Model) {
-    if let Some(before) = model.window.take_drag_start().filter(|before| *before != model.now) {
-        continue_seek(model, before);
-    }
-    model.window.hold(None);
-    model.window.pressed = None;
+    model.viewport.gesture = Gesture::default();
 }
 
-/// Ends a drag, or seeks to the event that was pressed and returns it.
-pub(crate) fn release(model: &mut Model) -> Option<EventId> {
-    model.window.hold(None);
-    let event = model.window.pressed.take()?;
-    model.playback.playing = false;
-    model.goal = None;
+/// Ends a press. One that hasn't moved goes to what it is on, and returns what is to be selected.
+pub(crate) fn release(model: &mut Model) -> Option<Selection> {
+    match std::mem::take(&mut model.viewport.gesture).press? {
+        Press::Rests(x, y) => {
+            let Some(target) = model.viewport.target_at(x, y, model.now) else {
+                seek_to_position(model, x);
+                return None;
+            };
+            let (event, selection) = open_target(target);
+            event.into_iter().for_each(|event| seek_event(model, event));
+            Some(selection)
+        }
+        Press::Pans(_) => {
+            model.viewport.load_earlier(&model.player);
+            None
+        }
+        Press::Scrubs => None,
+    }
+}
+
+/// Returns the event to go to for a target, and what to select there. A message is opened just before it arrives, so that
+/// it can still be dropped or delayed. If it is in flight now, there is no event to go to.
+pub(crate) fn open_target(target: Target) -> (Option<EventId>, Selection) {
+    match target {
+        Target::Message { id, ended_in: None, .. } => (None, Selection::Message(id)),
+        Target::Message { id, sent_in, ended_in: Some(end) } if sent_in < end => {
+            (Some(EventId(end.0 - 1)), Selection::Message(id))
+        }
+        Target::Message { sent_in: event, .. } | Target::Event(event) => {
+            (Some(event), Selection::Event(event))
+        }
+    }
+}
+
+fn seek_to_position(model: &mut Model, x: f64) {
+    let position = model.viewport.position_at(x);
+    match model.viewport.figure().map(|figure| figure.place_at(position, model.latest)) {
+        Some(Place::After(event)) => seek_event(model, event),
+        Some(Place::At(time)) => seek::seek(model, time),
+        None => {}
+    }
+    (model.guide.shows_events, model.is_paused_by_explanation, model.viewport.is_panned) =
+        (true, false, false);
+}
+
+fn seek_event(model: &mut Model, event: EventId) {
+    (model.playback.playing, model.goal, model.guide.shows_events) = (false, None, true);
     model.player.seek_event(event);
     sync_with_player(model);
-    Some(event)
-}
-
-/// Drags the playhead to `x`, once the pointer has passed the drag threshold.
-pub(crate) fn drag(model: &mut Model, x: f64) {
-    if model.window.held().is_none_or(|from| (from - x).abs() <= DRAG_THRESHOLD) {
-        return;
-    }
-    (model.playback.playing, model.window.pressed) = (false, None);
-    model.window.hold(Some(f64::INFINITY));
-    // Seek once in the next frame, however many pointer events arrive before it.
-    let goal = time_at(model, x);
-    (model.now, model.goal, model.hand_moved) = (goal, Some(goal), true);
-}
-
-/// Starts a press. On empty space it grabs the playhead. On an event it waits for the release before
-/// selecting it, because the press may still become a drag or a pinch.
-pub(crate) fn press(model: &mut Model, x: f64, y: f64) {
-    model.window.begin_drag(model.now);
-    model.window.pressed = model.window.hit(x, y, model.now);
-    match model.window.pressed {
-        Some(_) => {
-            model.playback.playing = false;
-            model.window.hold(Some(x));
-        }
-        None => {
-            model.window.hold(Some(f64::INFINITY));
-            model.playback.playing = false;
-            let goal = time_at(model, x);
-            continue_seek(model, goal);
-        }
-    }
-}
-
-/// Returns the time at `x`, limited to the end of the run.
-fn time_at(model: &Model, x: f64) -> Time {
-    model.window.moment(x).min(model.latest)
+    seek::show_current_caption(model);
 }

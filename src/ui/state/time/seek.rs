@@ -3,9 +3,10 @@
 use std::rc::Rc;
 
 use crate::raft::{Micros, Time};
-use crate::recording::timeline::{Category, TurningPoint};
+use crate::recording::timeline::Category;
 use crate::recording::{Moment, Player};
 use crate::sim::event::{Event, EventId};
+use crate::story::turning;
 use crate::ui::base::clock;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::console::state;
@@ -14,17 +15,15 @@ use crate::ui::state::model::Model;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::time::lost::{LostMark, lost_in};
 use crate::ui::state::time::origins;
+use crate::ui::state::types::last_statement::last_event_id;
 use crate::words::language::phrase;
 
 /// How far past the end of the run to search for a turning point.
 const MAX_LOOKAHEAD: Micros = Micros(10_000_000);
 const MAX_LOOKAHEAD_EVENTS: usize = 5_000;
 
-/// Events replayed per frame during a seek: few while the pointer moves, because the target will change; more
-/// while it rests; and most after it is released.
-const BUDGET_WHILE_DRAGGING: u32 = 50;
-const BUDGET_WHILE_HELD: u32 = 1_000;
-const BUDGET_WHEN_RELEASED: u32 = 4_000;
+/// Events replayed per frame during a seek.
+const EVENTS_PER_FRAME: u32 = 4_000;
 
 /// Events that a seek replays at once before it continues frame by frame. Lower in tests, which are not
 /// optimized.
@@ -38,12 +37,7 @@ const MAX_LOSS_EVENTS: usize = 16;
 /// Moves the player towards `goal` by one frame's budget of events.
 #[inline(never)]
 pub(crate) fn continue_seek(model: &mut Model, goal: Time) {
-    let budget = match (std::mem::take(&mut model.hand_moved), model.window.held()) {
-        (true, _) => BUDGET_WHILE_DRAGGING,
-        (false, Some(_)) => BUDGET_WHILE_HELD,
-        (false, None) => BUDGET_WHEN_RELEASED,
-    };
-    let reached = model.player.seek_towards(goal, budget);
+    let reached = model.player.seek_towards(goal, EVENTS_PER_FRAME);
     model.goal = (!reached).then_some(goal);
     sync_with_player(model);
 }
@@ -91,7 +85,6 @@ pub(crate) fn play_or_pause(model: &mut Model) {
     } else if !model.frame.cluster.settings.timers && model.player.next_at().is_none() && !model.is_live() {
         model.telling.remark(model.now, phrase!("clock.off").to_string());
     }
-    model.window.settle();
 }
 
 /// Pauses and ends any unfinished seek.
@@ -188,7 +181,7 @@ fn seek_turn_and_report(model: &mut Model, direction: Direction, wanted: Option<
 }
 
 /// Shows the current event's caption, even if the seek passed more important events.
-fn show_current_caption(model: &mut Model) {
+pub(super) fn show_current_caption(model: &mut Model) {
     let frame = model.frame.clone();
     if let Some(event) = frame.event.as_ref().filter(|event| model.telling.event() != Some(event.id)) {
         model.telling.show_event(event.id, model.player.events(), &frame);
@@ -221,17 +214,29 @@ fn seek_turning_point(
 ) -> Result<(), String> {
     let player = &mut model.player;
     let (here, last) = (player.moment(), player.frame().event.as_ref().map_or(EventId(0), |event| event.id));
-    let fits = move |turn: &&TurningPoint| wanted.is_none_or(|wanted| turn.kind.category() == wanted);
-    let found = move |player: &Player| match direction {
-        Direction::Back => player.timeline().turns_before(last).find(fits).map(|turn| turn.event),
-        Direction::Onward => player.timeline().turns_after(last).find(fits).map(|turn| turn.event),
-    };
     let end = here.at.max(model.latest) + MAX_LOOKAHEAD;
-    let comes = |player: &Player| player.next_at().is_some_and(|at| at <= end);
-    if direction == Direction::Onward {
-        (0..MAX_LOOKAHEAD_EVENTS).any(|_| found(player).is_some() || !comes(player) || !player.step());
-    }
-    match (found(player), direction) {
+    let found = match (direction, wanted) {
+        (Direction::Onward, None) => turning::play_to_next(player, end).then(|| last_event_id(player)),
+        (Direction::Back, None) => turning::find_previous(player),
+        (Direction::Back, Some(wanted)) => player
+            .timeline()
+            .turns_before(last)
+            .find(|turn| turn.kind.category() == wanted)
+            .map(|turn| turn.event),
+        (Direction::Onward, Some(wanted)) => {
+            let find = |player: &Player| {
+                player
+                    .timeline()
+                    .turns_after(last)
+                    .find(|turn| turn.kind.category() == wanted)
+                    .map(|turn| turn.event)
+            };
+            let comes = |player: &Player| player.next_at().is_some_and(|at| at <= end);
+            (0..MAX_LOOKAHEAD_EVENTS).any(|_| find(player).is_some() || !comes(player) || !player.step());
+            find(player)
+        }
+    };
+    match (found, direction) {
         (Some(event), _) => player.seek_event(event),
         (None, Direction::Back) if wanted.is_none() => player.seek(Time(0)),
         (None, _) => {

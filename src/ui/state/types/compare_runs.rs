@@ -3,8 +3,10 @@
 use std::rc::Rc;
 
 use crate::compare::Comparison;
+use crate::diagram::Figure;
 use crate::raft::Time;
 use crate::recording::Player;
+use crate::sim::event::EventId;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::time::picture::parts::Picture;
 
@@ -20,8 +22,10 @@ pub struct RunComparison {
     /// The shared playhead.
     pub at: Time,
     pub comparison: Comparison,
-    /// Each run's history.
+    /// Empty; programs of earlier releases may read them.
     pub pictures: [Rc<Picture>; 2],
+    /// Each run's diagram around the playhead, and its latest event up to there.
+    pub(crate) figures: [(Rc<Figure>, EventId); 2],
     /// Each run's caption at the playhead.
     pub told: [String; 2],
     /// For each run, a label naming the rules that it switches off, if any.
@@ -30,7 +34,7 @@ pub struct RunComparison {
 
 impl PartialEq for RunComparison {
     fn eq(&self, other: &RunComparison) -> bool {
-        let same = |index: usize| Rc::ptr_eq(&self.pictures[index], &other.pictures[index]);
+        let same = |index: usize| Rc::ptr_eq(&self.figures[index].0, &other.figures[index].0);
         (self.at, &self.names) == (other.at, &other.names) && same(0) && same(1)
     }
 }

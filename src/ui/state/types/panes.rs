@@ -5,7 +5,7 @@
 pub enum Pane {
     /// The left rail: lessons, console, faults, settings and figures.
     Console,
-    /// The timeline of the run.
+    /// The run as a diagram, in the ring's place.
     History,
     /// The details of what is selected.
     Inspector,

@@ -1,5 +1,6 @@
 //! The state of the layout and the theme.
 
+use crate::lesson::view::View;
 use crate::ui::state::types::panes::{Pane, Panes};
 
 /// Which panes and dialogs are open, and how the page looks.
@@ -26,9 +27,10 @@ pub struct Screen {
     pub open: Panes,
     /// While presenting, the panes that come back afterwards.
     pub(crate) open_before_presenting: Panes,
-    /// Whether lessons show the history, whatever is open outside them. `None` means that they do, except to beginners and
-    /// in steps about the logs.
-    pub(crate) lesson_history: Option<bool>,
+    /// The view that the open lesson chose last; `None` outside lessons.
+    pub(crate) lesson_view: Option<View>,
+    /// Whether an embedded page has loaded the code for its strip of the whole run.
+    pub(crate) has_strip: bool,
     /// Whether the visitor has chosen the paper's words. It is saved between visits.
     pub(crate) wants_paper_words: bool,
     /// Whether the visitor has switched them off in a lesson that chose them.
@@ -82,7 +84,7 @@ pub enum Rail {
 pub enum Panel {
     /// The logs.
     Logs,
-    /// The vertical history.
+    /// The History, which takes the room of ring and logs.
     History,
     /// The inspector.
     Server,
@@ -136,7 +138,8 @@ impl Screen {
             parting: false,
             open: Panes::default(),
             open_before_presenting: Panes::default(),
-            lesson_history: None,
+            lesson_view: None,
+            has_strip: false,
             wants_paper_words: false,
             overrules_lessons: false,
         }
@@ -149,24 +152,28 @@ impl Screen {
         self.open.set(Pane::Console, true);
     }
 
-    /// Starts or ends the presenter view. It starts without panes, except for a lesson.
+    /// Starts or ends the presenter view. It starts without panes, except for a lesson. The History is a view, and stays.
     pub(crate) fn set_presenting(&mut self, present: bool) {
         let is_learning = self.rail == Rail::Learn && self.open.has(Pane::Console);
+        let has_history = self.open.has(Pane::History);
         match (self.present, present) {
             (false, true) => self.open_before_presenting = std::mem::take(&mut self.open),
             (true, false) => self.open = self.open_before_presenting,
             (false, false) | (true, true) => return,
         }
+        self.open.set(Pane::History, has_history);
         (self.present, self.panel) = (present, Panel::Logs);
         if is_learning {
             self.show_rail(Rail::Learn);
         }
     }
 
-    /// Returns the panes to reopen at the next visit. A lesson's pane is left out, because its URL opens it.
+    /// Returns the panes to reopen at the next visit. A lesson's pane is left out, because its URL opens it, and
+    /// so is the History, because a visit begins with the ring.
     pub(crate) fn panes_to_save(&self) -> Panes {
         let mut panes = if self.present { self.open_before_presenting } else { self.open };
         panes.set(Pane::Console, panes.has(Pane::Console) && self.rail != Rail::Learn);
+        panes.set(Pane::History, false);
         panes
     }
 

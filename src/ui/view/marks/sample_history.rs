@@ -1,13 +1,13 @@
 //! A sample history that shows every symbol a history can have.
 
-use std::cell::RefCell;
-
 use yew::prelude::*;
 
+use crate::diagram::svg::{self, Paint};
+use crate::diagram::{Level, draw_events};
+use crate::sim::event::EventId;
 use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::msg::Msg;
 use crate::ui::state::update::update;
-use crate::ui::view::history;
 
 /// The script of the run.
 const SCRIPT: [&str; 17] = [
@@ -30,29 +30,17 @@ const SCRIPT: [&str; 17] = [
     "run 5ms",
 ];
 
-#[derive(Properties, PartialEq)]
-pub struct Props {
-    /// Whether to show the whole run, or only its end and the pending timers.
-    pub whole: bool,
-}
-
-/// Draws a history that resizes but takes no input.
-#[component]
-pub fn SampleHistory(props: &Props) -> Html {
-    let whole = props.whole;
-    let model = use_state(|| RefCell::new(sample_run()));
-    let again = use_force_update();
-    let seen = model.clone();
-    let send = Callback::from(move |msg: Msg| {
-        if matches!(msg, Msg::Measured { .. }) {
-            update(&mut seen.borrow_mut(), msg);
-            if whole {
-                update(&mut seen.borrow_mut(), Msg::Whole);
-            }
-            again.force_update();
-        }
-    });
-    history::view(&model.borrow(), &send)
+/// Draws the whole run at a level, as a file would have it.
+pub fn view(level: Level) -> Html {
+    let player = sample_run().player;
+    let drawing = draw_events(
+        &player,
+        EventId(0)..=player.timeline().last(),
+        &[(level, i32::MAX)],
+        false,
+        &Paint::page("sample-"),
+    );
+    Html::from_html_unchecked(drawing.map(|drawing| svg::document(&drawing)).unwrap_or_default().into())
 }
 
 fn sample_run() -> Model {

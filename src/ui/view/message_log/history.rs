@@ -1,91 +1,101 @@
-//! The lines of a message log around the current one: a lane for each server, and an arrow for each message.
-//!
-//! Lines are evenly spaced, because only their order is known for sure.
+//! The lines of a message log around the current one, as the same diagram that the History draws of our own runs.
+
+use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::{hue_of, place_of, short_name};
+use super::steps::{self, event_of, step_of};
+use crate::diagram::svg::{self, Layers, NAMES_WIDTH, Paint};
+use crate::diagram::{Figure, Layout, Place, Target};
 use crate::foreign::Run;
-use crate::foreign::log::{Event, ServerId, StepId};
+use crate::foreign::log::{ServerId, StepId};
 use crate::foreign::palette::Palette;
-use crate::foreign::scene::{HISTORY_STEPS, Scene};
-use crate::ui::draw::glyph::px;
+use crate::raft::{Term, Time};
+use crate::ui::draw::measure::use_size;
+use crate::ui::view::diagram::{forward, raw_svg};
 
-/// The number of steps that are shown after the current one.
-const FUTURE_STEPS: usize = 8;
-const COLUMNS: f64 = (HISTORY_STEPS + FUTURE_STEPS) as f64;
+/// The layout begins at a multiple of this many lines, so that it stays the same from one line to the next.
+const BLOCK_LINES: usize = 100;
+/// The number of lines that are laid out after the current one.
+const FUTURE_LINES: usize = 60;
 
-pub(super) const LEGEND: &str = "Each column is a line of the log, and the colour changes with the term. › sends, ● arrives, ‹ answers, × no answer, ■ crash, ▲ start, ✓ applies. Shaded lines are evidence. In the ring, t ≥ 3 is term 3 or higher, and a dotted link is down.";
+pub(super) const LEGEND: &str = "A thick line leads, a dashed line asks for votes, and the colour is the term. A black arrow says yes, a dotted arrow no, × is a lost message, and ✓ applies an entry. Circled lines are evidence. In the ring, t ≥ 3 is term 3 or higher, and a dotted link is down.";
 
-pub(super) fn view(
-    run: &Run,
-    scene: &Scene,
-    palette: &Palette,
-    now: StepId,
-    seek: &Callback<StepId>,
-) -> Html {
-    let log = &run.log;
-    let percent = |share: f64| format!("{}%", px(share * 100.0));
-    let column = |step: StepId| step as f64 - now as f64 + HISTORY_STEPS as f64 - 1.0;
-    let x = |step: StepId| percent((column(step) + 0.5) / COLUMNS);
-    let lane = |place: usize| percent((place as f64 + 0.5) / scene.servers.len() as f64);
-    let y = |id: ServerId| place_of(scene, id).map(lane);
-    let steps = (now + 1).saturating_sub(HISTORY_STEPS)..(now + 1 + FUTURE_STEPS).min(log.steps.len());
-    let lanes = scene.servers.iter().enumerate().map(|(place, server)| {
-        let term = |(term, step): (&Option<_>, StepId)| {
-            let [x1, x2] = [0.0, 1.0].map(|edge| percent((column(step) + edge) / COLUMNS));
-            Some(html! { <line class={classes!("term", hue_of(palette, (*term)?))} {x1} {x2} y1={lane(place)} y2={lane(place)} /> })
-        };
-        html! { <g><line class="lane" x2="100%" y1={lane(place)} y2={lane(place)} />{ for server.terms.iter().zip(steps.clone()).filter_map(term) }</g> }
+#[derive(Properties)]
+pub(super) struct Props {
+    pub run: Rc<Run>,
+    pub palette: Rc<Palette>,
+    pub servers: Vec<ServerId>,
+    pub now: StepId,
+    pub seek: Callback<StepId>,
+}
+
+impl PartialEq for Props {
+    fn eq(&self, other: &Props) -> bool {
+        Rc::ptr_eq(&self.run, &other.run) && (self.now, &self.servers) == (other.now, &other.servers)
+    }
+}
+
+#[component]
+pub(super) fn History(Props { run, palette, servers, now, seek }: &Props) -> Html {
+    let width = use_state_eq(|| 1_000);
+    let measured = width.setter();
+    let node = use_size(Callback::from(move |(width, _)| measured.set(width as i32)));
+    let lines =
+        (now / BLOCK_LINES).saturating_sub(2) * BLOCK_LINES..(now + FUTURE_LINES).min(run.log.steps.len());
+    let layout = steps::lay_out(run, servers, lines.clone());
+    let (figure, moment) = (layout.figure(), (event_of(*now), steps::time_of(&run.log, *now)));
+    let length = *width - NAMES_WIDTH;
+    let left = (figure.position(moment.0, moment.1) - length * 3 / 4).max(0);
+    let terms =
+        lines.clone().filter_map(|step| run.log.call_at(step)).flat_map(|it| [Some(it.term), it.reply_term]);
+    let recoloured =
+        terms.flatten().map(|term| (Term(term.max(0) as u64), Term(10 + palette.hue(term)))).collect();
+    let paint = Paint { recoloured, ..Paint::page("log-") };
+    let evidence = draw_evidence(run, &layout, &paint, *now, lines.clone());
+    let marks = svg::draw_still(figure, &paint, (left, *width), moment, &evidence);
+    let (pressed, own) = (figure.crop(left, left + length), node.clone());
+    let onclick = forward(seek, move |event: MouseEvent| {
+        let corner = own.cast::<web_sys::Element>()?.get_bounding_client_rect();
+        let (x, y) = (event.client_x() - corner.left() as i32, event.client_y() - corner.top() as i32);
+        Some(find_line(&pressed, left + x - NAMES_WIDTH, y))
     });
-    let mark = |step: StepId| {
-        let class = classes!((step > now).then_some("ahead"));
-        // An arrow is drawn at its end. One from before the picture comes in from its edge.
-        let arrow = |begin: StepId, from, to, kind: &'static str| {
-            let x1 = x(begin.max(steps.start.saturating_sub(FUTURE_STEPS)));
-            Some(
-                html! { <g class={class.clone()}><line class={kind} {x1} y1={y(from)?} x2={x(step)} y2={y(to)?} /><circle cx={x(step)} cy={y(to)?} r="2.5" /></g> },
-            )
-        };
-        let sign = |id, sign: &'static str| {
-            Some(html! { <text class={class.clone()} x={x(step)} y={y(id)?} dy="5">{ sign }</text> })
-        };
-        match (log.steps[step].event, log.call_at(step)) {
-            (Event::Receive(_), Some(call)) => arrow(call.sent, call.from, call.to, "request"),
-            (Event::Return(_), Some(call)) => arrow(call.replied?, call.to, call.from, "reply"),
-            (Event::Send(_), Some(call)) => sign(call.from, "›"),
-            (Event::Reply(_), Some(call)) => sign(call.to, "‹"),
-            (Event::Lost(_), Some(call)) => sign(call.from, "×"),
-            (Event::Crash(id), _) => sign(id, "■"),
-            (Event::Start(id), _) => sign(id, "▲"),
-            (Event::Apply(id, _), _) => sign(id, "✓"),
-            _ => None,
-        }
-    };
-    let spot = |step: StepId| {
-        let is = |test: fn(&crate::foreign::Fault, StepId) -> bool| {
-            run.fault.as_ref().is_some_and(|fault| test(fault, step))
-        };
-        let kind =
-            match (is(|fault, step| fault.step == step), is(|fault, step| fault.evidence.contains(&step))) {
-                (true, _) => Some("fault"),
-                (_, is_evidence) => (is_evidence || run.hint_at(step).is_some()).then_some("evidence"),
-            };
-        html! {
-            <rect class={classes!("spot", kind)} x={percent(column(step) / COLUMNS)} width={percent(1.0 / COLUMNS)} height="100%" onclick={seek.reform(move |_| step)}>
-                <title>{ format!("line {}: {}", log.steps[step].line, log.describe(step)[0]) }</title>
-            </rect>
-        }
-    };
     html! {
-        <div class="log-history" aria-hidden="true">
-            <svg class="names">{ for scene.servers.iter().enumerate().map(|(place, server)| html! { <text y={lane(place)} dy="4">{ short_name(log, server.id) }</text> }) }</svg>
-            <svg>
-                <g>{ for lanes }</g>
-                <g>{ for steps.clone().filter_map(mark) }</g>
-                <line class="playhead" x1={x(now)} x2={x(now)} y2="100%" />
-                <g>{ for steps.clone().map(spot) }</g>
-            </svg>
+        <div class="log-history" aria-hidden="true" ref={node} {onclick}>
+            <svg width="1" height={figure.extent().to_string()}></svg>{ raw_svg("history-fixed", &marks) }
         </div>
     }
+}
+
+/// Circles the lines that are evidence of the fault or a hint, and draws the messages that never end.
+fn draw_evidence(
+    run: &Run,
+    layout: &Layout,
+    paint: &Paint,
+    now: StepId,
+    lines: std::ops::Range<StepId>,
+) -> String {
+    let figure = layout.figure();
+    let is_evidence = |step: &StepId| {
+        run.fault.as_ref().is_some_and(|it| it.evidence.contains(step)) || run.hint_at(*step).is_some()
+    };
+    let place = |step: StepId| {
+        let row = steps::row_of(steps::actor_of(&run.log, step)?);
+        Some((figure.position(event_of(step), steps::time_of(&run.log, step)), figure.y(row.into())))
+    };
+    let layers = Layers { figure, paint, latest: event_of(now) };
+    let playhead = figure.position(event_of(now), steps::time_of(&run.log, now));
+    let flights = layout.flights().filter(|flight| flight.post.sent_in <= event_of(now));
+    let points: Vec<(i32, i32)> = lines.filter(is_evidence).filter_map(place).collect();
+    flights.map(|flight| layers.flight(&flight, false, playhead, 500)).collect::<String>()
+        + &layers.highlights(&[], &points)
+}
+
+/// Returns the line of the log that a point of the figure shows.
+fn find_line(figure: &Figure, x: i32, y: i32) -> StepId {
+    step_of(match (figure.target_at(x, y), figure.place_at(x, Time(0))) {
+        (Some(Target::Message { sent_in, ended_in, .. }), _) => ended_in.unwrap_or(sent_in),
+        (Some(Target::Event(event)), _) | (None, Place::After(event)) => event,
+        (None, Place::At(_)) => figure.step_before(x).0,
+    })
 }

@@ -95,14 +95,13 @@ async fn entry(page: &Page, server: &str, key: &str) -> Option<Entry> {
     log.into_iter().find(|entry| entry.text.contains(key))
 }
 
-/// Counts the frames, and in how many of them the dots, the ring's elements, the history's position and the clock change. It
+/// Counts the frames, and in how many of them the dots, the ring's elements and the clock change. It
 /// watches 40 frames, and more until each has changed.
 const COUNT_CHANGES: &str =
-    "const done = arguments[0], counts = [0, 0, 0, 0], find = name => document.querySelector(name);
+    "const done = arguments[0], counts = [0, 0, 0], find = name => document.querySelector(name);
     const read = () => [
         find('canvas.crowd').toDataURL(),
         find('[data-flights]').dataset.flights + find('.hits').innerHTML,
-        getComputedStyle(find('.strip .reel')).transform,
         find('.reels').innerHTML,
     ];
     let before = read(), frames = 0;
@@ -119,14 +118,10 @@ fn in_real_time_dots_move_in_every_frame_and_the_rest_less_often() {
         page.wait_for("a leader", async |page| page.leader().await).await;
         page.run_command("load c1 rate=50/s").await;
         page.run_command("run 2s").await;
-        page.open_panes(&["History"]).await;
         page.switch_to_real_time().await;
         page.wait_for("the dots", async |page| (page.count("canvas.crowd").await == 1).then_some(())).await;
-        let [frames, dots, others @ ..]: [u32; 5] = page.eval_async(COUNT_CHANGES, vec![]).await;
+        let [frames, dots, others @ ..]: [u32; 4] = page.eval_async(COUNT_CHANGES, vec![]).await;
         assert!(8 * dots >= 7 * frames, "the dots moved in {dots} of {frames} frames");
-        assert!(
-            others.iter().all(|count| 8 * count < 5 * frames),
-            "ring, history and clock: {others:?} of {frames}"
-        );
+        assert!(others.iter().all(|count| 8 * count < 5 * frames), "ring and clock: {others:?} of {frames}");
     });
 }

@@ -104,16 +104,15 @@ fn a_presenter_and_an_embedded_page_can_always_split_and_heal() {
 }
 
 #[test]
-fn a_presented_scenario_shows_every_log_above_the_history() {
-    journey("logs and history", async |page: Page| {
+fn a_presented_scenario_shows_every_log() {
+    journey("presented logs", async |page: Page| {
         page.set_viewport(1280, 720).await;
         page.navigate(&format!("{}#scenario=split-brain", page.address().await)).await;
         page.click_button("Present").await;
-        page.click_button("History").await;
         for _ in 0..3 {
             page.click_button("Next").await;
         }
-        let fits = "const rows = document.querySelector('.has-history .log-rows:has(.bricks)');
+        let fits = "const rows = document.querySelector('.log-rows:has(.bricks)');
             return !!rows && rows.scrollHeight - rows.clientHeight < 10";
         page.wait_for("both sides' logs", async |page| page.eval::<bool>(fits, vec![]).await.then_some(()))
             .await;

@@ -3,8 +3,8 @@
 use journeys::{Page, journey};
 use serde_json::json;
 
-/// How much of the window lies below the history.
-const SPACE_BELOW_HISTORY: &str =
+/// How much of the window lies below the bottom bar.
+const SPACE_BELOW_BAR: &str =
     "return innerHeight - document.querySelector('.time').getBoundingClientRect().bottom";
 
 #[test]
@@ -15,8 +15,8 @@ fn a_lesson_can_be_completed_by_keyboard() {
         page.wait_for("the list", async |page| page.text().await.contains("Lessons").then_some(())).await;
         page.click_link("#lesson=02-leader-election").await;
         wait_for_heading(&page, "Nobody leads yet").await;
-        let left: f64 = page.eval(SPACE_BELOW_HISTORY, vec![]).await;
-        assert!(left.abs() < 1.0, "{left} pixels are left below the history");
+        let left: f64 = page.eval(SPACE_BELOW_BAR, vec![]).await;
+        assert!(left.abs() < 1.0, "{left} pixels are left below the bar");
         skip_to_the_end(&page).await;
         page.click_button("S3").await;
         page.wait_for("the verdict", async |page| {

@@ -12,6 +12,7 @@ mod first_picture;
 mod first_visit;
 mod free_play;
 mod gestures;
+mod history;
 mod hostile;
 mod installed;
 mod keyboard;

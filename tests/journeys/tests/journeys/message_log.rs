@@ -60,6 +60,8 @@ fn a_dropped_log_opens_just_before_its_fault() {
         wait_for_line(&page, 13).await;
         assert_eq!(page.count("[data-log-server='<b>'] .blamed").await, 1);
         assert_eq!(page.count("tbody tr:nth-child(2) td:nth-child(2) .held.disputed").await, 1);
+        assert_eq!(page.count(".log-history [data-fate=arrived]").await, 3);
+        assert_eq!(page.count(".log-history .violated, .log-history [data-of='<b>']").await, 2);
         page.press_key("ArrowLeft").await;
         wait_for_line(&page, 12).await;
 

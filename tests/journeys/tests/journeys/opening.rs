@@ -23,17 +23,15 @@ fn the_page_has_no_inline_code() {
 /// How far the run is, in microseconds.
 const TIME: &str = "return Number(document.querySelector('[data-time]')?.dataset.time ?? 0)";
 
-/// Returns whether past and future meet at the playhead.
-const MEETS_AT_PLAYHEAD: &str = "const box = element => element.getBoundingClientRect();
-    const head = box(document.querySelector('.history .playhead').closest('svg')).left;
-    const [past, ahead] = [...document.querySelectorAll('.history .sash')].map(box);
-    return [past.right, ahead.left].every(edge => Math.abs(edge - head) < 1);";
+/// Returns whether the pale future begins at the playhead.
+const MEETS_AT_PLAYHEAD: &str =
+    "const left = name => document.querySelector(name)?.getBoundingClientRect().left;
+    return Math.abs(left('.history .playhead') - left('.history-veil')) < 2;";
 
 #[test]
 fn a_run_resumes_where_it_was_left() {
     journey("a run goes on", async |page: Page| {
         page.wait_for("a leader", async |page| page.leader().await).await;
-        page.open_panes(&["History"]).await;
         page.run_command("SET x 1").await;
         // This keeps the page busy for seconds.
         page.run_command("run 3600s").await;
@@ -44,6 +42,7 @@ fn a_run_resumes_where_it_was_left() {
         page.navigate("about:blank").await;
         page.navigate(&address).await;
         page.wait_for("the same moment", has_advanced).await;
+        page.open_panes(&["History"]).await;
         page.wait_for("lanes that end at the playhead", async |page| {
             page.eval::<bool>(MEETS_AT_PLAYHEAD, vec![]).await.then_some(())
         })

@@ -143,16 +143,19 @@ fn a_slow_phone_keeps_the_newest_events_in_view_in_real_time() {
         page.switch_to_real_time().await;
         page.enter_line("load c1 rate=50/s").await;
         page.tap_button("History").await;
-        page.wait_for("the list", async |page| (page.count(".upright ol").await == 1).then_some(())).await;
+        page.wait_for("the diagram", async |page| {
+            (page.count(".history.is-upright").await == 1).then_some(())
+        })
+        .await;
         page.devtools("Emulation.setCPUThrottlingRate", json!({ "rate": 3 })).await;
         let time = "return Number(document.querySelector('[data-time]').dataset.time)";
         let end = page.eval::<u64>(time, vec![]).await + 3_000_000;
-        page.wait_for("old rows gone", async |page| {
+        page.wait_for("three seconds", async |page| {
             (page.eval::<u64>(time, vec![]).await > end).then_some(())
         })
         .await;
-        let is_at_end = "const list = document.querySelector('.upright ol');
-            return list.scrollTop > 0 && list.scrollHeight - list.scrollTop - list.clientHeight < 8";
+        let is_at_end = "const box = name => document.querySelector(name).getBoundingClientRect();
+            return box('.history .playhead').top < box('.history-past').bottom";
         page.wait_for("the end", async |page| page.eval::<bool>(is_at_end, vec![]).await.then_some(())).await;
     });
 }

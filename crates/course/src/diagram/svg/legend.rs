@@ -1,75 +1,125 @@
-//! The legend under a diagram. It lists only what the diagram has.
+//! The legends of a diagram: one for a file, with what its figure has, and a fixed one for the page.
 
-use super::shapes::{self, FOLD, GREY};
-use crate::diagram::Style;
-use crate::diagram::figure::{ArrowKind, Fate, Figure, Line, Look, Mark, Standing};
+use super::shapes::{self, Paint};
+use crate::diagram::figure::{ArrowKind, Figure, Line, Look, Mark, Standing};
 use crate::diagram::labels::width_of;
+use crate::diagram::style::Level;
 use crate::raft::Term;
 use crate::words::language::{Phrase, phrase};
 
 const SAMPLE_WIDTH: i32 = 30;
 const LINE_HEIGHT: i32 = 24;
 
-/// Returns the legend, whose first line is at the height `top`, and its height.
-pub(super) fn draw(figure: &Figure, style: Style, top: i32, width: i32) -> (String, i32) {
-    let (mut drawn, mut x, mut y) = (String::new(), 0, top);
-    let remark = if style.is_outline { phrase!("diagram.key.outline") } else { phrase!("diagram.key.steps") };
-    for (sample, words) in list_samples(figure).into_iter().chain([(String::new(), remark)]) {
-        let (words, indent) = (words.to_string(), if sample.is_empty() { 0 } else { SAMPLE_WIDTH + 6 });
-        let length = indent + width_of(&words) + 16;
+/// Something that a legend explains.
+#[derive(Clone, Copy)]
+enum Sample {
+    Lane(Standing),
+    Arrow(ArrowKind),
+    Lost,
+    Mark(Mark),
+    Side,
+    Fold,
+}
+
+/// Returns everything that can be explained, the most important first.
+fn samples(term: Term) -> [(Sample, Phrase); 21] {
+    [
+        (Sample::Arrow(ArrowKind::Request), phrase!("diagram.key.request")),
+        (Sample::Arrow(ArrowKind::Yes), phrase!("pill.yes")),
+        (Sample::Arrow(ArrowKind::No), phrase!("pill.no")),
+        (Sample::Lost, phrase!("pill.lost")),
+        (Sample::Mark(Mark::Stored(term)), phrase!("diagram.key.stored")),
+        (Sample::Mark(Mark::Saved), phrase!("log.saved")),
+        (Sample::Fold, phrase!("diagram.key.fold")),
+        (Sample::Lane(Standing::Leader), phrase!("role.leader")),
+        (Sample::Lane(Standing::Candidate), phrase!("role.candidate")),
+        (Sample::Mark(Mark::Beat), phrase!("legend.heartbeat")),
+        (Sample::Arrow(ArrowKind::Late), phrase!("diagram.key.late")),
+        (Sample::Lane(Standing::Follower), phrase!("role.follower")),
+        (Sample::Lane(Standing::Down), phrase!("log.crashed")),
+        (Sample::Side, phrase!("diagram.key.side")),
+        (Sample::Mark(Mark::Overwritten), phrase!("diagram.key.overwritten")),
+        (Sample::Mark(Mark::Answered), phrase!("diagram.key.answered")),
+        (Sample::Arrow(ArrowKind::Beat), phrase!("legend.heartbeat")),
+        (Sample::Mark(Mark::Snapshot), phrase!("log.snapshot.short")),
+        (Sample::Lane(Standing::Learner), phrase!("role.learner")),
+        (Sample::Lane(Standing::Paused), phrase!("log.paused")),
+        (Sample::Mark(Mark::Note), phrase!("diagram.key.note")),
+    ]
+}
+
+impl Sample {
+    fn is_in(self, figure: &Figure) -> bool {
+        match self {
+            Sample::Lane(standing) => figure.lanes.iter().any(|lane| lane.what.1.standing == standing),
+            Sample::Arrow(kind) => figure.arrows.iter().any(|arrow| arrow.post.kind == kind),
+            Sample::Lost => figure.arrows.iter().any(|arrow| arrow.is_lost),
+            Sample::Mark(mark) => figure.has_mark(mark),
+            Sample::Side => figure.cuts.iter().any(|span| !span.what.sides.is_empty()),
+            Sample::Fold => !figure.folds.is_empty(),
+        }
+    }
+
+    /// Draws it from the origin to the right.
+    fn draw(self, paint: &Paint, term: Term) -> String {
+        let across = Line { from: (0, 0), to: (SAMPLE_WIDTH - 4, 0) };
+        match self {
+            Sample::Lane(standing) => paint.lane(0, SAMPLE_WIDTH, 0, Look { standing, term }),
+            Sample::Arrow(kind) => paint.arrow(across, kind, false),
+            Sample::Lost => paint.arrow(across, ArrowKind::Request, true),
+            Sample::Mark(Mark::Overwritten) => paint.mark(SAMPLE_WIDTH + 5, 0, Mark::Overwritten),
+            Sample::Mark(mark) => paint.mark(SAMPLE_WIDTH - 10, 0, mark),
+            Sample::Side => shapes::rect(10, -9, 20, 18, &paint.hatching(0)),
+            Sample::Fold => shapes::rect(10, -9, 20, 18, paint.fold),
+        }
+    }
+}
+
+/// Returns every sample with its meaning. A sample is 30 pixels wide, and its middle is at the height zero.
+pub fn list_key(paint: &Paint, term: Term) -> Vec<(String, String)> {
+    samples(term).into_iter().map(|(sample, words)| (sample.draw(paint, term), words.to_string())).collect()
+}
+
+/// Draws as many of the most important samples as fit into one line, whose middle is at the height `y`.
+pub fn draw_key(paint: &Paint, term: Term, y: i32, width: i32) -> String {
+    arrange(list_key(paint, term), paint, y, width)
+        .take_while(|(top, _)| *top == y)
+        .map(|(_, item)| item)
+        .collect()
+}
+
+/// Returns the legend of a figure, whose first line is at the height `top`, and its height.
+pub(super) fn draw(figure: &Figure, paint: &Paint, top: i32, width: i32) -> (String, i32) {
+    let term = figure.terms.first().map_or(Term(1), |span| span.what.term);
+    let remark = match figure.style.level {
+        Level::Messages | Level::Terms => phrase!("diagram.key.scale"),
+        Level::Steps => phrase!("diagram.key.steps"),
+        Level::Outline => phrase!("diagram.key.outline"),
+    };
+    let shown = samples(term).into_iter().filter(|(sample, _)| sample.is_in(figure));
+    let items = shown.map(|(sample, words)| (sample.draw(paint, term), words.to_string()));
+    let (tops, items): (Vec<i32>, String) =
+        arrange(items.chain([(String::new(), remark.to_string())]).collect(), paint, top, width).unzip();
+    (items, tops.last().unwrap_or(&top) - top + LINE_HEIGHT)
+}
+
+/// Puts samples and their words into lines. Returns each with the height of its line.
+fn arrange(
+    items: Vec<(String, String)>,
+    paint: &Paint,
+    top: i32,
+    width: i32,
+) -> impl Iterator<Item = (i32, String)> {
+    let (mut x, mut y) = (0, top);
+    items.into_iter().map(move |(sample, words)| {
+        let indent = if sample.is_empty() { 0 } else { SAMPLE_WIDTH + 5 };
+        let length = indent + width_of(&words) * 6 / 7 + 12;
         if x > 0 && x + length > width {
             (x, y) = (0, y + LINE_HEIGHT);
         }
-        let words = shapes::text(indent, 5, &words, &format!(r#"fill="{GREY}""#));
-        drawn += &format!("<g transform=\"translate({x} {y})\">{sample}{words}</g>\n");
+        let words = shapes::text(indent, 4, &words, paint.grey, r#"font-size="12""#);
+        let item = format!("<g transform=\"translate({x} {y})\">{sample}{words}</g>\n");
         x += length;
-    }
-    (drawn, y - top + LINE_HEIGHT)
-}
-
-/// Returns each kind of thing in the figure, drawn from the origin to the right, with its meaning.
-fn list_samples(figure: &Figure) -> Vec<(String, Phrase)> {
-    let term = figure.terms.first().map_or(Term(1), |span| span.what.term);
-    let across = Line { from: (0, 0), to: (SAMPLE_WIDTH - 4, 0) };
-    let lane = |standing: Standing, words: Phrase| {
-        let is_there = figure.lanes.iter().any(|lane| lane.what.1.standing == standing);
-        is_there.then(|| (shapes::lane(0, SAMPLE_WIDTH, 0, Look { standing, term }), words))
-    };
-    let arrow = |kind: ArrowKind, words: Phrase| {
-        figure
-            .arrows
-            .iter()
-            .any(|it| it.kind == kind)
-            .then(|| (shapes::arrow(across, kind, Fate::Arrived), words))
-    };
-    let mark = |mark: Mark, words: Phrase| {
-        let is_there =
-            figure.marks.iter().any(|it| std::mem::discriminant(&it.2) == std::mem::discriminant(&mark));
-        is_there.then(|| (shapes::mark(SAMPLE_WIDTH - 10, 0, mark), words))
-    };
-    let area = |is_there: bool, fill: &str, words: Phrase| {
-        is_there.then(|| (shapes::rect(10, -9, 20, 18, fill), words))
-    };
-    let has_losses = figure.arrows.iter().any(|it| it.fate == Fate::Lost);
-    let samples = [
-        lane(Standing::Follower, phrase!("role.follower")),
-        lane(Standing::Candidate, phrase!("role.candidate")),
-        lane(Standing::Leader, phrase!("role.leader")),
-        lane(Standing::Learner, phrase!("role.learner")),
-        lane(Standing::Paused, phrase!("log.paused")),
-        lane(Standing::Down, phrase!("log.crashed")),
-        arrow(ArrowKind::Request, phrase!("diagram.key.request")),
-        arrow(ArrowKind::Yes, phrase!("pill.yes")),
-        arrow(ArrowKind::No, phrase!("pill.no")),
-        has_losses.then(|| (shapes::arrow(across, ArrowKind::Request, Fate::Lost), phrase!("pill.lost"))),
-        mark(Mark::Stored(term), phrase!("diagram.key.stored")),
-        mark(Mark::Saved, phrase!("log.saved")),
-        area(
-            figure.cuts.iter().any(|span| !span.what.sides.is_empty()),
-            "url(#rising)",
-            phrase!("diagram.key.side"),
-        ),
-        area(!figure.folds.is_empty(), FOLD, phrase!("diagram.key.fold")),
-    ];
-    samples.into_iter().flatten().collect()
+        (y, item)
+    })
 }

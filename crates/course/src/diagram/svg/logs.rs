@@ -1,97 +1,273 @@
-//! The logs at the end of a diagram, each on its server's row.
+//! What the servers hold at the end of their rows: logs and data.
 
-use super::shapes::{GREY, INK, rounded, text};
-use crate::diagram::Style;
-use crate::diagram::figure::{Area, CLIENTS_Y, Figure, ROW_HEIGHT};
-use crate::diagram::labels::width_of;
+use super::shapes::{Paint, crown, line, path, rounded, text};
+use crate::diagram::figure::{Area, Figure, Line};
+use crate::diagram::labels::{shorten, width_of};
+use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
-use crate::story::colours::term_colours;
-use crate::story::log::{Column, Label, LogCell, LogTable, Room};
+use crate::store::text::escaped;
+use crate::story::data::{Data, DataLine, Sight};
+use crate::story::log::{Column, Label, LogCell, LogLine, LogTable, Room};
 use crate::story::saved::Status;
 use crate::words::language::phrase;
 
-/// The room for the logs, in characters, and the width of one.
-const LETTERS: usize = 58;
+/// The width of a character in a log.
 const LETTER_WIDTH: i32 = 8;
-/// The distance from the end of the rows.
-const INDENT: i32 = 28;
+/// The characters that a table counts for a server's name and a receipt, which aren't drawn here.
+const HEAD_LETTERS: usize = 7;
+/// The least distance between rows that leaves room for a line of words above each log.
+const MIN_DISTANCE_FOR_ROLES: i32 = 42;
+/// The height of an entry's line if time runs down.
+const UPRIGHT_LINE_HEIGHT: i32 = 22;
+/// The number of values among which each server's latest ones are looked for.
+const MAX_DATA_LINES: usize = 12;
 
-/// Returns the logs and their width, which is zero if all are empty.
-pub(super) fn draw(figure: &Figure, cluster: &Cluster, style: Style) -> (String, i32) {
-    let room = Room {
-        letters: LETTERS,
-        rows: usize::MAX,
-        has_terms: true,
-        has_paper_words: style.has_paper_words,
-        ..Room::default()
-    };
-    let (table, left) = (LogTable::of(cluster, room), figure.width + INDENT);
-    let (mut drawn, mut x, top) = (String::new(), left, CLIENTS_Y + ROW_HEIGHT - 22);
-    for (nth, column) in table.columns.iter().enumerate() {
-        let width = column.letters as i32 * LETTER_WIDTH;
-        drawn += &text(
-            x + width / 2 - 2,
-            top,
-            &column.heading(),
-            &format!(r#"text-anchor="middle" fill="{GREY}""#),
-        );
-        for line in table.groups.iter().flat_map(|group| &group.rows) {
-            let areas = line.servers.iter().map(|id| Area {
-                left: x,
-                top: figure.y((*id).into()) - 13,
-                width: width - 4,
-                height: 26,
-            });
-            drawn.extend(areas.filter_map(|area| draw_cell(line.cells.get(nth)?, column, area)));
+const SMALL: &str = r#"font-size="12""#;
+const BOLD: &str = r#"font-weight="600""#;
+const CENTRED: &str = r#"text-anchor="middle" font-weight="600""#;
+
+/// Where logs are drawn.
+#[derive(Clone, Copy)]
+pub struct LogRoom {
+    pub left: i32,
+    pub width: i32,
+}
+
+/// Draws a cluster's state on the rows of a figure.
+pub struct Holdings<'a> {
+    pub figure: &'a Figure,
+    pub cluster: &'a Cluster,
+    pub paint: &'a Paint,
+}
+
+impl Holdings<'_> {
+    /// Returns the logs of a file with their heading, and their width, which is zero if all are empty.
+    pub(super) fn draw_final_logs(&self, room: LogRoom) -> (String, i32) {
+        let (logs, width) = self.draw_logs(room);
+        let (title, top) = (phrase!("diagram.logs").text(), self.figure.style.clients_at);
+        let key = format!("{}: {}", phrase!("diagram.key.dashed"), phrase!("log.unsaved"));
+        let heading = text(room.left, top - 22, title, self.paint.ink, BOLD)
+            + &text(room.left, top - 4, &key, self.paint.grey, SMALL);
+        if width == 0 {
+            (String::new(), 0)
+        } else {
+            (heading + &logs, 28 + width.max(width_of(title)).max(width_of(&key)))
         }
-        x += width;
     }
-    let lines = || table.groups.iter().flat_map(|group| &group.rows);
-    for (line, end) in lines().filter_map(|line| Some((line, line.ends_at?))) {
-        let words = phrase!("count.entries", n = end).to_string();
-        drawn.extend(
-            line.servers
-                .iter()
-                .map(|id| text(left, figure.y((*id).into()) + 5, &words, &format!(r#"fill="{GREY}""#))),
-        );
+
+    /// Returns the headings of the logs, and of the data if that ends somewhere.
+    pub fn draw_headings(&self, left: i32, data_end: Option<i32>) -> String {
+        let data = |right| {
+            text(
+                right,
+                15,
+                phrase!("data.title").text(),
+                self.paint.ink,
+                r#"text-anchor="end" font-weight="600""#,
+            )
+        };
+        text(left, 15, phrase!("log.title").text(), self.paint.ink, BOLD)
+            + &data_end.map(data).unwrap_or_default()
     }
-    let mut key = format!("{}: {}", phrase!("diagram.key.dashed"), phrase!("log.unsaved"));
-    if lines().any(|line| line.cells.contains(&LogCell::InSnapshot)) {
-        key += &format!("; … {}", phrase!("log.snapshot"));
+
+    /// Returns the logs under their indexes, and the width that they take.
+    pub fn draw_logs(&self, room: LogRoom) -> (String, i32) {
+        let Holdings { figure, paint, .. } = self;
+        let table = self.table((room.width / LETTER_WIDTH) as usize);
+        let height =
+            (figure.style.row_distance - 4).min(if figure.style.row_distance < 54 { 22 } else { 26 });
+        let has_roles = figure.style.row_distance >= MIN_DISTANCE_FOR_ROLES;
+        let first_row = figure.rows.first().map_or(0, |(id, _)| figure.y((*id).into()));
+        let (mut drawn, mut x) = (String::new(), room.left);
+        for (nth, column) in table.columns.iter().enumerate() {
+            let (width, top) = (
+                column.letters as i32 * LETTER_WIDTH,
+                first_row - height / 2 - if has_roles { 22 } else { 6 },
+            );
+            drawn += &text(
+                x + width / 2 - 2,
+                top,
+                &column.heading(),
+                paint.grey,
+                r#"text-anchor="middle" font-size="12""#,
+            );
+            for (id, log) in lines(&table).filter(|(_, log)| log.ends_at.is_none()) {
+                let area = Area { left: x, top: figure.y(id.into()) - height / 2, width: width - 4, height };
+                drawn += &self.draw_cell(id, log, nth, column, area);
+            }
+            x += width;
+        }
+        for (id, log) in lines(&table) {
+            let y = figure.y(id.into());
+            let length = log.ends_at.map(|end| phrase!("count.entries", n = end).to_string());
+            drawn.extend(length.map(|words| text(room.left, y + 5, &words, paint.grey, "")));
+            if has_roles {
+                let words = shorten(&describe_role(log), room.width * 13 / 12);
+                drawn += &text(room.left, y - height / 2 - 4, &words, paint.grey, SMALL);
+                x = x.max(room.left + width_of(&words) * i32::from(!table.columns.is_empty()));
+            }
+        }
+        (drawn, x - room.left)
     }
-    let title = phrase!("diagram.logs").text();
-    let heading = text(left, CLIENTS_Y - 4, title, &format!(r#"font-weight="600" fill="{INK}""#))
-        + &text(left, CLIENTS_Y + 14, &key, &format!(r#"fill="{GREY}""#));
-    if table.columns.is_empty() {
-        (String::new(), 0)
-    } else {
-        (heading + &drawn, INDENT + (x - left).max(width_of(title)).max(width_of(&key)))
+
+    /// Returns each server's latest values, which end at `right`. `is_suspect` says whether a guarantee is broken.
+    pub fn draw_data(&self, right: i32, width: i32, is_suspect: bool) -> String {
+        let Holdings { figure, paint, .. } = self;
+        let (data, count) = (self.data(is_suspect), if figure.style.row_distance < 40 { 1 } else { 2 });
+        let draw = |id: ServerId| {
+            let held = data.lines.iter().filter(|line| line.holders.contains(&id) && line.value.is_some());
+            let lines: Vec<(String, bool)> =
+                held.take(count).map(|it| (describe_value(it), it.is_old)).collect();
+            let lines = if data.down.contains(&id) { vec![("–".into(), true)] } else { lines };
+            let top = figure.y(id.into()) + 13 - 8 * lines.len() as i32;
+            let write = |(nth, (words, is_old)): (usize, &(String, bool))| {
+                let (fill, look) = if *is_old { (paint.grey, "") } else { (paint.ink, BOLD) };
+                text(
+                    right,
+                    top + 16 * nth as i32,
+                    &shorten(words, width),
+                    fill,
+                    &format!(r#"text-anchor="end" {look}"#),
+                )
+            };
+            lines.iter().enumerate().map(write).collect::<String>()
+        };
+        figure.rows.iter().map(|(id, _)| draw(*id)).collect()
+    }
+
+    /// Returns the latest entries and the latest value under each server's line, for a figure whose time runs down. They
+    /// take `count` lines from the height `top` on.
+    pub fn draw_upright(&self, top: i32, count: usize) -> String {
+        let Holdings { figure, paint, .. } = self;
+        let (table, distance) = (self.table(200), figure.style.row_distance);
+        let margin = |y: i32, words: &str| {
+            text(figure.bottom() + 4, y + 14, &shorten(words, figure.style.margin), paint.grey, "")
+        };
+        let (mut drawn, mut y) = (String::new(), top);
+        for (nth, column) in
+            table.columns.iter().enumerate().skip(table.columns.len().saturating_sub(count - 1))
+        {
+            let square = Column { has_label: false, ..*column };
+            for (id, log) in lines(&table).filter(|(_, log)| log.ends_at.is_none()) {
+                let (left, height) = (figure.y(id.into()) - distance / 2 + 1, UPRIGHT_LINE_HEIGHT - 3);
+                drawn += &self.draw_cell(
+                    id,
+                    log,
+                    nth,
+                    &square,
+                    Area { left, top: y, width: distance - 2, height },
+                );
+            }
+            let mut cells = lines(&table).filter_map(|(_, log)| match log.cells.get(nth)? {
+                LogCell::Entry { label: Label::Words(words), .. } => Some(words.as_str()),
+                _ => None,
+            });
+            let words = cells.next().filter(|first| cells.all(|other| other == *first));
+            let entry = format!("{} {}", phrase!("log.index"), column.heading());
+            drawn += &margin(y, &words.map_or(entry.clone(), |words| format!("{entry}: {words}")));
+            y += UPRIGHT_LINE_HEIGHT;
+        }
+        let data = self.data(false);
+        let Some(key) = data.lines.first().map(|line| &line.key) else { return drawn };
+        for line in data.lines.iter().filter(|line| line.key == *key) {
+            let value = shorten(line.value.as_deref().unwrap_or("–"), distance);
+            drawn.extend(
+                line.holders
+                    .iter()
+                    .map(|id| text(figure.y((*id).into()), y + 14, &value, paint.ink, CENTRED)),
+            );
+        }
+        drawn + &margin(y, &format!("{}: {}", phrase!("data.title"), escaped(key)))
+    }
+
+    fn table(&self, letters: usize) -> LogTable {
+        let (has_paper_words, is_quiz) = (self.figure.style.has_paper_words, self.paint.hides_verdicts);
+        let room = |letters| Room {
+            letters,
+            rows: usize::MAX,
+            has_terms: true,
+            has_paper_words,
+            is_quiz,
+            until: None,
+        };
+        let table = LogTable::of(self.cluster, room(letters + HEAD_LETTERS));
+        // A table with room for the roles counts a wider head.
+        let head = table.letters() - table.columns.iter().map(|column| column.letters).sum::<usize>();
+        let wider = LogTable::of(self.cluster, room(letters + head));
+        if wider.has_roles == table.has_roles { wider } else { table }
+    }
+
+    fn data(&self, is_suspect: bool) -> Data {
+        Data::of(
+            self.cluster,
+            is_suspect,
+            &Sight { lines: MAX_DATA_LINES, is_quiz: true, ..Sight::default() },
+        )
+    }
+
+    /// Draws an entry with its term, and with its command if the column has room for that.
+    fn draw_cell(&self, id: ServerId, log: &LogLine, nth: usize, column: &Column, area: Area) -> String {
+        let Paint { ink, grey, surface, .. } = *self.paint;
+        let (middle, base) = (area.left + area.width / 2, area.top + area.height / 2 + 5);
+        let (term, label, status) = match log.cells.get(nth) {
+            None | Some(LogCell::Missing) => return String::new(),
+            Some(LogCell::InSnapshot) => {
+                let (half, inner) = (area.height / 2, area.width - 10);
+                let hexagon = format!("l5-{half}h{inner}l5 {half}l-5 {half}h-{inner}z");
+                return path(area.left, area.top + half, &hexagon, &format!(r#"fill="{grey}""#))
+                    + &text(middle, base - 3, "…", surface, CENTRED);
+            }
+            Some(LogCell::Entry { term, label, status, .. }) => (*term, label, *status),
+        };
+        let (fill, on_fill) = self.paint.term(term);
+        let (frame, letters) = match status {
+            Status::Stored => {
+                (format!(r#"fill="{fill}" fill-opacity="0.16" stroke="{ink}" stroke-dasharray="3 2""#), ink)
+            }
+            Status::Committed | Status::Applied => (format!(r#"fill="{fill}" stroke="{fill}""#), on_fill),
+        };
+        let sign = if log.conflict == Some(column.index) { "≠" } else { "" };
+        let words = match label {
+            Label::Words(words) if column.has_label => {
+                text(middle, base, &format!("{sign}{term} | {words}"), letters, CENTRED)
+            }
+            Label::Crown if column.has_label => {
+                text(middle - 9, base, &format!("{sign}{term}"), letters, CENTRED)
+                    + &crown(middle + 7, base, letters)
+            }
+            Label::Words(_) | Label::Blank | Label::Crown => {
+                text(middle, base, &format!("{sign}{term}"), letters, CENTRED)
+            }
+        };
+        let under = Line { from: (area.left, area.bottom()), to: (area.right(), area.bottom()) };
+        let under =
+            if status == Status::Applied { line(under, ink, r#"stroke-width="3""#) } else { String::new() };
+        let (index, status) = (column.index, status.name());
+        format!(
+            r#"<g data-entry="{id}:{index}" data-term="{term}" data-status="{status}">{}{under}{words}</g>"#,
+            rounded(area, &frame)
+        )
     }
 }
 
-/// Draws an entry with its term and its command, if the column has room for that.
-fn draw_cell(cell: &LogCell, column: &Column, area: Area) -> Option<String> {
-    let (frame, ink, words) = match cell {
-        LogCell::Missing => return None,
-        LogCell::InSnapshot => (format!(r#"fill="{GREY}""#), "#ffffff", "…".into()),
-        LogCell::Entry { term, label, status, .. } => {
-            let (fill, ink) = term_colours(*term);
-            let words = match label {
-                Label::Words(words) if column.has_label => format!("{term} | {words}"),
-                Label::Words(_) | Label::Blank | Label::Crown => term.to_string(),
-            };
-            match status {
-                Status::Stored => (
-                    format!(r#"fill="{fill}" fill-opacity="0.16" stroke="{INK}" stroke-dasharray="3 2""#),
-                    INK,
-                    words,
-                ),
-                Status::Committed | Status::Applied => {
-                    (format!(r#"fill="{fill}" stroke="{INK}""#), ink, words)
-                }
-            }
-        }
-    };
-    let look = format!(r#"text-anchor="middle" font-weight="600" fill="{ink}""#);
-    Some(rounded(area, &frame) + &text(area.left + area.width / 2, area.top + 18, &words, &look))
+/// Returns each server of a table with its log.
+fn lines(table: &LogTable) -> impl Iterator<Item = (ServerId, &LogLine)> {
+    let logs = table.groups.iter().flat_map(|group| &group.rows);
+    logs.flat_map(|log| log.servers.iter().map(move |id| (*id, log)))
+}
+
+/// Returns a server's role, and in the paper's words the indexes that point into its log. A nextIndex says that it follows.
+fn describe_role(log: &LogLine) -> String {
+    let pointers = [("commitIndex", log.pointers.commit), ("nextIndex", log.pointers.next)];
+    let pointers = pointers.into_iter().filter_map(|(name, index)| Some(format!("{name} {}", index?)));
+    let parts: Vec<String> = [log.role.to_owned()]
+        .into_iter()
+        .filter(|it| !it.is_empty() && (log.pointers.next.is_none() || log.is_down))
+        .chain(pointers)
+        .collect();
+    parts.join(" · ")
+}
+
+fn describe_value(line: &DataLine) -> String {
+    format!("{} = {}", escaped(&line.key), line.value.as_deref().unwrap_or_default())
 }

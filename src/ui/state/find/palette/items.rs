@@ -18,6 +18,7 @@ use crate::ui::state::run::actions;
 use crate::ui::state::screen::{Preferences, Theme};
 use crate::ui::state::time::playback::SPEEDS;
 use crate::ui::state::types::editing::Edit;
+use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::runs::RunsMsg;
 use crate::ui::state::types::search::SearchMsg;
 use crate::ui::state::types::stage::StageMsg;
@@ -51,7 +52,8 @@ pub fn all(model: &Model) -> Vec<Item> {
 
 fn action_item(action: &Action) -> Item {
     let keys = action.keys.iter().map(|chord| label(chord)).collect();
-    Item { keys, ..Item::new(action.group.title(), translate(action.name), "", action.msg.clone()) }
+    let hint = if action.msg == Msg::Toggle(Pane::History) { phrase!("history.hint").text() } else { "" };
+    Item { keys, ..Item::new(action.group.title(), translate(action.name), hint, action.msg.clone()) }
 }
 
 /// Returns the "Go to…" items, which start a query for the user to finish.

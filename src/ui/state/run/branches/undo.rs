@@ -142,6 +142,6 @@ pub(crate) fn load_state(model: &mut Model, state: &UndoStep) {
     model.asked = None;
     sync_with_player(model);
     model.trails.0.borrow_mut().sync(model.player.events());
-    model.window.redraw();
+    model.viewport.doubt();
     autosave::schedule_save(model);
 }

@@ -104,15 +104,6 @@ fn locks_stay_in_force_in_the_list() {
 }
 
 #[test]
-fn a_hidden_history_keeps_its_size() {
-    let mut model = lesson("nobody-leads-yet");
-    let before = model.window.overview.ends;
-    update(&mut model, Msg::Measured { width: 0.0, height: 0.0 });
-    learn(&mut model, LessonMsg::Next);
-    assert_eq!(model.window.overview.ends, before);
-}
-
-#[test]
 fn a_progress_file_is_imported_wherever_it_is_opened() {
     let mut other = Progress::default();
     other.note("02-leader-election", "why-a-majority", StepOutcome::Right);

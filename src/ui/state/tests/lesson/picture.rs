@@ -85,3 +85,18 @@ fn the_delivery_button_solves_every_task_that_only_needs_messages_delivered() {
     }
     assert!(solutions.concat().contains("release"), "{solutions:?}");
 }
+
+#[test]
+fn a_step_chooses_its_view_and_the_learner_can_overrule_it() {
+    let mut model = open(Link::lesson("03-split-votes", None));
+    assert!(model.shows_history());
+    learn(&mut model, LessonMsg::Next);
+    assert!(model.shows_history(), "a step without a choice keeps the view");
+    learn(&mut model, LessonMsg::Next);
+    assert!(!model.shows_history());
+    update(&mut model, Msg::Toggle(crate::ui::state::types::panes::Pane::History));
+    learn(&mut model, LessonMsg::Next);
+    assert!(model.shows_history());
+    learn(&mut model, LessonMsg::Leave);
+    assert!(!model.shows_history());
+}

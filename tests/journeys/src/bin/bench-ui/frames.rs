@@ -11,6 +11,7 @@ use serde_json::{Value, json};
 /// One benchmark case, printed as a table row.
 #[derive(Clone, Copy)]
 pub struct Row {
+    /// A title that ends in `History` is measured in that view.
     pub title: &'static str,
     /// The position of the speed slider.
     pub speed: usize,
@@ -39,7 +40,7 @@ pub const HEADING: &str = "\
 
 /// Opens all panels, so that loaded clusters are measured in the most expensive layout.
 const OPEN_WORKBENCH: &str = "for (const button of document.querySelectorAll('.dock [aria-pressed=false]'))
-    if (button.checkVisibility()) button.click()";
+    if (button.checkVisibility() && button.textContent !== 'History') button.click()";
 
 /// Records the time of each frame.
 const RECORD_FRAME_TIMES: &str = "const at = window.framesAt = []; let last = 0;
@@ -90,6 +91,9 @@ async fn prepare(page: &Page, row: &Row) {
         page.run_command("run 300ms").await;
         page.wait_for("a leader", async |page| page.leader().await).await;
         let _: Value = page.eval(OPEN_WORKBENCH, vec![]).await;
+    }
+    if row.title.ends_with("History") {
+        page.open_panes(&["History"]).await;
     }
     choose_speed(page, row.speed).await;
 }

@@ -1,8 +1,8 @@
 //! The time ruler: ticks at round times, spaced so that their labels fit.
 
 use crate::raft::Time;
-use crate::ui::state::time::picture::Drawing;
-use crate::ui::state::time::picture::parts::Picture;
+use crate::ui::legacy::history::picture::Drawing;
+use crate::ui::legacy::history::picture::parts::Picture;
 
 /// Minimum distance between ticks, in pixels.
 const MIN_TICK_GAP: f64 = 90.0;

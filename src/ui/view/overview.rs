@@ -2,7 +2,7 @@
 //! shows. Pressing or dragging goes to that moment.
 
 use wasm_bindgen::JsCast;
-use web_sys::Element;
+use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::raft::{Term, Time};
@@ -10,15 +10,21 @@ use crate::ui::base::clock;
 use crate::ui::base::term::hue;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
+use crate::ui::state::time::overview::Overview;
 use crate::words::language::phrase;
 
-/// Renders the overview strip between its own labels, because its scale is not that of the ruler above it.
+/// The strip's width in its own units.
+const WIDTH: f64 = 1_000.0;
+
+/// Renders the overview strip. Unlike the History above it, it is drawn to scale.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn view(model: &Model, send: &Callback<Msg>) -> Html {
-    let overview = &model.window.overview;
+    let overview = Overview::draw(model.player.timeline(), (0.0, WIDTH), model.latest);
     let (left, right) = overview.ends;
     let place = |at: f64| (left + at * overview.scale).min(right);
-    let (from, to) = model.window.visible_range();
-    let (from, to) = (place(from), place(to).max(left));
+    let seen =
+        model.viewport.visible_events(&model.player).map(|ends| ends.map(|(_, at)| place(at.0 as f64)));
+    let released = send.reform(|_| Msg::Grasp(false));
     let reign = |(place, (from, to, term)): (usize, &(f64, f64, Term))| {
         html! { <rect key={place} class={classes!("reign", hue(*term))} x={from.to_string()} y="4" width={(to - from).max(1.0).to_string()} height="8" /> }
     };
@@ -28,21 +34,34 @@ pub fn view(model: &Model, send: &Callback<Msg>) -> Html {
     };
     let (pressed, dragged) = (on_pointer(model.latest, send, false), on_pointer(model.latest, send, true));
     html! {
-        <div class="overview" aria-hidden="true">
-            <span><b>{ phrase!("history.whole_run").text() }</b>{ "0 s" }</span>
-            <svg viewBox={format!("{left} 0 {} 16", (right - left).max(1.0))} preserveAspectRatio="none" onpointerdown={pressed} onpointermove={dragged}>
+        <div class="overview">
+            { slider(model, send) }
+            <span aria-hidden="true"><b>{ phrase!("history.whole_run").text() }</b>{ "0 s" }</span>
+            <svg aria-hidden="true" viewBox={format!("{left} 0 {} 16", (right - left).max(1.0))} preserveAspectRatio="none" onpointerdown={pressed} onpointermove={dragged} onpointerup={released.clone()} onpointercancel={released}>
                 <g>{ for overview.reigns.iter().enumerate().map(reign) }</g>
                 { marks("overview-fault", &overview.faults) }
                 { marks("overview-broken", &overview.violations) }
-                <rect class="overview-seen" x={from.to_string()} y="0.75" width={(to - from).max(4.0).to_string()} height="14.5" rx="3" />
+                if let Some([from, to]) = seen { <rect class="overview-seen" x={from.to_string()} y="0.75" width={(to - from).max(4.0).to_string()} height="14.5" rx="3" /> }
                 <path class="overview-now" d={format!("M{:.1} 0v16", place(model.now.0 as f64))} />
             </svg>
-            <span class="overview-end">{ clock::seconds_with_one_decimal(model.latest) }</span>
+            <span class="overview-end" aria-hidden="true">{ clock::seconds_with_one_decimal(model.latest) }</span>
         </div>
     }
 }
 
-/// Goes to the moment under the pointer, and centres the history on it.
+/// Renders a slider that moves the playhead, for keyboards and screen readers.
+fn slider(model: &Model, send: &Callback<Msg>) -> Html {
+    let oninput = send.reform(|event: InputEvent| {
+        Msg::Seek(Time(event.target_unchecked_into::<HtmlInputElement>().value_as_number() as u64 * 1_000))
+    });
+    let description = format!("{}, {}", clock::seconds(model.now), model.reading.told.text);
+    html! {
+        <input type="range" aria-label={phrase!("history.moment").text()} min="0" max={(model.latest.0 / 1_000).to_string()} step="1"
+            value={(model.now.0 / 1_000).to_string()} aria-valuetext={description} {oninput} />
+    }
+}
+
+/// Goes to the moment under the pointer.
 fn on_pointer(latest: Time, send: &Callback<Msg>, dragged: bool) -> Callback<PointerEvent> {
     let send = send.clone();
     Callback::from(move |event: PointerEvent| {
@@ -55,11 +74,11 @@ fn on_pointer(latest: Time, send: &Callback<Msg>, dragged: bool) -> Callback<Poi
         if !dragged {
             // A failed capture is harmless: the drag then ends at the element's edge.
             let _ = strip.set_pointer_capture(event.pointer_id());
+            send.emit(Msg::Grasp(true));
         }
         let bounds = strip.get_bounding_client_rect();
         let fraction =
             ((f64::from(event.client_x()) - bounds.left()) / bounds.width().max(1.0)).clamp(0.0, 1.0);
         send.emit(Msg::Seek(Time((fraction * latest.0 as f64) as u64)));
-        send.emit(Msg::LookAt(fraction));
     })
 }

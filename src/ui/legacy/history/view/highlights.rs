@@ -7,9 +7,9 @@ use crate::sim::event::{Event, EventId, Trigger};
 use crate::sim::statement::{Party, Statement};
 use crate::ui::base::clock;
 use crate::ui::base::selection::Selection;
+use crate::ui::legacy::history::window::Window;
 use crate::ui::state::find::highlight::{events_of_entry, lane_of};
 use crate::ui::state::model::Model;
-use crate::ui::state::time::window::Window;
 use crate::words::language::scenario_text;
 use crate::{why, words};
 

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::ui::state::time::picture::parts::Picture;
+use crate::ui::legacy::history::picture::parts::Picture;
 
 /// Pixels between the start of a bracket and its label. They leave room for the flag of a note at the same moment.
 const LABEL_INDENT: f64 = 14.0;

@@ -7,8 +7,8 @@ use crate::raft::Time;
 use crate::sim::client::{Call, Client};
 use crate::sim::event::Outcome;
 use crate::store::Response;
-use crate::ui::state::time::picture::Drawing;
-use crate::ui::state::time::picture::parts::{CallBar, CallEnd, ClientRow, HitTarget};
+use crate::ui::legacy::history::picture::Drawing;
+use crate::ui::legacy::history::picture::parts::{CallBar, CallEnd, ClientRow, HitTarget};
 
 /// Maximum number of operations drawn per client. If there are more, they are sampled evenly.
 const MAX_DRAWN_CALLS: usize = 300;

@@ -10,8 +10,8 @@ use crate::raft::Time;
 use crate::raft::message::Message;
 use crate::sim::event::{Event, EventDetail, EventId, Trigger};
 use crate::sim::packet::{Body, MessageId, Packet};
-use crate::ui::state::time::picture::parts::{Flights, HitTarget};
-use crate::ui::state::time::picture::{Drawing, round_to_tenth};
+use crate::ui::legacy::history::picture::parts::{Flights, HitTarget};
+use crate::ui::legacy::history::picture::{Drawing, round_to_tenth};
 
 /// Fraction of the line drawn for a message that is lost as it is sent, which would otherwise be invisible.
 const STUB_FRACTION: f64 = 0.4;

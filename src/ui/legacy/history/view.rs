@@ -4,9 +4,10 @@
 pub mod cuts;
 pub mod highlights;
 pub(crate) mod layers;
-pub mod overview;
 pub(crate) mod pointer;
 pub mod vertical;
+
+pub use crate::ui::view::overview;
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -22,17 +23,17 @@ use crate::ui::draw::glyph::px;
 use crate::ui::draw::measure::use_size;
 use crate::ui::draw::motion::scroll::ScrollAnimation;
 use crate::ui::draw::motion::{AnimatedStyles, DisplayTime, use_motion};
-use crate::ui::draw::strip::{Strip, use_strip};
+use crate::ui::legacy::history::picture::parts::Picture;
+use crate::ui::legacy::history::picture::ruler;
+use crate::ui::legacy::history::strip::{Strip, use_strip};
+use crate::ui::legacy::history::view::highlights::Highlights;
+use crate::ui::legacy::history::view::layers::{FutureLayer, LaneLabels, PastLayer, Ruler};
+use crate::ui::legacy::history::view::pointer::{
+    PressOrigin, on_pointer_down, on_pointer_move, on_pointer_up, on_touch_move, on_wheel,
+};
 use crate::ui::state::caption::CaptionText;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::time::picture::parts::Picture;
-use crate::ui::state::time::picture::ruler;
-use crate::ui::view::history::highlights::Highlights;
-use crate::ui::view::history::layers::{FutureLayer, LaneLabels, PastLayer, Ruler};
-use crate::ui::view::history::pointer::{
-    PressOrigin, on_pointer_down, on_pointer_move, on_pointer_up, on_touch_move, on_wheel,
-};
 use crate::words::language::phrase;
 
 /// How far the ruler's labels may extend beyond the lanes, in pixels.
@@ -75,7 +76,8 @@ impl PartialEq for SharedPicture {
 
 /// Renders the history from the model.
 pub fn view(model: &Model, send: &Callback<Msg>) -> Html {
-    let window = &model.window;
+    let mut window = model.window.clone();
+    window.update(&model.player, &model.reading.frame, model.now, model.latest);
     html! {
         <History now={model.now} latest={model.latest} seen={window.offsets_at(model.now)} away={window.offscreen_side(model.now)}
             width={window.width} ends={window.ends()} picture={SharedPicture(window.picture.clone())}

@@ -13,18 +13,14 @@ use crate::raft::Time;
 use crate::sim::event::EventId;
 use crate::ui::base::direction::Direction;
 use crate::ui::base::history_offset::HistoryOffset;
+use crate::ui::legacy::history::picture::parts::Picture;
+use crate::ui::legacy::history::window::drawing::{CachedFlights, PictureKey};
 use crate::ui::state::time::overview::Overview;
-use crate::ui::state::time::picture::parts::Picture;
-use crate::ui::state::time::window::drawing::{CachedFlights, PictureKey};
 
 /// Where the playhead stays while the history scrolls, as a fraction of the width.
 const PLAYHEAD_FRACTION: f64 = 0.72;
 /// The minimum visible duration (less than one network hop) and the default one, in microseconds.
 const MIN_AND_DEFAULT_SPAN: (f64, f64) = (2_000.0, 800_000.0);
-/// The visible duration while real servers are watched, in microseconds.
-const REAL_TIME_SPAN: f64 = 12_000_000.0;
-/// The fastest scrolling that an eye can keep up with, in pixels per second.
-const MAX_READABLE_SPEED: f64 = 400.0;
 /// How far right of the playhead the pointer can still hit something, in pixels.
 const HIT_MARGIN: f64 = 5.0;
 /// Height of a lane's label including padding, in pixels.
@@ -103,12 +99,6 @@ impl Window {
     pub fn begin(&mut self) {
         (self.start, self.held, self.panned_at) = (0.0, None, None);
         self.redraw();
-    }
-
-    /// Zooms so that the history scrolls slowly enough to be read, at a speed that is slowed by this factor.
-    pub(crate) fn fit_speed(&mut self, slowed: u32) {
-        self.span = (MIN_AND_DEFAULT_SPAN.1 * 100.0 / f64::from(slowed)).min(REAL_TIME_SPAN);
-        (self.always_allowed_span, self.panned_at) = (self.span, None);
     }
 
     /// Invalidates the cached pictures.
@@ -223,11 +213,6 @@ impl Window {
     pub fn scale(&self) -> f64 {
         let margins = self.margins();
         (self.width - margins.left - margins.right).max(1.0) / self.span
-    }
-
-    /// Returns whether real time would scroll the history too fast to be read, so that still pictures show more.
-    pub(crate) fn blurs_in_real_time(&self) -> bool {
-        self.scale() * 1_000_000.0 > MAX_READABLE_SPEED
     }
 
     /// Converts a time to an x coordinate, which may be far outside the element.

@@ -12,7 +12,7 @@ pub mod ruler;
 use std::fmt::Write;
 use std::rc::Rc;
 
-pub use crate::ui::state::time::picture::parts::{
+pub use crate::ui::legacy::history::picture::parts::{
     CallBar, CallEnd, ClientRow, Flights, HitTarget, Picture, Row, TermSpans,
 };
 
@@ -24,7 +24,7 @@ use crate::sim::event::{Event, EventId};
 use crate::sim::machine::Machine;
 use crate::sim::statement::{ClientId, Party};
 use crate::ui::base::clients::drawn_clients;
-use crate::ui::state::time::window::Margins;
+use crate::ui::legacy::history::window::Margins;
 
 /// Maximum number of messages drawn as lines. Above it, their density is drawn instead.
 pub const MAX_MESSAGE_LINES: u64 = 1_500;

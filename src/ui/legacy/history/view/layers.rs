@@ -5,8 +5,8 @@ use yew::prelude::*;
 use crate::raft::Term;
 use crate::recording::timeline::lanes;
 use crate::ui::base::term::hue;
-use crate::ui::state::time::picture::parts::{CallBar, CallEnd, ClientRow, Picture, Row};
-use crate::ui::view::history::SharedPicture;
+use crate::ui::legacy::history::picture::parts::{CallBar, CallEnd, ClientRow, Picture, Row};
+use crate::ui::legacy::history::view::SharedPicture;
 
 /// Half the height a lane needs for a term number, in character widths.
 const MIN_LABELLED_HALF_HEIGHT: f64 = 0.6;

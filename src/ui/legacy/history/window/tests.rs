@@ -6,7 +6,7 @@ use crate::recording::timeline::Kind;
 use crate::script::{Line, parse_line};
 use crate::sim::event::Event;
 use crate::sim::statement::Setup;
-use crate::ui::state::time::picture::parts::HitTarget;
+use crate::ui::legacy::history::picture::parts::HitTarget;
 
 fn playhead_after_seek(window: &mut Window, player: &mut Player, micros: u64) -> f64 {
     player.seek(Time(micros));

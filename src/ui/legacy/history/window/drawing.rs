@@ -6,12 +6,12 @@ use crate::raft::Time;
 use crate::recording::timeline::TENTH;
 use crate::recording::{Frame, Player};
 use crate::sim::event::EventId;
-use crate::ui::state::time::overview::Overview;
-use crate::ui::state::time::picture::parts::Flights;
-use crate::ui::state::time::picture::{Canvas, MAX_MESSAGE_LINES, is_zoomed_far_out};
-use crate::ui::state::time::window::{
+use crate::ui::legacy::history::picture::parts::Flights;
+use crate::ui::legacy::history::picture::{Canvas, MAX_MESSAGE_LINES, is_zoomed_far_out};
+use crate::ui::legacy::history::window::{
     LABEL_HEIGHT, MIN_AND_DEFAULT_SPAN, PLAYHEAD_FRACTION, Window, max_span,
 };
+use crate::ui::state::time::overview::Overview;
 
 /// Maximum number of events replayed for one picture; more than `MAX_MESSAGE_LINES` messages can cause.
 const MAX_REPLAYED_EVENTS: usize = 6 * MAX_MESSAGE_LINES as usize;
@@ -73,23 +73,6 @@ impl Window {
         self.picture = Rc::new(canvas.draw(frame, player.timeline(), flights));
         self.draw_overview(player, latest);
         self.drawn = Some(PictureKey { frame: frame.clone(), viewport });
-    }
-
-    /// Scrolls to `now`, and returns whether the picture is of `frame` and still fills the view. In real time, a new picture
-    /// for every step of its origin would double the number of drawings. A still picture isn't scrolled, so that a press
-    /// hits what is shown.
-    pub(crate) fn scroll_within_picture(&mut self, frame: &Rc<Frame>, now: Time, latest: Time) -> bool {
-        let start = self.start;
-        self.clamp_to_run(latest);
-        self.auto_scroll(now);
-        let fills_view = self.drawn.as_ref().is_some_and(|PictureKey { frame: drawn, viewport }| {
-            let origins = viewport.origin..viewport.origin + self.span;
-            Rc::ptr_eq(drawn, frame) && viewport.span == self.span && origins.contains(&self.start)
-        });
-        if fills_view && self.blurs_in_real_time() {
-            self.start = start;
-        }
-        fills_view
     }
 
     /// Returns a copy scrolled to the later time `at`, without redrawing.

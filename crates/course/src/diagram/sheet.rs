@@ -1,0 +1,128 @@
+//! The diagram of a part of a player's run. It is laid out from a keyframe, so its cost doesn't grow with the run's length.
+
+use super::figure::{Figure, Flight};
+use super::layout::Layout;
+use super::reader::{Reader, post};
+use super::style::{Level, Style};
+use crate::raft::Time;
+use crate::recording::{Player, Replay};
+use crate::sim::cluster::Cluster;
+use crate::sim::event::EventId;
+
+/// How far a message in flight points beyond the present, towards its receiver.
+pub const POINTER_LENGTH: i32 = 40;
+/// The number of events before the wanted one that are laid out at first, and at most if they don't fill the width.
+const LOOK_BACK: [u64; 2] = [2_000, 20_000];
+/// The number of events that one call of `fill_until` lays out at most.
+const MAX_FILLED_EVENTS: u64 = 20_000;
+/// A sheet that grows beyond twice this width forgets all but this much.
+const KEPT_WIDTH: i32 = 8_000;
+/// The number of messages in flight that are drawn.
+const MAX_FLIGHTS: usize = 40;
+
+#[derive(Clone, Debug)]
+pub struct Sheet {
+    reader: Reader,
+    layout: Layout,
+    replay: Replay,
+}
+
+impl Sheet {
+    /// Lays out the run up to an event, and tries to fill a width before it. A width of zero is quick.
+    pub fn open(player: &Player, style: Style, event: EventId, width: i32) -> Sheet {
+        let [least, most] = LOOK_BACK;
+        let sheet = Sheet::look_back(player, style, event, least);
+        let reached = sheet.figure().width;
+        if reached >= width || sheet.first_event() == EventId(0) {
+            return sheet;
+        }
+        let most = if style.level == Level::Terms { 3 * most } else { most };
+        Sheet::look_back(
+            player,
+            style,
+            event,
+            (least * 3 / 2 * width as u64 / reached.max(1) as u64).min(most),
+        )
+    }
+
+    fn look_back(player: &Player, style: Style, event: EventId, count: u64) -> Sheet {
+        let before = |count: u64| EventId(event.0.saturating_sub(count));
+        let replay = player.replay_from(before(count)..=before(count / 2));
+        let cluster = &replay.checked().cluster;
+        let (reader, first) = Reader::new(cluster, replay.last_event(), cluster.now, style);
+        let rows = player.timeline().lanes.keys().map(|id| (*id, id.to_string())).collect();
+        let mut sheet = Sheet { reader, layout: Layout::new(style, rows, first), replay };
+        sheet.extend_to(player, event);
+        sheet
+    }
+
+    pub fn figure(&self) -> &Figure {
+        self.layout.figure()
+    }
+
+    /// Returns the event after which the sheet begins; zero if it begins with the run.
+    pub fn first_event(&self) -> EventId {
+        self.figure().stops[0].event
+    }
+
+    /// Returns the latest event that has been laid out.
+    pub fn last_event(&self) -> EventId {
+        self.replay.last_event()
+    }
+
+    /// Returns the position up to which the run has been laid out. `latest` is the farthest time that the run has reached.
+    pub fn end(&self, player: &Player, latest: Time) -> i32 {
+        let is_complete = self.last_event() >= player.timeline().last();
+        let until = if is_complete { latest } else { self.replay.checked().cluster.now };
+        self.figure().position(self.last_event(), until)
+    }
+
+    /// Returns whether all that the sheet shows is still part of the player's run.
+    pub fn is_part_of(&self, player: &Player) -> bool {
+        self.replay.is_part_of(player)
+    }
+
+    /// Lays out the run up to an event.
+    pub fn extend_to(&mut self, player: &Player, event: EventId) {
+        self.extend(player, event, i32::MAX);
+    }
+
+    /// Lays out the known run until it reaches a position.
+    pub fn fill_until(&mut self, player: &Player, x: i32) {
+        if self.figure().width < x {
+            let last = EventId(self.last_event().0 + MAX_FILLED_EVENTS).min(player.timeline().last());
+            self.extend(player, last, x);
+        }
+    }
+
+    fn extend(&mut self, player: &Player, last: EventId, x: i32) {
+        let Sheet { reader, layout, replay } = self;
+        replay.run(player, last, &mut |event, checked| {
+            layout.push(reader.read(event, checked));
+            layout.figure().width < x
+        });
+    }
+
+    /// Forgets what lies far before a position.
+    pub fn trim_before(&mut self, x: i32) {
+        if x - self.figure().begin > 2 * KEPT_WIDTH {
+            self.layout.forget_before(x - KEPT_WIDTH);
+        }
+    }
+
+    /// Returns the messages in flight in a state of the run, unless their arrows are known already. Each comes with
+    /// whether it is notable.
+    pub fn flights(&self, cluster: &Cluster, near: &Figure) -> Vec<(Flight, bool)> {
+        let figure = self.figure();
+        let flights = cluster.network.in_flight.values().filter(|_| figure.style.level != Level::Terms);
+        let flights = flights
+            .take(MAX_FLIGHTS)
+            .filter(|it| near.arrows.iter().all(|known| known.post.id != it.packet.id));
+        let place = |flight: &crate::sim::network::Flight| {
+            let post = post(&flight.packet, figure.style);
+            let left = figure.position(post.sent_in, post.sent_at);
+            (Flight { post, left, is_held: flight.held }, flight.held || self.layout.is_notable(post.id))
+        };
+        flights.map(place).collect()
+    }
+}

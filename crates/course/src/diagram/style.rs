@@ -1,0 +1,108 @@
+//! How much of a run is drawn, in which words, and at which distances.
+
+/// The room for the terms' ribbon and the clients' labels, with two lines of labels and with one.
+const HEAD_HEIGHTS: [i32; 2] = [72, 52];
+/// The room under the last row: its labels, the bar of cut links, and the axis.
+const FOOT_HEIGHT: i32 = 74;
+/// The least distance between rows, the least that leaves the clients two lines of labels, and the largest.
+const ROW_DISTANCES: [i32; 3] = [26, 54, 92];
+/// Where the clients' line is when time runs down, the least and largest distance between lines, and the room for labels.
+const UPRIGHT_CLIENTS: i32 = 28;
+const UPRIGHT_DISTANCES: [i32; 2] = [9, 44];
+const UPRIGHT_MARGIN: i32 = 160;
+
+/// The zoom levels, from near to far.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Level {
+    /// Every message has an arrow.
+    Messages,
+    /// Heartbeats, repeats and the traffic of a load have an arrow only if they change their receiver.
+    #[default]
+    Steps,
+    /// Only the messages that cause a turning point or bring new entries have an arrow.
+    Outline,
+    /// There are no arrows and no labels, only terms, roles, faults and commits.
+    Terms,
+}
+
+impl Level {
+    pub const ALL: [Level; 4] = [Level::Messages, Level::Steps, Level::Outline, Level::Terms];
+}
+
+/// Everything besides the run that a layout depends on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Style {
+    pub level: Level,
+    /// Whether messages have the paper's names. The word for a commit follows `select_paper_words`.
+    pub has_paper_words: bool,
+    /// Where the clients' row is, and the distance from each row to the next.
+    pub clients_at: i32,
+    pub row_distance: i32,
+    /// Zero if time runs to the right. Otherwise time runs down, and labels are in a margin of this width.
+    pub margin: i32,
+}
+
+impl Default for Style {
+    /// Returns the style of a file.
+    fn default() -> Style {
+        Style { level: Level::Steps, has_paper_words: false, clients_at: 84, row_distance: 76, margin: 0 }
+    }
+}
+
+impl Style {
+    /// Returns this style with time running to the right, and with rows that fill a height.
+    pub fn fit_height(self, height: i32, servers: usize) -> Style {
+        let [least, roomy, most] = ROW_DISTANCES;
+        let distance = |head: i32| (height - head - FOOT_HEIGHT) / servers.max(1) as i32;
+        let clients_at = HEAD_HEIGHTS[usize::from(distance(HEAD_HEIGHTS[0]) < roomy)];
+        Style { clients_at, row_distance: distance(clients_at).clamp(least, most), margin: 0, ..self }
+    }
+
+    /// Returns this style with time running down, and with lines and a margin that fill a width.
+    pub fn fit_width(self, width: i32, servers: usize) -> Style {
+        let (servers, [least, most]) = (servers.max(1) as i32, UPRIGHT_DISTANCES);
+        let margin = if servers > 6 { UPRIGHT_MARGIN * 3 / 4 } else { UPRIGHT_MARGIN };
+        let row_distance = (2 * (width - UPRIGHT_CLIENTS - margin) / (2 * servers + 1)).clamp(least, most);
+        let margin = (width - UPRIGHT_CLIENTS - row_distance * servers - row_distance / 2).max(margin / 2);
+        Style { clients_at: UPRIGHT_CLIENTS, row_distance, margin, ..self }
+    }
+
+    pub fn is_upright(self) -> bool {
+        self.margin > 0
+    }
+
+    /// Returns whether only the messages that decide something are drawn, or none at all.
+    pub(super) fn is_outline(self) -> bool {
+        self.level >= Level::Outline
+    }
+
+    /// Returns the least distance along time between a message's two ends.
+    pub(super) fn hop(self) -> i32 {
+        match self.level {
+            Level::Terms => 0,
+            Level::Outline => 18,
+            Level::Messages | Level::Steps if self.is_upright() => 28,
+            Level::Messages | Level::Steps => 44,
+        }
+    }
+
+    /// Returns the least distance between two arrivals or marks on one row.
+    pub(super) fn spacing(self) -> i32 {
+        if self.level == Level::Terms { 6 } else { 14 }
+    }
+
+    /// Returns the pixels for a second in which a notable message flies, and for a second of a load.
+    pub(super) fn speeds(self) -> (u64, u64) {
+        match self.level {
+            Level::Messages | Level::Steps if self.is_upright() => (1_500, 40),
+            Level::Messages | Level::Steps => (3_000, 80),
+            Level::Outline => (1_000, 30),
+            Level::Terms => (100, 10),
+        }
+    }
+
+    /// Returns the pixels by which a quiet time grows whenever it doubles.
+    pub(super) fn fold_growth(self) -> u64 {
+        if self.level == Level::Terms { 2 } else { 7 }
+    }
+}

@@ -1,0 +1,183 @@
+//! Turning points: the moments of a run that a teacher would talk about.
+//!
+//! *Next turning point* and the presenter's clicker stop at them, and the History's outline draws the messages that cause
+//! them. Heartbeats, disk writes and single receipts are no turning points.
+
+use crate::check::CheckedCluster;
+use crate::raft::message::Message;
+use crate::raft::note::{CommittedBy, Denial, Note};
+use crate::raft::server::{Effect, Role};
+use crate::raft::{ServerId, Time};
+use crate::recording::Player;
+use crate::sim::cluster::Cluster;
+use crate::sim::event::{Event, EventDetail, EventId, Trigger};
+use crate::sim::machine::Machine;
+use crate::sim::packet::Body;
+use crate::sim::statement::{Party, Statement};
+
+/// The number of events that one search looks at, and how many of them a search backwards replays at a time.
+const MAX_SEARCHED_EVENTS: u64 = 20_000;
+const EVENTS_PER_REPLAY: u64 = 256;
+
+/// Returns whether a server's note makes its event a turning point.
+pub fn is_turning_note(server: ServerId, note: &Note) -> bool {
+    match note {
+        Note::VoteCounted { from, .. } => *from != server,
+        Note::VoteDenied { why, .. } => !matches!(why, Denial::AlreadyVoted(_)),
+        Note::SteppedDown { was, .. } => *was == "leader",
+        // A follower that stores several entries at once is catching up.
+        Note::Accepted { stored, .. } => *stored > 1,
+        Note::Committed { by, .. } => *by == CommittedBy::Majority,
+        Note::ElectionStarted { .. }
+        | Note::PreVoteStarted { .. }
+        | Note::Elected { .. }
+        | Note::Appended { .. }
+        | Note::Refused { .. }
+        | Note::Deleted { .. }
+        | Note::CatchUpGivenUp { .. }
+        | Note::ChangeGivenUp { .. }
+        | Note::TransferOrdered { .. }
+        | Note::Compacted { .. }
+        | Note::SnapshotNeeded { .. }
+        | Note::SnapshotInstalled { .. } => true,
+        _ => false,
+    }
+}
+
+/// Returns whether an event is a turning point. `checked` is the state after it.
+pub fn is_turning_point(event: &Event, checked: &CheckedCluster) -> bool {
+    use Statement::{Break, Cut, Heal, Mend, Partition};
+    let turns = |detail: &EventDetail| match detail {
+        EventDetail::Server(server, note) => is_turning_note(*server, note),
+        EventDetail::Crashed { .. }
+        | EventDetail::Started { .. }
+        | EventDetail::Stalled { .. }
+        | EventDetail::Closed { .. } => true,
+        _ => false,
+    };
+    let is_fault = |it: &Statement| matches!(it, Partition(_) | Cut(_) | Heal(_) | Break(_) | Mend(_));
+    event.news.iter().any(turns)
+        || matches!(&event.trigger, Trigger::Act(statement) if is_fault(statement))
+        || checked.witness.violations().last().is_some_and(|violation| violation.event == event.id)
+        || ends_lost_election(event, &checked.cluster)
+}
+
+/// Returns whether an event brings a candidate the last answer that it will get, without a majority.
+fn ends_lost_election(event: &Event, cluster: &Cluster) -> bool {
+    let packet =
+        if let Trigger::Arrival(packet) = &event.trigger { Some(packet) } else { event.handled.as_ref() };
+    let candidate = match packet.map(|packet| (&packet.body, packet.from, packet.to)) {
+        Some((Body::Server(message), _, Party::Server(to))) if is_vote_answer(message) => to,
+        Some((Body::Server(message), Party::Server(from), _)) if is_vote_request(message) => from,
+        _ => return false,
+    };
+    let is_about_it = |message: &Message, from: Party, to: Party| {
+        is_vote_answer(message) && to == candidate.into()
+            || is_vote_request(message) && from == candidate.into()
+    };
+    let flies = cluster.network.in_flight.values().any(|flight| {
+        matches!(&flight.packet.body, Body::Server(message) if is_about_it(message, flight.packet.from, flight.packet.to))
+    });
+    let holds_answer = |machine: &Machine| {
+        machine.host.iter().flat_map(|host| host.held_back()).any(
+            |effect| matches!(effect, Effect::Send { to, message, .. } if *to == candidate && is_vote_answer(message)),
+        )
+    };
+    let role = cluster.machines.get(&candidate).and_then(|it| it.host.as_ref()).map(|host| &host.server.role);
+    matches!(role, Some(Role::Candidate { .. } | Role::PreCandidate { .. }))
+        && !flies
+        && !cluster.machines.values().any(holds_answer)
+}
+
+fn is_vote_request(message: &Message) -> bool {
+    matches!(message, Message::RequestVote(_) | Message::PreVote(_))
+}
+
+fn is_vote_answer(message: &Message) -> bool {
+    matches!(message, Message::RequestVoteReply(_) | Message::PreVoteReply(_))
+}
+
+/// Plays on to the next turning point, but not beyond the time `end`. Returns whether there was one.
+pub fn play_to_next(player: &mut Player, end: Time) -> bool {
+    for _ in 0..MAX_SEARCHED_EVENTS {
+        if player.next_at().is_none_or(|at| at > end) || !player.step() {
+            break;
+        }
+        if player.events().last().is_some_and(|event| is_turning_point(event, player.checked())) {
+            return true;
+        }
+    }
+    false
+}
+
+/// Returns the latest turning point before the player's moment; `None` if there is none.
+pub fn find_previous(player: &Player) -> Option<EventId> {
+    let latest = player.events().last()?;
+    // Once time has moved on from a turning point, going back leads to that point itself.
+    let start = latest.id.0 - u64::from(latest.at == player.now());
+    let mut end = start;
+    while end > 0 && start - end < MAX_SEARCHED_EVENTS {
+        let first = EventId(end.saturating_sub(EVENTS_PER_REPLAY));
+        let (mut replay, mut found) = (player.replay_from(first..=first), None);
+        let last = EventId(std::mem::replace(&mut end, replay.last_event().0));
+        replay.run(player, last, &mut |event, checked| {
+            found = Some(event.id).filter(|_| is_turning_point(event, checked)).or(found);
+            true
+        });
+        if found.is_some() {
+            return found;
+        }
+    }
+    // A long quiet time isn't replayed. The run's summary knows the most important moments before it.
+    player.timeline().turns_before(EventId(end + 1)).next().map(|turn| turn.event)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::recording::Recording;
+    use crate::words;
+
+    /// Returns the caption of each turning point of a script's run.
+    fn captions(script: &str) -> Vec<String> {
+        let (recording, end) = Recording::of_text(script).unwrap();
+        let (mut player, mut stops) = (Player::open(recording).unwrap(), Vec::new());
+        while play_to_next(&mut player, end) {
+            stops.extend(player.events().last().cloned());
+        }
+        for pair in stops.windows(2) {
+            player.seek_event(pair[1].id);
+            assert_eq!(find_previous(&player), Some(pair[0].id), "going back is the opposite of going on");
+        }
+        stops.iter().map(|event| words::caption(event).text).collect()
+    }
+
+    #[track_caller]
+    fn assert_stops(script: &str, expected: &[&str]) {
+        let stops = captions(script);
+        assert!(stops.len() == expected.len(), "{stops:#?}");
+        assert!(stops.iter().zip(expected).all(|(stop, words)| stop.contains(words)), "{stops:#?}");
+    }
+
+    #[test]
+    fn an_election_and_a_write_stop_at_what_a_teacher_talks_about() {
+        assert_stops(
+            "cluster 5\ntimeout S1\nrun 2s\nSET x 1\nrun 1s",
+            &[
+                "timer",
+                "2 of the 3",
+                "leads term 1",
+                "up to index 1",
+                "entry 2",
+                "up to index 2",
+                "has its answer",
+            ],
+        );
+    }
+
+    #[test]
+    fn a_split_vote_stops_when_each_candidate_has_its_last_answer() {
+        let split = "cluster 4\nset timers=off fsync=0ms\ntimeout S1\ntimeout S4\ndeliver S1 -> S2\ndeliver S4 -> S3\nsettle";
+        assert_eq!(captions(split).len(), 2 + 2 + 2, "{:#?}", captions(split));
+    }
+}

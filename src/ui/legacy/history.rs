@@ -1,0 +1,7 @@
+//! The strip with a linear time axis, which was the History before it became a diagram (`view::diagram`).
+
+pub mod picture;
+pub mod strip;
+pub mod vertical;
+pub mod view;
+pub mod window;

@@ -1,0 +1,101 @@
+//! Chooses between the ring and the History, and keeps the History up to date while it is shown.
+
+use crate::diagram::svg::Paint;
+use crate::diagram::{self, Level};
+use crate::lesson::view::View;
+use crate::sim::event::EventId;
+use crate::ui::state::lesson;
+use crate::ui::state::model::Model;
+use crate::ui::state::picture::Drawing;
+use crate::ui::state::time::room::{Needs, Room};
+use crate::ui::state::time::viewport::Present;
+use crate::ui::state::types::panes::Pane;
+use crate::ui::state::types::screen::Panel;
+use crate::words::format_time;
+use crate::words::language::phrase;
+
+/// The levels that a picture of the whole run tries, each with its largest width in pixels.
+const WHOLE_RUN_WIDTHS: [(Level, i32); 3] =
+    [(Level::Steps, 3_600), (Level::Outline, 6_000), (Level::Terms, 6_000)];
+
+impl Model {
+    /// Returns whether the History is in the ring's place. Servers are put into groups on the ring.
+    pub(crate) fn shows_history(&self) -> bool {
+        self.screen.open.has(Pane::History) && !self.screen.parting && !self.shows_puzzles()
+    }
+}
+
+/// Shows the view that a lesson's step chooses, whenever that choice changes, and updates the History.
+pub(crate) fn sync(model: &mut Model, wall: Option<f64>) {
+    if model.learning.link.is_some() || model.screen.lesson_view.is_some() {
+        follow_lesson(model);
+    }
+    let is_shown = model.shows_history();
+    if matches!(model.screen.panel, Panel::Logs | Panel::History) {
+        model.screen.panel = if is_shown { Panel::History } else { Panel::Logs };
+    }
+    match is_shown {
+        true => update(model, wall),
+        false if model.viewport.scene.is_some() => model.viewport.clear(),
+        false => {}
+    }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn follow_lesson(model: &mut Model) {
+    let learning = &model.learning;
+    let view = match (&learning.link, &learning.sheet, &learning.lesson) {
+        (None, ..) => None,
+        (_, Some(sheet), _) => Some(View::of(&sheet.challenge.start.text).unwrap_or_default()),
+        (_, _, Some(lesson)) => {
+            let mut steps = lesson.steps.iter().take(learning.at.step + 1).rev();
+            Some(steps.find_map(|step| View::of(&step.show)).unwrap_or_default())
+        }
+        // The lesson is still loading.
+        (Some(_), None, None) => return,
+    };
+    if std::mem::replace(&mut model.screen.lesson_view, view) != view {
+        model.screen.open.set(Pane::History, view == Some(View::History));
+    }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn update(model: &mut Model, wall: Option<f64>) {
+    let needs = Needs {
+        level: model.viewport.level,
+        has_paper_words: model.has_paper_words(),
+        servers: model.player.timeline().lanes.len(),
+        is_presented: model.screen.present,
+        has_data: lesson::subject::of(model).has_data,
+    };
+    let is_real_time = model.min_visible_flight().0 > 0;
+    let present = Present {
+        player: &model.player,
+        latest: model.latest,
+        frame: if is_real_time { &model.reading.frame } else { &model.frame },
+        has_flights: !is_real_time,
+        is_hurried: model.playback.held || model.goal.is_some() || model.runs_script(),
+        wall: wall.filter(|_| model.playback.is_advancing() && !model.playback.still),
+    };
+    model.viewport.update(Room::of(model.viewport.size(), needs), &present);
+}
+
+/// Draws the whole run, or the part that the History shows or would show, in the colours for paper.
+///
+/// # Errors
+/// A message for the user if the run is too long for one figure.
+pub(crate) fn draw(model: &Model, is_whole: bool) -> Result<Drawing, String> {
+    let mut shown = model.clone();
+    update(&mut shown, None);
+    let visible = shown.viewport.visible_events(&model.player).filter(|_| !is_whole);
+    let (events, widths) = match visible {
+        Some([(first, _), (last, _)]) => (first..=last, vec![(shown.viewport.level, i32::MAX)]),
+        None => (EventId(0)..=model.player.timeline().last(), WHOLE_RUN_WIDTHS.into()),
+    };
+    match diagram::draw_events(&model.player, events, &widths, model.has_paper_words(), &Paint::print()) {
+        Ok(diagram::Drawing { marks, width, height }) => {
+            Ok(Drawing { marks, width: width.into(), height: height.into() })
+        }
+        Err(_) => Err(phrase!("diagram.too_long", time = format_time(model.latest)).to_string()),
+    }
+}

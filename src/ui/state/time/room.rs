@@ -1,0 +1,127 @@
+//! Divides the History's box among the servers' names, their past, their discs, their logs and their data.
+
+use crate::diagram::svg::NAMES_WIDTH;
+use crate::diagram::{Level, Style};
+
+/// In a narrower box, time runs down, unless the box is also flat.
+const MAX_UPRIGHT_WIDTH: f64 = 600.0;
+const MIN_UPRIGHT_ASPECT: f64 = 0.55;
+/// The size at which type has 13 pixels. In a larger box it grows, and on a projector it grows sooner.
+const USUAL_SIZE: (f64, f64) = (1_300.0, 500.0);
+const PRESENTED_SIZE: (f64, f64) = (930.0, 390.0);
+/// The height that the diagram needs without rows, and for each row, before its type may grow.
+const ROOMY_HEIGHTS: (f64, f64) = (130.0, 42.0);
+/// The widths of the discs' column, and of logs and data in boxes of at least a certain width.
+const DISCS_WIDTH: i32 = 58;
+const HOLDINGS_WIDTHS: [(i32, (i32, i32)); 4] =
+    [(1_100, (250, 90)), (860, (210, 70)), (700, (210, 0)), (560, (130, 0))];
+/// The height of the key under the diagram, and the least height of a box that has one.
+const KEY_HEIGHTS: (i32, i32) = (24, 400);
+/// The height of one line of entries under the discs if time runs down, and the heights of boxes with 2, 3 and 4 of them.
+const UPRIGHT_LINES: (i32, [i32; 3]) = (22, [340, 420, 500]);
+
+/// The sizes of the History's parts. All but `scale` are in the figure's pixels.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(crate) struct Room {
+    /// The pixels of the screen for one pixel of the figure.
+    pub scale: f64,
+    pub width: i32,
+    pub style: Style,
+    /// Where the past begins along time, and how much of it is in sight.
+    pub start: i32,
+    pub length: i32,
+    /// The radius of a disc, and the room for it along time.
+    pub radius: i32,
+    pub discs: i32,
+    /// The widths of logs and data; zero if they are left out. If time runs down, `logs` is their number of lines.
+    pub logs: i32,
+    pub data: i32,
+    pub has_key: bool,
+}
+
+/// What the sizes depend on besides the box.
+#[derive(Clone, Copy)]
+pub(crate) struct Needs {
+    pub level: Level,
+    pub has_paper_words: bool,
+    pub servers: usize,
+    pub is_presented: bool,
+    /// Whether the data matters. Otherwise the logs get its room.
+    pub has_data: bool,
+}
+
+impl Room {
+    /// Divides a box of this size in pixels of the screen.
+    pub fn of((width, height): (f64, f64), needs: Needs) -> Room {
+        let style = Style { level: needs.level, has_paper_words: needs.has_paper_words, ..Style::default() };
+        if width < MAX_UPRIGHT_WIDTH && height > width * MIN_UPRIGHT_ASPECT {
+            return Room::upright(width as i32, height as i32, style.fit_width(width as i32, needs.servers));
+        }
+        let usual = if needs.is_presented { PRESENTED_SIZE } else { USUAL_SIZE };
+        let roomy = ROOMY_HEIGHTS.0 + ROOMY_HEIGHTS.1 * needs.servers as f64;
+        let wide = if needs.is_presented { (width / usual.0).max(1.15) } else { width / usual.0 };
+        let scale = wide.min(height / usual.1.max(roomy)).max(1.0);
+        let (width, height) = ((width / scale) as i32, (height / scale) as i32);
+        let has_key = height >= KEY_HEIGHTS.1.max(roomy as i32 - KEY_HEIGHTS.0) && !needs.is_presented;
+        let style = style.fit_height(height - if has_key { KEY_HEIGHTS.0 } else { 0 }, needs.servers);
+        let (logs, data) =
+            HOLDINGS_WIDTHS.iter().find(|(least, _)| width >= *least).map_or((0, 0), |it| it.1);
+        let (logs, data) = if needs.has_data { (logs, data) } else { (logs + data, 0) };
+        let length = (width - NAMES_WIDTH - DISCS_WIDTH - logs - data).max(1);
+        let radius = (style.row_distance * 3 / 8).min(21);
+        Room {
+            scale,
+            width,
+            style,
+            start: NAMES_WIDTH,
+            length,
+            radius,
+            discs: DISCS_WIDTH,
+            logs,
+            data,
+            has_key,
+        }
+    }
+
+    fn upright(width: i32, height: i32, style: Style) -> Room {
+        let (line, heights) = UPRIGHT_LINES;
+        let logs = heights.iter().rposition(|least| height >= *least).map_or(0, |nth| nth as i32 + 2);
+        let (radius, discs) = (style.row_distance * 3 / 8, style.row_distance + 4);
+        let length = (height - discs - logs * line).max(1);
+        Room { scale: 1.0, width, style, start: 0, length, radius, discs, logs, data: 0, has_key: false }
+    }
+
+    /// Returns where the past ends along time, and the discs' room begins.
+    pub fn end(&self) -> i32 {
+        self.start + self.length
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn room(size: (f64, f64), servers: usize, is_presented: bool) -> Room {
+        Room::of(
+            size,
+            Needs { level: Level::Steps, has_paper_words: false, servers, is_presented, has_data: true },
+        )
+    }
+
+    #[test]
+    fn a_projector_gets_larger_type_unless_the_rows_need_the_room() {
+        assert!(room((1_200.0, 500.0), 5, true).scale * 13.0 >= 16.0);
+        assert_eq!(
+            [room((1_200.0, 500.0), 9, true).scale, room((1_276.0, 520.0), 5, false).scale],
+            [1.0, 1.0]
+        );
+    }
+
+    #[test]
+    fn time_runs_down_on_a_phone_but_not_in_a_flat_box() {
+        assert_eq!(
+            [(362.0, 480.0), (452.0, 200.0)].map(|size| room(size, 5, false).style.is_upright()),
+            [true, false]
+        );
+    }
+}

@@ -1,0 +1,350 @@
+//! The part of the run that the History shows: its layout, its scroll position and its zoom level.
+//!
+//! The picture scrolls only when the playhead would leave it. A layout is kept for as long as it is true and near the
+//! playhead. When a new one is needed, the moment that the user is looking at stays in its place.
+
+use std::rc::Rc;
+
+use crate::diagram::{Figure, Flight, Level, POINTER_LENGTH, Sheet, Target};
+use crate::raft::Time;
+use crate::recording::{Frame, Player};
+use crate::sim::event::EventId;
+use crate::ui::base::direction::Direction;
+use crate::ui::base::history_offset::HistoryOffset;
+use crate::ui::state::time::room::Room;
+
+/// The size of the History before it is measured, in pixels.
+const DEFAULT_SIZE: (f64, f64) = (1_276.0, 520.0);
+/// A scene reaches beyond what is in sight by at least this many pixels, and begins at a multiple of them.
+const TILE: i32 = 256;
+/// If the playhead is more events ahead of the layout, a new layout begins near it.
+const MAX_CATCH_UP: u64 = 6_000;
+/// How far beyond the visible part the layout goes on while the user looks at the past.
+const MAX_UNSEEN_WIDTH: i32 = 20_000;
+/// Where the playhead is after a jump, as a fraction of the visible length.
+const PLAYHEAD_FRACTION: f64 = 0.75;
+/// The real microseconds in which scrolling closes most of its distance.
+const GLIDE_TIME: f64 = 110_000.0;
+/// The position of a playhead that is outside the layout.
+const FAR: i32 = i32::MAX / 4;
+
+#[derive(Clone, Default)]
+pub(crate) struct Viewport {
+    /// The measured size, in pixels of the screen; `None` before the History was first shown.
+    size: Option<(f64, f64)>,
+    pub level: Level,
+    pub room: Room,
+    /// `None` while the History is closed.
+    sheet: Option<Box<Sheet>>,
+    /// The edition of the run with which the sheet was last compared; `None` if it must be compared again.
+    edition: Option<u32>,
+    /// Whether the sheet was laid out in a hurry, so that it may not fill the picture.
+    is_rough: bool,
+    /// The position of the figure at the picture's beginning.
+    left: f64,
+    /// Whether the user has scrolled away, so that the picture doesn't move with the playhead.
+    pub is_panned: bool,
+    playhead: i32,
+    pub gesture: Gesture,
+    pub scene: Option<Rc<Scene>>,
+}
+
+/// What the pointer is doing.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Gesture {
+    pub press: Option<Press>,
+    /// The distance between two fingers and their middle, when they last moved.
+    pub pinch: Option<(f64, f64)>,
+    /// The logarithm of the zoom factors that haven't changed the level yet.
+    pub zoom: f64,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Press {
+    /// The pointer hasn't moved from this point of the picture yet.
+    Rests(f64, f64),
+    /// It scrolls the picture, and was last at this position.
+    Pans(f64),
+    /// It moves the playhead.
+    Scrubs,
+}
+
+/// What is drawn. It changes with events, and when scrolling reaches its edge.
+pub(crate) struct Scene {
+    pub room: Room,
+    /// The part of the figure between the two positions of `range`.
+    pub figure: Figure,
+    pub range: (i32, i32),
+    /// The position up to which the run is known.
+    pub end: i32,
+    pub frame: Rc<Frame>,
+    /// The messages in flight, each with whether it is notable.
+    pub flights: Vec<(Flight, bool)>,
+    /// The frame and the latest event of the layout for which it was made.
+    made_for: (Rc<Frame>, EventId),
+}
+
+/// A moment, and where in the picture it is to be.
+#[derive(Clone, Copy)]
+struct Anchor {
+    event: EventId,
+    at: Time,
+    offset: f64,
+}
+
+/// The state of the page that the History shows.
+pub(crate) struct Present<'a> {
+    pub player: &'a Player,
+    pub latest: Time,
+    /// The scene is made again when this frame changes.
+    pub frame: &'a Rc<Frame>,
+    pub has_flights: bool,
+    /// Whether the user drags through the whole run, so that layouts must be quick.
+    pub is_hurried: bool,
+    /// The real microseconds since the last frame while time runs. With `None`, scrolling doesn't glide.
+    pub wall: Option<f64>,
+}
+
+fn current_event(player: &Player) -> EventId {
+    player.events().last().map_or(EventId(0), |event| event.id)
+}
+
+impl Scene {
+    /// Returns the latest event that has happened.
+    pub fn event(&self) -> EventId {
+        self.frame.event.as_ref().map_or(EventId(0), |event| event.id)
+    }
+}
+
+impl Viewport {
+    pub fn size(&self) -> (f64, f64) {
+        self.size.unwrap_or(DEFAULT_SIZE)
+    }
+
+    /// Stores the measured size. A hidden element measures zero, and keeps its last size.
+    pub fn measure(&mut self, width: f64, height: f64) {
+        self.size = Some((width, height)).filter(|_| width > 0.0 && height > 0.0).or(self.size);
+    }
+
+    /// Forgets the layout, because the History is closed or shows another run.
+    pub fn clear(&mut self) {
+        (self.sheet, self.scene, self.is_panned, self.gesture.press) = (None, None, false, None);
+    }
+
+    /// Notes that the run may have been replaced by one that shares a part of it.
+    pub fn doubt(&mut self) {
+        self.edition = None;
+    }
+
+    pub fn figure(&self) -> Option<&Figure> {
+        self.sheet.as_ref().map(|sheet| sheet.figure())
+    }
+
+    /// Returns the positions of the figure at which the picture begins and ends.
+    pub fn visible(&self) -> (i32, i32) {
+        (self.left as i32, self.left as i32 + self.room.length)
+    }
+
+    /// Returns the playhead's position in the figure, and by how much the figure is shifted.
+    pub fn offsets(&self) -> HistoryOffset {
+        HistoryOffset { playhead: f64::from(self.playhead), shift: -self.left.floor() }
+    }
+
+    /// Returns the side on which the playhead is out of sight; `None` if it is in sight.
+    pub fn offscreen_side(&self) -> Option<Direction> {
+        let (from, to) = self.visible();
+        let side = if self.playhead < from { Direction::Back } else { Direction::Onward };
+        (self.is_panned && !(from..=to).contains(&self.playhead)).then_some(side)
+    }
+
+    pub fn is_scrubbing(&self) -> bool {
+        self.gesture.press == Some(Press::Scrubs)
+    }
+
+    /// Converts a distance from the picture's beginning, in pixels of the screen, to a position in the figure.
+    pub fn position_at(&self, x: f64) -> i32 {
+        (self.left.floor() + (x / self.room.scale).clamp(-1e6, 1e6)) as i32
+    }
+
+    /// Returns whether a distance from the picture's beginning is on the playhead.
+    pub fn is_on_playhead(&self, x: f64) -> bool {
+        (self.position_at(x) - self.playhead).abs() <= 10
+    }
+
+    /// Returns what is at a point of the picture, in pixels of the screen along and across time.
+    pub fn target_at(&self, x: f64, y: f64, now: Time) -> Option<Target> {
+        let (scene, x, y) =
+            (self.scene.as_ref()?, self.position_at(x), (y / self.room.scale).clamp(-1e4, 1e4) as i32);
+        let is_hit = |(flight, _): &&(Flight, bool)| {
+            flight
+                .lines(&scene.figure, self.playhead, flight.progress(now))
+                .iter()
+                .any(|line| line.is_near(x, y))
+        };
+        let flying = || scene.flights.iter().find(is_hit).map(|(flight, _)| flight.post);
+        let in_flight =
+            || flying().map(|post| Target::Message { id: post.id, sent_in: post.sent_in, ended_in: None });
+        scene.figure.target_at(x, y).or_else(in_flight)
+    }
+
+    /// Returns the events between which the picture shows the run, each with its time.
+    pub fn visible_events(&self, player: &Player) -> Option<[(EventId, Time); 2]> {
+        let (figure, (from, to)) = (self.figure()?, self.visible());
+        let present = (from..=to).contains(&self.playhead).then(|| (current_event(player), player.now()));
+        Some([figure.step_before(from), figure.step_before(to).max(present.unwrap_or_default())])
+    }
+
+    /// Brings the layout, the scroll position and the scene up to date.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn update(&mut self, room: Room, present: &Present) {
+        let Present { player, is_hurried, .. } = *present;
+        let (event, now) = (current_event(player), player.now());
+        let is_edited = self.edition.replace(player.edition()) != Some(player.edition());
+        self.is_panned &= !is_edited;
+        let is_near =
+            |sheet: &Sheet| (sheet.first_event().0..=sheet.last_event().0 + MAX_CATCH_UP).contains(&event.0);
+        let anchor = match self.sheet.as_deref() {
+            Some(sheet) if self.is_panned || is_near(sheet) => {
+                let is_true = !is_edited || sheet.is_part_of(player);
+                let is_kept = is_true && sheet.figure().style == room.style && (is_hurried || !self.is_rough);
+                (!is_kept).then(|| self.anchor_at(None, player))
+            }
+            _ => Some(Anchor { event, at: now, offset: f64::from(room.length) * PLAYHEAD_FRACTION }),
+        };
+        self.room = room;
+        anchor.into_iter().for_each(|anchor| self.lay_out(player, anchor, is_hurried));
+        let Some(sheet) = self.sheet.as_deref_mut() else { return };
+        if !self.is_panned || is_near(sheet) && sheet.figure().width < self.left as i32 + MAX_UNSEEN_WIDTH {
+            sheet.extend_to(player, event);
+        }
+        let is_known = (sheet.first_event()..=sheet.last_event()).contains(&event);
+        let outside = if event < sheet.first_event() { -FAR } else { FAR };
+        self.playhead = if is_known { sheet.figure().position(event, now) } else { outside };
+        if !self.is_panned && self.gesture.press.is_none_or(|press| press == Press::Scrubs) {
+            self.keep_playhead_in_sight(present);
+        }
+        self.update_scene(present);
+    }
+
+    /// Returns the moment at a distance from the picture's beginning. With `None` it is the playhead's moment, or that in
+    /// the middle if the playhead is out of sight.
+    fn anchor_at(&self, x: Option<f64>, player: &Player) -> Anchor {
+        let (from, to) = self.visible();
+        let middle = (self.is_panned && self.offscreen_side().is_some()).then(|| from.midpoint(to));
+        match x.map(|x| self.position_at(x)).filter(|x| *x < self.playhead).or(middle).zip(self.figure()) {
+            Some((x, figure)) => {
+                let (event, at) = figure.step_before(x);
+                Anchor { event, at, offset: f64::from(figure.position(event, at)) - self.left }
+            }
+            None => {
+                let offset = (f64::from(self.playhead) - self.left).clamp(0.0, f64::from(self.room.length));
+                Anchor { event: current_event(player), at: player.now(), offset }
+            }
+        }
+    }
+
+    /// Begins a new layout, in which the anchor is at its offset.
+    fn lay_out(&mut self, player: &Player, Anchor { event, at, offset }: Anchor, is_hurried: bool) {
+        let mut sheet =
+            Sheet::open(player, self.room.style, event, if is_hurried { 0 } else { self.room.length });
+        let beginning = |sheet: &Sheet| (sheet.first_event(), sheet.figure().begin, sheet.figure().style);
+        // From the same beginning, the past that hasn't changed gets the same positions.
+        let is_same = self.sheet.as_deref().is_some_and(|old| beginning(old) == beginning(&sheet));
+        if !is_same {
+            let left = sheet.figure().position(event, at) - offset as i32;
+            sheet.fill_until(player, left + self.room.length);
+            let last = sheet.figure().width.max(sheet.figure().position(event, at)) + POINTER_LENGTH
+                - self.room.length;
+            self.left = f64::from(left.min(last).max(0));
+        }
+        (self.sheet, self.scene, self.is_rough) = (Some(Box::new(sheet)), None, is_hurried);
+    }
+
+    fn keep_playhead_in_sight(&mut self, &Present { player, wall, .. }: &Present) {
+        let Some(figure) = self.figure() else { return };
+        let (playhead, length) = (f64::from(self.playhead), f64::from(self.room.length));
+        // The newest labels reach beyond the playhead.
+        let labels = if current_event(player) >= player.timeline().last() { figure.width + 4 } else { 0 };
+        let needed = f64::from((self.playhead + POINTER_LENGTH).max(labels)).min(playhead + length / 2.0);
+        let target = match playhead < self.left {
+            true => playhead - length * PLAYHEAD_FRACTION,
+            false => self.left.max(needed - length),
+        };
+        let distance = target.max(f64::from(figure.begin)) - self.left;
+        let glides = wall.filter(|_| (1.0..length).contains(&distance));
+        self.left += distance * glides.map_or(1.0, |wall| (wall / GLIDE_TIME).min(1.0));
+    }
+
+    fn update_scene(&mut self, &Present { player, latest, frame, has_flights, .. }: &Present) {
+        let (from, to) = self.visible();
+        let Some(sheet) = self.sheet.as_deref_mut() else { return };
+        let range = (from / TILE * TILE - TILE, to / TILE * TILE + 2 * TILE);
+        let is_current = |scene: &Rc<Scene>| {
+            let is_complete = scene.made_for.1 == sheet.last_event() || !has_flights;
+            scene.room == self.room
+                && Rc::ptr_eq(&scene.made_for.0, frame)
+                && is_complete
+                && scene.range == range
+        };
+        if self.scene.as_ref().is_some_and(is_current) {
+            return;
+        }
+        sheet.fill_until(player, range.1);
+        sheet.trim_before(from);
+        let (figure, now) = (sheet.figure().crop(range.0, range.1), player.frame());
+        let flights = if has_flights && self.playhead.abs() < FAR {
+            sheet.flights(&now.cluster, &figure)
+        } else {
+            Vec::new()
+        };
+        let (end, made_for) = (sheet.end(player, latest), (frame.clone(), sheet.last_event()));
+        self.scene =
+            Some(Rc::new(Scene { room: self.room, figure, range, end, frame: now, flights, made_for }));
+    }
+
+    /// Scrolls towards later times by this many pixels of the screen, but not beyond what is known.
+    pub fn pan(&mut self, pixels: f64, player: &Player, latest: Time) {
+        let Some(sheet) = self.sheet.as_deref_mut() else { return };
+        let (left, length) = (self.left + (pixels / self.room.scale).clamp(-1e5, 1e5), self.room.length);
+        sheet.fill_until(player, left as i32 + length);
+        let end = (sheet.end(player, latest) + POINTER_LENGTH).max(sheet.figure().width + 4);
+        let last = f64::from(end - length).max(self.left);
+        self.left = left.min(last).max(f64::from(sheet.figure().begin));
+        self.is_panned = self.left < last || f64::from(self.playhead) < self.left;
+    }
+
+    /// Lays out an earlier part of the run if scrolling has reached the beginning of the layout.
+    pub fn load_earlier(&mut self, player: &Player) {
+        let is_at_edge =
+            |it: &&Sheet| it.first_event() > EventId(0) && self.left <= f64::from(it.figure().begin);
+        if self.sheet.as_deref().filter(is_at_edge).is_some() {
+            let (event, at) = self.figure().map_or_else(Default::default, |figure| figure.step_before(0));
+            self.is_panned = true;
+            self.lay_out(player, Anchor { event, at, offset: f64::from(self.room.length) / 2.0 }, false);
+        }
+    }
+
+    /// Puts the moment after an event into the middle of the picture.
+    pub fn look_at(&mut self, player: &Player, event: EventId, at: Time) {
+        self.clear();
+        self.is_panned = true;
+        self.lay_out(player, Anchor { event, at, offset: f64::from(self.room.length) / 2.0 }, false);
+    }
+
+    /// Changes the zoom level around a distance from the picture's beginning, or around the playhead.
+    pub fn set_level(&mut self, level: Level, x: Option<f64>, player: &Player) {
+        let anchor = self.anchor_at(x, player);
+        (self.level, self.room.style.level) = (level, level);
+        self.is_panned |= anchor.event < current_event(player);
+        self.lay_out(player, anchor, false);
+    }
+
+    /// Returns whether the whole run is in sight.
+    pub fn shows_whole_run(&self, player: &Player) -> bool {
+        self.sheet.as_deref().is_some_and(|sheet| {
+            let is_whole =
+                sheet.first_event() == EventId(0) && sheet.last_event() >= player.timeline().last();
+            is_whole && self.left < 1.0 && sheet.figure().width + POINTER_LENGTH <= self.room.length
+        })
+    }
+}

@@ -1,0 +1,75 @@
+//! Turns pointer, touch and wheel events on the History into messages, with positions along and across time.
+
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+use super::{Props, forward};
+use crate::ui::state::msg::Msg;
+
+pub(super) struct Handlers {
+    pub down: Callback<PointerEvent>,
+    pub moved: Callback<PointerEvent>,
+    pub up: Callback<PointerEvent>,
+    pub left: Callback<PointerEvent>,
+    pub touch: Callback<TouchEvent>,
+    pub wheel: Callback<WheelEvent>,
+}
+
+/// Finds the picture. Yew attaches listeners to the page's root, so `current_target` can't be used.
+fn find_picture(event: &Event) -> Option<Element> {
+    event.target()?.dyn_into::<Element>().ok()?.closest(".history-past").ok()?
+}
+
+/// Converts a point of the window to one along and across the picture's time.
+fn locate(event: &Event, (x, y): (i32, i32), is_upright: bool) -> (f64, f64) {
+    let corner = find_picture(event).map(|picture| picture.get_bounding_client_rect());
+    let (left, top) = corner.map_or((0.0, 0.0), |corner| (corner.left(), corner.top()));
+    let (x, y) = (f64::from(x) - left, f64::from(y) - top);
+    if is_upright { (y, x) } else { (x, y) }
+}
+
+#[hook]
+pub(super) fn use_handlers(props: &Props) -> Handlers {
+    let (send, is_upright, is_embedded) =
+        (&props.send, props.scene.0.room.style.is_upright(), props.is_embedded);
+    let point = move |event: &MouseEvent| locate(event, (event.client_x(), event.client_y()), is_upright);
+    let down = forward(send, move |event: PointerEvent| {
+        // A failed capture is harmless: the drag then ends at the element's edge.
+        let _ = find_picture(&event)?.set_pointer_capture(event.pointer_id());
+        let (x, y) = point(&event);
+        (event.button() == 0).then_some(Msg::Grab { x, y })
+    });
+    let moved = send.reform(move |event: PointerEvent| {
+        let (x, y) = point(&event);
+        if event.buttons() & 1 == 1 { Msg::Drag(x) } else { Msg::Hover { x, y } }
+    });
+    let up = send
+        .reform(|event: PointerEvent| if event.type_() == "pointercancel" { Msg::Leave } else { Msg::LetGo });
+    let touch = forward(send, move |event: TouchEvent| {
+        let touches = event.touches();
+        let (Some(one), Some(other), 2) = (touches.get(0), touches.get(1), touches.length()) else {
+            return None;
+        };
+        let [one, other] = [one, other].map(|it| locate(&event, (it.client_x(), it.client_y()), is_upright));
+        Some(Msg::Pinch { apart: (other.0 - one.0).hypot(other.1 - one.1), x: one.0.midpoint(other.0) })
+    });
+    // In an embed, the wheel scrolls the article unless Ctrl is held.
+    let wheel = forward(send, move |event: WheelEvent| {
+        let message =
+            (!is_embedded || event.ctrl_key()).then(|| read_wheel(&event, point(&event).0, is_upright));
+        message.inspect(|_| event.prevent_default())
+    });
+    Handlers { down, moved, up, left: send.reform(|_| Msg::PointAt(None)), touch, wheel }
+}
+
+/// Scrolls if the wheel turns along time or Shift is held, and zooms otherwise.
+fn read_wheel(event: &WheelEvent, x: f64, is_upright: bool) -> Msg {
+    let (dx, dy) = (event.delta_x(), event.delta_y());
+    if !event.ctrl_key() && (event.shift_key() || is_upright || dx.abs() > dy.abs()) {
+        return Msg::Pan(if dx.abs() > dy.abs() { dx } else { dy });
+    }
+    // A touchpad pinch arrives as a wheel event with Ctrl and smaller deltas.
+    let dy = if event.ctrl_key() { 5.0 * dy } else { dy };
+    Msg::Zoom { factor: (dy * 0.002).clamp(-0.7, 0.7).exp(), x: Some(x) }
+}

@@ -1,0 +1,75 @@
+//! The History's controls: the zoom, the way back to the playhead, and the list that says in words what is in sight.
+
+use yew::prelude::*;
+
+use super::Props;
+use crate::diagram::{Entry, Level};
+use crate::ui::base::clock;
+use crate::ui::base::direction::Direction;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::time::scrubbing::open_target;
+use crate::ui::state::types::place::SeekTarget;
+use crate::ui::view::button::send_on_click;
+use crate::ui::view::stage::{move_focus_with_arrows, tab_index};
+use crate::words::language::phrase;
+
+/// The number of lines in the list. Earlier ones are left out.
+const MAX_LINES: usize = 200;
+
+/// Returns the controls, and the list. While the list is closed, keyboards and screen readers still reach it.
+#[hook]
+pub(super) fn use_tools(props: &Props) -> (Html, Html) {
+    let is_open = use_state(|| false);
+    let (scene, send) = (&props.scene.0, &props.send);
+    let level = scene.room.style.level;
+    let zoom = |factor: f64, name: &'static str, sign: char, limit: Level| {
+        let onclick = send_on_click(Msg::Zoom { factor, x: None }, send);
+        html! { <button class="btn plain square" aria-label={name} title={name} aria-disabled={(level == limit).then_some("true")} {onclick}>{ sign }</button> }
+    };
+    let (opens, setter) = (!*is_open, is_open.setter());
+    let tools = html! {
+        <div class="history-tools">
+            <button class="btn plain" aria-pressed={is_open.to_string()} onclick={move |_| setter.set(opens)}>{ phrase!("history.list").text() }</button>
+            { zoom(2.0, phrase!("history.less").text(), '−', Level::Terms) }
+            <output>{ name_level(level) }</output>
+            { zoom(0.5, phrase!("history.more").text(), '+', Level::Messages) }
+        </div>
+    };
+    let visible = props.visible.or(is_open.then_some(scene.range));
+    let mut entries = visible.map_or_else(Vec::new, |(from, to)| scene.figure.entries(from, to));
+    entries.retain(|entry| !(props.is_quiz && entry.is_verdict));
+    entries.drain(..entries.len().saturating_sub(MAX_LINES));
+    let list = html! {
+        <div class={classes!("history-list", is_open.then_some("is-open"))}>
+            <ol aria-label={phrase!("history.what_happened").text()} onkeydown={move_focus_with_arrows(".history-list button")}>
+                { for entries.into_iter().enumerate().map(|(nth, entry)| line(nth, entry, send)) }
+            </ol>
+        </div>
+    };
+    (tools, list)
+}
+
+fn line(nth: usize, Entry { at, words, target, .. }: Entry, send: &Callback<Msg>) -> Html {
+    let ((event, selection), send) = (open_target(target), send.clone());
+    let onclick = move |_| {
+        event.into_iter().for_each(|event| send.emit(Msg::GoTo(SeekTarget::Event(event))));
+        send.emit(Msg::Select(Some(selection)));
+    };
+    html! { <li><button tabindex={tab_index(nth)} {onclick}><time>{ clock::seconds(at) }</time>{ " " }<span>{ words }</span></button></li> }
+}
+
+fn name_level(level: Level) -> &'static str {
+    match level {
+        Level::Messages => phrase!("history.level.messages"),
+        Level::Steps => phrase!("history.level.steps"),
+        Level::Outline => phrase!("history.level.outline"),
+        Level::Terms => phrase!("history.level.terms"),
+    }
+    .text()
+}
+
+/// Draws the button that scrolls back to a playhead that is out of sight.
+pub(super) fn show_playhead_button((side, fraction): (Direction, f64), send: &Callback<Msg>) -> Html {
+    let class = classes!("btn", "way-back", (side == Direction::Onward).then_some("onward"));
+    html! { <button {class} onclick={send_on_click(Msg::LookAt(fraction), send)}>{ phrase!("history.show_playhead").text() }</button> }
+}
