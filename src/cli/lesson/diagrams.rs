@@ -11,7 +11,7 @@ use crate::sim::event::EventId;
 use crate::words::language::current::select_paper_words;
 
 /// The widths up to which a diagram can still be read on a sheet, in pixels.
-const MAX_WIDTHS: [(Level, i32); 2] = [(Level::Steps, 900), (Level::Outline, 1_100)];
+const MAX_WIDTHS: [(Level, i32); 3] = [(Level::Steps, 900), (Level::Outline, 900), (Level::Sketch, 1_100)];
 
 /// A step's figures as HTML, each empty if there is none.
 #[derive(Default)]

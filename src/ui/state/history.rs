@@ -15,8 +15,8 @@ use crate::words::format_time;
 use crate::words::language::phrase;
 
 /// The levels that a picture of the whole run tries, each with its largest width in pixels.
-const WHOLE_RUN_WIDTHS: [(Level, i32); 3] =
-    [(Level::Steps, 3_600), (Level::Outline, 6_000), (Level::Terms, 6_000)];
+const WHOLE_RUN_WIDTHS: [(Level, i32); 4] =
+    [(Level::Steps, 3_600), (Level::Outline, 3_600), (Level::Sketch, 6_000), (Level::Terms, 6_000)];
 
 impl Model {
     /// Returns whether the History is in the ring's place. Servers are put into groups on the ring.

@@ -1,10 +1,12 @@
 //! The words of a diagram.
 
-use super::figure::{ArrowKind, Caption, Cuts, Figure, Reign, TOP_ROW, Tone};
+use std::collections::BTreeMap;
+
+use super::figure::{ArrowKind, Caption, Cuts, Figure, Mark, Reign, TOP_ROW, Tone};
 use super::step::Step;
 use super::style::{Level, Style};
 use crate::check::invariants::Violation;
-use crate::raft::log::{Entry, Payload};
+use crate::raft::log::{Entry, Log, Payload};
 use crate::raft::message::Message;
 use crate::raft::note::{CommittedBy, Denial, Note, Refusal, SteppedDown};
 use crate::raft::server::Role;
@@ -22,6 +24,8 @@ use crate::words::language::{Phrase, phrase, scenario_text, translate};
 
 /// The longest command, answer or statement, in characters.
 const MAX_LETTERS: usize = 28;
+/// Between closer rows, labels that aren't needed would only cover the lines.
+const MIN_ROOMY_DISTANCE: i32 = 34;
 /// The number of cut links that are named.
 const MAX_NAMED_LINKS: usize = 3;
 
@@ -31,6 +35,8 @@ pub(super) struct Writer<'a> {
     /// The state after the event.
     pub cluster: &'a Cluster,
     pub style: Style,
+    /// The logs before the event, as far as they are known.
+    pub old_logs: &'a BTreeMap<ServerId, Log>,
     /// Returns whether a server had a row before the event.
     pub is_known: &'a dyn Fn(ServerId) -> bool,
 }
@@ -83,10 +89,30 @@ impl Writer<'_> {
         let mut captions: Vec<Caption> =
             broken.map(|words| caption(TOP_ROW, Tone::Alarm, words)).into_iter().collect();
         captions.extend(statement.into_iter().chain(details).chain(notes));
-        captions.extend(step.cuts.iter().flat_map(|cuts| self.describe_cuts(cuts)));
+        // In an outline, the bar under the rows names the cuts. If time runs down, there is no such bar.
+        let cuts = step.cuts.iter().filter(|_| !self.style.is_outline() || self.style.is_upright());
+        captions.extend(cuts.flat_map(|cuts| self.describe_cuts(cuts)));
         captions.extend(self.describe_heartbeats(step));
-        captions.retain(|it| it.is_needed || !self.style.is_outline());
+        let has_room = !self.style.is_outline()
+            && (self.style.is_upright() || self.style.row_distance >= MIN_ROOMY_DISTANCE);
+        captions.retain(|it| it.is_needed || has_room);
+        if self.style.level == Level::Sketch {
+            captions.retain_mut(|it| self.keep_in_sketch(it, step));
+        }
         captions
+    }
+
+    /// Shortens a caption for a sketch. Returns false if the marks say enough without it.
+    fn keep_in_sketch(&self, caption: &mut Caption, step: &Step) -> bool {
+        let has_mark = |mark: Mark| step.marks.contains(&(caption.row, mark));
+        match caption.tone {
+            Tone::Crown if !self.style.is_upright() => caption.lines = vec![String::new()],
+            Tone::Entry(_) | Tone::Alarm | Tone::Crown => caption.lines.truncate(1),
+            Tone::Boxed if has_mark(Mark::Note) => {}
+            Tone::Strong if caption.is_verdict || has_mark(Mark::Overwritten) => {}
+            Tone::Boxed | Tone::Strong | Tone::Plain | Tone::Lasting => return false,
+        }
+        true
     }
 
     /// Names the servers that are cut off on each of their rows, so that rows that aren't neighbours are seen as one side.
@@ -149,7 +175,8 @@ impl Writer<'_> {
                     Outcome::Busy => phrase!("tag.busy").to_string(),
                     Outcome::Unknown => phrase!("tag.gave_up").to_string(),
                 };
-                return Some(caption(*client, Tone::Plain, cut(&format!("{client}: {result}"), MAX_LETTERS)));
+                let words = cut(&format!("{client}: {result}"), MAX_LETTERS);
+                return Some(caption(*client, Tone::Plain, words).needed_if(!self.style.is_outline()));
             }
             _ => return None,
         };
@@ -198,7 +225,7 @@ impl Writer<'_> {
                 caption(id, Tone::Plain, phrase!("label.votes", n = votes, needed = needed)).verdict()
             }
             Note::Elected { .. } => caption(id, Tone::Crown, phrase!("tally.elected")),
-            Note::SteppedDown { was: "leader", why: SteppedDown::HigherTerm } => {
+            Note::SteppedDown { was: "leader", why: SteppedDown::HigherTerm } if !self.style.is_outline() => {
                 caption(id, Tone::Strong, phrase!("diagram.steps_down")).above(phrase!("diagram.newer_term"))
             }
             Note::SteppedDown { was: "leader", .. } => {
@@ -206,6 +233,14 @@ impl Writer<'_> {
             }
             _ => return None,
         })
+    }
+
+    /// Returns the command of an entry that a server had before the event; `None` if it had none, or if that isn't known.
+    fn name_old_entry(&self, id: ServerId, index: Index) -> Option<String> {
+        match entry_label(self.cluster, self.old_logs.get(&id)?, index, self.style.has_paper_words) {
+            Label::Words(words) => Some(words),
+            Label::Blank | Label::Crown => None,
+        }
     }
 
     fn describe_log(&self, id: ServerId, note: &Note) -> Option<Caption> {
@@ -238,6 +273,12 @@ impl Writer<'_> {
                 let from = Index(last.0 + 1 - stored as u64);
                 caption(id, Tone::Plain, phrase!("diagram.gets", from = from, to = last))
                     .needed_if(is_detailed)
+            }
+            Note::Deleted { from, to }
+                if from == to
+                    && let Some(what) = self.name_old_entry(id, from) =>
+            {
+                caption(id, Tone::Strong, phrase!("diagram.overwritten", what = what))
             }
             Note::Deleted { from, to } if from == to => {
                 caption(id, Tone::Strong, phrase!("diagram.deletes", index = from))
@@ -366,6 +407,16 @@ impl Cuts {
         let split = (!sides.is_empty()).then(|| phrase!("diagram.split", sides = sides).to_string());
         split.into_iter().chain(links).collect::<Vec<_>>().join(", ")
     }
+
+    /// Returns the words on the bar, in versions from long to short.
+    pub(super) fn describe_shorter(&self) -> [String; 3] {
+        let digits =
+            |side: &Vec<ServerId>| side.iter().map(|id| id.0.to_string()).collect::<Vec<_>>().join(" ");
+        let sides = self.sides.iter().map(digits).collect::<Vec<_>>().join(" | ");
+        let word =
+            if self.sides.is_empty() { phrase!("diagram.cut.short") } else { phrase!("diagram.split.short") };
+        [self.describe(), if sides.is_empty() { word.to_string() } else { sides }, word.to_string()]
+    }
 }
 
 impl Reign {
@@ -374,6 +425,9 @@ impl Reign {
         let term = phrase!("label.term", term = self.term).to_string();
         let who = match self.leader {
             Some(leader) => phrase!("diagram.leads", s = figure.name(leader.into())),
+            None if self.began_earlier => {
+                return [&term, &term, &term, &term, &self.term.to_string()].map(String::clone);
+            }
             None => phrase!("diagram.no_leader"),
         };
         let led = format!("{term} · {who}");

@@ -17,7 +17,8 @@ use crate::sim::event::{Event, EventId};
 use crate::words::format_time;
 
 /// A wider diagram of all steps becomes an outline, and a wider outline is refused. Both are in pixels.
-const MAX_WIDTHS: [(Level, i32); 2] = [(Level::Steps, 3_600), (Level::Outline, 6_000)];
+const MAX_WIDTHS: [(Level, i32); 3] =
+    [(Level::Steps, 3_600), (Level::Outline, 3_600), (Level::Sketch, 6_000)];
 /// A running script can't be interrupted, only limited. So it is tried with these numbers of events in turn, and a run
 /// that is too long, or that goes on far beyond the wanted part, isn't played to its end.
 const EVENT_LIMITS: [u64; 4] = [10_000, 100_000, 1_000_000, 10_000_000];

@@ -81,6 +81,8 @@ pub enum Standing {
 pub(super) struct Reign {
     pub term: Term,
     pub leader: Option<ServerId>,
+    /// Whether the term began before the figure, so that it may have had a leader that the figure doesn't know.
+    pub began_earlier: bool,
     /// The number of routine requests that were answered. They have no arrows of their own.
     pub routine_answers: usize,
 }

@@ -64,6 +64,7 @@ impl Layout {
         };
         layout.add_rows(&first);
         layout.record(first, 0);
+        layout.figure.terms.iter_mut().for_each(|span| span.what.began_earlier = true);
         layout
     }
 
@@ -147,7 +148,7 @@ impl Layout {
         let overwrites = step.marks.iter().any(|(_, mark)| *mark == Mark::Overwritten);
         let spacing = style.spacing() * if overwrites { 2 } else { 1 };
         let spaced = rows.filter_map(|row| self.latest_on_row.get(&row)).map(|x| x + spacing);
-        let has_words = style.level != Level::Terms && !style.is_upright();
+        let has_words = style.level < Level::Outline && !style.is_upright();
         let room_for =
             |words: String| style.spacing() + if has_words { width_of(&words) } else { style.spacing() / 2 };
         let cuts = self.figure.cuts.last().filter(|span| step.cuts.is_some() && span.to.is_none());

@@ -12,6 +12,7 @@ use super::figure::{ArrowKind, Cuts, Look, Mark, Standing, TOP_ROW};
 use super::step::{End, Post, Step};
 use super::style::{Level, Style};
 use crate::check::CheckedCluster;
+use crate::raft::log::Log;
 use crate::raft::message::Message;
 use crate::raft::note::{CommittedBy, Note};
 use crate::raft::server::Role;
@@ -41,6 +42,8 @@ pub(super) struct Reader {
     latest_complaint: BTreeMap<ServerId, Note>,
     looks: BTreeMap<ServerId, Look>,
     cuts: Cuts,
+    /// Each server's log, so that an overwritten entry can be named. It is empty amid routine traffic.
+    logs: BTreeMap<ServerId, Log>,
     /// The clients whose open request is drawn.
     drawn_calls: BTreeSet<ClientId>,
     /// The entries of such requests that were appended amid routine traffic, and aren't committed yet.
@@ -54,6 +57,7 @@ impl Reader {
     /// Returns a reader, and the step that shows the state after the event `last`, in which it begins.
     pub fn new(cluster: &Cluster, last: EventId, at: Time, style: Style) -> (Reader, Step) {
         let mut reader = Reader { style, is_busy: !cluster.loads.is_empty(), ..Reader::default() };
+        reader.update_logs(cluster);
         let waiting = cluster.clients.values().filter(|client| client.open.is_some() && !reader.is_busy);
         reader.drawn_calls = waiting.map(|client| client.id).collect();
         let step = Step {
@@ -90,9 +94,17 @@ impl Reader {
         let violation =
             checked.witness.violations().iter().rev().take_while(|it| it.event == event.id).last();
         step.marks.extend(violation.map(|_| (TOP_ROW, Mark::Violation)));
-        let writer =
-            Writer { event, cluster, style: self.style, is_known: &|id| self.looks.contains_key(&id) };
+        let writer = Writer {
+            event,
+            cluster,
+            style: self.style,
+            old_logs: &self.logs,
+            is_known: &|id| self.looks.contains_key(&id),
+        };
         step.captions = writer.captions(&step, &notes, violation);
+        if self.is_busy || !step.marks.is_empty() {
+            self.update_logs(cluster);
+        }
         step.looks = self.update_looks(cluster);
         if self.style.level == Level::Terms {
             step.marks.retain(|(_, mark)| !matches!(mark, Mark::Stored(_) | Mark::Overwritten));
@@ -206,7 +218,7 @@ impl Reader {
             Level::Terms => false,
             _ if matches!(note, Note::Accepted { stored: 1.., .. }) => true,
             // The outline leaves out the clients, and the refusals that lead to a repair.
-            Level::Outline => {
+            Level::Outline | Level::Sketch => {
                 is_turning_note(server, note) && !matches!(note, Note::Appended { .. } | Note::Refused { .. })
             }
             Level::Messages | Level::Steps => is_turning_note(server, note) || is_detail,
@@ -243,6 +255,11 @@ impl Reader {
             Message::RequestVote(_) | Message::PreVote(_) | Message::TimeoutNow(_) => true,
             Message::ReadIndex(_) | Message::ReadIndexReply(_) => !self.is_busy,
         }
+    }
+
+    fn update_logs(&mut self, cluster: &Cluster) {
+        let machines = cluster.machines.iter().filter(|_| !self.is_busy);
+        self.logs = machines.map(|(id, machine)| (*id, log_of(machine).clone())).collect();
     }
 
     fn update_looks(&mut self, cluster: &Cluster) -> Vec<(ServerId, Look)> {

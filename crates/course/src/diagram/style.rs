@@ -5,7 +5,7 @@ const HEAD_HEIGHTS: [i32; 2] = [72, 52];
 /// The room under the last row: its labels, the bar of cut links, and the axis.
 const FOOT_HEIGHT: i32 = 74;
 /// The least distance between rows, the least that leaves the clients two lines of labels, and the largest.
-const ROW_DISTANCES: [i32; 3] = [26, 54, 92];
+const ROW_DISTANCES: [i32; 3] = [26, 54, 112];
 /// Where the clients' line is when time runs down, the least and largest distance between lines, and the room for labels.
 const UPRIGHT_CLIENTS: i32 = 28;
 const UPRIGHT_DISTANCES: [i32; 2] = [9, 44];
@@ -21,12 +21,14 @@ pub enum Level {
     Steps,
     /// Only the messages that cause a turning point or bring new entries have an arrow.
     Outline,
+    /// The arrows of the outline, closer together. Only notes, entries and their fates have words.
+    Sketch,
     /// There are no arrows and no labels, only terms, roles, faults and commits.
     Terms,
 }
 
 impl Level {
-    pub const ALL: [Level; 4] = [Level::Messages, Level::Steps, Level::Outline, Level::Terms];
+    pub const ALL: [Level; 5] = [Level::Messages, Level::Steps, Level::Outline, Level::Sketch, Level::Terms];
 }
 
 /// Everything besides the run that a layout depends on.
@@ -80,6 +82,7 @@ impl Style {
     pub(super) fn hop(self) -> i32 {
         match self.level {
             Level::Terms => 0,
+            Level::Sketch => 12,
             Level::Outline => 18,
             Level::Messages | Level::Steps if self.is_upright() => 28,
             Level::Messages | Level::Steps => 44,
@@ -88,7 +91,11 @@ impl Style {
 
     /// Returns the least distance between two arrivals or marks on one row.
     pub(super) fn spacing(self) -> i32 {
-        if self.level == Level::Terms { 6 } else { 14 }
+        match self.level {
+            Level::Terms => 7,
+            Level::Sketch => 12,
+            Level::Messages | Level::Steps | Level::Outline => 14,
+        }
     }
 
     /// Returns the pixels for a second in which a notable message flies, and for a second of a load.
@@ -97,12 +104,13 @@ impl Style {
             Level::Messages | Level::Steps if self.is_upright() => (1_500, 40),
             Level::Messages | Level::Steps => (3_000, 80),
             Level::Outline => (1_000, 30),
+            Level::Sketch => (500, 20),
             Level::Terms => (100, 10),
         }
     }
 
     /// Returns the pixels by which a quiet time grows whenever it doubles.
     pub(super) fn fold_growth(self) -> u64 {
-        if self.level == Level::Terms { 2 } else { 7 }
+        if self.is_outline() { 3 } else { 7 }
     }
 }

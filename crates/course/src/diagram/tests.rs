@@ -96,6 +96,18 @@ fn a_load_is_summed_up_but_a_write_of_ones_own_and_an_election_are_drawn() {
 }
 
 #[test]
+fn an_overwritten_entry_is_named_by_the_command_that_is_lost() {
+    let split = "partition S1 | S2 S3\nSET x old @S1\nrun 50ms\ntimeout S2\nrun 100ms\nheal\nrun 200ms";
+    assert!(words_on(&lay_out(&format!("{ELECTED}{split}")), "S1").contains(&"x = old overwritten".into()));
+}
+
+#[test]
+fn a_term_that_began_before_the_figure_is_not_called_leaderless() {
+    let figure = lay_out("cluster 3\ngiven S1 term=3 log=1,3\nkill S1");
+    assert_eq!(figure.terms[0].what.describe(&figure)[0], "term 3");
+}
+
+#[test]
 fn a_broken_guarantee_is_named_where_it_breaks() {
     let script = "cluster 3\nbreak one-vote-a-term\nset timers=off fsync=0ms\ntimeout S1\ntimeout S3\ndeliver S1 -> S2\ndeliver S2 -> S1\ndeliver S3 -> S2\ndeliver S2 -> S3\nexpect violated election-safety";
     assert!(words_on(&lay_out(script), "c0").contains(&"broken: Election Safety".into()));
@@ -107,7 +119,7 @@ fn in_random_runs_arrows_are_true_labels_are_apart_and_nothing_moves() {
     for seed in 0..24 {
         let mut world = World::new(seed);
         let mut watched = CheckedCluster::new(&world.setup).unwrap();
-        let level = [Level::Steps, Level::Messages, Level::Steps, Level::Outline][seed as usize % 4];
+        let level = [Level::Steps, Level::Messages, Level::Sketch, Level::Outline][seed as usize % 4];
         let style = Style { level, has_paper_words: seed % 5 < 2, ..Style::default() };
         let servers = watched.cluster.machines.len();
         let style = [style, style.fit_height(380, servers), style.fit_width(360, servers)][seed as usize % 3];
@@ -212,7 +224,7 @@ fn a_long_run_becomes_an_outline_and_a_longer_one_is_refused() {
         svg(&(ELECTED.to_owned() + &"SET x 1\nrun 100ms\n".repeat(count) + "run 1s"), Request::default())
     };
     assert_eq!([2, 20].map(|count| writes(count).unwrap().contains("an outline")), [false, true]);
-    assert!(matches!(writes(200), Err(Refusal::TooLong(at)) if at < Time(20_000_000)));
+    assert!(matches!(writes(300), Err(Refusal::TooLong(at)) if at < Time(30_000_000)));
 }
 
 #[test]

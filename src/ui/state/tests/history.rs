@@ -139,7 +139,7 @@ fn why_highlights_the_messages_that_led_to_a_leader() {
 
 #[test]
 fn the_whole_run_is_shown_at_the_nearest_level_that_fits() {
-    for (count, level) in [(1, Level::Steps), (5, Level::Outline), (30, Level::Terms)] {
+    for (count, level) in [(1, Level::Steps), (4, Level::Outline), (7, Level::Sketch), (30, Level::Terms)] {
         let mut model = showing(&writes(count));
         update(&mut model, Msg::Whole);
         assert_eq!((model.viewport.level, model.viewport.shows_whole_run(&model.player)), (level, true));

@@ -53,7 +53,7 @@ pub(crate) fn toggle_whole_run(model: &mut Model) {
     if viewport.level == Level::Terms || viewport.level > Level::Steps && viewport.shows_whole_run(player) {
         return viewport.set_level(Level::Steps, None, player);
     }
-    for level in [Level::Steps, Level::Outline, Level::Terms] {
+    for level in [Level::Steps, Level::Outline, Level::Sketch, Level::Terms] {
         viewport.set_level(level, None, player);
         if viewport.shows_whole_run(player) {
             break;

@@ -63,6 +63,7 @@ fn name_level(level: Level) -> &'static str {
         Level::Messages => phrase!("history.level.messages"),
         Level::Steps => phrase!("history.level.steps"),
         Level::Outline => phrase!("history.level.outline"),
+        Level::Sketch => phrase!("history.level.sketch"),
         Level::Terms => phrase!("history.level.terms"),
     }
     .text()

@@ -65,7 +65,7 @@ impl Layers<'_> {
 
     /// Draws the arrows, marks and labels of the events that have happened.
     pub fn foreground(&self) -> String {
-        self.events(true)
+        self.stamps() + &self.events(true)
     }
 
     fn events(&self, have_happened: bool) -> String {
@@ -149,8 +149,9 @@ impl Layers<'_> {
             }
         });
         let cuts = figure.cuts.iter().filter(|_| !figure.style.is_upright());
-        let cuts =
-            cuts.map(|it| write(it.from, it.to, figure.bottom() + 14, &[it.what.describe()], paint.surface));
+        let cuts = cuts.map(|it| {
+            write(it.from, it.to, figure.bottom() + 14, &it.what.describe_shorter(), paint.surface)
+        });
         terms + &cuts.collect::<String>() + &self.clock_remark(from, to)
     }
 
@@ -245,18 +246,19 @@ impl Layers<'_> {
         rows.collect::<String>() + &bar
     }
 
-    /// Draws the axis. It names only moments, each with a tick at its place.
     fn axis(&self, from: i32, to: i32) -> String {
+        let along = Line { from: (from, self.figure.axis()), to: (to, self.figure.axis()) };
+        if self.figure.style.is_upright() { String::new() } else { line(along, self.paint.grey, "") }
+    }
+
+    /// Writes the times on the axis. It names only moments, each with a tick at its place.
+    fn stamps(&self) -> String {
         let (y, grey) = (self.figure.axis(), self.paint.grey);
         let stamp = |(x, at): &(i32, Time)| {
-            let words = name_time(*at);
             line(Line { from: (*x, y), to: (*x, y + 5) }, grey, "")
-                + &text(*x, y + 17, &words, grey, r#"text-anchor="middle" font-size="12""#)
+                + &text(*x, y + 17, &name_time(*at), grey, r#"text-anchor="middle" font-size="12""#)
         };
-        match self.figure.style.is_upright() {
-            true => String::new(),
-            false => line(Line { from: (from, y), to: (to, y) }, grey, "") + &all(&self.figure.stamps, stamp),
-        }
+        if self.figure.style.is_upright() { String::new() } else { all(&self.figure.stamps, stamp) }
     }
 
     fn arrow(&self, Arrow { post, line, is_lost, .. }: &Arrow) -> String {

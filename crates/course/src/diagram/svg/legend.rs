@@ -94,7 +94,7 @@ pub(super) fn draw(figure: &Figure, paint: &Paint, top: i32, width: i32) -> (Str
     let remark = match figure.style.level {
         Level::Messages | Level::Terms => phrase!("diagram.key.scale"),
         Level::Steps => phrase!("diagram.key.steps"),
-        Level::Outline => phrase!("diagram.key.outline"),
+        Level::Outline | Level::Sketch => phrase!("diagram.key.outline"),
     };
     let shown = samples(term).into_iter().filter(|(sample, _)| sample.is_in(figure));
     let items = shown.map(|(sample, words)| (sample.draw(paint, term), words.to_string()));
