@@ -16,7 +16,7 @@ use yew::prelude::*;
 
 use crate::diagram::POINTER_LENGTH;
 use crate::diagram::svg::{self, Layers, Paint};
-use crate::raft::{ServerId, Term};
+use crate::raft::ServerId;
 use crate::ui::base::direction::Direction;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
@@ -99,9 +99,7 @@ fn Diagram(props: &Props) -> Html {
         true => String::new(),
         false => format!(r#"<g transform="translate({} 0)">{}</g>"#, room.start, layers.names()),
     };
-    let key = (room.has_key && words.is_none()).then(|| {
-        svg::draw_key(&paint, scene.figure.latest_term().max(Term(1)), scene.figure.extent() + 12, room.width)
-    });
+    let key = (room.has_key && words.is_none()).then(|| svg::draw_key(&scene.figure, &paint, room.width));
     let handlers = pointer::use_handlers(props);
     let (ends, bar) = ends::use_ends(props, &paint);
     let (tools, list) = tools::use_tools(props);
@@ -199,6 +197,7 @@ fn draw_live_layer(
         layers.titles(left, end.min(right), playhead),
         layers.playhead(playhead),
         flights.collect(),
+        if end == playhead { layers.flight_names(&scene.flights, playhead, right) } else { String::new() },
     ];
     parts.concat()
 }

@@ -9,12 +9,11 @@ use crate::check::invariants::Violation;
 use crate::raft::log::{Entry, Log, Payload};
 use crate::raft::message::Message;
 use crate::raft::note::{CommittedBy, Denial, Note, Refusal, SteppedDown};
-use crate::raft::server::Role;
+use crate::raft::server::{Role, Server};
 use crate::raft::{Index, ServerId, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, Outcome, Trigger};
-use crate::sim::machine::Machine;
-use crate::sim::packet::{Body, Packet};
+use crate::sim::packet::{Answer, Body, Packet};
 use crate::sim::statement::{Party, Statement};
 use crate::store::text::{cut, escaped};
 use crate::story::log::{Label, entry_label};
@@ -24,6 +23,8 @@ use crate::words::language::{Phrase, phrase, scenario_text, translate};
 
 /// The longest command, answer or statement, in characters.
 const MAX_LETTERS: usize = 28;
+/// The longest explanation of a guarantee, in characters.
+const MAX_GUARANTEE_LETTERS: usize = 46;
 /// Between closer rows, labels that aren't needed would only cover the lines.
 const MIN_ROOMY_DISTANCE: i32 = 34;
 /// The number of cut links that are named.
@@ -77,7 +78,11 @@ impl Writer<'_> {
         if self.style.level == Level::Terms {
             return Vec::new();
         }
-        let broken = violation.map(|it| phrase!("diagram.broken", what = translate(it.invariant.name())));
+        let broken = violation.map(|Violation { invariant, .. }| {
+            let name = phrase!("diagram.broken", what = translate(invariant.name()));
+            caption(TOP_ROW, Tone::Alarm, name)
+                .above(cut(&translate(invariant.text()), MAX_GUARANTEE_LETTERS))
+        });
         let statement = match &self.event.trigger {
             Trigger::Act(statement) => describe_statement(statement),
             _ => None,
@@ -86,8 +91,7 @@ impl Writer<'_> {
         let notes = notes.iter().filter_map(|(id, note)| {
             self.describe_election(*id, note).or_else(|| self.describe_log(*id, note))
         });
-        let mut captions: Vec<Caption> =
-            broken.map(|words| caption(TOP_ROW, Tone::Alarm, words)).into_iter().collect();
+        let mut captions: Vec<Caption> = broken.into_iter().collect();
         captions.extend(statement.into_iter().chain(details).chain(notes));
         // In an outline, the bar under the rows names the cuts. If time runs down, there is no such bar.
         let cuts = step.cuts.iter().filter(|_| !self.style.is_outline() || self.style.is_upright());
@@ -161,6 +165,17 @@ impl Writer<'_> {
             }
             EventDetail::Stalled { server, paused: true } => (*server, phrase!("log.paused")),
             EventDetail::Stalled { server, paused: false } => (*server, phrase!("diagram.resumes")),
+            EventDetail::Sent(packet)
+                if step.sent.iter().any(|(post, is_notable)| post.id == packet.id && *is_notable) =>
+            {
+                let Body::Reply(reply) = &packet.body else { return None };
+                let words = match reply.answer {
+                    Answer::NotLeader(Some(leader)) => phrase!("diagram.redirects", s = leader),
+                    Answer::NotLeader(None) => phrase!("diagram.no.leader"),
+                    Answer::Done(_) | Answer::LeadershipLost(_) | Answer::Busy => return None,
+                };
+                return Some(caption(packet.from, Tone::Plain, words).needed_if(false));
+            }
             EventDetail::Invoked { client, command, .. } if step.calls.contains(&(*client, true)) => {
                 return Some(caption(
                     *client,
@@ -173,7 +188,7 @@ impl Writer<'_> {
                     Outcome::Answered(response) => response.to_string(),
                     Outcome::NotLeader => phrase!("tag.no_leader", s = *asked).to_string(),
                     Outcome::Busy => phrase!("tag.busy").to_string(),
-                    Outcome::Unknown => phrase!("tag.gave_up").to_string(),
+                    Outcome::Unknown => phrase!("diagram.unknown").to_string(),
                 };
                 let words = cut(&format!("{client}: {result}"), MAX_LETTERS);
                 return Some(caption(*client, Tone::Plain, words).needed_if(!self.style.is_outline()));
@@ -194,11 +209,13 @@ impl Writer<'_> {
             denial,
             delivery: Delivery::Arrived,
         };
-        let is_candidate = |it: &&Machine| {
-            it.host.as_ref().is_some_and(|host| matches!(host.server.role, Role::Candidate { .. }))
+        let is_contested = || {
+            let servers = || self.cluster.machines.values().filter_map(|it| Some(&it.host.as_ref()?.server));
+            let term = servers().find(|server| server.id == id).map(|server| server.current_term);
+            let stands = |it: &&Server| matches!(it.role, Role::Candidate { .. } | Role::Leader(_));
+            !self.style.is_outline()
+                && servers().filter(stands).filter(|it| Some(it.current_term) == term).count() > 1
         };
-        let is_contested =
-            || !self.style.is_outline() && self.cluster.machines.values().filter(is_candidate).count() > 1;
         Some(match *note {
             Note::ElectionStarted { .. } => {
                 caption(id, Tone::Boxed, name("RequestVote", phrase!("pill.vote")))
@@ -424,6 +441,13 @@ impl Reign {
     pub fn describe(&self, figure: &Figure) -> [String; 5] {
         let term = phrase!("label.term", term = self.term).to_string();
         let who = match self.leader {
+            Some(leader) if let Some(rival) = self.rival => {
+                phrase!(
+                    "diagram.leads.both",
+                    one = figure.name(leader.into()),
+                    other = figure.name(rival.into())
+                )
+            }
             Some(leader) => phrase!("diagram.leads", s = figure.name(leader.into())),
             None if self.began_earlier => {
                 return [&term, &term, &term, &term, &self.term.to_string()].map(String::clone);

@@ -81,6 +81,8 @@ pub enum Standing {
 pub(super) struct Reign {
     pub term: Term,
     pub leader: Option<ServerId>,
+    /// A second leader, which only a run with a rule switched off can have.
+    pub rival: Option<ServerId>,
     /// Whether the term began before the figure, so that it may have had a leader that the figure doesn't know.
     pub began_earlier: bool,
     /// The number of routine requests that were answered. They have no arrows of their own.
@@ -240,11 +242,6 @@ impl Figure {
     pub(super) fn name(&self, party: Party) -> String {
         let row = self.rows.iter().find(|(id, _)| Party::Server(*id) == party);
         row.map_or_else(|| party.to_string(), |(_, name)| name.clone())
-    }
-
-    /// Returns the highest term in it; zero before the first election.
-    pub fn latest_term(&self) -> Term {
-        self.terms.last().map_or(Term(0), |span| span.what.term)
     }
 
     /// Returns a copy with only what reaches in between two positions.

@@ -20,7 +20,7 @@ const ARROW_COST: i32 = 14;
 /// How far a step moves only to uncover arrows.
 const MAX_OPTIONAL_PUSH: i32 = 40;
 /// No label is wider than this, so no label or arrow that ends further back can be in the way.
-pub(super) const MAX_REACH: i32 = 400;
+pub(super) const MAX_REACH: i32 = 760;
 
 /// Returns the width of a text at the size of labels. It has a tenth to spare, for a viewer that lacks our typeface.
 pub(super) fn width_of(text: &str) -> i32 {

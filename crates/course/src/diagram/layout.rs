@@ -17,6 +17,7 @@ use crate::raft::{Micros, ServerId, Time};
 use crate::sim::event::{EventId, Loss};
 use crate::sim::packet::MessageId;
 use crate::sim::statement::{ClientId, Party};
+use crate::words::language::phrase;
 
 /// How long time stays stretched after a step, and at most after a message was sent.
 const AFTERGLOW: Micros = Micros::millis(3);
@@ -87,7 +88,14 @@ impl Layout {
         let fold = self.anchor.fold_until(step.at, style);
         if fold.is_some() && style.is_upright() && !style.is_outline() {
             // There is no axis, so the margin says when a quiet time ends.
-            step.captions.insert(0, Caption::new(TOP_ROW, Tone::Lasting, name_time(step.at)));
+            step.captions.insert(
+                0,
+                Caption::new(
+                    TOP_ROW,
+                    Tone::Lasting,
+                    phrase!("diagram.quiet", time = name_time(step.at)).to_string(),
+                ),
+            );
         }
         let earliest = reached.max(self.earliest_position(&step));
         self.near_labels.retain(|area| area.right() > earliest - MAX_REACH);
@@ -272,7 +280,9 @@ impl Layout {
         // A server can win a term after a later one has begun.
         let reign = terms.iter_mut().rev().take_while(|span| span.what.term >= look.term).last();
         if let Some(reign) = reign.map(|span| &mut span.what).filter(|reign| reign.term == look.term) {
-            reign.leader = reign.leader.or((look.standing == Standing::Leader).then_some(id));
+            let leader = (look.standing == Standing::Leader).then_some(id);
+            reign.leader = reign.leader.or(leader);
+            reign.rival = reign.rival.or(leader.filter(|_| leader != reign.leader));
         }
     }
 }

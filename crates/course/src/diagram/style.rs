@@ -85,7 +85,7 @@ impl Style {
             Level::Sketch => 12,
             Level::Outline => 18,
             Level::Messages | Level::Steps if self.is_upright() => 28,
-            Level::Messages | Level::Steps => 44,
+            Level::Messages | Level::Steps => 48,
         }
     }
 

@@ -81,7 +81,7 @@ fn a_heartbeat_that_deposes_a_leader_has_an_arrow() {
 fn servers_on_one_side_name_each_other_although_their_rows_are_apart() {
     let figure = lay_out("cluster 5\npartition S1 S3 | S2 S4 S5\nheal\ncut S2 -> S4");
     let words = ["S1", "S2", "S3", "S4"].map(|row| words_on(&figure, row).join("; "));
-    assert_eq!(words, ["cut off with S3", "", "cut off with S1", "can’t hear S2"]);
+    assert_eq!(words, ["cut off, together with S3", "", "cut off, together with S1", "can’t hear S2"]);
 }
 
 #[test]
@@ -110,7 +110,10 @@ fn a_term_that_began_before_the_figure_is_not_called_leaderless() {
 #[test]
 fn a_broken_guarantee_is_named_where_it_breaks() {
     let script = "cluster 3\nbreak one-vote-a-term\nset timers=off fsync=0ms\ntimeout S1\ntimeout S3\ndeliver S1 -> S2\ndeliver S2 -> S1\ndeliver S3 -> S2\ndeliver S2 -> S3\nexpect violated election-safety";
-    assert!(words_on(&lay_out(script), "c0").contains(&"broken: Election Safety".into()));
+    assert!(
+        words_on(&lay_out(script), "c0")
+            .contains(&"broken: Election Safety, each term has at most one leader".into())
+    );
 }
 
 #[test]

@@ -42,7 +42,7 @@ fn what_is_drawn_stays_while_people_work_in_the_history() {
         page.click_button("Time out").await;
         page.enter_line("settle").await;
         page.wait_for_text("elected").await;
-        let arrow = page.centre_of("[data-from=S1][data-to=S4]").await;
+        let arrow = page.centre_of("document.querySelector('[data-from=S1][data-to=S2]')").await;
         for what in ["mousePressed", "mouseReleased"] {
             page.send_mouse_event(what, arrow).await;
         }

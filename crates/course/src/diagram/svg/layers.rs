@@ -7,7 +7,7 @@ use crate::diagram::captions::name_time;
 use crate::diagram::figure::{
     Area, Arrow, ArrowKind, Cuts, Figure, Flight, Label, Line, Mark, Placed, Span, TOP_ROW, Tone,
 };
-use crate::diagram::labels::{CROWN_WIDTH, LINE_HEIGHT, RIBBON_HEIGHT, width_of};
+use crate::diagram::labels::{CROWN_WIDTH, LINE_HEIGHT, RIBBON_HEIGHT, shorten, width_of};
 use crate::diagram::sheet::POINTER_LENGTH;
 use crate::raft::Time;
 use crate::sim::event::EventId;
@@ -17,6 +17,7 @@ use crate::words::language::phrase;
 /// The height of the bar that names cut links, and the width of the ribbon if time runs down.
 const BAR_HEIGHT: i32 = 20;
 const UPRIGHT_RIBBON_WIDTH: i32 = 18;
+const MIN_WIDTH_FOR_FLIGHT_NAMES: i32 = 140;
 /// The number of requests that can be drawn above each other.
 const CALL_TRACKS: u32 = 3;
 
@@ -107,6 +108,28 @@ impl Layers<'_> {
             line(behind, stroke, look),
             pointer.unwrap_or_default()
         ))
+    }
+
+    /// Names the notable messages that are on their way to each row, between the present at `now` and `to`. If time runs
+    /// down, or if the present is at the picture's edge, there is no room for that.
+    pub fn flight_names(&self, flights: &[(Flight, bool)], now: i32, to: i32) -> String {
+        let (figure, left) = (self.figure, now + POINTER_LENGTH + 2);
+        let describe = |Flight { post, is_held, .. }: &Flight| {
+            let words = format!("{} → {}: {}", figure.name(post.from), figure.name(post.to), post.name);
+            if *is_held { phrase!("diagram.held", what = words).to_string() } else { words }
+        };
+        let write = |row: Party| {
+            let arriving = flights
+                .iter()
+                .filter(|(it, is_notable)| *is_notable && figure.y(it.post.to) == figure.y(row));
+            let words =
+                shorten(&arriving.map(|(it, _)| describe(it)).collect::<Vec<_>>().join("; "), to - left);
+            let plate = rect(left, figure.y(row) - 2, width_of(&words) * 9 / 10, 4, self.paint.surface);
+            plate + &text(left, figure.y(row) + 4, &words, self.paint.grey, r#"font-size="12""#)
+        };
+        let rows = figure.rows.iter().map(|(id, _)| Party::Server(*id)).chain([TOP_ROW]);
+        let has_room = to - left >= MIN_WIDTH_FOR_FLIGHT_NAMES && !figure.style.is_upright();
+        if has_room && !self.paint.hides_verdicts { rows.map(write).collect() } else { String::new() }
     }
 
     /// Draws lines and points that stand out, such as the causes of an event.
@@ -275,8 +298,9 @@ impl Layers<'_> {
     fn mark(&self, &Placed { x, row, mark, .. }: &Placed) -> String {
         let y = self.figure.y(row);
         let across = Line { from: (x, self.figure.style.clients_at), to: (x, self.figure.axis()) };
-        let alarm = (mark == Mark::Violation)
-            .then(|| line(across, self.paint.alarm, r#"class="violated" stroke-width="2.5""#));
+        let alarm = (mark == Mark::Violation).then(|| {
+            line(across, self.paint.alarm, r#"class="violated" stroke-width="12" stroke-opacity="0.2""#)
+        });
         alarm.unwrap_or_default() + &self.paint.mark(x, y, mark)
     }
 

@@ -1,4 +1,4 @@
-//! The legends of a diagram: one for a file, with what its figure has, and a fixed one for the page.
+//! The legends of a diagram: under a file's figure, under the page's, and in the page's pane.
 
 use super::shapes::{self, Paint};
 use crate::diagram::figure::{ArrowKind, Figure, Line, Look, Mark, Standing};
@@ -29,7 +29,9 @@ fn samples(term: Term) -> [(Sample, Phrase); 21] {
         (Sample::Arrow(ArrowKind::No), phrase!("pill.no")),
         (Sample::Lost, phrase!("pill.lost")),
         (Sample::Mark(Mark::Stored(term)), phrase!("diagram.key.stored")),
-        (Sample::Mark(Mark::Saved), phrase!("log.saved")),
+        (Sample::Mark(Mark::Saved), phrase!("legend.saved_committed")),
+        (Sample::Mark(Mark::Answered), phrase!("diagram.key.answered")),
+        (Sample::Mark(Mark::Note), phrase!("diagram.key.note")),
         (Sample::Fold, phrase!("diagram.key.fold")),
         (Sample::Lane(Standing::Leader), phrase!("role.leader")),
         (Sample::Lane(Standing::Candidate), phrase!("role.candidate")),
@@ -39,12 +41,10 @@ fn samples(term: Term) -> [(Sample, Phrase); 21] {
         (Sample::Lane(Standing::Down), phrase!("log.crashed")),
         (Sample::Side, phrase!("diagram.key.side")),
         (Sample::Mark(Mark::Overwritten), phrase!("diagram.key.overwritten")),
-        (Sample::Mark(Mark::Answered), phrase!("diagram.key.answered")),
         (Sample::Arrow(ArrowKind::Beat), phrase!("legend.heartbeat")),
         (Sample::Mark(Mark::Snapshot), phrase!("log.snapshot.short")),
         (Sample::Lane(Standing::Learner), phrase!("role.learner")),
         (Sample::Lane(Standing::Paused), phrase!("log.paused")),
-        (Sample::Mark(Mark::Note), phrase!("diagram.key.note")),
     ]
 }
 
@@ -80,24 +80,30 @@ pub fn list_key(paint: &Paint, term: Term) -> Vec<(String, String)> {
     samples(term).into_iter().map(|(sample, words)| (sample.draw(paint, term), words.to_string())).collect()
 }
 
-/// Draws as many of the most important samples as fit into one line, whose middle is at the height `y`.
-pub fn draw_key(paint: &Paint, term: Term, y: i32, width: i32) -> String {
-    arrange(list_key(paint, term), paint, y, width)
+/// Explains as much of what a figure has as fits into one line under it.
+pub fn draw_key(figure: &Figure, paint: &Paint, width: i32) -> String {
+    let y = figure.extent() + 12;
+    arrange(list_shown(figure, paint), paint, y, width)
         .take_while(|(top, _)| *top == y)
         .map(|(_, item)| item)
         .collect()
 }
 
+/// Returns the samples of what a figure has, each with its meaning.
+fn list_shown(figure: &Figure, paint: &Paint) -> Vec<(String, String)> {
+    let term = figure.terms.first().map_or(Term(1), |span| span.what.term);
+    let shown = samples(term).into_iter().filter(|(sample, _)| sample.is_in(figure));
+    shown.map(|(sample, words)| (sample.draw(paint, term), words.to_string())).collect()
+}
+
 /// Returns the legend of a figure, whose first line is at the height `top`, and its height.
 pub(super) fn draw(figure: &Figure, paint: &Paint, top: i32, width: i32) -> (String, i32) {
-    let term = figure.terms.first().map_or(Term(1), |span| span.what.term);
     let remark = match figure.style.level {
         Level::Messages | Level::Terms => phrase!("diagram.key.scale"),
         Level::Steps => phrase!("diagram.key.steps"),
         Level::Outline | Level::Sketch => phrase!("diagram.key.outline"),
     };
-    let shown = samples(term).into_iter().filter(|(sample, _)| sample.is_in(figure));
-    let items = shown.map(|(sample, words)| (sample.draw(paint, term), words.to_string()));
+    let items = list_shown(figure, paint).into_iter();
     let (tops, items): (Vec<i32>, String) =
         arrange(items.chain([(String::new(), remark.to_string())]).collect(), paint, top, width).unzip();
     (items, tops.last().unwrap_or(&top) - top + LINE_HEIGHT)

@@ -66,7 +66,12 @@ impl Holdings<'_> {
                 r#"text-anchor="end" font-weight="600""#,
             )
         };
-        text(left, 15, phrase!("log.title").text(), self.paint.ink, BOLD)
+        let dashed = format!("{}: {}", phrase!("diagram.key.dashed"), phrase!("log.unsaved"));
+        let remarks = [dashed, phrase!("diagram.key.underlined").to_string()].into_iter().zip([33, 49]);
+        // With close rows, the indexes take this room.
+        let remarks = remarks.filter(|_| self.figure.style.row_distance >= 54);
+        remarks.map(|(words, y)| text(left, y, &words, self.paint.grey, SMALL)).collect::<String>()
+            + &text(left, 15, phrase!("log.title").text(), self.paint.ink, BOLD)
             + &data_end.map(data).unwrap_or_default()
     }
 
