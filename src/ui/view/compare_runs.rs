@@ -25,8 +25,6 @@ pub fn view(beside: Option<&RunComparison>, send: &Callback<Msg>) -> Html {
         <div class="beside">
             <p role="status">{ beside.comparison.sentence([left, right]) }</p>
             <div class="both">
-                { run_history(beside, 0) }
-                { run_history(beside, 1) }
                 <div class="row">
                     <button class="btn" onclick={on_click(CompareMsg::Step(Direction::Back))}>{ "Previous event" }</button>
                     <button class="btn" onclick={on_click(CompareMsg::Step(Direction::Onward))}>{ "Next event" }</button>
@@ -35,17 +33,19 @@ pub fn view(beside: Option<&RunComparison>, send: &Callback<Msg>) -> Html {
                     <input type="range" aria-label="Moment of both runs" min="0" max={(beside.end.0 / 1_000).to_string()}
                         value={(beside.at.0 / 1_000).to_string()} aria-valuetext={clock::seconds(beside.at)} oninput={seek} />
                 </div>
+                { run_history(beside, 0) }
+                { run_history(beside, 1) }
             </div>
             { table(beside) }
         </div>
     }
 }
 
-/// Renders one run's history, with the playhead at its centre.
+/// Renders one run's history, with the playhead at its centre once the run is long enough.
 fn run_history(beside: &RunComparison, index: usize) -> Html {
     let ((figure, event), name, width) =
         (&beside.figures[index], &beside.names[index], HISTORY_SIZE.0 as i32);
-    let left = figure.position(*event, beside.at) - (width - NAMES_WIDTH) / 2;
+    let left = (figure.position(*event, beside.at) - (width - NAMES_WIDTH) / 2).max(0);
     let marks = svg::draw_still(
         figure,
         &Paint::page(&format!("beside-{index}-")),

@@ -65,6 +65,7 @@ async fn check_screen(page: &Page, screen: &Screen) -> Vec<String> {
     let mut violations = check_first_screen(page, screen).await;
     page.open_run(screen).await;
     violations.extend(check_every_state(page, screen).await);
+    violations.extend(check_history(page, screen).await);
     violations.extend(check_branches(page, screen).await);
     violations.extend(check_search(page, screen).await);
     violations.extend(check_lesson(page, screen).await);
@@ -92,6 +93,18 @@ async fn check_lesson(page: &Page, screen: &Screen) -> Vec<String> {
     page.wait_for("the lesson", async |page| page.text().await.contains("Nobody leads yet").then_some(()))
         .await;
     page_violations(page, &format!("{}, a lesson", screen.name)).await
+}
+
+/// Checks the History as a diagram and as a list, and returns to the ring.
+async fn check_history(page: &Page, screen: &Screen) -> Vec<String> {
+    page.send_shortcut("v").await;
+    page.wait_for("arrows", async |page| (page.count("[data-arrow]").await > 0).then_some(())).await;
+    let mut violations = page_violations(page, &format!("{}, the History", screen.name)).await;
+    page.click_button("List").await;
+    violations.extend(violations_in(page, ".history", &format!("{}, its list", screen.name)).await);
+    page.click_button("List").await;
+    page.send_shortcut("v").await;
+    violations
 }
 
 /// Checks a run with a rule off, and the comparison of its two branches.

@@ -59,7 +59,12 @@ fn main() {
         let _: Value =
             page.eval("location.hash = '#lesson=08-repairing-logs&step=the-first-try'", vec![]).await;
         page.wait_for_text("Which followers can take it at once?").await;
+        page.send_shortcut("v").await;
         save_screenshot(&page, LECTURE_SCREEN.name).await;
+
+        open_fresh_page(&page, &SCREENS[0]).await;
+        show_figure_8(&page).await;
+        save_screenshot(&page, "history").await;
 
         open_fresh_page(&page, &ANIMATION_SCREEN).await;
         film_election(&page).await;
@@ -76,6 +81,15 @@ async fn open_fresh_page(page: &Page, screen: &Screen) {
     let _: Value = page.eval(forget_lesson, vec![]).await;
     page.reload_on_screen(screen, "light").await;
     assert_eq!(page.count(".teaches, .has-puzzles").await, 0, "a lesson or a puzzle is still open");
+}
+
+/// Shows the whole scenario of Figure 8 in the History.
+async fn show_figure_8(page: &Page) {
+    let _: Value = page.eval("location.hash = '#scenario=figure-8'", vec![]).await;
+    page.open_panes(&["History"]).await;
+    page.wait_for("the diagram", async |page| (page.count(".history-scroll").await == 1).then_some(())).await;
+    page.send_shortcut("End").await;
+    page.send_shortcut("0").await;
 }
 
 async fn save_screenshot(page: &Page, name: &str) {
