@@ -18,6 +18,9 @@ use crate::words::language::phrase;
 const WHOLE_RUN_WIDTHS: [(Level, i32); 4] =
     [(Level::Steps, 3_600), (Level::Outline, 3_600), (Level::Sketch, 6_000), (Level::Terms, 6_000)];
 
+/// A device counts as slow if its slow frames have postponed the last update of the texts by this many microseconds.
+const SLOW_DEVICE_DELAY: f64 = 40_000.0;
+
 impl Model {
     /// Returns whether the History is in the ring's place. Servers are put into groups on the ring.
     pub(crate) fn shows_history(&self) -> bool {
@@ -61,6 +64,13 @@ fn follow_lesson(model: &mut Model) {
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn update(model: &mut Model, wall: Option<f64>) {
+    let is_real_time = model.min_visible_flight().0 > 0;
+    let wall = wall.filter(|_| model.playback.is_advancing() && !model.playback.still);
+    // A slow device can't paint the diagram in every frame. In real time, it moves the diagram only when the texts change.
+    let moves_in_stills = is_real_time && wall.is_some() && model.reading.last_delay() > SLOW_DEVICE_DELAY;
+    if moves_in_stills && model.viewport.is_made_for(&model.reading.frame) {
+        return;
+    }
     let needs = Needs {
         level: model.viewport.level,
         has_paper_words: model.has_paper_words(),
@@ -68,14 +78,13 @@ fn update(model: &mut Model, wall: Option<f64>) {
         is_presented: model.screen.present,
         has_data: lesson::subject::of(model).has_data,
     };
-    let is_real_time = model.min_visible_flight().0 > 0;
     let present = Present {
         player: &model.player,
         latest: model.latest,
         frame: if is_real_time { &model.reading.frame } else { &model.frame },
         has_flights: !is_real_time,
         is_hurried: model.playback.held || model.goal.is_some() || model.runs_script(),
-        wall: wall.filter(|_| model.playback.is_advancing() && !model.playback.still),
+        wall: wall.filter(|_| !moves_in_stills),
     };
     model.viewport.update(Room::of(model.viewport.size(), needs), &present);
 }

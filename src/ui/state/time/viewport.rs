@@ -157,6 +157,11 @@ impl Viewport {
         (self.is_panned && !(from..=to).contains(&self.playhead)).then_some(side)
     }
 
+    /// Returns whether the scene was made when the page showed this frame.
+    pub fn is_made_for(&self, frame: &Rc<Frame>) -> bool {
+        self.scene.as_ref().is_some_and(|scene| Rc::ptr_eq(&scene.made_for.0, frame))
+    }
+
     pub fn is_scrubbing(&self) -> bool {
         self.gesture.press == Some(Press::Scrubs)
     }
