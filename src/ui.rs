@@ -9,7 +9,20 @@
 //! | [`draw`] | geometry, marks and motion; knows no model | `base` |
 //! | [`base`] | plain values | nothing else |
 //!
-//! Calls go down this table. What comes back is a [message](state::msg::Msg).
+//! `tests/it/layering.rs` enforces the last column.
+//!
+//! # From a click to the screen
+//!
+//! 1. A component sends a [message](state::msg::Msg).
+//! 2. `state/update.rs` calls the message's handler, which changes the model (`state/model.rs`).
+//! 3. A handler can't call the browser. If it needs a browser API, it queues a side effect.
+//! 4. The page draws the model. `browser.rs` then runs the side effects, and sends each result as another message.
+//!
+//! `page` explains how a frame is drawn, and `state` lists the features.
+//!
+//! The folder `legacy` has the code that only programs written for earlier releases use, such as the public paths of
+//! release 0.1.0 and the earlier History, which was a strip with a linear time axis. The page uses none of
+//! that code.
 
 pub mod base;
 pub mod browser;

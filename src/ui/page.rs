@@ -1,13 +1,26 @@
 //! The root component. It owns the [`Model`], passes messages to it, and handles animation frames and side
 //! effects.
 //!
-//! The model's `frame` changes only when an event happens, and components re-render only then. Its `now`
-//! changes in every animation frame; messages, timers, the clock and the playhead are moved without the
-//! virtual DOM ([`crate::ui::draw::motion`]). At slow speeds the browser animates all but the timers, so
-//! fewer frames are needed (`frames`). While paused, no frames are requested.
+//! `page/regions.rs` draws only the panes that are open. It also sets the classes on the page's root from which
+//! `styles/layout.css` chooses a layout. The stylesheets must not use `:has()` on the root instead, because that is
+//! slow; `tests/it/styles.rs` enforces this.
 //!
-//! At real-time speed there are events in every frame. Only the ring's canvas is then drawn each time. Its
-//! elements and the other views are throttled ([`crate::ui::state::time::throttled_frame`]).
+//! # How a frame is drawn
+//!
+//! The model has two notions of time. Its `frame` changes only when an event happens, and components re-render only
+//! then. Its `now` changes in every animation frame; messages, timers, the clock and the playhead are moved without
+//! the virtual DOM ([`crate::ui::draw::motion`]).
+//!
+//! How many animation frames the page requests depends on the speed (`page/frames.rs`):
+//!
+//! - **Paused.** The page requests no frames.
+//! - **Slow and steady.** The browser animates the messages by itself. The page requests a frame for each event, and
+//!   about ten frames a second for the timers. While the History is shown, the page requests more frames, because it
+//!   scrolls the History itself.
+//! - **Real time.** There are events in every frame, so most frames draw only the ring's canvas, which has the
+//!   messages and the timers. The ring's other elements, the texts and the History change ten times a second, or less
+//!   often if the device is slow ([`crate::ui::state::time::throttled_frame`]). A server's new role or term shows on
+//!   the ring at once (`state/time/ring_frame.rs`).
 
 pub(crate) mod frames;
 pub mod panic_backup;

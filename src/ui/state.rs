@@ -1,4 +1,37 @@
 //! All logic of the user interface: a message and a model give the next model. No Yew and no browser, so it is tested natively.
+//!
+//! `types` holds the model's data types. The other modules are features, in this order:
+//!
+//! | feature | what it does |
+//! |---|---|
+//! | `model` | Holds the model, and answers simple questions about it |
+//! | `time` | Plays and seeks, and keeps the History's scroll position and level of detail |
+//! | `run`, with `run/runs/autosave.rs` | Changes the run: statements, notes, branches, undo and saving |
+//! | `lesson` | Plays lessons, challenges and lecture plans. `lesson/preview.rs` opens other people's lessons, which are untrusted |
+//! | `screen` | Opens and closes panes and dialogs, and switches the theme |
+//! | `puzzles` | Shows the log puzzles, and opens their runs as generated lessons |
+//! | `live` | Watches a real cluster |
+//! | `statements` | Passes each statement to `live` or `run`, and reports what changed to the guide, the autosave, the console's transcript and the lesson |
+//! | `picture` | Exports a view as SVG |
+//! | `history` | Chooses between the ring and the History, and keeps the History up to date |
+//! | `find` | Handles the selection, *Why?*, the list of events and the command palette |
+//! | `console` | Runs typed lines and scripts |
+//! | `run/runs`, `run/scenario`, `run/sharing` | Opens saved runs, files, scenarios and links. A link may hold a script or lead to a lesson |
+//! | `find/search` | Looks for a run that fails without a rule, and opens that run |
+//! | `guide` | Handles the three buttons, and the prompts for a new visitor |
+//! | `stage`, `article` | Handles the first screen's command field and menus, and the requests of an article that embeds the page |
+//! | `pace`, `startup`, `typing` | Does what concerns all features: asks for frames, creates a fresh model or run, and handles keys that are typed outside a field |
+//! | `update` | Calls the handler of each message |
+//!
+//! A feature may use only the features above it in this table. It may also use any file that doesn't import `Model`,
+//! directly or indirectly, such as `console/state.rs` or `keys.rs`.
+//!
+//! If a feature has work for a later feature, it returns that work to its caller, as `run::apply::simulate` and
+//! `live::update` do. To name a type of a later feature, import the type from `types`.
+//!
+//! `tests/it/layering.rs` enforces this order, and refuses an import cycle of more than 20 files. The test sees only
+//! imports, so it misses calls of `Model`'s methods. For example, `Model::begin_with` is defined in `startup`, because
+//! it resets every feature for another run, but earlier features call it.
 
 pub(crate) mod announcements;
 mod article;

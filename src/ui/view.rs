@@ -1,4 +1,7 @@
 //! One component for each region of the screen.
+//!
+//! The run has two views, of which one is shown at a time. `ring` draws the cluster at one moment. `diagram` draws the
+//! History, a space-time diagram that `crate::diagram` lays out.
 
 pub(crate) mod about;
 pub(crate) mod action_buttons;

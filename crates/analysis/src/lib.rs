@@ -1,14 +1,21 @@
 //! Finds faults in runs, and hands runs to other programs.
 //!
-//! [`fuzz`] and [`search`] generate runs that may break an invariant. [`compare`] finds where two runs differ, and
-//! [`export`] writes a run in other formats. Two internal modules judge other people's systems: `histories` by what
-//! their clients saw, and `foreign` by their messages. A third, `puzzle`, answers questions about a table of logs.
+//! | module | what it does |
+//! |---|---|
+//! | [`fuzz`] | Injects faults into a random cluster, and then checks that the cluster makes progress |
+//! | [`search`] | Looks for a run that breaks an invariant, and shortens that run |
+//! | [`compare`] | Finds the first difference between two runs, and measures both runs |
+//! | [`export`] | Writes a run for other programs: as events, as a history of calls, for ShiViz, or for TLA+ |
+//! | `histories` | Reads the calls that Jepsen and other tools have recorded, and checks them for linearizability. Internal |
+//! | `foreign` | Reads the message log of somebody else's Raft, and finds the first broken rule. The page draws such a log in `ui/view/message_log`, without using its own model. Internal |
+//! | `puzzle` | Reads a table of logs, searches for the runs that can lead to it and follow from it, and writes scripts that confirm the answers. Internal |
 //!
 //! What always holds:
 //!
 //! - The same seed or input gives the same result. Threads, clocks and files are the caller's.
 //! - A run that is found is a recording, so it can be replayed without this crate.
-//! - `foreign` uses no other module, so our own core can test it.
+//! - These modules don't use each other, except that `histories` uses `export`.
+//! - `foreign` uses no other module of Raftarium, so our own Raft can test it.
 
 #![forbid(unsafe_code)]
 

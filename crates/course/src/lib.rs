@@ -2,10 +2,14 @@
 //!
 //! In reading order; no module uses a later one:
 //!
-//! 1. [`mod@why`]: a problem's cause and remedy, and the rule that decided.
-//! 2. [`story`]: the first screen's buttons, sentences, log and data.
-//! 3. `diagram`: a run as a space-time diagram. Internal.
-//! 4. [`lesson`]: reads, plays and grades lessons and challenges. The feature `texts` parses their Markdown.
+//! 1. [`mod@why`]: answers *Why?* with a problem's cause and remedy, the events that led to the problem, and the rule
+//!    that decided it.
+//! 2. [`story`]: the logic of the page's first screen: what its three buttons do, the cluster's state in plain words,
+//!    the data, and what to try next. `story/log.rs` lays out the table of logs.
+//! 3. `diagram`: lays out a run as a space-time diagram, and draws it as SVG. The page's History, the printable lessons
+//!    and `raftarium export --as svg` all use this layout. Internal.
+//! 4. [`lesson`]: reads, plays and grades lessons and challenges, and makes their result codes. The feature `texts`
+//!    parses their Markdown.
 //!
 //! What always holds:
 //!

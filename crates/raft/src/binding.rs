@@ -2,6 +2,14 @@
 //!
 //! Ids, commands and snapshots are JSON text. Packets and records are base64, with a few readable fields beside them.
 //! Times are microseconds. `js/src/core.d.ts` declares the same interface.
+//!
+//! Packets and records cross into JavaScript as bytes in postcard's encoding, and not as objects, for two reasons. The
+//! protocol's request numbers exceed 2⁵³, which a JavaScript number can't hold exactly, and the WebAssembly is a fifth
+//! smaller this way.
+//!
+//! In `js/src`, `raft.ts` is the public class, `node.ts` carries out the replica's events, and `driver.ts` has the
+//! clock and the only timer. `cargo xtask npm` compiles this crate as a `cdylib`. `js/build.js` then embeds the
+//! compressed WebAssembly in the package's ES module, and in the copy of that module for CommonJS.
 
 mod event;
 mod failure;

@@ -1,5 +1,8 @@
 //! Raft as a library: [`raft`] is the protocol, and [`replica`] makes it a node for your state machine.
 //!
+//! `replica` is built on `raft`. The private module `binding`, behind the feature `js`, exposes a replica to the npm
+//! package. The simulator and the page use only `raft`.
+//!
 //! What always holds:
 //!
 //! - Nothing here reads a clock, waits or does I/O. The same inputs, times and seed give the same outputs everywhere.

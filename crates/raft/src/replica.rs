@@ -23,6 +23,26 @@
 //! 7. **Restart** with an empty state machine, the stored records in their order, and a new random seed. Never start
 //!    two nodes with one id, or one from an older copy of its records. Lock the storage, as with `File::try_lock`.
 //! 8. **Log** each [`Event::Notice`]. After one that [is fatal](Notice::is_fatal), end the node and keep its records.
+//!
+//! # Reading the source
+//!
+//! A replica wraps the protocol's `Server`. Calls such as `propose` and `receive` return no events. Start with `poll`
+//! in `node.rs`, which drives all the parts below and returns the events.
+//!
+//! | files | job |
+//! |---|---|
+//! | `peers`, `item` | Translate between the nodes' ids and the protocol's server numbers. Each node numbers the ids in the order in which it meets them, so everything that it sends or stores uses ids |
+//! | `packet`, `record`, `content`, `encoding` | Define the format of messages, of writes and of a command's header, with a version and a checksum |
+//! | `network`, `storage` | Receive and send packets, make one write at a time, and hold the packets that must wait for that write |
+//! | `commands`, `reads`, `sessions`, `machine` | Repeat each request until it is done, and apply each command once |
+//! | `founding`, `members`, `disks` | Found a cluster, change its members, and recognise a member that has lost its stored state |
+//! | `history` | Recognises a node whose log has diverged from the cluster's, so that the two logs are never merged |
+//! | `transfer` | Hands the leadership over to another node |
+//! | `waiting`, `stalls` | Report why there is no leader, and what else makes no progress |
+//!
+//! The simulator and the real servers wrap a `Server` in another type, `Host`. A replica can't use `Host`, because a
+//! host contains Raftarium's key-value store. Real servers can't switch to a replica, because their journals are
+//! replayed with `Host`.
 
 mod error;
 mod event;

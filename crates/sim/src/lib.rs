@@ -3,18 +3,29 @@
 //! In reading order; no module uses a later one:
 //!
 //! 1. [`store`]: a key-value store with sessions and revisions. It knows nothing of Raft.
-//! 2. [`host`]: connects a server to its store, and encodes their messages.
-//! 3. [`sim`]: machines, disks, clocks, links and clients, one event at a time.
-//! 4. [`check`]: checks the invariants after every event.
-//! 5. [`words`], [`figures`]: describe and measure what happens.
-//! 6. [`script`], [`examples`], [`recording`]: the language, the built-in scripts, and replaying runs.
-//! 7. [`world`]: generates random clusters and statements.
+//! 2. [`host`]: connects a server to its store, carries out the server's effects in order, and encodes messages.
+//! 3. [`sim`]: machines, disks, clocks, links and clients, one event at a time. `sim/statement.rs` lists what can be
+//!    done to a cluster, and `sim/event.rs` what can happen in it.
+//! 4. [`check`]: checks the invariants after every event, and checks the clients' calls for linearizability.
+//! 5. [`words`]: a sentence for every event. `words/languages/` has the English phrases of the whole page.
+//! 6. [`figures`]: measures a run's elections, latencies, traffic and availability.
+//! 7. [`script`]: parses, prints and runs the script language. [`examples`] has the built-in scripts and scenarios.
+//! 8. [`recording`]: recordings, the player that seeks in them, and the links that hold them.
+//! 9. [`world`]: generates random clusters and statements.
 //!
 //! What always holds:
 //!
 //! - A setup and its timed statements determine every event, on every platform. There is no clock and no I/O.
-//! - The simulator makes no protocol decisions, and the judge never changes the cluster.
+//! - The simulator makes no protocol decisions.
+//! - `check` never changes the cluster. It reads a server's state through fields and accessors, such as
+//!   `Server::configuration`, but doesn't reuse the server's decisions.
 //! - Whatever can be done to a cluster is a statement, which can be printed and parsed back.
+//! - A run advances only through `Cluster::act`, `Cluster::step` and `Cluster::settle_once`, and `Cluster::pass_to`
+//!   moves the time between events. The cluster's public fields are for reading: a change made through them isn't
+//!   recorded, so it wouldn't be replayed.
+//! - A run depends on no global state. Two globals choose only how events are described, and both are in
+//!   `words/language/current.rs`. The language is set once at the start. The choice between everyday words and the
+//!   paper's words is set by the page before it draws.
 
 #![forbid(unsafe_code)]
 

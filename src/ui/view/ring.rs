@@ -2,6 +2,14 @@
 //!
 //! A [`Scene`] is built when the frame changes; in between only positions are updated. Every gesture ends in a
 //! statement or a selection.
+//!
+//! What the ring says is decided once for each event, by code that needs no browser:
+//!
+//! 1. `story::tallies` reads the votes and the counts from the latest events.
+//! 2. `ring/labels.rs` chooses the words beside each server, in several versions from long to short.
+//! 3. `draw/geometry/placement.rs` gives each label the longest version that fits.
+//!
+//! A message gets its shape and its path when it is sent, and keeps both while it is in flight.
 
 pub mod bar;
 pub mod buttons;
