@@ -297,7 +297,8 @@ fn client_position(size: Size, scale: Scale, worded: bool, number: usize) -> Poi
     let (across, down) =
         if worded { (0.0, TAG_SIZE.height * k + words + 8.0) } else { (TAG_SIZE.width * k + 6.0, 0.0) };
     let x = TAG_SIZE.width * k * 0.5 + margin + row * across;
-    // In a narrow box the upper clients have their text beside the tag.
+    // A client in an upper corner usually needs room above its tag, for its command and its answer. If the ring's area
+    // is narrow, that text is beside the tag instead, so a small gap is enough.
     let words = if worded && !scale.beside && !below { 4.0 } else { words };
     let y = words + TAG_SIZE.height * k * 0.5 + row * down;
     Point { x: if right { size.width - x } else { x }, y: if below { size.height - y } else { y } }

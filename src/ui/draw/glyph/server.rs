@@ -111,7 +111,7 @@ pub(crate) fn named_disc(
     html! {
         <g key={mark.id.to_string()} {class} transform={svg_translate(at)}>
             { body(mark.role, scale, selected) }
-            <g>{ for fill.map(|percent| empty_part(percent, scale.radius - rim_width(scale))) }</g>
+            <g>{ for fill.map(|percent| draw_unfilled(percent, scale.radius - rim_width(scale))) }</g>
             { badges(mark, scale) }
             { name(mark.id, Some(mark.term).filter(|_| has_room_for_term(scale)), scale) }
         </g>
@@ -163,7 +163,7 @@ pub(crate) fn body(role: RoleMark, scale: Scale, selected: bool) -> Html {
 
 /// Covers the disc from the top down to the level that it is filled to.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn empty_part(percent: u64, radius: f64) -> Html {
+fn draw_unfilled(percent: u64, radius: f64) -> Html {
     let level = radius * (1.0 - percent.clamp(1, 99) as f64 / 50.0);
     let (x, r, is_large) = (px((radius * radius - level * level).sqrt()), px(radius), u8::from(level > 0.0));
     html! { <path class="paper" d={format!("M-{x} {y}A{r} {r} 0 {is_large} 1 {x} {y}Z", y = px(level))} /> }

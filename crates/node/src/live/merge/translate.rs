@@ -178,7 +178,7 @@ impl Translator {
             JournalEvent::Refused(client, sequence) => {
                 self.end_call(client, sequence, RealEvent::Refused(client).into())
             }
-            JournalEvent::Admin(admin) => self.administer(id, admin.statement(id)),
+            JournalEvent::Admin(admin) => self.translate_admin(id, admin.statement(id)),
             JournalEvent::Faults(cause, faults) => self.set_faults(cause, faults),
             JournalEvent::Skipped(by) => self.emit(RealEvent::Skip(id, by)),
             JournalEvent::Digest(digest) => self.emit(RealEvent::Digest(id, digest)),
@@ -193,7 +193,9 @@ impl Translator {
         if open.is_some_and(|call| call.sequence == sequence) { self.emit(statement) } else { Ok(()) }
     }
 
-    fn administer(&mut self, id: ServerId, mut statement: Statement) -> Translated {
+    /// Emits the statement for an administrator's request to the server `id`, such as adding a member. Fails if the
+    /// journal of a member, or of a server that the statement names, is missing.
+    fn translate_admin(&mut self, id: ServerId, mut statement: Statement) -> Translated {
         let host = self.cluster.machines.get(&id).and_then(|machine| machine.host.as_ref());
         let mut involved = host.map(|host| host.server.configuration().members()).unwrap_or_default();
         statement.each_server(&mut |id| involved.extend([*id]));

@@ -36,11 +36,11 @@ pub(crate) fn final_state<M: Lookahead>(
         let Some(step) = node.options.pop() else {
             match std::mem::replace(&mut node.next_group, StepGroup::Nothing) {
                 StepGroup::OtherAnswered => {
-                    (node.options, node.next_group) = (search.other_candidates(&node.state), StepGroup::Lost);
+                    (node.options, node.next_group) = (search.list_other_steps(&node.state), StepGroup::Lost);
                     continue;
                 }
                 StepGroup::Lost => {
-                    node.options = search.lost_candidates(search.earliest_end(), &node.state);
+                    node.options = search.list_lost_steps(search.earliest_end(), &node.state);
                     *budget = budget.saturating_sub(search.lost.len());
                     continue;
                 }
@@ -81,7 +81,7 @@ fn was_visited<M: Lookahead>(path: &[Node<M>], state: &Arc<M::State>) -> bool {
 }
 
 /// The number of calls that are tried before all options are listed.
-const MAX_FIRST_CANDIDATES: usize = 8;
+const MAX_FIRST_CALLS: usize = 8;
 
 /// The number of upcoming calls whose answers are checked for being reachable.
 const LOOKAHEAD: usize = 64;
@@ -232,7 +232,7 @@ impl<'a, M: Lookahead> Search<'a, M> {
         let next_group = if read.is_some() { StepGroup::Nothing } else { StepGroup::OtherAnswered };
         let options = match read {
             Some(index) => vec![Step::Answered(index)],
-            None => self.first_candidates().into_iter().rev().map(Step::Answered).collect(),
+            None => self.list_first_calls().into_iter().rev().map(Step::Answered).collect(),
         };
         Node { state, options, next_group, taken: None, by_answer }
     }
@@ -255,18 +255,18 @@ impl<'a, M: Lookahead> Search<'a, M> {
     }
 
     /// Returns the first few calls that may come next, sorted by end time.
-    fn first_candidates(&self) -> Vec<usize> {
+    fn list_first_calls(&self) -> Vec<usize> {
         let deadline = self.earliest_end();
         let known = |index: usize| (index != END_OF_LIST).then_some(index);
         let by_end =
             std::iter::successors(known(self.first_end), |index| known(self.answered[*index].next_end));
-        by_end.take(MAX_FIRST_CANDIDATES).filter(|index| self.answered[*index].begins <= deadline).collect()
+        by_end.take(MAX_FIRST_CALLS).filter(|index| self.answered[*index].begins <= deadline).collect()
     }
 
-    /// Returns the possible steps that `first_candidates` left out, except lost calls. The most promising one is
+    /// Returns the possible steps that `list_first_calls` left out, except lost calls. The most promising one is
     /// last.
-    fn other_candidates(&self, state: &Arc<M::State>) -> Vec<Step> {
-        let (deadline, few) = (self.earliest_end(), self.first_candidates());
+    fn list_other_steps(&self, state: &Arc<M::State>) -> Vec<Step> {
+        let (deadline, few) = (self.earliest_end(), self.list_first_calls());
         let next = self.remaining().take_while(|index| self.answered[*index].begins <= deadline);
         let mut next: Vec<usize> = next.filter(|index| !few.contains(index)).collect();
         next.sort_unstable_by_key(|index| std::cmp::Reverse(self.answered[*index].ends));
@@ -276,7 +276,7 @@ impl<'a, M: Lookahead> Search<'a, M> {
     }
 
     /// Returns the lost calls that may come next and would change the state. The most promising one is last.
-    fn lost_candidates(&self, deadline: usize, state: &Arc<M::State>) -> Vec<Step> {
+    fn list_lost_steps(&self, deadline: usize, state: &Arc<M::State>) -> Vec<Step> {
         let begun =
             |lost: &LostCalls<M>| lost.start_times.get(lost.used).is_some_and(|begins| *begins < deadline);
         let kinds = (0..self.lost.len()).filter(|kind| begun(&self.lost[*kind])).map(Step::Lost);

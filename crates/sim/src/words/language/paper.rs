@@ -1,6 +1,8 @@
-//! The paper's words. A phrase with everyday words for committing has a twin, `paper.NAME`, that uses the paper's.
+//! The phrases in the paper's words, such as "committed" in place of the everyday word "saved".
 //!
-//! English lists its twins in a file of their own, and a translation among its other phrases.
+//! A phrase that speaks of committing in everyday words has a second version, its *twin*, named `paper.NAME`. For
+//! example, `side.cannot_save` has the twin `paper.side.cannot_save`, which reads "Can’t commit". The English twins are
+//! in a file of their own. A translation has its twins among its other phrases.
 
 use std::sync::LazyLock;
 
@@ -11,17 +13,19 @@ const PREFIX: &str = "paper.";
 
 pub(super) const PAPER_ENGLISH_FILE: &str = include_str!("../languages/english-paper.txt");
 
-static TWINS: LazyLock<Language> =
+static PAPER_ENGLISH: LazyLock<Language> =
     LazyLock::new(|| Language::read(PAPER_ENGLISH_FILE).expect("a test reads it too"));
 
-/// Returns the parts of an English twin, by its own name.
+/// Returns the parts of an English twin, given its full name, such as `paper.side.cannot_save`.
 pub(super) fn twin_named(name: &str) -> Option<&'static Vec<Part>> {
-    name.starts_with(PREFIX).then(|| TWINS.phrases.get(name))?
+    name.starts_with(PREFIX).then(|| PAPER_ENGLISH.phrases.get(name))?
 }
 
 impl Language {
-    /// Returns the twin of a phrase; `None` if it has none. Everyday words in a translation come before the paper's in
-    /// English.
+    /// Returns the twin of the phrase `name`, or `None` if the phrase has no twin.
+    ///
+    /// If this language translates the phrase but not its twin, the result is `None` too. The reader then gets everyday
+    /// words in their own language, rather than the paper's words in English.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn twin_of(&self, name: &str) -> Option<&Vec<Part>> {
         let twin = format!("{PREFIX}{name}");
@@ -62,7 +66,7 @@ mod tests {
             let everyday = Language::english().parts(&name[PREFIX.len()..]).expect(name);
             let source = lines[line - 2].strip_prefix("#: ").expect(name);
             assert_eq!(parse_template(source).unwrap(), everyday, "{name} is stale");
-            assert_eq!(slot_names(&TWINS.phrases[name]), slot_names(everyday), "{name}");
+            assert_eq!(slot_names(&PAPER_ENGLISH.phrases[name]), slot_names(everyday), "{name}");
         }
     }
 
