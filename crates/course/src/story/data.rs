@@ -81,7 +81,7 @@ pub struct Sight {
     pub prefix: String,
     /// The key whose whole value is shown, if there is one.
     pub opened: Option<Bytes>,
-    /// Whether a lesson's question is open, which a value that is only saved might answer.
+    /// Whether a lesson's question is open. A value that is saved but not applied could then give the answer away.
     pub is_quiz: bool,
 }
 

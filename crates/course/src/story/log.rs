@@ -117,7 +117,8 @@ pub struct Room {
     pub rows: usize,
     /// The last index to show, with all commands; `None` for an overview that ends at the newest entry.
     pub until: Option<Index>,
-    /// Whether a lesson's question is open, which "old leader" or a conflict might answer.
+    /// Whether a lesson's question is open. The words "old leader", or a marked conflict, could then give the
+    /// answer away.
     pub is_quiz: bool,
     pub has_paper_words: bool,
     /// Whether entries show their term in everyday words too.

@@ -72,7 +72,7 @@ fn command_and_answer(mark: &ClientMark, at: Point, plan: &Plan) -> Html {
     let size = (plan.scale.font * 0.87).max(12.0);
     let edge = TAG_SIZE.height * k / 2.0;
     let narrow = !plan.scale.beside;
-    // In a narrow box the upper clients have their text beside the tag.
+    // If the ring's area is narrow, a client in an upper corner has its text beside its tag, instead of above it.
     let (x, anchor, first) = match (below, narrow) {
         (true, _) => (at.x + side * TAG_SIZE.width * k / 2.0, anchor, at.y + edge + size * 1.15),
         (false, false) => (at.x + side * TAG_SIZE.width * k / 2.0, anchor, at.y - edge - size * 1.55),

@@ -23,7 +23,7 @@ pub struct Paint {
     pub recoloured: BTreeMap<Term, Term>,
     /// The beginning of the ids of arrowheads and hatchings. It must differ between the pictures of one document.
     pub prefix: String,
-    /// Whether a lesson's question is open, which votes, counts, commits and conflicts might answer.
+    /// Whether a lesson's question is open. Votes, counts, commits and conflicts could then give the answer away.
     pub hides_verdicts: bool,
 }
 
