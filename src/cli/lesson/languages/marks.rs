@@ -59,9 +59,6 @@ impl Marker<'_> {
             change_strings(own, &|html| html.replace("<p>", "<p lang=\"en\">"));
             let notice = escape_html(self.notice);
             own["html"] = format!("<p class=\"untranslated\">{notice}</p>\n{}", text(&own["html"])).into();
-        } else if text(&english["ask"]["html"]).contains(" data") {
-            // By this word a phone knows that it must show the data.
-            own["ask"]["html"] = format!("{}<!-- data -->", text(&own["ask"]["html"])).into();
         }
     }
 }

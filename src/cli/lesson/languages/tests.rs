@@ -47,7 +47,7 @@ fn a_lesson_gets_its_words_from_the_translation_and_all_else_from_the_english() 
         assert!(html.contains(part), "{part} in {html}");
     }
     assert_eq!(steps[0]["show"], "cluster 3\nnote \"x = 1 now\"");
-    assert_eq!(steps[0]["ask"]["html"], "<p>Wer hat die Daten?</p>\n<!-- data -->");
+    assert_eq!(steps[0]["ask"]["html"], "<p>Wer hat die Daten?</p>\n");
     assert_eq!(steps[0]["ask"]["choices"][1]["when"][0], "leader S2");
     assert!(steps[1]["html"].as_str().unwrap().starts_with("<p class=\"untranslated\">"));
     assert_eq!(rendered(LESSON, GERMAN, "", "de/phrases.txt"), "note.x  1 now = jetzt x = 1\n");
