@@ -85,7 +85,7 @@ fn own(text: String, error: Option<String>, solution: Solution) -> Mode {
     Mode::Own { text, error, answers: Rc::new(solution.answers()), solution: Rc::new(solution) }
 }
 
-/// Takes a typed text, and answers at once if one slice of the search is enough. After an error, the last table stays.
+/// Takes a typed text, and answers at once if one slice of the search is enough. After an error, the address stays.
 fn retype(open: &mut Puzzles, typed: String) {
     let Mode::Own { text, error, .. } = &mut open.mode else { return };
     let read = Table::read(&typed);

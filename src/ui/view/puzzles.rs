@@ -22,7 +22,6 @@ use crate::ui::state::types::puzzles::{
 use crate::ui::view::button::button;
 use crate::ui::view::lesson::{aside, focus_heading};
 use crate::words::language::phrase;
-use crate::words::with_gap;
 
 /// The storage key of the last puzzle's number.
 const NUMBER_KEY: &str = "puzzle";
@@ -172,7 +171,14 @@ fn screen(props: &Props, number: Option<u32>, own: &str) -> Html {
         }
     };
     let is_searching = puzzles.unsolved.is_some();
-    let heading = if is_searching { phrase!("puzzle.searching").text() } else { heading };
+    let error = if let Mode::Own { error, .. } = &puzzles.mode { error.as_deref() } else { None };
+    // The answers that are kept belong to another table, so they would mislead.
+    let (heading, drawing, cards) = match error {
+        Some(why) if *is_presented => (why, None, Html::default()),
+        Some(_) => (phrase!("puzzle.unread").text(), None, Html::default()),
+        None if is_searching => (phrase!("puzzle.searching").text(), Some(drawing), cards),
+        None => (heading, Some(drawing), cards),
+    };
     let tab = |text: &'static str, fragment: &str, is_here: bool| {
         html! { <a href={append_locks(fragment, *locks)} aria-current={is_here.then_some("page")}>{ text }</a> }
     };
@@ -184,12 +190,14 @@ fn screen(props: &Props, number: Option<u32>, own: &str) -> Html {
                         { tab(phrase!("puzzle.practise").text(), &number.map_or_else(last_puzzle, |_| puzzles.fragment()), number.is_some()) }
                         { tab(phrase!("puzzle.own").text(), own, number.is_none()) }
                     </nav>
-                    if let Mode::Own { text, error, .. } = &puzzles.mode { { editor(text, error.as_deref(), &solution.table.notes, props) } }
+                    if let Mode::Own { text, .. } = &puzzles.mode { { editor(text, error, &solution.table.notes, props) } }
                 }
                 <div data-announce=""><h2 tabindex="-1">{ heading }</h2></div>
-                <p class="quiet">{ phrase!("puzzle.boxes").text() }</p>
-                { drawing }
-                <p class="quiet">{ phrase!("puzzle.assumptions").text() }</p>
+                if let Some(drawing) = drawing {
+                    <p class="quiet">{ phrase!("puzzle.boxes").text() }</p>
+                    { drawing }
+                    <p class="quiet">{ phrase!("puzzle.assumptions").text() }</p>
+                }
             </div>
             <div class="puzzle-cards" data-announce="">
                 { cards }
@@ -222,7 +230,7 @@ fn editor(text: &str, error: Option<&str>, notes: &[String], Props { locks, send
             </div>
             <div id="puzzle-notes" data-announce="">
                 if let Some(error) = error {
-                    <p class="unread">{ with_gap(error) }{ phrase!("puzzle.field.stale").text() }</p>
+                    <p class="unread">{ error }</p>
                 } else {
                     { for notes.iter().map(|note| html! { <p>{ note }</p> }) }
                 }

@@ -83,7 +83,8 @@ impl Solution {
             Past::Flawed(flaw) => {
                 answer.text.push(table.describe_flaw(flaw));
                 answer.marked = Some(table.logs[flaw.server][..flaw.index].to_vec());
-                (phrase!("puzzle.happen.no"), Some(phrase!("puzzle.watch.fail")))
+                let has_run = flaw.kind != FlawKind::Commands;
+                (phrase!("puzzle.happen.no"), has_run.then(|| phrase!("puzzle.watch.fail")))
             }
             Past::NoVotes(earlier, failed) => {
                 let refusal = (failed.term, format!("✕ {}", table.describe_refusal(failed)));
@@ -113,6 +114,7 @@ impl Table {
                 phrase!("puzzle.why.matching", both = both, index = index, term = term, first = first)
             }
             FlawKind::TwoLeaders => phrase!("puzzle.why.two_leaders", both = both, term = term),
+            FlawKind::Commands => phrase!("puzzle.why.commands", both = both, index = index, term = term),
         }
     }
 

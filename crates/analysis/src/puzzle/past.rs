@@ -7,7 +7,7 @@
 use super::MAX_STEPS;
 use super::prefixes::{Prefixes, Set, bit, members};
 use super::slices::pause_after;
-use super::table::{Log, MAX_SERVERS, Reign, Table, highest_term, last_term, majority};
+use super::table::{Clash, Log, MAX_SERVERS, Reign, Table, highest_term, last_term, majority};
 
 /// The number of terms after the table's highest in which a leader may have copied old entries.
 pub(super) const MAX_LATER_TERMS: usize = 3;
@@ -42,6 +42,8 @@ pub enum FlawKind {
     TermFalls,
     LogMatching,
     TwoLeaders,
+    /// Two entries have the same index and term, but different commands.
+    Commands,
 }
 
 impl Past {
@@ -51,7 +53,7 @@ impl Past {
             Past::Flawed(flaw) => Some(match flaw.kind {
                 FlawKind::Gap => ("gap", None),
                 FlawKind::TermFalls => ("term-falls", None),
-                FlawKind::LogMatching => ("log-matching", Some(flaw.term)),
+                FlawKind::LogMatching | FlawKind::Commands => ("log-matching", Some(flaw.term)),
                 FlawKind::TwoLeaders => ("two-leaders", Some(flaw.term)),
             }),
             Past::NoVotes(_, failed) => Some(("no-votes", Some(failed.term))),
@@ -62,7 +64,14 @@ impl Past {
 
 /// Searches for a history that ends at most `later_terms` after the table's highest term.
 pub(super) async fn search(table: &Table, later_terms: usize) -> Past {
-    if let Some(flaw) = find_flaw(&table.logs) {
+    let clash = table.clash.map(|Clash { server, other, index }| Flaw {
+        kind: FlawKind::Commands,
+        server,
+        index,
+        term: table.logs[server][index - 1],
+        other,
+    });
+    if let Some(flaw) = find_flaw(&table.logs).or(clash) {
         return Past::Flawed(flaw);
     }
     let prefixes = Prefixes::of(&table.logs);

@@ -118,7 +118,7 @@ impl Puzzle {
             Past::Flawed(flaw) => match flaw.kind {
                 FlawKind::Gap => "a-log-may-have-gaps",
                 FlawKind::TermFalls => "terms-in-a-log-may-fall",
-                FlawKind::LogMatching => "conflicting-logs-are-merged",
+                FlawKind::LogMatching | FlawKind::Commands => "conflicting-logs-are-merged",
                 FlawKind::TwoLeaders => "a-server-may-change-its-vote",
             },
         };

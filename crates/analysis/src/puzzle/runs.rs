@@ -47,7 +47,7 @@ impl Solution {
                 Some(chapters)
             }
             (Run::Past, Past::NoVotes(history, failed), _) => Some(empty().play(history).fail(failed)),
-            (Run::Past, Past::Flawed(flaw), _) => Some(attempt_flaw(logs, flaw)),
+            (Run::Past, Past::Flawed(flaw), _) => attempt_flaw(logs, flaw),
             (Run::Election(server), _, Some(_)) => {
                 (server < logs.len()).then(|| given().try_election(&self.table, server))
             }
@@ -77,7 +77,8 @@ impl Solution {
 }
 
 /// Starts just before a flawed entry would be stored, and shows what the core does instead. Other servers have empty logs.
-fn attempt_flaw(logs: &[Log], &Flaw { kind, server, index, term, other }: &Flaw) -> Vec<Chapter> {
+/// Returns `None` for two commands in one entry, which no message of a leader can even attempt.
+fn attempt_flaw(logs: &[Log], &Flaw { kind, server, index, term, other }: &Flaw) -> Option<Vec<Chapter>> {
     let (s, o, mut start) = (name(server), name(other), vec![Log::new(); logs.len()]);
     // Terms may also fall before a gap.
     start[server] = logs[server][..index - 1].chunk_by(|a, b| a <= b).next().unwrap_or_default().to_vec();
@@ -91,6 +92,7 @@ fn attempt_flaw(logs: &[Log], &Flaw { kind, server, index, term, other }: &Flaw)
         FlawKind::TermFalls => Log::new(),
         FlawKind::LogMatching => logs[other][..index].to_vec(),
         FlawKind::TwoLeaders => logs[other].iter().copied().take_while(|it| *it < term).collect(),
+        FlawKind::Commands => return None,
     };
     let mut writer =
         Writer::new(&start, if kind == FlawKind::TwoLeaders { term - 1 } else { highest_term(&start) });
@@ -120,9 +122,10 @@ fn attempt_flaw(logs: &[Log], &Flaw { kind, server, index, term, other }: &Flaw)
             writer.add(format!("timeout {o}\ntimeout {s}\nrun 20ms\nexpect {s} role=candidate term={term}"));
             phrase!("puzzle.run.one_vote", s = s, term = term)
         }
+        FlawKind::Commands => return None,
     };
     writer.chapters[0].text = phrase!("puzzle.run.before").to_string();
-    writer.end(result)
+    Some(writer.end(result))
 }
 
 /// Writes a script, and tracks what its servers know.

@@ -20,8 +20,18 @@ pub struct Table {
     pub down: Vec<usize>,
     /// The servers that may have any log. Theirs are empty in `logs`.
     pub unknown: Vec<usize>,
+    /// Two entries that differ only in their commands; `None` if there are none. Other commands aren't kept.
+    pub clash: Option<Clash>,
     /// The decisions made in reading it that its author should check.
     pub notes: Vec<String>,
+}
+
+/// Two servers that have different commands at an index, in entries of the same term.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Clash {
+    pub server: usize,
+    pub other: usize,
+    pub index: usize,
 }
 
 /// One term: a majority elects a leader, it appends entries, and each follower copies a prefix of its log.
@@ -85,6 +95,10 @@ impl Table {
     pub fn words(&self, server: usize) -> Vec<String> {
         let word = |term: &usize| if *term == 0 { "_".into() } else { term.to_string() };
         let mut words: Vec<String> = self.logs[server].iter().map(word).collect();
+        // Letters stand for the two commands.
+        if let Some(clash) = self.clash.filter(|clash| [clash.other, clash.server].contains(&server)) {
+            words[clash.index - 1].push(if server == clash.other { 'a' } else { 'b' });
+        }
         if words.is_empty() {
             words.push(if self.unknown.contains(&server) { "?" } else { "-" }.into());
         }

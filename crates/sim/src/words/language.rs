@@ -25,8 +25,15 @@ use std::sync::LazyLock;
 use crate::raft::rules::Rule;
 
 /// Phrases that English no longer has. A translation that still has them stays valid.
-const RETIRED_PHRASES: [&str; 5] =
-    ["lesson.clock_switched", "voters.copies", "voters.counted_by", "voters.majority", "log.receipts.joint"];
+const RETIRED_PHRASES: [&str; 7] = [
+    "lesson.clock_switched",
+    "voters.copies",
+    "voters.counted_by",
+    "voters.majority",
+    "log.receipts.joint",
+    "puzzle.read.pairs",
+    "puzzle.field.stale",
+];
 
 #[doc(hidden)] // internal
 pub use messages::translate;

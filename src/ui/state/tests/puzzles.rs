@@ -22,13 +22,14 @@ fn the_specimens_of_links_open_their_tables() {
 }
 
 #[test]
-fn a_mistake_keeps_the_last_table() {
+fn a_mistake_keeps_the_address_and_hides_the_answers() {
     let mut model = open("#logs");
     update(&mut model, Msg::Puzzle(PuzzleMsg::Type("1 2\n1".into())));
     assert_eq!(model.errands.last(), Some(&SideEffect::Learn(LessonEffect::Address("#logs=1,2/1".into()))));
     update(&mut model, Msg::Puzzle(PuzzleMsg::Type("1 2\n1 x".into())));
     assert!(matches!(model.puzzles.as_ref().unwrap().mode, Mode::Own { error: Some(_), .. }));
     assert_eq!(table(&model), "1,2/1");
+    assert_eq!(model.puzzles.as_ref().unwrap().answer(), None);
 }
 
 #[test]

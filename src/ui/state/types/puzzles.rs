@@ -23,7 +23,7 @@ pub(crate) struct Puzzles {
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Mode {
-    /// A typed table. If `text` has an error, the solution is that of the last table without one.
+    /// A typed table. If `text` has an error, the solution is that of the last table without one, and isn't shown.
     Own { text: String, error: Option<String>, solution: Rc<Solution>, answers: Rc<Vec<Answer>> },
     /// A generated puzzle. `feedback` is `None` until it is answered.
     Practice { number: u32, puzzle: Rc<Puzzle>, picked: Vec<usize>, feedback: Option<Rc<Feedback>> },
@@ -64,10 +64,10 @@ impl Puzzles {
         }
     }
 
-    /// Returns the answer to the current question; `None` while a puzzle is unanswered.
+    /// Returns the answer to the current question; `None` while a puzzle is unanswered, or a text can't be read.
     pub fn answer(&self) -> Option<&Answer> {
         match &self.mode {
-            Mode::Own { answers, .. } => answers.get(self.question),
+            Mode::Own { answers, error, .. } => answers.get(self.question).filter(|_| error.is_none()),
             Mode::Practice { feedback, .. } => feedback.as_ref().map(|feedback| &feedback.answer),
         }
     }

@@ -59,7 +59,152 @@ fn guesses_are_noted() {
     check("1  1     2 / 1  1  2", "1,1,2/1,1,2", "S1: spaces make no gap");
     check("1 1 / 1 / commit index: 1", "1,1/1", "“commit index” was skipped");
     check("log: 1 / log: 1", "1/1", "same label");
+    check("S1: (1,2)\nS2: (1,1)", "1,2/1,1", "“(1,2)” was read as the terms of two entries");
     check("1 1 2", "1,1,2/?/?", "two neighbours");
+}
+
+/// Checks that each text is read as `1 1 2 / 1 3 / -`, with a note that has the given words. They are empty for no note.
+fn check_notations(cases: &[(&str, &str)]) {
+    let describe_fault = |&(text, note): &(&str, &str)| match Table::read(text) {
+        Err(why) => Some(format!("{text:?}: {why}")),
+        Ok(table) => {
+            let is_noted = table.notes.concat().contains(note) && table.notes.is_empty() == note.is_empty();
+            let is_right = table.logs == [vec![1, 1, 2], vec![1, 3], vec![]] && table.clash.is_none();
+            (!is_right || !is_noted).then(|| format!("{text:?}: {} {:?}", table.to_link(), table.notes))
+        }
+    };
+    let faults: Vec<String> = cases.iter().filter_map(describe_fault).collect();
+    assert!(faults.is_empty(), "\n{}", faults.join("\n"));
+}
+
+#[test]
+fn entries_may_have_commands_and_indexes() {
+    // I, T and C stand for an entry's index, term and value.
+    let notations = "T:x←C;Tx←C;T x←C;T:x<-C;T: x <- C;T x=C;T (x=C);T(x←C);[T:x←C];[T, x←C];(T, x←C);x←C@T;x←C (T);\
+        x←C(tT);T/x←C;tT:x:=C;T x->C;T set x C;(T, \"set x=C\");T put(x,C);T:vC;T vC;I:T;T:I;I.T;I-T;I/T;T@I;I(T);(I,T);\
+        (T, I);[I,T];[I:T];<T,I,x←C>;(I, T, vC);I:T:x←C;I:tT;#I tT;(iI, tT);{term: T, index: I};{Term:T Command:C00};\
+        {\"index\": I, \"term\": T, \"cmd\": \"set x C\"};index=I term=T;{T C00};term T";
+    for notation in notations.split(';') {
+        for (open, between, close) in [("", " ", ""), ("[", ", ", "]"), ("| ", " | ", " |"), ("\t", "\t", "")]
+        {
+            let row = |log: &[usize]| {
+                let entry = |(term, index): (&usize, usize)| {
+                    let letter = |(at, it): (usize, char)| match it {
+                        'I' => index.to_string(),
+                        'T' if !notation[at..].starts_with("Term") => term.to_string(),
+                        'C' if !notation[at..].starts_with("Command") => (index + term).to_string(),
+                        other => other.to_string(),
+                    };
+                    notation.char_indices().map(letter).collect::<String>()
+                };
+                format!("{open}{}{close}", log.iter().zip(1..).map(entry).collect::<Vec<_>>().join(between))
+            };
+            let text = format!("S1: {}\nS2: {}\nS3: {}", row(&[1, 1, 2]), row(&[1, 3]), row(&[]));
+            let table = Table::read(&text).unwrap_or_else(|why| panic!("{text}\n{why}"));
+            assert_eq!(table.to_link(), "1,1,2/1,3/-", "{text}");
+        }
+    }
+    check_notations(&[
+        ("1:1 2:1 3:2\n1:1 2:3\n-", "“1:1” is entry 1, of term 1"),
+        ("S1 1:1 1:2 2:3\nS2 1:1 3:2\nS3", "term was taken to come before the index"),
+        ("S1: (0,1) (1,1) (2,2)\nS2: (0,1) (1,3)\nS3: []", "Your index 0 is entry 1"),
+        ("S1: 1 add 1 cmp 2 ret\nS2: 1 add 3 jmp\nS3:", "“1 add” was read as one entry"),
+        ("S1 1 1 2\nx←3 y←1 x←2\nS2 1 3\nx←3 y←9\nS3", "one entry with a command"),
+        ("S1: 1 no-op, 1 x←3, 2 no-op\nS2: 1 no-op, 3 no-op\nS3: empty", "one entry with a command"),
+        ("Server,Index,Term\nS1,1,1\nS1,2,1\nS1,3,2\nS2,1,1\nS2,2,3\nS3", ""),
+        ("S1\nindex 1 2 3\nterm 1 1 2\nS2\nindex 1 2\nterm 1 3\nS3", ""),
+    ]);
+    assert_eq!(Table::read("S1: [(1,1)]\nS2: [(1,1)]").unwrap().to_link(), "1/1");
+    assert_eq!(Table::read("S1: (1,1) (2,1)\nS2: (1,1)").unwrap().to_link(), "1,1/1");
+    assert_eq!(Table::read("S1: 1:1 3:1\nS2: 1:1").unwrap().to_link(), "1,_,1/1");
+}
+
+#[test]
+fn several_logs_may_share_a_line() {
+    check_notations(&[
+        ("S1: 1 1 2  S2: 1 3  S3: -", ""),
+        ("S1 1 1 2, S2 1 3, S3 -", ""),
+        ("S1: [T1][T1][T2] S2: [T1][T3] S3: []", ""),
+        ("S1=[1,1,2], S2=[1,3], S3=[]", ""),
+        ("(a) 1 1 2 (b) 1 3 (c) -", ""),
+        ("Server 1: 1 1 2 Server 2: 1 3 Server 3:", ""),
+        ("Ann: 1 1 2 Bob: 1 3 Cy: none", ""),
+        ("S1: 1 1 2   S2: 1 3\nS3: -", ""),
+        ("1 1 2 | 1 3 | -", ""),
+        ("{'S1': [1, 1, 2], 'S2': [1, 3], 'S3': []}", ""),
+        ("{\n \"a\": [\n 1,\n 1,\n 2\n ],\n \"b\": [1, 3],\n \"c\": []\n}", ""),
+        ("[\n[1, 1, 2],\n[1, 3],\n[]\n]", ""),
+        ("Figure 8: S1: 1 1 2 S2: 1 3 S3: -", "“Figure 8:” was skipped"),
+        ("$S_1$ & 1 & 1 & 2 \\\\ \\hline\n$S_2$ & 1 & 3 & \\\\\n$S_3$ & & & \\\\", ""),
+    ]);
+    for text in ["S1, S2: 1 2\nS3: 1", "S1-S2: 1 2\nS3: 1", "S1 and S2: 1 2  S3: 1", "S1/S2 1 2\nS3 1"] {
+        assert_eq!(Table::read(text).unwrap().to_link(), "1,2/1,2/1", "{text}");
+    }
+}
+
+#[test]
+fn a_caption_or_heading_in_any_language_is_skipped_with_a_note() {
+    let captions = "Figure 8;Time 3:;Term 4;Step 1:;(c);Rysunek 7;図 7;Logs;Logs:;Before;Week 3 homework;Q3;Leader: S1;\
+        Quorum: 2;Homework 2,,,;Exported 2024-01-02;12/03/2024;2024;# Raft logs;3. Which entries are safe?;5 servers;\
+        Figure 8: S1 crashes, and S2 is elected;Logs of S1 and S2;Log 1 2 3;i 1 2 3;Sijainti: 1 2 3;番号 0 1 2";
+    for caption in captions.split(';') {
+        for table in ["S1: 1 1 2\nS2: 1 3\nS3: -", "P1\t1\t1\t2\nP2\t1\t3\nP3"] {
+            let texts = [format!("{caption}\n{table}"), format!("{table}\n\n{caption}")];
+            check_notations(&[(&texts[0], "was skipped as a"), (&texts[1], "was skipped as a")]);
+        }
+    }
+    check_notations(&[
+        ("槽位 1 2 3\nS1：1 1 2\nS2：1 3\nS3：", ""),
+        ("Rysunek 7\n1 1 2\n1 3\n-", "“Rysunek 7” was skipped"),
+        ("Sijainti 1 2 3\nAnn: 1 1 2\nBob: 1 3\nCy:", "heading of indexes"),
+        (
+            "Raft homework;;;\nDate: 2024-01-02;;;\n;;;\nServer;1;2;3\nS1;1;1;2\nS2;1;3;\nS3;;;",
+            "“Raft homework”",
+        ),
+        ("X: 1 1 2\nS1: 1 3\nS2: -", "“X: 1 1 2” was read as a server's log"),
+        (
+            "Server,Role,1,2,3,commitIndex\nS1,leader,1,1,2,2\nS2,follower,1,3,,1\nS3,follower,,,,0",
+            "column “Role”",
+        ),
+        (
+            "| Node | Term | Log |\n|-|-|-|\n| A | 3 | 1, 1, 2 |\n| B | 3 | [1, 3] |\n| C | 1 | |",
+            "column “Term”",
+        ),
+        ("Server\tEntry 1\tEntry 2\tEntry 3\n1\t1\t1\t2\n2\t1\t3\n3\t\t", ""),
+    ]);
+}
+
+#[test]
+fn a_remark_is_skipped_with_a_note() {
+    let remarks = "← on 2 of 3;<- behind;(behind);(on 2 of 3);# 2 entries;// like S1;behind;- lags by 1 entry;commit=1;\
+        (commit 1);commitIndex: 1;term=3;(term 3);✓;落后";
+    for remark in remarks.split(';') {
+        for log in ["1 3", "[1, 3]"] {
+            check_notations(&[(
+                &format!("S1: 1 1 2\nS2: {log}  {remark}\nS3: -"),
+                "was skipped as a remark",
+            )]);
+        }
+    }
+    check_notations(&[
+        ("S1 (term 3): 1 1 2\nS2: 1 3\nS3: -", "S1: “term 3” was skipped"),
+        ("S1: term=3, log=[1,1,2]\nS2 term=3 log=[1,3]\nS3: log=[]", "S2: “term=3” was skipped"),
+        ("S1: 1* 1* 2\nS2: 1* 3\nS3: -", "S1: “*” was skipped"),
+        ("S1: 1 1 2 ← leader\nS2: 1 3\nS3: -", "ignore who leads"),
+        ("S1 | 1 1 | 2\nS2 | 1 | 3\nS3", "S1: one cell has several numbers"),
+    ]);
+}
+
+#[test]
+fn two_commands_at_one_index_and_term_cannot_happen() {
+    for text in ["S1: 1 x←3\nS2: 1 x←4\nS3: 1 x←3", "1a / 1b / 1", "S1: (1,1,add)\nS2: (1,1,cmp)\nS3: -"]
+    {
+        let solution = solve(text);
+        assert_eq!(solution.past.reason(), Some(("log-matching", Some(1))), "{text}");
+        assert!(solution.answers()[0].text[0].to_string().starts_with("S1 and S2 have different commands"));
+        assert_eq!(solve(&solution.table.to_link()).past, solution.past, "its link keeps the difference");
+    }
+    assert_eq!(solve("S1: 1 x←3\nS2: 1 SET x 3\nS3: 1").past.reason(), None);
 }
 
 #[test]
@@ -68,9 +213,14 @@ fn errors_name_the_cause() {
         ("", "Write one log"),
         ("1 / 1 x 2", "S2: “x” isn't a term"),
         ("1 / abc", "S2: “abc” isn't a term"),
-        ("1:1 2:1 3:2", "“2:1” isn't a term"),
         ("0 1 1 / 1", "S1: terms begin at 1"),
-        ("a: (1,1) (2,1) / b: (1,1)", "(a): these entries look like pairs"),
+        ("a: (1,1) (1,3) (2,3) / b: (1,1)", "(a): “(1,1)” has several numbers, but none of them counts"),
+        ("S1: 1:1 2:1\nS2: 1 1", "S2: “1” is written differently from “1:1”"),
+        ("S1: x←3 y←1\nS2: x←3", "S1: “x←3” has no term"),
+        ("S1: #1:t1 #1:t2\nS2: 1", "S1 has two entries at index 1"),
+        ("(a)\nS1: 1\nS2: 1\n(b)\nS1: 1 2\nS2: 1", "S1 has more than one log"),
+        ("S1: 1 2 oops 3\nS2: 1", "S1: “oops” isn't a term"),
+        ("S1: 1 1 ... 2\nS2: 1", "S1: “...” isn't a term"),
         ("1 21", "“21” is too high"),
         ("1*99999999999999999999999", "at most 16 entries"),
         ("1/1/1/1/1/1/1/1", "These are 8 logs"),
@@ -86,21 +236,19 @@ fn errors_name_the_cause() {
 #[test]
 fn random_text_is_refused_or_has_a_link_that_reads_back() {
     let pieces: Vec<&str> =
-        "1 ;2 ;3;0;/;\n;\t;|;,;:;=;-;_;?;*;(;);[;];S1;Server ;index ; term ;down;é;３;.;t; "
+        "1 ;2 ;3;0;/;\n;\t;|;,;:;=;-;_;?;*;(;);[;];S1;Server ;index ; term ;down;x←;a;é;３;.;t; "
             .split(';')
             .collect();
-    let (mut dice, mut read) = (Dice(3), 0);
+    let (mut dice, mut read, mut faults) = (Dice(3), 0, Vec::new());
     for _ in 0..20_000 {
         let text: String = (0..dice.below(14)).map(|_| pieces[dice.below(pieces.len())]).collect();
         let Ok(table) = Table::read(&text) else { continue };
-        let again = Table::read(&table.to_link()).unwrap();
-        assert_eq!(
-            (&again.logs, &again.down, &again.unknown, &again.labels),
-            (&table.logs, &table.down, &table.unknown, &table.labels),
-            "{text:?}"
+        let again = Table::read(&table.to_link()).map(|again| again.to_link());
+        faults.extend(
+            (again != Ok(table.to_link())).then(|| format!("{text:?} is {}: {again:?}", table.to_link())),
         );
         assert!(!Solution::of(table).answers().is_empty());
         read += 1;
     }
-    assert!(read > 1_000, "{read}");
+    assert!(read > 1_000 && faults.is_empty(), "{read}\n{}", faults.join("\n"));
 }
