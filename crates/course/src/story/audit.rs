@@ -1,12 +1,17 @@
-//! Checks that every sentence of the stage is true: plays random sequences of the stage's own actions, and compares
-//! headline, health line, card, log, data and signs with the cluster after each event.
+//! Checks that the page never says something false. A visitor does at random whatever the page offers, and after each
+//! event, headline, health line, card, log, data, signs and labels are compared with the run's events. Forecasts are
+//! played in a copy of the cluster, and the remedies of *Why?* are applied to one.
 //!
 //! This is test code. It is part of the library so that the integration tests, which are optimised, can play thousands
-//! of sequences and still read the private types of `story`. To check another part of the stage, add a function to
+//! of visits and still read the private types of `story`. To check another part of the page, add a function to
 //! `CHECKS`.
 
 mod claims;
+mod console;
 mod facts;
+mod forecasts;
+mod labels;
+mod remedies;
 mod tables;
 mod visitor;
 
@@ -17,15 +22,16 @@ use super::headline::headline;
 use super::health::describe_health;
 use super::last_action::{LastAction, MAX_STATEMENTS};
 use super::{Scene, TriedActions, narrate_run, next, prompt_retry};
+use crate::check::CheckedCluster;
 use crate::raft::{ServerId, Time};
-use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
 use crate::sim::statement::{Setup, Statement};
-use crate::words::language::{Phrase, Slot, phrase};
+use crate::words::language::{Language, Phrase, Slot, phrase};
 use facts::{Facts, Record};
+use forecasts::Forecast;
 use visitor::Visitor;
 
-const ACTIONS_PER_VISIT: usize = 7;
+const ACTIONS_PER_VISIT: usize = 8;
 /// The maximum numbers of characters that fit into the card.
 const MAX_TITLE_CHARS: usize = 48;
 const MAX_TEXT_CHARS: usize = 120;
@@ -34,13 +40,23 @@ const MAX_LINE_CHARS: usize = 46;
 /// A check of one moment. It returns what is wrong.
 type Check = fn(&Moment) -> Result<(), String>;
 
-/// What is checked after each event.
-const CHECKS: [Check; 6] =
-    [check_sentences, check_health, check_card, tables::check_log, tables::check_data, tables::check_signs];
+/// What is checked after each event, unless the visitor has tampered with Raft's assumptions.
+const CHECKS: [Check; 8] = [
+    check_sentences,
+    check_wordings,
+    check_health,
+    check_card,
+    tables::check_log,
+    tables::check_data,
+    tables::check_signs,
+    labels::check_ring,
+];
 
 /// The stage after one event.
 struct Moment<'a> {
     facts: Facts<'a>,
+    /// The events so far, oldest first.
+    events: &'a [Event],
     headline: Phrase,
     verdict: Phrase,
     meaning: Phrase,
@@ -49,16 +65,24 @@ struct Moment<'a> {
     is_card_new: bool,
 }
 
-/// A run with everything that was done and shown so far.
-struct Visit<'a> {
-    cluster: Cluster,
+/// A run up to one moment. Going back in time returns to an earlier copy.
+#[derive(Clone)]
+struct Run {
+    checked: CheckedCluster,
     events: Vec<Event>,
     statements: Vec<(Time, Statement)>,
-    tried: TriedActions,
     record: Record,
-    card: Option<Card>,
     /// The server to switch off as soon as its removal is committed.
     leaving: Option<ServerId>,
+}
+
+/// A run with everything that was tried and shown so far.
+struct Visit<'a> {
+    run: Run,
+    tried: TriedActions,
+    card: Option<Card>,
+    /// The forecasts that were played since the last statement.
+    played: BTreeSet<Forecast>,
     shown: &'a mut BTreeSet<&'static str>,
 }
 
@@ -69,24 +93,19 @@ struct Visit<'a> {
 pub fn play(seed: u64, shown: &mut BTreeSet<&'static str>) -> Result<(), String> {
     let mut visitor = Visitor::new(seed);
     let setup = Setup { servers: visitor.choose_size(), seed, ..Setup::default() };
-    let mut visit = Visit {
-        cluster: Cluster::new(&setup).map_err(|refused| refused.to_string())?,
-        events: Vec::new(),
-        statements: Vec::new(),
-        tried: TriedActions::default(),
-        record: Record::default(),
-        card: None,
-        leaving: None,
-        shown,
-    };
+    let checked = CheckedCluster::new(&setup).map_err(|refused| refused.to_string())?;
+    let run =
+        Run { checked, events: Vec::new(), statements: Vec::new(), record: Record::default(), leaving: None };
+    let mut visit = Visit { run, tried: TriedActions::default(), card: None, played: BTreeSet::new(), shown };
     visit.play(&mut visitor).map_err(|fault| {
+        let Run { statements, checked, .. } = &visit.run;
         let lines: Vec<String> =
-            visit.statements.iter().map(|(at, act)| format!("at {}us {act}\n", at.0)).collect();
+            statements.iter().map(|(at, act)| format!("at {}us {act}\n", at.0)).collect();
         format!(
             "{fault}\ncluster {}\nseed {seed}\n{}at {}us",
             setup.servers,
             lines.concat(),
-            visit.cluster.now.0
+            checked.cluster.now.0
         )
     })
 }
@@ -94,77 +113,129 @@ pub fn play(seed: u64, shown: &mut BTreeSet<&'static str>) -> Result<(), String>
 impl Visit<'_> {
     fn play(&mut self, visitor: &mut Visitor) -> Result<(), String> {
         // All first elections are alike, and later ones are checked.
-        while self.cluster.highest_applied().0 == 0 && self.cluster.step() {
-            self.record_events();
+        while self.run.checked.cluster.highest_applied().0 == 0 {
+            let event = self.run.checked.step();
+            self.run.add_events(event);
         }
+        for statement in visitor.choose_settings() {
+            self.act(statement)?;
+        }
+        let mut past = self.run.clone();
         for _ in 0..ACTIONS_PER_VISIT {
-            let (statements, switches_off) = visitor.choose_action(&self.cluster, self.card.as_ref());
+            if visitor.goes_back() {
+                self.run = past.clone();
+                self.played.clear();
+                self.check()?;
+            }
+            let (statements, switches_off) =
+                visitor.choose_action(&self.run.checked.cluster, self.card.as_ref());
             for statement in statements {
                 let was_accepted = self.act(statement.clone())?;
                 if let Statement::Remove { server, .. } = statement {
-                    self.leaving = Some(server).filter(|_| was_accepted && switches_off).or(self.leaving);
+                    self.run.leaving =
+                        Some(server).filter(|_| was_accepted && switches_off).or(self.run.leaving);
                 }
             }
-            for _ in 0..visitor.choose_wait() {
+            let wait = visitor.choose_wait();
+            for nth in 0..wait {
                 self.step()?;
+                if nth == wait / 2 {
+                    past = self.run.clone();
+                }
             }
-            self.check_lingering_trouble()?;
+            self.check_pause()?;
         }
         Ok(())
     }
 
     /// Runs a statement, and returns whether the cluster accepted it.
     fn act(&mut self, statement: Statement) -> Result<bool, String> {
-        if self.cluster.act(&statement).is_err() {
-            return Ok(false);
-        }
+        let before = self.run.checked.cluster.clone();
+        let Ok(events) = self.run.checked.act(&statement) else { return Ok(false) };
+        self.run.add_events(events);
         self.tried.record(&statement);
-        self.statements.push((self.cluster.now, statement));
+        self.run.statements.push((before.now, statement));
+        self.played.clear();
+        remedies::check_what_if(&before, &self.run.checked.cluster, &self.run.events)?;
         self.check().map(|()| true)
     }
 
     /// Runs one event, and then the statements that the page makes by itself.
     fn step(&mut self) -> Result<(), String> {
-        if !self.cluster.step() {
-            return Ok(());
-        }
+        let before = self.run.checked.cluster.clone();
+        let Some(event) = self.run.checked.step() else { return Ok(()) };
+        self.run.add_events([event]);
+        remedies::check_what_if(&before, &self.run.checked.cluster, &self.run.events)?;
         self.check()?;
-        let switch_off = self.leaving.take_if(|id| self.record.is_removed(*id)).map(Statement::Kill);
-        let is_waiting = self.cluster.clients.values().any(|client| client.open.is_some());
-        let timeout = is_waiting.then(|| prompt_retry(&self.cluster)).flatten();
+        let Run { checked, record, leaving, .. } = &mut self.run;
+        let switch_off = leaving.take_if(|id| record.is_removed(*id)).map(Statement::Kill);
+        let is_waiting = checked.cluster.clients.values().any(|client| client.open.is_some());
+        let timeout = is_waiting.then(|| prompt_retry(&checked.cluster)).flatten();
         switch_off.into_iter().chain(timeout).try_for_each(|statement| self.act(statement).map(drop))
     }
 
-    fn record_events(&mut self) {
-        for event in self.cluster.take_events() {
-            self.record.add(&self.cluster, &event);
-            self.events.push(event);
-        }
-    }
-
     fn check(&mut self) -> Result<(), String> {
-        self.record_events();
-        let (cluster, scene) = (&self.cluster, Scene::of(&self.cluster));
+        let Run { checked, events, statements, record, .. } = &self.run;
+        let (cluster, scene) = (&checked.cluster, Scene::of(&checked.cluster));
         let latest: Vec<_> =
-            self.statements.iter().rev().take(MAX_STATEMENTS).map(|(at, act)| (*at, act)).collect();
-        let action = LastAction::find(cluster, &latest, &self.events);
+            statements.iter().rev().take(MAX_STATEMENTS).map(|(at, act)| (*at, act)).collect();
+        let action = LastAction::find(cluster, &latest, events);
         let card = action.map(|action| Card::of(cluster, &action, &next(cluster, &self.tried)));
         let (verdict, meaning) = describe_health(cluster, &scene);
-        let (facts, is_card_new) = (Facts::of(cluster, &self.record), card != self.card);
-        let moment =
-            Moment { facts, headline: headline(cluster, &scene), verdict, meaning, card, is_card_new };
-        CHECKS.iter().try_for_each(|check| check(&moment))?;
+        let (facts, is_card_new) = (Facts::of(cluster, record), card != self.card);
+        let moment = Moment {
+            facts,
+            events,
+            headline: headline(cluster, &scene),
+            verdict,
+            meaning,
+            card,
+            is_card_new,
+        };
+        if record.is_tampered {
+            tables::check_lost_entries(&moment.facts, || {
+                narrate_run(cluster, checked.witness.violations(), events)
+            })?;
+        } else {
+            CHECKS.iter().try_for_each(|check| check(&moment))?;
+            for (forecast, sentence) in forecasts::list(&moment) {
+                if self.played.insert(forecast.clone()) {
+                    forecasts::check(&moment.facts, &forecast, &sentence)?;
+                }
+            }
+        }
         self.shown.extend(moment.phrases().into_iter().map(|phrase| phrase.name));
         self.card = moment.card;
         Ok(())
     }
 
-    /// Checks that the health line blames no link once all are healed. That part of it reads many events.
-    fn check_lingering_trouble(&self) -> Result<(), String> {
-        let narration = narrate_run(&self.cluster, &[], &self.events);
+    /// Makes the checks that read many events, where the visitor pauses between two actions.
+    fn check_pause(&self) -> Result<(), String> {
+        let Run { checked, events, record, statements, .. } = &self.run;
+        let (facts, violations) = (Facts::of(&checked.cluster, record), checked.witness.violations());
+        remedies::check_answers(&facts, violations, events)?;
+        if record.is_tampered {
+            return Ok(());
+        }
+        remedies::check_short_answer(&facts, violations, events)?;
+        // The health line blames no link once all are healed.
+        let narration = narrate_run(&checked.cluster, &[], events);
         let is_trouble = narration.verdict == phrase!("story.trouble").to_string();
-        let has_slow_link = self.statements.iter().any(|(_, act)| matches!(act, Statement::Link(..)));
-        require(!is_trouble || has_slow_link, || format!("nothing is wrong, but: {}", narration.meaning))
+        let is_slowed = |(_, act): &(Time, Statement)| {
+            matches!(act, Statement::Link(..) | Statement::Set(_) | Statement::Clock(..))
+        };
+        require(!is_trouble || statements.iter().any(is_slowed), || {
+            format!("nothing is wrong, but: {}", narration.meaning)
+        })
+    }
+}
+
+impl Run {
+    fn add_events(&mut self, events: impl IntoIterator<Item = Event>) {
+        for event in events {
+            self.record.add(&self.checked.cluster, &event);
+            self.events.push(event);
+        }
     }
 }
 
@@ -192,12 +263,27 @@ fn check_sentences(moment: &Moment) -> Result<(), String> {
     })
 }
 
-/// Checks that a removed server that can topple a leader is named, unless nothing can be saved anyway.
-fn check_health(moment: &Moment) -> Result<(), String> {
-    let is_reported = ["story.disturbs", "story.stuck"].contains(&moment.verdict.name);
-    require(is_reported || !moment.facts.has_disturber(), || {
-        format!("a removed server disturbs: {}", moment.verdict)
+/// Checks that the paper's words name the same servers and numbers as the everyday ones, so that both are true.
+fn check_wordings(moment: &Moment) -> Result<(), String> {
+    let numbers = |text: &str| text.chars().filter(char::is_ascii_digit).collect::<String>();
+    moment.phrases().into_iter().filter(|_| moment.is_card_new).try_for_each(|phrase| {
+        let [everyday, paper] =
+            [false, true].map(|is_paper| Language::english().render_in_words(phrase, is_paper));
+        let has_everyday_word =
+            phrase.name != "card.did" && ["save", "saving", "receipt"].iter().any(|it| paper.contains(it));
+        require(numbers(&everyday) == numbers(&paper) && !has_everyday_word, || {
+            format!("{everyday} becomes {paper}")
+        })
     })
+}
+
+/// Checks that a removed server that can topple a leader is named, unless worse is wrong, and so is chance.
+fn check_health(Moment { facts, verdict, .. }: &Moment) -> Result<(), String> {
+    let is_among = |names: &[&str]| names.iter().any(|name| verdict.name.starts_with(name));
+    let names_chance = is_among(&["story.stuck", "story.loss", "story.held", "story.lost"]);
+    require(names_chance || !facts.is_left_to_chance(), || format!("chance decides, but: {verdict}"))?;
+    let is_reported = names_chance || is_among(&["story.disturbs", "story.unable"]);
+    require(is_reported || !facts.has_disturber(), || format!("a removed server disturbs: {verdict}"))
 }
 
 /// Checks that the card fits, that at most one button is black, and that its buttons work.
@@ -208,6 +294,8 @@ fn check_card(moment: &Moment) -> Result<(), String> {
     for (phrase, limit) in limits.into_iter().chain(card.next.iter().map(|next| (next, MAX_LINE_CHARS))) {
         require(phrase.to_string().chars().count() <= limit, || format!("too long: {phrase}"))?;
     }
+    let is_about_write = card.title.name == "card.write";
+    require(card.text.name != "card.rule" || is_about_write, || format!("receipts after: {}", card.title))?;
     let black =
         card.buttons.iter().filter(|button| button.is_primary).count() + usize::from(card.is_your_turn);
     require(black == usize::from(card.has_primary_button()), || format!("{black} black buttons"))?;

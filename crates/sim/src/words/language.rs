@@ -129,8 +129,12 @@ impl Language {
         let language = Language::read(text)?;
         for (line, name, _) in phrase_lines(text) {
             let name = name.unwrap_or_default();
-            let Some(known) = ENGLISH.parts(name).map(slot_names) else {
-                match RETIRED_PHRASES.contains(&name) || TableText::all().any(|text| text.entry().0 == name) {
+            // A translation may have a twin that English no longer needs.
+            let everyday = name.strip_prefix(paper::PREFIX).unwrap_or(name);
+            let Some(known) = ENGLISH.parts(everyday).map(slot_names) else {
+                match RETIRED_PHRASES.contains(&everyday)
+                    || TableText::all().any(|text| text.entry().0 == name)
+                {
                     true => continue,
                     false => return error_at(line, format!("English has no phrase {name}")),
                 }
@@ -163,18 +167,30 @@ impl Language {
 
     /// Returns the parts of a phrase, in English if this language lacks it.
     fn parts(&self, name: &str) -> Option<&[Part]> {
-        let twin = current::has_paper_words().then(|| self.twin_of(name)).flatten();
+        self.parts_in_words(name, current::has_paper_words())
+    }
+
+    fn parts_in_words(&self, name: &str, has_paper_words: bool) -> Option<&[Part]> {
+        let twin = has_paper_words.then(|| self.twin_of(name)).flatten();
         let early = twin.or_else(|| self.phrases.get(name)).or_else(|| ENGLISH.phrases.get(name));
         early.or_else(|| stage_parts(name)).map(Vec::as_slice)
     }
 
     /// Renders a phrase, falling back on English if this language lacks it.
     pub fn render(&self, phrase: &Phrase) -> String {
+        self.render_in_words(phrase, current::has_paper_words())
+    }
+
+    /// Renders a phrase in the paper's words or in everyday ones, regardless of the page's choice.
+    #[doc(hidden)] // internal
+    pub fn render_in_words(&self, phrase: &Phrase, has_paper_words: bool) -> String {
         let mut rendered = String::new();
-        for part in self.parts(phrase.name).unwrap_or_default() {
+        for part in self.parts_in_words(phrase.name, has_paper_words).unwrap_or_default() {
             match part {
                 Part::Text(text) => append(&mut rendered, text),
-                Part::Slot(name) => append(&mut rendered, &self.render_slot(phrase.slot(name))),
+                Part::Slot(name) => {
+                    append(&mut rendered, &self.render_slot(phrase.slot(name), has_paper_words))
+                }
                 Part::Choice { slot, one, many } => {
                     rendered.push_str(if phrase.slot(slot) == Some(&Slot::Number(1)) { one } else { many });
                 }
@@ -198,13 +214,13 @@ impl Language {
         }
     }
 
-    fn render_slot(&self, slot: Option<&Slot>) -> String {
+    fn render_slot(&self, slot: Option<&Slot>, has_paper_words: bool) -> String {
         match slot {
             Some(Slot::Word(word)) => word.clone(),
             Some(Slot::Number(number)) => number.to_string(),
             Some(Slot::List(names)) => self.list(names),
             Some(Slot::Rule(rule)) => self.table_text(TableText::Rule(*rule)).into(),
-            Some(Slot::Phrase(phrase)) => self.render(phrase),
+            Some(Slot::Phrase(phrase)) => self.render_in_words(phrase, has_paper_words),
             None => String::new(),
         }
     }

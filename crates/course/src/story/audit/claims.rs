@@ -4,6 +4,7 @@ use super::facts::{Facts, Request, log};
 use crate::raft::ServerId;
 use crate::raft::server::Role;
 use crate::sim::event::Outcome;
+use crate::sim::settings::Reads;
 use crate::store::Response;
 use crate::words::language::{Phrase, Slot};
 
@@ -24,6 +25,8 @@ const GENERAL: &[&str] = &[
     "card.ignore",
     "card.leaving.text",
     "card.paused.text",
+    "card.read.log.text",
+    "card.read.other.text",
     "card.read.text",
     "card.resume",
     "card.resumed.text",
@@ -78,8 +81,11 @@ pub(super) fn is_true(facts: &Facts, phrase: &Phrase) -> Option<bool> {
 
 fn about_leader(facts: &Facts, slots: &Slots) -> Option<bool> {
     let s = slots.server("s");
-    let is_candidate =
-        |id| facts.server(id).is_some_and(|server| matches!(server.role, Role::Candidate { .. }));
+    let is_candidate = |id| {
+        facts
+            .server(id)
+            .is_some_and(|server| matches!(server.role, Role::Candidate { .. } | Role::PreCandidate { .. }))
+    };
     let is_elected_since = || facts.record.elected_in.get(&s) >= Some(&facts.record.changed_in);
     let hands_over =
         |leader| facts.leadership(leader).and_then(|state| state.transfer).map(|transfer| transfer.to);
@@ -98,7 +104,9 @@ fn about_leader(facts: &Facts, slots: &Slots) -> Option<bool> {
             facts.can_save(s) && facts.is_newer(slots.server("rival"), s)
         }
         "story.changing" => facts.leader().is_some_and(|leader| !facts.is_unchallenged(leader)),
-        "story.asks" => is_candidate(s),
+        "story.asks" => is_candidate(s) && facts.is_anything_under_way(),
+        "story.timers.off" => !facts.anyone_can_save() && !facts.cluster.settings.timers,
+        "story.leads.blocked" => facts.leader() == Some(s) && facts.cluster.machines[&s].disk.is_blocking(),
         "story.asks.several" => {
             slots.names_all("servers", facts.cluster.machines.keys().copied(), is_candidate)
         }
@@ -119,7 +127,7 @@ fn about_leader(facts: &Facts, slots: &Slots) -> Option<bool> {
 
 fn about_faults(facts: &Facts, slots: &Slots) -> Option<bool> {
     let (s, a, b, other) = (slots.server("s"), slots.server("a"), slots.server("b"), slots.server("other"));
-    let voters = || facts.voters.iter().copied();
+    let voters = || facts.all_voters().into_iter();
     let (running, needed) = (facts.running_voters(), facts.needed());
     let is_quorum_right = || (slots.number("needed"), slots.number("voters")) == (needed, facts.voters.len());
     let has_cuts = || facts.cluster.network.any_cut();
@@ -153,6 +161,15 @@ fn about_faults(facts: &Facts, slots: &Slots) -> Option<bool> {
         "story.stuck.means" | "card.stuck.text" | "card.down.text" | "card.split.text" | "card.slow.text" => {
             is_quorum_right()
         }
+        "story.joint" => {
+            let (old, new) = (facts.old_voters.len(), facts.voters.len());
+            ["of_old", "old", "of_new", "new"].map(|slot| slots.number(slot))
+                == [old / 2 + 1, old, new / 2 + 1, new]
+        }
+        "story.too_few.joint" => !facts.old_voters.is_empty() && !facts.anyone_can_win(),
+        "story.unsafe" => facts.cluster.settings.reads == Reads::Local || !facts.cluster.settings.sessions,
+        "story.unsafe.reads" => facts.cluster.settings.reads == Reads::Local,
+        "story.unsafe.sessions" => !facts.cluster.settings.sessions,
         "story.split.one" => facts.is_split() && facts.can_save(s),
         "story.split.elects" => facts.is_split() && !facts.anyone_can_save() && facts.anyone_can_win(),
         "story.split.none" => facts.is_split() && !facts.anyone_can_save() && !facts.anyone_can_win(),
@@ -183,7 +200,7 @@ fn about_faults(facts: &Facts, slots: &Slots) -> Option<bool> {
         "card.heal.link" => !facts.is_cut(a, b),
         "card.slow" => facts.cluster.network.link_settings(a.into(), b.into()).is_some(),
         "card.unreached" => facts.leader() == Some(s) && !facts.talk(s, other),
-        "card.caught_up" => facts.is_up_to_date(s) || !facts.is_commit_known(),
+        "card.caught_up" => facts.is_up_to_date(s),
         "card.catches_up" => {
             !facts.is_up_to_date(s) && facts.leader().is_some_and(|leader| facts.talk(leader, s))
         }
@@ -195,7 +212,7 @@ fn about_members(facts: &Facts, slots: &Slots) -> Option<bool> {
     let (s, other) = (slots.server("s"), slots.server("other"));
     let change = || facts.leadership(facts.leader()?)?.catch_up.as_ref();
     let is_joining = |id| change().is_some_and(|change| change.servers.contains(&id));
-    let is_leaving = |id| !facts.is_member(id) && (!facts.is_out(id) || !facts.is_commit_known());
+    let is_leaving = |id| !facts.is_member(id) && !facts.is_out(id);
     let has_saved_vote = || {
         facts.record.configuration.as_ref().map_or(facts.voters.contains(&s), |members| members.is_voter(s))
     };
@@ -232,7 +249,7 @@ fn about_members(facts: &Facts, slots: &Slots) -> Option<bool> {
         }
         "card.add.joins" => facts.is_member(s),
         "card.add.copying" => facts.learners.contains(&s) && is_joining(s),
-        "card.add.saving" => facts.voters.contains(&s) && (!has_saved_vote() || !facts.is_commit_known()),
+        "card.add.saving" => facts.voters.contains(&s) && !has_saved_vote(),
         "card.add.done" => facts.voters.contains(&s) && has_saved_vote(),
         "card.add.interrupted" | "card.add.given_up" => {
             let is_new = facts.leader().and_then(|leader| facts.record.elected_in.get(&leader))
@@ -260,7 +277,7 @@ fn about_members(facts: &Facts, slots: &Slots) -> Option<bool> {
 
 fn about_request(facts: &Facts, request: &Request, slots: &Slots) -> Option<bool> {
     let (s, n, needed) = (slots.server("s"), slots.number("n"), slots.number("needed"));
-    let (is_saved, is_unsaved) = (request.committed_at.is_some(), facts.is_unsaved(request));
+    let (is_saved, is_unsaved) = (request.committed_at.is_some(), request.committed_at.is_none());
     let has_copy = |id| facts.copy_on(id, request).is_some();
     let has_applied = |id| request.applied_on.contains(&id);
     let all_receipts = || facts.running.iter().filter_map(|server| facts.receipts(server.id, request));
@@ -316,6 +333,10 @@ fn about_request(facts: &Facts, request: &Request, slots: &Slots) -> Option<bool
         "story.gone" => facts.is_hopeless(request) && facts.holders(request).is_empty(),
         "story.refused" => facts.is_hopeless(request) && answerer == Some(s),
         "card.read" => facts.holders(request).is_empty(),
+        "card.read.log" => request.reads == Reads::Log,
+        "card.read.answered" => is_answered && answerer == Some(s),
+        "story.saved.unheard" => is_saved && !is_answered,
+        "story.saved.after_all" => is_saved,
         "card.read.waits" => outcome.is_none() && request.asked == s,
         "card.read.checked" => is_answered && answerer == Some(s),
         "card.read.failed" => outcome.is_some() && !is_answered && request.asked == s,
@@ -324,19 +345,19 @@ fn about_request(facts: &Facts, request: &Request, slots: &Slots) -> Option<bool
 }
 
 /// Reads the slots of a phrase. A missing slot gives a value that makes no claim true.
-struct Slots<'a>(&'a Phrase);
+pub(super) struct Slots<'a>(pub &'a Phrase);
 
 impl Slots<'_> {
     fn get(&self, name: &str) -> Option<&Slot> {
         self.0.slots.iter().find(|(known, _)| *known == name).map(|(_, slot)| slot)
     }
 
-    fn server(&self, name: &str) -> ServerId {
+    pub fn server(&self, name: &str) -> ServerId {
         if let Some(Slot::Word(word)) = self.get(name) { parse_server(word) } else { ServerId(0) }
     }
 
     /// Returns a number, a spelled number, or a count of servers.
-    fn number(&self, name: &str) -> usize {
+    pub fn number(&self, name: &str) -> usize {
         match self.get(name) {
             Some(Slot::Number(number)) => *number as usize,
             Some(Slot::List(names)) => names.len(),

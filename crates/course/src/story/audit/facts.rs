@@ -10,15 +10,17 @@ use crate::raft::server::{Role, Server};
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, EventId, Outcome, Trigger};
-use crate::sim::packet::Body;
-use crate::sim::statement::{ClientId, Ends, Party, Statement};
+use crate::sim::machine::Machine;
+use crate::sim::packet::{Body, Pattern};
+use crate::sim::settings::Reads;
+use crate::sim::statement::{ClientId, DiskFault, Ends, Party, Statement};
 use crate::store::wire::client_and_sequence;
 use crate::store::{Bytes, Command, decode_command};
 use crate::story::trace::label;
 use crate::words;
 
 /// What the events of a run have reported.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Record {
     /// All calls, oldest first.
     pub requests: Vec<Request>,
@@ -40,12 +42,21 @@ pub(super) struct Record {
     pub cut: Option<[ServerId; 2]>,
     /// The latest handover: from and to.
     pub handover: Option<(ServerId, ServerId)>,
+    /// Each vote that was given: its term, the voter and the candidate.
+    pub votes: BTreeSet<(Term, ServerId, ServerId)>,
+    /// Whether a `hold` of future messages is in force.
+    holds: bool,
+    /// Whether a rule was ever off or a disk ever forgot, so that Raft guarantees nothing.
+    pub is_tampered: bool,
 }
 
 /// One call of a client.
+#[derive(Clone)]
 pub(super) struct Request {
     pub key: (u32, u64),
     pub label: String,
+    /// How reads were served when it began.
+    pub reads: Reads,
     pub committed_at: Option<Index>,
     /// Whether any server has ever applied it.
     pub was_applied: bool,
@@ -63,11 +74,19 @@ impl Record {
         if let Trigger::Act(statement) = &event.trigger {
             self.add_statement(event.id, statement);
         }
+        // A snapshot may replace an entry in the event that commits it.
+        for news in &event.news {
+            if let EventDetail::Applied { index, term, payload, .. } = news
+                && *index == self.committed.next()
+            {
+                self.commit_next(*term, payload);
+            }
+        }
         for news in &event.news {
             if let EventDetail::Server(id, note) = news {
                 self.add_note(cluster, event.id, *id, note);
             } else {
-                self.add_detail(event, news);
+                self.add_detail(cluster, event, news);
             }
         }
     }
@@ -78,6 +97,9 @@ impl Record {
             Statement::Cut(Ends { from: Party::Server(from), to: Party::Server(to), .. }) => {
                 self.cut = Some([*from, *to])
             }
+            Statement::Hold(Pattern::Fits { .. }) => self.holds = true,
+            Statement::Release(None) => self.holds = false,
+            Statement::Break(_) | Statement::DiskFault(_, DiskFault::Forgets) => self.is_tampered = true,
             _ => {}
         }
     }
@@ -86,39 +108,45 @@ impl Record {
         match note {
             Note::Committed { index, by: CommittedBy::Majority } => self.commit(log(cluster, id), *index),
             Note::Elected { .. } => drop(self.elected_in.insert(id, event)),
+            Note::VoteGranted { to, term, pre: false } => drop(self.votes.insert((*term, id, *to))),
             Note::TransferStarted { to } => self.handover = Some((id, *to)),
             _ => {}
         }
     }
 
     fn commit(&mut self, log: &Log, last: Index) {
-        while self.committed < last {
-            self.committed = self.committed.next();
-            let (index, payload) = (self.committed, log.get(self.committed).map(|entry| &entry.payload));
-            self.committed_terms.extend(log.term(index).map(|term| (index, term)));
-            if let Some(Payload::Command(bytes)) = payload
-                && let Ok((request, _)) = decode_command(bytes)
-                && !request.command.reads_only()
-            {
-                self.committed_writes.push(index);
-                if !matches!(request.command, Command::Del { .. }) {
-                    self.saved_keys.insert(request.command.key().to_vec());
-                }
-            }
-            if let Some(Payload::Configuration(configuration)) = payload {
-                self.configuration = Some(Configuration::clone(configuration));
-            }
-            if let Some(request) = self.find(payload.and_then(request_key)) {
-                request.committed_at.get_or_insert(index);
-            }
+        while let Some(entry) = log.get(self.committed.next()).filter(|_| self.committed < last) {
+            self.commit_next(entry.term, &entry.payload);
         }
     }
 
-    fn add_detail(&mut self, event: &Event, news: &EventDetail) {
+    fn commit_next(&mut self, term: Term, payload: &Payload) {
+        self.committed = self.committed.next();
+        let index = self.committed;
+        self.committed_terms.insert(index, term);
+        if let Payload::Command(bytes) = payload
+            && let Ok((request, _)) = decode_command(bytes)
+            && !request.command.reads_only()
+        {
+            self.committed_writes.push(index);
+            if !matches!(request.command, Command::Del { .. }) {
+                self.saved_keys.insert(request.command.key().to_vec());
+            }
+        }
+        if let Payload::Configuration(configuration) = payload {
+            self.configuration = Some(Configuration::clone(configuration));
+        }
+        if let Some(request) = self.find(request_key(payload)) {
+            request.committed_at.get_or_insert(index);
+        }
+    }
+
+    fn add_detail(&mut self, cluster: &Cluster, event: &Event, news: &EventDetail) {
         match news {
             EventDetail::Invoked { client, sequence, command } => self.requests.push(Request {
                 key: (client.0, *sequence),
                 label: label(command),
+                reads: cluster.settings.reads,
                 committed_at: None,
                 was_applied: false,
                 applied_on: BTreeSet::new(),
@@ -167,6 +195,8 @@ pub(super) struct Facts<'a> {
     /// The voters and learners, as the ring draws them.
     pub voters: Vec<ServerId>,
     pub learners: Vec<ServerId>,
+    /// The old voters of a joint change; empty if there is none.
+    pub old_voters: Vec<ServerId>,
 }
 
 impl<'a> Facts<'a> {
@@ -179,7 +209,77 @@ impl<'a> Facts<'a> {
             }
             None => (cluster.machines.keys().copied().collect(), Vec::new()),
         };
-        Facts { cluster, record, running: hosts.map(|host| &host.server).collect(), voters, learners }
+        let old = words::configuration(cluster).and_then(|members| members.outgoing.as_ref());
+        let old_voters = old.into_iter().flatten().copied().collect();
+        Facts {
+            cluster,
+            record,
+            running: hosts.map(|host| &host.server).collect(),
+            voters,
+            learners,
+            old_voters,
+        }
+    }
+
+    /// Returns the new and the old voters.
+    pub fn all_voters(&self) -> BTreeSet<ServerId> {
+        self.voters.iter().chain(&self.old_voters).copied().collect()
+    }
+
+    /// Returns the share of messages that each link between two members loses, in parts per million.
+    fn losses(&self) -> impl Iterator<Item = u32> {
+        let links = self
+            .members()
+            .flat_map(|from| self.members().filter(move |to| *to != from).map(move |to| (from, to)));
+        let own =
+            |(from, to): (ServerId, ServerId)| self.cluster.network.link_settings(from.into(), to.into());
+        links.map(move |link| own(link).unwrap_or(&self.cluster.settings.link).loss.0).chain([self
+            .cluster
+            .settings
+            .link
+            .loss
+            .0])
+    }
+
+    pub fn loses_messages(&self) -> bool {
+        self.losses().any(|loss| loss > 0)
+    }
+
+    pub fn loses_everything(&self) -> bool {
+        self.losses().all(|loss| loss == 1_000_000)
+    }
+
+    pub fn holds_messages(&self) -> bool {
+        self.record.holds || self.cluster.network.in_flight.values().any(|flight| flight.held)
+    }
+
+    /// Returns whether lost or held messages decide what happens next.
+    pub fn is_left_to_chance(&self) -> bool {
+        self.loses_messages() || self.holds_messages()
+    }
+
+    /// Returns a leader that could save, but has only entries of earlier terms, some of them uncommitted.
+    pub fn leader_without_own_entry(&self) -> Option<ServerId> {
+        let leader = self.server(self.leader()?).filter(|leader| self.is_unchallenged(leader.id))?;
+        (leader.log.last_term() < leader.current_term && leader.commit_index < leader.log.last_index())
+            .then_some(leader.id)
+    }
+
+    /// Returns whether a message is in flight or waits, or a disk is busy.
+    pub fn is_anything_under_way(&self) -> bool {
+        let is_busy = |machine: &Machine| !machine.inbox.is_empty() || !machine.disk.pending.is_empty();
+        !self.cluster.network.in_flight.is_empty() || self.cluster.machines.values().any(is_busy)
+    }
+
+    /// Returns whether a candidate has too few votes, and no further one can reach it.
+    pub fn has_lost(&self, id: ServerId) -> bool {
+        let Some(server) = self.server(id) else { return false };
+        let mut copy = self.cluster.clone();
+        let term = server.current_term;
+        let _ = copy.act(&Statement::Release(None));
+        let _ = copy.act(&Statement::Settle(Vec::new()));
+        let is_elected = |(winner, note): (ServerId, &Note)| winner == id && *note == Note::Elected { term };
+        server.votes().is_some() && !copy.take_events().iter().flat_map(Event::notes).any(is_elected)
     }
 
     pub fn needed(&self) -> usize {
@@ -187,7 +287,7 @@ impl<'a> Facts<'a> {
     }
 
     pub fn members(&self) -> impl Iterator<Item = ServerId> {
-        self.voters.iter().chain(&self.learners).copied()
+        self.all_voters().into_iter().chain(self.learners.clone())
     }
 
     pub fn is_member(&self, id: ServerId) -> bool {
@@ -234,7 +334,9 @@ impl<'a> Facts<'a> {
     }
 
     pub fn reaches_majority(&self, id: ServerId) -> bool {
-        self.voters.iter().filter(|voter| self.talk(id, **voter)).count() >= self.needed()
+        let has_majority =
+            |voters: &[ServerId]| voters.iter().filter(|it| self.talk(id, **it)).count() > voters.len() / 2;
+        has_majority(&self.voters) && (self.old_voters.is_empty() || has_majority(&self.old_voters))
     }
 
     /// Returns whether this server is the newest leader, and reaches a majority.
@@ -247,7 +349,7 @@ impl<'a> Facts<'a> {
     }
 
     pub fn anyone_can_win(&self) -> bool {
-        self.voters.iter().any(|id| self.reaches_majority(*id))
+        self.all_voters().iter().any(|id| self.reaches_majority(*id))
     }
 
     pub fn is_newer(&self, id: ServerId, than: ServerId) -> bool {
@@ -266,7 +368,8 @@ impl<'a> Facts<'a> {
     /// Returns the voters that a chain of links joins to this one.
     pub fn side_of(&self, id: ServerId) -> Vec<ServerId> {
         let mut side = vec![id];
-        while let Some(next) = self.voters.iter().find(|voter| {
+        let voters = self.all_voters();
+        while let Some(next) = voters.iter().find(|voter| {
             !side.contains(voter)
                 && side.iter().any(|near| !self.is_cut(*near, **voter) || !self.is_cut(**voter, *near))
         }) {
@@ -276,7 +379,7 @@ impl<'a> Facts<'a> {
     }
 
     pub fn is_split(&self) -> bool {
-        self.side_of(self.voters[0]).len() < self.voters.len()
+        self.side_of(self.voters[0]).len() < self.all_voters().len()
     }
 
     /// Returns whether a server is in neither the drawn nor the committed configuration.
@@ -294,7 +397,11 @@ impl<'a> Facts<'a> {
             !own.voters.is_empty() && !own.contains(id) && server.configuration_index() > server.commit_index;
         let is_heard =
             own.voters.iter().any(|to| self.is_member(*to) && self.runs(*to) && !self.is_cut(id, *to));
-        (own.voters.contains(&id) || is_unsure) && is_heard && !self.cluster.settings.server.stickiness
+        (own.voters.contains(&id) || is_unsure)
+            && is_heard
+            && self.cluster.settings.timers
+            && !self.cluster.settings.server.stickiness
+            && !self.cluster.settings.server.prevote
     }
 
     /// Returns whether a server disturbs whose removal is known, and not being undone.
@@ -306,16 +413,7 @@ impl<'a> Facts<'a> {
                 index > self.record.committed && latest.contains(id)
             })
         };
-        self.running
-            .iter()
-            .any(|server| self.disturbs(server.id) && self.is_commit_known() && !is_back(server.id))
-    }
-
-    /// Returns false if only a leader that has crashed since knew of the latest commit.
-    pub fn is_commit_known(&self) -> bool {
-        let mut hosts = self.cluster.machines.values().flat_map(|machine| &machine.host);
-        self.cluster.highest_applied() >= self.record.committed
-            || hosts.any(|host| host.server.commit_index >= self.record.committed)
+        self.running.iter().any(|server| self.disturbs(server.id) && !is_back(server.id))
     }
 
     /// Returns whether a server has applied every committed entry.
@@ -332,6 +430,10 @@ impl<'a> Facts<'a> {
 
     /// Returns the index of a request in a server's log. Once it is applied, a repeat at another index doesn't count.
     pub fn copy_on(&self, id: ServerId, request: &Request) -> Option<Index> {
+        if let Some(index) = request.committed_at.filter(|index| *index <= log(self.cluster, id).prefix.index)
+        {
+            return Some(index);
+        }
         let mut entries = log(self.cluster, id).iter();
         let counts = |index| !request.was_applied || request.committed_at == Some(index);
         entries
@@ -341,11 +443,6 @@ impl<'a> Facts<'a> {
 
     pub fn holders(&self, request: &Request) -> Vec<ServerId> {
         self.cluster.machines.keys().copied().filter(|id| self.copy_on(*id, request).is_some()).collect()
-    }
-
-    /// Returns whether a request isn't committed, as far as any server can know.
-    pub fn is_unsaved(&self, request: &Request) -> bool {
-        request.committed_at.is_none() || !request.was_applied && !self.is_commit_known()
     }
 
     /// Returns whether a write can never be committed: its client has given up, and no copy is in a message or beyond
@@ -386,7 +483,7 @@ pub(super) fn log(cluster: &Cluster, id: ServerId) -> &Log {
     machine.host.as_ref().map_or(&machine.disk.durable.log, |host| &host.server.log)
 }
 
-fn request_key(payload: &Payload) -> Option<(u32, u64)> {
+pub(super) fn request_key(payload: &Payload) -> Option<(u32, u64)> {
     if let Payload::Command(bytes) = payload { client_and_sequence(bytes) } else { None }
 }
 

@@ -4,11 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::facts::{Facts, log};
 use super::{Moment, require};
-use crate::raft::{Index, ServerId};
+use crate::raft::{Index, ServerId, Term};
 use crate::store::{Bytes, Store};
+use crate::story::Narration;
 use crate::story::data::{Agreement, Data, Sight};
 use crate::story::log::{Column, LogCell, LogGroup, LogLine, LogTable, Room};
-use crate::story::saved::Status;
+use crate::story::saved::{SavedEntries, Status};
 use crate::story::sides::sides;
 use crate::words::language::phrase;
 
@@ -23,16 +24,27 @@ const ROOM: Room = Room {
 const NUMBERS: [&str; 9] = ["one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
 
 /// Checks the look of each entry, the brace, the receipts and the word "old leader".
-pub(super) fn check_log(Moment { facts, .. }: &Moment) -> Result<(), String> {
-    // Nobody can know of a commit whose only witness has crashed.
-    if !facts.is_commit_known() {
-        return Ok(());
-    }
-    let table = LogTable::of(facts.cluster, ROOM);
+pub(super) fn check_log(Moment { facts, events, .. }: &Moment) -> Result<(), String> {
+    // Each wording gets every other moment.
+    let table = LogTable::of(facts.cluster, Room { has_paper_words: events.len().is_multiple_of(2), ..ROOM });
     table.groups.iter().try_for_each(|group| {
         check_receipts(group)?;
         check_end_of_brace(group)?;
         group.rows.iter().try_for_each(|row| check_row(facts, &table.columns, group, row))
+    })
+}
+
+/// Checks, in a run with a rule switched off, that a committed entry stays saved unless the page says that one was lost.
+pub(super) fn check_lost_entries(facts: &Facts, narrate: impl Fn() -> Narration) -> Result<(), String> {
+    let saved = SavedEntries::of(facts.cluster);
+    let is_kept = |(index, term): (&Index, &Term)| {
+        let mut logs = facts.cluster.machines.keys().map(|id| log(facts.cluster, *id));
+        saved.contains(*index, *term)
+            && logs.any(|log| log.term(*index) == Some(*term) || log.prefix.index > *index)
+    };
+    let is_reported = || narrate().verdict == "A saved entry was lost.";
+    require(facts.record.committed_terms.iter().all(is_kept) || is_reported(), || {
+        format!("a committed entry is lost, but: {}", narrate().verdict)
     })
 }
 
@@ -51,7 +63,7 @@ fn check_receipts(group: &LogGroup) -> Result<(), String> {
     let ticks: usize = group.rows.iter().filter(|row| row.has_receipt).map(|row| row.servers.len()).sum();
     let numbers: Vec<usize> = group.waiting.split(' ').filter_map(|word| word.parse().ok()).collect();
     let is_true = match numbers[..] {
-        [has, needs] => has < needs && ticks <= has,
+        [has, needs] if !group.waiting.contains(" more of ") => has < needs && ticks <= has,
         _ => ticks == 0 || !group.waiting.is_empty(),
     };
     require(is_true, || format!("wrong receipts: {group:?}"))
@@ -112,7 +124,7 @@ pub(super) fn check_data(Moment { facts, .. }: &Moment) -> Result<(), String> {
 /// Checks that each key that a saved write has set is listed. The visitor never deletes such a key.
 fn check_saved_keys(facts: &Facts, data: &Data) -> Result<(), String> {
     let is_listed = |key: &Bytes| data.lines.iter().any(|line| line.key == *key && line.value.is_some());
-    let is_true = !facts.is_commit_known() || facts.record.saved_keys.iter().all(is_listed);
+    let is_true = facts.record.saved_keys.iter().all(is_listed);
     require(is_true, || format!("a saved key is missing in {data:?}"))
 }
 
@@ -125,7 +137,6 @@ fn is_verdict_true(facts: &Facts, data: &Data, stores: &BTreeMap<ServerId, &Stor
         stores.values().zip(stores.values().skip(1)).all(|(one, other)| one.records().eq(other.records()));
     let is_named = |id: &&ServerId| data.verdict.contains(&id.to_string());
     match (data.agreement, stores.values().map(|store| lag(store)).max()) {
-        (agreement, _) if !facts.is_commit_known() => agreement != Agreement::Agree || are_equal,
         (Agreement::Behind, None) => true,
         (Agreement::Agree, Some(0)) => are_equal,
         (Agreement::Behind, Some(most @ 1..)) => {

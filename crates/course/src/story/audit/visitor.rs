@@ -1,4 +1,4 @@
-//! A visitor who does at random what the stage offers.
+//! A visitor who does at random what the page offers. A third of them keep to the stage.
 
 use rand_core::Rng;
 use rand_pcg::Pcg32;
@@ -12,22 +12,34 @@ use crate::story::card::Card;
 use crate::story::{Action, idle_client, offer, offers};
 
 /// The numbers of events between two actions: from none to enough for an election.
-const WAITS: [usize; 8] = [0, 1, 4, 10, 20, 30, 50, 90];
+const WAITS: [usize; 10] = [0, 1, 4, 7, 10, 20, 30, 50, 90, 150];
 const SIZES: [u16; 10] = [1, 2, 3, 3, 4, 5, 5, 5, 5, 7];
 
 pub(super) struct Visitor {
     rng: Pcg32,
     typed_commands: usize,
+    uses_console: bool,
 }
 
 impl Visitor {
     pub fn new(seed: u64) -> Visitor {
-        Visitor { rng: Pcg32::new(seed, 0), typed_commands: 0 }
+        Visitor { rng: Pcg32::new(seed, 0), typed_commands: 0, uses_console: !seed.is_multiple_of(3) }
     }
 
     /// Returns the number of servers to begin with.
     pub fn choose_size(&mut self) -> u16 {
         SIZES[self.below(SIZES.len())]
+    }
+
+    /// Returns the settings to begin with.
+    pub fn choose_settings(&mut self) -> Vec<Statement> {
+        let count = if self.uses_console { self.below(3) } else { 0 };
+        (0..count).map(|_| self.change_setting()).collect()
+    }
+
+    /// Returns whether to go back in time before the next action.
+    pub fn goes_back(&mut self) -> bool {
+        self.below(10) == 0
     }
 
     /// Returns the number of events to watch.
@@ -40,6 +52,7 @@ impl Visitor {
     pub fn choose_action(&mut self, cluster: &Cluster, card: Option<&Card>) -> (Vec<Statement>, bool) {
         let buttons = card.map_or(&[][..], |card| &card.buttons[..]);
         let statements = match self.below(12) {
+            _ if self.uses_console && self.below(2) == 0 => self.use_console(cluster),
             0..=3 if !buttons.is_empty() => vec![buttons[self.below(buttons.len())].statement.clone()],
             0 | 4 => offer(cluster, Action::Write).statements,
             1 | 5 => offers(cluster)[1 + self.below(2)].statements.clone(),
@@ -110,7 +123,11 @@ impl Visitor {
         }
     }
 
-    fn below(&mut self, limit: usize) -> usize {
+    pub fn pick<T: Copy>(&mut self, items: &[T]) -> T {
+        items[self.below(items.len())]
+    }
+
+    pub fn below(&mut self, limit: usize) -> usize {
         self.rng.next_u32() as usize % limit
     }
 }

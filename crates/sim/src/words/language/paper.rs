@@ -9,7 +9,7 @@ use std::sync::LazyLock;
 use super::{Language, Part};
 
 /// The beginning of the names of the twins.
-const PREFIX: &str = "paper.";
+pub(super) const PREFIX: &str = "paper.";
 
 pub(super) const PAPER_ENGLISH_FILE: &str = include_str!("../languages/english-paper.txt");
 

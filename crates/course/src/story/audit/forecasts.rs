@@ -1,0 +1,131 @@
+//! Tests what the stage says about the future, by playing it in a copy of the cluster.
+
+use std::collections::BTreeSet;
+
+use super::claims::Slots;
+use super::facts::{Facts, request_key};
+use super::{Moment, require};
+use crate::raft::{Micros, ServerId, Time};
+use crate::sim::cluster::Cluster;
+use crate::sim::event::EventDetail;
+use crate::sim::settings::Setting;
+use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
+use crate::store::Command;
+use crate::story::sides::sides;
+use crate::words::language::{Phrase, phrase};
+
+/// The number of election timeouts within which a write must succeed.
+const MAX_TIMEOUTS: u64 = 20;
+/// The first of the clients that write in a copy. The visitor's have lower numbers.
+const FIRST_CLIENT: u32 = 100;
+
+/// What a sentence says about a new write.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Forecast {
+    /// It is saved, even after any this many running voters have crashed.
+    Saves {
+        after_crashes: usize,
+    },
+    /// It isn't saved after any this many running voters have crashed.
+    Stalls {
+        after_crashes: usize,
+    },
+    /// It is saved if it is sent to a leader among these servers.
+    SavesAt(Vec<ServerId>),
+    StallsAt(Vec<ServerId>),
+}
+
+/// Returns the forecasts of a moment, each with its sentence.
+pub(super) fn list(moment: &Moment) -> Vec<(Forecast, String)> {
+    let of_phrase = |phrase: &Phrase| Some((read(phrase)?, format!("{}: {phrase}", phrase.name)));
+    let mut forecasts: Vec<(Forecast, String)> = moment.phrases().into_iter().filter_map(of_phrase).collect();
+    for side in sides(moment.facts.cluster) {
+        let sentence = format!("{side:?}");
+        if [phrase!("side.can_save").text(), phrase!("side.can_elect").text()].contains(&side.verdict) {
+            forecasts.push((Forecast::SavesAt(side.servers), sentence));
+        } else if side.verdict == phrase!("side.cannot_save").text() {
+            forecasts.push((Forecast::StallsAt(side.servers), sentence));
+        }
+    }
+    forecasts.sort();
+    forecasts.dedup_by(|one, other| one.0 == other.0);
+    forecasts
+}
+
+fn read(phrase: &Phrase) -> Option<Forecast> {
+    let saves = |after_crashes| Forecast::Saves { after_crashes };
+    Some(match phrase.name {
+        "story.healthy" | "story.apart.means" | "story.links.means" | "story.split.one" | "card.leads"
+        | "card.down.enough" | "card.split.two" | "idea.split.two" | "story.no_leader" => saves(0),
+        "story.spare.one" | "story.spare.more" => saves(1),
+        "story.spare.two" => saves(2),
+        "story.spare.three" => saves(3),
+        "story.spare" => saves(Slots(phrase).number("n")),
+        "card.removed.text" => saves(Slots(phrase).number("spare")),
+        "story.stuck"
+        | "story.too_few"
+        | "story.too_few.links"
+        | "story.split.none"
+        | "story.none_runs"
+        | "story.loss.all"
+        | "card.down.too_few" => Forecast::Stalls { after_crashes: 0 },
+        "story.spare.none" | "story.spare.pair" => Forecast::Stalls { after_crashes: 1 },
+        "story.apart.old" => Forecast::StallsAt(vec![Slots(phrase).server("s")]),
+        _ => return None,
+    })
+}
+
+/// Plays a forecast. Where chance or a held message decides, promising a write is a fault in itself.
+pub(super) fn check(facts: &Facts, forecast: &Forecast, sentence: &str) -> Result<(), String> {
+    let all: Vec<ServerId> = facts.cluster.machines.keys().copied().collect();
+    let (is_promised, crashes, asked) = match forecast {
+        Forecast::Saves { after_crashes } => (true, *after_crashes, &all),
+        Forecast::Stalls { after_crashes } => (false, *after_crashes, &all),
+        Forecast::SavesAt(servers) => (true, 0, servers),
+        Forecast::StallsAt(servers) => (false, 0, servers),
+    };
+    require(!is_promised || !facts.is_left_to_chance(), || format!("a promise against chance: {sentence}"))?;
+    let voters: Vec<ServerId> = facts.all_voters().into_iter().filter(|id| facts.runs(*id)).collect();
+    for set in (0..1u32 << voters.len()).filter(|set| set.count_ones() as usize == crashes) {
+        let crashed: Vec<ServerId> =
+            (0..voters.len()).filter(|at| set >> at & 1 == 1).map(|at| voters[at]).collect();
+        let mut copy = facts.cluster.clone();
+        crashed.iter().try_for_each(|id| copy.act(&Statement::Kill(*id))).map_err(|why| why.to_string())?;
+        require(can_write(copy, asked) == is_promised, || {
+            format!("a false forecast: {sentence} (crashing {crashed:?})")
+        })?;
+    }
+    Ok(())
+}
+
+/// Returns when a copy has been played for this number of election timeouts.
+pub(super) fn deadline(cluster: &Cluster, timeouts: u64) -> Time {
+    cluster.now + Micros(timeouts * cluster.settings.server.election_timeout.1.0)
+}
+
+/// Returns whether a write is applied in time, with the timers on. Each leader among `asked` gets one at once, and another
+/// after every election timeout.
+fn can_write(mut cluster: Cluster, asked: &[ServerId]) -> bool {
+    let (end, mut written) = (deadline(&cluster, MAX_TIMEOUTS), BTreeSet::new());
+    cluster.act(&Statement::Set(vec![Setting::Timers(true)])).expect("timers can always be on");
+    while cluster.now <= end {
+        let round = cluster.now.0 / cluster.settings.server.election_timeout.1.0;
+        for id in asked {
+            let server = cluster.machines[id].host.as_ref().map(|host| &host.server);
+            if server.is_some_and(|it| it.is_leader() && written.insert((*id, it.current_term, round))) {
+                let command = Command::Incr { key: b"forecast".to_vec(), by: 1 };
+                let operation = Operation { command, at: Some(*id), how: ReadMode::AsSet, revision: None };
+                let client = ClientId(FIRST_CLIENT + written.len() as u32);
+                cluster.act(&Statement::Ask { client, operation }).expect("the server exists");
+            }
+        }
+        if !cluster.step() {
+            return false;
+        }
+        let is_ours = |news: &EventDetail| matches!(news, EventDetail::Applied { payload, .. } if request_key(payload).is_some_and(|key| key.0 > FIRST_CLIENT));
+        if cluster.take_events().iter().flat_map(|event| &event.news).any(is_ours) {
+            return true;
+        }
+    }
+    false
+}

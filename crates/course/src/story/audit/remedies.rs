@@ -1,0 +1,138 @@
+//! Tests the answers to *Why?*: applies their remedies, and replays a moment without the rule that they offer to drop.
+
+use super::facts::{Facts, log};
+use super::forecasts::deadline;
+use super::require;
+use crate::check::Violation;
+use crate::raft::note::Note;
+use crate::raft::rules::Rule;
+use crate::sim::cluster::Cluster;
+use crate::sim::event::{Event, Trigger};
+use crate::sim::settings::Share;
+use crate::sim::statement::Statement;
+use crate::story::{Reason, reason};
+use crate::why::{self, Subject};
+
+/// The number of election timeouts after which a remedy must have worked. *Why?* looks back for ten.
+const MAX_TIMEOUTS: u64 = 12;
+/// The number of past elections that are asked about.
+const MAX_ELECTIONS: usize = 4;
+
+/// Checks the short answer: a stall has a remedy, and the remedy ends what the answer names.
+pub(super) fn check_short_answer(
+    facts: &Facts,
+    violations: &[Violation],
+    events: &[Event],
+) -> Result<(), String> {
+    let answer = reason(facts.cluster, violations, events);
+    check_tense(facts, &answer, violations)?;
+    let is_stalled = facts.loses_everything() || facts.leader_without_own_entry().is_some();
+    require(!is_stalled || !answer.advice.is_empty(), || format!("no advice for a stall: {answer:?}"))?;
+    if answer.remedy.is_empty() || !violations.is_empty() {
+        return Ok(());
+    }
+    let (mut copy, mut events) = (facts.cluster.clone(), events.to_vec());
+    answer.remedy.iter().try_for_each(|statement| copy.act(statement)).map_err(|why| why.to_string())?;
+    let end = deadline(&copy, MAX_TIMEOUTS);
+    while copy.now < end && copy.step() {}
+    events.extend(copy.take_events());
+    let later = reason(&copy, violations, &events);
+    // A client that asks every server in turn may be waiting for the same one again.
+    let only_waits = matches!(answer.remedy[..], [Statement::Timeout(_)]);
+    require(only_waits || later.cause != answer.cause, || format!("a remedy that doesn't help: {answer:?}"))
+}
+
+/// Checks the answers about each server, its last entry, each client, and the latest elections.
+pub(super) fn check_answers(facts: &Facts, violations: &[Violation], events: &[Event]) -> Result<(), String> {
+    let cluster = facts.cluster;
+    let is_election = |event: &&Event| {
+        event.notes().any(|(_, note)| matches!(note, Note::Elected { .. } | Note::ElectionStarted { .. }))
+    };
+    let elections =
+        events.iter().rev().filter(is_election).take(MAX_ELECTIONS).map(|it| Subject::Event(it.id));
+    let servers = cluster.machines.keys().flat_map(|id| {
+        let last = log(cluster, *id).last_index();
+        [Subject::Role(*id), Subject::Entry(*id, last), Subject::Entry(*id, last.previous())]
+    });
+    for subject in servers.chain(cluster.clients.keys().map(|id| Subject::Client(*id))).chain(elections) {
+        let Some(answer) = why::why_among(cluster, violations, events, subject) else { continue };
+        if let Subject::Entry(id, index) = subject {
+            let is_committed =
+                facts.record.committed_terms.get(&index).copied() == log(cluster, id).term(index);
+            let is_true =
+                is_committed == answer.sentence.contains(" is committed") || facts.record.is_tampered;
+            require(is_true, || format!("false about an entry of {id}: {}", answer.sentence))?;
+        }
+        answer
+            .explanation
+            .map_or(Ok(()), |explanation| check_tense(facts, &explanation.into(), violations))?;
+    }
+    Ok(())
+}
+
+/// Checks that an answer speaks in the present only of faults that last, and repairs nothing else.
+fn check_tense(facts: &Facts, answer: &Reason, violations: &[Violation]) -> Result<(), String> {
+    let machines = || facts.cluster.machines.values();
+    let claims = [
+        (" is cut", facts.cluster.network.any_cut()),
+        (" has crashed", machines().any(|machine| machine.host.is_none())),
+        (" is paused", machines().any(|machine| machine.paused)),
+        (" are lost", facts.is_left_to_chance()),
+        (" won the vote, so it leads", facts.leader().is_some() && !facts.loses_everything()),
+    ];
+    for (words, is_true) in claims {
+        require(is_true || !answer.cause.contains(words), || format!("the cause is over: {answer:?}"))?;
+    }
+    let mut copy = facts.cluster.clone();
+    for statement in &answer.remedy {
+        // After a violation, the advice is to mend the cause and start over.
+        let is_needed = is_needed(&copy, statement) || !violations.is_empty();
+        require(is_needed && copy.act(statement).is_ok(), || {
+            format!("`{statement}` repairs nothing: {answer:?}")
+        })?;
+    }
+    Ok(())
+}
+
+/// Returns whether a remedy changes anything. The cluster itself refuses to start a server that runs.
+fn is_needed(cluster: &Cluster, statement: &Statement) -> bool {
+    match statement {
+        Statement::Heal(None) => cluster.network.any_cut(),
+        Statement::Heal(Some(ends)) => cluster.network.is_cut(ends.from, ends.to),
+        Statement::Set(settings) => {
+            let mut new = cluster.settings.clone();
+            new.set_all(settings).is_ok() && new != cluster.settings
+        }
+        Statement::Link(ends, _) => cluster.network.link_settings(ends.from, ends.to).is_some(),
+        Statement::Disk(id, _) => {
+            cluster.machines[id].disk.own.is_some() || cluster.machines[id].disk.fault.is_some()
+        }
+        Statement::Clock(id, _) => cluster.machines[id].clock.rate != Share(1_000_000),
+        _ => true,
+    }
+}
+
+/// Checks that the latest event goes differently without the rule that *Why?* offers to switch off.
+pub(super) fn check_what_if(before: &Cluster, after: &Cluster, events: &[Event]) -> Result<(), String> {
+    let Some(event) = events.last() else { return Ok(()) };
+    let replay = |switch: fn(Vec<Rule>) -> Statement, rule: Rule| {
+        let mut copy = before.clone();
+        let _ = copy.act(&switch(vec![rule]));
+        match &event.trigger {
+            Trigger::Act(statement) => drop(copy.act(statement)),
+            _ => drop(copy.step()),
+        }
+        copy.take_events().pop().map(|event| event.news)
+    };
+    let ask = |subject| why::why(after, events, subject).filter(|answer| answer.event == Some(event.id));
+    let roles = event.notes().map(|(id, _)| Subject::Role(id)).take(1);
+    for answer in roles.chain([Subject::Event(event.id)]).filter_map(ask) {
+        let Some(rule) = answer.rule.filter(|it| it.info().breaks.is_some() && after.rules.keep(*it)) else {
+            continue;
+        };
+        require(replay(Statement::Break, rule) != replay(Statement::Mend, rule), || {
+            format!("nothing changes without {}: {}", rule.id(), answer.sentence)
+        })?;
+    }
+    Ok(())
+}
