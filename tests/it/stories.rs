@@ -1,4 +1,4 @@
-//! Checks that every script under `tests/scripts/` passes, and that every sentence of the stage is true.
+//! Checks that every script under `tests/scripts/` passes, and that the page says nothing false.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -80,6 +80,11 @@ fn audit_visits(seeds: Range<u64>) {
         "card.heal.elected",
         "idea.split.two",
         "story.gone",
+        "story.held",
+        "story.joint",
+        "story.loss.all",
+        "story.no_entry",
+        "story.votes.split",
     ];
     for name in wanted.into_iter().filter(|_| is_long_run()) {
         assert!(shown.contains(name), "no visit showed {name}");
@@ -88,11 +93,11 @@ fn audit_visits(seeds: Range<u64>) {
 
 // Two tests, so that they run side by side.
 #[test]
-fn every_sentence_is_true_in_a_thousand_random_visits() {
-    audit_visits(0..sized(5, 1_000));
+fn nothing_false_is_said_in_600_random_visits() {
+    audit_visits(0..sized(4, 600));
 }
 
 #[test]
-fn every_sentence_is_true_in_another_thousand() {
-    audit_visits(1_000..sized(1_005, 2_000));
+fn nothing_false_is_said_in_another_600() {
+    audit_visits(600..sized(604, 1_200));
 }

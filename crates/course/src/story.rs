@@ -57,7 +57,7 @@ pub use next::{Step, Suggestion, TriedActions, next};
 pub use portrait::{ServerDescription, portrait};
 pub use scene::Scene;
 #[doc(hidden)] // internal
-pub use standing::{is_old_leader, outsider_label};
+pub use standing::{describe_outsider, is_old_leader, outsider_label};
 pub use writes::{first_write, prompt_retry};
 
 #[cfg(test)]

@@ -9,13 +9,16 @@ pub mod entry;
 
 mod chain;
 mod clients;
+pub(crate) mod defeats;
 mod difference;
 mod elections;
 mod explanation;
 mod last_change;
 mod majority;
+pub(crate) mod prospects;
 mod ruling;
 mod sentence;
+pub(crate) mod stalls;
 mod start;
 mod violation;
 
@@ -31,6 +34,8 @@ use crate::words::{self, Sentence};
 pub use chain::find;
 pub use explanation::{Explanation, RootCause, explain_main_problem};
 pub use ruling::{rules, ruling};
+#[doc(hidden)] // internal
+pub use {defeats::describe_defeat, stalls::stop_loss};
 
 /// The thing that a user asks about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -76,10 +81,19 @@ pub struct Why {
     /// The deciding rule; `None` if no rule of Raft decided.
     pub rule: Option<Rule>,
     /// The sentence to show if `rule` is `None`. It attributes the event to the user, the network, a client, or a place
-    /// where Raftarium differs from the paper and the dissertation.
+    /// where Raftarium differs from the paper and the dissertation. It is empty if there is no event, or if `rule` made a
+    /// difference in it.
     pub unruled: String,
     /// Other rules that were involved.
     pub beside: Vec<Rule>,
+}
+
+impl Why {
+    /// Returns the rule without which the event would have gone differently; `None` if it only relies on a rule.
+    #[doc(hidden)] // internal
+    pub fn decisive_rule(&self) -> Option<Rule> {
+        self.rule.filter(|_| self.event.is_some() && self.unruled.is_empty())
+    }
 }
 
 /// An event as it is listed in an answer.
@@ -110,6 +124,19 @@ pub fn why_among(
         Subject::Event(_) => words::caption(event?).text,
         _ => sentence::sentence(cluster, subject)?.to_string(),
     };
+    let candidate = match subject {
+        Subject::Role(id) => Some(id),
+        Subject::Event(_) => event
+            .filter(|event| defeats::is_of_latest_election(cluster, events, event))
+            .and_then(defeats::answered_in),
+        _ => None,
+    };
+    let sentence = match candidate.and_then(|id| defeats::explain(cluster, events, id)) {
+        Some((cause, next)) => {
+            words::join_sentences([sentence, words::join_sentences(cause.iter().chain([&next]))])
+        }
+        None => sentence,
+    };
     let (mut steps, earlier) = event.map_or_else(Default::default, |event| chain::cause_chain(events, event));
     let news = event.and_then(|event| last_change::relevant_detail(event, subject));
     if let (Some(news), Some(last)) = (news, steps.last_mut()) {
@@ -125,6 +152,11 @@ pub fn why_among(
     }
     let mut rules = rules.into_iter();
     let difference = difference::describe(cluster, subject, event);
+    let rule = if difference.is_some() { None } else { rules.next() };
+    let is_decisive =
+        |event: &&Event| rule.is_some_and(|rule| ruling::is_decisive(event, rule, cluster.rules));
+    let other_cause =
+        event.filter(|event| !is_decisive(event)).map(|event| sentence::describe_other_cause(cluster, event));
     Some(Why {
         subject,
         sentence,
@@ -133,10 +165,8 @@ pub fn why_among(
         steps,
         earlier,
         parts: event.map_or_else(Vec::new, |event| chain::contributing_events(events, event)),
-        rule: if difference.is_some() { None } else { rules.next() },
-        unruled: difference
-            .or_else(|| Some(sentence::describe_other_cause(cluster, event?)))
-            .map_or_else(String::new, |cause| cause.to_string()),
+        rule,
+        unruled: difference.or(other_cause).map_or_else(String::new, |cause| cause.to_string()),
         beside: rules.collect(),
     })
 }

@@ -19,6 +19,8 @@ pub mod network;
 pub mod act;
 mod calls;
 pub mod cluster;
+#[doc(hidden)] // internal
+pub mod committed;
 mod delivery;
 pub mod fate;
 mod leader;

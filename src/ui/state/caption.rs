@@ -13,6 +13,7 @@ use crate::recording::Frame;
 use crate::sim::event::{Event, EventId, Trigger};
 use crate::story::voters::describe_joint_event;
 use crate::ui::state::announcements::to_sentence;
+use crate::why::describe_defeat;
 use crate::words::language::current::has_paper_words;
 use crate::words::language::{phrase, translate};
 use crate::words::{self, Sentence, Weight};
@@ -177,7 +178,12 @@ impl CaptionState {
         let weight = words::weight(event);
         let before = &events[..events.partition_point(|other| other.id < event.id)];
         let is_now = frame.event.as_ref().is_some_and(|latest| latest.id == event.id);
-        let trouble = words::no_majority(&frame.cluster).or_else(|| words::no_leader(&frame.cluster));
+        // During an election its own steps are the news, not the next timer.
+        let mut servers =
+            frame.cluster.machines.values().filter(|it| it.is_running()).flat_map(|it| &it.host);
+        let is_electing = servers.any(|host| host.server.votes().is_some());
+        let no_leader = || words::no_leader(&frame.cluster).filter(|_| !is_electing);
+        let trouble = words::no_majority(&frame.cluster).or_else(no_leader);
         let by_hand = matches!(event.trigger, Trigger::Act(_));
         let sentence = match trouble.filter(|_| is_now) {
             Some(text) if weight == Weight::Dull => Sentence { text, section: None },
@@ -189,7 +195,9 @@ impl CaptionState {
                     section,
                 }
             }
-            _ => describe_joint_event(&frame.cluster, event)
+            _ => describe_defeat(&frame.cluster, event)
+                .filter(|_| is_now)
+                .or_else(|| describe_joint_event(&frame.cluster, event))
                 .unwrap_or_else(|| words::caption_after(before, event)),
         };
         let Sentence { text, section } = sentence;

@@ -62,7 +62,7 @@ fn answer(OpenExplanation { why, news }: &OpenExplanation, cluster: &Cluster, se
             <p>{ begun.unwrap_or_default() }</p>
             { event_list(phrase!("why.parts").text(), &why.parts, 0, None, send) }
             { all_effects(news) }
-            { rule_section(why.rule, &why.unruled, cluster, send) }
+            { rule_section(why, cluster, send) }
             { sources(why) }
         </section>
     }
@@ -148,15 +148,15 @@ fn all_effects(news: &[String]) -> Html {
 }
 
 /// Renders the deciding rule in words, or `unruled` if no rule decided.
-fn rule_section(rule: Option<Rule>, unruled: &str, cluster: &Cluster, send: &Callback<Msg>) -> Html {
-    let Some(rule) = rule else {
-        return html! { <p class="no-rule">{ unruled }</p> };
+fn rule_section(why: &Why, cluster: &Cluster, send: &Callback<Msg>) -> Html {
+    let Some(rule) = why.rule else {
+        return html! { <p class="no-rule">{ &why.unruled }</p> };
     };
     html! {
         <>
             <h3><span>{ phrase!("why.rule").text() }</span></h3>
             <p class="rule">{ phrase!("why.rule.text", rule = rule).to_string() }</p>
-            { what_if_button(rule, cluster, send) }
+            { what_if_button(rule, why.decisive_rule().is_some(), cluster, send) }
         </>
     }
 }
@@ -199,12 +199,16 @@ pub fn describe_protection(rule: Rule) -> String {
     }
 }
 
-fn what_if_button(rule: Rule, cluster: &Cluster, send: &Callback<Msg>) -> Html {
+/// Offers to try the moment without its rule, if that would change the moment.
+fn what_if_button(rule: Rule, is_decisive: bool, cluster: &Cluster, send: &Callback<Msg>) -> Html {
     if rule.info().breaks.is_none() {
         return html! {};
     }
     if !cluster.rules.keep(rule) {
         return html! { <p class="what-if"><small>{ phrase!("why.is_off").text() }</small></p> };
+    }
+    if !is_decisive {
+        return html! {};
     }
     let ask = on_click(send, ExplainMsg::WhatIfNot(rule));
     html! {

@@ -222,7 +222,15 @@ impl Visit<'_> {
         let narration = narrate_run(&checked.cluster, &[], events);
         let is_trouble = narration.verdict == phrase!("story.trouble").to_string();
         let is_slowed = |(_, act): &(Time, Statement)| {
-            matches!(act, Statement::Link(..) | Statement::Set(_) | Statement::Clock(..))
+            matches!(
+                act,
+                Statement::Link(..)
+                    | Statement::Set(_)
+                    | Statement::Clock(..)
+                    | Statement::ClockJump { .. }
+                    | Statement::Disk(..)
+                    | Statement::DiskFault(..)
+            )
         };
         require(!is_trouble || statements.iter().any(is_slowed), || {
             format!("nothing is wrong, but: {}", narration.meaning)
@@ -282,7 +290,7 @@ fn check_health(Moment { facts, verdict, .. }: &Moment) -> Result<(), String> {
     let is_among = |names: &[&str]| names.iter().any(|name| verdict.name.starts_with(name));
     let names_chance = is_among(&["story.stuck", "story.loss", "story.held", "story.lost"]);
     require(names_chance || !facts.is_left_to_chance(), || format!("chance decides, but: {verdict}"))?;
-    let is_reported = names_chance || is_among(&["story.disturbs", "story.unable"]);
+    let is_reported = names_chance || is_among(&["story.disturbs"]);
     require(is_reported || !facts.has_disturber(), || format!("a removed server disturbs: {verdict}"))
 }
 
@@ -294,7 +302,7 @@ fn check_card(moment: &Moment) -> Result<(), String> {
     for (phrase, limit) in limits.into_iter().chain(card.next.iter().map(|next| (next, MAX_LINE_CHARS))) {
         require(phrase.to_string().chars().count() <= limit, || format!("too long: {phrase}"))?;
     }
-    let is_about_write = card.title.name == "card.write";
+    let is_about_write = card.title.name.starts_with("card.write");
     require(card.text.name != "card.rule" || is_about_write, || format!("receipts after: {}", card.title))?;
     let black =
         card.buttons.iter().filter(|button| button.is_primary).count() + usize::from(card.is_your_turn);

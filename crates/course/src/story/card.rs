@@ -3,22 +3,23 @@
 
 mod changes;
 mod network;
+mod others;
 mod requests;
 mod servers;
 
 use super::headline::describe_succession;
+use super::health::describe_doubt;
 use super::last_action::{ActionKind, LastAction};
 use super::next::{Step, Suggestion};
 use super::scene::{Scene, running_servers};
-use super::standing::{self, committed_index, running_server};
+use super::standing::{self, running_server};
 use crate::raft::{Index, ServerId, Time};
 use crate::sim::cluster::Cluster;
+use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::Statement;
-use crate::store::text;
+use crate::why::prospects::Doubt;
 use crate::words::language::{Phrase, Slot, phrase};
 
-/// Maximum number of characters of a statement in a title.
-const MAX_STATEMENT_CHARS: usize = 32;
 /// The number of entries at the end of a log that are read to find the previous term.
 const MAX_READ_ENTRIES: usize = 64;
 
@@ -93,12 +94,24 @@ impl Card {
             ActionKind::Add { server, is_new } => changes::added(&now, server, is_new),
             ActionKind::Remove(id) => changes::removed(&now, id),
             ActionKind::Transfer { from, to } => changes::handed_over(&now, from, to),
-            ActionKind::Other(statement) => other_card(&now, statement),
+            ActionKind::Other(statement, event) => others::card(&now, statement, event),
+            ActionKind::Unknown => Card::new(
+                phrase!("card.write", needed = now.scene.majority_size()),
+                phrase!("card.rule"),
+                now.describe_leader(),
+            )
+            .with_next_step(&now),
         };
         let may_elect =
             matches!(action.kind, ActionKind::Stop(_) | ActionKind::Cut(_) | ActionKind::Transfer { .. });
         if may_elect && now.has_second_leader() {
             card.text = phrase!("card.term.text");
+        }
+        let is_about_network =
+            matches!(action.kind, ActionKind::Heal { .. } | ActionKind::Other(Statement::Set(_), _));
+        if is_about_network && cluster.settings.link.loss.0 > 0 {
+            card = Card { next: None, is_your_turn: false, status: now.describe_leader(), ..card }
+                .with_button(phrase!("card.stop_loss"), Statement::Set(vec![Setting::Loss(Share(0))]));
         }
         // The cure stays one press away, whatever the user does meanwhile.
         let lacks_cure = |id: &ServerId| card.buttons.iter().all(|it| it.statement != Statement::Kill(*id));
@@ -173,16 +186,23 @@ impl Situation<'_> {
         leader.and_then(|id| running_server(self.cluster, id)).is_some_and(|server| {
             let mut earlier = server.log.iter().rev().map(|(_, entry)| entry.term).take(MAX_READ_ENTRIES);
             let previous = earlier.find(|term| *term < server.current_term);
-            previous.is_some() && previous == server.log.term(Index(1))
+            let has_crown = self.cluster.settings.server.noop;
+            has_crown && previous.is_some() && previous == server.log.term(Index(1))
         })
     }
 
-    /// Says who leads, and whether that server can save.
+    /// Says who leads, and whether that server can save. If messages get lost, it says that instead.
     fn describe_leader(&self) -> Phrase {
+        if let Some(doubt @ (Doubt::TotalLoss | Doubt::Loss)) = Doubt::of(self.cluster) {
+            return describe_doubt(&self.scene, doubt).0;
+        }
         match (self.scene.working_leader(), self.scene.leader) {
-            (Some(leader), _) => {
-                describe_succession(self.cluster, leader).unwrap_or_else(|| phrase!("card.leads", s = leader))
-            }
+            (Some(leader), _) => describe_succession(self.cluster, leader).unwrap_or_else(|| {
+                match self.scene.will_save(self.cluster) {
+                    true => phrase!("card.leads", s = leader),
+                    false => phrase!("result.leads", s = leader),
+                }
+            }),
             (None, Some(leader)) => phrase!("story.leads.stuck", s = leader),
             (None, None) => phrase!("card.no_leader"),
         }
@@ -191,7 +211,7 @@ impl Situation<'_> {
     /// Returns whether a running server has applied all committed entries.
     fn has_caught_up(&self, id: ServerId) -> bool {
         let host = self.cluster.machines.get(&id).and_then(|machine| machine.host.as_ref());
-        host.is_some_and(|host| host.store.applied() >= committed_index(self.cluster).0)
+        host.is_some_and(|host| host.store.applied() >= self.cluster.committed().last_index().0)
     }
 
     /// Returns whether the tour is over, the cluster is at rest, and the user hasn't written a name yet.
@@ -209,17 +229,6 @@ impl Situation<'_> {
             && !running_servers(self.cluster).any(|server| has_name(server.id))
             && standing::disturber(self.cluster).is_none()
     }
-}
-
-/// Builds the card for a statement that has none of its own.
-fn other_card(now: &Situation, statement: Option<&Statement>) -> Card {
-    let title = match statement {
-        Some(statement) => {
-            phrase!("card.other", statement = text::cut(&statement.to_string(), MAX_STATEMENT_CHARS))
-        }
-        None => phrase!("card.write", needed = now.scene.majority_size()),
-    };
-    Card::new(title, phrase!("card.rule"), now.describe_leader()).with_next_step(now)
 }
 
 /// Spells a small number, for the beginning of a sentence.

@@ -175,8 +175,9 @@ impl Stores<'_> {
         let Some((_, first)) = self.all.first() else { return (Agreement::Behind, phrase!("data.all_down")) };
         // The revisions also count expired keys, and writes that are too far back to be read.
         let lag = |store: &Store| {
-            let unapplied = writes.iter().filter(|(index, _)| index.0 > store.applied()).count();
-            (unapplied as u64).max(first.revision().saturating_sub(store.revision()))
+            let unapplied =
+                |store: &Store| writes.iter().filter(|(index, _)| index.0 > store.applied()).count() as u64;
+            unapplied(store).max(first.revision().saturating_sub(store.revision()) + unapplied(first))
         };
         let behind: BTreeMap<ServerId, u64> =
             self.all.iter().map(|(id, store)| (*id, lag(store))).filter(|(_, lag)| *lag > 0).collect();

@@ -5,12 +5,17 @@ use super::standing::{self, Standing, leadership, running_server};
 use super::trace::WriteState;
 use super::writes::latest_write;
 use crate::raft::ServerId;
-use crate::raft::server::{Role, Server};
+use crate::raft::server::Server;
 use crate::sim::cluster::Cluster;
+use crate::why::defeats;
+use crate::why::prospects::Doubt;
 use crate::words::language::{Phrase, phrase};
 
 /// Returns the headline.
 pub(super) fn headline(cluster: &Cluster, scene: &Scene) -> Phrase {
+    if Doubt::of(cluster) == Some(Doubt::TotalLoss) {
+        return phrase!("story.loss.all");
+    }
     if let Some(leader) = scene.stuck_leader() {
         return phrase!("story.leads.stuck", s = leader);
     }
@@ -18,11 +23,14 @@ pub(super) fn headline(cluster: &Cluster, scene: &Scene) -> Phrase {
         (Some(leader), _) if !cluster.machines[&leader].is_responsive() => {
             phrase!("story.leads.blocked", s = leader)
         }
-        (Some(leader), _) if scene.is_split() => phrase!("story.split.one", s = leader),
-        (None, true) if scene.is_split() => phrase!("story.split.elects"),
-        (None, false) if scene.is_split() => phrase!("story.split.none"),
+        (Some(leader), _) if scene.is_split() && scene.will_save(cluster) => {
+            phrase!("story.split.one", s = leader)
+        }
         (Some(leader), _) => leader_headline(cluster, scene, leader),
+        (None, true) if scene.is_split() => describe_defeat(cluster).unwrap_or(phrase!("story.split.elects")),
         (None, true) => election_headline(cluster, scene),
+        (None, false) if !scene.is_stuck(cluster) => phrase!("story.unable"),
+        (None, false) if scene.is_split() => phrase!("story.split.none"),
         (None, false) => match scene.running_voters() {
             0 if running_servers(cluster).next().is_none() => phrase!("story.none_runs"),
             _ if scene.is_joint() => phrase!("story.too_few.joint"),
@@ -32,7 +40,7 @@ pub(super) fn headline(cluster: &Cluster, scene: &Scene) -> Phrase {
     }
 }
 
-/// Returns the headline for a connected cluster whose leader reaches a majority.
+/// Returns the headline for a cluster whose leader reaches a majority.
 fn leader_headline(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Phrase {
     let news = running_server(cluster, leader).and_then(|server| {
         describe_succession(cluster, leader)
@@ -42,10 +50,11 @@ fn leader_headline(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Phrase
     });
     match news {
         Some(news) => news,
-        None if scene.voters.len() == 1 => phrase!("story.leads.alone", s = leader),
+        None if scene.all_voters() == [leader].into() => phrase!("story.leads.alone", s = leader),
         None if cluster.network.any_cut() || scene.running_voters() < scene.voters.len() => {
             phrase!("story.leads.some", s = leader)
         }
+        None if Doubt::of(cluster).is_some() => phrase!("story.leads.some", s = leader),
         None => phrase!("story.leads", s = leader),
     }
 }
@@ -66,7 +75,7 @@ fn describe_write(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Option<
     let what = write.label();
     match write.state {
         WriteState::Pending => {
-            let waits_for_receipts = scene.voters.iter().all(|id| write.is_copied_to(*id))
+            let waits_for_receipts = scene.all_voters().iter().all(|id| write.is_copied_to(*id))
                 && write.receipts(cluster).is_some_and(|got| got.leader == leader && got.are_too_few());
             Some(match waits_for_receipts {
                 true => phrase!("story.copied", s = leader, what = what),
@@ -122,17 +131,38 @@ fn describe_removal(cluster: &Cluster, leader: &Server) -> Option<Phrase> {
 
 /// Returns the headline for a cluster that has no leader but can elect one.
 fn election_headline(cluster: &Cluster, scene: &Scene) -> Phrase {
-    let asks = |role: &Role| matches!(role, Role::Candidate { .. } | Role::PreCandidate { .. });
-    let candidates: Vec<ServerId> =
-        running_servers(cluster).filter(|server| asks(&server.role)).map(|server| server.id).collect();
-    let asks = match candidates.first() {
-        Some(_) if candidates.len() > 1 => phrase!("story.asks.several", servers = name_servers(&candidates)),
-        Some(candidate) => phrase!("story.asks", s = *candidate),
-        None if !cluster.settings.timers => phrase!("story.timers.off"),
-        None => phrase!("story.timers"),
+    let mut asking = candidates(cluster).map(|server| server.id).collect::<Vec<_>>();
+    asking.retain(|id| !defeats::has_lost(cluster, *id));
+    let asks = match asking[..] {
+        [_, _, ..] => phrase!("story.asks.several", servers = name_servers(&asking)),
+        [candidate] => phrase!("story.asks", s = candidate),
+        [] => match describe_defeat(cluster) {
+            Some(defeat) => return defeat,
+            None if cluster.settings.timers => phrase!("story.timers"),
+            None => phrase!("story.timers.off"),
+        },
     };
-    match &scene.down[..] {
+    match &scene.voters_that_are(cluster, "crashed")[..] {
         [] => asks,
         down => phrase!("story.crashed", servers = name_servers(down), n = down.len(), then = asks),
     }
+}
+
+fn candidates(cluster: &Cluster) -> impl Iterator<Item = &Server> {
+    running_servers(cluster).filter(|server| server.votes().is_some())
+}
+
+/// Returns the candidate of the newest term, if all candidates have lost.
+pub(super) fn last_loser(cluster: &Cluster) -> Option<&Server> {
+    let last = candidates(cluster).max_by_key(|server| server.current_term)?;
+    candidates(cluster).all(|server| defeats::has_lost(cluster, server.id)).then_some(last)
+}
+
+/// Says that the latest election was lost or split; `None` if there was none, or one is still open.
+fn describe_defeat(cluster: &Cluster) -> Option<Phrase> {
+    let last = last_loser(cluster)?;
+    Some(match &defeats::split_by(cluster, last.current_term)[..] {
+        [] => phrase!("story.votes.lost", s = last.id),
+        rivals => phrase!("story.votes.split", servers = name_servers(rivals)),
+    })
 }

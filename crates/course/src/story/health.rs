@@ -1,80 +1,131 @@
 //! The health line: a verdict in a few words, and what it means for a client that wants to write.
+//!
+//! It promises a write only if [`Scene::will_save`], and rules one out only if [`Scene::is_stuck`]. In between, it says
+//! what saving takes.
 
-use super::scene::{Scene, name_servers};
-use super::standing::{self, Standing, leadership};
+use super::scene::{Scene, name_servers, running_servers};
+use super::standing::{self, Standing, leadership, running_server};
 use super::writes::pending_write;
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::Reads;
+use crate::why::prospects::{self, Doubt};
 use crate::words;
 use crate::words::language::{Phrase, phrase};
 
 /// Returns the health verdict and its explanation.
 pub(super) fn describe_health(cluster: &Cluster, scene: &Scene) -> (Phrase, Phrase) {
+    if cluster.has_lost_committed_entry() {
+        return (phrase!("story.lost"), phrase!("story.lost.means"));
+    }
     // The verdicts below assume that all of Raft's rules are on.
     if cluster.rules.are_modified() {
         return (phrase!("story.no_guarantee"), phrase!("story.modified"));
     }
-    let can_elect = scene.majority_side.is_some() && scene.stuck_leader().is_none();
-    match (scene.working_leader(), standing::disturber(cluster), scene.stale_leader()) {
-        (None, ..) if !can_elect => {
-            let means = match scene.voters.len() {
-                1 => phrase!("story.stuck.alone"),
-                voters => phrase!("story.stuck.means", needed = scene.majority_size(), voters = voters),
-            };
-            (phrase!("story.stuck"), scene.unless_joint(means))
-        }
-        (_, Some(removed), _) => (phrase!("story.disturbs", s = removed), phrase!("story.disturbs.means")),
-        (None, None, Some(old)) => (phrase!("story.split.no_leader"), phrase!("story.apart.old", s = old)),
-        (None, None, None) => (phrase!("story.no_leader"), phrase!("story.no_leader.means")),
-        (Some(leader), None, _) => describe_faults(cluster, scene, leader)
+    let doubt = Doubt::of(cluster);
+    match (scene.working_leader(), doubt, standing::disturber(cluster)) {
+        (None, ..) if scene.is_stuck(cluster) => (phrase!("story.stuck"), describe_need(scene)),
+        (_, Some(doubt @ (Doubt::TotalLoss | Doubt::Loss | Doubt::Held)), _) => describe_doubt(scene, doubt),
+        (_, _, Some(removed)) => (phrase!("story.disturbs", s = removed), phrase!("story.disturbs.means")),
+        (None, Some(doubt), None) => describe_doubt(scene, doubt),
+        (None, None, None) => describe_vacancy(cluster, scene),
+        (Some(leader), _, None) => describe_missing_entry(cluster)
+            .or_else(|| describe_faults(cluster, scene, leader))
             .or_else(|| describe_unsafe_setting(cluster))
+            .or_else(|| doubt.map(|doubt| describe_doubt(scene, doubt)))
             .or_else(|| describe_change(cluster, leader))
-            .unwrap_or_else(|| {
-                (phrase!("story.healthy"), scene.unless_joint(describe_healthy(cluster, scene, leader)))
-            }),
+            .unwrap_or_else(|| (phrase!("story.healthy"), describe_healthy(cluster, scene, leader))),
     }
+}
+
+/// Names what makes the future uncertain, without a forecast.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn describe_doubt(scene: &Scene, doubt: Doubt) -> (Phrase, Phrase) {
+    match doubt {
+        Doubt::TotalLoss => (phrase!("story.loss.all"), phrase!("story.loss.all.means")),
+        Doubt::Loss => (phrase!("story.loss"), phrase!("story.loss.means")),
+        Doubt::Held => (phrase!("story.held"), phrase!("story.held.means")),
+        Doubt::Disk(id) => (phrase!("story.disk", s = id), describe_majority(scene)),
+        Doubt::Timing => (phrase!("story.unstable"), phrase!("story.unstable.timing")),
+        Doubt::SlowLinks => (phrase!("story.slow"), describe_majority(scene)),
+        Doubt::FullLog => (phrase!("story.unstable"), phrase!("story.unstable.full")),
+    }
+}
+
+/// Describes a cluster in which no leader reaches a majority, although one may later.
+fn describe_vacancy(cluster: &Cluster, scene: &Scene) -> (Phrase, Phrase) {
+    match scene.leader {
+        _ if !scene.will_save(cluster) => (phrase!("story.unable"), describe_need(scene)),
+        Some(old) => (phrase!("story.split.no_leader"), describe_old_leader(cluster, scene, old)),
+        None => (phrase!("story.no_leader"), phrase!("story.no_leader.means")),
+    }
+}
+
+fn describe_need(scene: &Scene) -> Phrase {
+    scene.unless_joint(match scene.voters.len() {
+        1 => phrase!("story.stuck.alone"),
+        voters => phrase!("story.stuck.means", needed = scene.majority_size(), voters = voters),
+    })
+}
+
+/// Says what saving takes. That is true in every state, so it stands where a forecast would be unsure.
+fn describe_majority(scene: &Scene) -> Phrase {
+    scene.unless_joint(phrase!("story.takes", needed = scene.majority_size(), voters = scene.voters.len()))
+}
+
+fn describe_old_leader(cluster: &Cluster, scene: &Scene, old: ServerId) -> Phrase {
+    // Its entries could reach a later leader over any link that is left.
+    let is_near = |id: ServerId| id == old || !cluster.network.is_cut(old.into(), id.into());
+    match prospects::are_cuts_clean(cluster) && prospects::is_hopeless(cluster, &is_near) {
+        true => phrase!("story.apart.old", s = old),
+        false => describe_majority(scene),
+    }
+}
+
+fn describe_missing_entry(cluster: &Cluster) -> Option<(Phrase, Phrase)> {
+    let leader = prospects::leader_without_own_entry(cluster)?;
+    let means = match leader.commit_index < leader.log.last_index() {
+        true => phrase!("story.no_entry.older"),
+        false => phrase!("story.no_entry.reads"),
+    };
+    Some((phrase!("story.no_entry", s = leader.id), means))
 }
 
 /// Reports voters that are cut off, crashed or paused, and cut links.
 fn describe_faults(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Option<(Phrase, Phrase)> {
     let is_apart = |id: &ServerId| scene.majority_side.as_ref().is_some_and(|side| !side.contains(id));
-    let apart: Vec<ServerId> = scene.voters.iter().copied().filter(is_apart).collect();
+    let apart: Vec<ServerId> = scene.all_voters().into_iter().filter(is_apart).collect();
     if !apart.is_empty() {
         let means = match scene.stale_leader() {
-            Some(old) => phrase!("story.apart.old", s = old),
-            None => phrase!("story.apart.means", s = leader),
+            Some(old) => describe_old_leader(cluster, scene, old),
+            None if scene.will_save(cluster) => phrase!("story.apart.means", s = leader),
+            None => describe_majority(scene),
         };
         return Some((phrase!("story.apart", servers = name_servers(&apart), n = apart.len()), means));
     }
     let has_cuts = cluster.network.any_cut();
-    // The scene has only the new voters of a joint change.
-    let is_down = |id: &ServerId| cluster.machines[id].host.is_none() && words::is_member(cluster, *id);
-    let down = if scene.is_joint() {
-        cluster.machines.keys().copied().filter(is_down).collect()
-    } else {
-        scene.down.clone()
-    };
-    let verdict = match (&down[..], &scene.paused[..]) {
-        ([], []) if has_cuts => phrase!("story.links"),
-        ([], []) => return None,
-        ([], paused) => phrase!("story.away.paused", servers = name_servers(paused), n = paused.len()),
-        (down, []) => phrase!("story.away", servers = name_servers(down), n = down.len()),
-        (down, paused) => {
-            phrase!(
-                "story.away.both",
-                down = name_servers(down),
-                n = down.len(),
-                paused = name_servers(paused)
-            )
-        }
-    };
+    let verdict =
+        match (&scene.voters_that_are(cluster, "crashed")[..], &scene.voters_that_are(cluster, "paused")[..])
+        {
+            ([], []) if has_cuts => phrase!("story.links"),
+            ([], []) => return None,
+            ([], paused) => phrase!("story.away.paused", servers = name_servers(paused), n = paused.len()),
+            (down, []) => phrase!("story.away", servers = name_servers(down), n = down.len()),
+            (down, paused) => {
+                phrase!(
+                    "story.away.both",
+                    down = name_servers(down),
+                    n = down.len(),
+                    paused = name_servers(paused)
+                )
+            }
+        };
     Some((
         verdict,
         if has_cuts {
             describe_cuts(cluster, scene, leader)
         } else {
-            scene.unless_joint(describe_voters(cluster, scene))
+            describe_voters(cluster, scene, leader)
         },
     ))
 }
@@ -83,7 +134,8 @@ fn describe_faults(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Option
 fn describe_cuts(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Phrase {
     let is_deaf = |id: &ServerId| *id != leader && cluster.network.is_cut(leader.into(), (*id).into());
     match &scene.voters.iter().copied().filter(is_deaf).collect::<Vec<_>>()[..] {
-        [] => phrase!("story.links.means", s = leader),
+        [] if scene.will_save(cluster) => phrase!("story.links.means", s = leader),
+        [] => describe_majority(scene),
         deaf => phrase!("story.links.deaf", servers = name_servers(deaf), s = leader),
     }
 }
@@ -111,7 +163,7 @@ fn describe_change(cluster: &Cluster, leader: ServerId) -> Option<(Phrase, Phras
 
 /// Says what it takes to save in a healthy cluster.
 fn describe_healthy(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Phrase {
-    if let Some(write) = pending_write(cluster, leader)
+    if let Some(write) = pending_write(cluster, leader).filter(|_| !scene.is_joint())
         && let Some(got) = write.receipts(cluster).filter(|got| got.leader == leader && got.are_too_few())
     {
         return phrase!(
@@ -122,22 +174,37 @@ fn describe_healthy(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Phras
             needed = got.needed
         );
     }
-    describe_voters(cluster, scene)
+    describe_voters(cluster, scene, leader)
 }
 
-/// Says how many more servers may fail, unless that depends on whether they vote.
-fn describe_voters(cluster: &Cluster, scene: &Scene) -> Phrase {
+/// Says how many more servers may fail, unless that depends on a change of members or on chance.
+fn describe_voters(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Phrase {
     let learners = words::configuration(cluster).into_iter().flat_map(|members| &members.learners);
     match &learners.copied().collect::<Vec<_>>()[..] {
-        [] => describe_spare(scene),
-        learners => phrase!(
+        [] if scene.will_save(cluster)
+            && Doubt::of(cluster).is_none()
+            && do_all_agree_on_voters(cluster, scene, leader) =>
+        {
+            describe_spare(scene)
+        }
+        [] => describe_majority(scene),
+        learners => scene.unless_joint(phrase!(
             "story.learners",
             servers = name_servers(learners),
             n = learners.len(),
             needed = scene.majority_size(),
             voters = scene.voters.len()
-        ),
+        )),
     }
+}
+
+/// Returns whether the voters are settled, and every running one knows them. A server that doesn't would count another
+/// majority after the leader's crash.
+fn do_all_agree_on_voters(cluster: &Cluster, scene: &Scene, leader: ServerId) -> bool {
+    let mut voters = running_servers(cluster).filter(|server| scene.voters.contains(&server.id));
+    running_server(cluster, leader).is_some_and(|leader| {
+        prospects::is_at_rest(leader) && voters.all(|server| server.configuration() == leader.configuration())
+    })
 }
 
 /// Says how many more voters may fail.

@@ -1,7 +1,8 @@
 //! Explains the current situation: what to notice after an action, and the short answer to *Why?*.
 
 use super::action::Action;
-use super::narration::current_problem;
+use super::headline::last_loser;
+use super::health::describe_doubt;
 use super::scene::Scene;
 use super::{standing, writes};
 use crate::check::Violation;
@@ -9,7 +10,9 @@ use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
 use crate::sim::statement::Statement;
-use crate::why::{self, Explanation, Subject};
+use crate::why::prospects::Doubt;
+use crate::why::{self, Explanation, Subject, defeats, stalls};
+use crate::words::join_sentences;
 use crate::words::language::{Phrase, phrase};
 
 /// The concept that the current situation illustrates.
@@ -64,16 +67,46 @@ pub fn reason(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> 
         .map(Subject::Role)
         .into_iter()
         .chain(waiting.map(|client| Subject::Client(client.id)));
-    let trouble = current_problem(cluster, violations, events)
+    let trouble = why::explain_main_problem(cluster, violations, events)
         .or_else(|| suspects.find_map(|subject| why::why(cluster, events, subject)?.explanation));
-    trouble.map(Reason::from).unwrap_or_else(|| {
-        let writing = scene.working_leader().and_then(|leader| writes::pending_write(cluster, leader));
-        let (cause, consequence) = title_and_text(&scene, writing.map(|_| Action::Write));
-        Reason {
-            cause: phrase!("idea.title", title = cause).to_string(),
-            consequence: consequence.to_string(),
-            ..Reason::default()
+    let trouble = trouble.or_else(|| stalls::explain_loss(cluster)).map(Reason::from);
+    trouble
+        .or_else(|| explain_defeat(cluster, &scene, events))
+        .or_else(|| explain_doubt(cluster, &scene))
+        .unwrap_or_else(|| {
+            let writing = scene.working_leader().and_then(|leader| writes::pending_write(cluster, leader));
+            let (cause, consequence) = title_and_text(&scene, writing.map(|_| Action::Write));
+            Reason {
+                cause: phrase!("idea.title", title = cause).to_string(),
+                consequence: consequence.to_string(),
+                ..Reason::default()
+            }
+        })
+}
+
+/// Explains why nobody leads, if the latest election was lost or split.
+fn explain_defeat(cluster: &Cluster, scene: &Scene, events: &[Event]) -> Option<Reason> {
+    let loser = last_loser(cluster).filter(|_| scene.working_leader().is_none())?;
+    let (cause, next) = defeats::explain(cluster, events, loser.id)?;
+    Some(Reason { cause: join_sentences(&cause), consequence: next.to_string(), ..Reason::default() })
+}
+
+/// Explains why the health line makes no forecast.
+fn explain_doubt(cluster: &Cluster, scene: &Scene) -> Option<Reason> {
+    let doubt = Doubt::of(cluster)?;
+    let (cause, consequence) = describe_doubt(scene, doubt);
+    let (advice, remedy) = match doubt {
+        Doubt::Held => (Some(phrase!("helps.release")), vec![Statement::Release(None)]),
+        Doubt::Disk(id) => (Some(phrase!("helps.disks", servers = id)), vec![Statement::Disk(id, None)]),
+        Doubt::TotalLoss | Doubt::Loss | Doubt::Timing | Doubt::SlowLinks | Doubt::FullLog => {
+            (None, Vec::new())
         }
+    };
+    Some(Reason {
+        cause: cause.to_string(),
+        consequence: consequence.to_string(),
+        advice: join_sentences(advice),
+        remedy,
     })
 }
 
@@ -89,7 +122,10 @@ fn explain_disturber(removed: ServerId) -> Reason {
 
 /// Returns a title and its explanation.
 fn title_and_text(scene: &Scene, latest: Option<Action>) -> (Phrase, Phrase) {
-    let half = phrase!("idea.half", needed = scene.majority_size(), voters = scene.voters.len());
+    let half = match scene.is_joint() {
+        true => phrase!("idea.half.joint"),
+        false => phrase!("idea.half", needed = scene.majority_size(), voters = scene.voters.len()),
+    };
     if scene.majority_side.is_none() || scene.stuck_leader().is_some() {
         return (phrase!("idea.stuck"), phrase!("idea.stuck.text", half = half));
     }

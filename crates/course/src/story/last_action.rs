@@ -1,13 +1,13 @@
 //! Finds the last thing that the user did to the cluster among a run's latest statements.
 
 use super::scene::running_servers;
-use super::standing::{Standing, standing};
+use super::standing::{Standing, has_failed_to_join, standing};
 use super::writes::recent_calls;
 use crate::raft::note::Note;
 use crate::raft::{ServerId, Time};
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
-use crate::sim::event::Event;
+use crate::sim::event::{Event, Trigger};
 use crate::sim::machine::Machine;
 use crate::sim::settings::Setting;
 use crate::sim::statement::{ClientId, Ends, Operation, Party, Statement};
@@ -54,8 +54,10 @@ pub(super) enum ActionKind<'a> {
         from: Option<ServerId>,
         to: ServerId,
     },
-    /// Any other statement; `None` if it isn't known.
-    Other(Option<&'a Statement>),
+    /// Any other statement, with its event if that is still kept.
+    Other(&'a Statement, Option<&'a Event>),
+    /// A button on real servers whose effect hasn't been recorded yet.
+    Unknown,
 }
 
 /// A link between two servers, in one direction or both.
@@ -75,14 +77,18 @@ impl<'a> LastAction<'a> {
     pub fn find(
         cluster: &'a Cluster,
         statements: History<'a, '_>,
-        events: &[Event],
+        events: &'a [Event],
     ) -> Option<LastAction<'a>> {
         statements.iter().enumerate().find_map(|(position, &(at, statement))| {
             let before = &statements[position + 1..];
             let is_by_user = !is_automatic(cluster, at, statement, before);
             is_by_user.then(|| {
                 let kind = classify(cluster, at, statement, before, events);
-                LastAction { at, kind: kind.unwrap_or(ActionKind::Other(Some(statement))) }
+                LastAction {
+                    at,
+                    kind: kind
+                        .unwrap_or_else(|| ActionKind::Other(statement, find_event(events, at, statement))),
+                }
             })
         })
     }
@@ -99,7 +105,7 @@ impl<'a> LastAction<'a> {
             Action::Split => cluster.network.any_cut().then_some(ActionKind::Cut(None)),
             Action::Heal => Some(ActionKind::Heal { link: None, cut_at: Time(0) }),
         };
-        LastAction { at: cluster.now, kind: kind.unwrap_or(ActionKind::Other(None)) }
+        LastAction { at: cluster.now, kind: kind.unwrap_or(ActionKind::Unknown) }
     }
 }
 
@@ -133,7 +139,7 @@ fn classify<'a>(
         Statement::Kill(id) | Statement::Pause(id) | Statement::Start(id) | Statement::Resume(id)
             if standing(cluster, *id) == Standing::Removed =>
         {
-            ActionKind::Remove(*id)
+            (!has_failed_to_join(cluster, *id)).then_some(ActionKind::Remove(*id))?
         }
         Statement::Kill(id) | Statement::Pause(id) => ActionKind::Stop(*id),
         Statement::Start(id) => ActionKind::Start(Some(*id)),
@@ -193,12 +199,23 @@ fn is_slower(cluster: &Cluster, setting: &Setting) -> bool {
 /// Returns whether a server was neither one of the first, nor added before.
 fn is_new(cluster: &Cluster, id: ServerId, before: History) -> bool {
     let began_empty = |machine: &Machine| {
-        let prefix = &machine.disk.durable.log.prefix;
-        prefix.index.0 > 0 || prefix.configuration.voters.is_empty()
+        // After a snapshot, nothing shows how its log began.
+        machine.disk.durable.log.prefix.configuration.voters.is_empty()
     };
-    let names_it = |statement: &Statement| matches!(statement, Statement::Add { server, .. } | Statement::Remove { server, .. } if *server == id);
+    let names_it = |statement: &Statement| match statement {
+        Statement::Add { server, .. } | Statement::Remove { server, .. } => *server == id,
+        Statement::Reconfigure { voters, .. } => voters.contains(&id),
+        _ => false,
+    };
     cluster.machines.get(&id).is_some_and(began_empty)
         && !before.iter().any(|(_, statement)| names_it(statement))
+}
+
+/// Returns the last event of a statement at this time.
+fn find_event<'a>(events: &'a [Event], at: Time, statement: &Statement) -> Option<&'a Event> {
+    let until_then = &events[..events.partition_point(|event| event.at <= at)];
+    let mut then = until_then.iter().rev().take_while(|event| event.at == at);
+    then.find(|event| matches!(&event.trigger, Trigger::Act(act) if **act == *statement))
 }
 
 /// Returns the leader that began the last handover at this time.

@@ -1,13 +1,15 @@
 //! What is happening now, for somebody who has never heard of Raft.
 
 use super::headline::headline;
-use super::health::describe_health;
+use super::health::{describe_doubt, describe_health};
 use super::scene::Scene;
 use super::writes;
 use crate::check::Violation;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
-use crate::why::{self, Explanation, RootCause};
+use crate::why;
+use crate::why::prospects::Doubt;
+use crate::words::join_sentences;
 use crate::words::language::{phrase, translate};
 
 /// A plain-language description of the cluster's state.
@@ -36,7 +38,7 @@ pub fn narrate(cluster: &Cluster) -> Narration {
         verdict: verdict.to_string(),
         meaning: meaning.to_string(),
         write: writes::describe_latest_write(cluster, &scene).map(|write| write.to_string()),
-        can_save: scene.working_leader().is_some(),
+        can_save: scene.working_leader().is_some() && Doubt::of(cluster) != Some(Doubt::TotalLoss),
         is_healthy: verdict == phrase!("story.healthy"),
     }
 }
@@ -44,10 +46,17 @@ pub fn narrate(cluster: &Cluster) -> Narration {
 /// Like [`narrate`], but also reports violated invariants and repeated elections.
 pub fn narrate_run(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> Narration {
     let narration = narrate(cluster);
-    let cause = || current_problem(cluster, violations, events).map(|trouble| trouble.cause);
+    let cause = || why::explain_main_problem(cluster, violations, events).map(|trouble| trouble.cause);
     let (verdict, meaning) = match violations.first() {
-        Some(violation) => (phrase!("story.broken"), cause().or_else(|| Some(translate(&violation.text)))),
-        None => (phrase!("story.trouble"), narration.is_healthy.then(cause).flatten()),
+        Some(violation) => {
+            let lost = cluster.has_lost_committed_entry().then(|| phrase!("story.lost").to_string());
+            let cause = cause().unwrap_or_else(|| translate(&violation.text));
+            (phrase!("story.broken"), Some(join_sentences(lost.into_iter().chain([cause]))))
+        }
+        None => (
+            phrase!("story.trouble"),
+            (narration.is_healthy || only_warns(cluster, &narration)).then(cause).flatten(),
+        ),
     };
     match meaning {
         Some(meaning) => Narration { verdict: verdict.to_string(), meaning, is_healthy: false, ..narration },
@@ -55,14 +64,9 @@ pub fn narrate_run(cluster: &Cluster, violations: &[Violation], events: &[Event]
     }
 }
 
-/// Explains the cluster's most serious problem, unless that is a cut link which has been healed since.
-pub(super) fn current_problem(
-    cluster: &Cluster,
-    violations: &[Violation],
-    events: &[Event],
-) -> Option<Explanation> {
-    let is_over = |problem: &Explanation| {
-        violations.is_empty() && problem.root_cause == RootCause::Cut && !cluster.network.any_cut()
-    };
-    why::explain_main_problem(cluster, violations, events).filter(|problem| !is_over(problem))
+/// Returns whether the verdict only warns of a disk or of timing, so that the harm which they have done says more.
+fn only_warns(cluster: &Cluster, narration: &Narration) -> bool {
+    let doubt =
+        Doubt::of(cluster).filter(|it| matches!(it, Doubt::Disk(_) | Doubt::Timing | Doubt::SlowLinks));
+    doubt.is_some_and(|doubt| narration.verdict == describe_doubt(&Scene::of(cluster), doubt).0.to_string())
 }

@@ -52,28 +52,29 @@ pub struct SavedEntries<'a> {
     cluster: &'a Cluster,
     /// The most up-to-date log. It contains every committed entry (§5.4).
     pub newest: Option<&'a Log>,
-    /// The highest index that was ever applied. It stays known when every server that knew it has crashed.
-    applied: Index,
+    /// The last index that was ever committed; zero if the newest log lacks that entry, which takes a broken rule.
+    committed: Index,
 }
 
 impl<'a> SavedEntries<'a> {
     pub fn of(cluster: &'a Cluster) -> SavedEntries<'a> {
         let all: Vec<ServerId> = cluster.machines.keys().copied().collect();
-        // With a rule switched off, the newest log may lack what was applied.
-        let applied = if cluster.rules.are_modified() { Index(0) } else { cluster.highest_applied() };
-        SavedEntries { cluster, newest: newest_log(cluster, &all), applied }
+        let (newest, last) = (newest_log(cluster, &all), cluster.committed().last_index());
+        let is_kept = newest.is_some_and(|log| log.term(last) == cluster.committed().term(last));
+        SavedEntries { cluster, newest, committed: if is_kept { last } else { Index(0) } }
     }
 
     /// Returns whether the entry with this index and term is saved.
     pub fn contains(&self, index: Index, term: Term) -> bool {
         let has_it = |log: &Log| log.term(index) == Some(term);
-        self.servers().any(|server| index <= server.commit_index && has_it(&server.log))
-            || index <= self.applied && self.newest.is_some_and(has_it)
+        self.cluster.committed().term(index) == Some(term)
+            || self.servers().any(|server| index <= server.commit_index && has_it(&server.log))
+            || index <= self.committed && self.newest.is_some_and(has_it)
     }
 
     /// Returns the index of the last saved entry; zero if there is none.
     pub fn last_index(&self) -> Index {
-        self.servers().map(|server| server.commit_index).fold(self.applied, Index::max)
+        self.servers().map(|server| server.commit_index).fold(self.committed, Index::max)
     }
 
     /// Returns the configuration in force. If no server runs, it is read from the newest log.
@@ -112,6 +113,18 @@ mod tests {
         );
         assert!(is_saved("settle"));
         assert!(is_saved("settle\nGET x\nkill S1\nkill S2\nkill S3"));
+    }
+
+    #[test]
+    fn an_entry_stays_saved_when_the_only_server_that_knew_crashes() {
+        let joint = "set timers=off membership=joint changes=book\ntimeout S1\nsettle\nreconfigure S1 S2";
+        let mut cluster = cluster(joint);
+        while cluster.committed().last_index() < Index(2) {
+            assert!(cluster.settle_once(&[]));
+        }
+        cluster.act(&crate::sim::statement::Statement::Kill(ServerId(1))).unwrap();
+        assert_eq!(cluster.highest_applied(), Index(1), "nobody has applied it");
+        assert!(SavedEntries::of(&cluster).contains(Index(2), Term(1)));
     }
 
     #[test]

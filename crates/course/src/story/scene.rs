@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use super::standing;
 use crate::raft::ServerId;
 use crate::raft::quorum::majority;
 use crate::raft::server::Server;
 use crate::sim::cluster::Cluster;
+use crate::why::prospects::{self, Doubt};
 use crate::words;
 use crate::words::language::{Phrase, Slot, phrase};
 
@@ -34,8 +36,8 @@ pub struct Scene {
     /// Number of voters that exchange messages with the leader, itself included. It is 0 without a leader, or
     /// if that lacks the old majority of a joint change.
     reachable_voters: usize,
-    /// Number of old voters in a joint change, or 0 if there is no such change.
-    old_voters: usize,
+    /// The old voters of a joint change; empty if there is no such change.
+    old_voters: Vec<ServerId>,
 }
 
 impl Scene {
@@ -70,7 +72,7 @@ impl Scene {
         let startable = down.iter().copied().filter(starts).collect();
         Scene {
             reachable_voters: leader.filter(|id| has_old_majority(*id)).map_or(0, |id| reach(id, &voters)),
-            old_voters: old.len(),
+            old_voters: old,
             leader,
             old_leader,
             down,
@@ -89,7 +91,46 @@ impl Scene {
 
     /// Returns whether a joint change is under way.
     pub(super) fn is_joint(&self) -> bool {
-        self.old_voters > 0
+        !self.old_voters.is_empty()
+    }
+
+    /// Returns the voters, with the old ones of a joint change.
+    pub(super) fn all_voters(&self) -> BTreeSet<ServerId> {
+        self.voters.iter().chain(&self.old_voters).copied().collect()
+    }
+
+    /// Returns the old and new voters that are `crashed` or `paused`.
+    pub(super) fn voters_that_are(&self, cluster: &Cluster, role: &str) -> Vec<ServerId> {
+        let is = |id: &ServerId| cluster.machines.get(id).is_some_and(|machine| words::role(machine) == role);
+        self.all_voters().into_iter().filter(is).collect()
+    }
+
+    /// Returns whether a new write is sure to be saved, if the user changes nothing and the timers run.
+    pub(super) fn will_save(&self, cluster: &Cluster) -> bool {
+        let is_heard_by_all = |leader: ServerId| {
+            let hears = |id: ServerId| id == leader || !cluster.network.is_cut(leader.into(), id.into());
+            running_servers(cluster).all(|server| hears(server.id))
+                && standing::running_server(cluster, leader).is_some_and(prospects::is_at_rest)
+                && standing::rival(cluster, leader).is_none()
+        };
+        let outruns = |leader| prospects::outruns_slow_links(cluster, leader);
+        (Doubt::of(cluster).is_none() || self.working_leader().is_some_and(outruns))
+            && standing::disturber(cluster).is_none()
+            && match self.working_leader() {
+                Some(leader) => prospects::are_cuts_clean(cluster) || is_heard_by_all(leader),
+                None => {
+                    prospects::are_cuts_clean(cluster)
+                        && !prospects::has_open_change(cluster)
+                        && prospects::can_elect(cluster, &|_| true)
+                }
+            }
+    }
+
+    /// Returns whether a new write is sure not to be saved until the user changes something.
+    pub(super) fn is_stuck(&self, cluster: &Cluster) -> bool {
+        let is_blocked =
+            self.stuck_leader().is_some_and(|leader| prospects::blocks_elections(cluster, leader));
+        is_blocked || self.majority_side.is_none() && prospects::is_hopeless(cluster, &|_| true)
     }
 
     /// Returns `usual`, a sentence that assumes a single majority. During a joint change that would be wrong, so it
@@ -98,7 +139,7 @@ impl Scene {
         if !self.is_joint() {
             return usual;
         }
-        let (old, new) = (self.old_voters, self.voters.len());
+        let (old, new) = (self.old_voters.len(), self.voters.len());
         phrase!("story.joint", of_old = majority(old), old = old, of_new = majority(new), new = new)
     }
 

@@ -3,12 +3,14 @@
 use std::collections::BTreeSet;
 
 use super::saved::newest_log;
+use super::scene::Scene;
 use super::standing::leadership;
 use crate::raft::ServerId;
 use crate::raft::quorum::majority;
 use crate::sim::cluster::Cluster;
+use crate::why::prospects;
 use crate::words;
-use crate::words::language::phrase;
+use crate::words::language::{Phrase, phrase};
 
 /// A group of servers whose links to all other servers are cut in both directions.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -90,17 +92,31 @@ fn judge_side(cluster: &Cluster, servers: Vec<ServerId>) -> Option<Side> {
         }
         _ => phrase!("side.connected", n = n, all = all),
     };
-    // With a rule switched off or a faulty disk, the count alone doesn't decide.
-    let is_faulty = |id: &ServerId| cluster.machines[id].disk.fault.is_some();
-    let leads = |id: &ServerId| leadership(cluster, *id).is_some();
-    let verdict = match (has_majority, cluster.rules.are_modified()) {
-        (true, false) if !servers.iter().any(leads) => phrase!("side.can_elect"),
-        (true, false) if !servers.iter().any(is_faulty) => phrase!("side.can_save"),
+    Some(Side {
+        has_majority,
+        verdict: judge_prospects(cluster, &servers, has_majority).text(),
+        reason: reason.to_string(),
+        servers,
+    })
+}
+
+/// Says what a side can do. Where the count alone doesn't decide, it says only whether the side has a majority.
+fn judge_prospects(cluster: &Cluster, servers: &[ServerId], has_majority: bool) -> Phrase {
+    let (scene, is_here) = (Scene::of(cluster), |id| servers.contains(&id));
+    let has_leader = servers.iter().any(|id| leadership(cluster, *id).is_some());
+    match (has_majority, cluster.rules.are_modified()) {
+        (true, false) if scene.working_leader().is_some_and(is_here) && scene.will_save(cluster) => {
+            phrase!("side.can_save")
+        }
+        (true, false)
+            if !has_leader && scene.will_save(cluster) && prospects::can_elect(cluster, &is_here) =>
+        {
+            phrase!("side.can_elect")
+        }
         (true, _) => phrase!("side.majority"),
-        (false, false) => phrase!("side.cannot_save"),
-        (false, true) => phrase!("side.no_majority"),
-    };
-    Some(Side { has_majority, verdict: verdict.text(), reason: reason.to_string(), servers })
+        (false, false) if prospects::is_hopeless(cluster, &is_here) => phrase!("side.cannot_save"),
+        (false, _) => phrase!("side.no_majority"),
+    }
 }
 
 #[cfg(test)]

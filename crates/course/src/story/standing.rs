@@ -35,7 +35,7 @@ pub(super) fn standing(cluster: &Cluster, id: ServerId) -> Standing {
     let Some(newest) = newest_machine(cluster) else { return Standing::Member };
     if configuration_at(newest, log_of(newest).last_index()).contains(id) {
         Standing::Member
-    } else if configuration_at(newest, committed_index(cluster)).contains(id) {
+    } else if configuration_at(newest, cluster.committed().last_index()).contains(id) {
         Standing::Leaving
     } else {
         Standing::Removed
@@ -52,8 +52,18 @@ pub fn outsider_label(cluster: &Cluster, id: ServerId) -> Phrase {
     }
 }
 
+/// Like [`outsider_label`], for the heading of the server's menu.
+#[doc(hidden)] // internal
+pub fn describe_outsider(cluster: &Cluster, id: ServerId) -> Phrase {
+    match standing(cluster, id) {
+        Standing::Leaving => phrase!("menu.is_leaving"),
+        Standing::Member | Standing::Removed if has_failed_to_join(cluster, id) => phrase!("menu.not_joined"),
+        Standing::Member | Standing::Removed => phrase!("menu.is_removed"),
+    }
+}
+
 /// Returns whether a server was started to join, and has no entry of the cluster's log that lets it in.
-fn has_failed_to_join(cluster: &Cluster, id: ServerId) -> bool {
+pub(super) fn has_failed_to_join(cluster: &Cluster, id: ServerId) -> bool {
     let (Some(machine), Some(newest)) = (cluster.machines.get(&id), newest_machine(cluster)) else {
         return false;
     };
@@ -71,7 +81,7 @@ pub(super) fn first_with(cluster: &Cluster, wanted: Standing) -> Option<ServerId
 /// Returns whether a committed configuration gives this server a vote.
 pub(super) fn has_committed_vote(cluster: &Cluster, id: ServerId) -> bool {
     newest_machine(cluster)
-        .is_some_and(|newest| configuration_at(newest, committed_index(cluster)).is_voter(id))
+        .is_some_and(|newest| configuration_at(newest, cluster.committed().last_index()).is_voter(id))
 }
 
 /// Returns the server that the leader's latest entry removed, apart from the entries that begin a term.
@@ -143,12 +153,6 @@ pub(super) fn running_server(cluster: &Cluster, id: ServerId) -> Option<&Server>
 pub(super) fn leadership(cluster: &Cluster, id: ServerId) -> Option<&Leader> {
     let Role::Leader(leader) = &running_server(cluster, id)?.role else { return None };
     Some(leader)
-}
-
-/// Returns the highest index that is known to be committed.
-pub(super) fn committed_index(cluster: &Cluster) -> Index {
-    let hosts = cluster.machines.values().filter_map(|machine| machine.host.as_ref());
-    hosts.map(|host| host.server.commit_index).fold(cluster.highest_applied(), Index::max)
 }
 
 fn newest_machine(cluster: &Cluster) -> Option<&Machine> {

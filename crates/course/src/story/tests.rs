@@ -262,7 +262,8 @@ fn a_joint_change_is_split_in_two_and_needs_both_majorities() {
     assert_eq!(offer(&cluster(JOINT), Action::Split).statements, [Statement::Partition(sides.into())]);
     let headline = |sides: &str| narrate(&cluster(&format!("{JOINT}\npartition {sides}"))).headline;
     assert_eq!(headline("S1 S2 | S3 S4 S5"), "The network is split, and no side can save.");
-    assert_eq!(headline("S1 S4 S5 | S2 S3"), "The network is split, and no side can save.");
+    // S2 and S3 don't know of the change, so they can still elect a leader as a majority of the old voters.
+    assert_eq!(headline("S1 S4 S5 | S2 S3"), "No leader reaches a majority.");
     assert_eq!(headline("S1 S3 S4 | S2 S5"), "The network is split. Only the side with S1 can save.");
 }
 

@@ -38,6 +38,8 @@ pub(super) struct Receipts {
     pub leader: ServerId,
     pub count: usize,
     pub needed: usize,
+    /// Whether the leader needs two majorities. The numbers are then those of the one that lacks more.
+    pub is_joint: bool,
 }
 
 impl Receipts {
@@ -70,9 +72,12 @@ impl<'a> Trace<'a> {
             Some((*id, find_request(machine, (client.0, call.sequence), applied_at)?))
         };
         let copies: Vec<(ServerId, Index)> = cluster.machines.iter().filter_map(find).collect();
-        // A server may still wait for its disk before it applies what it has committed.
+        // A server may wait for its disk, or crash, before it applies what it has committed.
         let is_committed = |(id, index): &&(ServerId, Index)| {
-            cluster.machines[id].host.as_ref().is_some_and(|host| host.server.commit_index >= *index)
+            cluster
+                .committed()
+                .term(*index)
+                .is_some_and(|term| log_of(&cluster.machines[id]).term(*index) == Some(term))
         };
         let committed_at = applied_at.or_else(|| copies.iter().find(is_committed).map(|(_, index)| *index));
         let state = match call.end.as_ref().map(|end| &end.outcome) {
@@ -120,7 +125,7 @@ impl<'a> Trace<'a> {
             let others = state.progress.iter().filter(|(_, progress)| progress.match_index >= index);
             let from: Vec<ServerId> = others.map(|(id, _)| *id).chain(is_on_disk.then_some(leader)).collect();
             let (count, needed) = Quorum::new(server.configuration(), leader, cluster.rules).votes(&from);
-            Some(Receipts { leader, count, needed })
+            Some(Receipts { leader, count, needed, is_joint: server.configuration().is_joint() })
         })
     }
 }

@@ -80,7 +80,7 @@ pub(super) fn explain_disk(cluster: &Cluster, id: ServerId) -> Option<Explanatio
 
 /// Explains that the server cannot redirect the client, because it is cut off from the leader.
 fn explain_isolated_server(cluster: &Cluster, client: ClientId, asked: ServerId) -> Option<Explanation> {
-    let leader = cluster.leader().filter(|leader| !cluster.can_talk(*leader, asked))?;
+    let leader = cluster.leader().filter(|leader| cluster.network.is_cut((*leader).into(), asked.into()))?;
     let sentences = Sentences {
         cause: vec![phrase!("cause.outsider", c = client, s = asked, leader = leader)],
         consequence: vec![phrase!("follows.outsider", s = asked)],

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::explanation::{Explanation, RootCause, Sentences};
+use super::stalls;
 use crate::raft::message::Message;
 use crate::raft::note::{Note, SteppedDown};
 use crate::raft::{Micros, ServerId, Term};
@@ -11,7 +12,7 @@ use crate::sim::event::{Event, EventDetail, EventId, Loss, Trigger};
 use crate::sim::packet::Packet;
 use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::{DiskFault, Ends, Statement};
-use crate::words::language::phrase;
+use crate::words::language::{Phrase, phrase};
 use crate::words::{self, span};
 
 /// Minimum number of recent elections that counts as a problem.
@@ -58,8 +59,10 @@ pub(super) fn explain(cluster: &Cluster, events: &[Event]) -> Option<Explanation
     for (event, server) in begun {
         let missed = diagnose(cluster, events, event, server);
         // A crash explains a single election, but not repeated ones.
-        let lasts =
-            |missed: &MissedLeader| !matches!(missed.silence, SilenceCause::Crashed | SilenceCause::Paused);
+        let lasts = |missed: &MissedLeader| {
+            !matches!(missed.silence, SilenceCause::Crashed | SilenceCause::Paused)
+                && !missed.is_over(cluster)
+        };
         missed.filter(lasts).into_iter().for_each(|missed| *found.entry(missed).or_default() += 1);
     }
     let commonest = found.into_iter().max_by_key(|(_, times)| *times).filter(|(_, times)| *times > 1);
@@ -158,10 +161,27 @@ fn diagnose(cluster: &Cluster, events: &[Event], begun: &Event, server: ServerId
     };
     let has_sent = waited.iter().any(|event| event.sent().any(|packet| is_from_leader(packet)));
     let machine = cluster.machines.get(&leader)?;
+    // Today's disks, clocks and timeouts explain nothing about a time when they were different.
+    let changes_timing = |event: &Event| {
+        let Trigger::Act(statement) = &event.trigger else { return false };
+        match &**statement {
+            Statement::Set(settings) | Statement::Link(_, settings) => settings.iter().any(|setting| {
+                matches!(
+                    setting,
+                    Setting::ElectionTimeout(..)
+                        | Setting::Heartbeat(_)
+                        | Setting::Latency(..)
+                        | Setting::ClockDrift(_)
+                )
+            }),
+            other => matches!(other, Statement::Clock(..) | Statement::DiskFault(..)),
+        }
+    };
     let silence = match leader_outage(before, leader) {
         Some(silence) => silence,
         None if lost(Loss::Cut) => SilenceCause::LinkCut,
         None if lost(Loss::Chance) => SilenceCause::MessagesLost,
+        None if events[position(begun.id)..].iter().any(changes_timing) => return None,
         None if !has_sent && matches!(machine.disk.fault, Some(DiskFault::Blocks(..))) => {
             SilenceCause::DiskBlocked
         }
@@ -217,77 +237,123 @@ fn skewed_clock(cluster: &Cluster, leader: ServerId, follower: ServerId) -> Opti
 }
 
 impl MissedLeader {
+    /// Returns whether the cause has ended. Disks, clocks and timeouts are only blamed while they last.
+    fn is_over(self, cluster: &Cluster) -> bool {
+        let (from, to, leader) = (self.leader.into(), self.server.into(), cluster.machines.get(&self.leader));
+        match self.silence {
+            SilenceCause::LinkCut => !cluster.network.is_cut(from, to),
+            SilenceCause::MessagesLost => {
+                cluster.network.link_settings(from, to).unwrap_or(&cluster.settings.link).loss.0 == 0
+            }
+            SilenceCause::Crashed => leader.is_none_or(|machine| machine.host.is_some()),
+            SilenceCause::Paused => leader.is_none_or(|machine| !machine.paused),
+            SilenceCause::DiskBlocked | SilenceCause::ClockSkew(_) | SilenceCause::TimeoutTooShort => false,
+        }
+    }
+
     /// Builds the explanation. `deposes` says whether the election made a leader step down.
     fn explain(self, cluster: &Cluster, deposes: bool) -> Explanation {
         let MissedLeader { silence, leader, server: s } = self;
+        let is_over = self.is_over(cluster);
         // Another server takes over only while a majority runs.
-        let is_gone = matches!(silence, SilenceCause::Crashed | SilenceCause::Paused);
+        let is_gone = matches!(silence, SilenceCause::Crashed | SilenceCause::Paused) && !is_over;
         if is_gone && let Some(lost_majority) = super::majority::explain_cluster(cluster) {
             return lost_majority;
         }
-        let settings = &cluster.settings;
-        let (cause, root, help, remedy) = match silence {
+        let (root, cause) = self.describe(cluster, is_over);
+        let (help, remedy) = if is_over { (phrase!("helps.over"), Vec::new()) } else { self.remedy(cluster) };
+        let deposes = deposes && silence != SilenceCause::Crashed;
+        let follows = match (deposes, is_over) {
+            (true, false) => phrase!("follows.deposes", s = s, leader = leader),
+            (true, true) => phrase!("follows.deposed", s = s, leader = leader),
+            (false, _) => phrase!("follows.stands", s = s),
+        };
+        let prevote =
+            (silence == SilenceCause::LinkCut && deposes && !is_over && !cluster.settings.server.prevote)
+                .then(|| phrase!("helps.prevote", s = s));
+        let advice = std::iter::once(help).chain(prevote).collect();
+        Sentences { cause: vec![cause], consequence: vec![follows], advice }.explain(root, remedy)
+    }
+
+    /// Names the cause, in the past tense if it is over.
+    fn describe(self, cluster: &Cluster, is_over: bool) -> (RootCause, Phrase) {
+        let (MissedLeader { silence, leader, server: s }, settings) = (self, &cluster.settings);
+        let in_tense = |past, present| if is_over { past } else { present };
+        match silence {
             SilenceCause::LinkCut => {
-                let both = cluster.network.is_cut(s.into(), leader.into());
-                let link = Ends { from: leader.into(), to: s.into(), both };
-                let heal = Statement::Heal(Some(link));
-                let cause = phrase!("cause.link", s = s, leader = leader);
-                (cause, RootCause::Cut, phrase!("helps.heal.link", s = s, leader = leader), vec![heal])
+                let past = phrase!("cause.link.past", s = s, leader = leader);
+                (RootCause::Cut, in_tense(past, phrase!("cause.link", s = s, leader = leader)))
             }
             SilenceCause::MessagesLost => {
-                let none = Setting::Loss(Share(0));
-                let own = cluster.network.link_settings(leader.into(), s.into()).is_some();
-                let link = Ends { from: leader.into(), to: s.into(), both: false };
-                let remedy = if own { Statement::Link(link, vec![none]) } else { Statement::Set(vec![none]) };
-                let cause = phrase!("cause.loss", s = s, leader = leader);
-                (cause, RootCause::Loss, phrase!("helps.loss"), vec![remedy])
+                let past = phrase!("cause.loss.past", s = s, leader = leader);
+                (RootCause::Loss, in_tense(past, phrase!("cause.loss", s = s, leader = leader)))
             }
             SilenceCause::DiskBlocked => {
-                let cause = phrase!("cause.blocked", leader = leader);
-                let help = phrase!("helps.disks", servers = leader);
-                (cause, RootCause::Disks(vec![leader]), help, vec![Statement::Disk(leader, None)])
+                (RootCause::Disks(vec![leader]), phrase!("cause.blocked", leader = leader))
             }
             SilenceCause::ClockSkew(id) => {
                 let percent = cluster.machines.get(&id).map_or(100, |machine| machine.clock.rate.0 / 10_000);
-                let cause = phrase!("cause.clock", s = id, percent = percent);
-                let remedy = vec![Statement::Clock(id, Share(1_000_000))];
-                (cause, RootCause::Clock(id), phrase!("helps.clock", s = id), remedy)
+                (RootCause::Clock(id), phrase!("cause.clock", s = id, percent = percent))
             }
             SilenceCause::TimeoutTooShort => {
-                let link = cluster.network.link_settings(leader.into(), s.into()).unwrap_or(&settings.link);
                 let cause = phrase!(
                     "cause.timeout",
                     leader = leader,
                     heartbeat = span(settings.server.heartbeat),
-                    latency = span(link.latency.1),
+                    latency = span(self.latency(cluster)),
                     timeout = span(settings.server.election_timeout.0)
                 );
-                let (help, remedy) = longer_timeout(cluster, link.latency.1);
-                (cause, RootCause::ShortTimeout, help, remedy)
+                (RootCause::ShortTimeout, cause)
             }
             SilenceCause::Crashed => {
-                let cause = phrase!("cause.leader.down", leader = leader);
-                (cause, RootCause::Down(vec![leader]), phrase!("helps.nothing"), Vec::new())
+                let past = phrase!("cause.leader.down.past", leader = leader);
+                (RootCause::Down(vec![leader]), in_tense(past, phrase!("cause.leader.down", leader = leader)))
             }
             SilenceCause::Paused => {
-                let cause = phrase!("cause.leader.paused", leader = leader);
-                (cause, RootCause::Paused(vec![leader]), phrase!("helps.nothing"), Vec::new())
+                let past = phrase!("cause.leader.paused.past", leader = leader);
+                (
+                    RootCause::Paused(vec![leader]),
+                    in_tense(past, phrase!("cause.leader.paused", leader = leader)),
+                )
             }
-        };
-        let follows = match deposes && silence != SilenceCause::Crashed {
-            true => phrase!("follows.deposes", s = s, leader = leader),
-            false => phrase!("follows.stands", s = s),
-        };
-        let prevote = (silence == SilenceCause::LinkCut && deposes && !settings.server.prevote)
-            .then(|| phrase!("helps.prevote", s = s));
-        let advice = std::iter::once(help).chain(prevote).collect();
-        Sentences { cause: vec![cause], consequence: vec![follows], advice }.explain(root, remedy)
+        }
+    }
+
+    /// Returns the advice against a cause that lasts, and its statements.
+    fn remedy(self, cluster: &Cluster) -> (Phrase, Vec<Statement>) {
+        let MissedLeader { silence, leader, server: s } = self;
+        match silence {
+            SilenceCause::LinkCut => {
+                let both = cluster.network.is_cut(s.into(), leader.into());
+                let link = Ends { from: leader.into(), to: s.into(), both };
+                (phrase!("helps.heal.link", s = s, leader = leader), vec![Statement::Heal(Some(link))])
+            }
+            SilenceCause::MessagesLost => (phrase!("helps.loss"), stalls::stop_loss(cluster)),
+            SilenceCause::DiskBlocked => {
+                (phrase!("helps.disks", servers = leader), vec![Statement::Disk(leader, None)])
+            }
+            SilenceCause::ClockSkew(id) => {
+                (phrase!("helps.clock", s = id), vec![Statement::Clock(id, Share(1_000_000))])
+            }
+            SilenceCause::TimeoutTooShort => longer_timeout(cluster, self.latency(cluster)),
+            SilenceCause::Crashed | SilenceCause::Paused => (phrase!("helps.nothing"), Vec::new()),
+        }
+    }
+
+    /// Returns the longest time that a message takes from the leader to the server.
+    fn latency(self, cluster: &Cluster) -> Micros {
+        cluster
+            .network
+            .link_settings(self.leader.into(), self.server.into())
+            .unwrap_or(&cluster.settings.link)
+            .latency
+            .1
     }
 }
 
 /// Suggests an election timeout that is long enough for heartbeats and votes. Returns the advice and its
 /// statement.
-fn longer_timeout(cluster: &Cluster, latency: Micros) -> (crate::words::language::Phrase, Vec<Statement>) {
+fn longer_timeout(cluster: &Cluster, latency: Micros) -> (Phrase, Vec<Statement>) {
     let settings = &cluster.settings;
     let votes = 4 * (latency.0 + settings.fsync.1.0);
     let low = votes.max(3 * settings.server.heartbeat.0 + latency.0).next_multiple_of(10_000);
@@ -299,6 +365,13 @@ fn longer_timeout(cluster: &Cluster, latency: Micros) -> (crate::words::language
 /// Blames repeated elections on the settings, if there is a grave warning about them.
 fn explain_settings(cluster: &Cluster) -> Option<Explanation> {
     let concern = words::concerns(cluster).into_iter().find(|concern| concern.grave)?;
+    // A longer timeout doesn't help against lost messages or wrong clocks, so those come first.
+    if let Some(loss) = stalls::explain_loss(cluster) {
+        return Some(loss);
+    }
+    let clocks = cluster.machines.keys().map(|id| (*id, Share(1_000_000))).collect::<Vec<_>>();
+    let concerns = words::concerns_for_settings(&cluster.settings, cluster.machines.len(), &clocks);
+    concerns.iter().find(|concern| concern.grave)?;
     let (help, remedy) = longer_timeout(cluster, cluster.settings.link.latency.1);
     Some(Explanation {
         root_cause: RootCause::ShortTimeout,

@@ -47,7 +47,7 @@ pub enum Copy {
 pub enum Verdict {
     /// This server knows that the entry is committed.
     Committed,
-    /// The leader has committed it; this server has not been told yet.
+    /// A leader has committed it; this server has not been told yet.
     NotToldYet,
     /// The leader has an entry from the given term at this index, which will replace this one.
     Conflicts(Term),
@@ -88,7 +88,13 @@ pub fn entry_status(cluster: &Cluster, server: ServerId, index: Index) -> Option
     let needed = majority(voters.len());
     let leader = cluster.leader().and_then(|id| cluster.machines.get(&id));
     let leads = leader.and_then(|m| m.host.as_ref()).map(|host| (host.server.id, host.server.current_term));
-    let verdict = verdict(machine, leader, index, entry, stored.len() >= needed, &voters);
+    let verdict = match verdict(machine, leader, index, entry, stored.len() >= needed, &voters) {
+        // The servers that knew may have crashed since.
+        verdict if verdict != Verdict::Committed && cluster.committed().term(index) == Some(entry.term) => {
+            Verdict::NotToldYet
+        }
+        verdict => verdict,
+    };
     Some(EntryStatus {
         copies,
         stored,

@@ -3,7 +3,8 @@
 //! Explanations rest on evidence in the run, such as a message lost on a cut link. A setting or rule is
 //! blamed only if the events show its effect.
 
-use super::{Subject, clients, elections, find, majority, violation};
+use super::prospects::Doubt;
+use super::{Subject, clients, elections, find, majority, stalls, violation};
 use crate::check::Violation;
 use crate::raft::ServerId;
 use crate::raft::rules::Rule;
@@ -87,9 +88,15 @@ pub fn explain_main_problem(
         violations.first().and_then(|violation| violation::explain(cluster, violations, events, violation));
     let slow = || clients::explain_disk(cluster, cluster.leader()?);
     broken
+        .or_else(|| explain_total_loss(cluster))
         .or_else(|| majority::explain_cluster(cluster))
         .or_else(slow)
+        .or_else(|| stalls::explain_missing_entry(cluster))
         .or_else(|| elections::explain_instability(cluster, events))
+}
+
+fn explain_total_loss(cluster: &Cluster) -> Option<Explanation> {
+    (Doubt::of(cluster) == Some(Doubt::TotalLoss)).then(|| stalls::explain_loss(cluster))?
 }
 
 /// Explains the problem that affects a subject, if any.
@@ -99,23 +106,31 @@ pub(super) fn explain(
     events: &[Event],
     subject: Subject,
 ) -> Option<Explanation> {
+    let missing_entry = |id| stalls::explain_missing_entry(cluster).filter(|_| cluster.leader() == Some(id));
     match subject {
         Subject::Event(id) => {
             let broken = violations.iter().find(|violation| violation.event == id);
             let broken = broken.and_then(|found| violation::explain(cluster, violations, events, found));
             broken.or_else(|| elections::explain_event(cluster, events, find(events, id)?))
         }
-        Subject::Role(id) | Subject::Commit(id) => {
-            majority::explain_leader(cluster, id).or_else(|| elections::explain(cluster, events))
-        }
+        Subject::Role(id) | Subject::Commit(id) => explain_total_loss(cluster)
+            .or_else(|| majority::explain_leader(cluster, id))
+            .or_else(|| missing_entry(id))
+            .or_else(|| elections::explain(cluster, events)),
         Subject::Entry(id, index) => {
             let server = &cluster.machines.get(&id)?.host.as_ref()?.server;
             if index <= server.commit_index {
                 return None;
             }
-            majority::explain_leader(cluster, id).or_else(|| clients::explain_disk(cluster, id))
+            majority::explain_leader(cluster, id)
+                .or_else(|| clients::explain_disk(cluster, id))
+                .or_else(|| missing_entry(id))
         }
-        Subject::Client(id) => clients::explain(cluster, events, id),
+        Subject::Client(id) => {
+            let call = cluster.clients.get(&id)?.open.as_ref()?;
+            let read_waits = || missing_entry(call.asked).filter(|_| call.operation.command.reads_only());
+            explain_total_loss(cluster).or_else(|| clients::explain(cluster, events, id)).or_else(read_waits)
+        }
         Subject::Term(_) => elections::explain(cluster, events),
         Subject::Vote(_) | Subject::Log(_) | Subject::Message(_) | Subject::Link(..) => None,
     }

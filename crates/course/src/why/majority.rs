@@ -4,11 +4,13 @@ use std::collections::BTreeSet;
 use std::iter::once;
 
 use super::explanation::{Explanation, RootCause, Sentences};
+use super::prospects;
 use crate::raft::ServerId;
 use crate::raft::quorum::majority;
+use crate::raft::rules::Rule;
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
-use crate::sim::statement::Statement;
+use crate::sim::statement::{DiskFault, Statement};
 use crate::words;
 use crate::words::language::{Phrase, Slot, phrase};
 
@@ -111,34 +113,52 @@ impl Reachability {
     }
 
     /// Returns the advice, and the statements that carry it out.
-    fn remedy(&self) -> (Vec<Phrase>, Vec<Statement>) {
+    fn remedy(&self, cluster: &Cluster) -> (Vec<Phrase>, Vec<Statement>) {
         let (mut advice, mut remedy) = (Vec::new(), Vec::new());
         if self.is_cut_off() {
             advice.push(phrase!("helps.heal"));
             remedy.push(Statement::Heal(None));
         }
-        type Group<'a> = (&'a [ServerId], fn(Slot) -> Phrase, fn(ServerId) -> Statement);
-        let groups: [Group; 3] = [
-            (&self.down, |servers| phrase!("helps.start", servers = servers), Statement::Start),
-            (&self.paused, |servers| phrase!("helps.resume", servers = servers), Statement::Resume),
-            (
-                &self.disk_stuck,
-                |servers| phrase!("helps.disks", servers = servers),
-                |id| Statement::Disk(id, None),
-            ),
-        ];
-        for (servers, help, statement) in groups.into_iter().filter(|(servers, ..)| !servers.is_empty()) {
-            advice.push(help(Slot::list(servers.iter().copied())));
-            remedy.extend(servers.iter().map(|id| statement(*id)));
+        let (restart, statements) = restart(cluster, &self.down);
+        advice.extend(restart);
+        remedy.extend(statements);
+        if !self.paused.is_empty() {
+            advice.push(phrase!("helps.resume", servers = Slot::list(&self.paused)));
+            remedy.extend(self.paused.iter().map(|id| Statement::Resume(*id)));
+        }
+        if !self.disk_stuck.is_empty() {
+            advice.push(phrase!("helps.disks", servers = Slot::list(&self.disk_stuck)));
+            remedy.extend(self.disk_stuck.iter().map(|id| Statement::Disk(*id, None)));
         }
         (advice, remedy)
     }
 }
 
-/// Whether the oldest write on a server's disk takes longer than the shortest election timeout.
+/// Returns the advice and the statements that bring crashed servers back. One without its disk can't come back, and one
+/// whose disk fails would crash again.
+fn restart(cluster: &Cluster, down: &[ServerId]) -> (Vec<Phrase>, Vec<Statement>) {
+    let disk = |id: &ServerId| &cluster.machines[id].disk;
+    let (wiped, others): (Vec<ServerId>, Vec<ServerId>) = down
+        .iter()
+        .partition(|id| disk(id).wiped && cluster.rules.broken().all(|rule| rule != Rule::NewDiskNewServer));
+    let failing: Vec<ServerId> =
+        others.iter().copied().filter(|id| disk(id).fault == Some(DiskFault::Fails)).collect();
+    let advice = [
+        (&failing, phrase!("helps.disks", servers = Slot::list(&failing))),
+        (&others, phrase!("helps.start", servers = Slot::list(&others))),
+        (&wiped, phrase!("helps.wiped", servers = Slot::list(&wiped), n = wiped.len())),
+    ];
+    let advice =
+        advice.into_iter().filter(|(servers, _)| !servers.is_empty()).map(|(_, help)| help).collect();
+    let repairs = failing.iter().map(|id| Statement::Disk(*id, None));
+    (advice, repairs.chain(others.iter().map(|id| Statement::Start(*id))).collect())
+}
+
+/// Whether a disk of its own makes a server's oldest write take longer than the shortest election timeout.
 pub(super) fn is_disk_stuck(cluster: &Cluster, machine: &Machine) -> bool {
-    let timeout = cluster.settings.server.election_timeout.0;
-    machine.disk.pending.front().is_some_and(|write| write.done.0 - write.began.0 >= timeout.0)
+    let (timeout, disk) = (cluster.settings.server.election_timeout.0, &machine.disk);
+    (disk.own.is_some() || disk.fault.is_some())
+        && disk.pending.front().is_some_and(|write| write.done.0 - write.began.0 >= timeout.0)
 }
 
 /// Explains why a leader cannot commit; `None` if the server has a majority or is not a leader.
@@ -158,11 +178,16 @@ pub(super) fn explain_leader(cluster: &Cluster, id: ServerId) -> Option<Explanat
         reached = reach.available.len()
     )];
     follows.extend(newer.map(|leader| phrase!("follows.leader.other", leader = leader)));
-    if !reach.cannot_reply.is_empty() && reach.blocks_election() {
+    let is_deaf = !reach.cannot_reply.is_empty() && reach.blocks_election();
+    if is_deaf && prospects::blocks_elections(cluster, id) {
         follows.push(phrase!("follows.leader.heard", s = id));
     }
-    let (mut advice, remedy) = reach.remedy();
-    if let Some(leader) = newer.filter(|_| reach.is_cut_off()) {
+    let (mut advice, remedy) = reach.remedy(cluster);
+    if is_deaf && !cluster.settings.server.checkquorum && prospects::can_elect(cluster, &|other| other != id)
+    {
+        advice.push(phrase!("helps.checkquorum", s = id));
+    }
+    if let Some(leader) = newer.filter(|_| reach.is_cut_off() && words::is_member(cluster, id)) {
         advice.push(phrase!("helps.follows", s = id, leader = leader));
     }
     Some(
@@ -196,13 +221,13 @@ pub(super) fn explain_cluster(cluster: &Cluster) -> Option<Explanation> {
     {
         return Some(explanation);
     }
-    let follows = vec![phrase!(
-        "follows.nobody",
-        needed = majority(best.voters),
-        voters = best.voters,
-        reached = best.available.len()
-    )];
-    let (advice, remedy) = best.remedy();
+    let (needed, reached) = (majority(best.voters), best.available.len());
+    // A slow disk finishes in the end, and a change of members may be undone.
+    let follows = vec![match prospects::is_hopeless(cluster, &|_| true) {
+        true => phrase!("follows.nobody", needed = needed, voters = best.voters, reached = reached),
+        false => phrase!("story.takes", needed = needed, voters = best.voters),
+    }];
+    let (advice, remedy) = best.remedy(cluster);
     Some(Sentences { cause: best.causes(), consequence: follows, advice }.explain(best.root_cause(), remedy))
 }
 
@@ -214,12 +239,11 @@ fn explain_all_down(cluster: &Cluster) -> Option<Explanation> {
         return None;
     }
     let ids: Vec<ServerId> = down.into_iter().map(|(id, _)| *id).collect();
-    let list = || Slot::list(ids.iter().copied());
+    let (advice, remedy) = restart(cluster, &ids);
     let sentences = Sentences {
-        cause: vec![phrase!("cause.down", others = list(), n = ids.len())],
+        cause: vec![phrase!("cause.down", others = Slot::list(&ids), n = ids.len())],
         consequence: vec![phrase!("follows.all_down")],
-        advice: vec![phrase!("helps.start", servers = list())],
+        advice,
     };
-    let remedy = ids.iter().map(|id| Statement::Start(*id)).collect();
     Some(sentences.explain(RootCause::Down(ids), remedy))
 }

@@ -151,7 +151,7 @@ fn a_lost_majority_names_the_missing_servers() {
     check(
         &format!("{ELECT_S1}disk S1 full\nSET x 1\nrun 1s"),
         &RootCause::Disks(ids(&[1])),
-        "S1 leads, but its disk takes too long for a write.",
+        "S1 leads, but its disk takes too long to store an entry.",
     );
     check(
         &format!("{ELECT_S1}kill S1\nkill S2\nkill S3"),
@@ -244,7 +244,10 @@ fn a_client_wait_is_blamed_on_a_crash_an_isolated_leader_or_a_slow_disk() {
     );
     assert_eq!(
         waits("disk S1 3s\nSET x 1\nrun 100ms"),
-        Some((RootCause::Disks(ids(&[1])), "S1 leads, but its disk takes too long for a write.".into()))
+        Some((
+            RootCause::Disks(ids(&[1])),
+            "S1 leads, but its disk takes too long to store an entry.".into()
+        ))
     );
     assert_eq!(
         waits("disk S1 blocks 3s\nSET x 1\nrun 100ms"),
@@ -314,7 +317,7 @@ fn lost_writes_are_blamed_on_the_disk_instead_of_a_rule() {
     );
     let explained = run.trouble().expect("an entry is lost");
     assert_eq!(explained.root_cause, RootCause::ForgetfulDisk(ServerId(2)));
-    assert_eq!(explained.cause, "S2's disk lost writes that it had confirmed.");
+    assert_eq!(explained.cause, "S2's disk lost changes that it had confirmed.");
 }
 
 #[test]
@@ -351,4 +354,78 @@ fn why_names_the_rules_that_are_ours() {
         assert_eq!(unruled("careful", "remove S2", subject), "");
     }
     assert!(unruled("careful", "kill S3\nremove S2\nrun 400ms", log).contains("takes back a change"));
+}
+
+impl Run {
+    fn ask(&self, subject: Subject) -> super::Why {
+        why_among(&self.checked().cluster, &[], &self.events, subject).expect("the subject exists")
+    }
+
+    fn last_event(&self) -> Subject {
+        Subject::Event(self.events.last().expect("something has happened").id)
+    }
+}
+
+#[test]
+fn a_cause_that_is_over_is_in_the_past_tense_and_has_no_remedy() {
+    let mut run = Run::from_script(&format!("{ELECT_S1}partition S1 | S2 S3\nrun 1s"));
+    let is_won = |event: &&Event| {
+        event.notes().any(|(_, note)| matches!(note, crate::raft::note::Note::Elected { .. }))
+    };
+    let election = Subject::Event(run.events.iter().rfind(is_won).unwrap().id);
+    assert!(run.explain(election).is_some_and(|it| it.cause.ends_with("is cut.") && it.remedy.len() == 1));
+    run.apply_and_run(&[Statement::Heal(None)], Micros::millis(100));
+    assert!(run.explain(election).is_some_and(|it| it.cause.ends_with("was cut.") && it.remedy.is_empty()));
+}
+
+#[test]
+fn a_leader_without_an_entry_of_its_own_term_needs_a_write() {
+    check(
+        &format!("set noop=off\n{ELECT_S1}SET x 1\nrun until S1 commit=1\nkill S1\ntimeout S2\nrun 1s"),
+        &RootCause::Rules(vec![Rule::NoOpFirst]),
+        "S2 leads term 2, but its log has no entry of that term: with `noop=off`, a new leader adds none.",
+    );
+}
+
+#[test]
+fn total_loss_is_named_at_once() {
+    check(&format!("{ELECT_S1}set loss=100%"), &RootCause::Loss, "Every message is being lost.");
+}
+
+#[test]
+fn a_leader_that_cannot_hear_is_cured_by_checkquorum_too() {
+    let deaf = format!("{ELECT_S1}cut S2 -> S1\ncut S3 -> S1\nrun 1s\n");
+    assert!(Run::from_script(&deaf).trouble().unwrap().advice.contains("`set checkquorum=on prevote=on`"));
+    let cured = Run::from_script(&format!(
+        "{deaf}set checkquorum=on prevote=on\nrun 1s\nSET x 1\nrun 2s\nexpect S2 holds x=1"
+    ));
+    assert_ne!(cured.checked().cluster.leader(), Some(ServerId(1)));
+}
+
+#[test]
+fn a_lost_election_and_a_split_vote_name_who_refused_and_why() {
+    let stale = Run::from_script("given S2 log=1\ngiven S3 log=1\nset timers=off\ntimeout S1\nrun 100ms");
+    let reasons = "S1 didn't get enough votes. S2 and S3 refused, because their logs were more up to date than that of S1.";
+    for subject in [Subject::Role(ServerId(1)), stale.last_event()] {
+        assert!(stale.ask(subject).sentence.contains(reasons), "{}", stale.ask(subject).sentence);
+    }
+    let split = Run::from_script("set timers=off\nkill S3\ntimeout S1\ntimeout S2\nrun 100ms");
+    let reasons = "S1 and S2 split the votes: none of them won. S2 had already voted for another candidate. No vote of S3";
+    assert!(split.ask(Subject::Role(ServerId(1))).sentence.contains(reasons));
+    let open = Run::from_script("set timers=off\ntimeout S1");
+    assert_eq!(
+        open.ask(Subject::Role(ServerId(1))).sentence,
+        "S1 is a candidate in term 1: it has 1 of the 2 votes it needs."
+    );
+}
+
+#[test]
+fn a_late_append_entries_is_decided_by_keep_matching() {
+    let first = "set timers=off fsync=0ms\nsend S2 -> S1 AppendEntries term=1 entries=1,1";
+    let late = Run::from_script(&format!("{first}\nsend S2 -> S1 AppendEntries term=1 entries=1"));
+    let answer = late.ask(late.last_event());
+    assert!(answer.sentence.starts_with("S1 keeps its log up to index 2:"), "{}", answer.sentence);
+    assert_eq!(answer.decisive_rule(), Some(Rule::KeepMatching));
+    let usual = Run::from_script(first);
+    assert_eq!(usual.ask(usual.last_event()).decisive_rule(), None, "it would accept these without any rule");
 }

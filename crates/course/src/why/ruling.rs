@@ -1,8 +1,8 @@
 //! Finds the rules that decided an event.
 
 use crate::raft::message::Message;
-use crate::raft::note::{CommittedBy, Note};
-use crate::raft::rules::Rule;
+use crate::raft::note::{CommittedBy, Ignored, Note};
+use crate::raft::rules::{Rule, Rules};
 use crate::sim::event::{Event, EventDetail, Trigger};
 use crate::sim::packet::Packet;
 use crate::words;
@@ -27,6 +27,41 @@ pub(super) fn rules_for_detail(event: &Event, news: Option<&EventDetail>) -> Vec
         }
     }
     rules
+}
+
+/// Returns whether an event would go differently if a rule were switched off just before it.
+///
+/// That is so where the rule refuses, delays or deletes something. A vote that is granted, or an entry that is accepted,
+/// passes a rule too, but would also pass without it.
+pub(super) fn is_decisive(event: &Event, rule: Rule, rules: Rules) -> bool {
+    let is_decided_by_it = |note: &Note| match note {
+        Note::Accepted { last, end, .. } => rule == Rule::KeepMatching && last < end,
+        Note::VoteCounted { votes, needed, .. } => rule == Rule::MajorityElects && votes < needed,
+        // Without the other rule, the entry is gone before anything conflicts with it.
+        Note::Deleted { .. } => {
+            rule == Rule::DeleteConflicts && rules.broken().all(|it| it != Rule::KeepMatching)
+        }
+        Note::TermAdopted { .. }
+        | Note::SteppedDown { .. }
+        | Note::PreVoteStarted { .. }
+        | Note::VoteDenied { .. }
+        | Note::VoteIgnored { why: Ignored::OlderTerm | Ignored::CountedAlready, .. }
+        | Note::ElectionHeldBack { .. }
+        | Note::TermBegun { .. }
+        | Note::OwnEntriesKept { .. }
+        | Note::Refused { .. }
+        | Note::BackedUp { .. }
+        | Note::PrefixCovered { .. }
+        | Note::CommitHeldBack { .. }
+        | Note::CommitCapped { .. }
+        | Note::ConfigurationBack { .. }
+        | Note::ReadWaits { .. }
+        | Note::RequestRefused { .. }
+        | Note::TransferWaits { .. }
+        | Note::SnapshotIgnored { .. } => note.rule() == Some(rule),
+        _ => false,
+    };
+    event.notes().any(|(_, note)| is_decided_by_it(note))
 }
 
 fn deciding_rule(event: &Event, news: Option<&EventDetail>) -> Option<Rule> {
@@ -58,6 +93,7 @@ fn related_rule(note: &Note) -> Option<Rule> {
         Note::VoteCounted { .. } => Rule::MajorityElects,
         Note::Follows { .. } => Rule::ResetTimerWhenDue,
         Note::Appended { .. } => Rule::LeaderAppendOnly,
+        Note::Accepted { last, end, .. } if last < end => Rule::KeepMatching,
         Note::Accepted { .. } => Rule::LogMatchingCheck,
         Note::Committed { by: CommittedBy::Leader(_), .. } => Rule::CommitUpToNew,
         Note::Committed { .. } => Rule::SnapshotCoversItsPrefix,

@@ -30,7 +30,7 @@ pub(super) fn sentence(cluster: &Cluster, subject: Subject) -> Option<Phrase> {
             Some(phrase!("is.log", s = id, index = last, term = server(id)?.log.last_term()))
         }
         Subject::Entry(id, index) => {
-            Some(describe_entry(id, index, &entry::entry_status(cluster, id, index)?))
+            Some(describe_entry(cluster, id, index, &entry::entry_status(cluster, id, index)?))
         }
         Subject::Message(id) => {
             let packet = &cluster.network.in_flight.get(&id)?.packet;
@@ -64,7 +64,10 @@ fn describe_role(id: ServerId, machine: &Machine) -> Phrase {
             phrase!("is.candidate.joint", s = id)
         }
         Role::Candidate { votes } => {
-            phrase!("is.candidate", s = id, term = term, votes = votes.len(), needed = majority(voters))
+            // Its own vote is cast at once, although it counts only when it is on the disk.
+            let is_uncounted = !votes.contains(&id) && server.configuration().is_voter(id);
+            let votes = votes.len() + usize::from(is_uncounted);
+            phrase!("is.candidate", s = id, term = term, votes = votes, needed = majority(voters))
         }
         Role::PreCandidate { votes } => {
             phrase!("is.precandidate", s = id, term = term, votes = votes.len(), needed = majority(voters))
@@ -86,7 +89,7 @@ fn describe_vote(server: &Server) -> Phrase {
     }
 }
 
-fn describe_entry(id: ServerId, index: Index, standing: &EntryStatus) -> Phrase {
+fn describe_entry(cluster: &Cluster, id: ServerId, index: Index, standing: &EntryStatus) -> Phrase {
     let (leader, own_term) = match standing.leader {
         Some((leader, term)) => (leader, term == standing.term),
         None => (id, false),
@@ -94,7 +97,16 @@ fn describe_entry(id: ServerId, index: Index, standing: &EntryStatus) -> Phrase 
     let term = standing.term;
     let (needed, voters) = (standing.needed, standing.voters);
     let stored = Slot::list(&standing.stored);
+    let knows =
+        |id| cluster.machines[&id].host.as_ref().is_some_and(|host| host.server.commit_index >= index);
+    let is_joint = words::configuration(cluster).is_some_and(|it| it.is_joint());
     match standing.verdict {
+        Verdict::NotToldYet if !knows(leader) || !cluster.can_talk(leader, id) => {
+            phrase!("is.entry.unaware", s = id, index = index)
+        }
+        Verdict::TooFew | Verdict::NotHeard(_) | Verdict::OlderTerm if is_joint => {
+            phrase!("is.entry.joint", index = index)
+        }
         Verdict::Committed => phrase!("is.entry.committed", s = id, index = index),
         Verdict::NotToldYet => phrase!("is.entry.not_told", s = id, index = index, leader = leader),
         Verdict::Conflicts(other) => {

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use super::client::Client;
+use super::committed::Committed;
 use super::event::{Event, EventDetail, EventId, Loss, Trigger};
 use super::load::Generator;
 use super::machine::{InboxItem, Machine, Timer};
@@ -56,6 +57,7 @@ pub struct Cluster {
     pub(super) next_message: MessageId,
     /// The highest index that any server has applied.
     pub(super) highest_applied: Index,
+    pub(super) committed: Committed,
     /// The digest of the store after each entry applied in the latest event, or `None` if digests are off.
     pub(crate) store_digests: Option<Vec<(ServerId, Index, u64)>>,
 }
@@ -111,6 +113,7 @@ impl Cluster {
             events_left: u64::MAX,
             next_message: MessageId(1),
             highest_applied: Index(0),
+            committed: Committed::default(),
             store_digests: None,
         }
     }
@@ -327,6 +330,7 @@ impl Cluster {
             actions: Vec::new(),
         };
         act(host, &mut call);
+        self.committed.update(&host.server, &call.actions);
         if let Some(digests) = self.store_digests.as_mut().filter(|_| !host.digests.is_empty()) {
             digests.extend(host.digests.drain(..).map(|(index, digest)| (id, index, digest)));
         }

@@ -83,6 +83,25 @@ impl Network {
         self.links.get(&(from, to))?.custom_settings.as_ref()
     }
 
+    /// Iterates over the links that have settings of their own, one direction at a time.
+    #[doc(hidden)] // internal
+    pub fn own_settings(&self) -> impl Iterator<Item = (Ends, &LinkSettings)> {
+        self.links.iter().filter_map(|(&(from, to), link)| {
+            Some((Ends { from, to, both: false }, link.custom_settings.as_ref()?))
+        })
+    }
+
+    /// Returns whether a message is held, or a `hold` that hasn't been released will hold future ones.
+    #[doc(hidden)] // internal
+    pub fn holds_any(&self) -> bool {
+        let is_in_force = |(at, hold): (usize, &Hold)| {
+            let is_released =
+                self.holds[at..].iter().any(|later| !later.holds && later.pattern == hold.pattern);
+            hold.holds && matches!(hold.pattern, Pattern::Fits { .. }) && !is_released
+        };
+        self.in_flight.values().any(|flight| flight.held) || self.holds.iter().enumerate().any(is_in_force)
+    }
+
     /// Returns the message counts for one direction of a link.
     pub fn counts(&self, from: Party, to: Party) -> Counts {
         self.links.get(&(from, to)).map_or_else(Counts::default, |link| link.counts)

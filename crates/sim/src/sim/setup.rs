@@ -77,6 +77,7 @@ impl Cluster {
             host.enable_digests();
         }
         let actions = call.actions;
+        self.committed.update(&host.server, &actions);
         machine.host = Some(host);
         self.carry_out(id, actions);
         self.set_timer(id);

@@ -12,7 +12,7 @@ use crate::raft::ServerId;
 use crate::raft::message::Message;
 use crate::raft::note::{CommittedBy, Note, Refusal, SteppedDown};
 use crate::sim::event::{Event, EventDetail, Trigger};
-use crate::sim::packet::{Body, Packet};
+use crate::sim::packet::Packet;
 use crate::sim::statement::{Party, Statement};
 
 /// Minimum weight at which a caption shows the effect of a user's action instead of the action.
@@ -110,6 +110,7 @@ fn weight_of_detail(news: &EventDetail) -> u8 {
         EventDetail::Invoked { .. } => 42,
         EventDetail::Asked { .. } => 40,
         EventDetail::WriteEnded { .. } => 30,
+        EventDetail::Sent(packet) if message::is_heartbeat(packet) => 19,
         EventDetail::Sent(_) => 20,
         EventDetail::WriteBegan { .. } => 10,
     }
@@ -138,8 +139,8 @@ fn weight_of_note(note: &Note) -> u8 {
         Note::VoteDenied { .. } | Note::VoteGranted { .. } => 76,
         Note::VoteCounted { .. } | Note::VoteIgnored { .. } => 74,
         Note::RequestRefused { .. } => 72,
+        Note::Accepted { stored, .. } if *stored > 0 => 69,
         Note::Committed { .. } | Note::CommitCapped { .. } => 68,
-        Note::Accepted { stored, .. } if *stored > 0 => 66,
         Note::Appended { .. } | Note::TermBegun { .. } => 64,
         Note::SnapshotNeeded { .. } | Note::BackedUp { .. } | Note::CatchUpRound { .. } => 62,
         Note::Matched { .. } | Note::StaleIgnored { .. } => 60,
@@ -147,6 +148,8 @@ fn weight_of_note(note: &Note) -> u8 {
         Note::Follows { .. } => 56,
         Note::TermAdopted { .. } => 54,
         Note::OwnEntriesKept { .. } => 52,
+        // A late AppendEntries, whose entries end before the log does.
+        Note::Accepted { prev, last, end, .. } if prev < last && last < end => 46,
         Note::Accepted { .. } | Note::AnswerIgnored { .. } | Note::PrefixCovered { .. } => 25,
     }
 }
@@ -271,7 +274,8 @@ fn describe_finished_write(event: &Event, server: ServerId) -> CitedPhrase {
         [] => phrase!("write.ended", s = server),
         [only] => phrase!("write.ended.speaks", s = server, what = message::verb_phrase(only)),
         [first, ..] => {
-            let to = Slot::list(sent.iter().map(|packet| packet.to));
+            let alike = sent.iter().filter(|packet| packet.kind() == first.kind());
+            let to = Slot::list(alike.map(|packet| packet.to));
             phrase!("write.ended.speaks.many", s = server, kind = first.kind(), to = to)
         }
     };
@@ -282,7 +286,7 @@ fn describe_finished_write(event: &Event, server: ServerId) -> CitedPhrase {
 fn describe_heartbeats(event: &Event, first: &Packet) -> Option<CitedPhrase> {
     let Trigger::Timer(leader) = event.trigger else { return None };
     let packets: Vec<&Packet> = event.sent().map(|packet| &**packet).collect();
-    let beats = |packet: &&Packet| matches!(packet.body, Body::Server(Message::AppendEntries(_)));
+    let beats = |packet: &&Packet| message::is_heartbeat(packet);
     (first.from == leader.into() && packets.iter().all(beats))
         .then(|| message::describe_heartbeats(leader, &packets))
 }

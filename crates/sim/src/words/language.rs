@@ -25,7 +25,7 @@ use std::sync::LazyLock;
 use crate::raft::rules::Rule;
 
 /// Phrases that English no longer has. A translation that still has them stays valid.
-const RETIRED_PHRASES: [&str; 7] = [
+const RETIRED_PHRASES: [&str; 8] = [
     "lesson.clock_switched",
     "voters.copies",
     "voters.counted_by",
@@ -33,6 +33,7 @@ const RETIRED_PHRASES: [&str; 7] = [
     "log.receipts.joint",
     "puzzle.read.pairs",
     "puzzle.field.stale",
+    "card.removed.text",
 ];
 
 #[doc(hidden)] // internal

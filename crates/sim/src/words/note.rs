@@ -48,6 +48,9 @@ fn phrase_for(s: ServerId, note: &Note) -> Phrase {
         Note::Follows { leader, term, .. } => phrase!("follows", s = s, leader = *leader, term = *term),
         Note::Appended { index, term } => phrase!("appended", s = s, index = *index, term = *term),
         Note::TermBegun { index } => phrase!("term.begun", s = s, index = *index),
+        Note::Accepted { leader, last, stored: 0, end, .. } if last < end => {
+            phrase!("accepted.kept", s = s, leader = *leader, last = *last, end = *end)
+        }
         Note::Accepted { leader, last, stored, .. } => describe_accepted_append(s, *leader, *last, *stored),
         Note::Refused { leader, prev, prev_term, why } => {
             describe_rejected_append(s, *leader, false, *prev, *prev_term, *why)

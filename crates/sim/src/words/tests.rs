@@ -236,7 +236,7 @@ fn message_disk_and_client_events_are_described() {
     check(EventDetail::Sent(append_entries(S3, S1, 2)), "S3 sends S1 2 entries, to follow index 4. (§5.3)");
     check(
         EventDetail::WriteBegan { server: S1, until: Time(0) + Micros::millis(2) },
-        "S1 begins writing to its disk; anything that depends on the write waits. (Figure 2)",
+        "S1 begins to store its changes on disk; anything that depends on them waits. (Figure 2)",
     );
     check(
         EventDetail::Lost(append_entries(S3, S1, 0), Loss::Cut),
@@ -244,7 +244,7 @@ fn message_disk_and_client_events_are_described() {
     );
     check(
         EventDetail::Crashed { server: S1, writes: 2, held_back: 3 },
-        "S1 crashes: 2 writes had not reached its disk.",
+        "S1 crashes: 2 changes had not reached its disk.",
     );
     check(EventDetail::Invoked { client: C1, sequence: 1, command: set_x() }, "c1 begins SET x 1.");
     check(
@@ -291,7 +291,7 @@ fn a_caption_shows_the_most_important_effect() {
     check_caption(
         Trigger::Written(S3),
         vec![EventDetail::WriteEnded { server: S3 }, sent],
-        "S3's write is on its disk, so now it sends S1 1 entry, to follow index 4. (Figure 2)",
+        "S3 has stored its changes on disk, so now it sends S1 1 entry, to follow index 4. (Figure 2)",
     );
     check_caption(
         Trigger::Arrival(append_entries(S3, S1, 0)),

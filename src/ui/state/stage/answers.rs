@@ -6,7 +6,7 @@ use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{EventId, Outcome};
 use crate::sim::fate::Fate;
-use crate::sim::statement::{ClientId, Statement};
+use crate::sim::statement::{ClientId, Party, Statement};
 use crate::store::{Command, Kind, Response, text};
 use crate::story::Scene;
 use crate::story::saved::SavedEntries;
@@ -15,6 +15,7 @@ use crate::ui::state::console::state::line::{self, LineContent};
 use crate::ui::state::model::Model;
 use crate::ui::state::stage::{mistakes, queue};
 use crate::ui::state::types::stage::StageMsg;
+use crate::why;
 use crate::words::language::{Phrase, phrase};
 
 /// The number of answers that are shown.
@@ -34,12 +35,14 @@ pub(crate) struct Answer {
     /// Whether the outcome is still open.
     pub is_pending: bool,
     pub has_failed: bool,
+    /// Whether it is a write that was still open when the next command was given.
+    pub was_interrupted: bool,
     /// The label and the action of a button for the next step.
     pub offer: Option<(String, StageMsg)>,
 }
 
-/// Returns the latest answers, newest first. Commands that wait come before all others, and one that hangs or has failed
-/// stays in second place for a while.
+/// Returns the latest answers, newest first. Commands that wait come before all others, and one that hangs, has failed
+/// or was interrupted stays in second place for a while.
 pub(crate) fn latest(model: &Model) -> Vec<Answer> {
     let waiting = model.stage.queue.iter().rev().map(|statement| waiting(&model.frame.cluster, statement));
     let lines = &model.talk.lines;
@@ -58,8 +61,12 @@ pub(crate) fn latest(model: &Model) -> Vec<Answer> {
     let mut answers: Vec<Answer> = waiting.chain(run).take(MAX_READ_COMMANDS).take_while(is_recent).collect();
     let was_sent_again =
         |nth: usize| answers[..nth].iter().any(|newer| newer.command == answers[nth].command);
-    let needs_attention =
-        |nth: &usize| answers[*nth].is_pending || answers[*nth].has_failed && !was_sent_again(*nth);
+    let is_latest_request =
+        |nth: usize| answers[..nth].iter().all(|newer| !newer.is_pending && newer.offer.is_none());
+    let needs_attention = |&nth: &usize| {
+        let Answer { is_pending, has_failed, was_interrupted, .. } = answers[nth];
+        is_pending || has_failed && !was_sent_again(nth) || was_interrupted && is_latest_request(nth)
+    };
     if let Some(nth) = (1..answers.len()).find(needs_attention) {
         answers.swap(1, nth);
     }
@@ -105,6 +112,12 @@ fn answer(model: &Model, lines: &[line::Line]) -> Option<Answer> {
     let (first, later) = lines.split_first()?;
     let typed = command_in(first)?;
     let statement = match script::parse_line(typed) {
+        // The page times clients out by itself. After a reload, those statements look like clicks.
+        Ok(Some(Line::Act(Statement::Timeout(Party::Client(_)))))
+            if matches!(first.words, LineContent::Clicked(_)) =>
+        {
+            return None;
+        }
         Ok(Some(Line::Act(statement))) => Some(statement),
         // Scripts pass time with these, and the clock shows the result.
         Ok(Some(Line::At { line: None, .. } | Line::Run(_))) => return None,
@@ -117,8 +130,27 @@ fn answer(model: &Model, lines: &[line::Line]) -> Option<Answer> {
         .or_else(|| own.clone().find_map(|line| request_or_refusal(cluster, line)))
         .or_else(|| reopened_request(cluster, statement.as_ref()?, first.event))
         .or_else(|| change(cluster, statement.as_ref()?, later))
+        .or_else(|| lasting_loss(cluster).filter(|_| matches!(statement, Some(Statement::Heal(None)))))
         .or_else(|| own.clone().find_map(remark).filter(|_| statement.is_none()));
-    Some(Answer { command, ..outcome.unwrap_or_else(|| result(phrase!("result.done"))) })
+    let next = later.iter().find(|line| !line.later && !line.undone && command_in(line).is_some());
+    let was_interrupted = statement.zip(next).is_some_and(|(statement, next)| {
+        let write = find_call(cluster, &statement, first.event)
+            .filter(|(_, call)| !call.operation.command.reads_only());
+        write.is_some_and(|(_, call)| {
+            call.is_unknown() || call.end.as_ref().is_none_or(|end| end.event >= next.event)
+        })
+    });
+    Some(Answer { command, was_interrupted, ..outcome.unwrap_or_else(|| result(phrase!("result.done"))) })
+}
+
+/// Answers `heal` on a network that still loses messages; `None` if it loses none.
+fn lasting_loss(cluster: &Cluster) -> Option<Answer> {
+    let remedy = why::stop_loss(cluster).into_iter().next()?;
+    Some(Answer {
+        detail: phrase!("story.loss").to_string(),
+        offer: Some((phrase!("card.stop_loss").to_string(), StageMsg::Run(remedy.to_string()))),
+        ..result(phrase!("result.done"))
+    })
 }
 
 fn command_in(line: &line::Line) -> Option<&str> {
@@ -159,12 +191,17 @@ fn real_outcome(cluster: &Cluster, statement: Option<&Statement>, later: &[line:
 
 /// Describes a request of a run that was opened from a file, whose transcript has no answers.
 fn reopened_request(cluster: &Cluster, statement: &Statement, event: EventId) -> Option<Answer> {
-    let Statement::Ask { client, .. } = statement else { return None };
-    let call = cluster.clients.get(client).and_then(|client| {
-        let calls = client.open.iter().chain(client.closed.iter().rev().map(|call| &**call));
-        calls.take(MAX_RECENT_COMMANDS).find(|call| call.invoked_in == event)
-    });
-    Some(call.map_or_else(Answer::default, |call| of_call(cluster, *client, call)))
+    let describe = |(client, call)| of_call(cluster, client, call);
+    matches!(statement, Statement::Ask { .. })
+        .then(|| find_call(cluster, statement, event).map(describe).unwrap_or_default())
+}
+
+/// Finds the call that a request began in this event, among its client's latest.
+fn find_call<'a>(cluster: &'a Cluster, request: &Statement, event: EventId) -> Option<(ClientId, &'a Call)> {
+    let Statement::Ask { client: id, .. } = request else { return None };
+    let client = cluster.clients.get(id)?;
+    let calls = client.open.iter().chain(client.closed.iter().rev().map(|call| &**call));
+    Some((*id, calls.take(MAX_RECENT_COMMANDS).find(|call| call.invoked_in == event)?))
 }
 
 fn request_or_refusal(cluster: &Cluster, line: &line::Line) -> Option<Answer> {

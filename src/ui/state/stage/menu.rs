@@ -3,6 +3,7 @@
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Ends, Party};
+use crate::story::describe_outsider;
 use crate::ui::base::selection::Selection;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::UserAction;
@@ -104,7 +105,7 @@ fn of_server(cluster: &Cluster, id: ServerId) -> Option<Menu> {
         (cluster.machines.len() > 1).then_some(membership),
     ];
     let state = match machine.host.as_ref().map(|host| &host.server) {
-        _ if !is_member => phrase!("menu.is_removed"),
+        _ if !is_member => describe_outsider(cluster, id),
         None => phrase!("menu.has_crashed"),
         Some(_) if machine.paused => phrase!("menu.is_paused"),
         Some(server) if server.is_leader() => phrase!("menu.leads"),

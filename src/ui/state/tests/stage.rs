@@ -65,7 +65,7 @@ fn each_type_is_written_and_offers_its_read() {
     ] {
         enter(&mut model, write);
         assert_eq!(replies(&model)[0], format!("{write} → No answer yet."));
-        await_reply(&mut model, &format!("{write} → Saved, but the OK hasn't arrived yet."));
+        await_reply(&mut model, &format!("{write} → Saved, but the client has no OK yet."));
         await_reply(&mut model, &format!("{write} → {answer} Saved. [{read}]"));
         press_offer(&mut model, read);
         await_reply(&mut model, &format!("{read} → {value}"));
@@ -260,4 +260,24 @@ fn closing_share_resumes_only_a_run_that_was_playing() {
         update(&mut model, close);
         assert_eq!(model.playback.playing, was_playing);
     }
+}
+
+#[test]
+fn a_write_that_crashes_interrupt_stays_in_sight_with_its_outcome() {
+    let mut model = settled();
+    enter(&mut model, "SET x 1");
+    enter(&mut model, "kill S4");
+    enter(&mut model, "kill S5");
+    await_reply(&mut model, "SET x 1 → OK. Saved. [GET x]");
+    assert_eq!(replies(&model)[0], "kill S5 → Done.");
+}
+
+#[test]
+fn healing_says_that_messages_are_still_lost_and_offers_to_stop_that() {
+    let mut model = settled();
+    enter(&mut model, "set loss=100%");
+    enter(&mut model, "heal");
+    assert_eq!(replies(&model)[0], "heal → Done. Messages are being lost. [Stop losing them]");
+    press_offer(&mut model, "Stop losing them");
+    assert_eq!(model.frame.cluster.settings.link.loss.0, 0);
 }

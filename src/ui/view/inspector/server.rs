@@ -226,7 +226,10 @@ fn role_state(server: &Server) -> Option<Html> {
     let (heading, state) = match &server.role {
         Role::Leader(leader) => (phrase!("inspector.volatile_state_on"), progress_table(leader)),
         Role::Candidate { votes } | Role::PreCandidate { votes } => {
-            let names: Vec<String> = votes.iter().map(ServerId::to_string).collect();
+            // Its own vote is cast at once, although it counts only when it is on the disk. The ring shows it too.
+            let own =
+                Some(&server.id).filter(|id| !votes.contains(id) && server.configuration().is_voter(**id));
+            let names: Vec<String> = own.into_iter().chain(votes).map(ServerId::to_string).collect();
             let votes = field((names.len().to_string(), names.join(" ")));
             (phrase!("inspector.votes_so"), html! { <dl class="fields">{ votes }</dl> })
         }

@@ -183,17 +183,19 @@ fn judge_outsider(row: &Row, series: &str, has_vacancy: bool) -> Verdict {
     };
     let begins_like_log = row.rest.contains('[')
         || words(&row.rest).next().is_some_and(|word| is_content(word) && !is_too_high(word));
-    let is_prose = !row.has_colon && words(&row.rest).any(|word| !is_content(word));
+    let is_prose = words(&row.rest).filter(|word| !is_content(word)).count() > usize::from(row.has_colon);
+    // `L:` may be a leader, but `i:` is an index.
+    let is_initial = row.has_colon && is_letter(&row.label) && row.label != "i";
     let is_server_among_unlabelled = series.is_empty() && (row.has_colon || row.series().is_some());
     let numbers = row.numbers().unwrap_or_default();
     let is_word = !row.has_colon || row.series().is_none() && row.label.len() >= MIN_WORD_BYTES;
     if has_role(row) && (begins_like_log || row.is_bare() && row.name_words().len() == 1) {
         Verdict::Log
-    } else if !begins_like_log || is_prose {
+    } else if !begins_like_log || is_prose && (!row.has_colon || row.series().is_none()) {
         Verdict::Caption
     } else if is_server_among_unlabelled && row.series().is_some() {
         Verdict::Log
-    } else if is_server_among_unlabelled || has_vacancy && !row.label.is_empty() {
+    } else if is_server_among_unlabelled || is_initial || has_vacancy && !row.label.is_empty() {
         Verdict::DoubtfulLog
     } else if counts_up(&numbers) && (numbers[0] <= 1 || row.label.is_empty()) {
         Verdict::Heading

@@ -211,6 +211,11 @@ impl Content {
             [Field::Term(..)] if piece.text.starts_with("(term") && self.has_only_plain_terms() => {
                 self.add_remark(piece.text)
             }
+            [Field::Number(_), Field::Word(_)]
+                if piece.text.starts_with('(') && self.has_only_plain_terms() =>
+            {
+                self.add_remark(piece.text);
+            }
             _ if is_remark_group(piece) => self.add_remark(piece.text),
             _ => return self.add_entry(piece),
         }

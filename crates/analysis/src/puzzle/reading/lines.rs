@@ -64,6 +64,11 @@ fn normalise(text: &str) -> String {
     };
     let text: String = text.chars().filter_map(plain).collect();
     let text = REPLACEMENTS.iter().fold(text, |text, (from, to)| text.replace(from, to));
+    // A spreadsheet may export 2 as 2.0.
+    let decimals = text.split('.').skip(1).filter(|rest| rest.starts_with(|it: char| it.is_ascii_digit()));
+    let is_zero =
+        |rest: &str| rest.strip_prefix('0').is_some_and(|it| !it.starts_with(|it: char| it.is_ascii_digit()));
+    let text = if { decimals }.all(is_zero) { text.replace(".0", "") } else { text };
     let is_markup = |line: &&str| {
         let line = line.trim();
         line.strip_prefix("```").is_some_and(|language| !language.contains(' '))
@@ -107,6 +112,9 @@ fn split_only_line(line: &str) -> Vec<&str> {
         labelled.into_iter().flat_map(split_at_wide_slashes).collect()
     } else if slashes.len() > 1 {
         slashes
+    } else if line.starts_with('[') && line.contains("][") && line.contains("] [") {
+        // Each entry has its brackets, and spaces separate the logs.
+        split_outside_brackets(line, |_, letter| letter == ' ')
     } else if let Some(logs) = inside.filter(is_list_of_logs) {
         split_after_lists(logs)
     } else {
@@ -172,7 +180,8 @@ fn split_at_labels(whole: &str, is_whole_table: bool) -> Vec<&str> {
     let Some(first) = names.iter().find(|it| it.is_before_log && (it.has_colon || it.stem.is_some())) else {
         return vec![whole];
     };
-    let is_in_log = count_terms(&line[..first.start]) > 0 && !first.has_colon;
+    let is_after_label = names.iter().any(|it| it.has_colon && it.start < first.start);
+    let is_in_log = (count_terms(&line[..first.start]) > 0 || is_after_label) && !first.has_colon;
     let is_label = |name: &&Name| {
         let is_alike = name.stem.is_some() && name.stem == first.stem && name.has_colon == first.has_colon;
         name.is_before_log && (is_alike || is_whole_table && name.has_colon && first.has_colon)

@@ -42,12 +42,15 @@ impl<'a> Piece<'a> {
 
     /// Returns all its fields, with those of groups in their place, and without the ends of cells.
     pub fn flatten(&self) -> Vec<&Field<'a>> {
-        let flatten = |field| match field {
-            &Field::Group(_, ref inside) => inside.iter().flat_map(Piece::flatten).collect(),
-            &Field::CellEnd => Vec::new(),
-            other => vec![other],
-        };
-        self.fields.iter().flat_map(flatten).collect()
+        let mut all = Vec::new();
+        for field in &self.fields {
+            match field {
+                Field::Group(_, inside) => all.extend(inside.iter().flat_map(Piece::flatten)),
+                Field::CellEnd => {}
+                other => all.push(other),
+            }
+        }
+        all
     }
 
     pub fn has_term(&self) -> bool {

@@ -58,6 +58,7 @@ fn guesses_are_noted() {
     check("1 1 caído / 1 已崩溃", "1,1,down/1,down", "");
     check("1  1     2 / 1  1  2", "1,1,2/1,1,2", "S1: spaces make no gap");
     check("1 1 / 1 / commit index: 1", "1,1/1", "“commit index” was skipped");
+    check("L: 1 2 3\nF1: 1 2\nF2: 1", "L:1,2,3/F1:1,2/F2:1", "was read as a server's log");
     check("log: 1 / log: 1", "1/1", "same label");
     check("S1: (1,2)\nS2: (1,1)", "1,2/1,1", "“(1,2)” was read as the terms of two entries");
     check("1 1 2", "1,1,2/?/?", "two neighbours");
@@ -131,6 +132,7 @@ fn several_logs_may_share_a_line() {
         ("Ann: 1 1 2 Bob: 1 3 Cy: none", ""),
         ("S1: 1 1 2   S2: 1 3\nS3: -", ""),
         ("1 1 2 | 1 3 | -", ""),
+        ("[T1][T1][T2] [T1][T3] []", ""),
         ("{'S1': [1, 1, 2], 'S2': [1, 3], 'S3': []}", ""),
         ("{\n \"a\": [\n 1,\n 1,\n 2\n ],\n \"b\": [1, 3],\n \"c\": []\n}", ""),
         ("[\n[1, 1, 2],\n[1, 3],\n[]\n]", ""),
@@ -145,7 +147,7 @@ fn several_logs_may_share_a_line() {
 #[test]
 fn a_caption_or_heading_in_any_language_is_skipped_with_a_note() {
     let captions = "Figure 8;Time 3:;Term 4;Step 1:;(c);Rysunek 7;図 7;Logs;Logs:;Before;Week 3 homework;Q3;Leader: S1;\
-        Quorum: 2;Homework 2,,,;Exported 2024-01-02;12/03/2024;2024;# Raft logs;3. Which entries are safe?;5 servers;\
+        Quorum: 2;Note: 2 of 3 have it;Homework 2,,,;Exported 2024-01-02;12/03/2024;2024;# Raft logs;3. Which entries are safe?;5 servers;\
         Figure 8: S1 crashes, and S2 is elected;Logs of S1 and S2;Log 1 2 3;i 1 2 3;Sijainti: 1 2 3;番号 0 1 2";
     for caption in captions.split(';') {
         for table in ["S1: 1 1 2\nS2: 1 3\nS3: -", "P1\t1\t1\t2\nP2\t1\t3\nP3"] {
@@ -161,6 +163,7 @@ fn a_caption_or_heading_in_any_language_is_skipped_with_a_note() {
             "Raft homework;;;\nDate: 2024-01-02;;;\n;;;\nServer;1;2;3\nS1;1;1;2\nS2;1;3;\nS3;;;",
             "“Raft homework”",
         ),
+        ("S1,1.0,1.0,2.0\nS2,1.0,3.0,\nS3,,,", ""),
         ("X: 1 1 2\nS1: 1 3\nS2: -", "“X: 1 1 2” was read as a server's log"),
         (
             "Server,Role,1,2,3,commitIndex\nS1,leader,1,1,2,2\nS2,follower,1,3,,1\nS3,follower,,,,0",
@@ -177,7 +180,7 @@ fn a_caption_or_heading_in_any_language_is_skipped_with_a_note() {
 #[test]
 fn a_remark_is_skipped_with_a_note() {
     let remarks = "← on 2 of 3;<- behind;(behind);(on 2 of 3);# 2 entries;// like S1;behind;- lags by 1 entry;commit=1;\
-        (commit 1);commitIndex: 1;term=3;(term 3);✓;落后";
+        (commit 1);commitIndex: 1;term=3;(term 3);(2 entries);✓;落后";
     for remark in remarks.split(';') {
         for log in ["1 3", "[1, 3]"] {
             check_notations(&[(

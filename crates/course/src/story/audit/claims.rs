@@ -1,10 +1,10 @@
 //! What each phrase of the stage claims about the cluster.
 
-use super::facts::{Facts, Request, log};
+use super::facts::{Facts, Request};
 use crate::raft::ServerId;
 use crate::raft::server::Role;
 use crate::sim::event::Outcome;
-use crate::sim::settings::Reads;
+use crate::sim::settings::{Reads, Settings};
 use crate::store::Response;
 use crate::words::language::{Phrase, Slot};
 
@@ -18,6 +18,7 @@ const GENERAL: &[&str] = &[
     "card.add.votes.done",
     "card.add.votes.later",
     "card.cut.text",
+    "card.did",
     "card.election",
     "card.election.text",
     "card.failed.text",
@@ -35,7 +36,10 @@ const GENERAL: &[&str] = &[
     "card.saved.apart.text",
     "card.saved.text",
     "card.start",
+    "card.saving.joint",
     "card.started.text",
+    "card.stop_loss",
+    "card.write.joint.text",
     "card.step.applied",
     "card.step.copied",
     "card.switch_off",
@@ -55,6 +59,11 @@ const GENERAL: &[&str] = &[
     "count.servers",
     "idea.heal",
     "idea.start",
+    "story.held.means",
+    "story.loss.all.means",
+    "story.loss.means",
+    "story.lost.means",
+    "story.unstable",
 ];
 
 /// Returns whether a phrase is true, or `None` if its claim isn't known here.
@@ -72,10 +81,12 @@ pub(super) fn is_true(facts: &Facts, phrase: &Phrase) -> Option<bool> {
     };
     about_leader(facts, &slots)
         .or_else(|| about_faults(facts, &slots))
+        .or_else(|| about_chance(facts, &slots))
         .or_else(|| about_members(facts, &slots))
         .or_else(is_about_request)
         .or_else(|| {
-            (GENERAL.contains(&phrase.name) || phrase.name.starts_with("card.number.")).then_some(true)
+            let is_general = ["card.number.", "card.you."].iter().any(|start| phrase.name.starts_with(start));
+            (is_general || GENERAL.contains(&phrase.name)).then_some(true)
         })
 }
 
@@ -92,7 +103,7 @@ fn about_leader(facts: &Facts, slots: &Slots) -> Option<bool> {
     let is_stale = |id| facts.leadership(id).is_some() && !facts.can_save(id);
     Some(match slots.0.name {
         "story.leads" => facts.is_unchallenged(s) && facts.voters.iter().all(|id| facts.talk(s, *id)),
-        "story.leads.some" | "card.leads" => facts.is_unchallenged(s),
+        "story.leads.some" | "card.leads" | "result.leads" => facts.is_unchallenged(s),
         "story.leads.alone" => facts.can_save(s) && facts.voters == [s],
         "story.leads.stuck" => facts.leader() == Some(s) && !facts.can_save(s),
         "story.apart.means" | "story.links.means" => facts.can_save(s),
@@ -107,15 +118,23 @@ fn about_leader(facts: &Facts, slots: &Slots) -> Option<bool> {
         "story.asks" => is_candidate(s) && facts.is_anything_under_way(),
         "story.timers.off" => !facts.anyone_can_save() && !facts.cluster.settings.timers,
         "story.leads.blocked" => facts.leader() == Some(s) && facts.cluster.machines[&s].disk.is_blocking(),
-        "story.asks.several" => {
-            slots.names_all("servers", facts.cluster.machines.keys().copied(), is_candidate)
+        "story.asks.several" => slots.names_only("servers", is_candidate) && facts.is_anything_under_way(),
+        "story.votes.lost" => facts.has_lost(s),
+        "story.votes.split" => {
+            slots.number("servers") > 1 && slots.names_only("servers", |id| facts.has_lost(id))
         }
+        "story.unable" => !facts.anyone_can_save(),
+        "story.no_entry" => {
+            facts.can_save(s) && facts.server(s).is_some_and(|it| it.log.last_term() < it.current_term)
+        }
+        "story.no_entry.older" | "story.no_entry.reads" => !facts.cluster.settings.server.noop,
         "story.timers" => {
             !facts.anyone_can_save() && !facts.running.iter().any(|server| is_candidate(server.id))
         }
         "card.no_leader" => facts.leader().is_none(),
         "story.no_leader" | "story.no_leader.means" => facts.leader().is_none() && facts.anyone_can_win(),
-        "story.split.no_leader" => !facts.anyone_can_save() && facts.anyone_can_win(),
+        // An old leader may count other voters than the rest. That they can elect one is played as a forecast.
+        "story.split.no_leader" => !facts.anyone_can_save(),
         "card.heal.elected" | "card.heal.elected.status" => facts.is_unchallenged(s) && is_elected_since(),
         "card.heal.stays" | "card.heal.stays.status" => facts.is_unchallenged(s) && !is_elected_since(),
         "card.split.two" => facts.can_save(s) && is_stale(slots.server("old")),
@@ -158,9 +177,8 @@ fn about_faults(facts: &Facts, slots: &Slots) -> Option<bool> {
         }
         "story.too_few.links" => has_cuts() && !facts.anyone_can_save() && !facts.anyone_can_win(),
         "story.stuck" | "story.stuck.alone" => !facts.anyone_can_save(),
-        "story.stuck.means" | "card.stuck.text" | "card.down.text" | "card.split.text" | "card.slow.text" => {
-            is_quorum_right()
-        }
+        "story.stuck.means" | "story.takes" | "card.stuck.text" | "card.down.text" | "card.split.text"
+        | "card.slow.text" => is_quorum_right() && facts.old_voters.is_empty(),
         "story.joint" => {
             let (old, new) = (facts.old_voters.len(), facts.voters.len());
             ["of_old", "old", "of_new", "new"].map(|slot| slots.number(slot))
@@ -208,6 +226,32 @@ fn about_faults(facts: &Facts, slots: &Slots) -> Option<bool> {
     })
 }
 
+fn about_chance(facts: &Facts, slots: &Slots) -> Option<bool> {
+    let (settings, usual) = (&facts.cluster.settings, Settings::default());
+    let mut machines = facts.cluster.machines.values();
+    let timing = |it: &Settings| (it.server.election_timeout, it.server.heartbeat, it.link.latency, it.fsync);
+    Some(match slots.0.name {
+        "story.loss.all" => facts.loses_everything(),
+        "story.loss" => {
+            facts.loses_messages() || facts.cluster.network.own_settings().any(|it| it.1.loss.0 > 0)
+        }
+        "story.held" => facts.holds_messages(),
+        "story.disk" => {
+            let disk = &facts.cluster.machines[&slots.server("s")].disk;
+            disk.fault.is_some() || disk.own.is_some()
+        }
+        "story.slow" => {
+            facts.cluster.network.own_settings().any(|(_, link)| link.latency.1 > settings.link.latency.1)
+        }
+        "story.unstable.timing" => timing(settings) != timing(&usual) || facts.record.has_touched_clocks,
+        "story.unstable.full" => {
+            !settings.server.noop && settings.server.max_uncommitted < usual.server.max_uncommitted
+        }
+        "story.lost" => machines.any(|machine| machine.disk.wiped),
+        _ => return None,
+    })
+}
+
 fn about_members(facts: &Facts, slots: &Slots) -> Option<bool> {
     let (s, other) = (slots.server("s"), slots.server("other"));
     let change = || facts.leadership(facts.leader()?)?.catch_up.as_ref();
@@ -242,7 +286,7 @@ fn about_members(facts: &Facts, slots: &Slots) -> Option<bool> {
             facts.disturbs(s)
                 && facts.server(s).is_some_and(|server| server.current_term > server.log.last_term())
         }
-        "card.add" => log(facts.cluster, s).prefix.configuration.voters.is_empty(),
+        "card.add" => facts.cluster.machines[&s].disk.durable.log.prefix.configuration.voters.is_empty(),
         "card.add.text" => {
             let with_it = facts.voters.iter().filter(|id| **id != s).count() + 1;
             (slots.number("needed"), slots.number("voters")) == (with_it / 2 + 1, with_it)
@@ -264,12 +308,10 @@ fn about_members(facts: &Facts, slots: &Slots) -> Option<bool> {
         "card.removed.runs" => facts.is_out(s) && !facts.is_down(s),
         "card.removed.quiet" => !facts.disturbs(s),
         "card.removed.alone" => voters == 1,
-        "card.removed.text" => {
-            (slots.number("count"), slots.number("needed"), slots.number("spare"))
-                == (voters, needed, voters - needed)
-        }
+        "card.removed.left" => (slots.number("count"), slots.number("needed")) == (voters, needed),
         "card.ignored" | "card.ignored.text" => {
-            facts.is_out(s) && facts.runs(s) && facts.cluster.settings.server.stickiness
+            let options = &facts.cluster.settings.server;
+            facts.is_out(s) && facts.runs(s) && (options.stickiness || options.prevote)
         }
         _ => return None,
     })
@@ -299,10 +341,13 @@ fn about_request(facts: &Facts, request: &Request, slots: &Slots) -> Option<bool
         "story.sends" => is_unsaved && facts.can_save(s) && has_copy(s),
         "story.copied" => {
             facts.voters.iter().all(|id| has_copy(*id))
-                && facts.receipts(s, request).is_some_and(|(got, needed)| got < needed)
+                && facts
+                    .receipts(s, request)
+                    .is_some_and(|(got, needed)| got < needed || !facts.old_voters.is_empty())
         }
         "story.receipts" => is_unsaved && facts.receipts(s, request) == Some((n, needed)) && n < needed,
         "card.saving.receipts" => all_receipts().any(|receipts| receipts == (n, needed)) && n < needed,
+        "card.write.joint" => facts.running.iter().any(|server| server.configuration().is_joint()),
         "card.saving.recount" => is_unsaved && all_receipts().any(|(got, needed)| got >= needed),
         "card.write" => needed == facts.needed() || all_receipts().any(|receipts| receipts.1 == needed),
         "card.write.text" => facts.receipts(s, request).is_some_and(|receipts| receipts.1 == needed),
@@ -312,7 +357,9 @@ fn about_request(facts: &Facts, request: &Request, slots: &Slots) -> Option<bool
         "card.copies" => is_count_right(&has_copy),
         "card.applied" => is_count_right(&has_applied),
         "story.on_its_way" => is_unsaved && facts.is_travelling(request),
-        "story.asks_in_vain" => is_unsaved && request.asked == s && !facts.runs(s),
+        "story.asks_in_vain" => {
+            is_unsaved && request.asked == s && !facts.cluster.machines[&s].is_responsive()
+        }
         "story.nowhere" => is_unsaved && facts.holders(request).is_empty(),
         "story.stored" | "story.stored.apart" | "story.stored.enough" => {
             is_unsaved && slots.names_all("servers", facts.cluster.machines.keys().copied(), has_copy)

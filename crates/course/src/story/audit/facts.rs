@@ -46,8 +46,10 @@ pub(super) struct Record {
     pub votes: BTreeSet<(Term, ServerId, ServerId)>,
     /// Whether a `hold` of future messages is in force.
     holds: bool,
-    /// Whether a rule was ever off or a disk ever forgot, so that Raft guarantees nothing.
+    /// Whether a rule was ever off, a disk ever forgot, or every copy of a committed entry was wiped, so that Raft guarantees nothing.
     pub is_tampered: bool,
+    /// Whether a clock's speed or time was ever changed.
+    pub has_touched_clocks: bool,
 }
 
 /// One call of a client.
@@ -73,11 +75,20 @@ impl Record {
     pub fn add(&mut self, cluster: &Cluster, event: &Event) {
         if let Trigger::Act(statement) = &event.trigger {
             self.add_statement(event.id, statement);
+            let is_held_by = |id: &ServerId| {
+                log(cluster, *id).term(self.committed) == self.committed_terms.get(&self.committed).copied()
+            };
+            self.is_tampered |=
+                matches!(**statement, Statement::Wipe(_)) && !cluster.machines.keys().any(is_held_by);
         }
         // A snapshot may replace an entry in the event that commits it.
         for news in &event.news {
-            if let EventDetail::Applied { index, term, payload, .. } = news
+            if let EventDetail::Applied { server, index, term, payload, .. } = news
                 && *index == self.committed.next()
+                && cluster.machines[server]
+                    .host
+                    .as_ref()
+                    .is_none_or(|host| host.server.commit_index >= *index)
             {
                 self.commit_next(*term, payload);
             }
@@ -98,6 +109,7 @@ impl Record {
                 self.cut = Some([*from, *to])
             }
             Statement::Hold(Pattern::Fits { .. }) => self.holds = true,
+            Statement::Clock(..) | Statement::ClockJump { .. } => self.has_touched_clocks = true,
             Statement::Release(None) => self.holds = false,
             Statement::Break(_) | Statement::DiskFault(_, DiskFault::Forgets) => self.is_tampered = true,
             _ => {}
@@ -397,7 +409,7 @@ impl<'a> Facts<'a> {
             !own.voters.is_empty() && !own.contains(id) && server.configuration_index() > server.commit_index;
         let is_heard =
             own.voters.iter().any(|to| self.is_member(*to) && self.runs(*to) && !self.is_cut(id, *to));
-        (own.voters.contains(&id) || is_unsure)
+        (own.is_voter(id) || is_unsure)
             && is_heard
             && self.cluster.settings.timers
             && !self.cluster.settings.server.stickiness
@@ -425,7 +437,7 @@ impl<'a> Facts<'a> {
     /// Returns whether a server's log lacks an entry that this leader has committed.
     pub fn lags(&self, id: ServerId, leader: ServerId) -> bool {
         let committed = self.server(leader).map_or(Index(0), |server| server.commit_index);
-        log(self.cluster, id).get(committed) != log(self.cluster, leader).get(committed)
+        log(self.cluster, id).term(committed) != log(self.cluster, leader).term(committed)
     }
 
     /// Returns the index of a request in a server's log. Once it is applied, a repeat at another index doesn't count.

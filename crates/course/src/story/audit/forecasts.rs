@@ -55,13 +55,20 @@ pub(super) fn list(moment: &Moment) -> Vec<(Forecast, String)> {
 fn read(phrase: &Phrase) -> Option<Forecast> {
     let saves = |after_crashes| Forecast::Saves { after_crashes };
     Some(match phrase.name {
-        "story.healthy" | "story.apart.means" | "story.links.means" | "story.split.one" | "card.leads"
-        | "card.down.enough" | "card.split.two" | "idea.split.two" | "story.no_leader" => saves(0),
+        "story.healthy"
+        | "story.apart.means"
+        | "story.links.means"
+        | "story.split.one"
+        | "card.leads"
+        | "card.down.enough"
+        | "card.split.two"
+        | "idea.split.two"
+        | "story.no_leader"
+        | "story.split.no_leader" => saves(0),
         "story.spare.one" | "story.spare.more" => saves(1),
         "story.spare.two" => saves(2),
         "story.spare.three" => saves(3),
         "story.spare" => saves(Slots(phrase).number("n")),
-        "card.removed.text" => saves(Slots(phrase).number("spare")),
         "story.stuck"
         | "story.too_few"
         | "story.too_few.links"

@@ -127,7 +127,9 @@ pub(super) fn check_what_if(before: &Cluster, after: &Cluster, events: &[Event])
     let ask = |subject| why::why(after, events, subject).filter(|answer| answer.event == Some(event.id));
     let roles = event.notes().map(|(id, _)| Subject::Role(id)).take(1);
     for answer in roles.chain([Subject::Event(event.id)]).filter_map(ask) {
-        let Some(rule) = answer.rule.filter(|it| it.info().breaks.is_some() && after.rules.keep(*it)) else {
+        let Some(rule) =
+            answer.decisive_rule().filter(|it| it.info().breaks.is_some() && after.rules.keep(*it))
+        else {
             continue;
         };
         require(replay(Statement::Break, rule) != replay(Statement::Mend, rule), || {

@@ -42,7 +42,10 @@ pub(super) fn check_lost_entries(facts: &Facts, narrate: impl Fn() -> Narration)
         saved.contains(*index, *term)
             && logs.any(|log| log.term(*index) == Some(*term) || log.prefix.index > *index)
     };
-    let is_reported = || narrate().verdict == "A saved entry was lost.";
+    let is_reported = || {
+        let Narration { verdict, meaning, .. } = narrate();
+        (verdict + &meaning).contains(phrase!("story.lost").text())
+    };
     require(facts.record.committed_terms.iter().all(is_kept) || is_reported(), || {
         format!("a committed entry is lost, but: {}", narrate().verdict)
     })
@@ -135,8 +138,11 @@ fn is_verdict_true(facts: &Facts, data: &Data, stores: &BTreeMap<ServerId, &Stor
         stores.iter().filter(|(_, store)| lag(store) > 0).map(|(id, _)| id).collect();
     let are_equal =
         stores.values().zip(stores.values().skip(1)).all(|(one, other)| one.records().eq(other.records()));
+    let has_snapshot = facts.cluster.machines.keys().any(|id| log(facts.cluster, *id).prefix.index.0 > 0);
     let is_named = |id: &&ServerId| data.verdict.contains(&id.to_string());
     match (data.agreement, stores.values().map(|store| lag(store)).max()) {
+        // In a snapshot, a write that changed nothing leaves no trace.
+        (agreement, _) if has_snapshot => agreement == Agreement::Behind || are_equal,
         (Agreement::Behind, None) => true,
         (Agreement::Agree, Some(0)) => are_equal,
         (Agreement::Behind, Some(most @ 1..)) => {

@@ -8,6 +8,7 @@ use crate::raft::server::Role;
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::story::standing::{self, Standing, leadership, running_server};
+use crate::why::defeats;
 use crate::words::language::{Phrase, phrase};
 
 /// Builds the card for `add`.
@@ -71,9 +72,10 @@ fn switched_off_card(now: &Situation, id: ServerId) -> Card {
 fn describe_remaining(now: &Situation) -> Phrase {
     let (voters, needed) = (now.scene.voters.len(), now.scene.majority_size());
     match voters {
+        _ if now.scene.is_joint() => now.scene.unless_joint(phrase!("card.rule")),
         1 => phrase!("card.removed.alone"),
         2 => phrase!("card.removed.pair"),
-        _ => phrase!("card.removed.text", count = spell(voters), needed = needed, spare = voters - needed),
+        _ => phrase!("card.removed.left", count = spell(voters), needed = needed),
     }
 }
 
@@ -82,14 +84,15 @@ fn still_running_card(now: &Situation, id: ServerId) -> Card {
     let (title, switch_off) = (phrase!("card.removed.runs", s = id), phrase!("card.switch_off"));
     if !standing::disturbs(now.cluster, id) {
         let asks = server.is_some_and(|server| server.next_deadline().is_some());
-        let card = match asks && standing::is_ignoring_removed_servers(now.cluster) {
-            true => Card::new(
-                phrase!("card.ignored", s = id),
-                phrase!("card.ignored.text", s = id),
-                now.describe_leader(),
-            ),
-            false => Card::new(title, describe_remaining(now), phrase!("card.removed.quiet", s = id)),
-        };
+        let card =
+            match asks && now.cluster.settings.timers && standing::is_ignoring_removed_servers(now.cluster) {
+                true => Card::new(
+                    phrase!("card.ignored", s = id),
+                    phrase!("card.ignored.text", s = id),
+                    now.describe_leader(),
+                ),
+                false => Card::new(title, describe_remaining(now), phrase!("card.removed.quiet", s = id)),
+            };
         return card.with_button(switch_off, Statement::Kill(id));
     }
     // It gets no more entries, so only its own elections take its term beyond its log's.
@@ -124,7 +127,9 @@ pub(super) fn handed_over(now: &Situation, from: Option<ServerId>, to: ServerId)
     let (done, status) = match transfer.filter(|transfer| transfer.to == to) {
         _ if now.scene.leader == Some(to) => (3, phrase!("card.won", s = to)),
         Some(transfer) => (usize::from(transfer.ordered), now.describe_leader()),
-        None if is_candidate && is_recent => (1, phrase!("story.asks", s = to)),
+        None if is_candidate && is_recent && !defeats::has_lost(now.cluster, to) => {
+            (1, phrase!("story.asks", s = to))
+        }
         None => {
             let card = Card::new(title, text, phrase!("card.transfer.failed", to = to));
             return offer_to_try_again(card, now, Statement::Transfer { to, at: None });

@@ -38,10 +38,11 @@ fn split_card(now: &Situation) -> Card {
         let text = scene.unless_joint(phrase!("card.stuck.text", needed = needed, voters = voters));
         return Card::new(phrase!("idea.stuck"), text, now.describe_leader());
     }
-    let (title, status) = match scene.working_leader().zip(scene.stale_leader()) {
-        Some((new, old)) => (phrase!("idea.split.two"), phrase!("card.split.two", s = new, old = old)),
-        None => (phrase!("idea.split"), now.describe_leader()),
-    };
+    let (title, status) =
+        match scene.working_leader().zip(scene.stale_leader()).filter(|_| scene.will_save(now.cluster)) {
+            Some((new, old)) => (phrase!("idea.split.two"), phrase!("card.split.two", s = new, old = old)),
+            None => (phrase!("idea.split"), now.describe_leader()),
+        };
     Card::new(title, scene.unless_joint(phrase!("card.split.text", needed = needed, voters = voters)), status)
 }
 

@@ -45,7 +45,10 @@ pub(super) fn offer_to_send_again(card: Card, now: &Situation, call: &Call) -> C
 fn pending_card(now: &Situation, write: &Trace) -> Card {
     let (what, receipts) = (write.label(), write.receipts(now.cluster));
     let Some(got) = receipts else {
-        let title = phrase!("card.write", needed = now.scene.majority_size());
+        let title = match now.scene.is_joint() {
+            true => phrase!("card.write.joint"),
+            false => phrase!("card.write", needed = now.scene.majority_size()),
+        };
         let status = match write.holders().is_empty() {
             true => describe_uncopied(now.cluster, write),
             false => phrase!("card.write.pending", what = what),
@@ -57,6 +60,14 @@ fn pending_card(now: &Situation, write: &Trace) -> Card {
         let milestones = is_told_in_steps.then(|| milestones(now, write, waits));
         return Card { milestones, ..Card::new(title, phrase!("card.rule"), status) };
     };
+    if got.is_joint {
+        let card = Card::new(
+            phrase!("card.write.joint"),
+            phrase!("card.write.joint.text"),
+            phrase!("card.write.pending", what = what),
+        );
+        return Card { milestones: Some(milestones(now, write, phrase!("card.saving.joint"))), ..card };
+    }
     let count = match got.are_too_few() {
         true => phrase!("card.saving.receipts", n = got.count, needed = got.needed),
         false => phrase!("card.saving.recount"),

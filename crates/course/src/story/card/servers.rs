@@ -48,10 +48,12 @@ fn crash_card(now: &Situation, id: ServerId) -> Card {
     let stuck = || phrase!("card.stuck.text", needed = needed, voters = voters);
     let (title, text) = if voters > 1 && now.cluster.machines.values().all(|machine| machine.host.is_none()) {
         (phrase!("card.down.all"), stuck())
-    } else if (1..needed).contains(&running) {
+    } else if (1..needed).contains(&running) && now.scene.is_stuck(now.cluster) {
         (phrase!("card.down.too_few", s = id, count = spell(running), n = running), stuck())
     } else if now.scene.majority_side.is_none() {
         (phrase!("card.down", s = id), stuck())
+    } else if now.scene.is_joint() || !now.scene.will_save(now.cluster) {
+        (phrase!("card.down", s = id), phrase!("card.down.text", needed = needed, voters = voters))
     } else {
         let title = phrase!("card.down.enough", s = id, count = spell(running), n = running);
         (title, phrase!("card.down.text", needed = needed, voters = voters))

@@ -168,14 +168,18 @@ impl Builder<'_> {
         columns
     }
 
-    /// Gives columns their labels while there is room: first the configurations, then the newest entries. Returns
-    /// whether all have theirs.
+    /// Gives columns their labels while there is room: first the last entry, which is what the user has just done, then
+    /// the configurations, then the newest entries. Returns whether all have theirs.
     fn add_labels(&self, columns: &mut [Column], letters: usize) -> bool {
         let is_configuration = |index: Index| {
             let mut entries = self.machines().filter_map(|machine| log(machine).get(index));
             entries.any(|entry| matches!(entry.payload, Payload::Configuration(_)))
         };
         let mut has_all = true;
+        if let Some((last, others)) = columns.split_last_mut() {
+            let labelled = self.with_label(*last);
+            *last = if total_letters(others) + labelled.letters <= letters { labelled } else { *last };
+        }
         for wants_configurations in [true, false] {
             for at in (0..columns.len()).rev() {
                 if is_configuration(columns[at].index) != wants_configurations {

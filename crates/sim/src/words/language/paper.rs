@@ -41,6 +41,9 @@ mod tests {
 
     /// The phrases of the stage in which "save" doesn't mean "commit".
     const NOT_ABOUT_COMMITS: [&str; 1] = ["top.unsaved"];
+    /// How the names of the stage's phrases in `english-later.txt` begin.
+    const STAGE_PREFIXES: [&str; 9] =
+        ["legend.", "story.", "card.", "cause.", "follows.", "helps.", "defeat.", "is.", "result."];
 
     fn twin(language: &Language, name: &str) -> Option<Vec<Part>> {
         language.twin_of(name).cloned()
@@ -73,8 +76,9 @@ mod tests {
     #[test]
     fn the_stage_has_no_everyday_word_for_committing_in_the_papers_words() {
         let english = Language::english();
-        let legend = phrase_lines(LATER_ENGLISH_FILE).filter(|it| it.1.unwrap().starts_with("legend."));
-        let names = phrase_lines(STAGE_ENGLISH_FILE).chain(legend).map(|(_, name, _)| name.unwrap());
+        let is_of_stage = |name: &str| STAGE_PREFIXES.iter().any(|prefix| name.starts_with(prefix));
+        let later = phrase_lines(LATER_ENGLISH_FILE).filter(|it| is_of_stage(it.1.unwrap()));
+        let names = phrase_lines(STAGE_ENGLISH_FILE).chain(later).map(|(_, name, _)| name.unwrap());
         let is_everyday = |part: &Part| match part {
             Part::Text(text) | Part::Choice { one: text, .. } => {
                 ["save", "saving", "receipt"].iter().any(|word| text.to_lowercase().contains(word))

@@ -84,6 +84,21 @@ fn english_has_exactly_the_phrases_that_the_code_uses() {
     }
 }
 
+/// On the stage, a write is a client's command.
+#[test]
+fn no_phrase_about_a_disk_calls_its_work_a_write() {
+    let is_confusing = |(_, _, text): &(usize, Option<&str>, &str)| {
+        let mut words = text.split(|it: char| !it.is_alphabetic());
+        text.contains("disk") && words.any(|word| ["write", "writes"].contains(&word))
+    };
+    let found: Vec<_> = phrase_lines(STAGE_ENGLISH_FILE).filter(is_confusing).filter_map(|it| it.1).collect();
+    assert_eq!(
+        found,
+        ["card.started.text", "scenario.slow-disk.note.1"],
+        "only these mean a client's writes"
+    );
+}
+
 #[test]
 fn no_phrase_is_in_two_english_files() {
     let mut seen = BTreeSet::new();
@@ -172,5 +187,6 @@ fn a_scenario_is_translated_by_its_english_text() {
 #[test]
 fn a_translation_may_have_a_retired_phrase_but_no_unknown_one() {
     assert!(Language::translation("voters.majority = Mehrheit: {needed}").is_ok());
+    assert!(Language::translation("paper.card.removed.text = {spare}\npaper.goes_on = {s}").is_ok());
     assert!(Language::translation("voters.minority = Minderheit").is_err());
 }

@@ -1,0 +1,60 @@
+//! Explains why a cluster may stall although a majority runs and is connected: lost messages, or a leader without an
+//! entry of its own term.
+
+use super::explanation::{Explanation, RootCause, Sentences};
+use super::prospects::{self, Doubt};
+use crate::raft::rules::Rule;
+use crate::sim::cluster::Cluster;
+use crate::sim::settings::{Setting, Share};
+use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
+use crate::store::Command;
+use crate::words::language::phrase;
+
+/// Returns the statements that end all loss by chance; empty if there is none.
+#[doc(hidden)] // internal
+pub fn stop_loss(cluster: &Cluster) -> Vec<Statement> {
+    let none = || vec![Setting::Loss(Share(0))];
+    let lossy = cluster.network.own_settings().filter(|(_, link)| link.loss.0 > 0);
+    let common = (cluster.settings.link.loss.0 > 0).then(|| Statement::Set(none()));
+    common.into_iter().chain(lossy.map(|(ends, _)| Statement::Link(ends, none()))).collect()
+}
+
+/// Explains a network that loses messages; `None` if it loses none.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn explain_loss(cluster: &Cluster) -> Option<Explanation> {
+    let (cause, consequence) = match Doubt::of(cluster)? {
+        Doubt::TotalLoss => (phrase!("story.loss.all"), phrase!("follows.loss.all")),
+        Doubt::Loss => (phrase!("story.loss"), phrase!("follows.loss")),
+        Doubt::Held | Doubt::Disk(_) | Doubt::Timing | Doubt::SlowLinks | Doubt::FullLog => return None,
+    };
+    let advice = vec![phrase!("helps.no_loss")];
+    Some(
+        Sentences { cause: vec![cause], consequence: vec![consequence], advice }
+            .explain(RootCause::Loss, stop_loss(cluster)),
+    )
+}
+
+/// Explains a leader whose older entries or reads wait for an entry of its own term; `None` if there is none.
+///
+/// Switching the no-op on isn't the remedy, because a leader appends it only when it is elected.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn explain_missing_entry(cluster: &Cluster) -> Option<Explanation> {
+    let leader = prospects::leader_without_own_entry(cluster)?;
+    let is_full = Doubt::of(cluster) == Some(Doubt::FullLog);
+    let room =
+        is_full.then(|| Statement::Set(vec![Setting::MaxUncommitted(leader.log.last_index().0 + 1_000)]));
+    let command = Command::Incr { key: b"writes".to_vec(), by: 1 };
+    let operation = Operation { command, at: Some(leader.id), how: ReadMode::AsSet, revision: None };
+    let client = ClientId(cluster.clients.keys().last().map_or(1, |last| last.0.saturating_add(1)));
+    let sentences = Sentences {
+        cause: vec![phrase!("cause.no_entry", s = leader.id, term = leader.current_term)],
+        consequence: vec![phrase!("follows.no_entry")],
+        advice: is_full
+            .then(|| phrase!("helps.room"))
+            .into_iter()
+            .chain([phrase!("helps.no_entry")])
+            .collect(),
+    };
+    let remedy = room.into_iter().chain([Statement::Ask { client, operation }]).collect();
+    Some(sentences.explain(RootCause::Rules(vec![Rule::NoOpFirst]), remedy))
+}
