@@ -83,6 +83,7 @@ impl App {
             ("quiz", model.learning.is_asking()),
             ("hectic", model.min_visible_flight().0 > 0 && !model.frame.cluster.loads.is_empty()),
             ("paused", !model.playback.playing),
+            ("awaits-play", guide::awaits_play(model)),
         ];
         classes.into_iter().filter(|(_, applies)| *applies).map(|(class, _)| class).collect()
     }
@@ -246,6 +247,7 @@ impl App {
             <section class="time" aria-label={phrase!("stage.time").text()}>
                 <div class="transport">
                     <PlaybackButtons playing={model.playback.playing} send={send.clone()} />
+                    if guide::awaits_play(model) { <p class="play-hint" data-announce="">{ phrase!("time.awaits_play").text() }</p> }
                     { clock_and_slowdown(model.now, model.pace(), (model.playback.stop, model.playback.slowdown()), send) }
                     if screen.embedded {
                         { dock::view_switch(has_history, send) }{ embed::full_page_link() }

@@ -30,7 +30,8 @@ pub(crate) fn update(model: &mut Model, request: ArticleMsg) {
         ArticleMsg::Play | ArticleMsg::Pause if model.playback.playing != (request == ArticleMsg::Play) => {
             seek::play_or_pause(model);
         }
-        ArticleMsg::Play | ArticleMsg::Pause => {}
+        ArticleMsg::Pause => model.playback.choose_pause(),
+        ArticleMsg::Play => {}
         ArticleMsg::Theme(name) => {
             model.screen.look.theme = Theme::named(&name);
             model.errands.push(SideEffect::Paint);

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use crate::raft::ServerId;
+use crate::sim::event::Trigger;
 use crate::sim::statement::Statement;
 use crate::story::card::Card;
 use crate::story::last_action::{LastAction, MAX_STATEMENTS};
@@ -41,12 +42,12 @@ pub(crate) fn adapt_offer(model: &Model, offer: Offer) -> Offer {
     fit_to_task(&model.learning, story::redirect_write(&model.frame.cluster, offer, model.stage.target))
 }
 
-/// Lets time run after an action on the stage, so that its result can be watched.
+/// Lets time run after an action on the stage, so that its result can be watched. A pause that the user chose stays.
 pub(crate) fn resume(model: &mut Model) {
     keep_watching(model);
     // A lesson controls playback itself, and counts every statement as an action.
     if model.learning.link.is_none() {
-        model.playback.playing = true;
+        model.playback.resume();
         // The inspector may be covering the logs.
         if !model.screen.open.has(Pane::Inspector) {
             (model.selection, model.asked) = (None, None);
@@ -101,7 +102,16 @@ pub(crate) fn explain(model: &mut Model) {
 pub(crate) fn apply_remedy(model: &mut Model, statements: Vec<Statement>) {
     (model.screen.dialog, model.asked) = (None, None);
     statements.into_iter().for_each(|statement| apply_from_ui(model, statement));
-    model.playback.playing = true;
+    model.playback.resume();
+}
+
+/// Returns whether the user has done something during their pause whose result needs time to move.
+pub(crate) fn awaits_play(model: &Model) -> bool {
+    let is_action = |trigger: &Trigger| matches!(trigger, Trigger::Act(it) if !matches!(**it, Statement::Note(_)));
+    let has_acted = model.now >= model.latest
+        && model.player.events().last().is_none_or(|event| is_action(&event.trigger))
+        && model.player.next_at().is_some();
+    model.playback.is_pause_chosen && (has_acted || !model.stage.queue.is_empty())
 }
 
 /// Returns the card about the user's last action before the playhead; `None` if there was none.
@@ -171,6 +181,8 @@ fn shorten_waits(model: &mut Model) {
 
 /// Updates what depends on the rest of the model, after each message.
 pub(crate) fn sync(model: &mut Model) {
+    // Real servers don't wait, so an action there always plays on.
+    let is_real = model.live.is_some() && model.player.recording().is_real();
     let Model { guide, playback, screen, .. } = model;
     if screen.dialog != Some(Dialog::Why) && guide.reason.take().is_some() {
         playback.held = false;
@@ -178,6 +190,7 @@ pub(crate) fn sync(model: &mut Model) {
     if screen.dialog != Some(Dialog::Share) {
         playback.playing |= std::mem::take(&mut guide.resumes_after_sharing);
     }
+    playback.is_pause_chosen &= !playback.playing && !is_real;
     guide.shows_events &= !playback.playing;
     playback.fast_forwards &= guide.shortens_waits;
     playback.is_scenario = guide.unmodified_scenario().is_some();

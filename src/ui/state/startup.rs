@@ -132,8 +132,11 @@ impl Model {
         self.stepping = None;
         (self.beside, self.notice, self.goal, self.is_large) = (None, None, None, false);
         self.frame = self.player.frame();
-        let stop = self.playback.stop;
+        let Playback { stop, is_pause_chosen, .. } = self.playback;
         self.playback = Playback::new(&self.player, self.playback.still);
+        if is_pause_chosen {
+            self.playback.choose_pause();
+        }
         if !leaves_real_run {
             self.playback.stop = stop;
         }

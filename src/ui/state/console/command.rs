@@ -20,7 +20,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::run::branches;
 use crate::ui::state::screen::Rail;
 use crate::ui::state::statements::apply_statement;
-use crate::ui::state::time::seek::{seek_towards, sync_with_player};
+use crate::ui::state::time::seek::{pause_to_look, seek_towards, sync_with_player};
 use crate::words::language::phrase;
 
 pub use crate::ui::state::types::last_statement::LastStatement;
@@ -128,7 +128,7 @@ fn go_to(model: &mut Model, time: Time) {
 }
 
 fn step(model: &mut Model, events: u64) {
-    model.playback.playing = false;
+    pause_to_look(model);
     let mut left = events.min(MAX_STATEMENT_EVENTS);
     while left > 0 && model.player.step() {
         left -= 1;

@@ -15,6 +15,7 @@ pub use crate::ui::state::find::event_list::kind::{Kind, note_of};
 use crate::sim::statement::Statement;
 use crate::ui::state::find::explain::{self, ExplainMsg};
 use crate::ui::state::model::Model;
+use crate::ui::state::time::seek;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::notes;
 use crate::ui::state::screen::Rail;
@@ -47,7 +48,7 @@ pub fn update(model: &mut Model, browse: EventListMsg) {
 
 /// Pauses and adds a note at the playhead. An empty note is a bookmark.
 fn pause_and_add(model: &mut Model, text: &str) {
-    model.playback.playing = false;
+    seek::pause_to_look(model);
     apply_from_ui(model, Statement::Note(text.into()));
 }
 

@@ -8,6 +8,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::SelectableKind;
 use crate::ui::state::run::actions;
 use crate::ui::state::screen::Panel;
+use crate::ui::state::time::seek;
 use crate::why::Subject;
 
 /// Sets the hovered item from a DOM attribute such as `data-server`. Returns whether to re-render.
@@ -38,7 +39,7 @@ fn set_hovered(model: &mut Model, item: Option<Selection>) -> bool {
 /// Selects an item. Selecting a message pauses the run, because the message would soon be gone.
 pub(crate) fn select(model: &mut Model, selection: Option<Selection>) {
     if matches!(selection, Some(Selection::Message(_))) {
-        model.playback.playing = false;
+        seek::pause_to_look(model);
     }
     if let Some(Selection::Event(id)) = selection {
         return explain::update(model, ExplainMsg::Of(Subject::Event(id)));

@@ -182,6 +182,9 @@ fn play_ahead(player: &Player, answer: AwaitedEffect, goal: Option<&Task>) -> (V
 /// Returns whether a challenge stays paused: its timers are off, or its solution takes further actions at this moment.
 /// With timers on, a client's request always gets its answer.
 fn stays_paused(model: &Model, answer: AwaitedEffect) -> bool {
+    if model.playback.is_pause_chosen {
+        return true;
+    }
     let Some(sheet) = model.learning.sheet.as_ref().filter(|_| model.learning.is_staged()) else {
         return false;
     };

@@ -268,7 +268,7 @@ fn open_staged_run(model: &mut Model, staged: &StagedRun) -> Result<(), String> 
     let (slowed, events) = (model.playback.slowdown(), show::preview_events(&model.player, staged.end));
     let stretch = Stretch::of(staged, slowed).paced(staged.begin.0, &events, slowed);
     seek::sync_with_player(model);
-    model.playback.playing = false;
+    (model.playback.playing, model.playback.is_pause_chosen) = (false, false);
     model.stretch = Some(stretch);
     let first = staged.recording.acts.len();
     let mut at_end = model.player.clone();

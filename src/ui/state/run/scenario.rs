@@ -61,6 +61,7 @@ pub(crate) fn open(model: &mut Model, id: &str) {
     model.begin_with(Player::open(recording).expect("a test opens every scenario"));
     Rc::make_mut(&mut model.talk).clear();
     restore_playhead(model, Moment::default(), end);
+    model.playback.playing = true;
     model.playback.stop = SPEEDS.iter().position(|stop| *stop == scenario.slowdown).unwrap_or(speed_before);
     model.runs.name = model.runs.unique_name(scenario_text(scenario.title));
     model.screen.dialog = None;
@@ -75,7 +76,7 @@ pub(crate) fn leave(model: &mut Model) {
     match model.guide.scenario.as_mut().map(|open| open.run_before.take()) {
         Some(Some((name, text))) => {
             autosave::restore(model, name, &text);
-            model.playback.playing = !model.is_workbench();
+            model.playback.playing = !model.is_workbench() && !model.playback.is_pause_chosen;
         }
         Some(None) => runs::change(model, RunsMsg::New),
         None => {}

@@ -61,9 +61,11 @@ pub(crate) fn turn_page(model: &mut Model, direction: Direction) {
     }
 }
 
-/// Seeks to the next note, and resumes playback after a pause for reading.
+/// Seeks to the next note. Unless the user has paused, playback goes on after the time to read it.
 pub(crate) fn skip(model: &mut Model) {
+    let is_pause_chosen = model.playback.is_pause_chosen;
     turn_page(model, Direction::Onward);
-    model.playback.playing = true;
+    model.playback.is_pause_chosen = is_pause_chosen;
+    model.playback.resume();
     model.playback.wait_at_note(&model.player);
 }

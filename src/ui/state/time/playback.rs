@@ -61,6 +61,9 @@ pub struct Playback {
     pub(crate) reading_time_left: f64,
     /// Whether playback is sped up until an election timer fires.
     pub(crate) fast_forwards: bool,
+    /// Whether the user paused or stepped. Only a request to play ends such a pause. The page's own pauses, as after
+    /// opening a saved run, also end with the next action on the stage.
+    pub(crate) is_pause_chosen: bool,
 }
 
 /// How fast time passes at this moment, and why.
@@ -95,7 +98,18 @@ impl Playback {
             is_scenario: false,
             reading_time_left: 0.0,
             fast_forwards: false,
+            is_pause_chosen: false,
         }
+    }
+
+    /// Pauses until the user asks to play.
+    pub(crate) fn choose_pause(&mut self) {
+        (self.playing, self.is_pause_chosen) = (false, true);
+    }
+
+    /// Plays, unless the user has chosen to pause.
+    pub(crate) fn resume(&mut self) {
+        self.playing |= !self.is_pause_chosen;
     }
 
     /// Returns whether time is advancing.

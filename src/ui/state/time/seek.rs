@@ -80,6 +80,7 @@ pub(crate) fn finish_seek(model: &mut Model) {
 pub(crate) fn play_or_pause(model: &mut Model) {
     model.goal = model.dragged_to();
     model.playback.playing = !model.playback.playing;
+    model.playback.is_pause_chosen = !model.playback.playing;
     if !model.playback.playing {
         model.telling.on_pause(&model.frame, model.player.events());
     } else if !model.frame.cluster.settings.timers && model.player.next_at().is_none() && !model.is_live() {
@@ -87,9 +88,15 @@ pub(crate) fn play_or_pause(model: &mut Model) {
     }
 }
 
+/// Pauses because the user wants to look at a moment. In a lesson, the next action still plays its effect.
+pub(crate) fn pause_to_look(model: &mut Model) {
+    model.playback.playing = false;
+    model.playback.is_pause_chosen |= model.learning.link.is_none();
+}
+
 /// Pauses and ends any unfinished seek.
 fn prepare_seek(model: &mut Model) {
-    model.playback.playing = false;
+    pause_to_look(model);
     // After the seek, something else will be under the pointer.
     model.pointed = None;
     finish_seek(model);
@@ -150,7 +157,7 @@ pub(crate) fn go_before_violation(model: &mut Model) {
 
 /// Seeks to a named position, or reports that it does not exist.
 pub(crate) fn go_to(model: &mut Model, target: SeekTarget) {
-    model.playback.playing = false;
+    pause_to_look(model);
     finish_seek(model);
     let result = match target {
         SeekTarget::Moment(time) => {

@@ -36,7 +36,7 @@ pub(crate) fn run(model: &mut Model, text: &str) -> Option<bool> {
         ("undo", "") => branches::change(model, BranchMsg::Undo),
         ("redo", "") => branches::change(model, BranchMsg::Redo),
         ("play", "") if is_playing => {}
-        ("pause" | "stop", "") if !is_playing => {}
+        ("pause" | "stop", "") if !is_playing => model.playback.choose_pause(),
         ("play" | "pause" | "stop", "") => seek::play_or_pause(model),
         ("?", "") => screen::open_dialog(model, Dialog::Keys),
         ("exit" | "quit", "") => {

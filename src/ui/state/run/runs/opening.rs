@@ -49,7 +49,7 @@ pub(crate) fn start_from_script(model: &mut Model, name: Option<String>, script:
             model.runs.name = name;
             // The user chose a new run's settings in a dialog, and has never seen their script.
             model.stepping.take_if(|script| is_new_run && script.next().is_none());
-            model.playback.playing = play;
+            model.playback.playing = play && !model.playback.is_pause_chosen;
             model.screen.dialog = None;
             schedule_save(model);
         }
