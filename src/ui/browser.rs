@@ -3,6 +3,7 @@
 mod announcer;
 pub(crate) mod article;
 pub(crate) mod clipboard;
+mod double_press;
 pub(crate) mod fetching;
 pub(crate) mod files;
 pub(crate) mod focus;
@@ -269,6 +270,7 @@ pub fn listen(send: &Callback<Msg>, on_close: Callback<()>) -> Vec<EventListener
     let still = send.reform(|()| Msg::Still(matches_media(REDUCED_MOTION_QUERY)));
     let dark = send.reform(|()| Msg::DarkSystem(matches_media(DARK_THEME_QUERY)));
     let keeper = send.clone();
+    let double_press = double_press::listen(send.clone());
     let send = send.clone();
     let pressed = move |event: &Event| {
         let event: &KeyboardEvent = event.unchecked_ref();
@@ -290,6 +292,7 @@ pub fn listen(send: &Callback<Msg>, on_close: Callback<()>) -> Vec<EventListener
         }
     };
     let mut listeners = vec![
+        double_press,
         on_window("keydown", pressed),
         on_window("mousedown", blur_after_click),
         on_window("whole", |_| announcer::start().unwrap_or_default()),

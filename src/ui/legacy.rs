@@ -6,3 +6,5 @@ pub mod history;
 pub(crate) mod labelled_server;
 pub(super) mod old_paths;
 pub(crate) mod pips;
+pub(crate) mod scene_buttons;
+pub(crate) mod single_statement;

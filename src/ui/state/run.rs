@@ -1,5 +1,6 @@
 //! Changing and managing runs: statements, branches, saving and links.
 
+pub(crate) mod action_list;
 pub mod actions;
 pub(crate) mod apply;
 pub mod assignment;

@@ -18,11 +18,11 @@ use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::types::branches::BranchMsg;
 use crate::ui::state::types::last_statement::{LastStatement, last_event_id};
 
-/// Applies the statement that a button or shortcut stands for, or says why there is none.
+/// Applies the statements that a button or shortcut stands for, or says why there are none.
 pub(crate) fn perform(model: &mut Model, action: UserAction) {
     model.screen.dialog.take_if(|dialog| *dialog == Dialog::Menu);
-    match actions::statement(model, action) {
-        Ok(statement) => apply_from_ui(model, statement),
+    match actions::statements(model, action) {
+        Ok(statements) => statements.into_iter().for_each(|statement| apply_from_ui(model, statement)),
         Err(why) => {
             Rc::make_mut(&mut model.talk).append(model.now, LineContent::Remark(why.into()));
             model.telling.refuse(model.now, why);

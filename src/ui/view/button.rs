@@ -2,8 +2,10 @@
 
 use yew::prelude::*;
 
+use crate::sim::statement::Statement;
 use crate::ui::state::keys::tooltip;
 use crate::ui::state::msg::Msg;
+use crate::ui::state::run::action_list::ListedAction;
 use crate::ui::state::types::stage::StageMsg;
 use crate::words::language::current::has_paper_words;
 use crate::words::language::phrase;
@@ -28,6 +30,20 @@ pub(crate) fn icon_button(
 ) -> Html {
     let title = tooltip(name, &msg);
     html! { <button {class} aria-label={name} {title} onclick={send_on_click(msg, send)}>{ icon }</button> }
+}
+
+/// Draws a button for each action of a server, a link or a message.
+pub(crate) fn listed_buttons(actions: Vec<ListedAction>, run: &Callback<Statement>) -> Html {
+    let button = |ListedAction { label, hint, statements, key, is_enabled, .. }| {
+        let title = match key.filter(|_| hint.is_empty()) {
+            Some(key) => tooltip(&label, &Msg::Do(key)),
+            None => hint.into(),
+        };
+        let run = run.clone();
+        let onclick = move |_| statements.iter().for_each(|statement| run.emit(statement.clone()));
+        html! { <button class="btn" disabled={!is_enabled} {title} {onclick}>{ label }</button> }
+    };
+    actions.into_iter().map(button).collect()
 }
 
 /// Draws the switch for the paper's words.

@@ -61,7 +61,7 @@ use crate::ui::state::lesson::requests::UpcomingRequest;
 use crate::ui::state::msg;
 use crate::ui::state::run::set_button::NextSetCommand;
 use crate::ui::state::time::lost::LostMark;
-use crate::ui::view::ring::bar::bar;
+use crate::ui::view::ring::bar::{bar, selected_actions};
 use crate::ui::view::ring::buttons::Buttons;
 use crate::ui::view::ring::gesture::Gesture;
 use crate::ui::view::ring::groups::Groups;
@@ -223,8 +223,9 @@ pub fn Ring(props: &Props) -> Html {
             down.emit(event);
         })
     };
-    let menu = menu_at.filter(|_| props.selection.is_some()).map(|at| {
-        menu::menu(at, *size, &scene, props.selection, &bar_action(props), set_menu.reform(|()| None))
+    let menu = menu_at.zip(props.selection).map(|(at, selection)| {
+        let buttons = |action: &_| selected_actions(&scene, &props.frame.cluster, selection, action);
+        menu::menu_with(at, *size, &bar_action(props), set_menu.reform(|()| None), buttons)
     });
     let event = props.frame.event.as_ref().filter(|_| is_slow);
     let clients = props.frame.cluster.clients.values().filter(|_| is_slow);

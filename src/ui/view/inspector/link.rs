@@ -7,16 +7,13 @@ use crate::sim::cluster::Cluster;
 use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::{Ends, Party, Statement};
 use crate::ui::state::msg::Msg;
+use crate::ui::state::run::action_list;
+use crate::ui::view::button::listed_buttons;
 use crate::words;
 
 /// Renders a link's details and action buttons.
 pub fn view(cluster: &Cluster, ends: Ends, send: &Callback<Msg>) -> Html {
     let (a, b) = (ends.from, ends.to);
-    let network = &cluster.network;
-    let (cut_forward, cut_back) = (network.is_cut(a, b), network.is_cut(b, a));
-    let forward = Ends { from: a, to: b, both: false };
-    let back = Ends { from: b, to: a, both: false };
-    let both = Ends { from: a, to: b, both: true };
     html! {
         <>
             <div class="inspector" key={format!("{a}{b}")}>
@@ -27,11 +24,7 @@ pub fn view(cluster: &Cluster, ends: Ends, send: &Callback<Msg>) -> Html {
                 <ul class="sayings">{ for suggestions(cluster, a, b).into_iter().map(|line| suggestion_button(line, send)) }</ul>
                 <p>{ "Press C repeatedly to cut it one way, both ways or the other way, and to heal it. L selects the next link." }</p>
             </div>
-            <div class="actions">
-                { cut_or_heal_button(send, cut_forward && cut_back, both, "both ways") }
-                { cut_or_heal_button(send, cut_forward, forward, &format!("{a} → {b}")) }
-                { cut_or_heal_button(send, cut_back, back, &format!("{b} → {a}")) }
-            </div>
+            <div class="actions">{ listed_buttons(action_list::of_link(cluster, ends), &send.reform(Msg::Say)) }</div>
         </>
     }
 }
@@ -99,13 +92,6 @@ fn suggestion_button(line: String, send: &Callback<Msg>) -> Html {
         send.reform(move |_: MouseEvent| Msg::Try(line.clone()))
     };
     html! { <li key={line.clone()}><button class="try" onclick={run_line}>{ line }</button></li> }
-}
-
-fn cut_or_heal_button(send: &Callback<Msg>, cut: bool, ends: Ends, which: &str) -> Html {
-    let (word, statement) =
-        if cut { ("Heal", Statement::Heal(Some(ends))) } else { ("Cut", Statement::Cut(ends)) };
-    let press = send.reform(move |_: MouseEvent| Msg::Say(statement.clone()));
-    html! { <button class="btn" onclick={press}>{ format!("{word} {which}") }</button> }
 }
 
 #[cfg(test)]

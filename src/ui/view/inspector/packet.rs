@@ -9,9 +9,9 @@ use crate::sim::network::Flight;
 use crate::sim::packet::{Body, Packet, all_kinds};
 use crate::ui::base::clock;
 use crate::ui::base::label::entry_label;
-use crate::ui::state::keys::tooltip;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::run::zone::Zone;
+use crate::ui::state::run::action_list;
+use crate::ui::view::button::listed_buttons;
 use crate::ui::view::inspector::annotated::AnnotatedMessage;
 use crate::words;
 use crate::words::language::phrase;
@@ -32,7 +32,7 @@ pub fn view(flight: &Flight, send: &Callback<Msg>) -> Html {
                 <dl class="fields">{ for timing(flight).into_iter().map(field) }</dl>
                 <p>{ phrase!("packet.pauses").text() }</p>
             </div>
-            { actions(flight, send) }
+            <div class="actions five">{ listed_buttons(action_list::of_message(flight), &send.reform(Msg::Say)) }</div>
         </>
     }
 }
@@ -99,13 +99,4 @@ fn timing(flight: &Flight) -> Vec<(&'static str, String)> {
 
 fn field((name, value): (&'static str, String)) -> Html {
     html! { <><dt key={name}>{ name }</dt><dd>{ value }</dd></> }
-}
-
-fn actions(flight: &Flight, send: &Callback<Msg>) -> Html {
-    let button = |zone: Zone| {
-        let (statement, label) = (zone.statement(&flight.packet, flight.held), zone.word(flight.held));
-        let press = send.reform(move |_: MouseEvent| Msg::Say(statement.clone()));
-        html! { <button class="btn" title={tooltip(label, &Msg::Do(zone.action()))} onclick={press}>{ label }</button> }
-    };
-    html! { <div class="actions five">{ for Zone::ALL.into_iter().map(button) }</div> }
 }

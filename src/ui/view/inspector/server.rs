@@ -1,7 +1,5 @@
 //! Inspects a server: its persistent and volatile state, pending writes, links, store and actions.
 
-mod one_way;
-
 use yew::prelude::*;
 
 use crate::raft::configuration::Configuration;
@@ -11,13 +9,13 @@ use crate::raft::server::{Durable, Effect, Role, Server, Write};
 use crate::raft::{Index, Micros, ServerId, Term, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
-use crate::sim::statement::{Ends, Statement};
+use crate::sim::statement::Ends;
 use crate::store::{self, Contents, Store, StoredRecord};
 use crate::ui::base::selection::Selection;
-use crate::ui::state::msg::{Msg, UserAction};
-use crate::ui::state::run::actions::has_slow_clock;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::run::action_list;
+use crate::ui::view::button::listed_buttons;
 use crate::ui::view::faults::machine::clock_and_disk;
-use crate::ui::view::inspector::server::one_way::OneWay;
 use crate::ui::view::why;
 use crate::why::Subject;
 use crate::words;
@@ -46,9 +44,9 @@ pub fn view(cluster: &Cluster, id: ServerId, machine: &Machine, send: &Callback<
                 <h3><span>{ phrase!("inspector.clock_disk").text() }</span></h3>
                 { clock_and_disk(id, machine, send) }
                 <div>{ for running.map(|host| store_contents(&host.store)) }</div>
-                <p>{ if running.is_none() { phrase!("inspector.server_down").text() } else { "" } }</p>
+                <p>{ if running.is_none() { describe_down(machine) } else { "" } }</p>
             </div>
-            { actions(cluster, id, machine, send) }
+            <div class="actions nine">{ listed_buttons(action_list::of_server(cluster, id), &send.reform(Msg::Say)) }</div>
         </>
     }
 }
@@ -330,38 +328,6 @@ fn links(cluster: &Cluster, id: ServerId, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// Renders the button that wipes a crashed server's disk.
-fn wipe_button(id: ServerId, send: &Callback<Msg>) -> Html {
-    let press = send.reform(move |_: MouseEvent| Msg::Say(Statement::Wipe(id)));
-    html! { <button class="btn" title={phrase!("inspector.erase_everything").text()} onclick={press}>{ phrase!("bar.wipe").text() }</button> }
-}
-
-/// Renders the action buttons. Unavailable ones are disabled rather than hidden, so that the others do not
-/// move.
-fn actions(cluster: &Cluster, id: ServerId, machine: &Machine, send: &Callback<Msg>) -> Html {
-    let server = machine.host.as_ref().map(|host| &host.server);
-    let running = server.is_some();
-    let leads = server.is_some_and(Server::is_leader);
-    let has_leader = cluster.leader().is_some();
-    let is_learner =
-        words::configuration(cluster).is_some_and(|configuration| configuration.learners.contains(&id));
-    let button = |action: UserAction, label: &'static str, key: &'static str, enabled: bool| {
-        let press = send.reform(move |_: MouseEvent| Msg::Do(action));
-        html! { <button class="btn" disabled={!enabled} title={key} onclick={press}>{ label }</button> }
-    };
-    html! {
-        <div class="actions nine">
-            { button(UserAction::CrashOrStart, if running { phrase!("menu.crash").text() } else { phrase!("menu.start").text() }, phrase!("inspector.crash_server").text(), true) }
-            { button(UserAction::TimeOut, if leads { phrase!("inspector.heartbeat").text() } else { phrase!("bar.time_out").text() }, phrase!("inspector.fire_timer").text(), running) }
-            { button(UserAction::PauseOrResume, if machine.paused { phrase!("menu.resume").text() } else { phrase!("menu.pause").text() }, phrase!("inspector.freeze_process").text(), running) }
-            { button(UserAction::Isolate, phrase!("bar.isolate").text(), phrase!("inspector.cut_off").text(), true) }
-            { one_way::button(cluster, id, OneWay::CannotHear, send) }
-            { one_way::button(cluster, id, OneWay::CannotSend, send) }
-            { button(UserAction::SlowClock, if has_slow_clock(machine) { phrase!("inspector.reset_clock").text() } else { phrase!("inspector.slow_clock").text() }, phrase!("inspector.switch_clock").text(), true) }
-            { if running { button(UserAction::Snapshot, phrase!("inspector.snapshot").text(), phrase!("inspector.compact_log").text(), true) } else { wipe_button(id, send) } }
-            { button(UserAction::MakeLeader, phrase!("menu.lead").text(), phrase!("inspector.transfer_leadership").text(), running && has_leader && !leads) }
-            { if is_learner { button(UserAction::Promote, phrase!("inspector.promote").text(), phrase!("inspector.make_learner").text(), true) } else { button(UserAction::Promote, phrase!("inspector.demote").text(), phrase!("inspector.make_voter").text(), has_leader) } }
-            { button(UserAction::Remove, phrase!("menu.remove").text(), phrase!("inspector.remove_from").text(), has_leader) }
-        </div>
-    }
+fn describe_down(machine: &Machine) -> &'static str {
+    if machine.disk.wiped { phrase!("inspector.server_wiped") } else { phrase!("inspector.server_down") }.text()
 }

@@ -3,13 +3,16 @@
 
 use yew::prelude::*;
 
+#[doc(hidden)]
+pub use crate::ui::legacy::scene_buttons::selection_buttons;
+
 use crate::raft::ServerId;
-use crate::sim::packet::MessageId;
-use crate::sim::statement::{ClientId, Ends, Party, Statement};
+use crate::sim::cluster::Cluster;
+use crate::sim::statement::{ClientId, Ends, Statement};
 use crate::ui::base::selection::Selection;
-use crate::ui::draw::glyph::server::StateMark;
 use crate::ui::state::msg;
-use crate::ui::state::run::zone::Zone;
+use crate::ui::state::run::action_list;
+use crate::ui::view::button::listed_buttons;
 use crate::ui::view::ring::Props;
 use crate::ui::view::ring::groups::Groups;
 use crate::ui::view::ring::scene::Scene;
@@ -35,7 +38,7 @@ pub fn bar(scene: &Scene, props: &Props, groups: Option<&Groups>, action: &Callb
     html! {
         if let Some(selected) = selection {
             <div key="deeds" class="stage-bar">
-                { selection_buttons(scene, selection, action) }
+                { selected_actions(scene, &props.frame.cluster, selected, action) }
                 if matches!(selected, Selection::Client(_)) {
                     <button class="btn" onclick={props.deed.reform(|_| msg::UserAction::SetX)}>{ props.next_set.statement().to_string() }</button>
                 }
@@ -44,18 +47,25 @@ pub fn bar(scene: &Scene, props: &Props, groups: Option<&Groups>, action: &Callb
     }
 }
 
-/// Renders the buttons for the selected item.
-pub fn selection_buttons(scene: &Scene, selection: Option<Selection>, action: &Callback<BarAction>) -> Html {
-    match selection {
-        Some(Selection::Server(id) | Selection::Entry(id, _)) => server_buttons(scene, id, action),
-        Some(Selection::Link(ends)) => link_buttons(scene, ends, action),
-        Some(Selection::Message(id)) => message_buttons(scene, id, action),
-        Some(Selection::Client(id)) => client_buttons(scene, id, action),
-        Some(Selection::Event(_)) | None => Html::default(),
+/// Renders the name of the selected item, and the actions that are possible now.
+pub(super) fn selected_actions(scene: &Scene, cluster: &Cluster, selection: Selection, action: &Callback<BarAction>) -> Html {
+    let (name, links) = match selection {
+        Selection::Server(id) | Selection::Entry(id, _) => (Some(id.to_string()), link_select(scene, id, action)),
+        Selection::Link(Ends { from, to, .. }) => (Some(format!("{from} – {to}")), Html::default()),
+        Selection::Message(id) => (cluster.network.in_flight.get(&id).map(|it| it.packet.kind().into()), Html::default()),
+        Selection::Client(id) => return client_buttons(scene, id, action),
+        Selection::Event(_) => return Html::default(),
+    };
+    let mut actions = action_list::of_selection(cluster, selection);
+    actions.retain(|it| it.is_enabled);
+    actions.sort_by_key(|it| !it.is_main);
+    match name.filter(|_| !actions.is_empty()) {
+        Some(name) => html! { <><b>{ name }</b>{ listed_buttons(actions, &action.reform(BarAction::Say)) }{ links }</> },
+        None => missing_selection(),
     }
 }
 
-fn button(word: &str, can: bool, does: BarAction, action: &Callback<BarAction>) -> Html {
+pub(crate) fn button(word: &str, can: bool, does: BarAction, action: &Callback<BarAction>) -> Html {
     let press = action.reform(move |_: MouseEvent| does.clone());
     html! { <button class="btn" disabled={!can} onclick={press}>{ word }</button> }
 }
@@ -75,30 +85,8 @@ fn partition_controls(groups: &Groups, action: &Callback<BarAction>) -> Html {
     }
 }
 
-fn server_buttons(scene: &Scene, id: ServerId, action: &Callback<BarAction>) -> Html {
-    let Some(mark) = scene.servers.iter().find(|mark| mark.id == id) else { return missing_selection() };
-    let statement_button = |word, can, statement| button(word, can, BarAction::Say(statement), action);
-    let runs = mark.state == StateMark::Running;
-    let others = scene.server_ids().into_iter().filter(|other| *other != id).collect();
-    let up_or_down = match mark.state {
-        StateMark::Crashed => statement_button(phrase!("menu.start").text(), true, Statement::Start(id)),
-        _ => statement_button(phrase!("menu.crash").text(), true, Statement::Kill(id)),
-    };
-    html! {
-        <>
-            <b>{ id.to_string() }</b>
-            { up_or_down }
-            { statement_button(phrase!("bar.time_out").text(), runs && mark.role_name() != "leader", Statement::Timeout(id.into())) }
-            { if mark.state == StateMark::Paused { statement_button(phrase!("menu.resume").text(), true, Statement::Resume(id)) } else { statement_button(phrase!("menu.pause").text(), runs, Statement::Pause(id)) } }
-            { statement_button(phrase!("bar.wipe").text(), mark.state == StateMark::Crashed, Statement::Wipe(id)) }
-            { statement_button(phrase!("bar.isolate").text(), true, Statement::Partition(vec![vec![id], others])) }
-            { link_select(scene, id, action) }
-        </>
-    }
-}
-
 /// Renders a drop-down list of a server's links, which is easier to use than clicking a line.
-fn link_select(scene: &Scene, id: ServerId, action: &Callback<BarAction>) -> Html {
+pub(crate) fn link_select(scene: &Scene, id: ServerId, action: &Callback<BarAction>) -> Html {
     let ids: Vec<ServerId> = scene.server_ids().into_iter().filter(|other| *other != id).collect();
     let choices = ids.clone();
     let choose = action.reform(move |event: Event| {
@@ -114,43 +102,7 @@ fn link_select(scene: &Scene, id: ServerId, action: &Callback<BarAction>) -> Htm
     }
 }
 
-fn link_buttons(scene: &Scene, ends: Ends, action: &Callback<BarAction>) -> Html {
-    let (a, b) = (ends.from, ends.to);
-    let cut = |from: Party, to: Party| {
-        scene
-            .links
-            .iter()
-            .any(|mark| (mark.ends == (from, to) && mark.cut.0) || (mark.ends == (to, from) && mark.cut.1))
-    };
-    let cuts = |from, to, both| BarAction::Say(Statement::Cut(Ends { from, to, both }));
-    let (there, back) = (cut(a, b), cut(b, a));
-    html! {
-        <>
-            <b>{ format!("{a} – {b}") }</b>
-            { button(phrase!("menu.cut").text(), !there || !back, cuts(a, b, true), action) }
-            { button(&phrase!("bar.cut", from = a, to = b).to_string(), !there, cuts(a, b, false), action) }
-            { button(&phrase!("bar.cut", from = b, to = a).to_string(), !back, cuts(b, a, false), action) }
-            { button(phrase!("bar.heal").text(), there || back, BarAction::Say(Statement::Heal(Some(Ends { both: true, ..ends }))), action) }
-        </>
-    }
-}
-
-fn message_buttons(scene: &Scene, id: MessageId, action: &Callback<BarAction>) -> Html {
-    let Some(mark) = scene.flights.iter().find(|mark| mark.packet.id == id) else {
-        return missing_selection();
-    };
-    let statement_button = |word, zone: Zone| {
-        button(word, true, BarAction::Say(zone.statement(&mark.packet, mark.held)), action)
-    };
-    html! {
-        <>
-            <b>{ mark.packet.kind() }</b>
-            { for Zone::ALL.into_iter().map(|zone| statement_button(zone.word(mark.held), zone)) }
-        </>
-    }
-}
-
-fn client_buttons(scene: &Scene, id: ClientId, action: &Callback<BarAction>) -> Html {
+pub(crate) fn client_buttons(scene: &Scene, id: ClientId, action: &Callback<BarAction>) -> Html {
     let Some(mark) = scene.clients.iter().find(|mark| mark.id == id) else { return missing_selection() };
     html! {
         <>
@@ -160,6 +112,6 @@ fn client_buttons(scene: &Scene, id: ClientId, action: &Callback<BarAction>) -> 
     }
 }
 
-fn missing_selection() -> Html {
+pub(crate) fn missing_selection() -> Html {
     html! { <span class="quiet">{ phrase!("bar.gone").text() }</span> }
 }

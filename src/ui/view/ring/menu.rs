@@ -4,19 +4,21 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::ui::base::selection::Selection;
+#[doc(hidden)]
+pub use crate::ui::legacy::scene_buttons::menu;
+
 use crate::ui::draw::geometry::{Point, Size};
 use crate::ui::draw::glyph::px;
 use crate::ui::view::ring::Props;
-use crate::ui::view::ring::bar::{BarAction, selection_buttons};
+use crate::ui::view::ring::bar::BarAction;
 use crate::ui::view::ring::scene::Scene;
 use crate::ui::view::ring::touch::selection_under;
 use crate::words::language::phrase;
 
 const XHTML_NAMESPACE: &str = "http://www.w3.org/1999/xhtml";
-const WIDTH: f64 = 200.0;
+const WIDTH: f64 = 260.0;
 /// The height reserved for the menu.
-const HEIGHT: f64 = 260.0;
+const HEIGHT: f64 = 270.0;
 
 /// Opens the menu for what is under the pointer, and selects that.
 pub fn open_handler(props: &Props, scene: &Scene, set: Callback<Option<Point>>) -> Callback<MouseEvent> {
@@ -37,15 +39,14 @@ pub fn open_handler(props: &Props, scene: &Scene, set: Callback<Option<Point>>) 
     })
 }
 
-/// Draws the menu at a point.
+/// Draws the menu at a point. `buttons` gets a callback that runs an action and closes the menu.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub fn menu(
+pub(crate) fn menu_with(
     at: Point,
     size: Size,
-    scene: &Scene,
-    selection: Option<Selection>,
     action: &Callback<BarAction>,
     close: Callback<()>,
+    buttons: impl FnOnce(&Callback<BarAction>) -> Html,
 ) -> Html {
     let x = at.x.min(size.width - WIDTH - 4.0).max(0.0);
     let y = at.y.min(size.height - HEIGHT).max(0.0);
@@ -67,7 +68,7 @@ pub fn menu(
         <svg class="hits">
             <foreignObject x={px(x)} y={px(y)} width={px(WIDTH)} height={px(HEIGHT)}>
                 <div xmlns={XHTML_NAMESPACE} class="context-menu" role="group" aria-label={phrase!("bar.actions").text()} onpointerdown={pressed} onkeydown={key}>
-                    { selection_buttons(scene, selection, &done) }
+                    { buttons(&done) }
                 </div>
             </foreignObject>
         </svg>

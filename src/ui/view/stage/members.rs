@@ -15,7 +15,8 @@ use crate::ui::draw::icons::{self, OutlineIcon};
 use crate::ui::draw::motion::AnimatedStyle;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::stage::menu::{self, Menu, MenuItem, Symbol};
+use crate::ui::state::run::action_list::Symbol;
+use crate::ui::state::stage::menu::{self, Menu, MenuItem};
 use crate::ui::state::stage::{self, queue};
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::stage::StageMsg;
@@ -75,16 +76,28 @@ fn PressMenu(Props { menu, send, .. }: &Props) -> Html {
     let placed = (area.clone(), node.clone(), menu.servers.clone());
     use_effect(move || place(&placed.0, &placed.1, &placed.2).unwrap_or_default());
     use_effect_with((node.clone(), menu.servers.clone()), |(node, _)| borrow_focus(node));
-    let item = |MenuItem { symbol, label, action }: &MenuItem| {
+    let expanded = use_state(Vec::new);
+    let is_expanded = *expanded == menu.servers;
+    let servers = if is_expanded { Vec::new() } else { menu.servers.clone() };
+    let toggle = move |_| expanded.set(servers.clone());
+    let (main, more): (Vec<&MenuItem>, Vec<_>) = menu.items.iter().partition(|item| item.is_main);
+    let has_more = !more.is_empty();
+    let item = |MenuItem { symbol, label, action, .. }: &MenuItem| {
         let run = send_on_click(Msg::Stage(action.clone()), send);
         html! { <button onclick={run}>{ icon(*symbol).view() }{ label }</button> }
     };
     html! {
         <div class="menu-area" ref={area}>
             <div class="press-menu" role="group" aria-label={menu.title.clone()} ref={node}>
-                <div class="menu-items">{ for menu.items.iter().map(item) }</div>
+                <div>
+                    <div class="menu-items">{ for main.into_iter().map(item) }</div>
+                    if is_expanded { <div class="menu-items">{ for more.into_iter().map(item) }</div> }
+                </div>
                 <div class="menu-head">
                     <span><b>{ &menu.title }</b>{ " " }{ &menu.state }</span>
+                    if has_more {
+                        <button class="link-button" aria-expanded={is_expanded.to_string()} onclick={toggle}>{ phrase!("menu.more").text() }</button>
+                    }
                     { button("link-button", &phrase!("menu.details").to_string(), Msg::Toggle(Pane::Inspector), send) }
                     { icon_button("btn plain square", icons::close(), phrase!("menu.close").text(), Msg::Select(None), send) }
                 </div>
@@ -142,5 +155,6 @@ fn icon(symbol: Symbol) -> OutlineIcon {
         Symbol::Slow => OutlineIcon::CLOCK,
         Symbol::Leader => OutlineIcon::CROWN,
         Symbol::Remove => OutlineIcon::MINUS,
+        Symbol::Log | Symbol::Message => OutlineIcon::LOGS,
     }
 }

@@ -14,8 +14,7 @@ use crate::ui::state::find::explain::{self, ExplainMsg};
 use crate::ui::state::find::highlight;
 use crate::ui::state::find::palette::places::{self, Destination};
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::UserAction;
-use crate::ui::state::run::actions;
+use crate::ui::state::run::action_list;
 use crate::ui::state::run::branches::{self, BranchMsg};
 use crate::ui::state::screen::{self, Dialog};
 use crate::ui::state::statements;
@@ -50,12 +49,13 @@ pub(crate) fn run(model: &mut Model, text: &str) -> Option<bool> {
     Some(true)
 }
 
-/// Runs `isolate S1` and prints the equivalent `partition` statement.
+/// Runs `isolate S1` and prints the statements that it stands for.
 fn isolate(model: &mut Model, text: &str, name: &str) -> Option<bool> {
     let Some(Selection::Server(id)) = parse_selection(model, name) else { return None };
-    let statement = actions::statement_for_server(&model.frame.cluster, id, UserAction::Isolate)?;
     print_line(model, LineContent::Asked(text.into()));
-    statements::apply_from_ui(model, statement);
+    for statement in action_list::cut_off(&model.frame.cluster, id) {
+        statements::apply_from_ui(model, statement);
+    }
     Some(true)
 }
 

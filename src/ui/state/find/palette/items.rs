@@ -6,15 +6,15 @@ use crate::script::help::TOPICS;
 use crate::script::settings::SETTINGS;
 use crate::script::statements::STATEMENTS;
 use crate::sim::cluster::Cluster;
-use crate::sim::statement::Statement;
+use crate::sim::statement::{Ends, Statement};
 use crate::store::USAGES;
 use crate::ui::base::selection::Selection;
 use crate::ui::state::find::palette::{PaletteMsg, files, links, places, starting_points};
 use crate::ui::state::find::worker::protected_invariant;
 use crate::ui::state::keys::{ACTIONS, Action, Group, label};
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::{Msg, UserAction};
-use crate::ui::state::run::actions;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::run::action_list::{self, ListedAction};
 use crate::ui::state::screen::{Preferences, Theme};
 use crate::ui::state::time::playback::SPEEDS;
 use crate::ui::state::types::editing::Edit;
@@ -82,38 +82,25 @@ fn server_items(cluster: &Cluster, id: ServerId) -> Vec<Item> {
         "",
         Msg::Select(Some(Selection::Server(id))),
     );
-    let item = |action: UserAction| {
-        let statement = actions::statement_for_server(cluster, id, action)?;
-        let name = action_name(&statement, id, &who);
-        Some(Item::new("Server", name, statement.to_string(), Msg::Say(statement)))
+    let item = |action: ListedAction| {
+        let (name, hint) = (action_name(&action, id, &who), action.statements[0].to_string());
+        match <[Statement; 1]>::try_from(action.statements) {
+            Ok([statement]) => Item::new("Server", name, hint, Msg::Say(statement)),
+            Err(statements) => Item::new("Server", name, hint + " …", Msg::Remedy(statements)),
+        }
     };
-    let effects = [
-        UserAction::CrashOrStart,
-        UserAction::TimeOut,
-        UserAction::Isolate,
-        UserAction::PauseOrResume,
-        UserAction::SlowClock,
-        UserAction::Snapshot,
-        UserAction::MakeLeader,
-        UserAction::Promote,
-        UserAction::Remove,
-    ];
-    let is_down = cluster.machines.get(&id).is_some_and(|machine| machine.host.is_none());
-    let wipe = is_down.then_some(Statement::Wipe(id));
-    let wipe = wipe.map(|wipe| {
-        Item::new("Server", phrase!("palette.wipe", s = id).to_string(), wipe.to_string(), Msg::Say(wipe))
-    });
-    [select].into_iter().chain(effects.into_iter().filter_map(item)).chain(wipe).collect()
+    let actions = action_list::of_server(cluster, id).into_iter().filter(|action| action.is_enabled);
+    [select].into_iter().chain(actions.map(item)).collect()
 }
 
-/// Returns the label of a server action. `who` is the server's name, such as `S1, the leader`.
-fn action_name(statement: &Statement, id: ServerId, who: &str) -> String {
-    let name = match statement {
+/// Returns the name of a server's action as a sentence. `who` is the server's name, such as `S1, the leader`.
+fn action_name(action: &ListedAction, id: ServerId, who: &str) -> String {
+    let name = match &action.statements[0] {
         Statement::Kill(_) => phrase!("palette.crash", who = who.to_string()),
         Statement::Start(_) => phrase!("palette.start", s = id),
         Statement::Beat(_) => phrase!("palette.beat", s = id),
         Statement::Timeout(_) => phrase!("palette.timeout", s = id),
-        Statement::Partition(_) => phrase!("palette.isolate", who = who.to_string()),
+        Statement::Partition(_) | Statement::Cut(Ends { both: true, .. }) => phrase!("palette.isolate", who = who.to_string()),
         Statement::Pause(_) => phrase!("palette.pause", who = who.to_string()),
         Statement::Resume(_) => phrase!("palette.resume", s = id),
         Statement::Clock(..) => phrase!("palette.clock", s = id),
@@ -122,7 +109,8 @@ fn action_name(statement: &Statement, id: ServerId, who: &str) -> String {
         Statement::Promote { .. } => phrase!("palette.promote", s = id),
         Statement::Demote { .. } => phrase!("palette.demote", s = id),
         Statement::Remove { .. } => phrase!("palette.remove", s = id),
-        other => return other.to_string(),
+        Statement::Wipe(_) => phrase!("palette.wipe", s = id),
+        _ => return format!("{id}: {}", action.label),
     };
     name.to_string()
 }

@@ -1,0 +1,50 @@
+//! Keeps the second half of a double press off the buttons that the first half has opened.
+//!
+//! A press on the ring opens a menu, a bar or the inspector. Where room is short, one of their buttons may then be under
+//! the pointer.
+
+use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, MouseEvent};
+use yew::Callback;
+
+use crate::ui::browser::window;
+use crate::ui::state::msg::{Msg, UserAction};
+
+/// Two presses are one double press within this many milliseconds and pixels. Some touch screens don't count clicks.
+const MAX_INTERVAL: f64 = 500.0;
+const MAX_DISTANCE: i32 = 12;
+
+/// Listens to clicks before any button gets them.
+pub(super) fn listen(send: Callback<Msg>) -> EventListener {
+    let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
+    let mut previous: Option<MouseEvent> = None;
+    EventListener::new_with_options(&window(), "click", options, move |event| {
+        let Some(second) = event.dyn_ref::<MouseEvent>() else { return };
+        if let Some(first) = previous.replace(second.clone()) {
+            redirect(&first, second, &send);
+        }
+    })
+}
+
+/// Stops the second click if it has missed the ring, and does what the double press was meant to do.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn redirect(first: &MouseEvent, second: &MouseEvent, send: &Callback<Msg>) {
+    const OPENED: &str = ".press-menu, .stage-bar, .side";
+    let distance = (first.client_x() - second.client_x()).abs().max((first.client_y() - second.client_y()).abs());
+    let is_soon = second.time_stamp() - first.time_stamp() <= MAX_INTERVAL;
+    // A click by the keyboard has no count, and no position.
+    let is_double = second.detail() > 1 || second.detail() == 1 && is_soon && distance <= MAX_DISTANCE;
+    if is_double && is_in(first, ".field") && is_in(second, OPENED) {
+        second.prevent_default();
+        second.stop_immediate_propagation();
+        if is_in(first, ".hit[data-server]") {
+            send.emit(Msg::Do(UserAction::CrashOrStart));
+        }
+    }
+}
+
+fn is_in(event: &MouseEvent, selector: &str) -> bool {
+    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+    target.is_some_and(|target| target.closest(selector).is_ok_and(|found| found.is_some()))
+}

@@ -1,0 +1,296 @@
+//! Lists what can be done to a server, a link or a message.
+//!
+//! The menus, the bar under the ring, the inspector, the palette and the keys all read these lists, so an action has the
+//! same name and the same effect everywhere.
+
+use crate::raft::{Micros, ServerId};
+use crate::sim::cluster::Cluster;
+use crate::sim::machine::Machine;
+use crate::sim::network::Flight;
+use crate::sim::settings::{Setting, Share};
+use crate::sim::statement::{Ends, Party, Statement};
+use crate::ui::base::selection::Selection;
+use crate::ui::state::msg::UserAction;
+use crate::ui::state::run::zone::Zone;
+use crate::words;
+use crate::words::language::{Phrase, phrase};
+
+/// The latency of a link that is slowed down.
+const SLOW_LATENCY: Micros = Micros::millis(100);
+pub(crate) const NORMAL_CLOCK_RATE: Share = Share(1_000_000);
+const HALF_CLOCK_RATE: Share = Share(500_000);
+
+/// One thing that can be done to a server, a link or a message.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct ListedAction {
+    pub symbol: Symbol,
+    pub label: String,
+    /// The tooltip; empty if the label says enough.
+    pub hint: &'static str,
+    pub statements: Vec<Statement>,
+    /// The action of the keyboard that runs it; `None` if there is none.
+    pub key: Option<UserAction>,
+    /// Whether it makes sense now. Menus leave the others out, and the inspector disables them.
+    pub is_enabled: bool,
+    /// Whether a short menu shows it without *More*.
+    pub is_main: bool,
+}
+
+/// The picture on a button.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Symbol {
+    Crash,
+    Start,
+    Pause,
+    Cut,
+    OneWay,
+    Heal,
+    Slow,
+    Leader,
+    Remove,
+    Log,
+    Message,
+}
+
+impl ListedAction {
+    fn new(symbol: Symbol, label: Phrase, statements: impl Into<Vec<Statement>>) -> ListedAction {
+        let (label, statements) = (label.to_string(), statements.into());
+        let is_enabled = !statements.is_empty();
+        ListedAction { symbol, label, hint: "", statements, key: None, is_enabled, is_main: true }
+    }
+
+    fn with_hint(self, hint: Phrase) -> ListedAction {
+        ListedAction { hint: hint.text(), ..self }
+    }
+
+    fn with_key(self, key: UserAction) -> ListedAction {
+        ListedAction { key: Some(key), ..self }
+    }
+
+    fn enabled_if(self, condition: bool) -> ListedAction {
+        ListedAction { is_enabled: self.is_enabled && condition, ..self }
+    }
+
+    fn main_if(self, is_main: bool) -> ListedAction {
+        ListedAction { is_main, ..self }
+    }
+}
+
+/// Returns the actions of what is selected; none if it is gone. An entry has those of its server.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn of_selection(cluster: &Cluster, selection: Selection) -> Vec<ListedAction> {
+    match selection {
+        Selection::Server(id) | Selection::Entry(id, _) => of_server(cluster, id),
+        Selection::Link(ends) => of_link(cluster, ends),
+        Selection::Message(id) => cluster.network.in_flight.get(&id).map_or_else(Vec::new, of_message),
+        Selection::Client(_) | Selection::Event(_) => Vec::new(),
+    }
+}
+
+/// Returns a server's actions. Each keeps its place when it turns into its opposite.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn of_server(cluster: &Cluster, id: ServerId) -> Vec<ListedAction> {
+    let Some(machine) = cluster.machines.get(&id) else { return Vec::new() };
+    let (is_up, is_member) = (machine.host.is_some(), words::is_member(cluster, id));
+    let is_voter = words::configuration(cluster).is_some_and(|it| it.voters.contains(&id));
+    // Only a leader can hand over.
+    let may_lead = machine.is_running() && is_voter && cluster.leader().is_some_and(|leader| leader != id);
+    let lead = [Statement::Transfer { to: id, at: None }];
+    let lead = ListedAction::new(Symbol::Leader, phrase!("menu.lead"), lead)
+        .with_hint(phrase!("inspector.transfer_leadership"));
+    let (incoming, outgoing) = (one_way_links(cluster, id, true), one_way_links(cluster, id, false));
+    vec![
+        power(id, is_up, is_member).with_key(UserAction::CrashOrStart),
+        timer(id, machine).with_key(UserAction::TimeOut).enabled_if(is_up),
+        pause(id, machine).with_key(UserAction::PauseOrResume).enabled_if(is_up).main_if(is_member),
+        connection(cluster, id).with_key(UserAction::Isolate).main_if(is_up && is_member),
+        lead.with_key(UserAction::MakeLeader).enabled_if(may_lead),
+        membership(id, is_member).enabled_if(cluster.machines.len() > 1 && (is_member || is_up)),
+        one_way(cluster, incoming, phrase!("inspector.cant_hear"), phrase!("menu.hear_again"))
+            .with_hint(phrase!("inspector.drop_all")),
+        one_way(cluster, outgoing, phrase!("inspector.cant_send"), phrase!("menu.send_again"))
+            .with_hint(phrase!("inspector.drop_all_messages")),
+        clock(id, machine).with_key(UserAction::SlowClock).main_if(false),
+        ListedAction::new(Symbol::Log, phrase!("inspector.snapshot"), [Statement::Snapshot(id)])
+            .with_hint(phrase!("inspector.compact_log"))
+            .with_key(UserAction::Snapshot)
+            .enabled_if(is_up)
+            .main_if(false),
+        ListedAction::new(Symbol::Log, phrase!("bar.wipe"), [Statement::Wipe(id)])
+            .with_hint(phrase!("inspector.erase_everything"))
+            .enabled_if(!is_up && !machine.disk.wiped)
+            .main_if(is_member),
+        voting(cluster, id).with_key(UserAction::Promote).enabled_if(is_member).main_if(false),
+    ]
+}
+
+fn power(id: ServerId, is_up: bool, is_member: bool) -> ListedAction {
+    let (symbol, label, statement) = match (is_up, is_member) {
+        (true, true) => (Symbol::Crash, phrase!("menu.crash"), Statement::Kill(id)),
+        (false, true) => (Symbol::Start, phrase!("menu.start"), Statement::Start(id)),
+        (true, false) => (Symbol::Start, phrase!("menu.switch_off"), Statement::Kill(id)),
+        (false, false) => (Symbol::Start, phrase!("menu.switch_on"), Statement::Start(id)),
+    };
+    ListedAction::new(symbol, label, [statement]).with_hint(phrase!("inspector.crash_server"))
+}
+
+fn timer(id: ServerId, machine: &Machine) -> ListedAction {
+    let leads = machine.host.as_ref().is_some_and(|host| host.server.is_leader());
+    let (label, statement) = match leads {
+        true => (phrase!("inspector.heartbeat"), Statement::Beat(id)),
+        false => (phrase!("bar.time_out"), Statement::Timeout(id.into())),
+    };
+    ListedAction::new(Symbol::Slow, label, [statement]).with_hint(phrase!("inspector.fire_timer")).main_if(!leads)
+}
+
+fn pause(id: ServerId, machine: &Machine) -> ListedAction {
+    let (symbol, label, statement) = match machine.paused {
+        true => (Symbol::Start, phrase!("menu.resume"), Statement::Resume(id)),
+        false => (Symbol::Pause, phrase!("menu.pause"), Statement::Pause(id)),
+    };
+    ListedAction::new(symbol, label, [statement]).with_hint(phrase!("inspector.freeze_process"))
+}
+
+fn membership(server: ServerId, is_member: bool) -> ListedAction {
+    let (remove, add) = (Statement::Remove { server, at: None }, Statement::Add { server, learner: false, at: None });
+    match is_member {
+        true => ListedAction::new(Symbol::Remove, phrase!("menu.remove"), [remove])
+            .with_hint(phrase!("inspector.remove_from"))
+            .with_key(UserAction::Remove),
+        false => ListedAction::new(Symbol::Heal, phrase!("menu.add"), [add]),
+    }
+}
+
+fn voting(cluster: &Cluster, server: ServerId) -> ListedAction {
+    let (demote, promote) = (Statement::Demote { server, at: None }, Statement::Promote { server, at: None });
+    match words::configuration(cluster).is_some_and(|it| it.is_voter(server)) {
+        true => ListedAction::new(Symbol::Remove, phrase!("inspector.demote"), [demote])
+            .with_hint(phrase!("inspector.make_voter")),
+        false => ListedAction::new(Symbol::Heal, phrase!("inspector.promote"), [promote])
+            .with_hint(phrase!("inspector.make_learner")),
+    }
+}
+
+fn clock(id: ServerId, machine: &Machine) -> ListedAction {
+    let (label, rate) = match has_slow_clock(machine) {
+        true => (phrase!("inspector.reset_clock"), NORMAL_CLOCK_RATE),
+        false => (phrase!("inspector.slow_clock"), HALF_CLOCK_RATE),
+    };
+    ListedAction::new(Symbol::Slow, label, [Statement::Clock(id, rate)]).with_hint(phrase!("inspector.switch_clock"))
+}
+
+/// Returns whether a server's clock runs slow.
+pub fn has_slow_clock(machine: &Machine) -> bool {
+    machine.clock.rate < NORMAL_CLOCK_RATE
+}
+
+fn other_servers(cluster: &Cluster, id: ServerId) -> impl Iterator<Item = ServerId> {
+    cluster.machines.keys().copied().filter(move |other| *other != id)
+}
+
+/// Returns *Cut off*, or *Reconnect* for a server that is cut off from all others.
+fn connection(cluster: &Cluster, id: ServerId) -> ListedAction {
+    let is_cut = |one: ServerId, other: ServerId| cluster.network.is_cut(one.into(), other.into());
+    let others = || other_servers(cluster, id);
+    if others().next().is_none() || others().any(|other| !is_cut(id, other) || !is_cut(other, id)) {
+        let action = ListedAction::new(Symbol::Cut, phrase!("menu.cut_off"), cut_off(cluster, id));
+        return action.with_hint(phrase!("inspector.cut_off"));
+    }
+    // `heal` is one statement, but would also heal the other links.
+    let heal = |other: ServerId| Statement::Heal(Some(Ends { from: id.into(), to: other.into(), both: true }));
+    let statements = match others().any(|one| others().any(|other| is_cut(one, other))) {
+        true => others().map(heal).collect(),
+        false => vec![Statement::Heal(None)],
+    };
+    ListedAction::new(Symbol::Heal, phrase!("menu.reconnect"), statements)
+}
+
+/// Returns the statements that cut a server off from all others, and leave the links between those as they are.
+pub(crate) fn cut_off(cluster: &Cluster, id: ServerId) -> Vec<Statement> {
+    let others = || other_servers(cluster, id);
+    let reached_by = |one: ServerId| others().filter(|to| !cluster.network.is_cut(one.into(), (*to).into())).collect();
+    let mut groups: Vec<Vec<ServerId>> = others().map(reached_by).collect();
+    groups.sort();
+    groups.dedup();
+    // If the groups don't overlap, one `partition` says it all, and a challenge counts one action.
+    if !groups.is_empty() && groups.iter().map(Vec::len).sum::<usize>() == others().count() {
+        groups.insert(0, vec![id]);
+        return vec![Statement::Partition(groups)];
+    }
+    others().map(|other| Statement::Cut(Ends { from: id.into(), to: other.into(), both: true })).collect()
+}
+
+fn one_way_links(cluster: &Cluster, id: ServerId, is_incoming: bool) -> Vec<Ends> {
+    let link = |other: ServerId| {
+        let (from, to) = if is_incoming { (other, id) } else { (id, other) };
+        Ends { from: from.into(), to: to.into(), both: false }
+    };
+    other_servers(cluster, id).map(link).collect()
+}
+
+/// Returns the action that cuts those of the links that work, or heals them if all are cut.
+fn one_way(cluster: &Cluster, links: Vec<Ends>, cut_label: Phrase, heal_label: Phrase) -> ListedAction {
+    let (cut, working): (Vec<_>, Vec<_>) = links.into_iter().partition(|it| cluster.network.is_cut(it.from, it.to));
+    let (symbol, label, statements): (_, _, Vec<_>) = match working.is_empty() && !cut.is_empty() {
+        true => (Symbol::Heal, heal_label, cut.into_iter().map(|link| Statement::Heal(Some(link))).collect()),
+        false => (Symbol::OneWay, cut_label, working.into_iter().map(Statement::Cut).collect()),
+    };
+    ListedAction::new(symbol, label, statements).main_if(false)
+}
+
+/// Returns a link's actions.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn of_link(cluster: &Cluster, Ends { from, to, .. }: Ends) -> Vec<ListedAction> {
+    let (there, back) = (cluster.network.is_cut(from, to), cluster.network.is_cut(to, from));
+    let both = Ends { from, to, both: true };
+    let mut directions = [direction(from, to, there), direction(to, from, back)];
+    // Repeated presses of the key cut one way, both ways and the other way, and then heal the link.
+    directions[usize::from(there != back)].key = Some(UserAction::CutOrCopy);
+    let [first, second] = directions;
+    vec![
+        ListedAction::new(Symbol::Cut, phrase!("menu.cut"), [Statement::Cut(both)]).enabled_if(!(there && back)),
+        ListedAction::new(Symbol::Heal, phrase!("menu.heal"), [Statement::Heal(Some(both))]).enabled_if(there || back),
+        first,
+        second,
+        latency(cluster, both).enabled_if(!(there && back)),
+    ]
+}
+
+fn direction(from: Party, to: Party, is_cut: bool) -> ListedAction {
+    let ends = Ends { from, to, both: false };
+    let (label, statement) = match is_cut {
+        true => (phrase!("menu.heal.one_way", from = from, to = to), Statement::Heal(Some(ends))),
+        false => (phrase!("bar.cut", from = from, to = to), Statement::Cut(ends)),
+    };
+    ListedAction::new(if is_cut { Symbol::Heal } else { Symbol::OneWay }, label, [statement])
+}
+
+/// Returns whether a link is slower than the rest of the network.
+pub(crate) fn is_slow(cluster: &Cluster, from: Party, to: Party) -> bool {
+    cluster.network.link_settings(from, to).is_some_and(|own| own.latency.1 > cluster.settings.link.latency.1)
+}
+
+fn latency(cluster: &Cluster, link: Ends) -> ListedAction {
+    let usual = cluster.settings.link.latency;
+    // In a network that is slow already, the link has to be slower still.
+    let slow = SLOW_LATENCY.max(Micros(usual.1.0.saturating_mul(2)));
+    let (label, (low, high)) = match is_slow(cluster, link.from, link.to) {
+        true => (phrase!("menu.speed_up"), usual),
+        false => (phrase!("menu.slow_down"), (slow, slow)),
+    };
+    ListedAction::new(Symbol::Slow, label, [Statement::Link(link, vec![Setting::Latency(low, high)])])
+}
+
+/// Returns a message's actions, which are also the zones that it can be dragged to.
+pub(crate) fn of_message(flight: &Flight) -> Vec<ListedAction> {
+    let action = |zone: Zone| ListedAction {
+        symbol: Symbol::Message,
+        label: zone.word(flight.held).into(),
+        hint: "",
+        statements: vec![zone.statement(&flight.packet, flight.held)],
+        key: Some(zone.action()),
+        is_enabled: true,
+        is_main: true,
+    };
+    Zone::ALL.map(action).into()
+}
