@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::raft::Micros;
-use crate::raft::options::{Changes, Membership};
+use crate::raft::options::{BackUp, Changes, Membership};
 use crate::raft::rules::RULES;
 use crate::sim::event::{Event, EventDetail, Loss, Outcome};
 use crate::sim::settings::{Reads, Settings, Share};
@@ -109,6 +109,8 @@ fn features(setup: &Setup) -> Vec<(&'static str, bool)> {
         ("membership=joint", server.membership == Membership::Joint),
         ("changes=careful", setup.rules.changes() == Changes::Careful),
         ("changes=book", setup.rules.changes() == Changes::Book),
+        ("back-up=term", setup.rules.back_up() == BackUp::Term),
+        ("back-up=entry", setup.rules.back_up() == BackUp::Entry),
         ("reads=index", *reads == Reads::Index),
         ("reads=lease", *reads == Reads::Lease),
         ("reads=log", *reads == Reads::Log),

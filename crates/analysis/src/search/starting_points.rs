@@ -88,7 +88,7 @@ pub(super) struct AllRulesRun {
 impl AllRulesRun {
     /// Creates the twin of a run that hasn't started.
     pub fn new(setup: &Setup) -> Option<AllRulesRun> {
-        let setup = Setup { rules: Rules::default().with_changes(setup.rules.changes()), ..setup.clone() };
+        let setup = Setup { rules: setup.rules.with_all_mended(), ..setup.clone() };
         Some(AllRulesRun { run: SearchRun::new(&CheckedCluster::new(&setup).ok()?), replayed_steps: 0 })
     }
 

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::raft::options::Changes;
+use crate::raft::options::{BackUp, Changes};
 use crate::script::line::Line;
 use crate::script::parse::parse_line;
 use crate::sim::settings::{Setting, Settings};
@@ -83,6 +83,9 @@ fn unsupported_reason(setting: Setting) -> Option<String> {
         Setting::Sessions(on) => (!on).then(|| "they retry requests, which would then count twice".into()),
         Setting::Changes(changes) => {
             (changes != Changes::Careful).then(|| "a mistaken change could stop the cluster for good".into())
+        }
+        Setting::BackUp(back_up) => {
+            (back_up != BackUp::Term).then(|| "a server that is far behind would hardly catch up".into())
         }
         Setting::MaxBatch(entries) => (entries > MAX_BATCH).then(|| format!("the maximum is {MAX_BATCH}")),
         Setting::SnapshotChunk(bytes) => (!(1..=MAX_CHUNK_BYTES).contains(&bytes))

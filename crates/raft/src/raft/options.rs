@@ -57,6 +57,16 @@ pub enum Changes {
     Book,
 }
 
+/// How far a leader lowers nextIndex when a follower refuses AppendEntries. [`Rules`](super::Rules) holds it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[non_exhaustive]
+pub enum BackUp {
+    /// Past the whole conflicting term, or to the end of the follower's log (§5.3).
+    Term,
+    /// By one entry (Figure 2).
+    Entry,
+}
+
 impl Options {
     /// Returns the settings for a real cluster: pre-vote, stickiness, the quorum check and early sending are on, and
     /// snapshots travel in chunks.

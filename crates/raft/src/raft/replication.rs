@@ -10,6 +10,7 @@ use std::sync::Arc;
 use super::log::{Entry, Payload};
 use super::message::{AppendEntries, AppendEntriesReply, Message};
 use super::note::{CommittedBy, Note, Rejection};
+use super::options::BackUp;
 use super::progress::{Leader, Progress};
 use super::quorum::{self, Quorum};
 use super::rules::{Rule, Rules};
@@ -197,8 +198,8 @@ impl Server {
         self.replicate(from, context);
     }
 
-    /// If AppendEntries fails because of log inconsistency: decrement nextIndex and retry; past a
-    /// whole conflicting term at once (§5.3).
+    /// If AppendEntries fails because of log inconsistency: decrement nextIndex and retry (Figure 2, leaders). By
+    /// default it goes past a whole conflicting term at once (§5.3).
     fn on_refusal(&mut self, from: ServerId, reply: AppendEntriesReply, context: &mut StepContext) {
         let Some(progress) = self.progress(from) else { return };
         let (next, matched) = (progress.next_index, progress.match_index);
@@ -207,7 +208,10 @@ impl Server {
             context.note(Note::AnswerIgnored { from, why: Rule::MatchNeverGoesBack });
             return;
         }
-        let to = self.next_index_after_refusal(&reply).clamp(matched.next(), refused);
+        let to = match self.rules.back_up() {
+            BackUp::Entry => refused,
+            BackUp::Term => self.next_index_after_refusal(&reply).clamp(matched.next(), refused),
+        };
         let back_up = self.rules.keep(Rule::BackUpNextIndex);
         let Some(progress) = self.progress_mut(from) else { return };
         progress.forget_unanswered();

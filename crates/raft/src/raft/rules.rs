@@ -5,7 +5,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::options::Changes;
+use super::options::{BackUp, Changes};
 
 /// The description of one rule.
 #[derive(Debug)]
@@ -274,13 +274,17 @@ impl Rule {
 /// Which rules are in force. At first all are; a run with one off is *modified Raft*.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Rules {
-    /// A bit for each rule that is off, and [`BOOK`].
+    /// A bit for each rule that is off, [`BOOK`] and [`BACK_UP_BY_ENTRY`].
     broken: u128,
 }
 
 /// The bit that switches off the two rules that we add to the dissertation's membership changes. What is left is
 /// Raft, so it doesn't count as modified. It isn't a field of `Options`, whose layout real servers have stored.
 const BOOK: u128 = 1 << 127;
+/// The bit of `back-up=entry`, which is here for the same reason.
+const BACK_UP_BY_ENTRY: u128 = 1 << 126;
+/// The bits that are settings, not rules.
+const SETTING_BITS: u128 = BOOK | BACK_UP_BY_ENTRY;
 
 impl Rules {
     /// Whether the rule is obeyed.
@@ -290,7 +294,7 @@ impl Rules {
 
     /// Whether any is switched off.
     pub fn are_modified(self) -> bool {
-        self.broken & !BOOK != 0
+        self.broken & !SETTING_BITS != 0
     }
 
     /// Returns the setting `changes`.
@@ -304,6 +308,25 @@ impl Rules {
             Changes::Careful => Rules { broken: self.broken & !BOOK },
             Changes::Book => Rules { broken: self.broken | BOOK },
         }
+    }
+
+    /// Returns the setting `back-up`.
+    pub fn back_up(self) -> BackUp {
+        if self.broken & BACK_UP_BY_ENTRY == 0 { BackUp::Term } else { BackUp::Entry }
+    }
+
+    /// Returns the same with another value of the setting `back-up`.
+    pub fn with_back_up(self, back_up: BackUp) -> Rules {
+        match back_up {
+            BackUp::Term => Rules { broken: self.broken & !BACK_UP_BY_ENTRY },
+            BackUp::Entry => Rules { broken: self.broken | BACK_UP_BY_ENTRY },
+        }
+    }
+
+    /// Returns the same settings with all rules switched on.
+    #[doc(hidden)] // internal
+    pub fn with_all_mended(self) -> Rules {
+        Rules { broken: self.broken & SETTING_BITS }
     }
 
     /// Returns the same with this rule switched off.

@@ -8,7 +8,7 @@ use super::suggest;
 use super::text::Word;
 use super::values;
 use crate::raft::Micros;
-use crate::raft::options::{Changes, Membership};
+use crate::raft::options::{BackUp, Changes, Membership};
 use crate::raft::rules::Rules;
 use crate::sim::settings::{Reads, Setting, Settings, Share};
 
@@ -50,6 +50,7 @@ const MEMBERSHIP: &[(&str, Setting)] =
     &[("single", Setting::Membership(Membership::Single)), ("joint", Setting::Membership(Membership::Joint))];
 const CHANGES: &[(&str, Setting)] =
     &[("careful", Setting::Changes(Changes::Careful)), ("book", Setting::Changes(Changes::Book))];
+const BACK_UP: &[(&str, Setting)] = &[("term", Setting::BackUp(BackUp::Term)), ("entry", Setting::BackUp(BackUp::Entry))];
 
 /// Every setting, in reading order.
 pub const SETTINGS: &[SettingInfo] = {
@@ -181,6 +182,12 @@ pub const SETTINGS: &[SettingInfo] = {
             "1000",
             Count(0, 1_000_000, Setting::Revisions),
             "How many old revisions of the store are kept.",
+        ),
+        row(
+            "back-up",
+            "term",
+            Choice(BACK_UP),
+            "After a refusal, nextIndex goes back past a whole term, or by one entry as in Figure 2.",
         ),
     ]
 };
@@ -362,6 +369,7 @@ pub fn all(settings: &Settings, rules: Rules) -> [Setting; SETTINGS.len()] {
         Setting::MaxUncommitted(server.max_uncommitted),
         Setting::SessionTimeout(settings.session_timeout),
         Setting::Revisions(settings.revisions),
+        Setting::BackUp(rules.back_up()),
     ]
 }
 
@@ -391,6 +399,7 @@ pub fn name_and_value(setting: Setting) -> (&'static str, String) {
         Setting::Sessions(on) => ("sessions", on_or_off(on)),
         Setting::Membership(_) => ("membership", choice_name(MEMBERSHIP, setting)),
         Setting::Changes(_) => ("changes", choice_name(CHANGES, setting)),
+        Setting::BackUp(_) => ("back-up", choice_name(BACK_UP, setting)),
         Setting::EarlySend(on) => ("early-send", on_or_off(on)),
         Setting::Noop(on) => ("noop", on_or_off(on)),
         Setting::SnapshotEvery(count) => ("snapshot-every", count.to_string()),

@@ -1,7 +1,7 @@
 //! The settings of a run: those of the servers, of the network, of disks, clocks and clients.
 
 use crate::raft::Micros;
-use crate::raft::options::{Changes, Membership, Options};
+use crate::raft::options::{BackUp, Changes, Membership, Options};
 use crate::raft::rules::Rules;
 
 /// Everything that `set NAME=VALUE` can set, with the values a run begins with. Only `changes` is in [`Rules`].
@@ -110,6 +110,8 @@ pub enum Setting {
     Revisions(u64),
     /// `changes=careful`. It belongs to the rules: see [`Setup::set_all`](super::statement::Setup::set_all).
     Changes(Changes),
+    /// `back-up=term`. It belongs to the rules too.
+    BackUp(BackUp),
 }
 
 impl Settings {
@@ -124,15 +126,18 @@ impl Settings {
     /// Changes all of these settings, or none.
     ///
     /// # Errors
-    /// If the resulting settings conflict, or one of them is `changes=book`.
+    /// If the resulting settings conflict, or one of them is `changes=book` or `back-up=entry`.
     pub fn set_all(&mut self, settings: &[Setting]) -> Result<(), String> {
         if settings.contains(&Setting::Changes(Changes::Book)) {
             return Err("`changes=book` belongs to the rules: set it with `Setup::set_all`".into());
         }
+        if settings.contains(&Setting::BackUp(BackUp::Entry)) {
+            return Err("`back-up=entry` belongs to the rules: set it with `Setup::set_all`".into());
+        }
         self.set_with_rules(&mut Rules::default(), settings)
     }
 
-    /// Like [`set_all`](Settings::set_all), and puts `changes` into `rules`.
+    /// Like [`set_all`](Settings::set_all), and puts `changes` and `back-up` into `rules`.
     pub(super) fn set_with_rules(&mut self, rules: &mut Rules, settings: &[Setting]) -> Result<(), String> {
         let (mut new, mut new_rules) = (self.clone(), *rules);
         settings.iter().for_each(|setting| new.put(*setting, &mut new_rules));
@@ -159,6 +164,7 @@ impl Settings {
             Setting::Sessions(on) => self.sessions = on,
             Setting::Membership(membership) => server.membership = membership,
             Setting::Changes(changes) => *rules = rules.with_changes(changes),
+            Setting::BackUp(back_up) => *rules = rules.with_back_up(back_up),
             Setting::EarlySend(on) => server.early_send = on,
             Setting::Noop(on) => server.noop = on,
             Setting::SnapshotEvery(entries) => self.snapshot_every = entries,

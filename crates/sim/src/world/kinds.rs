@@ -97,7 +97,7 @@ kinds! {
         Noop "noop": Setting::Noop(_),
         SnapshotEvery "snapshot-every": Setting::SnapshotEvery(_),
         SnapshotChunk "snapshot-chunk": Setting::SnapshotChunk(_),
-        MaxBatch "max-batch": Setting::MaxBatch(_),
+        MaxBatch "max-batch": Setting::MaxBatch(_) | Setting::BackUp(_),
         MaxInflight "max-inflight": Setting::MaxInflight(_),
         ClientTimeout "client-timeout": Setting::ClientTimeout(_),
         MaxUncommitted "max-uncommitted": Setting::MaxUncommitted(_),

@@ -3,7 +3,7 @@
 use super::Dice;
 use super::kinds::SettingKind;
 use crate::raft::Micros;
-use crate::raft::options::{Changes, Membership};
+use crate::raft::options::{BackUp, Changes, Membership};
 use crate::sim::settings::{Reads, Setting};
 
 /// Draws a setting of any kind.
@@ -44,7 +44,13 @@ fn random_setting(dice: &mut Dice, kind: SettingKind) -> Setting {
         SettingKind::Noop => Setting::Noop(dice.one_in(2)),
         SettingKind::SnapshotEvery => Setting::SnapshotEvery(dice.pick(&[0, 1, 3, 10])),
         SettingKind::SnapshotChunk => Setting::SnapshotChunk(dice.pick(&[0, 1, 7, 100])),
-        SettingKind::MaxBatch => Setting::MaxBatch(dice.pick(&[1, 2, 16])),
+        SettingKind::MaxBatch => dice.pick(&[
+            Setting::MaxBatch(1),
+            Setting::MaxBatch(2),
+            Setting::MaxBatch(16),
+            Setting::BackUp(BackUp::Term),
+            Setting::BackUp(BackUp::Entry),
+        ]),
         SettingKind::MaxInflight => Setting::MaxInflight(dice.pick(&[1, 2, 8])),
         SettingKind::ClientTimeout => Setting::ClientTimeout(Micros::millis(50 + dice.throw(1_000))),
         SettingKind::MaxUncommitted => Setting::MaxUncommitted(dice.pick(&[1, 3, 1_000])),

@@ -2,7 +2,7 @@
 
 use super::Dice;
 use crate::raft::Micros;
-use crate::raft::options::{Changes, Membership};
+use crate::raft::options::{BackUp, Changes, Membership};
 use crate::sim::settings::{Reads, Setting, Share};
 use crate::sim::statement::Setup;
 
@@ -15,6 +15,7 @@ pub(super) fn random_setup(dice: &mut Dice, fixed: &[Setting]) -> Setup {
         .chain(clock_settings(dice))
         // Taken from the seed, so that no draw moves and every world keeps its other settings.
         .chain(seed.is_multiple_of(3).then_some(Setting::Changes(Changes::Book)))
+        .chain(seed.is_multiple_of(4).then_some(Setting::BackUp(BackUp::Entry)))
         .collect();
     Setup { servers, seed, ..merge_settings(&drawn, fixed) }
 }

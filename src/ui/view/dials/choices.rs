@@ -18,6 +18,7 @@ pub const CHOICES: &[(&str, &[u64])] = &[
     ("sessions", &[]),
     ("membership", &[]),
     ("changes", &[]),
+    ("back-up", &[]),
     ("snapshot-every", &[0, 5, 20, 100]),
     ("max-inflight", &[1, 4, 16]),
 ];
