@@ -31,7 +31,8 @@ pub(super) fn listen(send: Callback<Msg>) -> EventListener {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn redirect(first: &MouseEvent, second: &MouseEvent, send: &Callback<Msg>) {
     const OPENED: &str = ".press-menu, .stage-bar, .side";
-    let distance = (first.client_x() - second.client_x()).abs().max((first.client_y() - second.client_y()).abs());
+    let distance =
+        (first.client_x() - second.client_x()).abs().max((first.client_y() - second.client_y()).abs());
     let is_soon = second.time_stamp() - first.time_stamp() <= MAX_INTERVAL;
     // A click by the keyboard has no count, and no position.
     let is_double = second.detail() > 1 || second.detail() == 1 && is_soon && distance <= MAX_DISTANCE;

@@ -79,6 +79,7 @@ impl OutlineIcon {
     pub const CLOCK: OutlineIcon = OutlineIcon("M3 12a9 9 0 1 0 18 0a9 9 0 1 0-18 0M12 7v5l3.5 2");
     pub const CROWN: OutlineIcon = OutlineIcon("M4 18V8l4.5 4L12 6l3.5 6L20 8v10z");
     pub const MINUS: OutlineIcon = OutlineIcon("M3 12a9 9 0 1 0 18 0a9 9 0 1 0-18 0M8 12h8");
+    pub const SLIDERS: OutlineIcon = OutlineIcon("M4 8h16M4 16h16M9 5v6M15 13v6");
     pub const PLUS: OutlineIcon = OutlineIcon("M12 5v14M5 12h14");
     pub const EQUAL: OutlineIcon = OutlineIcon("M3 12a9 9 0 1 0 18 0a9 9 0 1 0-18 0M8 10h8M8 14h8");
     pub const TICK: OutlineIcon = OutlineIcon("M5 12.5l4.5 4.5L19 7");

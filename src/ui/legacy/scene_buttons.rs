@@ -15,7 +15,14 @@ use crate::ui::view::ring::scene::Scene;
 use crate::words::language::phrase;
 
 /// Draws the context menu at a point.
-pub fn menu(at: Point, size: Size, scene: &Scene, selection: Option<Selection>, action: &Callback<BarAction>, close: Callback<()>) -> Html {
+pub fn menu(
+    at: Point,
+    size: Size,
+    scene: &Scene,
+    selection: Option<Selection>,
+    action: &Callback<BarAction>,
+    close: Callback<()>,
+) -> Html {
     menu_with(at, size, action, close, |action| selection_buttons(scene, selection, action))
 }
 

@@ -9,7 +9,8 @@ use crate::ui::state::run::{action_list, actions};
 
 /// Returns the statement for a user action, or a message that explains why there is none.
 pub fn statement(model: &Model, action: UserAction) -> Result<Statement, &'static str> {
-    let server = model.selected_server().filter(|_| matches!(action, UserAction::Isolate | UserAction::Remove));
+    let server =
+        model.selected_server().filter(|_| matches!(action, UserAction::Isolate | UserAction::Remove));
     match server.and_then(|id| statement_for_server(&model.frame.cluster, id, action)) {
         Some(statement) => Ok(statement),
         None => actions::statements(model, action).map(|mut all| all.remove(0)),

@@ -25,7 +25,7 @@ use crate::ui::view::logs::{self, Logs, LogsWithTerms};
 use crate::ui::view::rail::Rail as LeftRail;
 use crate::ui::view::ring::{FreePlay, Ring};
 use crate::ui::view::stage::data::DataSheet;
-use crate::ui::view::stage::{field, mark_pointed_key};
+use crate::ui::view::stage::{field, mark_pointed_key, network};
 use crate::ui::view::transport::{PlaybackButtons, branch_button, clock_and_slowdown};
 use crate::ui::view::{self, embed, health, notice};
 use crate::words::language::current::has_paper_words;
@@ -41,6 +41,7 @@ pub(super) struct Story {
     is_troubled: bool,
     is_your_turn: bool,
     health: Html,
+    faults: Html,
     action_buttons: Html,
     guide: Html,
 }
@@ -160,6 +161,7 @@ impl App {
                 model.learning.is_for_beginners(),
                 send,
             ),
+            faults: network::fault_buttons(model, send),
             action_buttons: html! { <ActionButtons {offers} {side} {next} send={send.clone()} /> },
             guide: view::guide::view(model, is_guided, card.as_ref(), send),
             is_your_turn: card.as_ref().is_some_and(|card| card.is_your_turn),
@@ -197,6 +199,7 @@ impl App {
                             troubled={story.is_troubled} {quiet} playing={model.playback.playing} send={send.clone()} />
                     }
                     { story.health.clone() }
+                    { story.faults.clone() }
                 </section>
                 <div class="cluster">
                     if model.viewport.scene.is_some() { { view::diagram::view(model, send) } } else {

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::raft::ServerId;
 use crate::sim::event::Trigger;
-use crate::sim::statement::Statement;
+use crate::sim::statement::{Setup, Statement};
 use crate::story::card::Card;
 use crate::story::last_action::{LastAction, MAX_STATEMENTS};
 use crate::story::{self, Action, Offer, Scene, Suggestion, TriedActions};
@@ -72,7 +72,9 @@ pub(crate) fn reset(model: &mut Model) {
 }
 
 /// Leaves any lesson or scenario and starts a fresh cluster. The run before stays among the saved runs.
-pub(crate) fn start_over(model: &mut Model) {
+///
+/// Without a number of `servers`, it has the size with which the user's own run began.
+pub(crate) fn start_over(model: &mut Model, servers: Option<u16>) {
     model.screen.dialog = None;
     if !runs::may_leave(model) {
         // The storage is full or forbidden, so the visitor has to choose.
@@ -83,7 +85,10 @@ pub(crate) fn start_over(model: &mut Model) {
     if model.screen.rail == Rail::Learn || model.learning.link.is_some() {
         screen::close(model, Pane::Console);
     }
-    runs::change(model, RunsMsg::New);
+    let (run, usual) = (model.player.recording(), Model::first_setup());
+    let is_own = model.guide.scenario.is_none() && !run.is_real();
+    let servers = servers.unwrap_or(if is_own { run.setup.servers } else { usual.servers });
+    runs::start_new_run(model, Setup { servers, ..usual });
     Rc::make_mut(&mut model.talk).take_input();
     model.errands.push(SideEffect::FillLine);
     model.guide.tried.actions.clear();
@@ -107,7 +112,8 @@ pub(crate) fn apply_remedy(model: &mut Model, statements: Vec<Statement>) {
 
 /// Returns whether the user has done something during their pause whose result needs time to move.
 pub(crate) fn awaits_play(model: &Model) -> bool {
-    let is_action = |trigger: &Trigger| matches!(trigger, Trigger::Act(it) if !matches!(**it, Statement::Note(_)));
+    let is_action =
+        |trigger: &Trigger| matches!(trigger, Trigger::Act(it) if !matches!(**it, Statement::Note(_)));
     let has_acted = model.now >= model.latest
         && model.player.events().last().is_none_or(|event| is_action(&event.trigger))
         && model.player.next_at().is_some();

@@ -110,6 +110,7 @@ pub(crate) fn sync_panel(model: &mut Model) {
 
 /// Opens a tab of the left rail.
 pub(crate) fn open_rail(model: &mut Model, rail: Rail) {
+    model.screen.dialog.take_if(|dialog| *dialog == Dialog::Menu);
     match rail {
         Rail::Learn => lesson::update(model, LessonMsg::Show),
         rail => model.screen.show_rail(rail),

@@ -4,9 +4,13 @@
 //! lets a command wait for its turn, and switches a removed server off.
 
 pub(crate) mod answers;
+pub(crate) mod faults;
+pub(crate) mod log_editor;
 pub(crate) mod menu;
 mod mistakes;
+pub(crate) mod network;
 pub(crate) mod queue;
+mod repair;
 
 use std::rc::Rc;
 
@@ -57,12 +61,17 @@ pub(crate) fn is_free_play(model: &Model) -> bool {
 }
 
 /// Returns the button for a user's own run in which nothing new would happen: it is in the past, or its timers are off.
-/// `None` otherwise, and where a lesson, a scenario or a script leads the way.
+/// `None` otherwise, and where a lesson, a scenario or a script leads the way. Just after a leader has skipped entries
+/// to repair a log, it returns the button that shows this again in the way of Figure 2.
 pub(crate) fn way_on(model: &Model) -> Option<(&'static str, Msg)> {
     let (learning, cluster) = (&model.learning, &model.frame.cluster);
     let has_lines_left = model.stepping.as_ref().is_some_and(|script| script.next().is_some());
     let is_led = model.guide.unmodified_scenario().is_some() || model.guide.shows_notes || has_lines_left;
-    if is_led || model.screen.embedded || model.live.is_some() {
+    if model.screen.embedded || model.live.is_some() {
+        None
+    } else if model.now >= model.latest && !has_lines_left && repair::is_offered(model) {
+        Some((phrase!("stage.repair_by_entry").text(), Msg::Stage(StageMsg::RepairByEntry)))
+    } else if is_led {
         None
     } else if model.now < model.latest && learning.link.is_none() {
         Some((phrase!("stage.back_to_now").text(), Msg::Latest))
@@ -110,6 +119,12 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
         }
         StageMsg::Target(leader) => model.stage.target = Some(leader),
         StageMsg::SwitchWords => screen::toggle_paper_words(model),
+        StageMsg::ShowNetwork => (model.stage.shows_network, model.screen.dialog) = (true, None),
+        StageMsg::CloseDialog => (model.stage.shows_network, model.stage.log_editor) = (false, None),
+        StageMsg::FreshCluster(servers) => guide::start_over(model, Some(servers)),
+        StageMsg::EditLogs => log_editor::open(model),
+        StageMsg::LogEditor(msg) => log_editor::update(model, msg),
+        StageMsg::RepairByEntry => repair::replay_by_entry(model),
     }
 }
 
@@ -122,8 +137,9 @@ pub(crate) fn press_button(model: &mut Model, action: Action) {
     }
 }
 
-/// Closes the help and forgets the mistake, if this message ends them.
+/// Closes the help and the dialog *Network and size*, and forgets the mistake, if this message ends them.
 pub(crate) fn before_message(model: &mut Model, msg: &Msg) {
+    model.stage.shows_network &= !matches!(msg, Msg::Stage(_) | Msg::Rail(_) | Msg::Show(_));
     if matches!(msg, Msg::Edit(_) | Msg::Escape | Msg::Act(_) | Msg::Key { .. }) {
         (model.stage.help, model.stage.mistake) = (None, None);
     }

@@ -49,6 +49,13 @@ pub(crate) fn apply_statement(model: &mut Model, statement: Statement) {
     }
 }
 
+/// Returns whether the assignment's locks and the lesson allow all of these statements.
+pub(crate) fn are_allowed(model: &Model, statements: &[Statement]) -> bool {
+    statements
+        .iter()
+        .all(|it| assignment::allows(model, it).and_then(|()| lesson::sync::check_allowed(model, it)).is_ok())
+}
+
 /// Applies a statement to the simulated run, and brings the other features up to date.
 pub(crate) fn simulate(model: &mut Model, statement: Statement) {
     let RunChange { before, fork } = match apply::simulate(model, &statement) {

@@ -11,6 +11,7 @@ pub mod last_statement;
 pub mod lesson;
 pub mod lesson_preview;
 pub mod live;
+pub(crate) mod log_editor;
 pub mod palette;
 pub mod panes;
 pub mod picture;

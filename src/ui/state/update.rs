@@ -261,7 +261,7 @@ fn dispatch(model: &mut Model, msg: Msg) {
             screen::escape(model);
         }
         Msg::Act(action) => stage::press_button(model, action),
-        Msg::StartOver => guide::start_over(model),
+        Msg::StartOver => guide::start_over(model, None),
         Msg::LeaveScenario => scenario::leave(model),
         Msg::SkipToNote => notes::skip(model),
         Msg::Explain => guide::explain(model),

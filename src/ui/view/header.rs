@@ -10,7 +10,8 @@ use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::msg::{Msg, UserAction};
 use crate::ui::state::run::sharing::ShareMsg;
-use crate::ui::state::screen::Dialog;
+use crate::ui::state::screen::{Dialog, Rail};
+use crate::ui::state::types::stage::StageMsg;
 use crate::ui::view::button::{button, icon_button, send_on_click, words_switch};
 use crate::words;
 use crate::words::language::{phrase, translate};
@@ -71,6 +72,8 @@ pub(crate) fn menu(send: &Callback<Msg>) -> Html {
         (phrase!("top.share").text(), Msg::Share(ShareMsg::Show)),
         (phrase!("top.search").text(), Msg::Show(Dialog::Palette)),
         (phrase!("top.add_server").text(), Msg::Do(UserAction::AddServer)),
+        (phrase!("editor.title").text(), Msg::Stage(StageMsg::EditLogs)),
+        (phrase!("network.all_settings").text(), Msg::Rail(Rail::Settings)),
         (phrase!("top.saved_runs").text(), Msg::Show(Dialog::Runs)),
         (phrase!("top.new_run").text(), Msg::Show(Dialog::NewRun)),
         (phrase!("top.appearance_shortcuts").text(), Msg::Show(Dialog::Look)),

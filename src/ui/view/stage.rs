@@ -2,7 +2,10 @@
 
 pub(crate) mod data;
 pub(crate) mod field;
+mod log_editor;
 pub(crate) mod members;
+mod modal;
+pub(crate) mod network;
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};

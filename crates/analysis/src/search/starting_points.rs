@@ -11,7 +11,6 @@ use super::milestones::MilestoneCounts;
 use super::run::{SearchRun, SearchStep, Target};
 use super::scenario::Scenario;
 use crate::check::CheckedCluster;
-use crate::raft::rules::Rules;
 use crate::raft::server::{Role, Server};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::Setup;

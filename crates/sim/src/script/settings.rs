@@ -50,7 +50,8 @@ const MEMBERSHIP: &[(&str, Setting)] =
     &[("single", Setting::Membership(Membership::Single)), ("joint", Setting::Membership(Membership::Joint))];
 const CHANGES: &[(&str, Setting)] =
     &[("careful", Setting::Changes(Changes::Careful)), ("book", Setting::Changes(Changes::Book))];
-const BACK_UP: &[(&str, Setting)] = &[("term", Setting::BackUp(BackUp::Term)), ("entry", Setting::BackUp(BackUp::Entry))];
+const BACK_UP: &[(&str, Setting)] =
+    &[("term", Setting::BackUp(BackUp::Term)), ("entry", Setting::BackUp(BackUp::Entry))];
 
 /// Every setting, in reading order.
 pub const SETTINGS: &[SettingInfo] = {

@@ -195,11 +195,11 @@ impl Layout {
 fn seat_box(scale: Scale) -> Rect {
     // Only the presenter view has large type in a narrow ring, and there the seat has no words.
     let width = if scale.beside {
-        13.0
+        22.0
     } else if scale.font < PRESENTED_FONT {
-        7.0
+        8.6
     } else {
-        4.2
+        6.8
     };
     let size = Size { width: scale.font * width, height: 3.5 * scale.font };
     Rect { center: Point { x: size.width / 2.0, y: size.height / 2.0 }, size }

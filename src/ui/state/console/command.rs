@@ -11,16 +11,18 @@ use crate::script::line_error::{Cause, LineError, Vocabulary};
 use crate::script::parse::parse_lines_with_cause;
 use crate::script::{self, Line, Names};
 use crate::sim::cluster::Cluster;
-use crate::sim::statement::{Given, Setup};
+use crate::sim::statement::{Given, Setup, Statement};
 use crate::ui::base::clock;
 use crate::ui::state::console::state::line::{ErrorSpan, LineContent};
 use crate::ui::state::find::palette;
 use crate::ui::state::lesson;
 use crate::ui::state::model::Model;
-use crate::ui::state::run::branches;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::run::{assignment, branches, starting_logs};
 use crate::ui::state::screen::Rail;
 use crate::ui::state::statements::apply_statement;
 use crate::ui::state::time::seek::{pause_to_look, seek_towards, sync_with_player};
+use crate::ui::state::types::stage::StageMsg;
 use crate::words::language::phrase;
 
 pub use crate::ui::state::types::last_statement::LastStatement;
@@ -107,9 +109,9 @@ fn execute(model: &mut Model, line: Line) {
                 line => line.into_iter().for_each(|line| execute(model, *line)),
             }
         }
-        Line::Cluster(servers) => start_new_run(model, Setup { servers, ..setup_for_new_run(model) }),
-        Line::Seed(seed) => start_new_run(model, Setup { seed, ..setup_for_new_run(model) }),
-        Line::Case(_) => start_new_run(model, setup_for_new_run(model)),
+        Line::Cluster(servers) => resize(model, servers),
+        Line::Seed(seed) => drop(start_new_run(model, Setup { seed, ..setup_for_new_run(model) })),
+        Line::Case(_) => drop(start_new_run(model, setup_for_new_run(model))),
         Line::Given(given) => set_initial_state(model, given),
         Line::Saved(_) => print_line(model, LineContent::Refused(phrase!("console.real_run").text().into())),
         Line::Expect(condition) => expect(model, &condition),
@@ -160,12 +162,38 @@ fn expect(model: &mut Model, condition: &Condition) {
     print_line(model, words);
 }
 
-/// Restarts the run with the given initial state for one server.
+/// Restarts the run with the given initial state for one server. Once time has passed, the others keep their present logs.
 fn set_initial_state(model: &mut Model, given: Given) {
+    if assignment::forbids(model, &Msg::Stage(StageMsg::EditLogs)) {
+        return;
+    }
+    let present = starting_logs::read(&model.frame.cluster);
+    if model.now > Time(0) && model.learning.link.is_none() && model.stepping.is_none() {
+        let setup = starting_logs::setup(model, &present, Some(given));
+        let refusal = starting_logs::start(model, setup, &present.table.down).err();
+        return refusal.into_iter().for_each(|why| print_line(model, LineContent::Refused(why)));
+    }
+    // The lines of a set-up come one by one, and each adds to those before.
     let mut setup = setup_for_new_run(model);
     setup.given.retain(|other| other.server != given.server);
     setup.given.push(given);
-    start_new_run(model, setup);
+    let earlier: Vec<Statement> =
+        model.player.recording().acts.iter().map(|act| act.statement.clone()).collect();
+    let is_at_beginning = model.latest == Time(0) && !model.player.recording().is_real();
+    if start_new_run(model, setup) && is_at_beginning {
+        // One that no longer fits the new state is left out.
+        earlier.into_iter().for_each(|statement| drop(model.player.act(statement)));
+        sync_with_player(model);
+    }
+}
+
+/// Starts a run with another number of servers. What was given to the servers of an earlier run doesn't carry over.
+fn resize(model: &mut Model, servers: u16) {
+    let mut setup = setup_for_new_run(model);
+    if model.latest > Time(0) || servers < setup.servers {
+        setup.given.clear();
+    }
+    start_new_run(model, Setup { servers, ..setup });
 }
 
 /// Returns the set-up from which a new run starts. That of real servers only fits their own run.
@@ -174,14 +202,17 @@ fn setup_for_new_run(model: &Model) -> Setup {
     if run.is_real() { Setup { servers: run.setup.servers, ..Setup::default() } } else { run.setup.clone() }
 }
 
-/// Replaces the run with a new one, keeping the console and the layout.
-fn start_new_run(model: &mut Model, setup: Setup) {
+/// Replaces the run with a new one, keeping the console and the layout. Returns false if the set-up is refused.
+fn start_new_run(model: &mut Model, setup: Setup) -> bool {
     let was_real = model.player.recording().is_real();
     if let Err(refused) = branches::replace_run(model, |model| model.begin(setup)) {
         print_line(model, LineContent::Refused(refused.to_string()));
-    } else if was_real {
+        return false;
+    }
+    if was_real {
         model.runs.name = model.runs.new_name();
     }
+    true
 }
 
 fn help(model: &mut Model, topic: Option<&str>) {

@@ -15,11 +15,11 @@ pub use crate::ui::state::find::event_list::kind::{Kind, note_of};
 use crate::sim::statement::Statement;
 use crate::ui::state::find::explain::{self, ExplainMsg};
 use crate::ui::state::model::Model;
-use crate::ui::state::time::seek;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::notes;
 use crate::ui::state::screen::Rail;
 use crate::ui::state::statements::apply_from_ui;
+use crate::ui::state::time::seek;
 use crate::why::Subject;
 
 pub use crate::ui::state::types::event_list::{EventList, EventListMsg, ListedRow, RowPosition, ScanStatus};

@@ -168,16 +168,26 @@ pub fn before_action(model: &mut Model, statement: &Statement) -> Result<(), Str
         return Ok(());
     }
     answers::reject_double_click_on_answer(model, statement)?;
-    if let Some(sheet) = &model.learning.sheet {
-        sheet.challenge.allows(statement)?;
-    }
-    if let Some(task) = model.learning.task().filter(|_| model.learning.at.reached.is_none()) {
-        task.means.check_allowed(statement)?;
-    }
+    check_allowed(model, statement)?;
     if model.learning.task().is_some() {
         consequence::prepare_for_action(model);
     }
     Ok(())
+}
+
+/// Checks that the open task or challenge allows a statement.
+///
+/// # Errors
+/// Why it is not allowed.
+pub(crate) fn check_allowed(model: &Model, statement: &Statement) -> Result<(), String> {
+    if !model.learning.is_staged() {
+        return Ok(());
+    }
+    if let Some(sheet) = &model.learning.sheet {
+        sheet.challenge.allows(statement)?;
+    }
+    let task = model.learning.task().filter(|_| model.learning.at.reached.is_none());
+    task.map_or(Ok(()), |task| task.means.check_allowed(statement))
 }
 
 /// Shows the effect of an action that followed the event `before`. Outside a task, the run becomes the learner's own.

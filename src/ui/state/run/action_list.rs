@@ -140,7 +140,9 @@ fn timer(id: ServerId, machine: &Machine) -> ListedAction {
         true => (phrase!("inspector.heartbeat"), Statement::Beat(id)),
         false => (phrase!("bar.time_out"), Statement::Timeout(id.into())),
     };
-    ListedAction::new(Symbol::Slow, label, [statement]).with_hint(phrase!("inspector.fire_timer")).main_if(!leads)
+    ListedAction::new(Symbol::Slow, label, [statement])
+        .with_hint(phrase!("inspector.fire_timer"))
+        .main_if(!leads)
 }
 
 fn pause(id: ServerId, machine: &Machine) -> ListedAction {
@@ -152,7 +154,8 @@ fn pause(id: ServerId, machine: &Machine) -> ListedAction {
 }
 
 fn membership(server: ServerId, is_member: bool) -> ListedAction {
-    let (remove, add) = (Statement::Remove { server, at: None }, Statement::Add { server, learner: false, at: None });
+    let (remove, add) =
+        (Statement::Remove { server, at: None }, Statement::Add { server, learner: false, at: None });
     match is_member {
         true => ListedAction::new(Symbol::Remove, phrase!("menu.remove"), [remove])
             .with_hint(phrase!("inspector.remove_from"))
@@ -176,7 +179,8 @@ fn clock(id: ServerId, machine: &Machine) -> ListedAction {
         true => (phrase!("inspector.reset_clock"), NORMAL_CLOCK_RATE),
         false => (phrase!("inspector.slow_clock"), HALF_CLOCK_RATE),
     };
-    ListedAction::new(Symbol::Slow, label, [Statement::Clock(id, rate)]).with_hint(phrase!("inspector.switch_clock"))
+    ListedAction::new(Symbol::Slow, label, [Statement::Clock(id, rate)])
+        .with_hint(phrase!("inspector.switch_clock"))
 }
 
 /// Returns whether a server's clock runs slow.
@@ -197,7 +201,8 @@ fn connection(cluster: &Cluster, id: ServerId) -> ListedAction {
         return action.with_hint(phrase!("inspector.cut_off"));
     }
     // `heal` is one statement, but would also heal the other links.
-    let heal = |other: ServerId| Statement::Heal(Some(Ends { from: id.into(), to: other.into(), both: true }));
+    let heal =
+        |other: ServerId| Statement::Heal(Some(Ends { from: id.into(), to: other.into(), both: true }));
     let statements = match others().any(|one| others().any(|other| is_cut(one, other))) {
         true => others().map(heal).collect(),
         false => vec![Statement::Heal(None)],
@@ -208,7 +213,8 @@ fn connection(cluster: &Cluster, id: ServerId) -> ListedAction {
 /// Returns the statements that cut a server off from all others, and leave the links between those as they are.
 pub(crate) fn cut_off(cluster: &Cluster, id: ServerId) -> Vec<Statement> {
     let others = || other_servers(cluster, id);
-    let reached_by = |one: ServerId| others().filter(|to| !cluster.network.is_cut(one.into(), (*to).into())).collect();
+    let reached_by =
+        |one: ServerId| others().filter(|to| !cluster.network.is_cut(one.into(), (*to).into())).collect();
     let mut groups: Vec<Vec<ServerId>> = others().map(reached_by).collect();
     groups.sort();
     groups.dedup();
@@ -230,7 +236,8 @@ fn one_way_links(cluster: &Cluster, id: ServerId, is_incoming: bool) -> Vec<Ends
 
 /// Returns the action that cuts those of the links that work, or heals them if all are cut.
 fn one_way(cluster: &Cluster, links: Vec<Ends>, cut_label: Phrase, heal_label: Phrase) -> ListedAction {
-    let (cut, working): (Vec<_>, Vec<_>) = links.into_iter().partition(|it| cluster.network.is_cut(it.from, it.to));
+    let (cut, working): (Vec<_>, Vec<_>) =
+        links.into_iter().partition(|it| cluster.network.is_cut(it.from, it.to));
     let (symbol, label, statements): (_, _, Vec<_>) = match working.is_empty() && !cut.is_empty() {
         true => (Symbol::Heal, heal_label, cut.into_iter().map(|link| Statement::Heal(Some(link))).collect()),
         false => (Symbol::OneWay, cut_label, working.into_iter().map(Statement::Cut).collect()),
@@ -248,8 +255,10 @@ pub(crate) fn of_link(cluster: &Cluster, Ends { from, to, .. }: Ends) -> Vec<Lis
     directions[usize::from(there != back)].key = Some(UserAction::CutOrCopy);
     let [first, second] = directions;
     vec![
-        ListedAction::new(Symbol::Cut, phrase!("menu.cut"), [Statement::Cut(both)]).enabled_if(!(there && back)),
-        ListedAction::new(Symbol::Heal, phrase!("menu.heal"), [Statement::Heal(Some(both))]).enabled_if(there || back),
+        ListedAction::new(Symbol::Cut, phrase!("menu.cut"), [Statement::Cut(both)])
+            .enabled_if(!(there && back)),
+        ListedAction::new(Symbol::Heal, phrase!("menu.heal"), [Statement::Heal(Some(both))])
+            .enabled_if(there || back),
         first,
         second,
         latency(cluster, both).enabled_if(!(there && back)),

@@ -62,11 +62,20 @@ pub fn allows(model: &Model, statement: &Statement) -> Result<(), String> {
 
 /// Returns whether a lock forbids `msg`, and shows a notice if so.
 pub fn forbids(model: &mut Model, msg: &Msg) -> bool {
-    let lock = forbidding_lock(msg).filter(|lock| model.locks.has(*lock));
+    let lock = lock_against(model, msg);
     if let Some(lock) = lock {
         model.notice = Some(Notice { text: refusal(lock), offer: None });
     }
     lock.is_some()
+}
+
+/// Returns the lock that forbids a message; `None` if it is allowed.
+pub(crate) fn lock_against(model: &Model, msg: &Msg) -> Option<Lock> {
+    let changes_logs = matches!(msg, Msg::Stage(StageMsg::EditLogs | StageMsg::LogEditor(_)));
+    forbidding_lock(msg)
+        .into_iter()
+        .chain(changes_logs.then_some(Lock::Faults))
+        .find(|lock| model.locks.has(*lock))
 }
 
 /// Returns the lock that would forbid a message.
@@ -80,7 +89,10 @@ fn forbidding_lock(msg: &Msg) -> Option<Lock> {
             | RunsMsg::Open(_)
             | RunsMsg::Opened { .. },
         ) => Some(Lock::Settings),
-        Msg::StartOver => Some(Lock::Settings),
+        Msg::StartOver
+        | Msg::Stage(
+            StageMsg::FreshCluster(_) | StageMsg::EditLogs | StageMsg::LogEditor(_) | StageMsg::RepairByEntry,
+        ) => Some(Lock::Settings),
         Msg::Learn(LessonMsg::Hint) => Some(Lock::Hints),
         Msg::Learn(LessonMsg::Solution) => Some(Lock::Solutions),
         Msg::Edit(Edit::Enter | Edit::Paste(_) | Edit::Hear(_)) | Msg::Try(_) => Some(Lock::Console),

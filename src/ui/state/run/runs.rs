@@ -34,7 +34,7 @@ pub fn change(model: &mut Model, change: RunsMsg) {
             print_line(model, LineContent::Remark(status.clone()));
             model.runs.said = status;
         }
-        RunsMsg::New => start_new_run(model),
+        RunsMsg::New => start_new_run(model, Model::first_setup()),
         RunsMsg::Begin { name, script, play } => {
             start_from_script(model, name, &script, play);
         }
@@ -85,12 +85,13 @@ fn on_saved(model: &mut Model, kept: Result<Vec<SavedRunInfo>, String>) {
     }
 }
 
-fn start_new_run(model: &mut Model) {
+/// Starts a run under a new name, unless the open one would be lost.
+pub(crate) fn start_new_run(model: &mut Model, setup: Setup) {
     if !may_leave(model) {
         return;
     }
     let name = model.runs.new_name();
-    if branches::replace_run(model, |model| model.begin(Model::first_setup())).is_ok() {
+    if branches::replace_run(model, |model| model.begin(setup)).is_ok() {
         model.runs.said = format!("{name} has begun. It is saved as soon as you do something.");
         model.runs.name = name;
         model.runs.seen.set(None);
@@ -115,7 +116,7 @@ fn delete(model: &mut Model, name: String) {
     model.runs.said = format!("{name} is deleted.");
     if name == model.runs.name {
         model.runs.trouble = None;
-        start_new_run(model);
+        start_new_run(model, Model::first_setup());
     }
     let had_no_room = model.runs.trouble.is_some();
     model.errands.push(SideEffect::ForgetRun(name));

@@ -1,7 +1,10 @@
 //! The state of the stage's command field and of the commands that wait for their turn.
 
+use std::rc::Rc;
+
 use crate::raft::ServerId;
 use crate::sim::statement::Statement;
+use crate::ui::state::types::log_editor::{LogEditor, LogEditorMsg};
 
 /// What the stage remembers besides the run. Its answers are read from the console's transcript.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -20,6 +23,10 @@ pub(crate) struct Stage {
     pub help: Option<Help>,
     /// The leader that was chosen while there are two; `None` for the one that can save.
     pub target: Option<ServerId>,
+    /// Whether the dialog *Network and size* is open.
+    pub shows_network: bool,
+    /// The dialog *Edit the logs*; `None` while it is closed.
+    pub log_editor: Option<Rc<LogEditor>>,
 }
 
 /// A line that can't be run.
@@ -59,4 +66,17 @@ pub enum StageMsg {
     Target(ServerId),
     /// Switches between the paper's words and everyday ones.
     SwitchWords,
+    /// Opens the dialog *Network and size*.
+    ShowNetwork,
+    /// Closes that dialog, or the log editor.
+    CloseDialog,
+    /// Starts over with this number of servers.
+    FreshCluster(u16),
+    /// Opens the log editor with the present logs.
+    EditLogs,
+    /// An action in the log editor.
+    #[doc(hidden)] // internal
+    LogEditor(LogEditorMsg),
+    /// Plays the latest repair of a log again, with `back-up=entry`.
+    RepairByEntry,
 }

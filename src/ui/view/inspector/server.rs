@@ -329,5 +329,6 @@ fn links(cluster: &Cluster, id: ServerId, send: &Callback<Msg>) -> Html {
 }
 
 fn describe_down(machine: &Machine) -> &'static str {
-    if machine.disk.wiped { phrase!("inspector.server_wiped") } else { phrase!("inspector.server_down") }.text()
+    if machine.disk.wiped { phrase!("inspector.server_wiped") } else { phrase!("inspector.server_down") }
+        .text()
 }

@@ -48,11 +48,20 @@ pub fn bar(scene: &Scene, props: &Props, groups: Option<&Groups>, action: &Callb
 }
 
 /// Renders the name of the selected item, and the actions that are possible now.
-pub(super) fn selected_actions(scene: &Scene, cluster: &Cluster, selection: Selection, action: &Callback<BarAction>) -> Html {
+pub(super) fn selected_actions(
+    scene: &Scene,
+    cluster: &Cluster,
+    selection: Selection,
+    action: &Callback<BarAction>,
+) -> Html {
     let (name, links) = match selection {
-        Selection::Server(id) | Selection::Entry(id, _) => (Some(id.to_string()), link_select(scene, id, action)),
+        Selection::Server(id) | Selection::Entry(id, _) => {
+            (Some(id.to_string()), link_select(scene, id, action))
+        }
         Selection::Link(Ends { from, to, .. }) => (Some(format!("{from} – {to}")), Html::default()),
-        Selection::Message(id) => (cluster.network.in_flight.get(&id).map(|it| it.packet.kind().into()), Html::default()),
+        Selection::Message(id) => {
+            (cluster.network.in_flight.get(&id).map(|it| it.packet.kind().into()), Html::default())
+        }
         Selection::Client(id) => return client_buttons(scene, id, action),
         Selection::Event(_) => return Html::default(),
     };
@@ -60,7 +69,9 @@ pub(super) fn selected_actions(scene: &Scene, cluster: &Cluster, selection: Sele
     actions.retain(|it| it.is_enabled);
     actions.sort_by_key(|it| !it.is_main);
     match name.filter(|_| !actions.is_empty()) {
-        Some(name) => html! { <><b>{ name }</b>{ listed_buttons(actions, &action.reform(BarAction::Say)) }{ links }</> },
+        Some(name) => {
+            html! { <><b>{ name }</b>{ listed_buttons(actions, &action.reform(BarAction::Say)) }{ links }</> }
+        }
         None => missing_selection(),
     }
 }

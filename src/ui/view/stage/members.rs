@@ -1,4 +1,4 @@
-//! The empty seat that adds a server, and the menu of a pressed server or link.
+//! The corner of the ring with the empty seat that adds a server, and the menu of a pressed server or link.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -21,7 +21,7 @@ use crate::ui::state::stage::{self, queue};
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::stage::StageMsg;
 use crate::ui::view::button::{button, icon_button, send_on_click};
-use crate::ui::view::stage::{find_all, use_measure};
+use crate::ui::view::stage::{find_all, log_editor, network, use_measure};
 use crate::words::language::phrase;
 
 /// The number of messages that a menu tries not to cover.
@@ -30,7 +30,7 @@ const MAX_AVOIDED_MESSAGES: usize = 24;
 /// With more servers than this, a phone has no room for the seat's label.
 const MAX_ROOMY_SERVERS: usize = 5;
 
-/// Draws the seat, the way out of the past or of a stopped clock, and the open menu.
+/// Draws the seat or the way out of the past or of a stopped clock, the network's control, and what they have opened.
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let (way_on, is_split) = (stage::way_on(model), !sides(&model.frame.cluster).is_empty());
     // The ring keeps only the seat's corner free of signs, so the button replaces the seat.
@@ -39,22 +39,34 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let waiting: Vec<ServerId> = queue::waiting_servers(model).collect();
     let name = phrase!("seat.add").to_string();
     let servers = model.frame.cluster.machines.len();
-    let class =
-        classes!("seat", (servers > MAX_ROOMY_SERVERS).then_some("crowded"), is_split.then_some("in-split"));
+    let is_crowded = servers > MAX_ROOMY_SERVERS;
+    let class = classes!("seat", is_crowded.then_some("crowded"), is_split.then_some("in-split"));
+    let corner = classes!("ring-corner", (is_crowded || is_split || way_on.is_some()).then_some("tight"));
+    let way_on =
+        way_on.map(|(label, msg)| button("btn primary way-on", label, msg, send)).unwrap_or_default();
+    // The presenter view has that button beside the headline.
+    let (inside, outside) =
+        if model.screen.present { (Html::default(), way_on) } else { (way_on, Html::default()) };
     html! {
         <>
-            if has_seat {
-                <button {class} aria-label={name.clone()} onclick={send_on_click(Msg::Stage(StageMsg::AddServer), send)}>
-                    <i>{ OutlineIcon::PLUS.view() }</i>
-                    if let Some(next) = waiting.first() {
-                        <b>{ next.to_string() }</b>
-                        <span class="wide-only">{ if waiting.len() == 1 { phrase!("seat.next") } else { phrase!("seat.more", n = waiting.len() - 1) }.to_string() }</span>
-                    } else {
-                        <span class="wide-only">{ name }</span><span class="narrow-only">{ phrase!("seat.add.short").to_string() }</span>
-                    }
-                </button>
-            }
-            if let Some((label, msg)) = way_on { { button("btn primary way-on", label, msg, send) } }
+            <div class={corner}>
+                if has_seat {
+                    <button {class} aria-label={name.clone()} onclick={send_on_click(Msg::Stage(StageMsg::AddServer), send)}>
+                        <i>{ OutlineIcon::PLUS.view() }</i>
+                        if let Some(next) = waiting.first() {
+                            <b>{ next.to_string() }</b>
+                            <span class="wide-only">{ if waiting.len() == 1 { phrase!("seat.next") } else { phrase!("seat.more", n = waiting.len() - 1) }.to_string() }</span>
+                        } else {
+                            <span class="wide-only">{ name }</span><span class="narrow-only">{ phrase!("seat.add.short").to_string() }</span>
+                        }
+                    </button>
+                }
+                { inside }
+                if stage::network::is_offered(model) { { network::control(send) } }
+            </div>
+            { outside }
+            if model.stage.shows_network { { network::dialog(model, send) } }
+            if let Some(editor) = &model.stage.log_editor { { log_editor::dialog(editor, model, send) } }
             if let Some(menu) = menu::open(model) { <PressMenu {menu} {servers} send={send.clone()} /> }
         </>
     }

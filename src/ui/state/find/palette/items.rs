@@ -100,7 +100,9 @@ fn action_name(action: &ListedAction, id: ServerId, who: &str) -> String {
         Statement::Start(_) => phrase!("palette.start", s = id),
         Statement::Beat(_) => phrase!("palette.beat", s = id),
         Statement::Timeout(_) => phrase!("palette.timeout", s = id),
-        Statement::Partition(_) | Statement::Cut(Ends { both: true, .. }) => phrase!("palette.isolate", who = who.to_string()),
+        Statement::Partition(_) | Statement::Cut(Ends { both: true, .. }) => {
+            phrase!("palette.isolate", who = who.to_string())
+        }
         Statement::Pause(_) => phrase!("palette.pause", who = who.to_string()),
         Statement::Resume(_) => phrase!("palette.resume", s = id),
         Statement::Clock(..) => phrase!("palette.clock", s = id),

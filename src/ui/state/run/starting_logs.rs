@@ -1,0 +1,129 @@
+//! Starts a new run from the present logs, after the user has changed some of them.
+
+use std::rc::Rc;
+
+use crate::puzzle::Table;
+use crate::raft::log::{Entry, Log, Payload};
+use crate::raft::{Index, ServerId, Term};
+use crate::recording::Player;
+use crate::sim::cluster::Cluster;
+use crate::sim::machine::Machine;
+use crate::sim::statement::{Given, GivenEntries, Setup, Statement};
+use crate::store::decode_command;
+use crate::story::sides::is_gone;
+use crate::ui::state::model::Model;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::notice::Notice;
+use crate::ui::state::run::branches::{self, BranchMsg};
+use crate::ui::state::run::runs::autosave;
+use crate::ui::state::time::seek::sync_with_player;
+use crate::ui::state::types::log_editor::StartingLogs;
+use crate::words::language::{phrase, translate};
+
+/// Reads the logs of S1 up to the last server that hasn't left. Changes of members become empty entries.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn read(cluster: &Cluster) -> StartingLogs {
+    let count = cluster.machines.keys().rfind(|id| !is_gone(cluster, **id)).map_or(1, |id| id.0);
+    let mut logs = StartingLogs::default();
+    for (server, id) in (1..=count).map(ServerId).enumerate() {
+        let machine = cluster.machines.get(&id);
+        logs.table.down.extend(machine.is_none_or(|it| it.host.is_none()).then_some(server));
+        let mut terms = Vec::new();
+        for index in (1..=machine.map_or(0, |it| log_of(it).last_index().0)).map(Index) {
+            let entry =
+                machine.and_then(|it| log_of(it).get(index)).or_else(|| committed_entry(cluster, index));
+            let term = entry.map_or_else(|| compacted_term(cluster, index), |it| it.term).0 as usize;
+            if let Some(Entry { payload: Payload::Command(bytes), .. }) = entry
+                && let Ok((request, _)) = decode_command(bytes)
+            {
+                logs.commands.insert((index.0 as usize, term), request.command);
+            }
+            terms.push(term);
+        }
+        logs.table.logs.push(terms);
+    }
+    logs
+}
+
+fn log_of(machine: &Machine) -> &Log {
+    machine.host.as_ref().map_or(&machine.disk.durable.log, |host| &host.server.log)
+}
+
+/// Finds an entry that one server has compacted in the log of another.
+fn committed_entry(cluster: &Cluster, index: Index) -> Option<&Entry> {
+    let servers = cluster.machines.values().filter_map(|machine| Some(&machine.host.as_ref()?.server));
+    servers.filter(|server| server.commit_index >= index).find_map(|server| server.log.get(index))
+}
+
+/// Returns the term of the earliest snapshot that covers an entry, because its own term is forgotten.
+fn compacted_term(cluster: &Cluster, index: Index) -> Term {
+    let prefixes = cluster.machines.values().map(|machine| &log_of(machine).prefix);
+    prefixes.filter(|prefix| prefix.index >= index).map(|prefix| prefix.term).min().unwrap_or_default()
+}
+
+/// Returns the set-up of a run with these logs and the present settings. `given` replaces one server's state.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn setup(model: &Model, logs: &StartingLogs, given: Option<Given>) -> Setup {
+    let (cluster, Table { logs: rows, .. }) = (&model.frame.cluster, &logs.table);
+    // In a lower term, a server could be elected for a term that has entries already, which can't really happen.
+    let given_terms = given.iter().flat_map(|it| it.log.iter().map(|entries| entries.term).chain(it.term));
+    let highest = rows.iter().flatten().map(|term| Term(*term as u64)).chain(given_terms).max();
+    let row = |(terms, id): (&Vec<usize>, u16)| {
+        let mut row = Given {
+            server: ServerId(id),
+            term: highest,
+            vote: None,
+            snapshot: None,
+            log: Vec::new(),
+            commit: None,
+        };
+        for (term, index) in terms.iter().zip(1..) {
+            let command = logs.commands.get(&(index, *term)).cloned();
+            row.push(GivenEntries { term: Term(*term as u64), command, times: 1 });
+        }
+        row
+    };
+    let mut all: Vec<Given> = rows.iter().zip(1..).map(row).filter(|row| row.term.is_some()).collect();
+    all.retain(|row| given.as_ref().is_none_or(|given| given.server != row.server));
+    all.extend(given);
+    let mut setup = Setup { servers: rows.len() as u16, given: all, ..Setup::default() };
+    // The settings of real servers only fit their own run.
+    if !model.player.recording().is_real() {
+        (setup.seed, setup.settings, setup.rules) =
+            (model.player.recording().setup.seed, cluster.settings.clone(), cluster.rules);
+    }
+    setup
+}
+
+/// Starts a paused run under a new name, and says that the run before is kept. `down` counts servers from 0.
+///
+/// # Errors
+///
+/// If the set-up contradicts itself, or the open run can't be saved. That run then stays open.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn start(model: &mut Model, setup: Setup, down: &[usize]) -> Result<(), String> {
+    let mut player = Player::new(setup).map_err(|refused| refused.to_string())?;
+    for server in down {
+        player.act(Statement::Kill(ServerId(*server as u16 + 1))).map_err(|refused| refused.to_string())?;
+    }
+    let text = match autosave::needs_saving(model) {
+        true => phrase!("editor.started.kept", name = translate(&model.runs.name)),
+        false => phrase!("editor.started"),
+    };
+    branches::replace_run(model, |model| {
+        if !autosave::may_leave(model) {
+            return Err(model.runs.said.clone());
+        }
+        autosave::set_aside(model);
+        model.begin_with(player);
+        Ok(())
+    })?;
+    model.runs.name = model.runs.new_name();
+    model.runs.seen.set(None);
+    Rc::make_mut(&mut model.talk).clear();
+    model.playback.choose_pause();
+    sync_with_player(model);
+    model.notice = Some(Notice::new(text.to_string(), "Undo", Msg::Fork(BranchMsg::Undo)));
+    autosave::schedule_save(model);
+    Ok(())
+}

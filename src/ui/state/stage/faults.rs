@@ -1,0 +1,115 @@
+//! Lists what isn't normal in the user's own run, each with the button that undoes it.
+//!
+//! Crashed servers and cut links aren't listed, because the ring shows them and the three buttons undo them.
+
+use std::mem::discriminant;
+
+use crate::raft::rules::Rules;
+use crate::script::settings::{all, changed_settings, name_and_value};
+use crate::sim::cluster::Cluster;
+use crate::sim::settings::{Setting, Settings};
+use crate::sim::statement::{Ends, Statement};
+use crate::ui::state::model::Model;
+use crate::ui::state::run::action_list::NORMAL_CLOCK_RATE;
+use crate::ui::state::stage::network::{self, Choice, custom_links, link_values, set_everywhere};
+use crate::words::language::{Phrase, Slot, phrase};
+
+/// A description, and the statements that undo it.
+type Fault = (Phrase, Vec<Statement>);
+
+/// Returns a button for each thing that isn't normal. A scenario or a script explains its own.
+pub(crate) fn list(model: &Model) -> Vec<Choice> {
+    let is_narrated =
+        model.guide.unmodified_scenario().is_some() || model.guide.shows_notes || model.stepping.is_some();
+    let run = model.player.recording();
+    let is_fresh = run.acts.is_empty() && run.setup == Model::first_setup();
+    if is_narrated || is_fresh || run.is_real() || !network::is_offered(model) {
+        Vec::new()
+    } else {
+        find(model)
+    }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn find(model: &Model) -> Vec<Choice> {
+    let cluster = &model.frame.cluster;
+    let faults =
+        settings(cluster).into_iter().chain(links(cluster)).chain(machines(cluster)).chain(others(cluster));
+    faults.map(|(text, undo)| Choice::of_statements(model, text.to_string(), &undo)).collect()
+}
+
+/// Returns the settings of the dialog one by one, and all others together.
+fn settings(cluster: &Cluster) -> Vec<Fault> {
+    let defaults = all(&Settings::default(), Rules::default());
+    let (mut faults, mut names, mut resets) = (Vec::new(), Vec::new(), Vec::new());
+    for setting in changed_settings(&cluster.settings, cluster.rules) {
+        let default =
+            defaults.into_iter().find(|it| discriminant(it) == discriminant(&setting)).unwrap_or(setting);
+        match describe(setting) {
+            Some(text) => faults.push((text, set_everywhere(cluster, default))),
+            None => {
+                names.push(setting.to_string());
+                resets.push(default);
+            }
+        }
+    }
+    let rest = phrase!("fault.settings", settings = names.join(", "));
+    faults.extend((!resets.is_empty()).then(|| (rest, vec![Statement::Set(resets)])));
+    faults
+}
+
+/// Describes a setting of the dialog; `None` for any other.
+fn describe(setting: Setting) -> Option<Phrase> {
+    let (name, value) = name_and_value(setting);
+    let value = value.replace("..", "–").replace('%', " %").replace("ms", " ms").replace("us", " µs");
+    match name {
+        "loss" => Some(phrase!("fault.loss", share = value)),
+        "duplicate" => Some(phrase!("fault.duplicates", share = value)),
+        "latency" => Some(phrase!("fault.latency", time = value)),
+        "back-up" => Some(phrase!("fault.by_entry")),
+        _ => None,
+    }
+}
+
+/// Returns the links that differ from the rest of the network.
+fn links(cluster: &Cluster) -> Option<Fault> {
+    let common = link_values(&cluster.settings.link);
+    let differing = custom_links(cluster).into_iter().filter(|(_, own)| link_values(own) != common);
+    let mut links: Vec<Ends> = differing
+        .map(|(it, _)| Ends { from: it.from.min(it.to), to: it.from.max(it.to), both: true })
+        .collect();
+    links.sort_by_key(|link| (link.from, link.to));
+    links.dedup();
+    let names = Slot::list(links.iter().map(|link| format!("{} – {}", link.from, link.to)));
+    let undo = links.iter().map(|link| Statement::Link(*link, common.into())).collect();
+    (!links.is_empty()).then(|| (phrase!("fault.links", links = names), undo))
+}
+
+/// Returns the servers that are paused, or whose clock or disk was changed.
+fn machines(cluster: &Cluster) -> Vec<Fault> {
+    let mut faults = Vec::new();
+    for (&id, machine) in &cluster.machines {
+        if machine.paused {
+            faults.push((phrase!("fault.paused", s = id), vec![Statement::Resume(id)]));
+        }
+        // With drift, every clock has a rate of its own.
+        if machine.clock.rate.0.abs_diff(NORMAL_CLOCK_RATE.0) > cluster.settings.server.clock_drift {
+            faults.push((phrase!("fault.clock", s = id), vec![Statement::Clock(id, NORMAL_CLOCK_RATE)]));
+        }
+        if machine.disk.own.is_some() || machine.disk.fault.is_some() {
+            faults.push((phrase!("fault.disk", s = id), vec![Statement::Disk(id, None)]));
+        }
+    }
+    faults
+}
+
+/// Returns the held messages and the rules that are off.
+fn others(cluster: &Cluster) -> Vec<Fault> {
+    let held = cluster.network.in_flight.values().filter(|flight| flight.held).count();
+    let held = (held > 0).then(|| (phrase!("fault.held", n = held), vec![Statement::Release(None)]));
+    let rules = cluster
+        .rules
+        .broken()
+        .map(|rule| (phrase!("fault.rule", rule = rule.id().to_string()), vec![Statement::Mend(vec![rule])]));
+    held.into_iter().chain(rules).collect()
+}

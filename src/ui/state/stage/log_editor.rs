@@ -1,0 +1,78 @@
+//! The dialog *Edit the logs*: changes a copy of the present logs, and starts a run from it.
+
+use std::rc::Rc;
+
+use crate::puzzle::{Table, name};
+use crate::ui::state::model::Model;
+use crate::ui::state::notice::Notice;
+use crate::ui::state::run::starting_logs;
+use crate::ui::state::stage::network;
+use crate::ui::state::types::log_editor::{LogEditor, LogEditorMsg};
+use crate::words::language::{Phrase, phrase};
+
+/// Opens the editor with the present logs, unless a lesson's run is open.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn open(model: &mut Model) {
+    model.screen.dialog = None;
+    if !network::is_offered(model) {
+        return model.notice = Some(Notice { text: phrase!("editor.in_lesson").to_string(), offer: None });
+    }
+    let logs = starting_logs::read(&model.frame.cluster);
+    model.stage.log_editor = Some(Rc::new(LogEditor { text: print(&logs.table), logs, error: None }));
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn update(model: &mut Model, msg: LogEditorMsg) {
+    let Some(editor) = model.stage.log_editor.as_mut().map(Rc::make_mut) else { return };
+    let Table { logs, down, .. } = &mut editor.logs.table;
+    match msg {
+        LogEditorMsg::SetTerm { server, index, term } => {
+            let Some(log) = logs.get_mut(server).filter(|_| index > 0 && term > 0) else { return };
+            log.resize(log.len().max(index), term);
+            log[index - 1] = term;
+        }
+        LogEditorMsg::Truncate { server, index } => {
+            logs.get_mut(server).into_iter().for_each(|log| log.truncate(index.saturating_sub(1)));
+        }
+        LogEditorMsg::ToggleDown(server) if down.contains(&server) => down.retain(|other| *other != server),
+        LogEditorMsg::ToggleDown(server) => down.push(server),
+        LogEditorMsg::Type(text) => return retype(editor, text),
+        LogEditorMsg::Start => return start(model),
+    }
+    (editor.text, editor.error) = (print(&editor.logs.table), None);
+}
+
+/// Takes a typed table. After an error, the last table stays.
+fn retype(editor: &mut LogEditor, text: String) {
+    let is_whole =
+        |table: &Table| table.unknown.is_empty() && !table.logs.iter().flatten().any(|term| *term == 0);
+    editor.error = match Table::read(&text) {
+        Ok(table) if is_whole(&table) => {
+            // The servers of a run are always called S1, S2 and so on.
+            editor.logs.table = Table { labels: Vec::new(), ..table };
+            None
+        }
+        Ok(_) => Some(phrase!("editor.not_whole").to_string()),
+        Err(why) => Some(why.to_string()),
+    };
+    editor.text = text;
+}
+
+fn start(model: &mut Model) {
+    let Some(editor) = model.stage.log_editor.clone().filter(|editor| editor.error.is_none()) else { return };
+    let setup = starting_logs::setup(model, &editor.logs, None);
+    if let Err(why) = starting_logs::start(model, setup, &editor.logs.table.down) {
+        let error = Some(phrase!("open.cannot_begin", why = why).to_string());
+        model.stage.log_editor = Some(Rc::new(LogEditor { error, ..(*editor).clone() }));
+    }
+}
+
+fn print(table: &Table) -> String {
+    let row = |server| format!("{}: {}", name(server), table.words(server).join(" "));
+    (0..table.logs.len()).map(row).collect::<Vec<_>>().join("\n")
+}
+
+/// Returns the table for the judge of the log puzzles, or why it is too large for that.
+pub(crate) fn puzzle_table(editor: &LogEditor) -> Result<Table, Phrase> {
+    Table::read(&print(&editor.logs.table))
+}

@@ -1,0 +1,43 @@
+//! Offers to watch the repair of a log again, with nextIndex going back one entry at a time as in Figure 2.
+
+use crate::raft::note::Note;
+use crate::raft::options::BackUp;
+use crate::sim::event::{Event, EventId};
+use crate::sim::settings::Setting;
+use crate::sim::statement::Statement;
+use crate::ui::state::model::Model;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::run::assignment;
+use crate::ui::state::statements::apply_from_ui;
+use crate::ui::state::time::seek::sync_with_player;
+use crate::ui::state::types::stage::StageMsg;
+
+/// The number of events for which the offer stays.
+const MAX_EVENTS_SINCE_JUMP: usize = 150;
+
+/// Returns the first of the recent events in which nextIndex went back by several entries.
+fn first_jump(model: &Model) -> Option<EventId> {
+    let events = model.player.events();
+    let jumps = |event: &&Event| {
+        event.notes().any(|(_, note)| matches!(note, Note::BackedUp { from, to, .. } if from.0 > to.0 + 1))
+    };
+    events[events.len().saturating_sub(MAX_EVENTS_SINCE_JUMP)..].iter().find(jumps).map(|event| event.id)
+}
+
+/// Returns whether a leader has just used the shortcut of §5.3. Lessons choose the way themselves.
+pub(super) fn is_offered(model: &Model) -> bool {
+    model.learning.link.is_none()
+        && model.frame.cluster.rules.back_up() == BackUp::Term
+        && assignment::lock_against(model, &Msg::Stage(StageMsg::RepairByEntry)).is_none()
+        && first_jump(model).is_some()
+}
+
+/// Goes back to just before the jump, and plays from there with `back-up=entry`. The first way stays as a branch.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn replay_by_entry(model: &mut Model) {
+    let Some(jump) = first_jump(model) else { return };
+    model.player.seek_event(EventId(jump.0 - 1));
+    sync_with_player(model);
+    apply_from_ui(model, Statement::Set(vec![Setting::BackUp(BackUp::Entry)]));
+    model.playback.playing = true;
+}

@@ -1,0 +1,40 @@
+//! The state of the dialog *Edit the logs*.
+
+use std::collections::BTreeMap;
+
+use crate::puzzle::Table;
+use crate::store::Command;
+
+/// The logs from which a new run may start.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct StartingLogs {
+    /// The terms of all entries, and the servers that are down. Unlike a puzzle's table, it can have any size.
+    pub table: Table,
+    /// The commands, by index and term. All other entries are empty.
+    pub commands: BTreeMap<(usize, usize), Command>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct LogEditor {
+    pub logs: StartingLogs,
+    /// The same table as text, or what the user has typed since.
+    pub text: String,
+    /// Why the text can't be read, or the run can't start; `None` if nothing is wrong.
+    pub error: Option<String>,
+}
+
+/// An action in the log editor. Servers are counted from 0, and indexes from 1.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum LogEditorMsg {
+    /// Gives an entry this term. A shorter log is filled up with such entries.
+    SetTerm { server: usize, index: usize, term: usize },
+    /// Removes an entry and all after it.
+    Truncate { server: usize, index: usize },
+    /// Lets a server begin crashed, or running.
+    ToggleDown(usize),
+    /// Replaces the table by a typed one.
+    Type(String),
+    /// Starts a run from the table.
+    Start,
+}
