@@ -1,9 +1,10 @@
 //! Checks that every text of the stage is in the phrase file, where it can be translated.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use raftarium::examples::scenarios::SCENARIOS;
+use raftarium::examples::scenarios::{FIGURE_8_ENDINGS, SCENARIOS};
 use regex::Regex;
 
 use crate::sources::source_folder_of;
@@ -72,7 +73,7 @@ fn the_code_of_the_stage_has_no_text_of_its_own() {
 #[test]
 fn the_phrase_file_has_exactly_the_texts_of_the_scenarios() {
     let mut expected = Vec::new();
-    for scenario in SCENARIOS {
+    for scenario in SCENARIOS.iter().chain(&FIGURE_8_ENDINGS[1..]) {
         let texts = [("title", scenario.title), ("text", scenario.text), ("watch", scenario.what_to_watch)];
         expected.extend(texts.map(|(part, text)| format!("scenario.{}.{part} = {text}", scenario.id)));
         let notes =
@@ -81,5 +82,8 @@ fn the_phrase_file_has_exactly_the_texts_of_the_scenarios() {
             notes.zip(1..).map(|(text, nth)| format!("scenario.{}.note.{nth} = {text}", scenario.id)),
         );
     }
+    // A text is found by its English, so one that two scenarios share has only one phrase.
+    let mut texts = BTreeSet::new();
+    expected.retain(|line| texts.insert(line.split_once(" = ").unwrap().1.to_string()));
     assert_eq!(ENGLISH.lines().filter(|line| line.starts_with("scenario.")).collect::<Vec<_>>(), expected);
 }

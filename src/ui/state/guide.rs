@@ -14,6 +14,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::runs::{self, RunsMsg};
+use crate::ui::state::run::situation;
 use crate::ui::state::screen::{self, Dialog, Rail};
 use crate::ui::state::statements::apply_from_ui;
 use crate::ui::state::types::guide::Guide;
@@ -86,7 +87,7 @@ pub(crate) fn start_over(model: &mut Model, servers: Option<u16>) {
         screen::close(model, Pane::Console);
     }
     let (run, usual) = (model.player.recording(), Model::first_setup());
-    let is_own = model.guide.scenario.is_none() && !run.is_real();
+    let is_own = model.guide.scenario.is_none() && model.guide.situation.is_none() && !run.is_real();
     let servers = servers.unwrap_or(if is_own { run.setup.servers } else { usual.servers });
     runs::start_new_run(model, Setup { servers, ..usual });
     Rc::make_mut(&mut model.talk).take_input();
@@ -159,6 +160,7 @@ pub(crate) fn suggestion(model: &Model) -> Option<ServerId> {
 
 /// Advances the guide by `wall` real microseconds.
 pub(crate) fn tick(model: &mut Model, wall: f64) {
+    situation::pause_at_end(model);
     model.guide.idle_time = model.guide.idle_time.map(|idle| idle + wall.min(MAX_FRAME_DURATION));
     if model.guide.idle_time.is_some_and(|idle| idle >= IDLE_TIME_BEFORE_WRITE)
         && !model.guide.has_only_auto_write

@@ -23,13 +23,16 @@ use crate::sim::statement::Statement;
 use crate::story::saved::highest_index;
 use crate::story::sides::{is_gone, sides};
 use crate::story::{self, Action, Scene};
+use crate::ui::base::direction::Direction;
 use crate::ui::state::console::command::{self, page_commands};
 use crate::ui::state::console::editing::{self, Edit};
 use crate::ui::state::guide;
 use crate::ui::state::lesson::requests::names_client;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
+use crate::ui::state::run::{scenario, situation};
 use crate::ui::state::screen;
+use crate::ui::state::time::notes;
 use crate::ui::state::types::stage::{Help, Mistake, StageMsg};
 use crate::words;
 use crate::words::language::phrase;
@@ -124,6 +127,12 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
         StageMsg::FreshCluster(servers) => guide::start_over(model, Some(servers)),
         StageMsg::EditLogs => log_editor::open(model),
         StageMsg::LogEditor(msg) => log_editor::update(model, msg),
+        StageMsg::Step(direction) if model.guide.situation.is_some() => situation::step(model, direction),
+        StageMsg::Step(Direction::Onward) => notes::skip(model),
+        StageMsg::Step(Direction::Back) => {
+            notes::go_to_number(model, notes::slide(model).number.saturating_sub(1))
+        }
+        StageMsg::OpenEnding(id) => scenario::visit_ending(model, id),
         StageMsg::RepairByEntry => repair::replay_by_entry(model),
     }
 }

@@ -63,9 +63,11 @@ pub(crate) fn simulate(model: &mut Model, statement: Statement) {
         Err(why) => return refuse(model, &why),
     };
     // The guide comes first, because it knows whether a scenario or an untouched run is now worth saving.
+    let was_prepared = model.guide.is_prepared();
     record_statement(model, &statement);
     autosave::schedule_save(model);
-    if let Some(fork) = fork {
+    // In a scenario the user hasn't gone back: its rest was still to come.
+    if let Some(fork) = fork.filter(|_| !was_prepared) {
         announce_fork(model, &statement, &fork);
     }
     update_transcript(model, &statement);
@@ -76,7 +78,7 @@ pub(crate) fn simulate(model: &mut Model, statement: Statement) {
 /// Updates the guide after a statement from the user.
 fn record_statement(model: &mut Model, statement: &Statement) {
     model.guide.tried.record(statement);
-    model.guide.shows_notes = false;
+    (model.guide.shows_notes, model.guide.situation) = (false, None);
     // On a phone the inspector would hide the lesson's feedback.
     if model.learning.link.is_some()
         && (model.screen.panel, model.screen.rail) == (Panel::Server, Rail::Learn)

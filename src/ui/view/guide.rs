@@ -2,7 +2,8 @@
 
 use yew::prelude::*;
 
-use crate::examples::scenarios::{SCENARIOS, Scenario};
+use crate::examples::Example;
+use crate::examples::scenarios::{FIGURE_8_ENDINGS, SCENARIOS, Scenario};
 use crate::story::card::{Card, CardButton, Milestone, MilestoneState};
 use crate::ui::base::direction::Direction;
 use crate::ui::draw::icons::OutlineIcon;
@@ -10,20 +11,24 @@ use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::runs::RunsMsg;
+use crate::ui::state::run::situation;
 use crate::ui::state::screen::Dialog;
 use crate::ui::state::time::notes::{self, Slide};
 use crate::ui::state::types::stage::StageMsg;
-use crate::ui::view::button::button;
+use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::lesson::review;
 use crate::ui::view::scenarios::{Featured, describe};
-use crate::words::language::{phrase, scenario_text};
+use crate::words::language::{Phrase, phrase, scenario_text, translate};
 use crate::words::with_gap;
 
 /// Draws the strip. Unless `is_guided`, only the notes of a scenario or a link are shown.
 pub(crate) fn view(model: &Model, is_guided: bool, card: Option<&Card>, send: &Callback<Msg>) -> Html {
     let content = match model.guide.unmodified_scenario() {
         Some(scenario) => narration(scenario, notes::slide(model), send),
-        None if model.guide.shows_notes => shared_notes(notes::slide(model), send),
+        None if model.guide.shows_notes => match model.guide.situation {
+            Some(open) => situation_steps(open.example, situation::progress(model), send),
+            None => shared_notes(notes::slide(model), send),
+        },
         None if !is_guided => return Html::default(),
         None => review::view(&model.learning, send)
             .filter(|_| card.is_none() || model.guide.is_untouched())
@@ -106,6 +111,7 @@ fn your_turn(send: &Callback<Msg>) -> Html {
     }
 }
 
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn narration(
     scenario: &'static Scenario,
     Slide { number, count, text }: Slide,
@@ -123,14 +129,58 @@ fn narration(
             <div class="guide-now">
                 <small>{ phrase!("scenarios.step", n = number + 1, all = count + 1).to_string() }</small>
                 <p><b>{ text.unwrap_or_else(|| phrase!("scenarios.start").to_string()) }</b></p>
+                if FIGURE_8_ENDINGS.contains(scenario) { { endings(Some(scenario), send) } }
             </div>
             <div class="guide-buttons">
+                { step_button(Direction::Back, number > 0, send) }
                 { onward }
                 { button("btn replay", phrase!("scenarios.replay").text(), Msg::Runs(RunsMsg::Scenario(scenario.id)), send) }
                 { button("btn", phrase!("scenarios.leave").text(), Msg::LeaveScenario, send) }
             </div>
         </div>
     }
+}
+
+/// Draws a situation's text, with the way through its steps.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn situation_steps(example: &'static Example, (done, count): (usize, usize), send: &Callback<Msg>) -> Html {
+    let again =
+        RunsMsg::Begin { name: Some(translate(example.title)), script: example.script.into(), play: false };
+    html! {
+        <div key="situation" class="guide-note narration" data-announce="">
+            <div><h2>{ translate(example.title) }</h2><p>{ phrase!("scenarios.interfere").text() }</p></div>
+            <div class="guide-now">
+                <small>{ phrase!("scenarios.step", n = done + 1, all = count + 1).to_string() }</small>
+                <p><b>{ translate(example.text) }</b></p>
+                if example.title.ends_with(" 8") { { endings(None, send) } }
+            </div>
+            <div class="guide-buttons">
+                { step_button(Direction::Back, done > 0, send) }
+                { step_button(Direction::Onward, done < count, send) }
+                { button("btn", phrase!("scenarios.again").text(), Msg::Runs(again), send) }
+                { button("btn", phrase!("menu.close").text(), Msg::LeaveScenario, send) }
+            </div>
+        </div>
+    }
+}
+
+fn step_button(direction: Direction, is_possible: bool, send: &Callback<Msg>) -> Html {
+    let label = match direction {
+        Direction::Back => phrase!("scenarios.previous_step"),
+        Direction::Onward => phrase!("scenarios.next_step"),
+    };
+    let onclick = send_on_click(Msg::Stage(StageMsg::Step(direction)), send);
+    html! { <button class="btn" disabled={!is_possible} {onclick}>{ label.text() }</button> }
+}
+
+/// Draws the two endings of Figure 8. `open` is the one that plays, if any.
+fn endings(open: Option<&Scenario>, send: &Callback<Msg>) -> Html {
+    let ending = |(scenario, label): (&'static Scenario, Phrase)| {
+        let (is_open, msg) = (open == Some(scenario), Msg::Stage(StageMsg::OpenEnding(scenario.id)));
+        html! { <button class="link-button" aria-pressed={is_open.to_string()} onclick={send_on_click(msg, send)}>{ label.text() }</button> }
+    };
+    let labels = [phrase!("scenarios.ending.lost"), phrase!("scenarios.ending.kept")];
+    html! { <p class="endings" data-quiet="">{ phrase!("scenarios.endings").text() }{ for FIGURE_8_ENDINGS.iter().zip(labels).map(ending) }</p> }
 }
 
 /// Draws the latest note of a run from a link, with the way to the next one.
@@ -148,7 +198,7 @@ fn shared_notes(Slide { number, count, text }: Slide, send: &Callback<Msg>) -> H
                 if number > 0 { <small>{ phrase!("notes.number", n = number, all = count).to_string() }</small> }
                 <p><b>{ text.unwrap_or_default() }</b></p>
             </div>
-            <div class="guide-buttons">{ onward }{ button("btn", phrase!("notes.hide").text(), Msg::LeaveScenario, send) }</div>
+            <div class="guide-buttons">{ step_button(Direction::Back, number > 0, send) }{ onward }{ button("btn", phrase!("notes.hide").text(), Msg::LeaveScenario, send) }</div>
         </div>
     }
 }

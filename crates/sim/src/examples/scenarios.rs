@@ -58,13 +58,28 @@ pub const SCENARIOS: &[Scenario] = &[
         slowdown: 30,
         script: include_str!("scenarios/slow-disk.raft"),
     },
+    FIGURE_8,
+];
+
+const FIGURE_8: Scenario = Scenario {
+    id: "figure-8",
+    title: "Copied, yet lost (Figure 8)",
+    text: "Three of five servers have a copy, and it still gets lost.",
+    what_to_watch: "Watch who was told that it was saved.",
+    slowdown: 30,
+    script: concat!(include_str!("scenarios/figure-8.raft"), include_str!("scenarios/figure-8-d.raft")),
+};
+
+/// Figure 8 with the ending (d), and with the ending (e). Only the first is among [`SCENARIOS`].
+#[doc(hidden)] // internal
+pub const FIGURE_8_ENDINGS: &[Scenario; 2] = &[
+    FIGURE_8,
     Scenario {
-        id: "figure-8",
-        title: "Copied, yet lost (Figure 8)",
-        text: "Three of five servers have a copy, and it still gets lost.",
-        what_to_watch: "Watch who was told that it was saved.",
-        slowdown: 30,
-        script: include_str!("scenarios/figure-8.raft"),
+        id: "figure-8-e",
+        title: "Copied, and kept (Figure 8)",
+        text: "The same beginning, but a newer entry reaches three servers in time.",
+        script: concat!(include_str!("scenarios/figure-8.raft"), include_str!("scenarios/figure-8-e.raft")),
+        ..FIGURE_8
     },
 ];
 
@@ -76,7 +91,7 @@ impl Scenario {
 
     /// Looks up a scenario by its id.
     pub fn find_by_id(id: &str) -> Option<&'static Scenario> {
-        SCENARIOS.iter().find(|scenario| scenario.id == id)
+        SCENARIOS.iter().chain(FIGURE_8_ENDINGS).find(|scenario| scenario.id == id)
     }
 }
 
@@ -124,7 +139,7 @@ mod tests {
     /// In each script, a note's claim is checked by the expectations after it.
     #[test]
     fn every_scenario_meets_its_expectations() {
-        for scenario in SCENARIOS {
+        for scenario in SCENARIOS.iter().chain(&FIGURE_8_ENDINGS[1..]) {
             let diary = play(scenario);
             assert!(diary.notes.len() >= 3, "{}: {:?}", scenario.title, diary.notes);
             assert!(scenario.script.contains("\n# Source: "), "{}", scenario.title);

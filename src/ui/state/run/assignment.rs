@@ -91,7 +91,11 @@ fn forbidding_lock(msg: &Msg) -> Option<Lock> {
         ) => Some(Lock::Settings),
         Msg::StartOver
         | Msg::Stage(
-            StageMsg::FreshCluster(_) | StageMsg::EditLogs | StageMsg::LogEditor(_) | StageMsg::RepairByEntry,
+            StageMsg::FreshCluster(_)
+            | StageMsg::OpenEnding(_)
+            | StageMsg::EditLogs
+            | StageMsg::LogEditor(_)
+            | StageMsg::RepairByEntry,
         ) => Some(Lock::Settings),
         Msg::Learn(LessonMsg::Hint) => Some(Lock::Hints),
         Msg::Learn(LessonMsg::Solution) => Some(Lock::Solutions),

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::examples::scenarios::Scenario;
-use crate::recording::{Moment, Player, Recording};
+use crate::recording::{Player, Recording};
 use crate::store::text;
 use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::model::Model;
@@ -12,12 +12,15 @@ use crate::ui::state::notice::Notice;
 use crate::ui::state::run::assignment;
 use crate::ui::state::run::runs::{self, RunsMsg, autosave};
 use crate::ui::state::screen::{self, Dialog, Rail};
+use crate::ui::state::time::notes;
 use crate::ui::state::time::playback::SPEEDS;
-use crate::ui::state::time::seek::{restore_playhead, sync_with_player};
+use crate::ui::state::time::seek::{BEGINNING, restore_playhead, sync_with_player};
 use crate::ui::state::types::guide::OpenScenario;
 use crate::ui::state::types::panes::Pane;
 use crate::words::language::{phrase, scenario_text};
 
+/// The number of notes up to the picture (c) of Figure 8.
+const SHARED_FIGURE_8_NOTES: usize = 5;
 /// A longer unknown id is shortened in the notice.
 const MAX_SHOWN_ID_LENGTH: usize = 32;
 
@@ -60,19 +63,31 @@ pub(crate) fn open(model: &mut Model, id: &str) {
     let (recording, end) = Recording::of_text(scenario.script).expect("a test opens every scenario");
     model.begin_with(Player::open(recording).expect("a test opens every scenario"));
     Rc::make_mut(&mut model.talk).clear();
-    restore_playhead(model, Moment::default(), end);
+    restore_playhead(model, BEGINNING, end);
     model.playback.playing = true;
     model.playback.stop = SPEEDS.iter().position(|stop| *stop == scenario.slowdown).unwrap_or(speed_before);
     model.runs.name = model.runs.unique_name(scenario_text(scenario.title));
     model.screen.dialog = None;
+    model.screen.make_room_for_text();
     model.guide.tried.scenarios.insert(id.into());
     model.guide.scenario = Some(OpenScenario { scenario, is_changed: false, run_before, speed_before });
     sync_with_player(model);
 }
 
+/// Opens an ending of Figure 8 at the last note that both endings share.
+pub(crate) fn visit_ending(model: &mut Model, id: &str) {
+    visit(model, id);
+    if model.guide.unmodified_scenario().is_some_and(|open| open.id == id) {
+        notes::go_to_number(model, SHARED_FIGURE_8_NOTES);
+        model.playback.playing = true;
+        model.playback.is_scenario = true;
+        model.playback.wait_at_note(&model.player);
+    }
+}
+
 /// Returns to the run that was open before the scenario, or to a fresh one. Of a run from a link, only the notes go.
 pub(crate) fn leave(model: &mut Model) {
-    model.guide.shows_notes = false;
+    (model.guide.shows_notes, model.guide.situation) = (false, None);
     match model.guide.scenario.as_mut().map(|open| open.run_before.take()) {
         Some(Some((name, text))) => {
             autosave::restore(model, name, &text);

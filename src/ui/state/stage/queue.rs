@@ -32,10 +32,10 @@ pub(super) fn enter(model: &mut Model, statement: Statement, names_client: bool)
     guide::resume(model);
 }
 
-/// Runs what has become due. Nothing is run in the past, where it would open a branch.
+/// Runs what has become due. Nothing is run in the past, where it would open a branch, except in a scenario.
 pub(crate) fn run_due(model: &mut Model) {
     let is_idle = model.stage.queue.is_empty() && model.stage.leaving.is_empty();
-    if is_idle || model.now < model.latest || model.goal.is_some() {
+    if is_idle || model.now < model.latest && !model.guide.is_prepared() || model.goal.is_some() {
         return;
     }
     let has_run = switch_off_removed(model) | run_queued(model);

@@ -27,7 +27,7 @@ fn notes(model: &Model) -> impl DoubleEndedIterator<Item = (Moment, &String)> {
 }
 
 /// Compares a note's moment with the one that is shown.
-fn compare(model: &Model, note: Moment) -> std::cmp::Ordering {
+pub(crate) fn compare(model: &Model, note: Moment) -> std::cmp::Ordering {
     (note.at, note.after).cmp(&(model.player.now(), Some(model.player.checked().cluster.events_now())))
 }
 
@@ -59,6 +59,13 @@ pub(crate) fn turn_page(model: &mut Model, direction: Direction) {
         Some(note) => seek::go_to_event(model, note),
         None => seek::go_to_turning_point(model, direction),
     }
+}
+
+/// Goes to the note of this number, counted from 1, or to the beginning for 0.
+pub(crate) fn go_to_number(model: &mut Model, number: usize) {
+    let note = number.checked_sub(1).and_then(|nth| notes(model).nth(nth)).map(|(moment, _)| moment);
+    seek::go_to_event(model, note.unwrap_or(seek::BEGINNING));
+    model.guide.shows_events = false;
 }
 
 /// Seeks to the next note. Unless the user has paused, playback goes on after the time to read it.

@@ -18,6 +18,9 @@ use crate::ui::state::time::origins;
 use crate::ui::state::types::last_statement::last_event_id;
 use crate::words::language::phrase;
 
+/// The moment before the first event, even if that is at time zero.
+pub(crate) const BEGINNING: Moment = Moment { at: Time(0), after: Some(0) };
+
 /// How far past the end of the run to search for a turning point.
 const MAX_LOOKAHEAD: Micros = Micros(10_000_000);
 const MAX_LOOKAHEAD_EVENTS: usize = 5_000;
@@ -122,7 +125,11 @@ pub(crate) fn go_to_turning_point(model: &mut Model, direction: Direction) {
 /// Goes to the start of the run.
 pub(crate) fn go_to_start(model: &mut Model) {
     prepare_seek(model);
-    model.player.seek(Time(0));
+    // A lesson's set-up, and that of real servers, is no part of the run that can be changed.
+    match model.learning.link.is_some() || model.player.recording().is_real() {
+        true => model.player.seek(Time(0)),
+        false => model.player.go_to(BEGINNING),
+    }
     sync_with_player(model);
 }
 

@@ -1,6 +1,8 @@
 //! The state of the guide for new visitors.
 
+use crate::examples::Example;
 use crate::examples::scenarios::Scenario;
+use crate::raft::Time;
 use crate::sim::event::EventId;
 use crate::story::{Reason, TriedActions};
 
@@ -22,6 +24,8 @@ pub(crate) struct Guide {
     pub statement_event: Option<EventId>,
     /// The scenario that the address names.
     pub scenario: Option<OpenScenario>,
+    /// The prepared situation whose text is under the ring, in the place of notes. It goes when the user acts.
+    pub situation: Option<OpenSituation>,
     /// The short answer to *Why?*, while it is shown.
     pub reason: Option<Reason>,
     /// Whether *Share* has paused a simulation, which goes on when that dialog closes.
@@ -39,7 +43,19 @@ pub(crate) struct OpenScenario {
     pub speed_before: usize,
 }
 
+/// A prepared situation, and the time at which its script has set it up.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct OpenSituation {
+    pub example: &'static Example,
+    pub end: Time,
+}
+
 impl Guide {
+    /// Returns whether the run is a scenario or a situation as it was prepared.
+    pub fn is_prepared(&self) -> bool {
+        self.unmodified_scenario().is_some() || self.situation.is_some()
+    }
+
     /// Returns whether the visitor has done nothing to the cluster since its run was opened.
     pub fn is_untouched(&self) -> bool {
         self.tried.latest.is_none() && self.statement_event.is_none()

@@ -152,6 +152,14 @@ impl Screen {
         self.open.set(Pane::Console, true);
     }
 
+    /// Uncovers the text under the ring for another run, in which the inspector has nothing to show yet.
+    pub(crate) fn make_room_for_text(&mut self) {
+        if self.panel != Panel::History {
+            self.panel = Panel::Logs;
+        }
+        self.open.set(Pane::Inspector, false);
+    }
+
     /// Starts or ends the presenter view. It starts without panes, except for a lesson. The History is a view, and stays.
     pub(crate) fn set_presenting(&mut self, present: bool) {
         let is_learning = self.rail == Rail::Learn && self.open.has(Pane::Console);

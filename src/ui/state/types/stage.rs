@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use crate::raft::ServerId;
 use crate::sim::statement::Statement;
+use crate::ui::base::direction::Direction;
 use crate::ui::state::types::log_editor::{LogEditor, LogEditorMsg};
 
 /// What the stage remembers besides the run. Its answers are read from the console's transcript.
@@ -79,4 +80,8 @@ pub enum StageMsg {
     LogEditor(LogEditorMsg),
     /// Plays the latest repair of a log again, with `back-up=entry`.
     RepairByEntry,
+    /// Goes to the next or previous step of a scenario or a situation.
+    Step(Direction),
+    /// Opens the ending of Figure 8 that has this id.
+    OpenEnding(&'static str),
 }

@@ -153,9 +153,12 @@ fn themes(model: &Model) -> Vec<Item> {
 
 fn runs(model: &Model) -> Vec<Item> {
     let others = model.runs.kept.iter().map(|run| &run.name).filter(|name| **name != model.runs.name);
-    others
-        .map(|name| Item::new("Runs", format!("Open {name}"), "", Msg::Runs(RunsMsg::Open(name.clone()))))
-        .collect()
+    // After the colon a name counts less, so that a fresh situation comes before a run that was made from it.
+    let item = |name: &String| {
+        let text = phrase!("palette.open_run", name = name.clone()).to_string();
+        Item::new("Runs", text, "", Msg::Runs(RunsMsg::Open(name.clone())))
+    };
+    others.map(item).collect()
 }
 
 fn rule_items(cluster: &Cluster, rule: Rule) -> Vec<Item> {

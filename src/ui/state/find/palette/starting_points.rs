@@ -1,7 +1,7 @@
 //! Palette items that open something: scenarios, lessons, new clusters, presets and branches.
 
 use crate::examples::EXAMPLES;
-use crate::examples::scenarios::SCENARIOS;
+use crate::examples::scenarios::{FIGURE_8_ENDINGS, SCENARIOS};
 use crate::sim::statement::Statement;
 use crate::ui::state::find::palette::items::Item;
 use crate::ui::state::lesson::data::IndexEntry;
@@ -54,7 +54,7 @@ fn start_run_message(name: Option<&str>, script: String, play: bool) -> Msg {
 }
 
 fn scenarios() -> impl Iterator<Item = Item> {
-    SCENARIOS.iter().map(|scenario| {
+    SCENARIOS.iter().chain(&FIGURE_8_ENDINGS[1..]).map(|scenario| {
         let msg = Msg::Runs(RunsMsg::Scenario(scenario.id));
         let name = phrase!("palette.scenario", title = scenario_text(scenario.title).to_string());
         Item::new("Runs", name.to_string(), scenario_text(scenario.text), msg)

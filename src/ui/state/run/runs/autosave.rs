@@ -28,7 +28,7 @@ fn is_touched(model: &Model) -> bool {
     let recording = model.player.recording();
     let is_changed = recording.acts.len() > usize::from(model.guide.has_only_auto_write)
         || recording.setup != Model::first_setup();
-    is_changed && model.guide.unmodified_scenario().is_none() && is_storable(model)
+    is_changed && !model.guide.is_prepared() && is_storable(model)
 }
 
 /// Returns false for a real run that is large or may still grow. It can only be saved as a file.

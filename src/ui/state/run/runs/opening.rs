@@ -1,5 +1,6 @@
 //! Opens a text as a saved run or as a script. On an error the current run stays open.
 
+use crate::examples::EXAMPLES;
 use crate::lesson::parcel;
 use crate::recording::ReadError;
 use crate::recording::link::is_link;
@@ -13,7 +14,7 @@ use crate::ui::state::notice::Notice;
 use crate::ui::state::run::runs::autosave::{may_leave, schedule_save};
 use crate::ui::state::run::runs::{RunsMsg, SavedRunInfo, hash_text, print_line};
 use crate::ui::state::run::saved_run::{self, LoadError};
-use crate::ui::state::run::{branches, loading, sharing};
+use crate::ui::state::run::{branches, loading, sharing, situation};
 use crate::words::language::phrase;
 use crate::words::with_gap;
 
@@ -43,7 +44,14 @@ pub(crate) fn start_from_script(model: &mut Model, name: Option<String>, script:
     }
     let is_new_run = name.is_none();
     let name = name.map_or_else(|| model.runs.new_name(), |name| model.runs.unique_name(&name));
-    match branches::replace_run(model, |model| open_script_case(model, script, 0)) {
+    let begin = |model: &mut Model| match EXAMPLES.iter().find(|example| example.script == script) {
+        Some(example) => {
+            situation::open(model, example);
+            Ok(())
+        }
+        None => open_script_case(model, script, 0),
+    };
+    match branches::replace_run(model, begin) {
         Ok(()) => {
             model.runs.said = format!("{name} has begun.");
             model.runs.name = name;
