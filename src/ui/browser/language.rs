@@ -1,10 +1,12 @@
 //! The language of the page. `public/language.js` chooses and fetches it before the app starts.
 
-use js_sys::Reflect;
+use js_sys::{Array, Function, Reflect};
+use wasm_bindgen::{JsCast, JsValue};
 use web_sys::UrlSearchParams;
 
+use crate::ui::browser::fetching::fetch_text;
 use crate::ui::browser::{storage, window};
-
+use crate::ui::state::types::screen::LanguageChoice;
 use crate::words::language::current;
 
 /// The folder in which `lesson build` puts the languages.
@@ -30,6 +32,29 @@ pub fn select() {
 /// Returns the code of the translation that is shown, or `None` for English.
 pub(crate) fn code() -> Option<String> {
     found("code")
+}
+
+/// Fetches the site's languages; none if there is only one, or their list can't be had.
+pub(crate) async fn fetch_choices() -> Vec<LanguageChoice> {
+    let list = fetch_text(&format!("{FOLDER}/index.txt")).await.unwrap_or_default();
+    let shown = code().unwrap_or_else(|| "en".into());
+    let choice = |(code, name): (&str, &str)| {
+        let mut names: Vec<String> =
+            [&*shown, "en"].into_iter().filter_map(|reader| name_in(reader, code)).collect();
+        names.dedup();
+        LanguageChoice { code: code.into(), name: name.into(), other_names: names.join(", ") }
+    };
+    let choices: Vec<_> = list.lines().filter_map(|line| line.split_once(" = ")).map(choice).collect();
+    if choices.len() > 1 { choices } else { Vec::new() }
+}
+
+/// Asks the browser what the language `code` is called in the language `reader`; `None` if it doesn't know.
+fn name_in(reader: &str, code: &str) -> Option<String> {
+    let get = |object: &JsValue, name: &str| Reflect::get(object, &name.into()).ok();
+    let constructor: Function = get(&get(&js_sys::global(), "Intl")?, "DisplayNames")?.dyn_into().ok()?;
+    let options = js_sys::JSON::parse(r#"{"type":"language"}"#).ok()?;
+    let names = Reflect::construct(&constructor, &Array::of2(&reader.into(), &options)).ok()?;
+    get(&names, "of")?.dyn_into::<Function>().ok()?.call1(&names, &code.into()).ok()?.as_string()
 }
 
 /// Remembers a language, and opens the page again in it.

@@ -3,6 +3,7 @@
 pub mod answer;
 pub mod command;
 pub mod editing;
+pub(crate) mod mistakes;
 pub mod script_runner;
 pub mod state;
 pub mod suggestions;

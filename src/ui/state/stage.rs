@@ -7,10 +7,9 @@ pub(crate) mod answers;
 pub(crate) mod faults;
 pub(crate) mod log_editor;
 pub(crate) mod menu;
-mod mistakes;
 pub(crate) mod network;
 pub(crate) mod queue;
-mod repair;
+pub(crate) mod repair;
 
 use std::rc::Rc;
 
@@ -26,10 +25,13 @@ use crate::story::{self, Action, Scene};
 use crate::ui::base::direction::Direction;
 use crate::ui::state::console::command::{self, page_commands};
 use crate::ui::state::console::editing::{self, Edit};
+use crate::ui::state::console::mistakes;
+use crate::ui::state::find::palette;
 use crate::ui::state::guide;
 use crate::ui::state::lesson::requests::names_client;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
+use crate::ui::state::notice::Notice;
 use crate::ui::state::run::{scenario, situation};
 use crate::ui::state::screen;
 use crate::ui::state::time::notes;
@@ -64,17 +66,12 @@ pub(crate) fn is_free_play(model: &Model) -> bool {
 }
 
 /// Returns the button for a user's own run in which nothing new would happen: it is in the past, or its timers are off.
-/// `None` otherwise, and where a lesson, a scenario or a script leads the way. Just after a leader has skipped entries
-/// to repair a log, it returns the button that shows this again in the way of Figure 2.
+/// `None` otherwise, and where a lesson, a scenario or a script leads the way.
 pub(crate) fn way_on(model: &Model) -> Option<(&'static str, Msg)> {
     let (learning, cluster) = (&model.learning, &model.frame.cluster);
     let has_lines_left = model.stepping.as_ref().is_some_and(|script| script.next().is_some());
     let is_led = model.guide.unmodified_scenario().is_some() || model.guide.shows_notes || has_lines_left;
-    if model.screen.embedded || model.live.is_some() {
-        None
-    } else if model.now >= model.latest && !has_lines_left && repair::is_offered(model) {
-        Some((phrase!("stage.repair_by_entry").text(), Msg::Stage(StageMsg::RepairByEntry)))
-    } else if is_led {
+    if is_led || model.screen.embedded || model.live.is_some() {
         None
     } else if model.now < model.latest && learning.link.is_none() {
         Some((phrase!("stage.back_to_now").text(), Msg::Latest))
@@ -133,6 +130,12 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
             notes::go_to_number(model, notes::slide(model).number.saturating_sub(1))
         }
         StageMsg::OpenEnding(id) => scenario::visit_ending(model, id),
+        StageMsg::Define(text) => model.notice = Some(Notice { text, offer: None }),
+        StageMsg::Languages(languages) => {
+            model.screen.languages = languages;
+            palette::rebuild(model);
+        }
+        StageMsg::ChooseLanguage(_) => {}
         StageMsg::RepairByEntry => repair::replay_by_entry(model),
     }
 }

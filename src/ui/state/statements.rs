@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use crate::raft::rules::{RULES, RuleInfo};
 use crate::sim::statement::Statement;
 use crate::ui::state::console::state::line::LineContent;
 use crate::ui::state::lesson;
@@ -17,6 +18,7 @@ use crate::ui::state::screen::{Dialog, Panel, Rail};
 use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::types::branches::BranchMsg;
 use crate::ui::state::types::last_statement::{LastStatement, last_event_id};
+use crate::words::language::phrase;
 
 /// Applies the statements that a button or shortcut stands for, or says why there are none.
 pub(crate) fn perform(model: &mut Model, action: UserAction) {
@@ -60,7 +62,10 @@ pub(crate) fn are_allowed(model: &Model, statements: &[Statement]) -> bool {
 pub(crate) fn simulate(model: &mut Model, statement: Statement) {
     let RunChange { before, fork } = match apply::simulate(model, &statement) {
         Ok(change) => change,
-        Err(why) => return refuse(model, &why),
+        Err(why) => {
+            refuse(model, &why);
+            return offer_to_break_rule(model, statement, &why);
+        }
     };
     // The guide comes first, because it knows whether a scenario or an untouched run is now worth saving.
     let was_prepared = model.guide.is_prepared();
@@ -73,6 +78,20 @@ pub(crate) fn simulate(model: &mut Model, statement: Statement) {
     update_transcript(model, &statement);
     sync_with_player(model);
     lesson::sync::after_action(model, &statement, before);
+}
+
+/// Offers to run a refused statement without the rule that refused it, if that rule may be switched off.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn offer_to_break_rule(model: &mut Model, statement: Statement, why: &str) {
+    // A refusal is only a text, which ends with its rule and that rule's source: `(catch-up-first, D 4.2.1)`.
+    let is_cited = |info: &&RuleInfo| info.breaks.is_some() && why.contains(&format!("({}, ", info.id));
+    let Some(info) = RULES.iter().find(is_cited) else { return };
+    let statements = vec![Statement::Break(vec![info.rule]), statement];
+    if are_allowed(model, &statements) && !model.runs_script() && !model.screen.embedded {
+        let text = phrase!("notice.refused_by_rule", rule = info.id.to_string()).to_string();
+        model.notice =
+            Some(Notice::new(text, phrase!("notice.without_rule").text(), Msg::Remedy(statements)));
+    }
 }
 
 /// Updates the guide after a statement from the user.

@@ -25,6 +25,7 @@ mod stage;
 pub(crate) mod transcript;
 mod typing;
 mod visits;
+mod what_if;
 
 use crate::raft::{ServerId, Time};
 use crate::sim::statement::{ClientId, Statement};

@@ -276,11 +276,11 @@ fn dispatch(model: &mut Model, msg: Msg) {
     }
 }
 
-/// Runs a handler that may load the list of lessons, and passes a new list to the open palette.
+/// Runs a handler that may load the list of lessons or the glossary, and passes a new one to the open palette.
 fn update_course(model: &mut Model, handle: impl FnOnce(&mut Model)) {
-    let before = model.learning.index.clone();
+    let (index, glossary) = (model.learning.index.clone(), model.learning.glossary.clone());
     handle(model);
-    if model.learning.index != before {
+    if model.learning.index != index || model.learning.glossary != glossary {
         palette::rebuild(model);
     }
 }

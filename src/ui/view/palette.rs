@@ -2,15 +2,16 @@
 
 use std::rc::Rc;
 
+use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::ui::browser::is_for_input_method;
-
 use crate::ui::base::direction::Direction;
+use crate::ui::browser::{is_for_input_method, language};
 use crate::ui::draw::auto_scroll::scroll_into_view;
 use crate::ui::state::find::palette::{Item, Palette, PaletteMsg};
 use crate::ui::state::msg::Msg;
+use crate::ui::state::types::stage::StageMsg;
 use crate::words::language::{phrase, translate};
 
 #[derive(Properties, PartialEq)]
@@ -23,6 +24,13 @@ pub struct Props {
 #[component]
 pub fn PaletteList(props: &Props) -> Html {
     let Props { palette, send } = props;
+    let loaded = send.reform(|languages| Msg::Stage(StageMsg::Languages(languages)));
+    use_effect_with((), move |()| spawn_local(async move { loaded.emit(language::fetch_choices().await) }));
+    let shown = palette.clone();
+    let send = &send.reform(move |msg| {
+        choose_language(&shown, &msg);
+        msg
+    });
     let chosen = format!("palette-{}", palette.chosen);
     // Mark no option as active until the user acts. A screen reader would jump to it and treat typed letters
     // as its own commands.
@@ -57,6 +65,16 @@ pub fn PaletteList(props: &Props) -> Html {
             </ul>
             <p role="status" class={classes!((!palette.shown.is_empty()).then_some("out-of-sight"))}>{ status_text(palette) }</p>
         </div>
+    }
+}
+
+/// Opens the page again in another language, if the message takes such an item.
+fn choose_language(palette: &Palette, msg: &Msg) {
+    if let Msg::Palette(PaletteMsg::Take(index)) = msg
+        && let Some(item) = palette.shown.get(index.unwrap_or(palette.chosen))
+        && let Msg::Stage(StageMsg::ChooseLanguage(code)) = &item.does
+    {
+        language::choose(code);
     }
 }
 

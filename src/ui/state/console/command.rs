@@ -13,6 +13,7 @@ use crate::script::{self, Line, Names};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Given, Setup, Statement};
 use crate::ui::base::clock;
+use crate::ui::state::console::mistakes;
 use crate::ui::state::console::state::line::{ErrorSpan, LineContent};
 use crate::ui::state::find::palette;
 use crate::ui::state::lesson;
@@ -22,7 +23,7 @@ use crate::ui::state::run::{assignment, branches, starting_logs};
 use crate::ui::state::screen::Rail;
 use crate::ui::state::statements::apply_statement;
 use crate::ui::state::time::seek::{pause_to_look, seek_towards, sync_with_player};
-use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::types::stage::{Mistake, StageMsg};
 use crate::words::language::phrase;
 
 pub use crate::ui::state::types::last_statement::LastStatement;
@@ -46,26 +47,48 @@ pub fn run_command_line(model: &mut Model, text: &str) -> bool {
                     text,
                     &mut line,
                 );
+                let mistake = if let Line::Act(it) = &line {
+                    mistakes::of_type(&model.frame.cluster, it)
+                } else {
+                    None
+                };
                 execute(model, line);
+                mistake
+                    .and_then(describe_correction)
+                    .into_iter()
+                    .for_each(|it| print_line(model, LineContent::Remark(it)));
             }
             script::hint(text).into_iter().for_each(|hint| print_line(model, LineContent::Remark(hint)));
         }
         Err(error) => {
             let fault = ErrorSpan { column: error.column, length: error.length };
             print_line(model, LineContent::Typed { text: text.into(), fault: Some(fault) });
-            if model.screen.rail != Rail::Console {
-                model.telling.refuse(model.now, &error.message);
-            }
-            let is_unknown = error.cause == Cause::Unknown { what: Vocabulary::Statement, meant: None };
-            print_line(model, LineContent::Error(error.message));
-            let suggestion =
-                Some(text).filter(|_| is_unknown).and_then(|text| palette::best_match(model, text));
-            if let Some(name) = suggestion {
-                print_line(model, LineContent::Remark(phrase!("console.similar", name = name).to_string()));
-            }
+            report_mistake(model, text, error);
         }
     }
     model.talk.has_no_error_since(lines_before)
+}
+
+/// Prints the line that was probably meant. If there is none, prints the parser's message, and an action of the page
+/// that has such a name.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn report_mistake(model: &mut Model, text: &str, error: LineError) {
+    let correction = describe_correction(mistakes::of_syntax(&model.player.checked().cluster, text, &error));
+    let is_unknown = error.cause == Cause::Unknown { what: Vocabulary::Statement, meant: None };
+    let similar = (is_unknown && correction.is_none()).then(|| palette::best_match(model, text)).flatten();
+    let message = correction.unwrap_or(error.message);
+    if model.screen.rail != Rail::Console {
+        model.telling.refuse(model.now, &message);
+    }
+    print_line(model, LineContent::Error(message));
+    if let Some(name) = similar {
+        print_line(model, LineContent::Remark(phrase!("console.similar", name = name).to_string()));
+    }
+}
+
+/// Puts a mistake's correction into a sentence; `None` if it has none.
+fn describe_correction(Mistake { offer, reason }: Mistake) -> Option<String> {
+    Some(phrase!("mistake.corrected", line = offer?, reason = reason).to_string())
 }
 
 /// Removes a leading `/`. People often type the shortcut that opens the command line into it.

@@ -2,6 +2,7 @@
 
 pub(crate) mod files;
 pub(crate) mod fuzzy;
+mod glossary;
 pub mod items;
 pub(crate) mod links;
 pub mod places;
@@ -33,7 +34,10 @@ impl Palette {
     }
 
     fn set_query(&mut self, query: String) {
-        let fitting = fuzzy::matching(&query, &self.all, |item| (&item.name, &item.hint));
+        let mut fitting = fuzzy::matching(&query, &self.all, |item| (&item.name, &item.hint));
+        if fitting.is_empty() && places::items(&query).is_empty() {
+            fitting = fuzzy::matching_some_words(&query, &self.all, |item| (&item.name, &item.hint));
+        }
         let places = places::items(&query).into_iter();
         self.shown = places.chain(fitting.into_iter().cloned()).take(MAX_RESULTS).collect();
         self.chosen = 0;
@@ -53,6 +57,7 @@ impl Palette {
 pub(crate) fn open(model: &mut Model) {
     screen::open_dialog(model, Dialog::Palette);
     lesson::request_index(model);
+    lesson::loading::request_definitions(model, "glossary");
     model.palette = Rc::new(Palette::of(model));
 }
 

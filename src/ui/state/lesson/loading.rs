@@ -96,8 +96,13 @@ pub(crate) fn retry(model: &mut Model) {
 
 /// Opens an entry of the glossary or the misconceptions, loading that list if needed.
 pub(crate) fn open_definition(model: &mut Model, list: &'static str, name: String) {
+    state_mut(model).aside = Some((list, name));
+    request_definitions(model, list);
+}
+
+/// Loads the glossary or the misconceptions, unless they are there or on their way.
+pub(crate) fn request_definitions(model: &mut Model, list: &'static str) {
     let learning = state_mut(model);
-    learning.aside = Some((list, name));
     let words = if list == "glossary" { &mut learning.glossary } else { &mut learning.misconceptions };
     if matches!(words, LoadState::Not | LoadState::Failed(_)) {
         *words = LoadState::Coming;

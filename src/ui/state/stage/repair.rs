@@ -1,5 +1,6 @@
 //! Offers to watch the repair of a log again, with nextIndex going back one entry at a time as in Figure 2.
 
+use crate::raft::ServerId;
 use crate::raft::note::Note;
 use crate::raft::options::BackUp;
 use crate::sim::event::{Event, EventId};
@@ -8,6 +9,7 @@ use crate::sim::statement::Statement;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::assignment;
+use crate::ui::state::stage::network;
 use crate::ui::state::statements::apply_from_ui;
 use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::types::stage::StageMsg;
@@ -15,18 +17,21 @@ use crate::ui::state::types::stage::StageMsg;
 /// The number of events for which the offer stays.
 const MAX_EVENTS_SINCE_JUMP: usize = 150;
 
-/// Returns the first of the recent events in which nextIndex went back by several entries.
+/// Returns the first of the recent events in which nextIndex went back by several entries. Filling the log of an added
+/// server is no repair.
 fn first_jump(model: &Model) -> Option<EventId> {
     let events = model.player.events();
+    let is_joining = |id: ServerId| id.0 > model.player.recording().setup.servers;
     let jumps = |event: &&Event| {
-        event.notes().any(|(_, note)| matches!(note, Note::BackedUp { from, to, .. } if from.0 > to.0 + 1))
+        event.notes().any(|(_, note)| matches!(note, Note::BackedUp { follower, from, to } if from.0 > to.0 + 1 && !is_joining(*follower)))
     };
     events[events.len().saturating_sub(MAX_EVENTS_SINCE_JUMP)..].iter().find(jumps).map(|event| event.id)
 }
 
 /// Returns whether a leader has just used the shortcut of §5.3. Lessons choose the way themselves.
-pub(super) fn is_offered(model: &Model) -> bool {
-    model.learning.link.is_none()
+pub(crate) fn is_offered(model: &Model) -> bool {
+    network::is_offered(model)
+        && !model.player.recording().is_real()
         && model.frame.cluster.rules.back_up() == BackUp::Term
         && assignment::lock_against(model, &Msg::Stage(StageMsg::RepairByEntry)).is_none()
         && first_jump(model).is_some()

@@ -131,6 +131,7 @@ fn the_card_speaks_of_the_last_action_before_the_playhead() {
 #[test]
 fn a_write_does_not_wait_for_a_dead_server() {
     let (mut model, _) = with_a_leader();
+    update(&mut model, Msg::PlayOrPause);
     update(&mut model, Msg::Act(Action::Crash));
     update(&mut model, Msg::Act(Action::Write));
     watch(&mut model, 20);
@@ -159,6 +160,7 @@ fn a_cluster_in_trouble_is_not_called_healthy() {
 #[test]
 fn why_explains_a_partition_pauses_and_offers_to_heal() {
     let (mut model, _) = with_a_leader();
+    update(&mut model, Msg::PlayOrPause);
     update(&mut model, Msg::Act(Action::Split));
     watch(&mut model, 20);
     update(&mut model, Msg::Explain);
@@ -177,6 +179,7 @@ fn why_explains_a_partition_pauses_and_offers_to_heal() {
 #[test]
 fn starting_over_gives_a_fresh_cluster_under_a_new_name() {
     let (mut model, _) = with_a_leader();
+    update(&mut model, Msg::PlayOrPause);
     update(&mut model, Msg::Act(Action::Crash));
     update(&mut model, Msg::StartOver);
     assert!(statements(&model).is_empty() && console_lines(&model).is_empty() && model.playback.playing);

@@ -129,7 +129,7 @@ fn go_to_item_starts_a_query() {
     assert_eq!((model.palette.query.as_str(), model.screen.dialog), ("term ", Some(Dialog::Palette)));
     update(&mut model, Msg::Palette(PaletteMsg::Choose(Direction::Back)));
     assert_eq!(model.palette.chosen, model.palette.shown.len() - 1, "before the first comes the last");
-    assert_eq!(open(&mut model, "no such thing at all"), [""; 0]);
+    assert_eq!(open(&mut model, "no such gizmo at all"), [""; 0]);
     update(&mut model, Msg::Palette(PaletteMsg::Take(None)));
     assert_eq!(model.screen.dialog, Some(Dialog::Palette));
 }

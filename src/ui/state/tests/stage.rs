@@ -9,14 +9,14 @@ use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::stage::{Help, StageMsg};
 
 /// Returns a playing model whose first leader, S1, has saved its first entry.
-fn settled() -> Model {
+pub(super) fn settled() -> Model {
     let mut model = new_model();
     update(&mut model, Msg::Escape);
     play_until(&mut model, |model| model.frame.cluster.highest_applied().0 > 0);
     model
 }
 
-fn enter(model: &mut Model, line: &str) {
+pub(super) fn enter(model: &mut Model, line: &str) {
     update(model, Msg::Edit(Edit::Type(line.into())));
     update(model, Msg::Stage(StageMsg::Submit));
 }
@@ -49,7 +49,7 @@ fn press_offer(model: &mut Model, label: &str) {
     update(model, Msg::Stage(msg));
 }
 
-fn press_menu(model: &mut Model, server: u16, label: &str) {
+pub(super) fn press_menu(model: &mut Model, server: u16, label: &str) {
     update(model, Msg::Select(Some(Selection::Server(ServerId(server)))));
     let item = menu::open(model).unwrap().items.into_iter().find(|item| item.label == label).expect(label);
     update(model, Msg::Stage(item.action));
@@ -243,7 +243,7 @@ fn nothing_leaves_the_queue_in_the_past() {
 fn details_opens_the_inspector_in_the_place_of_the_menu() {
     let (mut model, _) = with_a_leader();
     let labels = |model: &Model| {
-        menu::open(model).map(|it| it.items.into_iter().map(|it| it.label).collect::<Vec<_>>())
+        menu::open(model).map(|it| it.items.into_iter().filter(|it| it.is_main).map(|it| it.label).collect::<Vec<_>>())
     };
     assert_eq!(labels(&model).unwrap(), ["Crash", "Pause", "Cut off", "Remove"]);
     update(&mut model, Msg::Toggle(Pane::Inspector));

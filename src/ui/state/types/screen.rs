@@ -35,6 +35,19 @@ pub struct Screen {
     pub(crate) wants_paper_words: bool,
     /// Whether the visitor has switched them off in a lesson that chose them.
     pub(crate) overrules_lessons: bool,
+    /// The site's languages; empty until the palette has been opened.
+    pub(crate) languages: Vec<LanguageChoice>,
+}
+
+/// A language of the site.
+#[doc(hidden)] // internal
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LanguageChoice {
+    pub code: String,
+    /// Its name for itself.
+    pub name: String,
+    /// Its name in the page's language and in English.
+    pub other_names: String,
 }
 
 /// The user's preferences, which are saved between visits.
@@ -142,6 +155,7 @@ impl Screen {
             has_strip: false,
             wants_paper_words: false,
             overrules_lessons: false,
+            languages: Vec::new(),
         }
     }
 

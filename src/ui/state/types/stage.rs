@@ -6,6 +6,7 @@ use crate::raft::ServerId;
 use crate::sim::statement::Statement;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::types::log_editor::{LogEditor, LogEditorMsg};
+use crate::ui::state::types::screen::LanguageChoice;
 
 /// What the stage remembers besides the run. Its answers are read from the console's transcript.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -84,4 +85,12 @@ pub enum StageMsg {
     Step(Direction),
     /// Opens the ending of Figure 8 that has this id.
     OpenEnding(&'static str),
+    /// Shows this entry of the glossary, as plain text.
+    Define(String),
+    /// The site's languages have loaded, for the palette.
+    #[doc(hidden)] // internal
+    Languages(Vec<LanguageChoice>),
+    /// Chooses the language with this code. The palette's view carries it out, because it reloads the page.
+    #[doc(hidden)] // internal
+    ChooseLanguage(String),
 }

@@ -17,7 +17,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::action_list::Symbol;
 use crate::ui::state::stage::menu::{self, Menu, MenuItem};
-use crate::ui::state::stage::{self, queue};
+use crate::ui::state::stage::{self, queue, repair};
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::stage::StageMsg;
 use crate::ui::view::button::{button, icon_button, send_on_click};
@@ -65,6 +65,9 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
                 if stage::network::is_offered(model) { { network::control(send) } }
             </div>
             { outside }
+            if repair::is_offered(model) {
+                { button("btn repair-offer", phrase!("stage.repair_by_entry").text(), Msg::Stage(StageMsg::RepairByEntry), send) }
+            }
             if model.stage.shows_network { { network::dialog(model, send) } }
             if let Some(editor) = &model.stage.log_editor { { log_editor::dialog(editor, model, send) } }
             if let Some(menu) = menu::open(model) { <PressMenu {menu} {servers} send={send.clone()} /> }

@@ -51,6 +51,24 @@ pub fn matching<'a, T>(typed: &str, all: &'a [T], name_and_hint: impl Fn(&T) -> 
     if by_words.is_empty() { ranked(initials_score) } else { by_words }
 }
 
+/// Returns the items that match some of the longer words of a query, best first. A question such as "why five servers"
+/// has words that no item has.
+pub(crate) fn matching_some_words<'a, T>(
+    typed: &str,
+    all: &'a [T],
+    name_and_hint: impl Fn(&T) -> (&str, &str),
+) -> Vec<&'a T> {
+    const MIN_WORD_LETTERS: usize = 4;
+    let words = typed.split([' ', '?', ',']).filter(|word| word.chars().count() >= MIN_WORD_LETTERS);
+    let scored = |one: &'a T| {
+        let scores = || words.clone().filter_map(|word| score(word, name_and_hint(one), word_score));
+        ((scores().count(), scores().sum::<u32>()), one)
+    };
+    let mut fitting: Vec<_> = all.iter().map(scored).filter(|((count, _), _)| *count > 0).collect();
+    fitting.sort_by_key(|(score, _)| Reverse(*score));
+    fitting.into_iter().map(|(_, one)| one).collect()
+}
+
 /// Scores one query word against a name and a hint.
 type WordScorer = fn(&str, &str, &str) -> Option<u32>;
 

@@ -9,7 +9,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Ends, Statement};
 use crate::store::USAGES;
 use crate::ui::base::selection::Selection;
-use crate::ui::state::find::palette::{PaletteMsg, files, links, places, starting_points};
+use crate::ui::state::find::palette::{PaletteMsg, files, glossary, links, places, starting_points};
 use crate::ui::state::find::worker::protected_invariant;
 use crate::ui::state::keys::{ACTIONS, Action, Group, label};
 use crate::ui::state::model::Model;
@@ -20,6 +20,7 @@ use crate::ui::state::time::playback::SPEEDS;
 use crate::ui::state::types::editing::Edit;
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::runs::RunsMsg;
+use crate::ui::state::types::screen::LanguageChoice;
 use crate::ui::state::types::search::SearchMsg;
 use crate::ui::state::types::stage::StageMsg;
 use crate::words::language::{Phrase, phrase, translate};
@@ -39,6 +40,8 @@ pub fn all(model: &Model) -> Vec<Item> {
     items.extend(links::all(cluster));
     items.extend(themes(model));
     items.push(words_item(model));
+    items.extend(languages(model));
+    items.extend(what_if_items(model));
     items.extend(settings());
     items.extend(starting_points::all(model));
     items.extend(files::all());
@@ -47,6 +50,7 @@ pub fn all(model: &Model) -> Vec<Item> {
     items.push(Item::new("Help", "Help on everything", "", Msg::Edit(Edit::Hear("help".into()))));
     items.extend(templates());
     items.extend(help());
+    items.extend(glossary::all(model));
     items
 }
 
@@ -135,6 +139,23 @@ fn words_item(model: &Model) -> Item {
         false => phrase!("palette.paper"),
     };
     Item::new("Screen", name.text(), "", Msg::Stage(StageMsg::SwitchWords))
+}
+
+fn languages(model: &Model) -> impl Iterator<Item = Item> {
+    model.screen.languages.iter().map(|LanguageChoice { code, name, other_names }| {
+        let name = phrase!("palette.language", name = name.clone()).to_string();
+        Item::new("Screen", name, other_names, Msg::Stage(StageMsg::ChooseLanguage(code.clone())))
+    })
+}
+
+/// Returns the items that open the stage's dialogs; none in a lesson.
+fn what_if_items(model: &Model) -> impl Iterator<Item = Item> {
+    let items = [
+        (phrase!("network.title"), phrase!("palette.network.hint"), StageMsg::ShowNetwork),
+        (phrase!("editor.title"), phrase!("palette.editor.hint"), StageMsg::EditLogs),
+    ];
+    let items = items.into_iter().filter(|_| model.learning.link.is_none() && !model.screen.embedded);
+    items.map(|(name, hint, msg)| Item::new("Settings", name.text(), hint.text(), Msg::Stage(msg)))
 }
 
 fn themes(model: &Model) -> Vec<Item> {

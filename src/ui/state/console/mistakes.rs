@@ -1,4 +1,4 @@
-//! Finds the command that a mistaken line was meant to be.
+//! Finds the command that a mistaken line was meant to be. All command fields use it.
 
 use crate::script::line_error::{Cause, LineError, Vocabulary};
 use crate::script::settings::SettingInfo;
@@ -20,7 +20,7 @@ const MAX_WORD_LETTERS: usize = 16;
 type Correction = (String, String);
 
 /// Explains a line that doesn't parse. A correction is offered only if it parses itself.
-pub(super) fn of_syntax(cluster: &Cluster, line: &str, error: &LineError) -> Mistake {
+pub(crate) fn of_syntax(cluster: &Cluster, line: &str, error: &LineError) -> Mistake {
     let (first, rest) = line.trim().split_once(' ').unwrap_or((line.trim(), ""));
     let is_setting = rest.split_once('=').is_some_and(|(name, _)| SettingInfo::named(name.trim()).is_some());
     let corrections = match first.to_lowercase().as_str() {
@@ -65,7 +65,7 @@ fn describe(line: &str, error: &LineError) -> String {
 }
 
 /// Explains a read of a whole value that uses the command for another type; `None` for any other statement.
-pub(super) fn of_type(cluster: &Cluster, statement: &Statement) -> Option<Mistake> {
+pub(crate) fn of_type(cluster: &Cluster, statement: &Statement) -> Option<Mistake> {
     let Statement::Ask { operation, .. } = statement else { return None };
     let command = &operation.command;
     let reads_whole =
@@ -83,7 +83,7 @@ pub(super) fn of_type(cluster: &Cluster, statement: &Statement) -> Option<Mistak
 }
 
 /// Returns the command that reads a whole value of this type.
-pub(super) fn read_of(kind: Kind, key: &[u8]) -> Command {
+pub(crate) fn read_of(kind: Kind, key: &[u8]) -> Command {
     let key = key.to_vec();
     match kind {
         Kind::String => Command::Get { key },
