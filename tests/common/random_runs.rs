@@ -3,7 +3,7 @@
 use raftarium::fuzz::{FuzzRun, Plan};
 
 /// The result of [`digest`]. It changes with the core and the generator; a failing test prints the new value.
-pub const EXPECTED: u64 = 11_441_919_102_305_335_836;
+pub const EXPECTED: u64 = 4_632_408_976_976_077_319;
 
 /// Plays 100 seeds and hashes their timed statements, rule counts and verdicts.
 pub fn digest() -> u64 {

@@ -169,7 +169,8 @@ fn features_of_the_state_use_only_earlier_ones() {
     let takes_model = |module: &str| reachable(&imports, module).contains("ui::state::model");
     let mut faults = Vec::new();
     for (module, used) in imports.iter().filter(|(module, _)| module.starts_with("ui::state::")) {
-        for used in used.iter().filter(|used| takes_model(used)) {
+        // What has moved to `legacy` is only re-exported.
+        for used in used.iter().filter(|used| takes_model(used) && !used.starts_with("ui::legacy")) {
             if feature_position(used) > feature_position(module) {
                 faults.push(format!("{module} may not use {used}"));
             }

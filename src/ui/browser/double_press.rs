@@ -36,7 +36,7 @@ fn redirect(first: &MouseEvent, second: &MouseEvent, send: &Callback<Msg>) {
     let is_soon = second.time_stamp() - first.time_stamp() <= MAX_INTERVAL;
     // A click by the keyboard has no count, and no position.
     let is_double = second.detail() > 1 || second.detail() == 1 && is_soon && distance <= MAX_DISTANCE;
-    if is_double && is_in(first, ".field") && is_in(second, OPENED) {
+    if is_double && is_in(first, ".field, .history") && is_in(second, OPENED) {
         second.prevent_default();
         second.stop_immediate_propagation();
         if is_in(first, ".hit[data-server]") {

@@ -149,15 +149,11 @@ fn apply_message(model: &mut Model, msg: Msg) {
     stage::before_message(model, &msg);
     model.is_paused_by_explanation &= !(is_seek(&msg) || matches!(msg, Msg::PlayOrPause));
     let may_resume = model.asked.is_some() && closes_explanation(&msg);
-    let is_scrubbing = matches!(msg, Msg::Grab { .. } | Msg::Drag(_) | Msg::LetGo);
     if !(model.live.is_some() && live::intercept(model, &msg)) {
         match wall {
             Some(wall) => tick(model, wall),
             None => dispatch(model, msg),
         }
-    }
-    if is_scrubbing && !model.playback.playing {
-        seek::pause_to_look(model);
     }
     if may_resume {
         explain::resume_if_closed(model);

@@ -191,6 +191,7 @@ fn set_initial_state(model: &mut Model, given: Given) {
         return;
     }
     let present = starting_logs::read(&model.frame.cluster);
+    let given = starting_logs::with_known_commands(given, &present);
     if model.now > Time(0) && model.learning.link.is_none() && model.stepping.is_none() {
         let setup = starting_logs::setup(model, &present, Some(given));
         let refusal = starting_logs::start(model, setup, &present.table.down).err();

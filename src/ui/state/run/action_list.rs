@@ -93,8 +93,8 @@ pub(crate) fn of_server(cluster: &Cluster, id: ServerId) -> Vec<ListedAction> {
     let Some(machine) = cluster.machines.get(&id) else { return Vec::new() };
     let (is_up, is_member) = (machine.host.is_some(), words::is_member(cluster, id));
     let is_voter = words::configuration(cluster).is_some_and(|it| it.voters.contains(&id));
-    // Only a leader can hand over.
-    let may_lead = machine.is_running() && is_voter && cluster.leader().is_some_and(|leader| leader != id);
+    // It is also there during an election, so that no other button moves into its place. The stage waits for the leader.
+    let may_lead = machine.is_running() && is_voter && cluster.leader() != Some(id);
     let lead = [Statement::Transfer { to: id, at: None }];
     let lead = ListedAction::new(Symbol::Leader, phrase!("menu.lead"), lead)
         .with_hint(phrase!("inspector.transfer_leadership"));

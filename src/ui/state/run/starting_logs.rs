@@ -61,6 +61,19 @@ fn compacted_term(cluster: &Cluster, index: Index) -> Term {
     prefixes.filter(|prefix| prefix.index >= index).map(|prefix| prefix.term).min().unwrap_or_default()
 }
 
+/// Gives each entry that was typed as a bare term the command that the present logs have at its index and term. Otherwise
+/// the two would break Log Matching.
+pub(crate) fn with_known_commands(mut given: Given, logs: &StartingLogs) -> Given {
+    let first = given.snapshot.map_or(1, |(index, _)| index.0 as usize + 1);
+    let typed = std::mem::take(&mut given.log);
+    let entries = typed.iter().flat_map(|entries| std::iter::repeat_n(entries, entries.times));
+    for (GivenEntries { term, command, .. }, index) in entries.zip(first..) {
+        let command = command.as_ref().or(logs.commands.get(&(index, term.0 as usize))).cloned();
+        given.push(GivenEntries { term: *term, command, times: 1 });
+    }
+    given
+}
+
 /// Returns the set-up of a run with these logs and the present settings. `given` replaces one server's state.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn setup(model: &Model, logs: &StartingLogs, given: Option<Given>) -> Setup {

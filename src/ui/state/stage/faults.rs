@@ -61,7 +61,8 @@ fn settings(cluster: &Cluster) -> Vec<Fault> {
 /// Describes a setting of the dialog; `None` for any other.
 fn describe(setting: Setting) -> Option<Phrase> {
     let (name, value) = name_and_value(setting);
-    let value = value.replace("..", "–").replace('%', " %").replace("ms", " ms").replace("us", " µs");
+    let value =
+        value.replace("..", "–").replace('%', " %").replace("ms", "\u{a0}ms").replace("us", "\u{a0}µs");
     match name {
         "loss" => Some(phrase!("fault.loss", share = value)),
         "duplicate" => Some(phrase!("fault.duplicates", share = value)),

@@ -5,7 +5,9 @@ use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Ends, Party};
 use crate::ui::base::selection::Selection;
 use crate::ui::state::model::Model;
+use crate::ui::state::msg::Msg;
 use crate::ui::state::run::action_list::{self, ListedAction, Symbol};
+use crate::ui::state::stage::network::{self, Choice};
 use crate::ui::state::types::stage::StageMsg;
 use crate::words;
 use crate::words::language::{Phrase, phrase};
@@ -35,7 +37,7 @@ pub(crate) struct MenuItem {
 pub(crate) fn open(model: &Model) -> Option<Menu> {
     let cluster = &model.frame.cluster;
     match model.selection.filter(|_| model.has_menu())? {
-        Selection::Server(id) => of_server(cluster, id),
+        Selection::Server(id) => of_server(model, id),
         Selection::Link(Ends { from: Party::Server(one), to: Party::Server(other), .. }) => {
             Some(of_link(cluster, one.min(other), one.max(other)))
         }
@@ -56,12 +58,16 @@ fn items(actions: Vec<ListedAction>) -> Vec<MenuItem> {
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn of_server(cluster: &Cluster, id: ServerId) -> Option<Menu> {
+fn of_server(model: &Model, id: ServerId) -> Option<Menu> {
+    let cluster = &model.frame.cluster;
     let (machine, is_member) = (cluster.machines.get(&id)?, words::is_member(cluster, id));
     let mut items = items(action_list::of_server(cluster, id));
     if !is_member && machine.host.is_none() {
         let (label, action) = (phrase!("menu.clear").to_string(), StageMsg::ClearAway(id));
         items.push(MenuItem { symbol: Symbol::Remove, label, action, is_main: true });
+    }
+    if let Choice { label, msg: Some(Msg::Stage(action)), .. } = network::edit_logs(model) {
+        items.push(MenuItem { symbol: Symbol::Log, label, action, is_main: false });
     }
     let state = match machine.host.as_ref().map(|host| &host.server) {
         _ if !is_member => phrase!("menu.is_removed"),

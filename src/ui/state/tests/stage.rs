@@ -243,7 +243,8 @@ fn nothing_leaves_the_queue_in_the_past() {
 fn details_opens_the_inspector_in_the_place_of_the_menu() {
     let (mut model, _) = with_a_leader();
     let labels = |model: &Model| {
-        menu::open(model).map(|it| it.items.into_iter().filter(|it| it.is_main).map(|it| it.label).collect::<Vec<_>>())
+        menu::open(model)
+            .map(|it| it.items.into_iter().filter(|it| it.is_main).map(|it| it.label).collect::<Vec<_>>())
     };
     assert_eq!(labels(&model).unwrap(), ["Crash", "Pause", "Cut off", "Remove"]);
     update(&mut model, Msg::Toggle(Pane::Inspector));

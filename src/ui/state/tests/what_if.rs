@@ -92,7 +92,8 @@ fn the_key_and_the_menu_cut_a_server_off_without_healing_other_cuts() {
         update(&mut by_key, Msg::SelectNth(1));
         update(&mut by_key, Msg::Do(UserAction::Isolate));
         assert_eq!(statements(&by_key), statements(&by_menu));
-        let is_cut = |from, to| by_key.frame.cluster.network.is_cut(ServerId(from).into(), ServerId(to).into());
+        let is_cut =
+            |from, to| by_key.frame.cluster.network.is_cut(ServerId(from).into(), ServerId(to).into());
         assert!(is_cut(4, 5) && is_cut(1, 2) && is_cut(2, 5) && !is_cut(1, 3), "{earlier}");
     }
 }
@@ -118,7 +119,10 @@ fn everything_that_is_not_normal_is_listed_and_undone_by_one_press() {
         assert_eq!(faults.len(), left, "{faults:#?}");
         update(&mut model, faults[0].msg.clone().unwrap());
     }
-    assert_eq!((faults::list(&model), &model.frame.cluster.settings), (vec![], &Model::first_setup().settings));
+    assert_eq!(
+        (faults::list(&model), &model.frame.cluster.settings),
+        (vec![], &Model::first_setup().settings)
+    );
 }
 
 #[test]
@@ -171,7 +175,9 @@ fn edited_logs_keep_their_commands_and_the_earlier_run() {
     edits.into_iter().for_each(|edit| send(&mut model, StageMsg::LogEditor(edit)));
     assert_eq!((logs(&model).as_str(), model.playback.playing), ("1,1/1,1,3/1,1/1/1,down", false));
     assert_eq!(starting_logs::read(&model.frame.cluster).commands[&(2, 1)].to_string(), "SET x 7");
-    assert!(model.errands.iter().any(|it| matches!(it, SideEffect::KeepText { name, .. } if name == "Run 1")));
+    assert!(
+        model.errands.iter().any(|it| matches!(it, SideEffect::KeepText { name, .. } if name == "Run 1"))
+    );
     assert_ne!(model.runs.name, "Run 1");
     let (_, undo) = model.notice.clone().unwrap().offer.unwrap();
     update(&mut model, undo);
@@ -192,11 +198,13 @@ fn logs_that_cannot_begin_stay_in_the_editor() {
 #[test]
 fn a_typed_given_changes_one_of_the_present_logs() {
     let mut model = settled();
-    ["kill S1", "snapshot S3"].iter().for_each(|line| enter(&mut model, line));
+    enter(&mut model, "SET x 7");
+    play_until(&mut model, |model| model.frame.cluster.highest_applied().0 > 1);
+    ["snapshot S1", "kill S1"].iter().for_each(|line| enter(&mut model, line));
     enter(&mut model, "given S2 log=1,1,3");
     assert!(!model.playback.playing && model.notice.as_ref().unwrap().text.contains("Run 1"));
-    enter(&mut model, "given S3 log=1,1");
-    assert_eq!(logs(&model), "1,down/1,1,3/1,1/1/1");
+    enter(&mut model, "given S3 log=1,1,1");
+    assert_eq!(logs(&model), "1,1,down/1,1,3/1,1,1/1,1/1,1");
 }
 
 #[test]
@@ -278,9 +286,13 @@ fn the_console_corrects_what_the_stage_corrects() {
 fn the_palette_finds_languages_settings_and_the_glossary() {
     let mut model = new_model();
     update(&mut model, Msg::Show(Dialog::Palette));
-    let spanish = LanguageChoice { code: "es".into(), name: "Español".into(), other_names: "Spanish".into() };
+    let spanish =
+        LanguageChoice { code: "es".into(), name: "Español".into(), other_names: "Spanish".into() };
     send(&mut model, StageMsg::Languages(vec![spanish]));
-    let text = Ok(r#"{"majority": {"title": "Majority", "html": "<p>Three of <em>five</em> servers &amp; more.</p>"}}"#.into());
+    let text = Ok(
+        r#"{"majority": {"title": "Majority", "html": "<p>Three of <em>five</em> servers &amp; more.</p>"}}"#
+            .into(),
+    );
     update(&mut model, Msg::Learn(LessonMsg::Loaded { file: "glossary".into(), text }));
     for query in ["language", "Spanish", "Español"] {
         assert_eq!(first_found(&mut model, query), "Language: Español");

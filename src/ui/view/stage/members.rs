@@ -85,16 +85,18 @@ struct Props {
 
 /// Draws the menu beside what was pressed.
 #[component]
-fn PressMenu(Props { menu, send, .. }: &Props) -> Html {
-    let (area, _) = use_measure();
-    let node = use_node_ref();
-    let placed = (area.clone(), node.clone(), menu.servers.clone());
-    use_effect(move || place(&placed.0, &placed.1, &placed.2).unwrap_or_default());
-    use_effect_with((node.clone(), menu.servers.clone()), |(node, _)| borrow_focus(node));
+fn PressMenu(Props { menu, servers, send }: &Props) -> Html {
+    let ((area, size), node) = (use_measure(), use_node_ref());
     let expanded = use_state(Vec::new);
     let is_expanded = *expanded == menu.servers;
-    let servers = if is_expanded { Vec::new() } else { menu.servers.clone() };
-    let toggle = move |_| expanded.set(servers.clone());
+    // While only the server's state changes, the menu stays where it is, because the pointer is on its way there.
+    let (placed, shape) = ((area.clone(), node.clone()), (*servers, size, is_expanded, menu.items.len()));
+    use_effect_with((menu.servers.clone(), shape), move |(pressed, _)| {
+        place(&placed.0, &placed.1, pressed).unwrap_or_default()
+    });
+    use_effect_with((node.clone(), menu.servers.clone()), |(node, _)| borrow_focus(node));
+    let toggled = if is_expanded { Vec::new() } else { menu.servers.clone() };
+    let toggle = move |_| expanded.set(toggled.clone());
     let (main, more): (Vec<&MenuItem>, Vec<_>) = menu.items.iter().partition(|item| item.is_main);
     let has_more = !more.is_empty();
     let item = |MenuItem { symbol, label, action, .. }: &MenuItem| {

@@ -32,3 +32,4 @@ mod screen_reader;
 mod screens;
 mod stage;
 mod touch;
+mod what_if;
