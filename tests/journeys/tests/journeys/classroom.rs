@@ -138,7 +138,10 @@ fn the_inspector_leaves_all_of_figure_7_in_sight() {
         page.emulate_screen(&projector, THEMES[0]).await;
         page.wait_for_text("Healthy.").await;
         page.run_palette_command("Situation: Figure 7").await;
-        page.wait_for_text("Step 6 of 6").await;
+        for step in ["Step 2 of 3", "Step 3 of 3"] {
+            page.click_button("Next step").await;
+            page.wait_for_text(step).await;
+        }
         for name in ["Present", "Paper’s words"] {
             page.click_button(name).await;
         }

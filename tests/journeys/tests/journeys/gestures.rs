@@ -38,7 +38,7 @@ fn actions_keep_the_focus() {
         for (key, words) in [
             ("m", &["Hold", "Release", "Delay", "Copy", "Deliver"][..]),
             ("m", &["Drop"]),
-            ("1", &["Why?", "Crash", "Start", "Isolate"]),
+            ("1", &["Why?", "Crash", "Start", "Cut off"]),
         ] {
             page.press_key(key).await;
             if key == "1" {
