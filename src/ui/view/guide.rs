@@ -170,7 +170,8 @@ fn step_button(direction: Direction, is_possible: bool, send: &Callback<Msg>) ->
         Direction::Onward => phrase!("scenarios.next_step"),
     };
     let onclick = send_on_click(Msg::Stage(StageMsg::Step(direction)), send);
-    html! { <button class="btn" disabled={!is_possible} {onclick}>{ label.text() }</button> }
+    // Unlike a disabled button it keeps the focus, which would otherwise go to its opposite.
+    html! { <button class="btn" aria-disabled={(!is_possible).then_some("true")} {onclick}>{ label.text() }</button> }
 }
 
 /// Draws the two endings of Figure 8. `open` is the one that plays, if any.

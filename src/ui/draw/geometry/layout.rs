@@ -191,11 +191,11 @@ impl Layout {
     }
 }
 
-/// Returns the box of the seat that adds a server. The stylesheet puts it into the upper left corner.
+/// Returns the box of the seat that adds a server, with the network's control. The stylesheet puts it into the upper left corner.
 fn seat_box(scale: Scale) -> Rect {
     // Only the presenter view has large type in a narrow ring, and there the seat has no words.
     let width = if scale.beside {
-        22.0
+        19.0
     } else if scale.font < PRESENTED_FONT {
         8.6
     } else {

@@ -297,7 +297,7 @@ fn the_palette_finds_languages_settings_and_the_glossary() {
     for query in ["language", "Spanish", "Español"] {
         assert_eq!(first_found(&mut model, query), "Language: Español");
     }
-    assert_eq!(first_found(&mut model, "lose messages"), "Network and size");
+    assert_eq!(first_found(&mut model, "slow network"), "Network and size");
     assert_eq!(first_found(&mut model, "why five servers"), "Glossary: Majority");
     update(&mut model, Msg::Palette(PaletteMsg::Take(None)));
     assert_eq!(model.notice.unwrap().text, "Majority: Three of five servers & more.");

@@ -65,7 +65,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
                 if stage::network::is_offered(model) { { network::control(send) } }
             </div>
             { outside }
-            if repair::is_offered(model) {
+            if repair::is_offered(model) && model.notice.is_none() {
                 { button("btn repair-offer", phrase!("stage.repair_by_entry").text(), Msg::Stage(StageMsg::RepairByEntry), send) }
             }
             if model.stage.shows_network { { network::dialog(model, send) } }

@@ -109,6 +109,7 @@ fn a_presented_scenario_shows_every_log() {
         page.set_viewport(1280, 720).await;
         page.navigate(&format!("{}#scenario=split-brain", page.address().await)).await;
         page.click_button("Present").await;
+        page.press_key("Home").await;
         for _ in 0..3 {
             page.click_button("Next").await;
         }
