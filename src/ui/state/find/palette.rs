@@ -18,6 +18,7 @@ use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::screen::{self, Dialog, Rail};
+use crate::ui::state::types::stage::StageMsg;
 
 pub use crate::ui::state::types::palette::PaletteMsg;
 
@@ -37,6 +38,8 @@ impl Palette {
         let mut fitting = fuzzy::matching(&query, &self.all, |item| (&item.name, &item.hint));
         if fitting.is_empty() && places::items(&query).is_empty() {
             fitting = fuzzy::matching_some_words(&query, &self.all, |item| (&item.name, &item.hint));
+            // Such a query is probably a question, which the glossary answers best.
+            fitting.sort_by_key(|item| !matches!(item.does, Msg::Stage(StageMsg::Define(_))));
         }
         let places = places::items(&query).into_iter();
         self.shown = places.chain(fitting.into_iter().cloned()).take(MAX_RESULTS).collect();
