@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use crate::raft::ServerId;
-use crate::sim::statement::Statement;
+use crate::sim::event::Trigger;
+use crate::sim::statement::{Setup, Statement};
 use crate::story::card::Card;
 use crate::story::last_action::{LastAction, MAX_STATEMENTS};
 use crate::story::{self, Action, Offer, Scene, Suggestion, TriedActions};
@@ -13,6 +14,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::runs::{self, RunsMsg};
+use crate::ui::state::run::situation;
 use crate::ui::state::screen::{self, Dialog, Rail};
 use crate::ui::state::statements::apply_from_ui;
 use crate::ui::state::types::guide::Guide;
@@ -41,12 +43,12 @@ pub(crate) fn adapt_offer(model: &Model, offer: Offer) -> Offer {
     fit_to_task(&model.learning, story::redirect_write(&model.frame.cluster, offer, model.stage.target))
 }
 
-/// Lets time run after an action on the stage, so that its result can be watched.
+/// Lets time run after an action on the stage, so that its result can be watched. A pause that the user chose stays.
 pub(crate) fn resume(model: &mut Model) {
     keep_watching(model);
     // A lesson controls playback itself, and counts every statement as an action.
     if model.learning.link.is_none() {
-        model.playback.playing = true;
+        model.playback.resume();
         // The inspector may be covering the logs.
         if !model.screen.open.has(Pane::Inspector) {
             (model.selection, model.asked) = (None, None);
@@ -71,7 +73,9 @@ pub(crate) fn reset(model: &mut Model) {
 }
 
 /// Leaves any lesson or scenario and starts a fresh cluster. The run before stays among the saved runs.
-pub(crate) fn start_over(model: &mut Model) {
+///
+/// Without a number of `servers`, it has the size with which the user's own run began.
+pub(crate) fn start_over(model: &mut Model, servers: Option<u16>) {
     model.screen.dialog = None;
     if !runs::may_leave(model) {
         // The storage is full or forbidden, so the visitor has to choose.
@@ -82,7 +86,10 @@ pub(crate) fn start_over(model: &mut Model) {
     if model.screen.rail == Rail::Learn || model.learning.link.is_some() {
         screen::close(model, Pane::Console);
     }
-    runs::change(model, RunsMsg::New);
+    let (run, usual) = (model.player.recording(), Model::first_setup());
+    let is_own = model.guide.scenario.is_none() && model.guide.situation.is_none() && !run.is_real();
+    let servers = servers.unwrap_or(if is_own { run.setup.servers } else { usual.servers });
+    runs::start_new_run(model, Setup { servers, ..usual });
     Rc::make_mut(&mut model.talk).take_input();
     model.errands.push(SideEffect::FillLine);
     model.guide.tried.actions.clear();
@@ -101,7 +108,17 @@ pub(crate) fn explain(model: &mut Model) {
 pub(crate) fn apply_remedy(model: &mut Model, statements: Vec<Statement>) {
     (model.screen.dialog, model.asked) = (None, None);
     statements.into_iter().for_each(|statement| apply_from_ui(model, statement));
-    model.playback.playing = true;
+    model.playback.resume();
+}
+
+/// Returns whether the user has done something during their pause whose result needs time to move.
+pub(crate) fn awaits_play(model: &Model) -> bool {
+    let is_action =
+        |trigger: &Trigger| matches!(trigger, Trigger::Act(it) if !matches!(**it, Statement::Note(_)));
+    let has_acted = model.now >= model.latest
+        && model.player.events().last().is_none_or(|event| is_action(&event.trigger))
+        && model.player.next_at().is_some();
+    model.playback.is_pause_chosen && (has_acted || !model.stage.queue.is_empty())
 }
 
 /// Returns the card about the user's last action before the playhead; `None` if there was none.
@@ -143,6 +160,7 @@ pub(crate) fn suggestion(model: &Model) -> Option<ServerId> {
 
 /// Advances the guide by `wall` real microseconds.
 pub(crate) fn tick(model: &mut Model, wall: f64) {
+    situation::pause_at_end(model);
     model.guide.idle_time = model.guide.idle_time.map(|idle| idle + wall.min(MAX_FRAME_DURATION));
     if model.guide.idle_time.is_some_and(|idle| idle >= IDLE_TIME_BEFORE_WRITE)
         && !model.guide.has_only_auto_write
@@ -171,6 +189,8 @@ fn shorten_waits(model: &mut Model) {
 
 /// Updates what depends on the rest of the model, after each message.
 pub(crate) fn sync(model: &mut Model) {
+    // Real servers don't wait, so an action there always plays on.
+    let is_real = model.live.is_some() && model.player.recording().is_real();
     let Model { guide, playback, screen, .. } = model;
     if screen.dialog != Some(Dialog::Why) && guide.reason.take().is_some() {
         playback.held = false;
@@ -178,6 +198,7 @@ pub(crate) fn sync(model: &mut Model) {
     if screen.dialog != Some(Dialog::Share) {
         playback.playing |= std::mem::take(&mut guide.resumes_after_sharing);
     }
+    playback.is_pause_chosen &= !playback.playing && !is_real;
     guide.shows_events &= !playback.playing;
     playback.fast_forwards &= guide.shortens_waits;
     playback.is_scenario = guide.unmodified_scenario().is_some();

@@ -1,5 +1,6 @@
 //! Changing and managing runs: statements, branches, saving and links.
 
+pub(crate) mod action_list;
 pub mod actions;
 pub(crate) mod apply;
 pub mod assignment;
@@ -16,6 +17,8 @@ pub(crate) mod scenario;
 mod script_link;
 pub mod set_button;
 pub mod sharing;
+pub(crate) mod situation;
+pub(crate) mod starting_logs;
 pub mod zone;
 
 pub use crate::ui::state::time::origins;

@@ -4,9 +4,12 @@
 //! lets a command wait for its turn, and switches a removed server off.
 
 pub(crate) mod answers;
+pub(crate) mod faults;
+pub(crate) mod log_editor;
 pub(crate) mod menu;
-mod mistakes;
+pub(crate) mod network;
 pub(crate) mod queue;
+pub(crate) mod repair;
 
 use std::rc::Rc;
 
@@ -19,13 +22,19 @@ use crate::sim::statement::Statement;
 use crate::story::saved::highest_index;
 use crate::story::sides::{is_gone, sides};
 use crate::story::{self, Action, Scene};
+use crate::ui::base::direction::Direction;
 use crate::ui::state::console::command::{self, page_commands};
 use crate::ui::state::console::editing::{self, Edit};
+use crate::ui::state::console::mistakes;
+use crate::ui::state::find::palette;
 use crate::ui::state::guide;
 use crate::ui::state::lesson::requests::names_client;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
+use crate::ui::state::notice::Notice;
+use crate::ui::state::run::{scenario, situation};
 use crate::ui::state::screen;
+use crate::ui::state::time::notes;
 use crate::ui::state::types::stage::{Help, Mistake, StageMsg};
 use crate::words;
 use crate::words::language::phrase;
@@ -110,6 +119,24 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
         }
         StageMsg::Target(leader) => model.stage.target = Some(leader),
         StageMsg::SwitchWords => screen::toggle_paper_words(model),
+        StageMsg::ShowNetwork => (model.stage.shows_network, model.screen.dialog) = (true, None),
+        StageMsg::CloseDialog => (model.stage.shows_network, model.stage.log_editor) = (false, None),
+        StageMsg::FreshCluster(servers) => guide::start_over(model, Some(servers)),
+        StageMsg::EditLogs => log_editor::open(model),
+        StageMsg::LogEditor(msg) => log_editor::update(model, msg),
+        StageMsg::Step(direction) if model.guide.situation.is_some() => situation::step(model, direction),
+        StageMsg::Step(Direction::Onward) => notes::skip(model),
+        StageMsg::Step(Direction::Back) => {
+            notes::go_to_number(model, notes::slide(model).number.saturating_sub(1))
+        }
+        StageMsg::OpenEnding(id) => scenario::visit_ending(model, id),
+        StageMsg::Define(text) => model.notice = Some(Notice { text, offer: None }),
+        StageMsg::Languages(languages) => {
+            model.screen.languages = languages;
+            palette::rebuild(model);
+        }
+        StageMsg::ChooseLanguage(_) => {}
+        StageMsg::RepairByEntry => repair::replay_by_entry(model),
     }
 }
 
@@ -122,8 +149,9 @@ pub(crate) fn press_button(model: &mut Model, action: Action) {
     }
 }
 
-/// Closes the help and forgets the mistake, if this message ends them.
+/// Closes the help and the dialog *Network and size*, and forgets the mistake, if this message ends them.
 pub(crate) fn before_message(model: &mut Model, msg: &Msg) {
+    model.stage.shows_network &= !matches!(msg, Msg::Stage(_) | Msg::Rail(_) | Msg::Show(_));
     if matches!(msg, Msg::Edit(_) | Msg::Escape | Msg::Act(_) | Msg::Key { .. }) {
         (model.stage.help, model.stage.mistake) = (None, None);
     }

@@ -3,6 +3,7 @@
 
 use std::rc::Rc;
 
+use crate::raft::rules::{RULES, RuleInfo};
 use crate::sim::statement::Statement;
 use crate::ui::state::console::state::line::LineContent;
 use crate::ui::state::lesson;
@@ -17,12 +18,13 @@ use crate::ui::state::screen::{Dialog, Panel, Rail};
 use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::types::branches::BranchMsg;
 use crate::ui::state::types::last_statement::{LastStatement, last_event_id};
+use crate::words::language::phrase;
 
-/// Applies the statement that a button or shortcut stands for, or says why there is none.
+/// Applies the statements that a button or shortcut stands for, or says why there are none.
 pub(crate) fn perform(model: &mut Model, action: UserAction) {
     model.screen.dialog.take_if(|dialog| *dialog == Dialog::Menu);
-    match actions::statement(model, action) {
-        Ok(statement) => apply_from_ui(model, statement),
+    match actions::statements(model, action) {
+        Ok(statements) => statements.into_iter().for_each(|statement| apply_from_ui(model, statement)),
         Err(why) => {
             Rc::make_mut(&mut model.talk).append(model.now, LineContent::Remark(why.into()));
             model.telling.refuse(model.now, why);
@@ -49,16 +51,28 @@ pub(crate) fn apply_statement(model: &mut Model, statement: Statement) {
     }
 }
 
+/// Returns whether the assignment's locks and the lesson allow all of these statements.
+pub(crate) fn are_allowed(model: &Model, statements: &[Statement]) -> bool {
+    statements
+        .iter()
+        .all(|it| assignment::allows(model, it).and_then(|()| lesson::sync::check_allowed(model, it)).is_ok())
+}
+
 /// Applies a statement to the simulated run, and brings the other features up to date.
 pub(crate) fn simulate(model: &mut Model, statement: Statement) {
     let RunChange { before, fork } = match apply::simulate(model, &statement) {
         Ok(change) => change,
-        Err(why) => return refuse(model, &why),
+        Err(why) => {
+            refuse(model, &why);
+            return offer_to_break_rule(model, statement, &why);
+        }
     };
     // The guide comes first, because it knows whether a scenario or an untouched run is now worth saving.
+    let was_prepared = model.guide.is_prepared();
     record_statement(model, &statement);
     autosave::schedule_save(model);
-    if let Some(fork) = fork {
+    // In a scenario the user hasn't gone back: its rest was still to come.
+    if let Some(fork) = fork.filter(|_| !was_prepared) {
         announce_fork(model, &statement, &fork);
     }
     update_transcript(model, &statement);
@@ -66,10 +80,24 @@ pub(crate) fn simulate(model: &mut Model, statement: Statement) {
     lesson::sync::after_action(model, &statement, before);
 }
 
+/// Offers to run a refused statement without the rule that refused it, if that rule may be switched off.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn offer_to_break_rule(model: &mut Model, statement: Statement, why: &str) {
+    // A refusal is only a text, which ends with its rule and that rule's source: `(catch-up-first, D 4.2.1)`.
+    let is_cited = |info: &&RuleInfo| info.breaks.is_some() && why.contains(&format!("({}, ", info.id));
+    let Some(info) = RULES.iter().find(is_cited) else { return };
+    let statements = vec![Statement::Break(vec![info.rule]), statement];
+    if are_allowed(model, &statements) && !model.runs_script() && !model.screen.embedded {
+        let text = phrase!("notice.refused_by_rule", rule = info.id.to_string()).to_string();
+        model.notice =
+            Some(Notice::new(text, phrase!("notice.without_rule").text(), Msg::Remedy(statements)));
+    }
+}
+
 /// Updates the guide after a statement from the user.
 fn record_statement(model: &mut Model, statement: &Statement) {
     model.guide.tried.record(statement);
-    model.guide.shows_notes = false;
+    (model.guide.shows_notes, model.guide.situation) = (false, None);
     // On a phone the inspector would hide the lesson's feedback.
     if model.learning.link.is_some()
         && (model.screen.panel, model.screen.rail) == (Panel::Server, Rail::Learn)

@@ -257,7 +257,7 @@ fn dispatch(model: &mut Model, msg: Msg) {
             screen::escape(model);
         }
         Msg::Act(action) => stage::press_button(model, action),
-        Msg::StartOver => guide::start_over(model),
+        Msg::StartOver => guide::start_over(model, None),
         Msg::LeaveScenario => scenario::leave(model),
         Msg::SkipToNote => notes::skip(model),
         Msg::Explain => guide::explain(model),
@@ -272,11 +272,11 @@ fn dispatch(model: &mut Model, msg: Msg) {
     }
 }
 
-/// Runs a handler that may load the list of lessons, and passes a new list to the open palette.
+/// Runs a handler that may load the list of lessons or the glossary, and passes a new one to the open palette.
 fn update_course(model: &mut Model, handle: impl FnOnce(&mut Model)) {
-    let before = model.learning.index.clone();
+    let (index, glossary) = (model.learning.index.clone(), model.learning.glossary.clone());
     handle(model);
-    if model.learning.index != before {
+    if model.learning.index != index || model.learning.glossary != glossary {
         palette::rebuild(model);
     }
 }

@@ -19,6 +19,7 @@ use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::notes;
 use crate::ui::state::screen::Rail;
 use crate::ui::state::statements::apply_from_ui;
+use crate::ui::state::time::seek;
 use crate::why::Subject;
 
 pub use crate::ui::state::types::event_list::{EventList, EventListMsg, ListedRow, RowPosition, ScanStatus};
@@ -47,7 +48,7 @@ pub fn update(model: &mut Model, browse: EventListMsg) {
 
 /// Pauses and adds a note at the playhead. An empty note is a bookmark.
 fn pause_and_add(model: &mut Model, text: &str) {
-    model.playback.playing = false;
+    seek::pause_to_look(model);
     apply_from_ui(model, Statement::Note(text.into()));
 }
 

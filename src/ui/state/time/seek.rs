@@ -18,6 +18,9 @@ use crate::ui::state::time::origins;
 use crate::ui::state::types::last_statement::last_event_id;
 use crate::words::language::phrase;
 
+/// The moment before the first event, even if that is at time zero.
+pub(crate) const BEGINNING: Moment = Moment { at: Time(0), after: Some(0) };
+
 /// How far past the end of the run to search for a turning point.
 const MAX_LOOKAHEAD: Micros = Micros(10_000_000);
 const MAX_LOOKAHEAD_EVENTS: usize = 5_000;
@@ -80,6 +83,7 @@ pub(crate) fn finish_seek(model: &mut Model) {
 pub(crate) fn play_or_pause(model: &mut Model) {
     model.goal = model.dragged_to();
     model.playback.playing = !model.playback.playing;
+    model.playback.is_pause_chosen = !model.playback.playing;
     if !model.playback.playing {
         model.telling.on_pause(&model.frame, model.player.events());
     } else if !model.frame.cluster.settings.timers && model.player.next_at().is_none() && !model.is_live() {
@@ -87,9 +91,15 @@ pub(crate) fn play_or_pause(model: &mut Model) {
     }
 }
 
+/// Pauses because the user wants to look at a moment. In a lesson, the next action still plays its effect.
+pub(crate) fn pause_to_look(model: &mut Model) {
+    model.playback.playing = false;
+    model.playback.is_pause_chosen |= model.learning.link.is_none();
+}
+
 /// Pauses and ends any unfinished seek.
 fn prepare_seek(model: &mut Model) {
-    model.playback.playing = false;
+    pause_to_look(model);
     // After the seek, something else will be under the pointer.
     model.pointed = None;
     finish_seek(model);
@@ -115,7 +125,11 @@ pub(crate) fn go_to_turning_point(model: &mut Model, direction: Direction) {
 /// Goes to the start of the run.
 pub(crate) fn go_to_start(model: &mut Model) {
     prepare_seek(model);
-    model.player.seek(Time(0));
+    // A lesson's set-up, and that of real servers, is no part of the run that can be changed.
+    match model.learning.link.is_some() || model.player.recording().is_real() {
+        true => model.player.seek(Time(0)),
+        false => model.player.go_to(BEGINNING),
+    }
     sync_with_player(model);
 }
 
@@ -150,7 +164,7 @@ pub(crate) fn go_before_violation(model: &mut Model) {
 
 /// Seeks to a named position, or reports that it does not exist.
 pub(crate) fn go_to(model: &mut Model, target: SeekTarget) {
-    model.playback.playing = false;
+    pause_to_look(model);
     finish_seek(model);
     let result = match target {
         SeekTarget::Moment(time) => {

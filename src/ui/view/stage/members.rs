@@ -1,4 +1,4 @@
-//! The empty seat that adds a server, and the menu of a pressed server or link.
+//! The corner of the ring with the empty seat that adds a server, and the menu of a pressed server or link.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -15,12 +15,13 @@ use crate::ui::draw::icons::{self, OutlineIcon};
 use crate::ui::draw::motion::AnimatedStyle;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::stage::menu::{self, Menu, MenuItem, Symbol};
-use crate::ui::state::stage::{self, queue};
+use crate::ui::state::run::action_list::Symbol;
+use crate::ui::state::stage::menu::{self, Menu, MenuItem};
+use crate::ui::state::stage::{self, queue, repair};
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::stage::StageMsg;
 use crate::ui::view::button::{button, icon_button, send_on_click};
-use crate::ui::view::stage::{find_all, use_measure};
+use crate::ui::view::stage::{find_all, log_editor, network, use_measure};
 use crate::words::language::phrase;
 
 /// The number of messages that a menu tries not to cover.
@@ -29,7 +30,7 @@ const MAX_AVOIDED_MESSAGES: usize = 24;
 /// With more servers than this, a phone has no room for the seat's label.
 const MAX_ROOMY_SERVERS: usize = 5;
 
-/// Draws the seat, the way out of the past or of a stopped clock, and the open menu.
+/// Draws the seat or the way out of the past or of a stopped clock, the network's control, and what they have opened.
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let (way_on, is_split) = (stage::way_on(model), !sides(&model.frame.cluster).is_empty());
     // The ring keeps only the seat's corner free of signs, so the button replaces the seat.
@@ -38,22 +39,37 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let waiting: Vec<ServerId> = queue::waiting_servers(model).collect();
     let name = phrase!("seat.add").to_string();
     let servers = model.frame.cluster.machines.len();
-    let class =
-        classes!("seat", (servers > MAX_ROOMY_SERVERS).then_some("crowded"), is_split.then_some("in-split"));
+    let is_crowded = servers > MAX_ROOMY_SERVERS;
+    let class = classes!("seat", is_crowded.then_some("crowded"), is_split.then_some("in-split"));
+    let corner = classes!("ring-corner", (is_crowded || is_split || way_on.is_some()).then_some("tight"));
+    let way_on =
+        way_on.map(|(label, msg)| button("btn primary way-on", label, msg, send)).unwrap_or_default();
+    // The presenter view has that button beside the headline.
+    let (inside, outside) =
+        if model.screen.present { (Html::default(), way_on) } else { (way_on, Html::default()) };
     html! {
         <>
-            if has_seat {
-                <button {class} aria-label={name.clone()} onclick={send_on_click(Msg::Stage(StageMsg::AddServer), send)}>
-                    <i>{ OutlineIcon::PLUS.view() }</i>
-                    if let Some(next) = waiting.first() {
-                        <b>{ next.to_string() }</b>
-                        <span class="wide-only">{ if waiting.len() == 1 { phrase!("seat.next") } else { phrase!("seat.more", n = waiting.len() - 1) }.to_string() }</span>
-                    } else {
-                        <span class="wide-only">{ name }</span><span class="narrow-only">{ phrase!("seat.add.short").to_string() }</span>
-                    }
-                </button>
+            <div class={corner}>
+                if has_seat {
+                    <button {class} aria-label={name.clone()} onclick={send_on_click(Msg::Stage(StageMsg::AddServer), send)}>
+                        <i>{ OutlineIcon::PLUS.view() }</i>
+                        if let Some(next) = waiting.first() {
+                            <b>{ next.to_string() }</b>
+                            <span class="wide-only">{ if waiting.len() == 1 { phrase!("seat.next") } else { phrase!("seat.more", n = waiting.len() - 1) }.to_string() }</span>
+                        } else {
+                            <span class="wide-only">{ name }</span><span class="narrow-only">{ phrase!("seat.add.short").to_string() }</span>
+                        }
+                    </button>
+                }
+                { inside }
+                if stage::network::is_offered(model) { { network::control(send) } }
+            </div>
+            { outside }
+            if repair::is_offered(model) && model.notice.is_none() {
+                { button("btn repair-offer", phrase!("stage.repair_by_entry").text(), Msg::Stage(StageMsg::RepairByEntry), send) }
             }
-            if let Some((label, msg)) = way_on { { button("btn primary way-on", label, msg, send) } }
+            if model.stage.shows_network { { network::dialog(model, send) } }
+            if let Some(editor) = &model.stage.log_editor { { log_editor::dialog(editor, model, send) } }
             if let Some(menu) = menu::open(model) { <PressMenu {menu} {servers} send={send.clone()} /> }
         </>
     }
@@ -69,22 +85,36 @@ struct Props {
 
 /// Draws the menu beside what was pressed.
 #[component]
-fn PressMenu(Props { menu, send, .. }: &Props) -> Html {
-    let (area, _) = use_measure();
-    let node = use_node_ref();
-    let placed = (area.clone(), node.clone(), menu.servers.clone());
-    use_effect(move || place(&placed.0, &placed.1, &placed.2).unwrap_or_default());
+fn PressMenu(Props { menu, servers, send }: &Props) -> Html {
+    let ((area, size), node) = (use_measure(), use_node_ref());
+    let expanded = use_state(Vec::new);
+    let is_expanded = *expanded == menu.servers;
+    // While only the server's state changes, the menu stays where it is, because the pointer is on its way there.
+    let (placed, shape) = ((area.clone(), node.clone()), (*servers, size, is_expanded, menu.items.len()));
+    use_effect_with((menu.servers.clone(), shape), move |(pressed, _)| {
+        place(&placed.0, &placed.1, pressed).unwrap_or_default()
+    });
     use_effect_with((node.clone(), menu.servers.clone()), |(node, _)| borrow_focus(node));
-    let item = |MenuItem { symbol, label, action }: &MenuItem| {
+    let toggled = if is_expanded { Vec::new() } else { menu.servers.clone() };
+    let toggle = move |_| expanded.set(toggled.clone());
+    let (main, more): (Vec<&MenuItem>, Vec<_>) = menu.items.iter().partition(|item| item.is_main);
+    let has_more = !more.is_empty();
+    let item = |MenuItem { symbol, label, action, .. }: &MenuItem| {
         let run = send_on_click(Msg::Stage(action.clone()), send);
         html! { <button onclick={run}>{ icon(*symbol).view() }{ label }</button> }
     };
     html! {
         <div class="menu-area" ref={area}>
             <div class="press-menu" role="group" aria-label={menu.title.clone()} ref={node}>
-                <div class="menu-items">{ for menu.items.iter().map(item) }</div>
+                <div>
+                    <div class="menu-items">{ for main.into_iter().map(item) }</div>
+                    if is_expanded { <div class="menu-items">{ for more.into_iter().map(item) }</div> }
+                </div>
                 <div class="menu-head">
                     <span><b>{ &menu.title }</b>{ " " }{ &menu.state }</span>
+                    if has_more {
+                        <button class="link-button" aria-expanded={is_expanded.to_string()} onclick={toggle}>{ phrase!("menu.more").text() }</button>
+                    }
                     { button("link-button", &phrase!("menu.details").to_string(), Msg::Toggle(Pane::Inspector), send) }
                     { icon_button("btn plain square", icons::close(), phrase!("menu.close").text(), Msg::Select(None), send) }
                 </div>
@@ -142,5 +172,6 @@ fn icon(symbol: Symbol) -> OutlineIcon {
         Symbol::Slow => OutlineIcon::CLOCK,
         Symbol::Leader => OutlineIcon::CROWN,
         Symbol::Remove => OutlineIcon::MINUS,
+        Symbol::Log | Symbol::Message => OutlineIcon::LOGS,
     }
 }
