@@ -21,6 +21,7 @@ use crate::ui::state::types::puzzles::{
     Disclosure, LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, PuzzleMsg, Puzzles,
 };
 use crate::ui::state::types::runs::RunsMsg;
+use crate::ui::state::types::stage::StageMsg;
 use crate::words::language::{Slot, phrase};
 
 /// The table of `#logs`.
@@ -214,6 +215,8 @@ pub(crate) fn intercept(model: &mut Model, msg: &Msg) -> bool {
         | Msg::Toggle(_)
         | Msg::Say(_)
         | Msg::Do(_)
+        | Msg::Remedy(_)
+        | Msg::Stage(StageMsg::ShowNetwork | StageMsg::EditLogs)
         | Msg::Try(_) => close(model),
         Msg::Page(Direction::Onward) | Msg::Learn(LessonMsg::Next) | Msg::Notes(PresenterMsg::Next) => {
             advance(model)
@@ -256,7 +259,10 @@ fn advance(model: &mut Model) {
     let Some(open) = model.puzzles.as_mut().map(Rc::make_mut) else { return };
     let is_locked = model.locks.has(Lock::Solutions);
     let is_visible = matches!(open.mode, Mode::Own { .. }) && !model.screen.present;
+    // A run would come between the questions, and its button is on the screen.
+    let has_question = matches!(&open.mode, Mode::Own { answers, .. } if open.question + 1 < answers.len());
     let run = open.answer().and_then(|answer| answer.runs.first()).map(|(_, run)| *run);
+    let run = run.filter(|_| !(has_question && model.screen.present));
     match (open.progress, run, &open.mode) {
         (Disclosure::Hidden, _, mode) if !is_locked && !is_visible => {
             let picked = if let Mode::Practice { picked, .. } = mode { picked.clone() } else { Vec::new() };

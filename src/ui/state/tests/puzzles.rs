@@ -44,7 +44,7 @@ fn a_long_search_goes_on_after_the_keystroke() {
 }
 
 #[test]
-fn a_clicker_reveals_plays_and_goes_on() {
+fn a_clicker_reaches_every_question_and_then_plays_a_run() {
     let mut model = open("#logs=1,2,4/1,2/1,2/1/1,3");
     update(&mut model, Msg::Present);
     for question in 0..3 {
@@ -53,16 +53,15 @@ fn a_clicker_reveals_plays_and_goes_on() {
         update(&mut model, Msg::Page(Direction::Onward));
         assert_eq!(shown(&model), Some((question, Disclosure::Revealed)));
         update(&mut model, Msg::Page(Direction::Onward));
-        assert!(!model.shows_puzzles() && model.playback.playing);
-        for _ in 0..20 {
-            assert_eq!(model.learning.trouble, None);
-            if !model.shows_puzzles() {
-                update(&mut model, Msg::Page(Direction::Onward));
-            }
-        }
-        assert!(model.shows_puzzles() && model.learning.progress.is_empty());
-        update(&mut model, Msg::Page(Direction::Onward));
     }
+    assert!(!model.shows_puzzles() && model.playback.playing);
+    for _ in 0..20 {
+        assert_eq!(model.learning.trouble, None);
+        if !model.shows_puzzles() {
+            update(&mut model, Msg::Page(Direction::Onward));
+        }
+    }
+    assert!(model.shows_puzzles() && model.learning.progress.is_empty());
 }
 
 #[test]
