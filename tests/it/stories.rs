@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use raftarium::script::run::NoObserver;
 use raftarium::script::{Script, parse_line, run};
 use raftarium::story::audit;
+use raftarium_course::diagram::audit::check_labels;
 
 use crate::long_runs::{is_long_run, sized};
 
@@ -71,7 +72,8 @@ fn every_script_line_round_trips() {
 fn audit_visits(seeds: Range<u64>) {
     let mut shown = BTreeSet::new();
     for seed in seeds {
-        audit::play(seed, &mut shown).unwrap_or_else(|fault| panic!("{fault}"));
+        let checked = audit::play(seed, &mut shown).and_then(|played| check_labels(&played));
+        checked.unwrap_or_else(|fault| panic!("{fault}"));
     }
     let wanted = [
         "card.topples",

@@ -9,6 +9,8 @@
 //!
 //! A `sheet` does all this for the part of a player's run that is in sight, and `export` for a file.
 
+#[doc(hidden)]
+pub mod audit;
 mod captions;
 mod export;
 mod figure;

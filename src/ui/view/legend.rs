@@ -80,7 +80,7 @@ pub(crate) fn of_history(cluster: &Cluster) -> Html {
     let term =
         cluster.machines.values().map(|machine| machine.disk.durable.current_term).fold(Term(1), Term::max);
     let item = |(sample, name): (String, String)| {
-        let sample = raw_svg("history-key", &format!(r#"<g transform="translate(2 10)">{sample}</g>"#));
+        let sample = raw_svg("history-key", &sample);
         html! { <li><span class="sample">{ sample }</span>{ name }</li> }
     };
     html! {

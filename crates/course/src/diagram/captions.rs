@@ -9,6 +9,7 @@ use crate::check::invariants::Violation;
 use crate::raft::log::{Entry, Log, Payload};
 use crate::raft::message::Message;
 use crate::raft::note::{CommittedBy, Denial, Note, Refusal, SteppedDown};
+use crate::raft::rules::Rule;
 use crate::raft::server::{Role, Server};
 use crate::raft::{Index, ServerId, Time};
 use crate::sim::cluster::Cluster;
@@ -209,6 +210,10 @@ impl Writer<'_> {
             denial,
             delivery: Delivery::Arrived,
         };
+        let leads = || {
+            let host = self.cluster.machines[&id].host.as_ref();
+            host.is_some_and(|host| matches!(host.server.role, Role::Leader(_)))
+        };
         let is_contested = || {
             let servers = || self.cluster.machines.values().filter_map(|it| Some(&it.host.as_ref()?.server));
             let term = servers().find(|server| server.id == id).map(|server| server.current_term);
@@ -232,6 +237,9 @@ impl Writer<'_> {
             }
             Note::VoteDenied { why: Denial::AlreadyVoted(_), .. } => {
                 caption(id, Tone::Plain, phrase!("tally.no.voted.short")).needed_if(false).verdict()
+            }
+            Note::VoteDenied { to, why: Denial::LeaderNear, .. } if leads() => {
+                caption(id, Tone::Plain, phrase!("tally.no.leads", s = to)).verdict()
             }
             Note::VoteDenied { to, pre, why, .. } => {
                 caption(id, Tone::Plain, answer(to, pre, Some(why)).describe()).verdict()
@@ -283,9 +291,14 @@ impl Writer<'_> {
                     .needed_if(tone == Tone::Strong)
                     .verdict()
             }
-            Note::CommitHeldBack { index, term, .. } => caption(id, Tone::Strong, phrase!("log.unsaved"))
-                .above(phrase!("diagram.from_term", index = index, term = term))
-                .verdict(),
+            // An earlier leader may have committed the entry, without this leader knowing it.
+            Note::CommitHeldBack { index, term, why: Rule::CommitOwnTerm }
+                if index > self.cluster.committed().last_index() =>
+            {
+                caption(id, Tone::Strong, phrase!("log.unsaved"))
+                    .above(phrase!("diagram.from_term", index = index, term = term))
+                    .verdict()
+            }
             Note::Accepted { last, stored: stored @ 2.., .. } => {
                 let from = Index(last.0 + 1 - stored as u64);
                 caption(id, Tone::Plain, phrase!("diagram.gets", from = from, to = last))

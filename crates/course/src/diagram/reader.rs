@@ -23,7 +23,7 @@ use crate::sim::machine::Machine;
 use crate::sim::packet::{Answer, Body, MessageId, Packet};
 use crate::sim::statement::{ClientId, Party, Statement};
 use crate::story::saved::log_of;
-use crate::story::sides::sides;
+use crate::story::sides::{is_gone, sides};
 use crate::story::turning::is_turning_note;
 
 /// Real servers are busy while this many requests have begun within this time.
@@ -268,7 +268,8 @@ impl Reader {
     }
 
     fn update_cuts(&mut self, cluster: &Cluster) -> Option<Cuts> {
-        let sides: Vec<Vec<ServerId>> = sides(cluster).into_iter().map(|side| side.servers).collect();
+        let mut sides: Vec<Vec<ServerId>> = sides(cluster).into_iter().map(|side| side.servers).collect();
+        sides.iter_mut().for_each(|side| side.retain(|id| !is_gone(cluster, *id)));
         let ids = || cluster.machines.keys().copied().filter(|_| cluster.network.any_cut());
         let are_apart = |one, other| sides.iter().any(|side| side.contains(&one) != side.contains(&other));
         let links = ids().flat_map(|from| ids().map(move |to| (from, to)));

@@ -86,11 +86,17 @@ struct Visit<'a> {
     shown: &'a mut BTreeSet<&'static str>,
 }
 
+/// The run with which a visit ended. `diagram::audit` checks its History.
+pub struct Played {
+    pub(crate) setup: Setup,
+    pub(crate) events: Vec<Event>,
+}
+
 /// Plays the visit with this seed, and adds the keys of the phrases that it showed to `shown`.
 ///
 /// # Errors
 /// If a sentence is false. The message ends with a script that plays the run up to that moment.
-pub fn play(seed: u64, shown: &mut BTreeSet<&'static str>) -> Result<(), String> {
+pub fn play(seed: u64, shown: &mut BTreeSet<&'static str>) -> Result<Played, String> {
     let mut visitor = Visitor::new(seed);
     let setup = Setup { servers: visitor.choose_size(), seed, ..Setup::default() };
     let checked = CheckedCluster::new(&setup).map_err(|refused| refused.to_string())?;
@@ -107,7 +113,8 @@ pub fn play(seed: u64, shown: &mut BTreeSet<&'static str>) -> Result<(), String>
             lines.concat(),
             checked.cluster.now.0
         )
-    })
+    })?;
+    Ok(Played { setup, events: visit.run.events })
 }
 
 impl Visit<'_> {

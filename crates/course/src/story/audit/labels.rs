@@ -1,4 +1,4 @@
-//! Compares the labels in the pictures with what the events have reported. Each picture has one check here.
+//! Compares the ring's labels with what the events have reported. `diagram::audit` checks the labels of the History.
 
 use super::facts::{Facts, log};
 use super::{Moment, require};

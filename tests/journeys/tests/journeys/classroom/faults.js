@@ -25,7 +25,7 @@ function findFaults() {
     const entries = [...document.querySelectorAll('[data-entry]')];
     const indexOf = entry => Number(entry.dataset.entry.split(':')[1]);
     if (entries.length > 0 && entries.every(entry => indexOf(entry) <= MAX_WHOLE_LOG)) {
-        const room = document.querySelector('.log-rows').getBoundingClientRect();
+        const room = document.querySelector('.log-rows, .history').getBoundingClientRect();
         const covers = all('.side, .stepping, .press-menu').map(it => it.getBoundingClientRect());
         for (const entry of entries) {
             const box = entry.firstElementChild.getBoundingClientRect(), { left, right, top, bottom, width } = box;
