@@ -131,8 +131,10 @@ fn describe_removal(cluster: &Cluster, leader: &Server) -> Option<Phrase> {
 
 /// Returns the headline for a cluster that has no leader but can elect one.
 fn election_headline(cluster: &Cluster, scene: &Scene) -> Phrase {
-    let mut asking = candidates(cluster).map(|server| server.id).collect::<Vec<_>>();
-    asking.retain(|id| !defeats::has_lost(cluster, *id));
+    let open = || candidates(cluster).filter(|server| !defeats::has_lost(cluster, server.id));
+    // Candidates of different terms don't compete for the same votes, so only the newest term counts.
+    let newest = open().map(|server| server.current_term).max();
+    let asking: Vec<_> = open().filter(|it| Some(it.current_term) == newest).map(|it| it.id).collect();
     let asks = match asking[..] {
         [_, _, ..] => phrase!("story.asks.several", servers = name_servers(&asking)),
         [candidate] => phrase!("story.asks", s = candidate),

@@ -2,7 +2,7 @@
 
 use super::facts::{Facts, Request};
 use crate::raft::ServerId;
-use crate::raft::server::Role;
+use crate::raft::server::{Role, Server};
 use crate::sim::event::Outcome;
 use crate::sim::settings::{Reads, Settings};
 use crate::store::Response;
@@ -118,7 +118,13 @@ fn about_leader(facts: &Facts, slots: &Slots) -> Option<bool> {
         "story.asks" => is_candidate(s) && facts.is_anything_under_way(),
         "story.timers.off" => !facts.anyone_can_save() && !facts.cluster.settings.timers,
         "story.leads.blocked" => facts.leader() == Some(s) && facts.cluster.machines[&s].disk.is_blocking(),
-        "story.asks.several" => slots.names_only("servers", is_candidate) && facts.is_anything_under_way(),
+        "story.asks.several" => {
+            let stands_in =
+                |term, id| is_candidate(id) && facts.server(id).is_some_and(|it| it.current_term == term);
+            let share_term =
+                |one: &&Server| slots.names_only("servers", |id| stands_in(one.current_term, id));
+            facts.running.iter().any(share_term) && facts.is_anything_under_way()
+        }
         "story.votes.lost" => facts.has_lost(s),
         "story.votes.split" => {
             slots.number("servers") > 1 && slots.names_only("servers", |id| facts.has_lost(id))
