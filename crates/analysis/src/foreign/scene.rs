@@ -9,7 +9,8 @@ use super::{Hint, Run};
 
 /// The number of indexes in a scene.
 pub const COLUMNS: Index = 10;
-/// Within this many steps of a fault or a hint, the logs show its index.
+/// When the current step is at most this many steps away from a fault or a hint, the scene shows the part of the logs
+/// that the fault or hint is about.
 const NEAR_STEPS: usize = 48;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

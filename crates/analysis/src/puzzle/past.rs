@@ -232,8 +232,9 @@ impl<'a> Search<'a> {
         None
     }
 
-    /// Turns the search's choices into reigns, by picking one log from each server's set of possible logs. Entries that
-    /// stay are copied as early as possible, and others only if needed.
+    /// Turns the search's choices into reigns, by picking one log from each server's set of possible logs. A follower
+    /// copies the entries of its final log as early as possible. It copies entries that it will lose again only if the
+    /// history needs that.
     fn build_reigns(&self, choices: Vec<Choice>) -> Vec<Reign> {
         let all = &self.prefixes.0;
         let mut now = vec![0; self.table.logs.len()];

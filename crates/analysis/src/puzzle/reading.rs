@@ -1,7 +1,8 @@
 //! Reads a table of logs as people type it, or paste it from slides, Markdown, a program's output or a spreadsheet.
 //!
-//! Whatever is left out or guessed becomes a note in the table, and a word that isn't understood is an error, so that
-//! nobody gets the answer to another table unawares. The modules are listed in the order in which the text passes them.
+//! Whatever is skipped or guessed is reported in the table's `notes`, and a word that isn't understood is an error.
+//! This way, users notice when the table that was read isn't the one that they meant. The modules below are listed in
+//! the order in which they process the text.
 
 mod lines;
 

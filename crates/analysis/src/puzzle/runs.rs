@@ -76,8 +76,9 @@ impl Solution {
     }
 }
 
-/// Starts just before a flawed entry would be stored, and shows what the core does instead. Other servers have empty logs.
-/// Returns `None` for two commands in one entry, which no message of a leader can even attempt.
+/// Returns a run that starts just before the flawed entry would be stored, and shows what the Raft core does instead.
+/// All servers except the flaw's `server` and `other` start with empty logs. Returns `None` for `FlawKind::Commands`,
+/// because no message of a leader can even try to give one entry two different commands.
 fn attempt_flaw(logs: &[Log], &Flaw { kind, server, index, term, other }: &Flaw) -> Option<Vec<Chapter>> {
     let (s, o, mut start) = (name(server), name(other), vec![Log::new(); logs.len()]);
     // Terms may also fall before a gap.

@@ -20,7 +20,8 @@ pub struct Table {
     pub down: Vec<usize>,
     /// The servers that may have any log. Theirs are empty in `logs`.
     pub unknown: Vec<usize>,
-    /// Two entries that differ only in their commands; `None` if there are none. Other commands aren't kept.
+    /// Two entries with the same index and term but different commands; `None` if there are none. This is all that the
+    /// table keeps about commands.
     pub clash: Option<Clash>,
     /// The decisions made in reading it that its author should check.
     pub notes: Vec<String>,
@@ -95,7 +96,7 @@ impl Table {
     pub fn words(&self, server: usize) -> Vec<String> {
         let word = |term: &usize| if *term == 0 { "_".into() } else { term.to_string() };
         let mut words: Vec<String> = self.logs[server].iter().map(word).collect();
-        // Letters stand for the two commands.
+        // The table doesn't keep the two clashing commands, so they are written as `a` and `b`, as in `2a` and `2b`.
         if let Some(clash) = self.clash.filter(|clash| [clash.other, clash.server].contains(&server)) {
             words[clash.index - 1].push(if server == clash.other { 'a' } else { 'b' });
         }

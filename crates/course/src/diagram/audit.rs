@@ -1,6 +1,8 @@
-//! Checks that every label of the History is true, by comparing its English words with the cluster before and after its event.
+//! Checks that every label in the History view is true, by comparing the label's English words with the state of the
+//! cluster before and after the label's event.
 //!
-//! This is test code. It reads the visits that `story::audit` plays, and is part of the library for the same reason.
+//! This is test code. It checks the runs that `story::audit` plays. Like that module, it is part of the library so that
+//! tests in other crates can call it.
 
 use std::collections::BTreeMap;
 
@@ -18,7 +20,7 @@ use crate::sim::statement::{Party, Statement};
 use crate::story::audit::Played;
 use crate::story::sides::is_gone;
 
-/// Plays a visit again, and checks its labels in everyday words and in the paper's.
+/// Replays a run and checks its labels in both wordings: everyday words, and the Raft paper's terms.
 ///
 /// # Errors
 /// If a label is false, or if there is no check for it.
@@ -76,7 +78,7 @@ struct Change<'a> {
 }
 
 impl Change<'_> {
-    /// Returns `None` if the caption is unknown.
+    /// Returns whether a caption is true of this event; `None` if there is no check for the caption's words.
     fn is_true(&self, caption: &Caption) -> Option<bool> {
         let (cluster, text) = (&self.checked.cluster, caption.lines.join(" / "));
         let Party::Server(id) = caption.row else { return Some(self.is_true_above_servers(caption, &text)) };
@@ -110,7 +112,8 @@ impl Change<'_> {
         })
     }
 
-    /// The rows above the servers quote statements and the clients' calls.
+    /// Returns whether a caption on the top row is true. That row shows the script's statements, the clients' requests
+    /// and results, broken guarantees and the healing of the network.
     fn is_true_above_servers(&self, caption: &Caption, text: &str) -> bool {
         let is_call = |detail: &EventDetail| {
             matches!(detail, EventDetail::Invoked { client, .. } | EventDetail::Closed { client, .. }
@@ -126,7 +129,8 @@ impl Change<'_> {
         }
     }
 
-    /// Returns the request for a vote that arrives in this event. A paused server handles its requests later.
+    /// Returns the RequestVote or PreVote that arrives in this event, or that a paused server received earlier and
+    /// handles in this event. Returns `None` if there is neither.
     fn vote_request(&self) -> Option<&RequestVote> {
         let packet: &Packet = match &self.event.trigger {
             Trigger::Arrival(packet) => packet,
@@ -169,7 +173,7 @@ impl Change<'_> {
             "steps down" => leads(before) && !leads(after),
             "steps down / hears of a newer term" => leads(before) && after.current_term > before.current_term,
             "no: ask S#" => !leads(after),
-            // A leader that is handing over says this too.
+            // The server may still be the leader: a leader that is transferring its leadership also gives this answer.
             "no: ask another server" => self.event.news.iter().any(is_redirection),
             "still leader?" | "heartbeat" | "take over" | "TimeoutNow" | "snapshot" | "InstallSnapshot" => {
                 leads(before) || leads(after)

@@ -26,9 +26,9 @@ use crate::words::language::{Phrase, phrase, scenario_text, translate};
 const MAX_LETTERS: usize = 28;
 /// The longest explanation of a guarantee, in characters.
 const MAX_GUARANTEE_LETTERS: usize = 46;
-/// Between closer rows, labels that aren't needed would only cover the lines.
+/// If the rows are fewer pixels apart than this, optional captions are left out, because they would cover the lines.
 const MIN_ROOMY_DISTANCE: i32 = 34;
-/// The number of cut links that are named.
+/// The maximum number of cut links that a description lists. Further links become `…`.
 const MAX_NAMED_LINKS: usize = 3;
 
 /// Finds the words for one event.
@@ -48,12 +48,12 @@ fn caption(row: impl Into<Party>, tone: Tone, words: impl ToString) -> Caption {
 }
 
 impl Caption {
-    /// Returns a caption that must find room.
+    /// Returns a caption that is always shown (`is_needed` is true).
     pub fn new(row: Party, tone: Tone, words: String) -> Caption {
         Caption { row, lines: vec![words], tone, is_needed: true, is_verdict: false }
     }
 
-    /// Returns the caption so that it may be left out, unless it is needed.
+    /// Returns the caption with `is_needed` set. A caption that isn't needed may be left out when room is short.
     pub fn needed_if(self, is_needed: bool) -> Caption {
         Caption { is_needed, ..self }
     }
@@ -69,7 +69,8 @@ impl Caption {
 }
 
 impl Writer<'_> {
-    /// Returns the captions of the event, whose step is complete but for them. Only these notes of the servers are described.
+    /// Returns the captions of the event. `step` must be complete except for its captions. Of the notes that the
+    /// servers made in the event, only those in `notes` are described.
     pub fn captions(
         &self,
         step: &Step,
@@ -94,7 +95,8 @@ impl Writer<'_> {
         });
         let mut captions: Vec<Caption> = broken.into_iter().collect();
         captions.extend(statement.into_iter().chain(details).chain(notes));
-        // In an outline, the bar under the rows names the cuts. If time runs down, there is no such bar.
+        // At the outline levels, cut links get no captions, because the bar under the rows names them. If time runs
+        // down, there is no such bar, so the captions stay.
         let cuts = step.cuts.iter().filter(|_| !self.style.is_outline() || self.style.is_upright());
         captions.extend(cuts.flat_map(|cuts| self.describe_cuts(cuts)));
         captions.extend(self.describe_heartbeats(step));
@@ -107,7 +109,8 @@ impl Writer<'_> {
         captions
     }
 
-    /// Shortens a caption for a sketch. Returns false if the marks say enough without it.
+    /// Shortens a caption for `Level::Sketch`, and returns whether to keep it. A caption is dropped if the marks on the
+    /// row say enough without it.
     fn keep_in_sketch(&self, caption: &mut Caption, step: &Step) -> bool {
         let has_mark = |mark: Mark| step.marks.contains(&(caption.row, mark));
         match caption.tone {
@@ -120,7 +123,8 @@ impl Writer<'_> {
         true
     }
 
-    /// Names the servers that are cut off on each of their rows, so that rows that aren't neighbours are seen as one side.
+    /// Returns the captions for a change of the cut links. Each server that is cut off gets a caption on its own row
+    /// that names the other servers on its side. This shows who is on one side even if their rows aren't neighbours.
     fn describe_cuts(&self, cuts: &Cuts) -> Vec<Caption> {
         if *cuts == Cuts::default() {
             return vec![caption(TOP_ROW, Tone::Strong, phrase!("diagram.healed"))];
@@ -148,7 +152,9 @@ impl Writer<'_> {
         cuts.smaller_sides().flat_map(|side| side.iter().map(|id| on_side(side, *id))).chain(deaf).collect()
     }
 
-    /// Names heartbeats that have arrows. After a client's request, they confirm that the leader may answer a read.
+    /// Returns the caption for heartbeats that this step sends and that get arrows; `None` if there are none. If a
+    /// client's request caused the heartbeats, the caption says that the leader is confirming its leadership, as it
+    /// must for a read.
     fn describe_heartbeats(&self, step: &Step) -> Option<Caption> {
         let (post, _) =
             step.sent.iter().find(|(post, is_notable)| *is_notable && post.kind == ArrowKind::Beat)?;
@@ -291,7 +297,8 @@ impl Writer<'_> {
                     .needed_if(tone == Tone::Strong)
                     .verdict()
             }
-            // An earlier leader may have committed the entry, without this leader knowing it.
+            // Say "not committed" only if that is true of the whole cluster: an earlier leader may have committed the
+            // entry without this leader knowing it.
             Note::CommitHeldBack { index, term, why: Rule::CommitOwnTerm }
                 if index > self.cluster.committed().last_index() =>
             {
@@ -339,7 +346,8 @@ impl Writer<'_> {
     }
 }
 
-/// Returns the caption of a statement that has no mark of its own. Of a long note, only a beginning such as `(a)` is kept.
+/// Returns the caption of a script's statement, or `None` for a statement like `kill`, whose effect is drawn anyway. A
+/// note that is too long is cut down to its leading tag, such as `(a)`, and gets no caption if it has no tag.
 fn describe_statement(statement: &Statement) -> Option<Caption> {
     use Statement::*;
     match statement {
@@ -438,7 +446,7 @@ impl Cuts {
         split.into_iter().chain(links).collect::<Vec<_>>().join(", ")
     }
 
-    /// Returns the words on the bar, in versions from long to short.
+    /// Returns the text for the bar of cut links under the rows, in three versions from long to short.
     pub(super) fn describe_shorter(&self) -> [String; 3] {
         let digits =
             |side: &Vec<ServerId>| side.iter().map(|id| id.0.to_string()).collect::<Vec<_>>().join(" ");
@@ -450,7 +458,7 @@ impl Cuts {
 }
 
 impl Reign {
-    /// Returns the words on a term's ribbon, in versions from long to short.
+    /// Returns the text for this term's part of the ribbon above the rows, in five versions from long to short.
     pub fn describe(&self, figure: &Figure) -> [String; 5] {
         let term = phrase!("label.term", term = self.term).to_string();
         let who = match self.leader {

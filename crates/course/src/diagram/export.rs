@@ -16,11 +16,13 @@ use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventId};
 use crate::words::format_time;
 
-/// A wider diagram of all steps becomes an outline, and a wider outline is refused. Both are in pixels.
+/// The levels of detail to try in turn, each with its maximum width in pixels. The first level that fits is drawn. If
+/// even the sketch is too wide, the export is refused.
 const MAX_WIDTHS: [(Level, i32); 3] =
     [(Level::Steps, 3_600), (Level::Outline, 3_600), (Level::Sketch, 6_000)];
-/// A running script can't be interrupted, only limited. So it is tried with these numbers of events in turn, and a run
-/// that is too long, or that goes on far beyond the wanted part, isn't played to its end.
+/// A running script can't be interrupted; it can only be given a limit of events beforehand. So `export` runs the
+/// script with each of these limits in turn, and stops once the script has ended, has passed the requested part, or has
+/// filled the figure. This avoids playing a very long run to its end.
 const EVENT_LIMITS: [u64; 4] = [10_000, 100_000, 1_000_000, 10_000_000];
 /// The number of a player's events that one picture may replay.
 const MAX_REPLAYED_EVENTS: u64 = 150_000;
@@ -31,7 +33,8 @@ pub struct Request {
     pub from: Time,
     /// `None` for the end of the run.
     pub to: Option<Time>,
-    /// Whether messages have the paper's names. The word for a commit follows `select_paper_words`.
+    /// Whether messages have the Raft paper's names, such as AppendEntries. Whether an entry is called "committed" or
+    /// "saved" is set separately, by `select_paper_words`.
     pub has_paper_words: bool,
 }
 
@@ -66,7 +69,7 @@ impl fmt::Display for Refusal {
 /// Returns the diagram of a script's first case as an SVG document.
 ///
 /// # Errors
-/// If even its outline is too wide, or if the run ends before the wanted part.
+/// If the diagram is too wide even as a sketch, or if the run ends before the requested part.
 pub fn export(script: &Script, request: Request) -> Result<String, Refusal> {
     let mut reached = request.from;
     for limit in EVENT_LIMITS {
@@ -82,10 +85,11 @@ pub fn export(script: &Script, request: Request) -> Result<String, Refusal> {
     Err(Refusal::TooLong(reached))
 }
 
-/// Draws the run from just after the first of these events to the last, at the first level that stays within its width.
+/// Draws the run from just after the first of `events` up to the last. `widths` lists levels of detail, each with its
+/// maximum width, and the first level that fits is used.
 ///
 /// # Errors
-/// If no level does, or if there are too many events.
+/// If no level fits, or if there are too many events.
 pub fn draw_events(
     player: &Player,
     events: RangeInclusive<EventId>,
@@ -106,7 +110,8 @@ pub fn draw_events(
     drawing.ok_or(Refusal::TooLong(cluster.now))
 }
 
-/// The same part of a run at several levels, each with the width at which it is given up.
+/// The same part of a run, laid out at several levels of detail. Each draft has a maximum width, and is dropped when it
+/// grows wider.
 struct Drafts(Vec<(Reader, Layout, i32)>);
 
 impl Drafts {
@@ -125,7 +130,7 @@ impl Drafts {
         Drafts(widths.iter().map(begin).collect())
     }
 
-    /// Adds an event. Returns whether a level still fits.
+    /// Adds an event to every draft, and drops the drafts that become too wide. Returns whether any draft is left.
     fn push(&mut self, event: &Event, checked: &CheckedCluster) -> bool {
         self.0.retain_mut(|(reader, layout, width)| {
             layout.push(reader.read(event, checked));
@@ -140,12 +145,13 @@ impl Drafts {
     }
 }
 
-/// Passes the wanted part of a script's run to the drafts.
+/// Observes a script's run, and passes the events of the requested part to the drafts.
 struct Drawer {
     request: Request,
     /// `None` before the wanted part.
     drafts: Option<Drafts>,
-    /// The latest state before the wanted part, and later the latest state within it.
+    /// A copy of the cluster. At first it is the state from which the requested part begins, and in the end it is the
+    /// state with which that part ends.
     kept: Option<Cluster>,
     is_past_the_end: bool,
     /// The time up to which the run has been drawn.
@@ -192,7 +198,7 @@ impl Observer for Drawer {
             drafts.push(event, watched);
             (self.drafts, self.now) = (Some(drafts), event.at);
         }
-        // Copying the state takes time, so that is done only if this event may be the last before an end of the wanted part.
+        // Copying the cluster is slow, so it is done only if this event may be the last one before `from` or `to`.
         let end = if event.at < from { Some(from) } else { to };
         if end.is_some_and(|end| cluster.next_at().is_none_or(|next| next >= end)) {
             self.kept = Some(cluster.clone());

@@ -7,11 +7,12 @@ use crate::raft::{Micros, ServerId, Term, Time};
 use crate::sim::event::EventId;
 use crate::sim::statement::{ClientId, Party};
 
-/// The row of what belongs to no server.
+/// The row above the servers. It shows the clients, and everything else that belongs to no server.
 pub(super) const TOP_ROW: Party = Party::Client(ClientId(0));
-/// A shorter quiet time isn't marked as a fold.
+/// The shortest quiet time that is marked as a fold. A fold is a time in which nothing is drawn, and which is
+/// shortened.
 const MIN_FOLD: Micros = Micros::millis(30);
-/// The room for the labels under the last row, for the bar of cut links, and for the times under the axis.
+/// The heights of the three strips under the last row: that row's labels, the bar of cut links, and the axis's times.
 const FOOT_HEIGHTS: [i32; 3] = [30, 23, 21];
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -31,27 +32,27 @@ pub struct Figure {
     pub(super) marks: Vec<Placed>,
     pub(super) ticks: Vec<Placed>,
     pub(super) labels: Vec<Label>,
-    /// The moments that the axis names.
+    /// The times that are written on the axis, each with its `x`.
     pub(super) stamps: Vec<(i32, Time)>,
-    /// Never empty in a figure of a run.
+    /// The steps that decide which time is at which `x`, oldest first. Never empty in a figure of a run.
     pub(super) stops: Vec<Stop>,
-    /// Where it begins and ends.
+    /// The `x` at which the figure begins. It ends at the `x` given by `width`.
     pub begin: i32,
     pub width: i32,
 }
 
-/// A step that took room. It decides the position of every moment until the next such step.
+/// A step that took room along the time axis. The position of every moment up to the next stop is computed from it.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Stop {
     pub event: EventId,
     pub at: Time,
     pub x: i32,
-    /// Until this time, messages are in flight and time is drawn wide.
+    /// Until this time, the time after the step is drawn stretched, so that messages in flight get visible arrows.
     pub stretched_until: Time,
     pub is_busy: bool,
 }
 
-/// Something that lasts. `to` is `None` while it goes on.
+/// Something that lasts from one `x` to another, such as a term. `to` is `None` if it hasn't ended yet.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Span<T> {
     pub from: i32,
@@ -76,7 +77,7 @@ pub enum Standing {
     Down,
 }
 
-/// The time in which a term is the highest.
+/// A term and its leader. Its span in the figure lasts as long as this term is the highest of any server.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Reign {
     pub term: Term,
@@ -85,7 +86,8 @@ pub(super) struct Reign {
     pub rival: Option<ServerId>,
     /// Whether the term began before the figure, so that it may have had a leader that the figure doesn't know.
     pub began_earlier: bool,
-    /// The number of routine requests that were answered. They have no arrows of their own.
+    /// The number of routine client requests, such as those of a load, that were answered while this term was the
+    /// highest. They have no arrows of their own.
     pub routine_answers: usize,
 }
 
@@ -94,7 +96,8 @@ pub(super) struct Reign {
 pub struct Cuts {
     /// The sides of a split; empty if there is none.
     pub sides: Vec<Vec<ServerId>>,
-    /// Sender and receiver of each cut direction that the sides don't explain.
+    /// The sender and the receiver of each cut direction of a link, except those that are cut by the split into
+    /// `sides`.
     pub links: Vec<(ServerId, ServerId)>,
 }
 
@@ -111,7 +114,7 @@ pub(super) struct Arrow {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Flight {
     pub post: Post,
-    /// Where it left.
+    /// The `x` at which the message was sent.
     pub left: i32,
     pub is_held: bool,
 }
@@ -121,9 +124,9 @@ pub enum ArrowKind {
     Request,
     /// A heartbeat.
     Beat,
-    /// A vote or a receipt that counts towards a majority, or a client's result.
+    /// A positive answer: a vote or an acknowledgement that counts towards a majority, or the result for a client.
     Yes,
-    /// A yes that decides nothing, because the majority was there already.
+    /// A positive answer that decides nothing, because a majority had already answered.
     Late,
     No,
 }
@@ -163,9 +166,11 @@ pub struct Caption {
     pub row: Party,
     pub lines: Vec<String>,
     pub tone: Tone,
-    /// Whether its event moves to the right until there is room for it. Otherwise it may be left out.
+    /// Whether the caption must be shown. If so, its event moves to the right until the caption has room. Otherwise the
+    /// caption may be left out.
     pub is_needed: bool,
-    /// Whether it names a vote, a count or a commit, which might answer a lesson's question.
+    /// Whether the caption reports a vote, a count of votes or a commit. Such a caption can be hidden, because it might
+    /// give away the answer to a lesson's question.
     pub is_verdict: bool,
 }
 
@@ -173,10 +178,11 @@ pub struct Caption {
 pub enum Tone {
     /// A turning point, in bold type.
     Strong,
-    /// The same after a crown.
+    /// Like `Strong`, with a crown before the words. It marks a won election.
     Crown,
     Plain,
-    /// A state that begins with its step, and lasts.
+    /// A state that begins at this step and lasts, such as being cut off. The words start at the step instead of being
+    /// centred on it.
     Lasting,
     /// A broken guarantee.
     Alarm,
@@ -190,7 +196,7 @@ pub enum Tone {
 pub(super) struct Label {
     pub caption: Caption,
     pub area: Area,
-    /// Its event, and where that is.
+    /// The event that the label describes. `x` is the position of that event.
     pub event: EventId,
     pub x: i32,
 }
@@ -210,31 +216,32 @@ pub(super) struct Area {
 }
 
 impl Figure {
-    /// Returns the position of a party's row. All clients share one.
+    /// Returns the `y` of a server's or a client's row. All clients share one row.
     pub fn y(&self, party: Party) -> i32 {
         let Party::Server(id) = party else { return self.style.clients_at };
         let above = self.rows.iter().position(|(row, _)| *row == id).unwrap_or(self.rows.len());
         self.style.clients_at + self.style.row_distance * (above as i32 + 1)
     }
 
-    /// Returns where the rows end, with their labels. If time runs down, the margin begins there.
+    /// Returns the `y` at which the rows and their labels end. If time runs down, the margin for labels begins there.
     pub fn bottom(&self) -> i32 {
         let Style { clients_at, row_distance, .. } = self.style;
         let below = if self.style.is_upright() { row_distance / 2 } else { FOOT_HEIGHTS[0] };
         clients_at + row_distance * self.rows.len() as i32 + below
     }
 
-    /// Returns the position of the time axis. If time runs down, there is none, and this is the end of the rows.
+    /// Returns the `y` of the time axis. If time runs down, there is no axis, and the result equals `bottom()`.
     pub fn axis(&self) -> i32 {
         self.bottom() + if self.style.is_upright() { 0 } else { FOOT_HEIGHTS[1] }
     }
 
-    /// Returns its size across time.
+    /// Returns the figure's size in the `y` direction: its height on the screen, or its width if time runs down.
     pub fn extent(&self) -> i32 {
         self.axis() + if self.style.is_upright() { self.style.margin } else { FOOT_HEIGHTS[2] }
     }
 
-    /// Returns whether there is room for a row of clients. A log of another Raft has none.
+    /// Returns whether there is room for a row of clients. A figure made from the message log of another Raft
+    /// implementation has no such row.
     pub(super) fn has_clients(&self) -> bool {
         self.style.clients_at > super::labels::RIBBON_HEIGHT
     }
@@ -244,13 +251,14 @@ impl Figure {
         row.map_or_else(|| party.to_string(), |(_, name)| name.clone())
     }
 
-    /// Returns a copy with only what reaches in between two positions.
+    /// Returns a copy with only the items that lie at least partly between the `x` positions `from` and `to`.
     pub fn crop(&self, from: i32, to: i32) -> Figure {
         fn keep<T: Clone>(items: &[T], is_kept: impl Fn(&T) -> bool) -> Vec<T> {
             items.iter().filter(|item| is_kept(item)).cloned().collect()
         }
         let reaches = |begin: i32, end: Option<i32>| begin <= to && end.is_none_or(|end| end >= from);
-        // Marks and times are drawn around their positions.
+        // Marks and the axis's times are centred on their `x`, so they can be visible although that `x` is out of
+        // range.
         let is_near = |x: i32| reaches(x - 30, Some(x + 30));
         let first = self.stops.partition_point(|stop| stop.x <= from).saturating_sub(1);
         let last = (self.stops.partition_point(|stop| stop.x <= to) + 1).min(self.stops.len());
@@ -275,7 +283,8 @@ impl Figure {
 }
 
 impl Stop {
-    /// Returns the position of a later time. A quiet time grows only with its logarithm.
+    /// Returns the `x` of a time after this stop. Time is drawn stretched until `stretched_until`. The time after that
+    /// is drawn to scale under load, and otherwise gets a width that grows only with the logarithm of its duration.
     pub fn position_at(self, at: Time, style: Style) -> i32 {
         let (stretched_speed, busy_speed) = style.speeds();
         let stretched =
@@ -284,14 +293,15 @@ impl Stop {
         let rest = if self.is_busy {
             quiet / 1_000 * busy_speed / 1_000
         } else {
-            // The logarithm is linear between two powers of two.
+            // This approximates the logarithm with integers, by interpolating linearly between two powers of two.
             let (units, growth) = (64 + quiet / 64, style.fold_growth());
             growth * u64::from(units.ilog2() - 6) + growth * units / (1 << units.ilog2()) - growth
         };
         self.x.saturating_add(i32::try_from(stretched + rest).unwrap_or(i32::MAX)).min(i32::MAX / 2)
     }
 
-    /// Returns the fold between it and a later time; `None` if that is too short, or busy.
+    /// Returns the fold (the shortened quiet time) between this stop and the later time `at`. Returns `None` if the
+    /// quiet time is too short, or if a load is running.
     pub fn fold_until(self, at: Time, style: Style) -> Option<Span<()>> {
         let (from, to) = (self.position_at(self.stretched_until, style) + 4, self.position_at(at, style) - 4);
         let is_long = at >= self.stretched_until + MIN_FOLD && from < to;
@@ -308,7 +318,7 @@ impl Cuts {
 }
 
 impl Line {
-    /// Returns the point that is `part` of `whole` along the line.
+    /// Returns the point at the fraction `part / whole` of the way along the line.
     pub(super) fn at(self, part: i32, whole: i32) -> (i32, i32) {
         let along = |from: i32, to: i32| {
             from + (i64::from(to - from) * i64::from(part) / i64::from(whole.max(1))) as i32
@@ -338,7 +348,7 @@ impl Area {
             && other.top < self.bottom()
     }
 
-    /// Returns whether a line between two rows passes through it.
+    /// Returns whether a line between two rows passes through this area.
     pub fn is_crossed_by(self, line: Line) -> bool {
         let (from, to) = (line.from.1, line.to.1);
         let (top, bottom) = (self.top.max(from.min(to)), self.bottom().min(from.max(to)));

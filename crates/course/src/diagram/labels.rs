@@ -13,16 +13,18 @@ pub(super) const RIBBON_HEIGHT: i32 = 21;
 /// The free pixels between a label and its row, and between two labels side by side.
 const ROW_GAP: i32 = 10;
 const LABEL_GAP: i32 = 8;
-/// A step moves to the right by this many pixels at a time.
+/// While a step looks for room for its labels, it moves to the right by this many pixels at a time.
 const PUSH: i32 = 8;
-/// Covering one arrow is as bad as moving this many pixels to the right.
+/// The cost of a label that covers one arrow. Costs are in pixels: moving a step one pixel to the right costs 1.
 const ARROW_COST: i32 = 14;
-/// How far a step moves only to uncover arrows.
+/// The furthest that a step moves to the right just so that its labels cover fewer arrows, in pixels.
 const MAX_OPTIONAL_PUSH: i32 = 40;
-/// No label is wider than this, so no label or arrow that ends further back can be in the way.
+/// No label is wider than this. So a label or arrow that ends further than this before a step can't be in the way of
+/// that step's labels.
 pub(super) const MAX_REACH: i32 = 760;
 
-/// Returns the width of a text at the size of labels. It has a tenth to spare, for a viewer that lacks our typeface.
+/// Returns the width of a text in the labels' font size. About a tenth is added, in case the program that shows the
+/// diagram lacks our typeface and uses a wider one.
 pub(super) fn width_of(text: &str) -> i32 {
     text_width(text) as i32 * FONT / 90
 }
@@ -50,17 +52,17 @@ fn wrap(text: &str, width: i32) -> Vec<String> {
     lines
 }
 
-/// The surroundings of a step.
+/// What is already drawn around a step, and must be considered when the step's labels are placed.
 pub(super) struct Room<'a> {
     pub figure: &'a Figure,
-    /// Returns the arrows that are near, if the step is at this position.
+    /// Returns the arrows that would be near the step if the step were placed at the given `x`.
     pub arrows_at: &'a dyn Fn(i32) -> Vec<Line>,
-    /// The labels that are near.
+    /// The areas of the older labels near the step.
     pub taken: &'a [Area],
 }
 
 impl Room<'_> {
-    /// Returns the position of a step, which is at least `earliest`, and its labels.
+    /// Chooses the step's `x`, which is at least `earliest`, and returns it with the step's placed labels.
     pub fn place(&self, step: &Step, earliest: i32) -> (i32, Vec<Label>) {
         if step.captions.is_empty() {
             return (earliest, Vec::new());
@@ -69,7 +71,7 @@ impl Room<'_> {
             return self.stack(step, earliest);
         }
         let attempt = |x: i32| self.try_at(step, x).map(|(cost, labels)| (cost + x, x, labels));
-        // Beyond all older labels there is always room, so this ends.
+        // To the right of all older labels there is always room, so this search ends.
         let first = (0..).find_map(|nth| attempt(earliest + nth * PUSH)).expect("the range is endless");
         let later =
             (first.1 + PUSH..=first.1 + MAX_OPTIONAL_PUSH).step_by(PUSH as usize).filter(|x| *x < first.0);
@@ -79,7 +81,8 @@ impl Room<'_> {
         (x, labels)
     }
 
-    /// Puts the labels under each other in the margin. Those that aren't needed are left out if the step had to move.
+    /// Like `place`, for a diagram in which time runs down: stacks the labels in the margin. If older labels push the
+    /// step more than `PUSH` past `earliest`, the captions that aren't needed are left out.
     fn stack(&self, step: &Step, earliest: i32) -> (i32, Vec<Label>) {
         let (margin, top) = (self.figure.style.margin, self.figure.bottom());
         let free = self.taken.last().map_or(0, |area| area.right()) + LINE_HEIGHT / 2 + 2;
@@ -100,7 +103,8 @@ impl Room<'_> {
         (if labels.is_empty() { earliest } else { x }, labels)
     }
 
-    /// Returns the labels at one position and their cost; `None` if an older label is in the way of a needed one.
+    /// Places the step's labels as if the step were at `x`, and returns their total cost and the labels. Returns `None`
+    /// if older labels leave no place for a needed caption.
     fn try_at(&self, Step { captions, event, .. }: &Step, x: i32) -> Option<(i32, Vec<Label>)> {
         let (arrows, mut labels, mut total) = ((self.arrows_at)(x), Vec::<Label>::new(), 0);
         let in_order =
@@ -121,7 +125,8 @@ impl Room<'_> {
                     total += if caption.is_needed { cost } else { 0 };
                     labels.push(Label { caption: caption.clone(), area, event: *event, x });
                 }
-                // If the step's own labels take all places, moving wouldn't help.
+                // Older labels are in the way, so the step must move. If `places` is empty, the step's own labels or
+                // the figure's edges are in the way. Moving wouldn't help then, so the caption is left out.
                 None if caption.is_needed && !places.is_empty() => return None,
                 _ => {}
             }
@@ -129,7 +134,7 @@ impl Room<'_> {
         Some((total, labels))
     }
 
-    /// Returns the places of a caption, each with a cost that grows with its distance from the event.
+    /// Returns the areas in which a caption could be put, each with a cost that grows with its distance from the event.
     fn places(&self, caption: &Caption, x: i32) -> impl Iterator<Item = (i32, Area)> + use<> {
         let padding = if matches!(caption.tone, Tone::Boxed | Tone::Entry(_) | Tone::Alarm) { 5 } else { 1 };
         let crown = if caption.tone == Tone::Crown { CROWN_WIDTH } else { 0 };
@@ -144,7 +149,7 @@ impl Room<'_> {
         let lefts =
             [(0, x - width / 2), (2, x - width * 3 / 4), (2, x - width / 4), (4, x + 4 - width), (4, x - 4)];
         let lefts = if caption.tone == Tone::Lasting { [(0, x + 2); 5] } else { lefts };
-        // Between close rows, a label is read as that of the row under it.
+        // When rows are close together, a label below its row seems to belong to the next row, so that side costs more.
         let below_cost = if self.figure.style.row_distance < 3 * LINE_HEIGHT { ARROW_COST / 2 } else { 1 };
         let sides = [(0, above), (below_cost, other)].into_iter();
         sides.filter(move |(_, top)| *top > RIBBON_HEIGHT && top + height <= bottom).flat_map(

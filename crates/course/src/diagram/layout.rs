@@ -1,7 +1,8 @@
-//! Gives each step its place in time.
+//! Gives each step its position along the time axis.
 //!
-//! Time isn't drawn to scale. It is stretched while a notable message flies, and folded while nothing is drawn. A message
-//! always arrives well after where it left, so a run with a stopped clock is spread out by its order alone.
+//! Time isn't drawn to scale. It is stretched while a *notable* message is in flight, which is a message that gets an
+//! arrow whatever becomes of it. Time is *folded* (shortened) while nothing is drawn. An arrow always ends some
+//! distance after its start, so even if the clock is stopped, the order of the events spreads them out.
 
 use std::collections::BTreeMap;
 
@@ -19,27 +20,31 @@ use crate::sim::packet::MessageId;
 use crate::sim::statement::{ClientId, Party};
 use crate::words::language::phrase;
 
-/// How long time stays stretched after a step, and at most after a message was sent.
+/// Time stays stretched for `AFTERGLOW` after each step. After a notable message is sent, time stays stretched until
+/// the message is due, but for at most `MAX_STRETCH`.
 const AFTERGLOW: Micros = Micros::millis(3);
 const MAX_STRETCH: Micros = Micros::millis(20);
 /// Where the first step is, so that a label fits before it.
 const START: i32 = 28;
-/// The least distance between two ticks on a row, and between two times on the axis.
+/// The least distances in pixels between two ticks (the small marks of routine events), and between two times that are
+/// written on the axis.
 const MIN_TICK_DISTANCE: i32 = 3;
 const MIN_STAMP_DISTANCE: i32 = 90;
-/// How far before its receiver's row a lost message ends.
+/// The arrow of a lost message ends at most this many pixels short of its receiver's row.
 const SHORTFALL: i32 = 18;
 
 /// A diagram that grows with its run.
 #[derive(Clone, Debug)]
 pub struct Layout {
     figure: Figure,
-    /// The latest step that took room.
+    /// The latest step that took room along the time axis. The positions of later times are computed from it.
     anchor: Stop,
-    /// Where each message in flight left, and the notable ones among them.
+    /// `departures` has the `x` at which each message in flight was sent. `flying` has the notable ones of these
+    /// messages.
     departures: BTreeMap<MessageId, i32>,
     flying: BTreeMap<MessageId, Post>,
-    /// The position of the latest arrival or mark on each row, and of the latest tick on any row.
+    /// `latest_on_row` has the `x` of the latest arrival or mark on each row. `latest_tick` is the `x` of the latest
+    /// tick on any row.
     latest_on_row: BTreeMap<Party, i32>,
     latest_tick: i32,
     near_labels: Vec<Area>,
@@ -47,7 +52,8 @@ pub struct Layout {
 }
 
 impl Layout {
-    /// Begins a diagram with a step that shows a state. `rows` has the servers that are known, with their names.
+    /// Begins a diagram. The step `first` describes the state at the start. `rows` has the servers that are already
+    /// known, with their names.
     pub fn new(style: Style, rows: Vec<(ServerId, String)>, first: Step) -> Layout {
         let Step { event, at, is_busy, .. } = first;
         let anchor = Stop { event, at, x: START, stretched_until: at, is_busy };
@@ -78,7 +84,7 @@ impl Layout {
     pub fn push(&mut self, mut step: Step) {
         let (style, reached) = (self.figure.style, self.anchor.position_at(step.at, self.figure.style));
         if step.is_quiet() && step.is_busy == self.anchor.is_busy {
-            // Under load, time takes room although no step does. The axis must still name it.
+            // Under load, the diagram grows with time even if no step takes room, so the axis still needs its times.
             if step.is_busy {
                 self.stamp(step.at, reached, false);
             }
@@ -146,7 +152,8 @@ impl Layout {
         }
     }
 
-    /// Returns the position from which a step keeps its distance to the earlier ones.
+    /// Returns the lowest `x` at which a step is far enough from the earlier steps for its arrows and marks to be
+    /// legible.
     fn earliest_position(&self, step: &Step) -> i32 {
         let style = self.figure.style;
         let arrivals =
@@ -168,7 +175,8 @@ impl Layout {
             .last()
             .filter(is_over)
             .map(|span| span.from + room_for(span.what.term.to_string()));
-        // With a stopped clock, faults that follow each other would be at one place.
+        // A fault keeps a distance from the previous step. Otherwise, with a stopped clock, successive faults would all
+        // be drawn at the same `x`.
         let is_fault = step.cuts.is_some()
             || step.marks.iter().any(|(_, mark)| matches!(mark, Mark::Crash | Mark::Start));
         let after_anchor = is_fault.then(|| {
@@ -177,7 +185,8 @@ impl Layout {
         landings.chain(spaced).chain(after_anchor).chain(after_cuts).chain(after_reign).max().unwrap_or(0)
     }
 
-    /// Returns the arrows that a label should avoid if its step is at `x`. For a message in flight, that is a guess.
+    /// Returns the arrows that a label should avoid if its step is at `x`. For a message that is still in flight, the
+    /// end of the arrow is a guess.
     fn arrows_around(&self, step: &Step, x: i32) -> Vec<Line> {
         let hop = self.figure.style.hop();
         let flying = self.flying.values().filter(|post| step.ended.iter().all(|end| end.post.id != post.id));
@@ -199,7 +208,8 @@ impl Layout {
         Line { from: (left, self.figure.y(post.from)), to: (x, self.figure.y(post.to)) }
     }
 
-    /// Names a moment on the axis, unless the previous one is too near. The end of a fold is named sooner.
+    /// Writes the time `at` on the axis at `x`, unless the previous time on the axis is too near. At the end of a fold,
+    /// half the usual distance is enough.
     fn stamp(&mut self, at: Time, x: i32, is_after_fold: bool) {
         let distance = if is_after_fold { MIN_STAMP_DISTANCE } else { 2 * MIN_STAMP_DISTANCE };
         let is_due = |(last, then): &(i32, Time)| x >= last + distance && at.0 / 1_000 > then.0 / 1_000;

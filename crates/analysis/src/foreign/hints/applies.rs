@@ -34,7 +34,8 @@ struct Applier {
     /// The index of the last command that the server applied, and the step of the message log that shows it. Before
     /// the first command, the index and step of the first snapshot that it applied. `None` if it has applied nothing.
     latest: Option<(Index, StepId)>,
-    /// The index and step of the last snapshot that it applied; `None` if there is none, or a command has followed.
+    /// The index and step of the last snapshot that the server applied. `None` if it has applied no snapshot, or has
+    /// applied a command since.
     snapshot: Option<(Index, StepId)>,
     /// The latest index before its crash. The old applier may go on for a moment, even after the start.
     ghost: Option<Index>,

@@ -1,22 +1,24 @@
-//! Tells the rows that hold logs from captions, headings and lines of other state.
+//! Separates the rows that hold logs from captions, headings and lines about other state, such as `commitIndex`.
 //!
-//! No list of words covers every language. So the labels of most rows, such as S1, S2 and S3, count as a *series*, and a
-//! row outside the series is judged by its shape. It gets a note whether it is skipped or kept.
+//! No list of words covers every language, so the labels are also compared with each other. Labels of one pattern, such
+//! as S1, S2 and S3, form a *series*, and the rows of the largest series are taken as logs. Any other row is judged by
+//! its shape. If such a row is skipped, or is kept although it may not be a log, the table gets a note.
 
 use super::labels::{Row, is_heading_label};
 use super::vocabulary::*;
 use crate::puzzle::table::MAX_TERM;
 use crate::words::language::{Phrase, phrase};
 
-/// The number of words from which a label is a title.
+/// A label with at least this many words may be a title rather than a server's name.
 const MIN_TITLE_WORDS: usize = 3;
-/// The length from which the label before a lone number is a word like "Quorum", and no name like "L".
+/// In a row with a single number, a label of at least this length is taken as a word (`Quorum: 3`), not as a server's
+/// name (`L: 3`).
 const MIN_WORD_BYTES: usize = 4;
 
 /// What becomes of a row.
 enum Verdict {
     Log,
-    /// It is kept, but may be something else.
+    /// The row is kept as a log, with a note that it may be a caption.
     DoubtfulLog,
     Heading,
     Caption,
@@ -66,7 +68,7 @@ pub(super) fn keep_logs(mut rows: Vec<Row>, notes: &mut Vec<Phrase>) -> Result<V
     }
 }
 
-/// Joins a row of commands to the row of terms above it, as Figure 6 has them.
+/// Merges each row of commands into the row of terms above it. Figure 6 of the Raft paper shows logs in this way.
 fn attach_commands(rows: &mut Vec<Row>) {
     rows.dedup_by(|below, row| {
         let (terms, commands): (Vec<&str>, Vec<&str>) =
@@ -109,7 +111,9 @@ fn describe_numbering(heading: &Row) -> Option<Phrase> {
     Some(phrase!("puzzle.read.renumbered", first = first))
 }
 
-/// Treats a lone word among logs without labels as a mistake, not as the label of an empty log. On top it is a title.
+/// If no log has a label, turns each row that is a single word into an entry. The word is then reported as a mistake,
+/// instead of being read as the label of an empty log. Words at the top stay as they are if at least two rows follow,
+/// because they are probably titles.
 fn read_lone_words_as_entries(rows: &mut [Row]) {
     if rows.iter().all(|row| row.label.is_empty() || row.is_bare()) {
         let titles = rows.iter().take_while(|row| row.is_bare()).count();
@@ -122,11 +126,12 @@ fn read_lone_words_as_entries(rows: &mut [Row]) {
     }
 }
 
-/// Returns the series of most rows; `None` unless two rows belong to one.
+/// Returns the series (see `Row::series`) that the largest number of rows belong to, such as `s` for S1, S2 and S3.
+/// Returns `None` if no two rows belong to the same series.
 fn find_series(rows: &[Row]) -> Option<String> {
     let all: Vec<String> = rows.iter().filter(|row| !has_caption_word(row)).filter_map(Row::series).collect();
     let count = |series: &String| all.iter().filter(|it| *it == series).count();
-    // Two numbered labels outweigh any number of lines without a label.
+    // Rows without a label form the empty series. Any other series wins over it, even with only two rows.
     let series = all.iter().filter(|it| count(it) > 1).max_by_key(|it| (!it.is_empty(), count(it)));
     series.cloned()
 }
@@ -168,13 +173,15 @@ fn has_role(row: &Row) -> bool {
     row.label_has(LEADER_WORDS) || row.label_has(FOLLOWER_WORDS)
 }
 
-/// Returns whether a series begins with its second member, so that the row outside it is probably the first.
+/// Returns whether the first label of a series ends in 2 or B, as in S2, S3. A row outside the series, such as `Alice`,
+/// is then probably the first server.
 fn lacks_first_member(rows: &[Row], series: &str) -> bool {
     let first = rows.iter().find(|row| row.series().as_deref() == Some(series));
     first.and_then(|row| row.name_words().pop()).is_some_and(|word| word.ends_with(['2', 'b', 'B']))
 }
 
-/// Judges a row that doesn't belong to the series. `has_vacancy` says whether the series leaves a place for it.
+/// Decides whether a row outside the table's series is a log, a heading or a caption. `has_vacancy` is true if the
+/// series lacks its first member (S2 and S3 without S1), so that this row may be the missing server.
 fn judge_outsider(row: &Row, series: &str, has_vacancy: bool) -> Verdict {
     let is_too_high = |word: &str| {
         let digits = word.split(|it: char| !it.is_ascii_digit()).next().unwrap_or_default();
@@ -206,7 +213,7 @@ fn judge_outsider(row: &Row, series: &str, has_vacancy: bool) -> Verdict {
     }
 }
 
-/// Returns whether the first row counts 1, 2, 3 as far as the longest log goes.
+/// Returns whether the first row may be a heading of indexes: it counts 1, 2, 3 and so on, and no other row is longer.
 fn may_be_heading(rows: &[Row]) -> bool {
     let indexes = rows[0].numbers().unwrap_or_default();
     let covers_all = rows[1..].iter().all(|row| count_terms(&row.rest) <= indexes.len());
@@ -218,7 +225,8 @@ fn may_be_heading(rows: &[Row]) -> bool {
         && !has_role(&rows[0])
 }
 
-/// Removes a first row without a label that counts up, if it begins with 0 or all other rows have labels.
+/// Removes the first row if it is a heading of indexes without a label. That is assumed if its numbers count up, and
+/// either they begin with 0 or all other rows have labels.
 fn skip_unlabelled_heading(rows: &mut Vec<Row>, notes: &mut Vec<Phrase>) {
     let [first, others @ ..] = &rows[..] else { return };
     let indexes = first.numbers().unwrap_or_default();

@@ -1,4 +1,4 @@
-//! Reads the heading of a spreadsheet whose columns hold more than logs, and keeps only labels and entries.
+//! Reads a spreadsheet with named columns, such as `Server, Role, Log`, and keeps only the labels and the log entries.
 
 use super::vocabulary::*;
 use crate::words::language::{Phrase, phrase};
@@ -7,9 +7,9 @@ use crate::words::language::{Phrase, phrase};
 #[derive(Clone, Copy, PartialEq)]
 enum Column {
     Label,
-    /// The entries at this index.
+    /// Each cell is a server's entry at this log index.
     Entry(usize),
-    /// Whole logs.
+    /// Each cell is a server's whole log.
     Log,
     Index,
     Term,
@@ -17,7 +17,8 @@ enum Column {
     Other,
 }
 
-/// Rewrites the lines from a heading on as plain rows. Lines without such a heading stay as they are.
+/// Finds the first line that names the columns, and rewrites the lines below it as plain rows like `S1: |1|1|2`. If no
+/// line names the columns, returns the lines unchanged.
 pub(super) fn keep_logs(mut lines: Vec<String>, notes: &mut Vec<Phrase>) -> Vec<String> {
     let find = |(at, line): (usize, &String)| {
         CELL_ENDS.into_iter().find_map(|end| Some((at, end, read_heading(&split_cells(line, end))?)))
@@ -61,7 +62,8 @@ fn split_cells(line: &str, end: char) -> Vec<&str> {
         .collect()
 }
 
-/// Returns the columns of a heading; `None` if these cells aren't one, or if all after the first are plain indexes.
+/// Returns what each column holds, if `cells` are a heading. Returns `None` if they aren't, and also for a heading with
+/// only a label column and plain indexes, such as `Server, 1, 2, 3`, which the `captions` module handles.
 fn read_heading(cells: &[&str]) -> Option<Vec<Column>> {
     let label =
         cells.iter().position(|cell| cell.split(['/', '\\', ' ']).any(|it| is_among(it, SERVER_WORDS)));
@@ -79,7 +81,7 @@ fn read_heading(cells: &[&str]) -> Option<Vec<Column>> {
     let is_heading = match (has(Column::Index), has(Column::Log)) {
         (true, _) => has(Column::Term) && indexes.is_empty(),
         (false, true) => indexes.is_empty(),
-        // Without the word "server", `, 1, 2, behind` may be a log.
+        // The label column must have a name such as "Server", because a line like `, 1, 2, behind` may be a log.
         (false, false) => counts_up(&indexes) && !cells[label].is_empty(),
     };
     (is_heading && !cells.iter().enumerate().all(is_plain)).then_some(columns)

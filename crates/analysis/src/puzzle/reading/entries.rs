@@ -6,15 +6,16 @@ use super::vocabulary::*;
 use crate::puzzle::table::{MAX_ENTRIES, Table};
 use crate::words::language::{Phrase, phrase};
 
-/// A lone word after a lone term is a command only if it is as short as `add` or `jmp`.
+/// If no row has more than one term, as in `S1: 1 add`, the word next to the term counts as a command only if it has at
+/// most this many letters.
 const MAX_LONE_COMMAND_LETTERS: usize = 3;
-/// The word of a piece from which on the whole row is a remark.
+/// A marker: a piece whose field is `Field::Word(REMARK)` begins a remark, which lasts to the end of the row.
 const REMARK: &str = "";
 
 /// What a row says about one entry.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Entry {
-    /// How it is written, for messages.
+    /// The entry as the user wrote it, to be quoted in notes and errors.
     pub text: String,
     /// The numbers that aren't marked as a term or an index.
     pub numbers: Vec<usize>,
@@ -25,7 +26,8 @@ pub(super) struct Entry {
 
 #[derive(Clone, Debug)]
 pub(super) enum Cell {
-    /// An empty cell or a dash. At the start of every row it is indentation, and otherwise a gap.
+    /// An empty cell or a dash. The leading blanks that all rows share are indentation. Any other blank before an entry
+    /// is a gap in the log.
     Blank,
     Gap,
     Entry(Entry),
@@ -35,12 +37,13 @@ pub(super) enum Cell {
 #[derive(Debug, Default)]
 pub(super) struct Content {
     pub cells: Vec<Cell>,
-    /// The texts that are skipped.
+    /// The parts of the row that aren't entries and are skipped. Each is reported in a note.
     pub remarks: Vec<String>,
     pub is_unknown: bool,
     pub is_down: bool,
     pub leads: bool,
-    /// Whether one of several cells has several entries, so that the cells may mean something else.
+    /// Whether the entries are spread over several cells and one cell has more than one, as in `1 1 | 2`. The
+    /// separators may then mean something else, so the table gets a note.
     pub has_crowded_cell: bool,
 }
 
@@ -50,7 +53,8 @@ impl Cell {
     }
 }
 
-/// Reads all rows. A notation that one row shows clearly also holds for the others. `table` has the servers' names.
+/// Reads the content of every row. If one row clearly shows a notation, such as brackets around each entry, the other
+/// rows are read in that notation too. `table` only supplies the servers' names for errors.
 ///
 /// # Errors
 /// If a word is neither part of an entry nor a remark.
@@ -107,7 +111,7 @@ fn find_entry_bracket(list: &[Piece]) -> Option<char> {
     brackets.any(|(bracket, _)| bracket == first).then_some(first)
 }
 
-/// Returns whether a piece is a group with terms, and no remark such as `(on 2 of 3)`.
+/// Returns whether a piece is a pair of brackets with terms inside, and isn't a remark such as `(on 2 of 3)`.
 fn is_entry_group(piece: &Piece) -> bool {
     piece.group().is_some() && piece.has_term() && !is_remark_group(piece)
 }
@@ -131,7 +135,7 @@ fn open_list(list: &mut Vec<Piece>, entry_brackets: &[char]) {
     let is_alike = |piece: &Piece| is_entry_group(piece) && piece.text.starts_with(bracket);
     let has_more = list[at + 1..].iter().take_while(|it| !is_lone_word(it)).any(is_alike);
     let is_nested = inside.iter().any(is_entry_group);
-    // In `(1, 1, x←3)`, one command for two numbers shows that they are one entry.
+    // Two numbers and one command, as in `(1, 1, x←3)`, are one entry with an index and a term, not a log.
     let count = |test: fn(&&Field) -> bool| list[at].flatten().into_iter().filter(test).count();
     let is_one_entry = count(|it| matches!(it, Field::Number(_))) == 2
         && count(|it| !matches!(it, Field::Number(_))) == 1
@@ -157,7 +161,8 @@ fn is_lone_word(piece: &Piece) -> bool {
     matches!(piece.flatten()[..], [Field::Word(word)] if word.starts_with(char::is_alphabetic) && !has_meaning(word))
 }
 
-/// Returns whether a word follows every term of every row, as in `1 add 1 cmp`, or comes before it.
+/// Returns whether terms and words alternate in every row, as in `1 add 1 cmp` or `add 1 cmp 1`. The words are then
+/// read as commands.
 fn has_words_as_commands(lists: &[Vec<Piece>]) -> bool {
     let is_command = |piece: &Piece| is_lone_word(piece) || matches!(piece.fields[..], [Field::Command(_)]);
     let rows =
@@ -173,9 +178,10 @@ fn has_words_as_commands(lists: &[Vec<Piece>]) -> bool {
 }
 
 impl Content {
-    /// Adds a row's pieces and the remark after them. The error is the text that isn't understood.
+    /// Adds a row's pieces and the remark after them. On failure, returns the text of the piece that isn't understood.
     fn add_pieces<'a>(&mut self, pieces: &[Piece<'a>], remark: &str) -> Result<(), &'a str> {
-        // The first separator only ends the label.
+        // A separator right after the label, as in `S1 | 1 | 2`, ends the label's cell. It doesn't stand for an empty
+        // cell.
         let pieces = &pieces[usize::from(pieces.first().is_some_and(|it| it.fields == [Field::CellEnd]))..];
         let end =
             pieces.iter().enumerate().position(|(at, _)| begins_remark(pieces, at)).unwrap_or(pieces.len());
@@ -228,7 +234,8 @@ impl Content {
         entries.peek().is_some() && entries.all(|entry| read_number(&entry.text).is_some())
     }
 
-    /// Adds an entry, or a part of one. An index or a command by itself belongs to the term before it, or else to the next.
+    /// Adds an entry, or a part of one. A piece that is only an index or a command joins the previous entry if that
+    /// entry still lacks one. Otherwise the piece begins a new entry, which the next term completes.
     fn add_entry<'a>(&mut self, piece: &Piece<'a>) -> Result<(), &'a str> {
         let (mut new, mut count, fields) =
             (Entry { text: piece.text.into(), ..Entry::default() }, 1, piece.flatten());
@@ -257,7 +264,8 @@ impl Content {
         Ok(())
     }
 
-    /// Notes a text that is no entry. One that only says "down" or "leader" is understood.
+    /// Records a text that isn't an entry. A single word such as "down" or "leader" sets `is_down` or `leads`, and
+    /// "follower" is ignored. Any other text is added to `remarks`.
     fn add_remark(&mut self, text: &str) {
         let said: Vec<&str> =
             text.split(|it: char| !it.is_alphanumeric()).filter(|it| !it.is_empty()).collect();
@@ -276,7 +284,8 @@ fn is_mark(word: &str) -> bool {
     word.starts_with(['*', '✓', '✔', '✗', '!', '†'])
 }
 
-/// Returns whether the rest of a row is a remark. A word between terms, or a lone letter, is a mistake instead.
+/// Returns whether a remark begins at `pieces[at]` and takes up the rest of the row. A word between plain terms
+/// (`1 foo 2`) or a single letter at the end (`1 2 x`) doesn't begin a remark, because it is probably a mistake.
 fn begins_remark(pieces: &[Piece], at: usize) -> bool {
     let mut later = pieces[at + 1..].iter().filter(|it| it.fields != [Field::CellEnd]).peekable();
     let is_after_log = pieces[..at].iter().any(|it| it.has_term() || matches!(it.text, "-" | "?" | "[]"));
@@ -308,7 +317,7 @@ impl Entry {
         self.term.is_some() || !self.numbers.is_empty()
     }
 
-    /// Returns whether another part has only what this entry lacks.
+    /// Returns whether `part` can be merged into this entry: they don't both have a term, an index or a command.
     fn is_completed_by(&self, part: &Entry) -> bool {
         !(self.has_term() && part.has_term()
             || self.index.is_some() && part.index.is_some()

@@ -16,15 +16,16 @@ pub(super) struct Row {
     pub label: String,
     /// Whether a colon or an equals sign ends the label.
     pub has_colon: bool,
-    /// What the row says about its server before the log; `None` if nothing.
+    /// What the row says about its server before the log, such as `term 3` in `S1 (term 3): 1 2`; `None` if nothing.
     pub remark: Option<String>,
     pub rest: String,
 }
 
-/// Returns one row for each server or other line.
+/// Splits each line into a label and the rest. A log that spans several lines becomes one row, and a line that names
+/// several servers becomes one row for each server.
 ///
 /// # Errors
-/// If the servers are the columns.
+/// If the table has a column for each server instead of a row.
 pub(super) fn split_rows(lines: &[String]) -> Result<Vec<Row>, Phrase> {
     let has_numbered_labels = has_numbered_labels(lines);
     let mut rows: Vec<Row> = lines.iter().map(|line| split_label(line, has_numbered_labels)).collect();
@@ -84,7 +85,8 @@ fn split_label(whole: &str, has_numbered_labels: bool) -> Row {
     row
 }
 
-/// Returns the offset of the colon or equals sign that ends a label; `None` if the first one belongs to an entry.
+/// Returns the offset of the colon or equals sign that ends the line's label. Returns `None` if there is no such sign
+/// outside brackets, or if the first one is part of an entry, as in `S1 1:1 2:1`.
 fn find_label_sign(line: &str) -> Option<usize> {
     let (sign, ..) = with_depth(line).find(|(_, letter, depth)| *depth == 0 && ":=".contains(*letter))?;
     let outside: String =
@@ -108,7 +110,8 @@ fn find_label_sign(line: &str) -> Option<usize> {
     is_label.then_some(sign)
 }
 
-/// Returns where the words before a log end.
+/// Returns the offset at which the label ends in a line like `leader 1 1 2`, where no colon marks the end. The label is
+/// then the words before the log. Returns 0 if there are none.
 fn find_end_of_words(line: &str) -> usize {
     let end_of = |word: &str| word.as_ptr() as usize - line.as_ptr() as usize + word.len();
     let is_bracketed_name = line.starts_with('[') && words(line).next().is_some_and(is_name);
@@ -142,7 +145,8 @@ fn move_numbers_to_labels(rows: &mut [Row]) {
     }
 }
 
-/// Joins the lines of one log. A PDF gives each cell a line of its own, and slides put the terms under the server's name.
+/// Joins the lines of a log that spans several. Text copied from a PDF has each cell on a line of its own, and slides
+/// put the terms under the server's name.
 fn join_continued_rows(rows: &mut Vec<Row>) {
     let is_continuation = |row: &Row| {
         row.label.is_empty() || is_among(&row.label, TERM_WORDS) || is_among(&row.label, LOG_WORDS)
@@ -189,7 +193,7 @@ fn repeat_for_each_name(row: Row) -> Vec<Row> {
 }
 
 impl Row {
-    /// Returns whether it has a label and nothing else.
+    /// Returns whether the row has a label and nothing else.
     pub fn is_bare(&self) -> bool {
         !self.label.is_empty() && words(&self.rest).next().is_none() && !self.rest.contains('[')
     }
@@ -198,8 +202,9 @@ impl Row {
         self.label.split(|it: char| !it.is_alphanumeric()).any(|word| is_among(word, list))
     }
 
-    /// Returns what the labels of a series have in common: `s` for S1, `server` for Server 1, `a` for any lone letter,
-    /// `1` for any number, and an empty text for no label. Returns `None` for a label without a number or a letter.
+    /// Returns the row's series: the pattern that its label shares with similar labels. The series is `s` for S1,
+    /// `server` for Server 1, `a` for any single letter, `1` for any number, and empty for a row without a label.
+    /// Returns `None` for a name like `Alice`, which ends in neither a number nor a single letter.
     pub fn series(&self) -> Option<String> {
         let name = self.name_words();
         match name.last() {
@@ -213,7 +218,8 @@ impl Row {
         }
     }
 
-    /// Returns the words of the label that name the server. A number or a lone letter ends them: "Server 1 (leader)".
+    /// Returns the words of the label that name the server. The name ends with the first number or single letter, so
+    /// `Server 1 (leader)` gives `Server` and `1`.
     pub fn name_words(&self) -> Vec<&str> {
         let mut words = self.label_words();
         let is_last = |it: &&str| it.ends_with(char::is_numeric) || it.len() == 1 && words[0] != "S";
@@ -231,7 +237,8 @@ impl Row {
         words(&self.rest).map(|word| read_number(word.strip_prefix('#').unwrap_or(word))).collect()
     }
 
-    /// Returns whether the row seems to show a gap by spaces alone.
+    /// Returns whether one space between the terms is more than twice as wide as another. The user may have meant the
+    /// wide space as a gap in the log.
     pub fn has_wide_space(&self) -> bool {
         let spaces = self.rest.trim().split(|it| it != ' ').map(str::len).filter(|n| *n > 0);
         !self.rest.contains(CELL_ENDS)

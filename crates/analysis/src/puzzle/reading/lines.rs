@@ -23,7 +23,7 @@ const REPLACEMENTS: [(&str, &str); 17] = [
     ("no entries", "-"),
 ];
 
-/// Returns the lines that aren't blank or rules.
+/// Splits a text into lines with at most one log each. Drops blank lines and horizontal rules such as `|---|---|`.
 pub(super) fn split(text: &str) -> Vec<String> {
     let text = join_open_brackets(&normalise(text));
     let lines: Vec<&str> = text.split('\n').filter(|line| has_content(line)).collect();
@@ -81,7 +81,8 @@ fn normalise_line(line: &str) -> String {
     let line = line.strip_prefix("> ").unwrap_or(line);
     let is_latex = line.contains("\\\\") || line.matches(" & ").count() > 1;
     let line = if is_latex { line.replace("\\\\", "").replace('&', "|") } else { line.into() };
-    // Python puts single quotes around its keys. Elsewhere, 2' is another entry than 2.
+    // Python prints single quotes around keys, as in `{'S1': [1]}`. Other lines keep their single quotes, because `2'`
+    // means an entry of term 2 that differs from the entry `2`.
     let line = if line.contains("':") { line.replace('\'', "") } else { line };
     // A comma between quotes doesn't end a cell.
     let unquote =
@@ -90,7 +91,8 @@ fn normalise_line(line: &str) -> String {
     line.replace(['<', '⟨', '〈'], "(").replace(['>', '⟩', '〉'], ")")
 }
 
-/// Joins the lines of a list that is printed over several, as in JSON. Unbalanced brackets join nothing.
+/// Joins the lines of a bracketed list that spans several lines, as in formatted JSON. Returns the text unchanged if
+/// its brackets are unbalanced.
 fn join_open_brackets(text: &str) -> String {
     if text.matches(OPENING).count() != text.matches(CLOSING).count() {
         return text.into();
@@ -100,7 +102,8 @@ fn join_open_brackets(text: &str) -> String {
         .collect()
 }
 
-/// Splits a text of one line, as links, programs and sentences have it.
+/// Splits a table that is written on a single line into its logs. Such tables come from links (`1,1/1,2`), from
+/// programs (`[[1, 1], [1, 2]]`) and from sentences.
 fn split_only_line(line: &str) -> Vec<&str> {
     let inside = strip_brackets(line);
     let slashes = split_outside_brackets(line, |at, letter| letter == '/' && !is_in_comment_sign(line, at));
@@ -143,7 +146,7 @@ fn strip_brackets(text: &str) -> Option<&str> {
     (with_depth(text.trim()).filter(|(.., depth)| *depth == 0).count() == 2).then_some(inside)
 }
 
-/// Splits `[1, 2], [1]` after each list that another follows.
+/// Splits a text like `[1, 2], [1]` into its lists, by cutting after each list except the last.
 fn split_after_lists(text: &str) -> Vec<&str> {
     let ends = with_depth(text)
         .filter(|&(at, letter, depth)| (letter, depth) == (']', 0) && text[at..].contains('['));
@@ -156,7 +159,7 @@ fn split_at<'a>(text: &'a str, starts: &[usize]) -> Vec<&'a str> {
     bounds.windows(2).map(|pair| &text[pair[0]..pair[1]]).collect()
 }
 
-/// Splits at slashes between spaces. Others join the parts of an entry, as in `1/x←3`.
+/// Splits a line at each slash that has a space on both sides. Other slashes join the parts of an entry, as in `1/x←3`.
 fn split_at_wide_slashes(line: &str) -> Vec<&str> {
     let line = line.trim_end_matches([' ', '/']);
     split_outside_brackets(line, |at, _| line[at..].starts_with("/ ") && line[..at].ends_with(' '))
@@ -166,14 +169,15 @@ fn split_at_wide_slashes(line: &str) -> Vec<&str> {
 struct Name<'a> {
     start: usize,
     end: usize,
-    /// The letters before its number; empty for a lone letter, and `None` for any other word without a number.
+    /// The letters before the name's number, such as `S` in `S1`. Empty for a single letter like `(b)` or `b:`, and
+    /// `None` for any other word without a number.
     stem: Option<&'a str>,
     has_colon: bool,
     is_before_log: bool,
 }
 
-/// Splits a line before each of its labels, if it has several. They must be alike, such as S1 and S2, unless the line
-/// is the whole table and they have colons.
+/// Splits a line that has several labels before each label, as in `S1: 1 2 S2: 1`. The labels must be alike, such as S1
+/// and S2. If the line is the whole table, labels that end in a colon may also differ, such as `leader:` and `S2:`.
 fn split_at_labels(whole: &str, is_whole_table: bool) -> Vec<&str> {
     let line = strip_brackets(whole).unwrap_or(whole);
     let names = find_names(line);

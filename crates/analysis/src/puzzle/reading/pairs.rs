@@ -5,13 +5,13 @@ use super::vocabulary::{counts_up, quote};
 use crate::puzzle::table::{MAX_ENTRIES, MAX_TERM, Table};
 use crate::words::language::{Phrase, phrase};
 
-/// An index, a term and a number that is a command.
+/// An entry has at most three numbers: its index, its term and a numeric command.
 const MAX_NUMBERS: usize = 3;
 
-/// Gives every entry that has a number its term, and moves those with an index to their places.
+/// Decides which number of each entry is its term, and moves each entry that states an index to that index in its log.
 ///
 /// # Errors
-/// If the entries are written in different ways, or no number can be the index.
+/// If the entries are written in different ways, no number can be the index, or an index is too high or occurs twice.
 pub(super) fn place_entries(
     contents: &mut [Content],
     table: &Table,
@@ -81,7 +81,9 @@ impl Order {
     }
 }
 
-/// Takes the number that counts 1, 2, 3 in every log for the index. If both do, they are equal, and either will do.
+/// Decides which of the `count` numbers of an entry is the index and which is the term; `None` if no order fits. The
+/// index is preferably the number that counts 1, 2, 3 along every log. If two numbers do, as in `(1,1) (2,2)`, they are
+/// equal in every entry, so the choice doesn't matter.
 fn choose_order(contents: &[Content], count: usize) -> Option<Order> {
     let column = |at: usize| {
         let logs = contents.iter().map(move |it| {
@@ -111,13 +113,14 @@ fn choose_order(contents: &[Content], count: usize) -> Option<Order> {
     match (terms.iter().find(|at| Some(**at) != index), index) {
         _ if count > MAX_NUMBERS => None,
         (Some(term), Some(_)) => Some(Order { index, term: *term }),
-        // Test programs write commands as large numbers: `{1 100} {1 205}`.
+        // Without an index, a number that is too large for a term is a command. Test programs print `{1 100} {1 205}`.
         _ if terms.len() == 1 && count == 2 => Some(Order { index: None, term: terms[0] }),
         _ => None,
     }
 }
 
-/// Moves the entries that name their index there. The lowest index of the table becomes 1, unless it is 1 already.
+/// Moves each entry that states an index to that position in its log. All indexes are shifted so that the lowest index
+/// in the table becomes 1.
 fn move_to_indexes(contents: &mut [Content], table: &Table, notes: &mut Vec<Phrase>) -> Result<(), Phrase> {
     let Some(first) = entries_of(contents).filter_map(|entry| entry.index).min() else { return Ok(()) };
     notes.extend((first != 1).then(|| phrase!("puzzle.read.renumbered", first = first)));

@@ -2,7 +2,7 @@
 
 use super::vocabulary::*;
 
-/// Brackets that are nested deeper are ignored.
+/// The maximum nesting of brackets. An opening bracket beyond this depth is skipped.
 const MAX_DEPTH: usize = 4;
 /// The verbs that begin a command, each with the number of its arguments.
 const VERBS: [(&str, usize); 4] =
@@ -13,7 +13,7 @@ const VERBS: [(&str, usize); 4] =
 pub(super) enum Field<'a> {
     /// A number that may be a term or an index.
     Number(usize),
-    /// `t2` or `term=2`, or `2*4` with its number of entries.
+    /// A term and the number of entries that have it. `t2` and `term=2` are `Term(2, 1)`, and `2*4` is `Term(2, 4)`.
     Term(usize, usize),
     /// `#2` or `index=2`.
     Index(usize),
@@ -21,7 +21,7 @@ pub(super) enum Field<'a> {
     Command(String),
     Word(&'a str),
     CellEnd,
-    /// The pieces between brackets, with the opening one.
+    /// An opening bracket, and the pieces between it and the closing bracket.
     Group(char, Vec<Piece<'a>>),
 }
 
@@ -30,17 +30,19 @@ pub(super) enum Field<'a> {
 pub(super) struct Piece<'a> {
     pub fields: Vec<Field<'a>>,
     pub text: &'a str,
-    /// The text from its start to the end of the row.
+    /// The text from the start of this piece to the end of the row.
     pub tail: &'a str,
 }
 
 impl<'a> Piece<'a> {
-    /// Returns the bracket and the pieces inside; `None` unless it is one group.
+    /// Returns the opening bracket and the pieces inside, if this piece is exactly one `Field::Group`; otherwise
+    /// `None`.
     pub fn group(&self) -> Option<(char, &[Piece<'a>])> {
         if let [Field::Group(bracket, inside)] = &self.fields[..] { Some((*bracket, inside)) } else { None }
     }
 
-    /// Returns all its fields, with those of groups in their place, and without the ends of cells.
+    /// Returns the piece's fields, with each `Field::Group` replaced by the fields inside it, and without
+    /// `Field::CellEnd`.
     pub fn flatten(&self) -> Vec<&Field<'a>> {
         let mut all = Vec::new();
         for field in &self.fields {
@@ -109,7 +111,8 @@ impl<'a> Reader<'a> {
         Piece { fields, text: &tail[..tail.len() - self.rest.len()], tail }
     }
 
-    /// Skips what joins the next field to these, and returns whether there is such a field.
+    /// Returns whether another field follows in the same piece as `fields`. If a sign joins the two, such as the colon
+    /// in `1:x←3`, skips that sign.
     fn skip_joint(&mut self, fields: &[Field], depth: usize) -> bool {
         let is_start = |text: &str| text.starts_with(|it: char| it.is_alphanumeric() || it == '#');
         let is_bracket = |text: &str| text.starts_with(OPENING) && depth < MAX_DEPTH;
@@ -174,7 +177,7 @@ impl<'a> Reader<'a> {
         let after = skip_digits(self.rest);
         let count = after.strip_prefix(['*', 'x']).filter(|count| skip_digits(count).len() < count.len());
         let word = self.take(count.map_or(after, skip_digits));
-        // A full stop may end a sentence or a list.
+        // Skip a full stop that ends a sentence or a list, as in `1 1 2.`
         self.rest = self
             .rest
             .strip_prefix('.')
@@ -220,7 +223,8 @@ impl<'a> Reader<'a> {
         Some(field)
     }
 
-    /// Reads the rest of `x←3`, `x = 3`, `SET x 3` or `put(x, 3)`; `None` if the word begins no command.
+    /// Reads the rest of a command such as `x←3`, `x = 3`, `SET x 3` or `put(x, 3)`, whose first word `first` has
+    /// already been read. Returns `None` if that word doesn't begin a command.
     fn read_command(&mut self, first: &'a str) -> Option<Field<'a>> {
         let is_other =
             [STATE_WORDS, DOWN_WORDS, EMPTY_WORDS, LEADER_WORDS].iter().any(|it| is_among(first, it));
@@ -243,7 +247,8 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// Returns what follows a key or a value; `None` if the text begins with neither.
+/// Skips one argument of a command, such as `x` or `-3`, and returns the rest of the text. Returns `None` if the text
+/// doesn't begin with an argument.
 fn skip_argument(text: &str) -> Option<&str> {
     let rest = text
         .strip_prefix('-')
@@ -252,7 +257,7 @@ fn skip_argument(text: &str) -> Option<&str> {
     (rest.len() < text.len()).then_some(rest)
 }
 
-/// Writes a command so that `x←3`, `x = 3` and `SET x 3` are equal.
+/// Converts a command to a normal form, in which `x←3`, `x = 3` and `SET x 3` are all `x←3`.
 pub(super) fn to_command(text: &str) -> Field<'static> {
     let mut parts: Vec<&str> = text.split(|it| " ←→=(),".contains(it)).filter(|it| !it.is_empty()).collect();
     if parts.len() == 3 && is_among(parts[0], "set put write") {

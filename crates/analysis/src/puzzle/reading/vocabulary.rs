@@ -1,4 +1,5 @@
-//! The words that have a meaning in a table, and the smallest steps of reading. Each list is separated by spaces.
+//! The words that have a meaning in a table, and small helpers for splitting and classifying text. Each list of words
+//! is one string, with spaces between the words.
 
 /// Longer texts are shortened in messages.
 const MAX_QUOTED_LETTERS: usize = 24;
@@ -14,7 +15,7 @@ pub(super) const SERVER_WORDS: &str =
 /// The words that begin a caption.
 pub(super) const CAPTION_WORDS: &str = "figure fig table step time term round case state scenario exercise question \
     problem example page slide sheet figura tabla paso ejercicio pregunta abbildung aufgabe 图 表 步骤 时刻 任期";
-/// The names of other state than a log, without their spaces.
+/// The names of a server's state other than its log, in lower case and without spaces or underscores.
 pub(super) const STATE_WORDS: &str =
     "commit committed commitindex leadercommit lastapplied nextindex matchindex currentterm votedfor";
 pub(super) const EMPTY_WORDS: &str = "- none empty nil null ∅ ø vacío vacio 空";
@@ -37,7 +38,8 @@ pub(super) fn words(text: &str) -> impl Iterator<Item = &str> {
     text.split(|it: char| CELL_ENDS.contains(&it) || " []{}()→".contains(it)).filter(|word| !word.is_empty())
 }
 
-/// Iterates over the characters with their offsets and the number of brackets around them. A bracket is outside itself.
+/// Iterates over the characters, each with its offset and its depth: the number of bracket pairs around it. A bracket
+/// doesn't count its own pair, so the depths in `[1]` are 0, 1, 0.
 pub(super) fn with_depth(text: &str) -> impl Iterator<Item = (usize, char, usize)> {
     text.char_indices().scan(0usize, |depth, (at, letter)| {
         *depth = depth.saturating_sub(usize::from(CLOSING.contains(&letter)));
@@ -47,7 +49,7 @@ pub(super) fn with_depth(text: &str) -> impl Iterator<Item = (usize, char, usize
     })
 }
 
-/// Splits a text at the characters outside brackets that `is_end` accepts. It gets their offsets too.
+/// Splits a text at each character that is outside all brackets and for which `is_end(offset, character)` is true.
 pub(super) fn split_outside_brackets(text: &str, is_end: impl Fn(usize, char) -> bool) -> Vec<&str> {
     let (mut parts, mut start) = (Vec::new(), 0);
     for (at, letter, _) in with_depth(text).filter(|(at, letter, depth)| *depth == 0 && is_end(*at, *letter))
@@ -59,7 +61,7 @@ pub(super) fn split_outside_brackets(text: &str, is_end: impl Fn(usize, char) ->
     parts
 }
 
-/// Parses digits. A number that is too large becomes the largest one.
+/// Parses a text that has only digits; `None` for any other text. A number that overflows becomes `usize::MAX`.
 pub(super) fn read_number(digits: &str) -> Option<usize> {
     (!digits.is_empty() && digits.bytes().all(|it| it.is_ascii_digit()))
         .then(|| digits.parse().unwrap_or(usize::MAX))
@@ -86,7 +88,7 @@ pub(super) fn is_content(word: &str) -> bool {
         || is_among(word, DOWN_WORDS)
 }
 
-/// Returns whether a word is letters and then a number, like `S1`, and no term like `t1`.
+/// Returns whether a word is letters followed by a number, like `S1`. A term like `t1` doesn't count.
 pub(super) fn is_name(word: &str) -> bool {
     let stem = word.trim_end_matches(|it: char| it.is_ascii_digit());
     stem.len() < word.len()
@@ -103,7 +105,7 @@ pub(super) fn counts_up(numbers: &[usize]) -> bool {
     numbers.len() > 1 && numbers.windows(2).all(|pair| pair[0].checked_add(1) == Some(pair[1]))
 }
 
-/// Shortens a text for a message, and removes what a terminal would act on.
+/// Shortens a text for quoting in a message, and replaces control characters, which a terminal would act on.
 pub(super) fn quote(text: &str) -> String {
     let text = text.trim_matches(|it| it == ' ' || CELL_ENDS.contains(&it)).replace('\t', " ");
     let mut letters = text.chars().map(|it| if it.is_control() { char::REPLACEMENT_CHARACTER } else { it });

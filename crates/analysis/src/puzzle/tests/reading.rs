@@ -64,7 +64,8 @@ fn guesses_are_noted() {
     check("1 1 2", "1,1,2/?/?", "two neighbours");
 }
 
-/// Checks that each text is read as `1 1 2 / 1 3 / -`, with a note that has the given words. They are empty for no note.
+/// Checks that the text of each case is read as `1 1 2 / 1 3 / -`. The second string of a case must occur in the
+/// table's notes. If that string is empty, the table must have no notes.
 fn check_notations(cases: &[(&str, &str)]) {
     let describe_fault = |&(text, note): &(&str, &str)| match Table::read(text) {
         Err(why) => Some(format!("{text:?}: {why}")),
