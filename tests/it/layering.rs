@@ -153,7 +153,8 @@ fn layers_of_the_user_interface_point_one_way() {
                 "{}: name the layer with `crate::ui::`",
                 file.display()
             );
-            // An item that has moved to `legacy` keeps its earlier path, and nothing else may name that folder.
+            // An item that has moved to `legacy` is re-exported at its earlier path. Only these re-exports may name
+            // `legacy`, so they are removed before the check.
             let text = text.replace("#[doc(hidden)]\npub use crate::ui::legacy::", "");
             for used in text.split("crate::ui::").skip(1).map(first_word) {
                 assert!(may_use.contains(&used), "{}: {layer} may not use {used}", file.display());
@@ -169,7 +170,7 @@ fn features_of_the_state_use_only_earlier_ones() {
     let takes_model = |module: &str| reachable(&imports, module).contains("ui::state::model");
     let mut faults = Vec::new();
     for (module, used) in imports.iter().filter(|(module, _)| module.starts_with("ui::state::")) {
-        // What has moved to `legacy` is only re-exported.
+        // Imports from `legacy` are skipped, because they are only re-exports of items that have moved there.
         for used in used.iter().filter(|used| takes_model(used) && !used.starts_with("ui::legacy")) {
             if feature_position(used) > feature_position(module) {
                 faults.push(format!("{module} may not use {used}"));

@@ -11,7 +11,8 @@ use perception::{Rgb, Vision, contrast, difference};
 
 /// Minimum CIEDE2000 difference between the colours of neighbouring terms.
 const MIN_TERM_DIFFERENCE: f64 = 20.0;
-/// Minimum difference between a saved entry, which is solid, and a copied one, which is nearly as light as a card.
+/// Minimum difference between a term's colour and a card's background. A saved entry is filled with its term's colour,
+/// and must be distinguishable from an entry that is only copied, which is nearly as light as a card.
 const MIN_STATE_DIFFERENCE: f64 = 20.0;
 /// The minimum contrasts of WCAG 2.2.
 const MIN_TEXT_CONTRAST: f64 = 4.5;

@@ -82,7 +82,7 @@ fn the_phrase_file_has_exactly_the_texts_of_the_scenarios() {
             notes.zip(1..).map(|(text, nth)| format!("scenario.{}.note.{nth} = {text}", scenario.id)),
         );
     }
-    // A text is found by its English, so one that two scenarios share has only one phrase.
+    // Translations are looked up by their English text, so a text that two scenarios share has only one phrase.
     let mut texts = BTreeSet::new();
     expected.retain(|line| texts.insert(line.split_once(" = ").unwrap().1.to_string()));
     assert_eq!(ENGLISH.lines().filter(|line| line.starts_with("scenario.")).collect::<Vec<_>>(), expected);

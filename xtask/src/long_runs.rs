@@ -1,6 +1,7 @@
 //! `cargo xtask long-runs`: the random runs and searches at their full size.
 //!
-//! `cargo xtask test` compiles without the optimiser, which takes half the time, and tries only a few seeds of each.
+//! By contrast, `cargo xtask test` tries only a few seeds of each, and compiles without the optimiser, which halves the
+//! time.
 
 use std::process::Command;
 
@@ -8,10 +9,11 @@ use crate::Outcome;
 use crate::command::{cargo, run};
 
 const FUZZ_SEEDS: &str = "0..2000";
-/// The default of the proptest crate.
+/// The number of cases for each property test, which is the default of the proptest crate.
 const PROPERTY_CASES: &str = "256";
 
-/// The unit tests that have a full size, but take less time at that size than the optimiser would.
+/// The unit tests that grow in a long run, but are still run unoptimised, because compiling them with the optimiser
+/// would take longer than running them.
 const UNOPTIMISED_TESTS: [&str; 11] = [
     "store::",
     "host::",
@@ -26,7 +28,7 @@ const UNOPTIMISED_TESTS: [&str; 11] = [
     "renaming_",
 ];
 
-/// Creates a cargo command that optimises the five crates.
+/// Creates a cargo command that optimises the crates listed in `.cargo/optimised.toml`.
 pub(crate) fn optimised_cargo(arguments: &[&str]) -> Command {
     let mut optimised = cargo(&["--config", ".cargo/optimised.toml"]);
     optimised.args(arguments);
@@ -37,7 +39,7 @@ pub(crate) fn optimised_cargo(arguments: &[&str]) -> Command {
 pub(crate) fn test() -> Outcome {
     let mut unit_tests = cargo(&["unit", "--locked", "--no-fail-fast", "--"]);
     unit_tests.args(UNOPTIMISED_TESTS);
-    // Without the top package, cargo would choose other features and compile the simulator again.
+    // Without `-praftarium`, cargo would choose other features and compile the simulator again.
     let mut judge_tests =
         optimised_cargo(&["test", "--locked", "--lib", "-praftarium", "-praftarium-analysis"]);
     judge_tests.args(["--", "own_core::", "--include-ignored", "--skip", "in_3000_runs"]);

@@ -16,7 +16,8 @@ const RELEASES: [&str; 4] = [
 
 /// A release's integration tests, as git's pathspecs.
 const TESTS: [&str; 3] = ["tests", ":!tests/journeys", "fuzz/src"];
-/// The other files that those tests include: in the first three releases, and in later ones.
+/// The other files that a release's tests include. `EARLY_INCLUDES` is for the first three releases, and
+/// `LATER_INCLUDES` for the later ones.
 const EARLY_INCLUDES: &[&str] = &["src/words/languages/english.txt"];
 const LATER_INCLUDES: &[&str] = &["index.html", "public/language.js"];
 
@@ -40,7 +41,7 @@ pub(crate) fn check_tests() -> Outcome {
     Ok(())
 }
 
-/// Returns the releases that the clone has, and names the others.
+/// Returns the releases whose commits are in this clone, and prints a line for each missing one.
 fn list_available() -> Outcome<Vec<&'static str>> {
     let mut available = Vec::new();
     for commit in RELEASES {
@@ -64,8 +65,8 @@ fn remove_tests(copy: &Path) -> std::io::Result<()> {
     Ok(())
 }
 
-/// Returns whether the latest release is in this repository's history. A copy that began a new history has no release
-/// to upgrade from. A shallow clone may have one, so it counts as having it.
+/// Returns whether the latest release is in this repository's history. A copy of the project that began a new git
+/// history has no release to upgrade from. A shallow clone can't tell, so the result is true for a shallow clone.
 pub(crate) fn has_earlier_release() -> Outcome<bool> {
     let [.., latest] = RELEASES;
     Ok(sources::has_commit(latest)? || sources::is_shallow()?)

@@ -28,7 +28,8 @@ pub(crate) fn copy_workspace(to: &Path) -> Outcome {
 
 /// Returns whether the clone has this commit. A shallow clone has only the latest commit.
 pub(crate) fn has_commit(commit: &str) -> Outcome<bool> {
-    // Unlike `cat-file`, this succeeds for a missing commit, so a failure means that git refuses to work here.
+    // Unlike `cat-file`, this command also succeeds if the commit is missing. So a failure means that git can't work in
+    // this folder at all.
     let found = ask_git(&["rev-list", "--no-walk", "--ignore-missing", commit])?;
     Ok(!found.trim().is_empty())
 }

@@ -272,7 +272,7 @@ fn dispatch(model: &mut Model, msg: Msg) {
     }
 }
 
-/// Runs a handler that may load the list of lessons or the glossary, and passes a new one to the open palette.
+/// Runs `handle`, which may load the list of lessons or the glossary. If either has changed, rebuilds the open palette.
 fn update_course(model: &mut Model, handle: impl FnOnce(&mut Model)) {
     let (index, glossary) = (model.learning.index.clone(), model.learning.glossary.clone());
     handle(model);
@@ -370,7 +370,7 @@ fn closes_explanation(msg: &Msg) -> bool {
     )
 }
 
-/// Returns whether the message zooms or scrolls the history, which must be open for that.
+/// Returns whether the message zooms or scrolls the History. A closed History is opened for such a message.
 fn needs_history(msg: &Msg) -> bool {
     matches!(msg, Msg::Zoom { .. } | Msg::Pan(_) | Msg::Whole)
 }

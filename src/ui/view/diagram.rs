@@ -1,7 +1,9 @@
-//! The History: the run as a space-time diagram, in the ring's place. `crate::diagram` lays it out and draws its layers.
+//! The History: the run as a space-time diagram, shown instead of the ring. `crate::diagram` lays out the diagram and
+//! draws its layers.
 //!
-//! The layers change only with events. Between events, scrolling is one transform, and the playhead and the messages in
-//! flight are a small layer of their own. All of them are drawn in the figure's pixels, and scaled together.
+//! Those layers are redrawn only when an event happens. Between events, scrolling only changes a CSS transform, and the
+//! playhead and the messages in flight are drawn in a small separate layer. All layers use the figure's pixel
+//! coordinates, and are scaled together.
 
 mod ends;
 pub(crate) mod highlights;
@@ -33,11 +35,13 @@ use crate::words::language::phrase;
 #[derive(Properties, PartialEq)]
 struct Props {
     scene: SharedScene,
-    /// The state of the logs and the data, which may lag behind the scene.
+    /// The moment whose logs and data are shown at the ends of the rows. It may lag behind `scene`.
     reading: Moment,
-    /// The positions of the figure that are in sight; `None` while time runs, when nobody can read a list of them.
+    /// The visible range of the figure's time axis, whose events are listed in words. It is `None` while the run plays,
+    /// because the list would change too fast to read.
     visible: Option<(i32, i32)>,
-    /// The side on which the playhead is out of sight, and where the playhead is as a fraction of the run.
+    /// If the playhead is scrolled out of view: the direction in which it lies, and its time as a fraction of the run.
+    /// `None` while the playhead is visible.
     away: Option<(Direction, f64)>,
     highlights: Highlights,
     selection: Option<Selection>,
@@ -72,7 +76,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// Returns a callback that passes on what `read` finds in an event, if it finds anything.
+/// Returns a callback that calls `read` on each event, and emits the result to `to` unless it is `None`.
 pub(crate) fn forward<E: 'static, M: 'static>(
     to: &Callback<M>,
     read: impl Fn(E) -> Option<M> + 'static,
@@ -81,7 +85,7 @@ pub(crate) fn forward<E: 'static, M: 'static>(
     Callback::from(move |event| read(event).into_iter().for_each(|found| to.emit(found)))
 }
 
-/// Returns SVG text as an element with this class.
+/// Wraps the SVG markup `marks` in an `svg` element with this class.
 pub(crate) fn raw_svg(class: &str, marks: &str) -> Html {
     Html::from_html_unchecked(format!(r#"<svg class="{class}" aria-hidden="true">{marks}</svg>"#).into())
 }
@@ -127,7 +131,7 @@ fn Diagram(props: &Props) -> Html {
     }
 }
 
-/// Tells the stylesheet the sizes of the parts.
+/// Passes the diagram's scale and dimensions to the stylesheet, as CSS variables on `node`.
 #[hook]
 fn use_sizes(node: &NodeRef, room: Room, extent: i32) {
     use_effect_with((node.clone(), room, extent), |(node, room, extent)| {
@@ -145,7 +149,8 @@ fn use_sizes(node: &NodeRef, room: Room, extent: i32) {
 #[derive(Clone)]
 struct MovingParts {
     scroll: NodeRef,
-    /// These two cover the background from the playhead on: faintly, and wholly from where the run isn't known.
+    /// `veil` dims the background after the playhead. `unknown` hides the background completely after the position up
+    /// to which the run is known.
     veil: NodeRef,
     unknown: NodeRef,
     /// The playhead, the messages in flight, and the words that stay at the picture's edge.

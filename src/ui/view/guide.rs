@@ -141,7 +141,7 @@ fn narration(
     }
 }
 
-/// Draws a situation's text, with the way through its steps.
+/// Draws a situation's text, and the buttons that go through its steps.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn situation_steps(example: &'static Example, (done, count): (usize, usize), send: &Callback<Msg>) -> Html {
     let again =
@@ -170,7 +170,8 @@ fn step_button(direction: Direction, is_possible: bool, send: &Callback<Msg>) ->
         Direction::Onward => phrase!("scenarios.next_step"),
     };
     let onclick = send_on_click(Msg::Stage(StageMsg::Step(direction)), send);
-    // Unlike a disabled button it keeps the focus, which would otherwise go to its opposite.
+    // With `aria-disabled` the button keeps the focus. With `disabled`, the focus would move to the button for the
+    // opposite direction.
     html! { <button class="btn" aria-disabled={(!is_possible).then_some("true")} {onclick}>{ label.text() }</button> }
 }
 

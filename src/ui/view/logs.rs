@@ -1,6 +1,7 @@
 //! The logs: a table with a row for each server and a column for each index. [`LogTable`] decides what fits.
 //!
-//! An entry only gains ink: it is pale until it is saved, then solid, and underlined once its server has applied it.
+//! An entry is drawn more strongly as it advances: it is pale until it is saved (committed), then solid, and also
+//! underlined once its server has applied it.
 
 pub(crate) mod row;
 
@@ -25,7 +26,7 @@ const DEFAULT_LETTERS: usize = 80;
 const DEFAULT_LETTER_WIDTH: f64 = 8.0;
 /// The number of characters by which a square may grow.
 const MAX_STRETCH: f64 = 1.6;
-/// The free characters that a row needs for its nextIndex and matchIndex in digits.
+/// The free width, in characters, that is needed after a row to show its nextIndex and matchIndex as numbers.
 const MIN_LETTERS_FOR_NUMBERS: usize = 9;
 
 /// What the logs show.
@@ -165,20 +166,23 @@ pub(crate) fn draw_table(
     }
 }
 
-/// The widths that a group needs, in pixels.
+/// The widths that are needed to draw a `LogGroup`, in pixels.
 #[derive(Clone, Copy)]
 struct Widths {
-    /// The servers' names, after which the brace begins.
+    /// The width of the column of server names. The brace labelled "saved" begins after this column.
     head: usize,
-    /// The saved columns.
+    /// The total width of the columns whose entries are all saved, which the brace spans.
     braced: usize,
     letter: f64,
     /// Whether there is room after a row to write out its nextIndex and matchIndex.
     has_numbers: bool,
 }
 
-/// Draws one side's logs, and under them the brace. If the words need its room, the brace is cut off and has no end, because
-/// an end in another place would be false. A brace that is too short for its word has the word beside it.
+/// Draws the logs of one side of a partition, and under them the brace that marks the saved entries.
+///
+/// If the text after the brace needs the room, the brace is cut off and loses its closing hook, because a hook under an
+/// earlier column would misstate how many entries are saved. If the brace is too short to hold the word "saved", the
+/// word is drawn beside it.
 fn group(
     group: &LogGroup,
     follows_wall: bool,

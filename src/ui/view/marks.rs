@@ -30,7 +30,7 @@ use crate::ui::view::ring::standing::draw_ballots;
 
 /// The size of a server's sample.
 const SERVER_SAMPLE_SIZE: Size = Size { width: 300.0, height: 150.0 };
-/// The size of a sample of votes.
+/// The size of a sample picture that shows votes.
 const VOTE_SAMPLE_SIZE: Size = Size { width: 500.0, height: 250.0 };
 /// The size of a link's sample.
 const LINK_SAMPLE_SIZE: Size = Size { width: 300.0, height: 110.0 };
@@ -94,7 +94,8 @@ fn server_sample(case: &Case) -> Option<Html> {
         let left = (mark.due - cluster.now).0 as f64 / mark.longest.0.max(1) as f64;
         timer(at, scale, left, !mark.runs)
     });
-    // The label is placed further down, where the ring keeps no corner free.
+    // The ring keeps labels out of its upper left corner. So the server and its label are laid out further down, and
+    // the transform moves them back up into the sample.
     let drawn = html! {
         <g data-server={who.to_string()} data-role={mark.role_name()} data-state={mark.state_name()} data-term={mark.term.to_string()}
             transform={svg_translate(Point { x: 0.0, y: -SERVER_SAMPLE_SIZE.height })}>

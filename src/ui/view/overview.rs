@@ -13,10 +13,11 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::time::overview::Overview;
 use crate::words::language::phrase;
 
-/// The strip's width in its own units.
+/// The strip's width in SVG user units.
 const WIDTH: f64 = 1_000.0;
 
-/// Renders the overview strip. Unlike the History above it, it is drawn to scale.
+/// Renders the strip that shows the whole run. Unlike in the History above it, distances in the strip are proportional
+/// to time.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let overview = Overview::draw(model.player.timeline(), (0.0, WIDTH), model.latest);
@@ -61,7 +62,7 @@ fn slider(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
-/// Goes to the moment under the pointer.
+/// Returns a callback that seeks to the moment under the pointer.
 fn on_pointer(latest: Time, send: &Callback<Msg>, dragged: bool) -> Callback<PointerEvent> {
     let send = send.clone();
     Callback::from(move |event: PointerEvent| {

@@ -68,7 +68,7 @@ pub fn PaletteList(props: &Props) -> Html {
     }
 }
 
-/// Opens the page again in another language, if the message takes such an item.
+/// Reloads the page in another language, if `msg` picks a language from the palette.
 fn choose_language(palette: &Palette, msg: &Msg) {
     if let Msg::Palette(PaletteMsg::Take(index)) = msg
         && let Some(item) = palette.shown.get(index.unwrap_or(palette.chosen))

@@ -172,7 +172,7 @@ fn screen(props: &Props, number: Option<u32>, own: &str) -> Html {
     };
     let is_searching = puzzles.unsolved.is_some();
     let error = if let Mode::Own { error, .. } = &puzzles.mode { error.as_deref() } else { None };
-    // The answers that are kept belong to another table, so they would mislead.
+    // While the text has an error, the stored answers belong to the last valid table. They would mislead, so hide them.
     let (heading, drawing, cards) = match error {
         Some(why) if *is_presented => (why, None, Html::default()),
         Some(_) => (phrase!("puzzle.unread").text(), None, Html::default()),

@@ -135,7 +135,8 @@ pub struct Props {
     /// Runs the action of a button in the stage bar.
     #[prop_or_default]
     pub deed: Callback<msg::UserAction>,
-    /// The votes and counts of the frame; `None` reads them from the frame's own event alone.
+    /// The votes and counts to show. If this is `None`, they are computed from the frame's cluster and event, without
+    /// any earlier events.
     #[prop_or_default]
     pub tallies: Option<Rc<Tallies>>,
 }
@@ -181,7 +182,8 @@ pub fn Ring(props: &Props) -> Html {
     let plan = scenery.layout.plan.clone();
     let bubble =
         props.suggestion.clone().filter(|(server, _)| size.width > 0.0 && plan.servers.contains_key(server));
-    // In real time, pulses, calls and the names of messages would only flicker.
+    // At real-time speed, pulses, the lines of clients' open requests and the names of messages would only flicker.
+    // They are drawn only in slow motion.
     let is_slow = props.blink == Micros(0);
     let tallies = shown_tallies(props, !is_slow);
     let bubble_at = bubble.as_ref().and_then(|(server, _)| plan.at((*server).into()));

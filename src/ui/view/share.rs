@@ -105,7 +105,8 @@ fn Share(props: &Props) -> Html {
     }
 }
 
-/// Renders the buttons that save a view. The last row also leads to the other pictures.
+/// Renders a row of buttons that save `view` as PNG or SVG. The last row also has a button that opens the dialog with
+/// other pictures.
 fn picture_row(name: &'static str, view: View, is_last: bool, send: &Callback<Msg>) -> Html {
     html! {
         <div class="row" role="group" aria-label={name}>

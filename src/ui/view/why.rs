@@ -199,7 +199,8 @@ pub fn describe_protection(rule: Rule) -> String {
     }
 }
 
-/// Offers to try the moment without its rule, if that would change the moment.
+/// Draws a button that tries the moment again with `rule` switched off, if the rule decided what happened
+/// (`is_decisive`).
 fn what_if_button(rule: Rule, is_decisive: bool, cluster: &Cluster, send: &Callback<Msg>) -> Html {
     if rule.info().breaks.is_none() {
         return html! {};

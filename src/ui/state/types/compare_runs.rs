@@ -22,9 +22,9 @@ pub struct RunComparison {
     /// The shared playhead.
     pub at: Time,
     pub comparison: Comparison,
-    /// Empty; programs of earlier releases may read them.
+    /// Both pictures are always empty. The field remains because programs written for earlier releases may read it.
     pub pictures: [Rc<Picture>; 2],
-    /// Each run's diagram around the playhead, and its latest event up to there.
+    /// For each run, its diagram around the playhead, and its latest event at or before the playhead.
     pub(crate) figures: [(Rc<Figure>, EventId); 2],
     /// Each run's caption at the playhead.
     pub told: [String; 2],

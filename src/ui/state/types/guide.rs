@@ -24,7 +24,7 @@ pub(crate) struct Guide {
     pub statement_event: Option<EventId>,
     /// The scenario that the address names.
     pub scenario: Option<OpenScenario>,
-    /// The prepared situation whose text is under the ring, in the place of notes. It goes when the user acts.
+    /// The prepared situation whose text is shown under the ring instead of notes. It is cleared when the user acts.
     pub situation: Option<OpenSituation>,
     /// The short answer to *Why?*, while it is shown.
     pub reason: Option<Reason>,
@@ -43,7 +43,7 @@ pub(crate) struct OpenScenario {
     pub speed_before: usize,
 }
 
-/// A prepared situation, and the time at which its script has set it up.
+/// A prepared situation that is open. `end` is the time at which its script has finished setting the situation up.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct OpenSituation {
     pub example: &'static Example,
@@ -51,7 +51,7 @@ pub(crate) struct OpenSituation {
 }
 
 impl Guide {
-    /// Returns whether the run is a scenario or a situation as it was prepared.
+    /// Returns whether the run is a scenario or a prepared situation that the user hasn't changed.
     pub fn is_prepared(&self) -> bool {
         self.unmodified_scenario().is_some() || self.situation.is_some()
     }

@@ -10,14 +10,14 @@ use crate::store::Command;
 pub(crate) struct StartingLogs {
     /// The terms of all entries, and the servers that are down. Unlike a puzzle's table, it can have any size.
     pub table: Table,
-    /// The commands, by index and term. All other entries are empty.
+    /// The commands of the entries, keyed by index and term. An entry that isn't listed here has no command.
     pub commands: BTreeMap<(usize, usize), Command>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct LogEditor {
     pub logs: StartingLogs,
-    /// The same table as text, or what the user has typed since.
+    /// The table of `logs` written as text, or whatever the user has typed in its place.
     pub text: String,
     /// Why the text can't be read, or the run can't start; `None` if nothing is wrong.
     pub error: Option<String>,
@@ -27,11 +27,11 @@ pub(crate) struct LogEditor {
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum LogEditorMsg {
-    /// Gives an entry this term. A shorter log is filled up with such entries.
+    /// Sets the term of the entry at `index`. If the log is too short, it is extended with entries of this term.
     SetTerm { server: usize, index: usize, term: usize },
     /// Removes an entry and all after it.
     Truncate { server: usize, index: usize },
-    /// Lets a server begin crashed, or running.
+    /// Toggles whether this server is crashed when the run starts.
     ToggleDown(usize),
     /// Replaces the table by a typed one.
     Type(String),

@@ -23,7 +23,8 @@ pub(crate) struct Puzzles {
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Mode {
-    /// A typed table. If `text` has an error, the solution is that of the last table without one, and isn't shown.
+    /// A table that the user typed. If `text` has an error, `solution` still belongs to the last valid table, and isn't
+    /// shown.
     Own { text: String, error: Option<String>, solution: Rc<Solution>, answers: Rc<Vec<Answer>> },
     /// A generated puzzle. `feedback` is `None` until it is answered.
     Practice { number: u32, puzzle: Rc<Puzzle>, picked: Vec<usize>, feedback: Option<Rc<Feedback>> },

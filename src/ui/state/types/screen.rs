@@ -44,9 +44,9 @@ pub struct Screen {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LanguageChoice {
     pub code: String,
-    /// Its name for itself.
+    /// The language's name in that language, such as "Español".
     pub name: String,
-    /// Its name in the page's language and in English.
+    /// The language's name in the page's current language and in English.
     pub other_names: String,
 }
 
@@ -97,7 +97,7 @@ pub enum Rail {
 pub enum Panel {
     /// The logs.
     Logs,
-    /// The History, which takes the room of ring and logs.
+    /// The History, which is shown instead of the ring and the logs.
     History,
     /// The inspector.
     Server,
@@ -166,7 +166,8 @@ impl Screen {
         self.open.set(Pane::Console, true);
     }
 
-    /// Uncovers the text under the ring for another run, in which the inspector has nothing to show yet.
+    /// Closes the inspector, so that the text under the ring is visible when a scenario or a situation opens. The
+    /// inspector has nothing to show for the new run yet.
     pub(crate) fn make_room_for_text(&mut self) {
         if self.panel != Panel::History {
             self.panel = Panel::Logs;
@@ -174,7 +175,8 @@ impl Screen {
         self.open.set(Pane::Inspector, false);
     }
 
-    /// Starts or ends the presenter view. It starts without panes, except for a lesson. The History is a view, and stays.
+    /// Starts or ends the presenter view. Starting it closes all panes except that of an open lesson, and ending it
+    /// restores them. An open History stays open, because it is a view of the run, like the ring.
     pub(crate) fn set_presenting(&mut self, present: bool) {
         let is_learning = self.rail == Rail::Learn && self.open.has(Pane::Console);
         let has_history = self.open.has(Pane::History);

@@ -70,7 +70,7 @@ pub enum StageMsg {
     SwitchWords,
     /// Opens the dialog *Network and size*.
     ShowNetwork,
-    /// Closes that dialog, or the log editor.
+    /// Closes the dialog *Network and size* or the log editor.
     CloseDialog,
     /// Starts over with this number of servers.
     FreshCluster(u16),
@@ -79,7 +79,8 @@ pub enum StageMsg {
     /// An action in the log editor.
     #[doc(hidden)] // internal
     LogEditor(LogEditorMsg),
-    /// Plays the latest repair of a log again, with `back-up=entry`.
+    /// Replays a recent repair of a follower's log with the setting `back-up=entry`, so that the leader lowers
+    /// nextIndex by one entry at a time.
     RepairByEntry,
     /// Goes to the next or previous step of a scenario or a situation.
     Step(Direction),
@@ -90,7 +91,8 @@ pub enum StageMsg {
     /// The site's languages have loaded, for the palette.
     #[doc(hidden)] // internal
     Languages(Vec<LanguageChoice>),
-    /// Chooses the language with this code. The palette's view carries it out, because it reloads the page.
+    /// Chooses the language with this code. The palette's view handles this message, because changing the language
+    /// reloads the page.
     #[doc(hidden)] // internal
     ChooseLanguage(String),
 }

@@ -1,4 +1,5 @@
-//! The present at the end of each row: the server's disc, its log and its data. The discs are those of the ring.
+//! Draws each server's current state at the end of its row in the History: its disc, its log and its data. The discs
+//! are the same as in the ring.
 
 use std::rc::Rc;
 
@@ -27,7 +28,8 @@ use crate::words::language::phrase;
 
 const XHTML_NAMESPACE: &str = "http://www.w3.org/1999/xhtml";
 
-/// Returns discs, logs and data, and the bar of actions for an embedded page, which has no menus.
+/// Returns two drawings. The first has the servers' discs, logs and data. The second is the bar of actions for the
+/// selected item, which only an embedded page shows, because such a page has no menus.
 #[hook]
 pub(super) fn use_ends(props: &Props, paint: &Paint) -> (Html, Html) {
     let (scene, send) = (&props.scene.0, &props.send);
@@ -128,7 +130,7 @@ fn button(mark: &ServerMark, at: Point, side: f64, is_chosen: bool, send: &Callb
     }
 }
 
-/// Returns the message that selects the pressed entry; `None` if the press is on none.
+/// Returns the message that selects the pressed log entry; `None` if the press wasn't on an entry.
 fn select_entry(event: MouseEvent) -> Option<Msg> {
     let entry = event.target()?.dyn_into::<Element>().ok()?.closest("[data-entry]").ok()??;
     let name = entry.get_attribute("data-entry")?;

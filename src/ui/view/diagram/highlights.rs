@@ -11,7 +11,7 @@ use crate::{why, words};
 /// The highlights, in the figure's coordinates.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Highlights {
-    /// Messages, and the events on the rows.
+    /// The highlighted messages. `points` has the highlighted events on the rows.
     pub lines: Vec<Line>,
     pub points: Vec<(i32, i32)>,
     /// The caption of the event under the pointer.
@@ -54,7 +54,7 @@ impl Highlights {
             return;
         }
         self.points.extend(packet.is_none_or(|packet| !is_lost(packet.id)).then_some(point));
-        // A heartbeat has no arrow of its own.
+        // The figure has no arrow for a heartbeat, so a line is made here for a heartbeat that arrived.
         self.lines.extend(packet.and_then(|packet| {
             let from = (figure.position(packet.sent_in, packet.sent_at), figure.y(packet.from));
             figure.line_of(packet.id).or((!is_lost(packet.id)).then_some(Line { from, to: point }))

@@ -1,4 +1,5 @@
-//! Turns pointer, touch and wheel events on the History into messages, with positions along and across time.
+//! Turns pointer, touch and wheel events on the History into messages. In these messages, `x` is measured along the
+//! time axis and `y` across it, even if time runs downwards.
 
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -21,7 +22,7 @@ fn find_picture(event: &Event) -> Option<Element> {
     event.target()?.dyn_into::<Element>().ok()?.closest(".history-past").ok()?
 }
 
-/// Converts a point of the window to one along and across the picture's time.
+/// Converts window coordinates to the picture's coordinates: first along the time axis, then across it.
 fn locate(event: &Event, (x, y): (i32, i32), is_upright: bool) -> (f64, f64) {
     let corner = find_picture(event).map(|picture| picture.get_bounding_client_rect());
     let (left, top) = corner.map_or((0.0, 0.0), |corner| (corner.left(), corner.top()));
@@ -63,7 +64,8 @@ pub(super) fn use_handlers(props: &Props) -> Handlers {
     Handlers { down, moved, up, left: send.reform(|_| Msg::PointAt(None)), touch, wheel }
 }
 
-/// Scrolls if the wheel turns along time or Shift is held, and zooms otherwise.
+/// Returns a message that scrolls if the wheel moves along the time axis or Shift is held. Otherwise, and whenever Ctrl
+/// is held, the message zooms.
 fn read_wheel(event: &WheelEvent, x: f64, is_upright: bool) -> Msg {
     let (dx, dy) = (event.delta_x(), event.delta_y());
     if !event.ctrl_key() && (event.shift_key() || is_upright || dx.abs() > dy.abs()) {

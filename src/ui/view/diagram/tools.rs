@@ -1,4 +1,5 @@
-//! The History's controls: the zoom, the way back to the playhead, and the list that says in words what is in sight.
+//! The History's controls: the zoom buttons, the button that scrolls back to the playhead, and the list that describes
+//! the visible events in words.
 
 use yew::prelude::*;
 
@@ -13,7 +14,7 @@ use crate::ui::view::button::send_on_click;
 use crate::ui::view::stage::{move_focus_with_arrows, tab_index};
 use crate::words::language::phrase;
 
-/// The number of lines in the list. Earlier ones are left out.
+/// The maximum number of lines in the list of events. If there are more, the earliest are left out.
 const MAX_LINES: usize = 200;
 
 /// Returns the controls, and the list. While the list is closed, keyboards and screen readers still reach it.

@@ -224,7 +224,8 @@ fn role_state(server: &Server) -> Option<Html> {
     let (heading, state) = match &server.role {
         Role::Leader(leader) => (phrase!("inspector.volatile_state_on"), progress_table(leader)),
         Role::Candidate { votes } | Role::PreCandidate { votes } => {
-            // Its own vote is cast at once, although it counts only when it is on the disk. The ring shows it too.
+            // A candidate votes for itself at once, but that vote is in `votes` only when it is on the disk. List the
+            // vote from the start, as the ring does.
             let own =
                 Some(&server.id).filter(|id| !votes.contains(id) && server.configuration().is_voter(**id));
             let names: Vec<String> = own.into_iter().chain(votes).map(ServerId::to_string).collect();

@@ -71,7 +71,8 @@ fn head(line: &LogLine, table: &LogTable, notes: Option<&RowNotes>) -> Html {
     }
 }
 
-/// Draws the entries, and after them the receipt and the leader's two indexes in digits.
+/// Draws a row's entries. After them come the tick that shows that the leader has this server's acknowledgement of the
+/// last entry, and, with `has_numbers`, the leader's nextIndex and matchIndex for this server as numbers.
 fn cells(
     line: &LogLine,
     table: &LogTable,
@@ -106,7 +107,7 @@ fn receipt() -> Html {
     html! { <span class="receipt" role="img" aria-label={phrase!("log.receipt").text()}>{ OutlineIcon::TICK.view() }</span> }
 }
 
-/// Writes out nextIndex and matchIndex, each after its mark.
+/// Draws nextIndex and matchIndex as numbers, each after the symbol that marks that index in the row.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn numbers(Pointers { next, matched, .. }: Pointers) -> Html {
     let number = |(class, name): (&'static str, &'static str), index: Option<Index>| {
@@ -169,7 +170,7 @@ fn entry(
         None => (status.name().into(), describe_entry(&line.cells[at], column, conflicts)),
     };
     let name = AttrValue::from(name);
-    // A term's first entry always shows the number, because colours repeat.
+    // A term's first entry always shows the term's number, because different terms can have the same colour.
     let has_term = table.has_terms || *label == Label::Crown;
     let label = match label {
         Label::Crown if column.has_label => Some(crown()),

@@ -30,7 +30,7 @@ const SCRIPT: [&str; 17] = [
     "run 5ms",
 ];
 
-/// Draws the whole run at a level, as a file would have it.
+/// Draws the whole sample run at this level of detail, as it would look in an exported file.
 pub fn view(level: Level) -> Html {
     let player = sample_run().player;
     let drawing = draw_events(

@@ -1,4 +1,5 @@
-//! The lines of a message log around the current one, as the same diagram that the History draws of our own runs.
+//! Draws the lines of a message log around the current line, in the same kind of diagram that the History uses for
+//! simulated runs.
 
 use std::rc::Rc;
 
@@ -14,7 +15,8 @@ use crate::raft::{Term, Time};
 use crate::ui::draw::measure::use_size;
 use crate::ui::view::diagram::{forward, raw_svg};
 
-/// The layout begins at a multiple of this many lines, so that it stays the same from one line to the next.
+/// The first line that is laid out is a multiple of this number, so that the layout doesn't shift each time the user
+/// steps to the next line.
 const BLOCK_LINES: usize = 100;
 /// The number of lines that are laid out after the current one.
 const FUTURE_LINES: usize = 60;
@@ -67,7 +69,8 @@ pub(super) fn History(Props { run, palette, servers, now, seek }: &Props) -> Htm
     }
 }
 
-/// Circles the lines that are evidence of the fault or a hint, and draws the messages that never end.
+/// Circles the lines that are evidence of the fault or that have a hint. Also draws the messages that have been sent,
+/// but neither arrive nor get lost within `lines`.
 fn draw_evidence(
     run: &Run,
     layout: &Layout,

@@ -1,4 +1,5 @@
-//! Turns the lines of a message log into the steps of a diagram. A server's role and term are what its messages show.
+//! Turns the lines of a message log into the steps of a diagram. Each server's role and term are inferred from the
+//! messages that it sends.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -27,7 +28,7 @@ pub(super) fn row_of(server: log::ServerId) -> ServerId {
     ServerId(server as u16)
 }
 
-/// Returns the server at which a line happens; `None` for a link or the end.
+/// Returns the server at which a line's event happens; `None` if the line is about a link or marks the end of the log.
 pub(super) fn actor_of(log: &Log, step: StepId) -> Option<log::ServerId> {
     match log.steps[step].event {
         Event::Start(id) | Event::Crash(id) | Event::Apply(id, _) => Some(id),
@@ -37,7 +38,7 @@ pub(super) fn actor_of(log: &Log, step: StepId) -> Option<log::ServerId> {
     }
 }
 
-/// Returns the time of a line. In a merged log only the order is known.
+/// Returns the time of a line. In a merged log that is always 0, because only the order of the lines is known.
 pub(super) fn time_of(log: &Log, step: StepId) -> Time {
     Time(if log.is_merged { 0 } else { log.steps[step].at })
 }
@@ -133,7 +134,8 @@ impl Reader<'_> {
         }
     }
 
-    /// Applies what a line shows of its server. Returns the new look; `None` if it is as before.
+    /// Updates a server's `Look`, which is its role and term, from what this line reveals. Returns the new `Look`, or
+    /// `None` if nothing changed.
     fn update_look(&mut self, line: StepId) -> Option<Look> {
         let log = &self.run.log;
         let known = self.looks.get_mut(&actor_of(log, line)?)?;
@@ -148,7 +150,8 @@ impl Reader<'_> {
                     Rpc::Append | Rpc::Snapshot => Standing::Leader,
                     Rpc::Harmless | Rpc::Unknown => return None,
                 };
-                // A thread may send a request long after its server has moved on.
+                // A thread may send a request long after its server has changed term or role, so ignore outdated
+                // requests.
                 let term = term_of(call.term);
                 let is_new = term > known.term || term == known.term && standing == Standing::Leader;
                 is_new.then_some(Look { standing, term })?

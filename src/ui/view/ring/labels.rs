@@ -1,4 +1,5 @@
-//! Chooses the words beside each server, in versions from long to short, and has them placed.
+//! Chooses the labels beside each server, places them and draws them. Each label has several versions, from long to
+//! short, so that a shorter one can be used where room is tight.
 
 mod sentences;
 #[cfg(test)]
@@ -23,12 +24,13 @@ use crate::words::language::phrase;
 
 pub(super) use sentences::describe_ballot;
 
-/// In a larger cluster there is no room for the voters' words, or for their names in a count.
+/// In a cluster with more servers than this, there is no room to label followers or to say how each server voted. A
+/// count with more voters than this doesn't show their names.
 const MAX_WORDED_SERVERS: usize = 9;
-/// A count of more voters is only written in digits.
+/// A count with more voters than this is shown as a number, instead of one dot for each voter.
 const MAX_DOTS: usize = 13;
 
-/// Everything that the labels speak of.
+/// The data from which the labels are made.
 pub(crate) struct Facts<'a> {
     pub scene: &'a Scene,
     pub tallies: &'a Tallies,
@@ -36,7 +38,7 @@ pub(crate) struct Facts<'a> {
     pub groups: &'a [VoterGroup],
     pub plan: &'a Plan,
     pub is_plain: bool,
-    /// Whether messages are only dots, so that their names would flicker.
+    /// Whether the run plays so fast that messages are drawn as dots. Labels that name messages would flicker then.
     pub is_real_time: bool,
 }
 
@@ -45,13 +47,13 @@ pub(crate) struct Facts<'a> {
 pub(crate) struct Wish {
     server: ServerId,
     hue: &'static str,
-    /// Its lines, in versions from long to short.
+    /// The alternative versions of the label, from long to short. Each version is a list of lines.
     versions: Vec<Vec<Line>>,
     need: Need,
     is_at_home: bool,
 }
 
-/// A label in its place.
+/// A label whose version and position have been chosen.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct PlacedLabel {
     pub server: ServerId,
@@ -91,8 +93,9 @@ impl Facts<'_> {
         wishes
     }
 
-    /// Returns a server's labels: its role, its count and its remarks. Where they would be beside the disc, role and count
-    /// are one label. Above or below it, there is room for only one line.
+    /// Returns a server's labels: its role, its count of votes or acknowledgements, and its remarks. If the role is
+    /// shown to the left or right of the disc, role and count are joined into one label. Above or below the disc there
+    /// is room for only one line, so they are separate labels.
     fn wishes_of(&self, mark: &ServerMark) -> Vec<Wish> {
         let wish = |versions, need, is_at_home| Wish {
             server: mark.id,
@@ -123,7 +126,8 @@ impl Facts<'_> {
             Some(counts) => wishes.extend([wish(roles, Need::High, true), wish(counts, Need::Always, false)]),
             None => wishes.push(wish(roles, if is_follower { Need::Low } else { Need::High }, true)),
         }
-        // A label that covers links would be under the messages of a leader, or under the server's own answer.
+        // The remarks of a leader, or of a server whose vote is in flight, must not cover links (`Need::Modest`),
+        // because the server's own messages would fly over the text.
         let is_answering =
             self.tallies.ballots.iter().any(|it| it.voter == mark.id && it.delivery == Delivery::OnItsWay);
         let is_sending = mark.role == RoleMark::Leader || is_answering;
@@ -136,7 +140,7 @@ impl Facts<'_> {
         wishes
     }
 
-    /// Returns the versions of a server's role.
+    /// Returns the versions of the label that names a server's role; empty if the role gets no label.
     fn roles(&self, mark: &ServerMark) -> Vec<Vec<Line>> {
         let word = mark.word.to_owned();
         let broken = || break_in_two(mark.word).into_iter().map(|line| Line::Strong(line.into())).collect();
@@ -156,7 +160,8 @@ impl Facts<'_> {
         }
     }
 
-    /// Returns the versions of a count. It loses its sentences first, then its names, and then its cells.
+    /// Returns the versions of a count's label, from long to short. The longest has sentences and the voters' names.
+    /// Shorter versions replace the names by dots and drop the sentences, and the shortest has only digits.
     fn count_versions(&self, count: &Count) -> Vec<Vec<Line>> {
         let (subject, total) = (sentences::subject(count, self.is_plain), count.describe());
         let broken: Vec<Line> =
@@ -217,7 +222,8 @@ impl Facts<'_> {
     }
 }
 
-/// Places labels around the servers, clear of the `taken` boxes too. A label without room is left out.
+/// Places labels around the servers, avoiding the layout's obstacles and the `taken` boxes. A label for which there is
+/// no room is left out.
 pub(crate) fn place(wishes: &[Wish], layout: &Layout, taken: &[Rect]) -> Vec<PlacedLabel> {
     if wishes.is_empty() {
         return Vec::new();
@@ -249,7 +255,8 @@ pub(crate) fn place(wishes: &[Wish], layout: &Layout, taken: &[Rect]) -> Vec<Pla
     labels
 }
 
-/// Returns the boxes of the badges that show a wrong clock. They reach beyond their disc.
+/// Returns the boxes of the badges that mark a server whose clock is wrong. A badge sticks out of the server's disc, so
+/// labels must avoid it.
 pub(super) fn clock_boxes(scene: &Scene, plan: &Plan) -> Vec<Rect> {
     let k = plan.scale.k.max(0.9);
     let badge = |mark: &ServerMark| {
@@ -260,7 +267,8 @@ pub(super) fn clock_boxes(scene: &Scene, plan: &Plan) -> Vec<Rect> {
     scene.servers.iter().filter_map(badge).collect()
 }
 
-/// Draws the labels. Each server's are relative to its disc, so that they glide with it.
+/// Draws the labels. A server's labels are positioned relative to its disc, so that they move along when the disc
+/// moves.
 pub(crate) fn view(labels: &[PlacedLabel], font: f64) -> Html {
     let one = |PlacedLabel { lines, place, disc, .. }: &PlacedLabel| {
         let (corner, Size { width, height }) = (place.rect.corner(), place.rect.size);

@@ -56,7 +56,8 @@ pub fn Links(props: &LinksProps) -> Html {
     }
 }
 
-/// Returns the path of the working links of some servers. It is drawn while the stylesheet hides all working links.
+/// Returns one SVG path for all working links that end at one of the `hubs`. In a large cluster the stylesheet hides
+/// the ordinary lines of working links, and this path shows those of the hubs again.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn spokes(
     hubs: &[ServerId],

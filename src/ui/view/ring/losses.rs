@@ -13,9 +13,9 @@ use crate::ui::draw::glyph::{px, svg_translate_and_scale};
 use crate::ui::state::time::lost::LostMark;
 use crate::ui::view::ring::scenery::Scenery;
 
-/// The size of a lost message with its word, at scale 1.
+/// The size of a lost message together with the word "lost", at scale 1.
 const SIZE: Size = Size { width: 30.0, height: 30.0 };
-/// In a larger cluster, the word "lost" has no room.
+/// In a cluster with more servers than this, there is no room for the word "lost".
 const MAX_WORDED_SERVERS: usize = 5;
 
 #[derive(Properties, PartialEq)]
@@ -33,7 +33,7 @@ pub struct LossesProps {
     /// Has no effect; a lost message has no words of its own.
     #[prop_or_default]
     pub plain: bool,
-    /// Has no effect either.
+    /// Has no effect, like `plain`.
     #[prop_or_default]
     pub labels: Vec<EntryLabel>,
 }
@@ -41,7 +41,8 @@ pub struct LossesProps {
 /// Draws the messages that were just lost.
 #[component]
 pub fn Losses(props: &LossesProps) -> Html {
-    // Each keeps its first drawing, so that a later heal doesn't replay its animation. It goes when the servers move.
+    // Each lost message keeps its first drawing, so that healing the network later doesn't replay its animation. The
+    // drawing is hidden once the servers have moved.
     let cache = use_mut_ref(Vec::<(MessageId, Rc<Plan>, Html)>::new);
     let known = cache.take();
     let draw = |(nth, mark): (usize, &LostMark)| {
@@ -51,7 +52,7 @@ pub fn Losses(props: &LossesProps) -> Html {
             first.or_else(|| Some((id, props.plan.clone(), lost_message(props, &props.links, mark)?)))?;
         cache.borrow_mut().push(first.clone());
         let (_, plan, drawing) = first;
-        // Several losses on one link would lie on top of each other.
+        // Several losses on one link would lie on top of each other, so the last one gets a class for the stylesheet.
         let is_last = props.lost[nth + 1..].iter().all(|later| ends(&later.packet) != ends(&mark.packet));
         let class = classes!(
             hue_of(&mark.packet),
@@ -63,7 +64,8 @@ pub fn Losses(props: &LossesProps) -> Html {
     html! { <g class="losses" aria-hidden="true">{ for props.lost.iter().enumerate().filter_map(draw) }</g> }
 }
 
-/// Draws a message where it was lost, or lets it fly on to the wall or the cut ahead and stop there.
+/// Draws a message where it was lost. If a partition wall or a cut link blocked the message when it was sent, the
+/// message instead flies up to that obstacle and stops there.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn lost_message(props: &LossesProps, links: &[LinkMark], LostMark { packet, at }: &LostMark) -> Option<Html> {
     let (plan, k, form) = (&props.plan, props.plan.message_scale(), Form::of(packet, &[]));

@@ -22,7 +22,7 @@ use crate::ui::view::ring::scene::{self, FlightMark, TimerMark};
 const DOT_RADIUS: f64 = 7.0;
 const SMALL_DOT_RADIUS: f64 = 4.0;
 const MIN_COUNT_FOR_SMALL_DOTS: usize = 100;
-/// The colours of terms, and one for messages without a term.
+/// The number of colours: those of the terms, and one more for messages without a term.
 const HUES: usize = term::HUES.len() + 1;
 
 #[derive(Properties, PartialEq)]

@@ -25,11 +25,11 @@ use crate::ui::view::ring::scene::{FlightMark, TimerMark};
 use crate::words;
 use crate::words::language::phrase;
 
-/// The length of a short tail, as a fraction of the path.
+/// The length of the short tail that trails a message, as a fraction of the message's path.
 const TAIL_FRACTION: f64 = 0.25;
 /// The length of a tail's element before it is scaled, in pixels.
 const TAIL_LENGTH: f64 = 100.0;
-/// The number of straight segments that animate a message that curves or steps aside.
+/// The number of straight segments that approximate the path of a message that curves or dodges another message.
 const CURVE_SEGMENTS: u32 = 16;
 
 #[derive(Properties, PartialEq)]
@@ -50,7 +50,7 @@ pub struct FlightsProps {
     /// Timers whose arcs are drawn on the canvas. In real time that saves repainting the ring in every frame.
     #[prop_or_default]
     pub timers: Vec<TimerMark>,
-    /// Has no effect; a message looks the same in both wordings.
+    /// Has no effect; a message looks the same with everyday words as with the paper's words.
     #[prop_or_default]
     pub plain: bool,
     /// The words that the log has for changes of members.
@@ -112,8 +112,9 @@ impl WordRoom {
         WordRoom(plan.servers.keys().map(|id| ((*id).into(), plan.max_message_width((*id).into()))).collect())
     }
 
-    /// Drops a message's words unless they fit. Only a leader sends entries, so only its links matter for those. Any server
-    /// may send the other messages, and they must look equal.
+    /// Removes the words from a message's form unless they fit. Only a leader sends entries and snapshots, so these
+    /// only have to fit on the sender's links. Any server may send the other messages, which must look the same
+    /// everywhere, so they have to fit on every server's links.
     fn fit(&self, form: Form, sender: Party) -> Form {
         let is_leaders = matches!(form.shape, Shape::Entries { .. } | Shape::Snapshot);
         let widths = self.0.iter().filter(|(from, _)| !is_leaders || *from == sender);
@@ -121,7 +122,7 @@ impl WordRoom {
     }
 }
 
-/// The messages that are drawn in full. Both lists have the same order.
+/// The messages that are drawn in full, not as dots. `routes[n]` and `flights[n]` describe the same message.
 #[derive(Default)]
 struct Traffic {
     routes: Vec<Route>,
@@ -136,7 +137,8 @@ struct Route {
     /// Its position while it is dragged.
     drag_position: Option<Point>,
     has_tail: bool,
-    /// The point at which a request stays joined to its sender; `None` for a message with a short tail.
+    /// The point at the sender where a request's tail stays attached during the whole flight. `None` if the message
+    /// only has a short tail that moves with it.
     root: Option<Point>,
 }
 
@@ -155,7 +157,8 @@ impl Traffic {
             let is_joined = is_between_servers && form.is_request() && !form.is_quiet() && lane.is_straight();
             let root =
                 plan.link(packet.from, packet.to)?.trimmed(plan.scale.radius * TIMER_RADIUS, 0.0).start;
-            // A client's line and a vote's arrow already show where these come from.
+            // Messages to or from a client, and replies to vote requests, need no tail: the client's line or the vote's
+            // arrow already shows where they come from.
             let has_line = !is_between_servers || packet.kind().ends_with("VoteReply");
             let flight = Flight {
                 lane,
@@ -182,7 +185,8 @@ impl Traffic {
         Traffic { routes, flights }
     }
 
-    /// Moves the messages and their tails to a moment, or hands their whole paths to the browser.
+    /// Moves the messages and their tails to their positions at `at`. If `at.course` is set, starts browser animations
+    /// of their whole flights instead.
     fn position(&self, [bodies, tails]: &[AnimatedStyles; 2], at: &DisplayTime) {
         let all = 0..self.routes.len();
         if let Some(clock) = at.course {
@@ -226,7 +230,8 @@ impl Traffic {
         let steps: Vec<Point> = (0..=CURVE_SEGMENTS).map(aside).collect();
         let is_straight = route.lane.is_straight() && steps.iter().all(|step| *step == Point::default());
         let place = |step: u32| moved(route.lane.at(share(step)), steps[step as usize]);
-        // On a straight path, a message needs only its two ends, and a tail the moment at which it has its full length.
+        // A straight path needs few keyframes: a message needs only its two ends, and a tail also needs the moment at
+        // which it reaches its full length. `stride` is the fraction of the path between two keyframes.
         let animation = |stride: f64, value: &dyn Fn(u32) -> String| {
             let stride = if is_straight { (stride * f64::from(CURVE_SEGMENTS)) as usize } else { 1 };
             let values = (0..=CURVE_SEGMENTS).step_by(stride).map(value).collect();
@@ -251,7 +256,8 @@ impl Route {
     fn tail_transform(&self, share: f64, tip: Point) -> String {
         let root = self.root.unwrap_or_else(|| self.lane.at((share - TAIL_FRACTION).max(0.0)));
         let (x, y, along) = (tip.x - root.x, tip.y - root.y, self.lane.along);
-        // The angle is relative to the lane's, so that it doesn't wrap around between two keyframes.
+        // The tail's angle is measured from the lane's direction, so that it doesn't jump by 360° between two
+        // keyframes.
         let turn =
             if x.hypot(y) < 1.0 { 0.0 } else { (along.x * y - along.y * x).atan2(along.x * x + along.y * y) };
         let stretch = (x.hypot(y) / TAIL_LENGTH).max(0.01);

@@ -132,8 +132,9 @@ impl Scene {
         self.servers.iter().map(|mark| mark.id).collect()
     }
 
-    /// Returns the servers whose links alone are drawn: leaders, candidates and the selected server. It is empty if all
-    /// links are drawn, as in a small cluster, where beginners need to see a network.
+    /// Returns the hubs: the leaders, the candidates and the selected server. Working links are drawn only if they end
+    /// at a hub. An empty result means that all links are drawn. That is the case if there is no leader or candidate,
+    /// and in a small cluster, where beginners need to see a network.
     pub(super) fn hubs(&self, selected: Option<ServerId>) -> Vec<ServerId> {
         let is_hub = |mark: &&ServerMark| matches!(mark.role, RoleMark::Leader | RoleMark::Candidate(_));
         let hubs: Vec<ServerId> = self.servers.iter().filter(is_hub).map(|mark| mark.id).collect();

@@ -22,7 +22,8 @@ pub struct Scenery {
     pub layout: Rc<Layout>,
     /// The previous layout, if a split, a heal or a change of servers replaced it. Only such a change is animated.
     pub previous: Option<Rc<Layout>>,
-    /// Counts those changes. As a key it restarts their animations.
+    /// The number of such animated changes of layout so far. It is used as a Yew key, so each change restarts the
+    /// animations.
     pub generation: u32,
     /// The sides; empty unless the network is split.
     pub sides: Vec<Side>,

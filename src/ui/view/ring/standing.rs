@@ -1,4 +1,4 @@
-//! The layers of what stands still on the ring between two events: the votes, the counts and the other labels.
+//! The layers of the ring that don't move between two events: the votes, the counts and the other labels.
 
 use std::rc::Rc;
 
@@ -13,7 +13,8 @@ use crate::ui::view::ring::Props;
 use crate::ui::view::ring::labels::{self, Facts, PlacedLabel, Wish, describe_ballot};
 use crate::ui::view::ring::scenery::Scenery;
 
-/// Returns the tallies that may be shown. A lesson's question hides them all, and real time those that would only flicker.
+/// Returns the votes and counts that may be shown. While a lesson asks a question, all of them are hidden. At real-time
+/// speed, counts that would only flicker are hidden.
 pub(super) fn shown_tallies(props: &Props, is_real_time: bool) -> Tallies {
     let mut tallies = match &props.tallies {
         _ if props.quiz => Tallies::default(),
@@ -24,7 +25,7 @@ pub(super) fn shown_tallies(props: &Props, is_real_time: bool) -> Tallies {
     tallies
 }
 
-/// What the standing marks are drawn from.
+/// The data from which the votes and labels are drawn. They are redrawn only when this data changes.
 #[derive(PartialEq)]
 struct Input {
     wishes: Vec<Wish>,
@@ -79,7 +80,8 @@ fn redraw(
 
 fn draw(labels: &[PlacedLabel], tallies: &Tallies, groups: &[VoterGroup], plan: &Plan) -> Html {
     let description = describe(tallies, groups);
-    // Programs find a group of voters by its count, or here while nobody counts it.
+    // Programs that read the page find a group of voters by the `data-voters` attribute of its count. A group that has
+    // no count at present gets an empty element with that attribute.
     let is_counted = |group: &VoterGroup| {
         tallies.counts.iter().flat_map(|count| &count.rows).any(|row| row.voters.iter().eq(&group.servers))
     };
@@ -104,7 +106,8 @@ pub(crate) fn draw_ballots(answers: &[Ballot], plan: &Plan) -> Html {
     answers.iter().filter_map(|answer| draw_ballot(answer, is_mutual(answer), plan)).collect()
 }
 
-/// Draws one answer. Two candidates that answer each other share a link, so each answer keeps to its right side.
+/// Draws a server's answer to a candidate. If two candidates answer each other (`is_mutual`), both answers are on the
+/// same link, so each is shifted to its own right.
 #[inline(never)] // Keeps it out of the code that a first visit loads first.
 fn draw_ballot(answer: &Ballot, is_mutual: bool, plan: &Plan) -> Option<Html> {
     let Ballot { voter, candidate, is_pre, denial, delivery } = *answer;

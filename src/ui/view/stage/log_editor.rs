@@ -1,4 +1,5 @@
-//! The dialog *Edit the logs*: a table of entries to press, the same table as text, and the puzzles' verdict on it.
+//! The dialog *Edit the logs*. It shows a table of entries that the user can press, the same table as text, and the
+//! puzzle solver's verdict on whether these logs can happen.
 
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -19,7 +20,8 @@ use crate::ui::state::types::stage::StageMsg;
 use crate::ui::view::stage::modal::Modal;
 use crate::words::language::phrase;
 
-/// The numbers of columns and of terms that are offered. Of more, the latest are.
+/// The limits on how many columns and terms the editor offers. If the logs need more than the maximum, only the highest
+/// indexes and terms are offered.
 const MIN_COLUMNS: usize = 6;
 const MAX_COLUMNS: usize = 17;
 const MIN_TERMS: usize = 5;
@@ -64,12 +66,12 @@ struct GridProps {
     edit: Callback<LogEditorMsg>,
 }
 
-/// Draws the terms to choose from, and the entries that a press gives the chosen term.
+/// Draws a button for each term, and the table of entries. Pressing an entry gives it the chosen term.
 #[component]
 fn Grid(GridProps { editor, edit }: &GridProps) -> Html {
     let table = &editor.logs.table;
     let highest = table.logs.iter().flatten().copied().max().unwrap_or(1);
-    // `None` erases.
+    // The chosen term, or `None` if the eraser is chosen.
     let chosen = use_state(|| Some(highest));
     let choice = |term: Option<usize>| {
         let (setter, class) = (chosen.setter(), classes!("btn", term.map(|term| hue(Term(term as u64)))));
@@ -132,7 +134,8 @@ struct VerdictProps {
     table: Table,
 }
 
-/// Says whether the logs can happen, and if not, why. The search runs between the browser's events.
+/// Says whether the logs can happen, and if not, why. The search runs in short slices on a timer, so that the page
+/// stays responsive.
 #[component]
 fn Verdict(VerdictProps { table }: &VerdictProps) -> Html {
     let judged = use_state(|| None::<(Table, Answer)>);
@@ -149,7 +152,7 @@ fn Verdict(VerdictProps { table }: &VerdictProps) -> Html {
     });
     match judged.as_ref().filter(|(of, _)| of == table) {
         Some((_, answer)) => {
-            // Only an answer that blames an entry needs its reason here.
+            // The reason is shown only if the answer marks an entry as the cause.
             let reason = answer.text.first().filter(|_| answer.marked.is_some()).map(ToString::to_string);
             html! { <><h3>{ &answer.verdict }</h3><p>{ reason.unwrap_or_default() }</p></> }
         }

@@ -1,4 +1,4 @@
-//! The corner of the ring with the empty seat that adds a server, and the menu of a pressed server or link.
+//! The buttons in the ring's corner, such as the "seat", which adds a server, and the menu of a pressed server or link.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -30,7 +30,9 @@ const MAX_AVOIDED_MESSAGES: usize = 24;
 /// With more servers than this, a phone has no room for the seat's label.
 const MAX_ROOMY_SERVERS: usize = 5;
 
-/// Draws the seat or the way out of the past or of a stopped clock, the network's control, and what they have opened.
+/// Draws the buttons in the ring's corner, and any open dialog or menu. The corner has the button *Network and size*
+/// and the "seat", which adds a server. While the user views the past or nothing can happen because the timers are off,
+/// a button that continues the run replaces the seat.
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let (way_on, is_split) = (stage::way_on(model), !sides(&model.frame.cluster).is_empty());
     // The ring keeps only the seat's corner free of signs, so the button replaces the seat.
@@ -44,7 +46,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let corner = classes!("ring-corner", (is_crowded || is_split || way_on.is_some()).then_some("tight"));
     let way_on =
         way_on.map(|(label, msg)| button("btn primary way-on", label, msg, send)).unwrap_or_default();
-    // The presenter view has that button beside the headline.
+    // The presenter view shows the `way_on` button beside the headline, so the button goes outside the corner.
     let (inside, outside) =
         if model.screen.present { (Html::default(), way_on) } else { (way_on, Html::default()) };
     html! {
@@ -89,7 +91,7 @@ fn PressMenu(Props { menu, servers, send }: &Props) -> Html {
     let ((area, size), node) = (use_measure(), use_node_ref());
     let expanded = use_state(Vec::new);
     let is_expanded = *expanded == menu.servers;
-    // While only the server's state changes, the menu stays where it is, because the pointer is on its way there.
+    // The menu isn't moved when only the server's state changes, because the user may be moving the pointer to an item.
     let (placed, shape) = ((area.clone(), node.clone()), (*servers, size, is_expanded, menu.items.len()));
     use_effect_with((menu.servers.clone(), shape), move |(pressed, _)| {
         place(&placed.0, &placed.1, pressed).unwrap_or_default()

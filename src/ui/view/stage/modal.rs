@@ -24,7 +24,7 @@ pub(super) fn Modal(Props { title, class, children, buttons, send }: &Props) -> 
     use_effect_with(node.clone(), |node| {
         let dialog = node.cast::<HtmlDialogElement>();
         dialog.iter().for_each(|dialog| drop(dialog.show_modal()));
-        // Closing gives the focus back to the button that opened it.
+        // Closing the dialog returns the focus to the button that opened the dialog.
         move || dialog.iter().for_each(HtmlDialogElement::close)
     });
     let close = Msg::Stage(StageMsg::CloseDialog);

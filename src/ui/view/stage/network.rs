@@ -1,4 +1,4 @@
-//! The control *Network and size* with its dialog, and the buttons that undo what isn't normal.
+//! The button *Network and size* with its dialog, and the buttons that each undo a fault or an unusual setting.
 
 use yew::prelude::*;
 
@@ -14,7 +14,7 @@ use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::stage::modal::Modal;
 use crate::words::language::phrase;
 
-/// Draws the control beside the seat.
+/// Draws the button *Network and size*, which is beside the button that adds a server.
 pub(super) fn control(send: &Callback<Msg>) -> Html {
     let (name, onclick) =
         (phrase!("network.title").text(), send_on_click(Msg::Stage(StageMsg::ShowNetwork), send));
@@ -25,7 +25,7 @@ pub(super) fn control(send: &Callback<Msg>) -> Html {
     }
 }
 
-/// Draws a button for each thing that isn't normal; nothing if all is normal.
+/// Draws a button that undoes each fault or unusual setting; nothing if there are none.
 pub(crate) fn fault_buttons(model: &Model, send: &Callback<Msg>) -> Html {
     let faults = faults::list(model);
     if faults.is_empty() { Html::default() } else { draw_faults(&faults, send) }
@@ -60,7 +60,8 @@ pub(super) fn dialog(model: &Model, send: &Callback<Msg>) -> Html {
 }
 
 fn choice(Choice { label, msg, is_current }: &Choice, send: &Callback<Msg>) -> Html {
-    // Choosing what holds already changes nothing, and in the past it would open a branch.
+    // Choosing the current value only closes the dialog. Applying the value again would change nothing, but would start
+    // a new branch of the run if the user is viewing the past.
     let msg = msg
         .clone()
         .map(|msg| if *is_current == Some(true) { Msg::Stage(StageMsg::CloseDialog) } else { msg });

@@ -15,7 +15,7 @@ use serde_json::json;
 /// before a further find was four.
 const MAX_VISITS_WITHOUT_GAIN: usize = 8;
 const MAX_VISITS: usize = 60;
-/// Enough visits to try every frame interval with every share of overruns.
+/// Enough visits to try every combination of `FRAME_INTERVALS_MS` and `OVERRUNS_IN_TEN`.
 const MIN_VISITS: usize = FRAME_INTERVALS_MS.len() * OVERRUNS_IN_TEN.len();
 
 /// Makes the page start as if it were split, and suppresses what it does once fully loaded.
@@ -37,8 +37,8 @@ const FRAME_INTERVALS_MS: [u32; 5] = [16, 60, 250, 4, 100];
 /// order, which runs code that a fast machine rarely reaches.
 const OVERRUNS_IN_TEN: [u32; 4] = [0, 10, 2, 5];
 
-/// Runs animation frames back to back on a virtual clock, which also fires the timeouts. The clock jumps at random, from
-/// a seed. Saving is disabled, so that every visit is a first one.
+/// Runs animation frames back to back on a virtual clock, which also fires the timeouts. The clock advances by random
+/// steps, which a seed determines. Saving to storage is disabled, so that the page treats every visit as the first.
 const FAKE_TIMING: &str = "Storage.prototype.setItem = () => {};
     const wanted = new Map(), timeouts = new Map(), { port1, port2 } = new MessageChannel();
     const began = Date.now(), [setRealTimeout, clearRealTimeout] = [setTimeout, clearTimeout];

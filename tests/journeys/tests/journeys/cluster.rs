@@ -95,8 +95,8 @@ async fn entry(page: &Page, server: &str, key: &str) -> Option<Entry> {
     log.into_iter().find(|entry| entry.text.contains(key))
 }
 
-/// Counts the frames, and in how many of them the dots, the ring's elements and the clock change. It
-/// watches 40 frames, and more until each has changed.
+/// Returns the number of frames watched, and in how many of them the dots, the ring's elements and the clock changed.
+/// The script watches at least 40 frames, and continues until each of the three has changed.
 const COUNT_CHANGES: &str =
     "const done = arguments[0], counts = [0, 0, 0], find = name => document.querySelector(name);
     const read = () => [

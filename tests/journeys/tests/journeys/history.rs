@@ -1,4 +1,5 @@
-//! A lecturer works in the History: it stays still, takes presses and keys, and travels with a link.
+//! A lecturer works in the History. What is drawn must stay in place, presses and keys must work, and a shared link
+//! must keep the view.
 
 use journeys::{Page, journey};
 use serde_json::json;
@@ -6,7 +7,7 @@ use serde_json::json;
 const SPLIT_VOTE: &str =
     "cluster 4\nset timers=off fsync=0ms\ntimeout S1\ntimeout S4\ndeliver S1 -> S2\ndeliver S4 -> S3\nsettle";
 
-/// Returns each label's words and box, with its position in the figure.
+/// Returns each label's text, left edge, top edge, width and height. The edges are relative to the figure.
 const LABELS: &str = "const origin = document.querySelector('.history-scroll').getBoundingClientRect();
     return [...document.querySelectorAll('.history-label')].map(label => {
         const boxes = [...label.querySelectorAll('text')].map(text => text.getBoundingClientRect());
@@ -73,7 +74,7 @@ fn labels_are_apart_with_real_fonts_in_every_language_and_on_a_phone() {
             let labels: Vec<Label> = page.eval(LABELS, vec![]).await;
             assert!(labels.len() >= 6, "{labels:?}");
             for (nth, one) in labels.iter().enumerate() {
-                // A text's box is higher than its letters.
+                // A text's box is taller than its letters, so two boxes may overlap vertically by 3 pixels.
                 let is_apart = |other: &Label| {
                     one.1 >= other.1 + other.3
                         || other.1 >= one.1 + one.3

@@ -23,7 +23,7 @@ fn the_page_has_no_inline_code() {
 /// How far the run is, in microseconds.
 const TIME: &str = "return Number(document.querySelector('[data-time]')?.dataset.time ?? 0)";
 
-/// Returns whether the pale future begins at the playhead.
+/// Returns whether the veil that dims the future in the History begins at the playhead.
 const MEETS_AT_PLAYHEAD: &str =
     "const left = name => document.querySelector(name)?.getBoundingClientRect().left;
     return Math.abs(left('.history .playhead') - left('.history-veil')) < 2;";

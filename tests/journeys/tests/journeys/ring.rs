@@ -1,4 +1,4 @@
-//! What the ring shows of elections and commits, and that it keeps its room.
+//! Tests what the ring shows of elections and commits, and that the servers have enough room whichever panes are open.
 
 use journeys::{Page, Screen, THEMES, journey};
 use serde_json::json;

@@ -4,14 +4,15 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use journeys::{Page, journey};
 
-/// A visitor who only presses, and counts.
+/// A visitor who uses the page only by pressing things, and counts the presses.
 struct Visitor {
     page: Page,
     presses: AtomicUsize,
 }
 
 impl Visitor {
-    /// Waits for a leader whose first entry all servers have. That is S1, because the first run is always the same.
+    /// Waits until the leader's first entry is committed on S5. The leader is S1, because the first run is always the
+    /// same.
     async fn arrive(page: Page) -> Visitor {
         let is_ready = async |page: Page| page.log_of("S5").await.first()?.is_committed().then_some(());
         page.wait_for("the first entry", is_ready).await;
@@ -76,7 +77,7 @@ impl Visitor {
     }
 }
 
-/// A function that finds a visible button by its name. An open menu or dialog comes first.
+/// A JavaScript function that finds a visible button by its name. It looks in open menus and dialogs first.
 const FIND_BUTTON: &str = "(name => [...document.querySelectorAll('dialog[open] button, .press-menu button, .actions button'),
     ...document.querySelectorAll('button')].find(e => e.checkVisibility({ visibilityProperty: true }) && !e.disabled
         && [e.ariaLabel, e.innerText.trim(), e.querySelector('b')?.innerText.trim()].includes(name)))";

@@ -14,7 +14,7 @@ use crate::ui::draw::glyph::link::LinkMark;
 use crate::ui::draw::glyph::server::{RoleMark, ServerMark};
 use crate::words::language::{Phrase, phrase};
 
-/// The number of refusals that a server's label explains. Its other ones have only their mark.
+/// The maximum number of refused votes that a server's label explains. Further refusals are only drawn on their links.
 const MAX_EXPLAINED_REFUSALS: usize = 2;
 const MAX_COMMAND_LETTERS: usize = 12;
 
@@ -29,7 +29,8 @@ fn plain(text: &Phrase) -> Vec<Line> {
     vec![Line::Plain(text.to_string())]
 }
 
-/// Returns the versions of all that is to be said about a server, apart from its role and count.
+/// Returns a server's remarks, such as how it voted or that its disk is slow, in three versions: all remarks in their
+/// long form, all in their short form, and only the first in its short form. Empty if there are no remarks.
 pub(super) fn remarks(facts: &Facts, mark: &ServerMark) -> Vec<Vec<Line>> {
     let slow_disk =
         mark.has_slow_disk.then(|| plain(&phrase!("label.slow_disk"))).map(|lines| (lines.clone(), lines));
@@ -70,7 +71,8 @@ fn votes(facts: &Facts, mark: &ServerMark) -> Vec<Remark> {
     all
 }
 
-/// Explains a server's refusals. After its `yes`, a refusal of a rival needs no further reason.
+/// Explains why a server refused votes. `yes` is the vote that the server granted, if any. A refusal that only follows
+/// from that vote is mentioned without a reason.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn refusals(facts: &Facts, mark: &ServerMark, yes: Option<&Ballot>) -> Vec<Remark> {
     let own = facts.tallies.ballots.iter().filter(|ballot| ballot.voter == mark.id);
@@ -109,13 +111,13 @@ fn short_reason(why: Denial) -> Phrase {
     }
 }
 
-/// Describes an answer for a screen reader and a tooltip.
+/// Describes a server's answer to a candidate, for a screen reader and a tooltip.
 pub(crate) fn describe_ballot(ballot: &Ballot) -> String {
     format!("{}, {}", ballot.voter, ballot.describe())
 }
 
-/// Says whether a server is among the old or the new voters. A change of one server needs only one majority, so it gets
-/// no such words.
+/// Says whether a server is among the old voters, the new voters, or both. Returns `None` for a change that adds or
+/// removes a single server without joint consensus, because such a change needs only one majority.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn membership(facts: &Facts, id: ServerId) -> Option<Remark> {
     let [old, .., new] = facts.groups else { return None };
@@ -147,7 +149,9 @@ fn deafness(links: &[LinkMark], id: ServerId) -> Option<Remark> {
     Some((plain(&text), broken(&text)))
 }
 
-/// Says which entry a leader counts receipts for, or in everyday words that an election is only a pre-vote.
+/// Returns the line that says what a count is about. For a leader, the line names the entry whose acknowledgements are
+/// counted. For a pre-vote in everyday words (`is_plain`), it says that the election is only a trial. Other counts get
+/// no such line.
 pub(super) fn subject(count: &Count, is_plain: bool) -> Vec<Line> {
     if is_plain && count.subject == Subject::PreVotes {
         return vec![Line::Faint(phrase!("tally.trial").to_string())];
@@ -161,8 +165,9 @@ pub(super) fn subject(count: &Count, is_plain: bool) -> Vec<Line> {
     }]
 }
 
-/// Names the most important request that a server has in flight. The paper's names are too long to fly, and in a small
-/// ring so are the everyday words.
+/// Returns the versions of a label that names the most important request that a server has in flight. The name is shown
+/// beside the sender because the paper's names are too long to fit on a flying message. In a small ring, the everyday
+/// words are too long as well.
 pub(super) fn sending(facts: &Facts, mark: &ServerMark) -> Vec<Vec<Line>> {
     let packets = facts.scene.flights.iter().filter(|_| !facts.is_real_time).map(|flight| &flight.packet);
     let describe = |body: &Body| {

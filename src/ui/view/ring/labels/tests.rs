@@ -18,14 +18,15 @@ use crate::ui::view::ring::wording::Wording;
 use crate::words::language::current::select_phrases;
 use crate::world::World;
 
-/// The ring's size and whether it is presented, in windows of 1366×768, 1280×720 with open panes, 1280×720 presented, and
-/// 390×844.
+/// The ring's width and height, and whether the presenter view is on. The four cases are a window of 1366×768, one of
+/// 1280×720 with open panes, one of 1280×720 in the presenter view, and one of 390×844.
 const STAGES: [(f64, f64, bool); 4] =
     [(851.0, 384.0, false), (706.0, 250.0, false), (667.0, 457.0, true), (390.0, 234.0, false)];
-/// Names the language in which the test program runs. A program can choose its language only once.
+/// The environment variable that sets the test process's language. A process can choose its language only once.
 const LANGUAGE_VARIABLE: &str = "RAFTARIUM_TEST_LANGUAGE";
 
-/// Calls `check` at moments of random runs with three to nine servers, and at every moment of their elections.
+/// Calls `check` during random runs with three to nine servers: at every tenth step, and also at every third step while
+/// there is a candidate.
 fn visit_moments(mut check: impl FnMut(&Player, &str)) {
     for seed in 0..sized(7, 21) {
         let mut world = World::new(seed);

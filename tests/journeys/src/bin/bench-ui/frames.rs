@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 /// One benchmark case, printed as a table row.
 #[derive(Clone, Copy)]
 pub struct Row {
-    /// A title that ends in `History` is measured in that view.
+    /// The title. If it ends in `History`, the measurement is made with the History shown instead of the ring.
     pub title: &'static str,
     /// The position of the speed slider.
     pub speed: usize,

@@ -23,7 +23,8 @@ const SCALE: f64 = 0.7;
 /// Closes the script bar, which would only clutter the picture.
 const CLOSE_SCRIPT: &str = "document.querySelector('[aria-label=\"Close the script\"]')?.click()";
 
-/// Seeks with the history's slider. The history is open only meanwhile, so that the picture has a large ring.
+/// Seeks with the History's slider. The History is opened for that and closed again, so that the picture shows a large
+/// ring.
 const SEEK: &str = "const [moment, done] = arguments;
     const painted = () => new Promise(then => requestAnimationFrame(() => requestAnimationFrame(then)));
     const toggle = () => [...document.querySelectorAll('.dock button')].find(it => it.textContent === 'History').click();
