@@ -119,7 +119,7 @@ struct OuterRegions {
 enum RegionGroup {
     /// The command field, the logs and the data.
     Logs,
-    /// The transport and the strip of the whole run.
+    /// The playback controls, and the strip that shows the whole run.
     Timeline,
     /// Header, health line, buttons, rail, inspector and dialogs.
     Panels,
@@ -133,7 +133,8 @@ pub enum AppMsg {
     Wake,
     /// The second WebAssembly part has loaded.
     More,
-    /// The last WebAssembly part has loaded, which an embedded page needs for its strip of the whole run.
+    /// The last part of the WebAssembly code has loaded. An embedded page needs that part to draw the strip that shows
+    /// the whole run.
     Loaded,
     /// A message for the model.
     Send(Msg),
@@ -387,7 +388,8 @@ impl App {
             });
         }
         due.sort_by_key(|part| self.outer_regions.revisions[*part as usize]);
-        // During a long seek every frame is new, so render two parts or the last would starve.
+        // During a long seek, all three parts are out of date in every frame. Render two parts per frame then, or the
+        // last part would never get its turn.
         let is_on_its_way = self.model.goal.is_some();
         due.truncate(match (in_parts, is_on_its_way) {
             (false, _) => 3,

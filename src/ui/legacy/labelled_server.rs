@@ -1,4 +1,4 @@
-//! A server with its label at a fixed place. The page places its labels separately.
+//! Draws a server together with its label, at a fixed place. The page doesn't use this, but places labels separately.
 
 use yew::prelude::*;
 

@@ -1,4 +1,5 @@
-//! The buttons of a selection, chosen from a scene alone. The page reads `action_list`, which needs the cluster.
+//! The buttons for the selected item, chosen from a scene alone. The page uses `action_list` instead, which needs the
+//! whole cluster.
 
 use yew::prelude::*;
 

@@ -1,4 +1,5 @@
-//! User actions as one statement each. The page reads `action_list`, where an action may take several.
+//! Turns each user action into a single statement. The page uses `action_list` instead, where an action may consist of
+//! several statements.
 
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;

@@ -101,7 +101,8 @@ impl FrameScheduler {
     fn until_change(&self, model: &Model) -> f64 {
         self.clock.map_or(0.0, |clock| {
             let until_step = (CLOCK_STEP - model.now.0 % CLOCK_STEP) as f64 / clock.rate;
-            // The History scrolls in frames, and not by the browser's animations.
+            // While the History is shown, don't wait for the next step of the clock: the page scrolls the History
+            // itself in each frame, without the browser's animations.
             let until_step = if model.viewport.scene.is_some() { 0.0 } else { until_step };
             until_step.max(MIN_INTERVAL).min(model.until_next() / 1_000.0)
         })

@@ -178,7 +178,7 @@ impl CaptionState {
         let weight = words::weight(event);
         let before = &events[..events.partition_point(|other| other.id < event.id)];
         let is_now = frame.event.as_ref().is_some_and(|latest| latest.id == event.id);
-        // During an election its own steps are the news, not the next timer.
+        // While an election is under way, describe its events instead of saying that the cluster has no leader.
         let mut servers =
             frame.cluster.machines.values().filter(|it| it.is_running()).flat_map(|it| &it.host);
         let is_electing = servers.any(|host| host.server.votes().is_some());
@@ -214,7 +214,8 @@ impl CaptionState {
     }
 }
 
-/// Puts a leader's commit into everyday words. The sentences about events use the paper's, because traces print them too.
+/// Replaces the sentence about a leader's commit in `text` with one in everyday words. The sentences about events use
+/// the Raft paper's words, because traces print the same sentences.
 fn say_saved(text: String, event: &Event) -> String {
     event.notes().fold(text, |text, (s, note)| match note {
         Note::Committed { index, by: CommittedBy::Majority } => text.replace(
@@ -231,7 +232,8 @@ fn most_important_after(events: &[Event], before: EventId) -> Option<&Event> {
     events[known..].iter().max_by_key(|event| words::weight(event))
 }
 
-/// Returns the most important event that a jump from `before` has passed. What came before its last statement is old news.
+/// Returns the most important event that a jump forward from the event `before` has passed. If the jump passed any
+/// statements, the events before the last statement are ignored.
 fn most_important_of_jump(events: &[Event], before: EventId) -> Option<&Event> {
     let passed = &events[events.partition_point(|event| event.id <= before)..];
     let start = passed.iter().rposition(|event| matches!(event.trigger, Trigger::Act(_)));

@@ -43,7 +43,8 @@ pub(crate) fn adapt_offer(model: &Model, offer: Offer) -> Offer {
     fit_to_task(&model.learning, story::redirect_write(&model.frame.cluster, offer, model.stage.target))
 }
 
-/// Lets time run after an action on the stage, so that its result can be watched. A pause that the user chose stays.
+/// Resumes playback after an action on the stage, so that the user can watch the result. If the user chose to pause,
+/// playback stays paused.
 pub(crate) fn resume(model: &mut Model) {
     keep_watching(model);
     // A lesson controls playback itself, and counts every statement as an action.
@@ -72,9 +73,10 @@ pub(crate) fn reset(model: &mut Model) {
     }
 }
 
-/// Leaves any lesson or scenario and starts a fresh cluster. The run before stays among the saved runs.
+/// Leaves any lesson or scenario and starts a fresh cluster. The previous run stays among the saved runs.
 ///
-/// Without a number of `servers`, it has the size with which the user's own run began.
+/// If `servers` is `None`, the cluster has as many servers as the open run began with. After a scenario, a situation or
+/// a run of real servers, it has the default number.
 pub(crate) fn start_over(model: &mut Model, servers: Option<u16>) {
     model.screen.dialog = None;
     if !runs::may_leave(model) {
@@ -111,7 +113,7 @@ pub(crate) fn apply_remedy(model: &mut Model, statements: Vec<Statement>) {
     model.playback.resume();
 }
 
-/// Returns whether the user has done something during their pause whose result needs time to move.
+/// Returns whether the user has paused and then done something that has no result until playback resumes.
 pub(crate) fn awaits_play(model: &Model) -> bool {
     let is_action =
         |trigger: &Trigger| matches!(trigger, Trigger::Act(it) if !matches!(**it, Statement::Note(_)));
@@ -189,7 +191,7 @@ fn shorten_waits(model: &mut Model) {
 
 /// Updates what depends on the rest of the model, after each message.
 pub(crate) fn sync(model: &mut Model) {
-    // Real servers don't wait, so an action there always plays on.
+    // Real servers don't pause. With them, a pause never counts as chosen, so that the next action resumes playback.
     let is_real = model.live.is_some() && model.player.recording().is_real();
     let Model { guide, playback, screen, .. } = model;
     if screen.dialog != Some(Dialog::Why) && guide.reason.take().is_some() {

@@ -14,7 +14,8 @@ use crate::ui::state::types::screen::Panel;
 use crate::words::format_time;
 use crate::words::language::phrase;
 
-/// The levels that a picture of the whole run tries, each with its largest width in pixels.
+/// The zoom levels to try, in order, for a picture of the whole run. Each comes with the maximum width of the picture
+/// at that level, in pixels.
 const WHOLE_RUN_WIDTHS: [(Level, i32); 4] =
     [(Level::Steps, 3_600), (Level::Outline, 3_600), (Level::Sketch, 6_000), (Level::Terms, 6_000)];
 
@@ -22,13 +23,15 @@ const WHOLE_RUN_WIDTHS: [(Level, i32); 4] =
 const SLOW_DEVICE_DELAY: f64 = 40_000.0;
 
 impl Model {
-    /// Returns whether the History is in the ring's place. Servers are put into groups on the ring.
+    /// Returns whether the History is shown instead of the ring. It isn't while the user puts servers into groups for a
+    /// partition, because that is done on the ring.
     pub(crate) fn shows_history(&self) -> bool {
         self.screen.open.has(Pane::History) && !self.screen.parting && !self.shows_puzzles()
     }
 }
 
-/// Shows the view that a lesson's step chooses, whenever that choice changes, and updates the History.
+/// Switches between the ring and the History whenever the open lesson chooses a different view, and updates the
+/// History.
 pub(crate) fn sync(model: &mut Model, wall: Option<f64>) {
     if model.learning.link.is_some() || model.screen.lesson_view.is_some() {
         follow_lesson(model);
@@ -66,7 +69,8 @@ fn follow_lesson(model: &mut Model) {
 fn update(model: &mut Model, wall: Option<f64>) {
     let is_real_time = model.min_visible_flight().0 > 0;
     let wall = wall.filter(|_| model.playback.is_advancing() && !model.playback.still);
-    // A slow device can't paint the diagram in every frame. In real time, it moves the diagram only when the texts change.
+    // A slow device can't paint the diagram in every frame. During playback in real time, such a device moves the
+    // diagram only when the page's texts are updated.
     let moves_in_stills = is_real_time && wall.is_some() && model.reading.last_delay() > SLOW_DEVICE_DELAY;
     if moves_in_stills && model.viewport.is_made_for(&model.reading.frame) {
         return;
@@ -89,7 +93,8 @@ fn update(model: &mut Model, wall: Option<f64>) {
     model.viewport.update(Room::of(model.viewport.size(), needs), &present);
 }
 
-/// Draws the whole run, or the part that the History shows or would show, in the colours for paper.
+/// Draws the History in colours for printing. With `is_whole`, draws the whole run. Otherwise draws the part that is in
+/// sight, or that would be in sight if the History were open.
 ///
 /// # Errors
 /// A message for the user if the run is too long for one figure.

@@ -83,9 +83,10 @@ pub struct Model {
     pub palette: Rc<Palette>,
     /// What the History shows.
     pub(crate) viewport: Viewport,
-    /// The page doesn't use it. Programs of earlier releases may draw a strip with it.
+    /// Unused by the page. Kept for programs written against earlier releases, which may draw a history strip with it.
     pub window: Window,
-    /// The same for their list on a phone.
+    /// Unused by the page. Kept for programs written against earlier releases, which may draw a phone's history list
+    /// with it.
     pub upright: VerticalHistory,
     /// The run's branches and the undo stack.
     pub branches: Branches,

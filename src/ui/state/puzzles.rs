@@ -86,7 +86,8 @@ fn own(text: String, error: Option<String>, solution: Solution) -> Mode {
     Mode::Own { text, error, answers: Rc::new(solution.answers()), solution: Rc::new(solution) }
 }
 
-/// Takes a typed text, and answers at once if one slice of the search is enough. After an error, the address stays.
+/// Reads the table that the user typed, and shows the solution at once if the first slice of the search finds it. If
+/// the text has an error, the last valid table is kept, and so the page's URL doesn't change.
 fn retype(open: &mut Puzzles, typed: String) {
     let Mode::Own { text, error, .. } = &mut open.mode else { return };
     let read = Table::read(&typed);
@@ -259,7 +260,8 @@ fn advance(model: &mut Model) {
     let Some(open) = model.puzzles.as_mut().map(Rc::make_mut) else { return };
     let is_locked = model.locks.has(Lock::Solutions);
     let is_visible = matches!(open.mode, Mode::Own { .. }) && !model.screen.present;
-    // A run would come between the questions, and its button is on the screen.
+    // While presenting, go to the next question instead of playing the answer's run, which would interrupt the
+    // questions. The run can still be started with its own button.
     let has_question = matches!(&open.mode, Mode::Own { answers, .. } if open.question + 1 < answers.len());
     let run = open.answer().and_then(|answer| answer.runs.first()).map(|(_, run)| *run);
     let run = run.filter(|_| !(has_question && model.screen.present));

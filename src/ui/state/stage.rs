@@ -149,7 +149,8 @@ pub(crate) fn press_button(model: &mut Model, action: Action) {
     }
 }
 
-/// Closes the help and the dialog *Network and size*, and forgets the mistake, if this message ends them.
+/// Closes the dialog *Network and size*, closes the help and clears the command field's mistake, each only if `msg` is
+/// a message that dismisses it.
 pub(crate) fn before_message(model: &mut Model, msg: &Msg) {
     model.stage.shows_network &= !matches!(msg, Msg::Stage(_) | Msg::Rail(_) | Msg::Show(_));
     if matches!(msg, Msg::Edit(_) | Msg::Escape | Msg::Act(_) | Msg::Key { .. }) {

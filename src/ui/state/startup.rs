@@ -98,7 +98,8 @@ impl Model {
             false => sharing::open(&mut model, &remembered.fragment),
         }
         model.branches.clear_undo_stack();
-        // The view that the address asks for holds until a lesson chooses another one than the ring.
+        // If the URL asks for the History, act as if the lesson had already chosen the ring. The History then stays
+        // open until the lesson chooses a different view.
         if remembered.panes.has(Pane::History) && model.learning.link.is_some() {
             model.screen.lesson_view = Some(View::Ring);
         }
@@ -153,7 +154,8 @@ impl Model {
         self.lost = Rc::default();
         self.trails = operation_log::SharedOperationLog::default();
         Rc::make_mut(&mut self.comparison).tried.clear();
-        // The next step of a lesson often continues the same run, whose picture should stay where it is.
+        // The next step of a lesson often continues the same run. Check the History's layout again instead of clearing
+        // it, so that the picture doesn't jump.
         self.viewport.doubt();
         (self.now, self.latest) = (self.player.now(), self.player.now());
     }

@@ -71,7 +71,8 @@ pub(crate) fn simulate(model: &mut Model, statement: Statement) {
     let was_prepared = model.guide.is_prepared();
     record_statement(model, &statement);
     autosave::schedule_save(model);
-    // In a scenario the user hasn't gone back: its rest was still to come.
+    // Don't announce a new branch in a prepared scenario or situation. The user hasn't gone back in time there, but has
+    // acted before the prepared events were played.
     if let Some(fork) = fork.filter(|_| !was_prepared) {
         announce_fork(model, &statement, &fork);
     }
@@ -83,7 +84,8 @@ pub(crate) fn simulate(model: &mut Model, statement: Statement) {
 /// Offers to run a refused statement without the rule that refused it, if that rule may be switched off.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn offer_to_break_rule(model: &mut Model, statement: Statement, why: &str) {
-    // A refusal is only a text, which ends with its rule and that rule's source: `(catch-up-first, D 4.2.1)`.
+    // A refusal is only a string, so find the rule in its text. It ends with the rule's id and source, such as
+    // `(catch-up-first, D 4.2.1)`.
     let is_cited = |info: &&RuleInfo| info.breaks.is_some() && why.contains(&format!("({}, ", info.id));
     let Some(info) = RULES.iter().find(is_cited) else { return };
     let statements = vec![Statement::Break(vec![info.rule]), statement];

@@ -1,4 +1,4 @@
-//! Estimates the room of texts, so that they can be placed without a browser.
+//! Estimates the width of texts, so that they can be placed without a browser.
 
 use crate::story::typeface;
 
@@ -7,7 +7,8 @@ pub(crate) fn text_width(text: &str, font: f64) -> f64 {
     f64::from(typeface::text_width(text)) * font / 100.0
 }
 
-/// Breaks a text into two lines that are as equal as possible. A text without a space or a Chinese colon stays one line.
+/// Breaks a text into two lines whose widths are as equal as possible. A text without a space, a Chinese colon or a
+/// Chinese comma stays one line.
 pub(crate) fn break_in_two(text: &str) -> Vec<&str> {
     let breaks = text.match_indices([' ', '：', '，']).map(|(at, mark)| text.split_at(at + mark.len()));
     let longer =

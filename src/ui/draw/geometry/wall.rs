@@ -85,7 +85,8 @@ pub(super) fn arrange(
         (are_apart && is_legible, Split { walls, scale, positions: places, floors })
     };
     let shrinks = || (0..12).flat_map(|step| GROUP_GAPS.map(|gap| (1.0 - f64::from(step) * 0.05, gap)));
-    // Small discs are the last resort, after walls that touch a label.
+    // First try all layouts that keep the discs at `MIN_RADIUS` or more, even those in which a wall touches a label.
+    // Allow smaller discs only if none of those layouts fits.
     let mut attempts = [MIN_RADIUS.min(scale.radius), 0.0]
         .into_iter()
         .flat_map(|min_radius| shrinks().map(move |(shrink, gap)| attempt(shrink, gap, min_radius)));

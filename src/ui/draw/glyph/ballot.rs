@@ -1,4 +1,5 @@
-//! An answer to a candidate, which stays on the screen: an arrow for a yes, and a cross with a dotted line for a no.
+//! Draws a voter's answer to a candidate as a mark that stays on the screen: an arrow for a yes, and a cross with a
+//! dotted line for a no.
 
 use yew::prelude::*;
 
@@ -10,11 +11,11 @@ use crate::ui::draw::glyph::{px, svg_translate_and_scale};
 /// The length of an arrow's head, and the radius of a refusal's cross, at scale 1.
 const HEAD_LENGTH: f64 = 13.0;
 const CROSS_RADIUS: f64 = 8.0;
-/// How much of its way a lost answer is drawn.
+/// The fraction of the way to the candidate that is drawn for a lost answer.
 const LOST_SHARE: f64 = 0.6;
 
-/// Draws an answer along a lane from the voter's edge to the candidate's. The cross of a no is at the voter, who refused.
-/// While a refusal is on its way, its message is the cross.
+/// Draws an answer along a lane from the voter's edge to the candidate's edge. A refusal has a cross at the voter's
+/// end. That cross is left out while the refusal is in flight, because the moving message is itself drawn as a cross.
 pub(crate) fn ballot(lane: Lane, is_yes: bool, delivery: Delivery, k: f64) -> Html {
     let is_lost = delivery == Delivery::Lost;
     let lane = if is_lost { lane.part(0.0, LOST_SHARE) } else { lane };

@@ -51,7 +51,8 @@ pub(crate) fn card(mark: &ClientMark, title: &str, rect: Rect, font: f64, class:
     let room = (width - 2.0 * x) / 0.5;
     let told = shorten(&mark.told, (room / (font * 0.8).max(12.0)).round() as usize);
     let size = (room / count_letters(&told) as f64).min(font * 0.95).max(12.0);
-    // A long title shrinks before it is cut, because its end tells two writes apart.
+    // A long title gets smaller type before it is cut short, because the titles of two writes may differ only at the
+    // end.
     let title = text::cut(title, (0.9 * room / (font * 0.7).max(12.0)) as usize);
     let title_size = (0.9 * room / count_letters(&title) as f64).min(font * 0.95).max(12.0);
     let class = classes!("client", mark.open.then_some("open"), class);

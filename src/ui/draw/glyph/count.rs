@@ -13,7 +13,7 @@ pub(crate) struct CountMark {
     pub got: Vec<String>,
     pub needed: usize,
     pub voters: usize,
-    /// The word before it in a joint change, such as `old`; otherwise empty.
+    /// The word that is drawn before the count during joint consensus, such as `old`; otherwise empty.
     pub lead: &'static str,
     /// The value of `data-voters`, such as `Old: S1–3`; `None` while all servers count the same voters.
     pub group: Option<String>,
@@ -38,7 +38,7 @@ const BAR: f64 = 0.5;
 const HEIGHT: f64 = 1.6;
 
 impl CountMark {
-    /// Returns `2/3` for two of the three that are needed.
+    /// Returns the count as text, such as `2/3` if two voters have been counted and three are needed.
     fn share(&self) -> String {
         format!("{}/{}", self.got.len(), self.needed)
     }
@@ -47,7 +47,7 @@ impl CountMark {
         if self.lead.is_empty() { 0.0 } else { text_width(self.lead, font).max(2.2 * font) + 0.3 * font }
     }
 
-    /// Returns the width of a cell before the bar.
+    /// Returns the width of each cell to the left of the bar that marks the majority.
     fn cell(&self, font: f64) -> f64 {
         font * if self.detail == Detail::Names { NAMED_CELL } else { DOT_CELL }
     }
@@ -67,12 +67,13 @@ impl CountMark {
         }
     }
 
-    /// Draws it from the origin to the right, centred on the x axis.
+    /// Draws the count from the origin to the right, centred on the x axis.
     pub fn draw(&self, font: f64) -> Html {
         html! { <g data-count={self.share()} data-voters={self.group.clone()}>{ self.draw_sample(font) }</g> }
     }
 
-    /// Draws it without the attributes by which programs find a real count.
+    /// Draws the count without the attributes `data-count` and `data-voters`, so that programs don't mistake the sample
+    /// in the legend for a real count.
     pub fn draw_sample(&self, font: f64) -> Html {
         let (left, Size { width, height }) = (self.lead_width(font), self.size(font));
         let class = classes!(

@@ -20,14 +20,14 @@ pub(crate) enum Line {
     Crowned(String),
     /// A result, in small bold type.
     Strong(String),
-    /// The term of a server whose disc is too small for it.
+    /// The server's term, if the server's disc is too small to hold the term.
     Term(String),
     Plain(String),
     Faint(String),
     Count(CountMark),
 }
 
-/// Returns the size of all type in a label but its title.
+/// Returns the font size of a label's smaller lines, which are all lines except the role and the term.
 fn small(font: f64) -> f64 {
     (font * 0.86).max(12.0)
 }
@@ -45,7 +45,8 @@ impl Line {
         }
     }
 
-    /// Draws it at a point, which is halfway down the line and where its anchor is.
+    /// Draws the line. `at.y` is the line's vertical middle, and `anchor` says whether `at.x` is its left end, its
+    /// centre or its right end.
     fn draw(&self, at: Point, anchor: Anchor, font: f64) -> Html {
         let text = |class: &'static str, words: &str, x: f64, size: f64| {
             html! { <text {class} x={px(x)} y={px(at.y + size * 0.35)} font-size={px(size)} text-anchor={anchor.attribute()}>{ words.to_owned() }</text> }

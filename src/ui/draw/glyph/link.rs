@@ -1,5 +1,5 @@
-//! A link: a thin line, dashed if slow. A cut is a piece of wall. In a one-way cut, the line stays, and an arrow beside it
-//! hits the wall.
+//! Draws a link as a thin line, which is dashed if the link is slow. A cut link is drawn as a piece of wall. If only
+//! one direction is cut, the line stays, and an arrow beside the line runs into the wall.
 
 use yew::prelude::*;
 
@@ -13,7 +13,7 @@ use crate::words::language::phrase;
 /// How far to the right of its link a blocked direction is drawn, at scale 1.
 pub(crate) const BLOCKED_OFFSET: f64 = 14.0;
 
-/// The size of the bricks, relative to those of a split.
+/// The size of the bricks in a cut link's wall, relative to the bricks in the wall of a network split.
 const BRICK_SCALE: f64 = 0.75;
 
 /// The visible state of a link in both directions.

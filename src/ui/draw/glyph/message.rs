@@ -1,5 +1,5 @@
-//! A message. Its shape tells its kind with or without words, and its colour tells its term. Black means that it counts
-//! towards a majority.
+//! Draws a message. The shape shows the kind of message, even if there is no room for words, and the colour shows the
+//! term. A black message counts towards a majority.
 
 use yew::prelude::*;
 
@@ -31,7 +31,7 @@ pub(crate) type EntryLabel = (Entry, String);
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Form {
     pub shape: Shape,
-    /// Its words; empty if it has none, or no room for them.
+    /// The text on the message; empty if the message has no text, or if there is no room for the text.
     pub words: String,
 }
 
@@ -39,7 +39,8 @@ pub(crate) struct Form {
 pub(crate) enum Shape {
     Heartbeat,
     HeartbeatReply,
-    /// A pale box like an entry in the log, with the term of its last entry. Several entries are a stack.
+    /// A pale box that looks like an entry in the log. `term` is the term of the last entry in the message. Several
+    /// entries are drawn as a stack of boxes.
     Entries {
         term: Option<Term>,
         is_stack: bool,
@@ -49,7 +50,7 @@ pub(crate) enum Shape {
     VoteRequest {
         is_pre: bool,
     },
-    /// A vote or a receipt.
+    /// A granted vote, or a follower's confirmation that it has received entries or a snapshot.
     Yes {
         is_pre: bool,
     },
@@ -130,7 +131,8 @@ impl Form {
         Form { shape: Shape::Entries { term: Some(last.term), is_stack, is_noop }, words }
     }
 
-    /// Returns the form without its words if they would make it wider than `max_width`. A client's messages keep theirs.
+    /// Returns the form without its words if they would make it wider than `max_width`. Messages from and to a client
+    /// always keep their words.
     pub fn fitted(self, max_width: f64) -> Form {
         let keeps_words = self.size().width <= max_width || matches!(self.shape, Shape::Client { .. });
         if keeps_words { self } else { Form::new(self.shape, "") }
@@ -141,7 +143,7 @@ impl Form {
         matches!(self.shape, Shape::Heartbeat | Shape::HeartbeatReply)
     }
 
-    /// Returns whether it asks for something, rather than answers.
+    /// Returns whether the message is a request rather than a reply.
     pub fn is_request(&self) -> bool {
         match self.shape {
             Shape::Heartbeat
@@ -172,7 +174,7 @@ impl Form {
         Size { width: width.max(1.4 * MARK_SIZE), height: WORD_HEIGHT }
     }
 
-    /// Draws it around the origin.
+    /// Draws the message around the origin.
     pub fn draw(&self) -> Html {
         let size = self.size();
         let round = |class: &'static str| rounded_box(class, size, size.height / 2.0);

@@ -90,7 +90,8 @@ impl ServerMark {
 /// The smallest radii of discs with room for `S25`, and for a term under the name.
 const MIN_RADIUS_FOR_NAME: f64 = 13.0;
 const MIN_RADIUS_FOR_TERM: f64 = 16.0;
-/// The radius of a leader's disc, relative to the others'. It takes a part of the room of their timers.
+/// The radius of a leader's disc, relative to the other discs. The larger disc reaches into the space where other
+/// servers show their election timers.
 const LEADER_RADIUS: f64 = 1.12;
 
 /// Draws a server with its name and term. `fill` is the percentage of the log that a new server has.
@@ -174,13 +175,13 @@ fn halo(scale: Scale) -> Html {
     html! { <circle r={px(scale.radius * TIMER_RADIUS + 7.0 * scale.k)} stroke-width={px(7.0 * scale.k)} /> }
 }
 
-/// Returns whether a server's term fits into its disc. Otherwise it is a label.
+/// Returns whether a server's term fits into its disc. If not, the term is shown in the label beside the disc.
 pub(crate) fn has_room_for_term(scale: Scale) -> bool {
     scale.radius >= MIN_RADIUS_FOR_TERM.max(0.95 * scale.font)
 }
 
-/// Draws the name inside a disc, and the term under it in the longest form that fits. The term's type never shrinks much
-/// below that of the labels, because the back row must read it.
+/// Draws the name inside a disc, and under the name the term, in the longest wording that fits. The term's font never
+/// gets much smaller than that of the labels, so that it can be read from the back of a lecture hall.
 fn name(id: ServerId, term: Option<Term>, Scale { radius, font, .. }: Scale) -> Html {
     let smallest = if font < PRESENTED_FONT { 12.0 } else { 0.9 * PRESENTED_FONT };
     let small = (radius * 0.36).max(smallest);

@@ -69,8 +69,8 @@ pub fn run_command_line(model: &mut Model, text: &str) -> bool {
     model.talk.has_no_error_since(lines_before)
 }
 
-/// Prints the line that was probably meant. If there is none, prints the parser's message, and an action of the page
-/// that has such a name.
+/// Prints the line that the user probably meant. If there is no such line, prints the parser's error message. For an
+/// unknown command, also names the palette item that best matches the text.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn report_mistake(model: &mut Model, text: &str, error: LineError) {
     let correction = describe_correction(mistakes::of_syntax(&model.player.checked().cluster, text, &error));
@@ -86,7 +86,7 @@ fn report_mistake(model: &mut Model, text: &str, error: LineError) {
     }
 }
 
-/// Puts a mistake's correction into a sentence; `None` if it has none.
+/// Returns a sentence that suggests the corrected line; `None` if the mistake has no correction.
 fn describe_correction(Mistake { offer, reason }: Mistake) -> Option<String> {
     Some(phrase!("mistake.corrected", line = offer?, reason = reason).to_string())
 }
@@ -185,7 +185,8 @@ fn expect(model: &mut Model, condition: &Condition) {
     print_line(model, words);
 }
 
-/// Restarts the run with the given initial state for one server. Once time has passed, the others keep their present logs.
+/// Restarts the run with the given initial state for one server. If time has passed in the run, and no lesson or script
+/// is open, the other servers start with the logs that they have now.
 fn set_initial_state(model: &mut Model, given: Given) {
     if assignment::forbids(model, &Msg::Stage(StageMsg::EditLogs)) {
         return;
@@ -197,7 +198,7 @@ fn set_initial_state(model: &mut Model, given: Given) {
         let refusal = starting_logs::start(model, setup, &present.table.down).err();
         return refusal.into_iter().for_each(|why| print_line(model, LineContent::Refused(why)));
     }
-    // The lines of a set-up come one by one, and each adds to those before.
+    // The lines of a set-up arrive one at a time, so add this server's state to the states that earlier lines gave.
     let mut setup = setup_for_new_run(model);
     setup.given.retain(|other| other.server != given.server);
     setup.given.push(given);
@@ -205,13 +206,14 @@ fn set_initial_state(model: &mut Model, given: Given) {
         model.player.recording().acts.iter().map(|act| act.statement.clone()).collect();
     let is_at_beginning = model.latest == Time(0) && !model.player.recording().is_real();
     if start_new_run(model, setup) && is_at_beginning {
-        // One that no longer fits the new state is left out.
+        // Apply the earlier statements again, and skip any that the new initial state refuses.
         earlier.into_iter().for_each(|statement| drop(model.player.act(statement)));
         sync_with_player(model);
     }
 }
 
-/// Starts a run with another number of servers. What was given to the servers of an earlier run doesn't carry over.
+/// Starts a run with another number of servers. The initial states that were given to servers are dropped if time has
+/// passed in the run, or if the cluster shrinks.
 fn resize(model: &mut Model, servers: u16) {
     let mut setup = setup_for_new_run(model);
     if model.latest > Time(0) || servers < setup.servers {

@@ -1,4 +1,4 @@
-//! Finds the command that a mistaken line was meant to be. All command fields use it.
+//! Guesses which command the user meant by a line with a mistake. All command fields use this module.
 
 use crate::script::line_error::{Cause, LineError, Vocabulary};
 use crate::script::settings::SettingInfo;

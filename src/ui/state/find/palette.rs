@@ -38,7 +38,7 @@ impl Palette {
         let mut fitting = fuzzy::matching(&query, &self.all, |item| (&item.name, &item.hint));
         if fitting.is_empty() && places::items(&query).is_empty() {
             fitting = fuzzy::matching_some_words(&query, &self.all, |item| (&item.name, &item.hint));
-            // Such a query is probably a question, which the glossary answers best.
+            // A query that matches only in part is probably a question, so list the glossary's entries first.
             fitting.sort_by_key(|item| !matches!(item.does, Msg::Stage(StageMsg::Define(_))));
         }
         let places = places::items(&query).into_iter();

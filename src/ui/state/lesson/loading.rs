@@ -100,7 +100,7 @@ pub(crate) fn open_definition(model: &mut Model, list: &'static str, name: Strin
     request_definitions(model, list);
 }
 
-/// Loads the glossary or the misconceptions, unless they are there or on their way.
+/// Starts to load the glossary or the list of misconceptions, unless that list has loaded or is loading already.
 pub(crate) fn request_definitions(model: &mut Model, list: &'static str) {
     let learning = state_mut(model);
     let words = if list == "glossary" { &mut learning.glossary } else { &mut learning.misconceptions };

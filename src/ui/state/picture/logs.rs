@@ -143,7 +143,7 @@ fn entry_box(Place { x, y, width }: Place, term: Term, status: Status, palette: 
     if status == Status::Applied { rect + &underline } else { rect }
 }
 
-/// Draws the hexagon of a snapshot, with its word if there is room.
+/// Draws a snapshot as a hexagon, with a short label if there is room and an ellipsis otherwise.
 fn snapshot(Place { x, y, width }: Place, term: Term) -> String {
     let ((hue, on), side, half) = (palette::term_colours(term), width - 18.0, HEIGHT / 2.0);
     let word = if width >= 8.0 * LETTER_WIDTH { phrase!("log.snapshot.short").text() } else { "…" };

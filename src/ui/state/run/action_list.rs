@@ -28,11 +28,11 @@ pub(crate) struct ListedAction {
     /// The tooltip; empty if the label says enough.
     pub hint: &'static str,
     pub statements: Vec<Statement>,
-    /// The action of the keyboard that runs it; `None` if there is none.
+    /// The keyboard action that triggers this action; `None` if there is none.
     pub key: Option<UserAction>,
-    /// Whether it makes sense now. Menus leave the others out, and the inspector disables them.
+    /// Whether the action makes sense now. If not, menus leave it out, and the inspector shows it disabled.
     pub is_enabled: bool,
-    /// Whether a short menu shows it without *More*.
+    /// Whether a short menu shows the action at once, rather than only after a press on *More*.
     pub is_main: bool,
 }
 
@@ -76,7 +76,8 @@ impl ListedAction {
     }
 }
 
-/// Returns the actions of what is selected; none if it is gone. An entry has those of its server.
+/// Returns the actions for the selected item; empty if the item no longer exists. For a log entry, returns the actions
+/// of the entry's server.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn of_selection(cluster: &Cluster, selection: Selection) -> Vec<ListedAction> {
     match selection {
@@ -87,13 +88,14 @@ pub(crate) fn of_selection(cluster: &Cluster, selection: Selection) -> Vec<Liste
     }
 }
 
-/// Returns a server's actions. Each keeps its place when it turns into its opposite.
+/// Returns a server's actions. Opposite actions, such as crashing and starting, have the same position in the list.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn of_server(cluster: &Cluster, id: ServerId) -> Vec<ListedAction> {
     let Some(machine) = cluster.machines.get(&id) else { return Vec::new() };
     let (is_up, is_member) = (machine.host.is_some(), words::is_member(cluster, id));
     let is_voter = words::configuration(cluster).is_some_and(|it| it.voters.contains(&id));
-    // It is also there during an election, so that no other button moves into its place. The stage waits for the leader.
+    // The action to make this server the leader is also enabled during an election, so that no other button moves into
+    // its place. The stage then delays the transfer until there is a leader.
     let may_lead = machine.is_running() && is_voter && cluster.leader() != Some(id);
     let lead = [Statement::Transfer { to: id, at: None }];
     let lead = ListedAction::new(Symbol::Leader, phrase!("menu.lead"), lead)
@@ -200,7 +202,8 @@ fn connection(cluster: &Cluster, id: ServerId) -> ListedAction {
         let action = ListedAction::new(Symbol::Cut, phrase!("menu.cut_off"), cut_off(cluster, id));
         return action.with_hint(phrase!("inspector.cut_off"));
     }
-    // `heal` is one statement, but would also heal the other links.
+    // A plain `heal` is shorter, but heals all links. If links between other servers are cut, heal only this server's
+    // links.
     let heal =
         |other: ServerId| Statement::Heal(Some(Ends { from: id.into(), to: other.into(), both: true }));
     let statements = match others().any(|one| others().any(|other| is_cut(one, other))) {
@@ -210,7 +213,7 @@ fn connection(cluster: &Cluster, id: ServerId) -> ListedAction {
     ListedAction::new(Symbol::Heal, phrase!("menu.reconnect"), statements)
 }
 
-/// Returns the statements that cut a server off from all others, and leave the links between those as they are.
+/// Returns the statements that cut a server off from all other servers, without changing the links among the others.
 pub(crate) fn cut_off(cluster: &Cluster, id: ServerId) -> Vec<Statement> {
     let others = || other_servers(cluster, id);
     let reached_by =
@@ -218,7 +221,8 @@ pub(crate) fn cut_off(cluster: &Cluster, id: ServerId) -> Vec<Statement> {
     let mut groups: Vec<Vec<ServerId>> = others().map(reached_by).collect();
     groups.sort();
     groups.dedup();
-    // If the groups don't overlap, one `partition` says it all, and a challenge counts one action.
+    // Each group is the set of servers that one of the other servers can reach. If the groups don't overlap, a single
+    // `partition` statement is enough, which a challenge counts as only one action.
     if !groups.is_empty() && groups.iter().map(Vec::len).sum::<usize>() == others().count() {
         groups.insert(0, vec![id]);
         return vec![Statement::Partition(groups)];
@@ -234,7 +238,7 @@ fn one_way_links(cluster: &Cluster, id: ServerId, is_incoming: bool) -> Vec<Ends
     other_servers(cluster, id).map(link).collect()
 }
 
-/// Returns the action that cuts those of the links that work, or heals them if all are cut.
+/// Returns an action that cuts every link in `links` that still works. If all are cut already, the action heals them.
 fn one_way(cluster: &Cluster, links: Vec<Ends>, cut_label: Phrase, heal_label: Phrase) -> ListedAction {
     let (cut, working): (Vec<_>, Vec<_>) =
         links.into_iter().partition(|it| cluster.network.is_cut(it.from, it.to));
@@ -281,7 +285,7 @@ pub(crate) fn is_slow(cluster: &Cluster, from: Party, to: Party) -> bool {
 
 fn latency(cluster: &Cluster, link: Ends) -> ListedAction {
     let usual = cluster.settings.link.latency;
-    // In a network that is slow already, the link has to be slower still.
+    // If the whole network is slow already, a slowed link gets twice the network's maximum latency.
     let slow = SLOW_LATENCY.max(Micros(usual.1.0.saturating_mul(2)));
     let (label, (low, high)) = match is_slow(cluster, link.from, link.to) {
         true => (phrase!("menu.speed_up"), usual),
@@ -290,7 +294,7 @@ fn latency(cluster: &Cluster, link: Ends) -> ListedAction {
     ListedAction::new(Symbol::Slow, label, [Statement::Link(link, vec![Setting::Latency(low, high)])])
 }
 
-/// Returns a message's actions, which are also the zones that it can be dragged to.
+/// Returns a message's actions: one for each drop zone that the message can be dragged to.
 pub(crate) fn of_message(flight: &Flight) -> Vec<ListedAction> {
     let action = |zone: Zone| ListedAction {
         symbol: Symbol::Message,

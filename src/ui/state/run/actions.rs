@@ -39,7 +39,7 @@ pub(crate) fn statements(model: &Model, action: UserAction) -> Result<Vec<Statem
         | UserAction::Promote
         | UserAction::Remove => phrase!("keys.no_server"),
     };
-    // A disabled action is run too, because its refusal says what is wrong.
+    // Return the statements even if the action is disabled: when they are refused, the refusal tells the user why.
     let mut listed = model.selection.into_iter().flat_map(|it| action_list::of_selection(cluster, it));
     listed.find(|it| it.key == Some(action)).map(|it| it.statements).ok_or(missing.text())
 }

@@ -69,7 +69,7 @@ pub fn forbids(model: &mut Model, msg: &Msg) -> bool {
     lock.is_some()
 }
 
-/// Returns the lock that forbids a message; `None` if it is allowed.
+/// Returns the assignment's lock that forbids `msg`; `None` if `msg` is allowed.
 pub(crate) fn lock_against(model: &Model, msg: &Msg) -> Option<Lock> {
     let changes_logs = matches!(msg, Msg::Stage(StageMsg::EditLogs | StageMsg::LogEditor(_)));
     forbidding_lock(msg)

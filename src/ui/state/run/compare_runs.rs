@@ -172,10 +172,11 @@ impl RunComparison {
     }
 }
 
-/// The width of one history in SVG units, with the playhead at its centre, and the least height of its rows together.
+/// The size of one run's diagram in SVG units: its width, with the playhead at the centre, and the minimum total height
+/// of its rows.
 pub const HISTORY_SIZE: (f64, f64) = (900.0, 150.0);
 
-/// Lays out a run on both sides of the moment `at`, when `event` is its latest event.
+/// Lays out the part of a run before and after the time `at`. `event` is the run's latest event at that time.
 fn lay_out(player: &Player, event: EventId, at: Time) -> (Rc<Figure>, EventId) {
     let (half, rows) = (HISTORY_SIZE.0 as i32 / 2, player.timeline().lanes.len().max(1) as i32);
     let row_distance = (HISTORY_SIZE.1 as i32 / rows).max(26);

@@ -30,7 +30,8 @@ pub(crate) fn requests_history(query: &str) -> bool {
     query.split(['?', '&']).any(|pair| pair == HISTORY_VIEW)
 }
 
-/// Returns the address that is shared: a URL without its fragment, and with no query but that of the words and the view.
+/// Returns the URL to share: `address` without its fragment and its query. A new query asks for the paper's words if
+/// `has_paper_words` is set, and for the History if `has_history` is set.
 pub(crate) fn shared_url(address: &str, has_paper_words: bool, has_history: bool) -> String {
     let pairs = [has_paper_words.then_some("words=paper"), has_history.then_some(HISTORY_VIEW)];
     let query = pairs.into_iter().flatten().collect::<Vec<_>>().join("&");

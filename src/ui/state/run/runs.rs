@@ -85,7 +85,7 @@ fn on_saved(model: &mut Model, kept: Result<Vec<SavedRunInfo>, String>) {
     }
 }
 
-/// Starts a run under a new name, unless the open one would be lost.
+/// Starts a run under a new name. Does nothing if the open run couldn't be saved, because that run would be lost.
 pub(crate) fn start_new_run(model: &mut Model, setup: Setup) {
     if !may_leave(model) {
         return;

@@ -1,4 +1,5 @@
-//! Prepared situations in the page. Each opens paused at its beginning, and its script's statements are its steps.
+//! Opens prepared situations and steps through them. A situation opens paused at its beginning, and each statement of
+//! its script is one step.
 
 use std::rc::Rc;
 
@@ -23,7 +24,8 @@ pub(crate) fn open(model: &mut Model, example: &'static Example) {
     sync_with_player(model);
 }
 
-/// Returns the moments after each statement, and the end if that comes later.
+/// Returns the moment just after each statement, followed by the situation's end if that is later than the last
+/// statement.
 fn steps(model: &Model) -> Vec<Moment> {
     let acts = &model.player.recording().acts;
     let mut steps: Vec<Moment> =

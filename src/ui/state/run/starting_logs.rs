@@ -20,7 +20,8 @@ use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::types::log_editor::StartingLogs;
 use crate::words::language::{phrase, translate};
 
-/// Reads the logs of S1 up to the last server that hasn't left. Changes of members become empty entries.
+/// Reads the logs of all servers from S1 to the last server that hasn't left the cluster. Configuration entries become
+/// entries without a command.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn read(cluster: &Cluster) -> StartingLogs {
     let count = cluster.machines.keys().rfind(|id| !is_gone(cluster, **id)).map_or(1, |id| id.0);
@@ -49,20 +50,22 @@ fn log_of(machine: &Machine) -> &Log {
     machine.host.as_ref().map_or(&machine.disk.durable.log, |host| &host.server.log)
 }
 
-/// Finds an entry that one server has compacted in the log of another.
+/// Finds the committed entry at `index` in the log of any server that still has it. This recovers an entry that another
+/// server has compacted.
 fn committed_entry(cluster: &Cluster, index: Index) -> Option<&Entry> {
     let servers = cluster.machines.values().filter_map(|machine| Some(&machine.host.as_ref()?.server));
     servers.filter(|server| server.commit_index >= index).find_map(|server| server.log.get(index))
 }
 
-/// Returns the term of the earliest snapshot that covers an entry, because its own term is forgotten.
+/// Returns the term of the earliest snapshot that covers `index`. It stands in for the term of a compacted entry, which
+/// is no longer known.
 fn compacted_term(cluster: &Cluster, index: Index) -> Term {
     let prefixes = cluster.machines.values().map(|machine| &log_of(machine).prefix);
     prefixes.filter(|prefix| prefix.index >= index).map(|prefix| prefix.term).min().unwrap_or_default()
 }
 
-/// Gives each entry that was typed as a bare term the command that the present logs have at its index and term. Otherwise
-/// the two would break Log Matching.
+/// Fills in the command of each entry in `given` that was typed as only a term, using the command that `logs` has at
+/// the same index and term. Otherwise two entries with the same index and term would differ, which breaks Log Matching.
 pub(crate) fn with_known_commands(mut given: Given, logs: &StartingLogs) -> Given {
     let first = given.snapshot.map_or(1, |(index, _)| index.0 as usize + 1);
     let typed = std::mem::take(&mut given.log);
@@ -78,7 +81,8 @@ pub(crate) fn with_known_commands(mut given: Given, logs: &StartingLogs) -> Give
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn setup(model: &Model, logs: &StartingLogs, given: Option<Given>) -> Setup {
     let (cluster, Table { logs: rows, .. }) = (&model.frame.cluster, &logs.table);
-    // In a lower term, a server could be elected for a term that has entries already, which can't really happen.
+    // The servers start in the highest term that occurs anywhere. If they started in a lower term, one of them could be
+    // elected for a term that already has entries, which can't happen in Raft.
     let given_terms = given.iter().flat_map(|it| it.log.iter().map(|entries| entries.term).chain(it.term));
     let highest = rows.iter().flatten().map(|term| Term(*term as u64)).chain(given_terms).max();
     let row = |(terms, id): (&Vec<usize>, u16)| {
@@ -100,7 +104,7 @@ pub(crate) fn setup(model: &Model, logs: &StartingLogs, given: Option<Given>) ->
     all.retain(|row| given.as_ref().is_none_or(|given| given.server != row.server));
     all.extend(given);
     let mut setup = Setup { servers: rows.len() as u16, given: all, ..Setup::default() };
-    // The settings of real servers only fit their own run.
+    // Keep the seed, settings and rules, unless they come from real servers, whose settings don't suit a simulated run.
     if !model.player.recording().is_real() {
         (setup.seed, setup.settings, setup.rules) =
             (model.player.recording().setup.seed, cluster.settings.clone(), cluster.rules);
@@ -108,11 +112,12 @@ pub(crate) fn setup(model: &Model, logs: &StartingLogs, given: Option<Given>) ->
     setup
 }
 
-/// Starts a paused run under a new name, and says that the run before is kept. `down` counts servers from 0.
+/// Starts a paused run under a new name. If the previous run is saved, a notice says so. `down` lists the servers that
+/// start crashed, where 0 means S1.
 ///
 /// # Errors
 ///
-/// If the set-up contradicts itself, or the open run can't be saved. That run then stays open.
+/// If the set-up contradicts itself, or the open run can't be saved. In both cases the open run stays open.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn start(model: &mut Model, setup: Setup, down: &[usize]) -> Result<(), String> {
     let mut player = Player::new(setup).map_err(|refused| refused.to_string())?;

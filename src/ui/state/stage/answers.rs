@@ -35,14 +35,14 @@ pub(crate) struct Answer {
     /// Whether the outcome is still open.
     pub is_pending: bool,
     pub has_failed: bool,
-    /// Whether it is a write that was still open when the next command was given.
+    /// Whether the command is a write whose outcome was still unknown when the next command was given.
     pub was_interrupted: bool,
     /// The label and the action of a button for the next step.
     pub offer: Option<(String, StageMsg)>,
 }
 
-/// Returns the latest answers, newest first. Commands that wait come before all others, and one that hangs, has failed
-/// or was interrupted stays in second place for a while.
+/// Returns the latest answers, newest first, beginning with the commands that still wait in the queue. A recent command
+/// that is pending, has failed or was interrupted is moved up to second place, so that it stays in sight.
 pub(crate) fn latest(model: &Model) -> Vec<Answer> {
     let waiting = model.stage.queue.iter().rev().map(|statement| waiting(&model.frame.cluster, statement));
     let lines = &model.talk.lines;
@@ -112,7 +112,8 @@ fn answer(model: &Model, lines: &[line::Line]) -> Option<Answer> {
     let (first, later) = lines.split_first()?;
     let typed = command_in(first)?;
     let statement = match script::parse_line(typed) {
-        // The page times clients out by itself. After a reload, those statements look like clicks.
+        // Ignore client timeouts that the page issued by itself. After a reload, they are listed as if the user had
+        // clicked them.
         Ok(Some(Line::Act(Statement::Timeout(Party::Client(_)))))
             if matches!(first.words, LineContent::Clicked(_)) =>
         {
@@ -143,7 +144,8 @@ fn answer(model: &Model, lines: &[line::Line]) -> Option<Answer> {
     Some(Answer { command, was_interrupted, ..outcome.unwrap_or_else(|| result(phrase!("result.done"))) })
 }
 
-/// Answers `heal` on a network that still loses messages; `None` if it loses none.
+/// Returns the answer to `heal` if the network is still set to lose messages, with a button that stops the loss; `None`
+/// if the network loses no messages.
 fn lasting_loss(cluster: &Cluster) -> Option<Answer> {
     let remedy = why::stop_loss(cluster).into_iter().next()?;
     Some(Answer {
@@ -196,7 +198,7 @@ fn reopened_request(cluster: &Cluster, statement: &Statement, event: EventId) ->
         .then(|| find_call(cluster, statement, event).map(describe).unwrap_or_default())
 }
 
-/// Finds the call that a request began in this event, among its client's latest.
+/// Finds the call that `request` started in `event`. Searches only the most recent calls of the request's client.
 fn find_call<'a>(cluster: &'a Cluster, request: &Statement, event: EventId) -> Option<(ClientId, &'a Call)> {
     let Statement::Ask { client: id, .. } = request else { return None };
     let client = cluster.clients.get(id)?;

@@ -1,6 +1,7 @@
-//! Lists what isn't normal in the user's own run, each with the button that undoes it.
+//! Lists the faults and changed settings in the user's own run, each with a button that undoes it.
 //!
-//! Crashed servers and cut links aren't listed, because the ring shows them and the three buttons undo them.
+//! Crashed servers and cut links aren't listed, because the ring shows them and the stage's three main buttons undo
+//! them.
 
 use std::mem::discriminant;
 
@@ -14,10 +15,11 @@ use crate::ui::state::run::action_list::NORMAL_CLOCK_RATE;
 use crate::ui::state::stage::network::{self, Choice, custom_links, link_values, set_everywhere};
 use crate::words::language::{Phrase, Slot, phrase};
 
-/// A description, and the statements that undo it.
+/// The description of a fault, and the statements that undo the fault.
 type Fault = (Phrase, Vec<Statement>);
 
-/// Returns a button for each thing that isn't normal. A scenario or a script explains its own.
+/// Returns a button for each fault or changed setting. Returns no buttons while a scenario or a script is open, because
+/// those explain their faults themselves.
 pub(crate) fn list(model: &Model) -> Vec<Choice> {
     let is_narrated =
         model.guide.unmodified_scenario().is_some() || model.guide.shows_notes || model.stepping.is_some();
@@ -38,7 +40,8 @@ fn find(model: &Model) -> Vec<Choice> {
     faults.map(|(text, undo)| Choice::of_statements(model, text.to_string(), &undo)).collect()
 }
 
-/// Returns the settings of the dialog one by one, and all others together.
+/// Returns the changed settings as faults: one fault for each setting that the dialog *Network and size* offers, and
+/// one more for all other changed settings together.
 fn settings(cluster: &Cluster) -> Vec<Fault> {
     let defaults = all(&Settings::default(), Rules::default());
     let (mut faults, mut names, mut resets) = (Vec::new(), Vec::new(), Vec::new());
@@ -58,7 +61,7 @@ fn settings(cluster: &Cluster) -> Vec<Fault> {
     faults
 }
 
-/// Describes a setting of the dialog; `None` for any other.
+/// Describes a setting that the dialog *Network and size* offers; `None` for any other setting.
 fn describe(setting: Setting) -> Option<Phrase> {
     let (name, value) = name_and_value(setting);
     let value =
@@ -72,7 +75,8 @@ fn describe(setting: Setting) -> Option<Phrase> {
     }
 }
 
-/// Returns the links that differ from the rest of the network.
+/// Returns one fault for all links whose settings differ from the rest of the network; `None` if there are no such
+/// links.
 fn links(cluster: &Cluster) -> Option<Fault> {
     let common = link_values(&cluster.settings.link);
     let differing = custom_links(cluster).into_iter().filter(|(_, own)| link_values(own) != common);
@@ -93,7 +97,7 @@ fn machines(cluster: &Cluster) -> Vec<Fault> {
         if machine.paused {
             faults.push((phrase!("fault.paused", s = id), vec![Statement::Resume(id)]));
         }
-        // With drift, every clock has a rate of its own.
+        // With clock drift, every clock runs at a slightly different rate. Only a rate outside that range is a fault.
         if machine.clock.rate.0.abs_diff(NORMAL_CLOCK_RATE.0) > cluster.settings.server.clock_drift {
             faults.push((phrase!("fault.clock", s = id), vec![Statement::Clock(id, NORMAL_CLOCK_RATE)]));
         }

@@ -42,13 +42,14 @@ pub(super) fn update(model: &mut Model, msg: LogEditorMsg) {
     (editor.text, editor.error) = (print(&editor.logs.table), None);
 }
 
-/// Takes a typed table. After an error, the last table stays.
+/// Replaces the editor's table with the one that the user typed. If the text has an error, the last valid table is
+/// kept.
 fn retype(editor: &mut LogEditor, text: String) {
     let is_whole =
         |table: &Table| table.unknown.is_empty() && !table.logs.iter().flatten().any(|term| *term == 0);
     editor.error = match Table::read(&text) {
         Ok(table) if is_whole(&table) => {
-            // The servers of a run are always called S1, S2 and so on.
+            // Drop the typed row labels, because the servers of a run are always called S1, S2 and so on.
             editor.logs.table = Table { labels: Vec::new(), ..table };
             None
         }
@@ -72,7 +73,8 @@ fn print(table: &Table) -> String {
     (0..table.logs.len()).map(row).collect::<Vec<_>>().join("\n")
 }
 
-/// Returns the table for the judge of the log puzzles, or why it is too large for that.
+/// Returns the editor's table as input for the solver of the log puzzles, or an error if it is too large for the
+/// solver.
 pub(crate) fn puzzle_table(editor: &LogEditor) -> Result<Table, Phrase> {
     Table::read(&print(&editor.logs.table))
 }

@@ -30,7 +30,7 @@ pub(crate) struct MenuItem {
     pub symbol: Symbol,
     pub label: String,
     pub action: StageMsg,
-    /// Whether it is shown without *More*.
+    /// Whether the button is shown at once, rather than only after a press on *More*.
     pub is_main: bool,
 }
 

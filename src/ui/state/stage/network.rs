@@ -28,9 +28,10 @@ pub(crate) struct Row {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Choice {
     pub label: String,
-    /// What a press sends; `None` if an assignment or a lesson forbids it.
+    /// The message that a press sends; `None` if an assignment or a lesson forbids the change.
     pub msg: Option<Msg>,
-    /// Whether the cluster is like this now; `None` for a button that is no state.
+    /// Whether the button's value is the cluster's current setting; `None` for a button that performs an action instead
+    /// of choosing a value.
     pub is_current: Option<bool>,
 }
 
@@ -50,12 +51,13 @@ impl Choice {
     }
 }
 
-/// Returns whether the stage has the control. In a lesson the task says what may be changed.
+/// Returns whether the stage offers the dialog *Network and size*. An embedded page doesn't, and neither does a lesson,
+/// where the task decides what may be changed.
 pub(crate) fn is_offered(model: &Model) -> bool {
     model.learning.link.is_none() && !model.screen.embedded
 }
 
-/// Returns the rows below the choice of servers to split off.
+/// Returns the dialog's rows of buttons, which come below the part where the user chooses servers to split off.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn rows(model: &Model) -> Vec<Row> {
     let cluster = &model.frame.cluster;
@@ -137,8 +139,8 @@ pub(super) fn custom_links(cluster: &Cluster) -> Vec<(Ends, &LinkSettings)> {
 
 /// Returns the statements that change a setting for the whole network.
 ///
-/// A link that was once slowed down has its own copy of all link settings, which `set` doesn't reach. It gets the new
-/// value too, unless it differs in just this setting.
+/// A link that was once slowed down has its own copy of all link settings, which the `set` statement doesn't change.
+/// Such a link gets the new value too, unless its value of this setting already differs from the network's.
 pub(super) fn set_everywhere(cluster: &Cluster, setting: Setting) -> Vec<Statement> {
     let is_same_kind = |other: &Setting| std::mem::discriminant(other) == std::mem::discriminant(&setting);
     let old = link_values(&cluster.settings.link).into_iter().find(is_same_kind);

@@ -32,7 +32,8 @@ pub(super) fn enter(model: &mut Model, statement: Statement, names_client: bool)
     guide::resume(model);
 }
 
-/// Runs what has become due. Nothing is run in the past, where it would open a branch, except in a scenario.
+/// Runs the next queued statement that is due, and switches off removed servers. Does nothing while the playhead is in
+/// the past, where a statement would start a new branch, except in a prepared scenario or situation.
 pub(crate) fn run_due(model: &mut Model) {
     let is_idle = model.stage.queue.is_empty() && model.stage.leaving.is_empty();
     if is_idle || model.now < model.latest && !model.guide.is_prepared() || model.goal.is_some() {

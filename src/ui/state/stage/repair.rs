@@ -14,11 +14,11 @@ use crate::ui::state::statements::apply_from_ui;
 use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::types::stage::StageMsg;
 
-/// The number of events for which the offer stays.
+/// The number of events after a jump of nextIndex during which the replay is offered.
 const MAX_EVENTS_SINCE_JUMP: usize = 150;
 
-/// Returns the first of the recent events in which nextIndex went back by several entries. Filling the log of an added
-/// server is no repair.
+/// Returns the first of the recent events in which nextIndex went back by several entries. Ignores servers that were
+/// added during the run, because filling their empty logs is not a repair.
 fn first_jump(model: &Model) -> Option<EventId> {
     let events = model.player.events();
     let is_joining = |id: ServerId| id.0 > model.player.recording().setup.servers;
@@ -28,7 +28,8 @@ fn first_jump(model: &Model) -> Option<EventId> {
     events[events.len().saturating_sub(MAX_EVENTS_SINCE_JUMP)..].iter().find(jumps).map(|event| event.id)
 }
 
-/// Returns whether a leader has just used the shortcut of §5.3. Lessons choose the way themselves.
+/// Returns whether to offer the replay, which is when a leader has just moved nextIndex back by several entries (the
+/// optimisation in §5.3). It is never offered in a lesson, which chooses for itself how nextIndex goes back.
 pub(crate) fn is_offered(model: &Model) -> bool {
     network::is_offered(model)
         && !model.player.recording().is_real()
@@ -37,7 +38,8 @@ pub(crate) fn is_offered(model: &Model) -> bool {
         && first_jump(model).is_some()
 }
 
-/// Goes back to just before the jump, and plays from there with `back-up=entry`. The first way stays as a branch.
+/// Goes back to just before nextIndex jumped, and plays from there with `back-up=entry`. The original run is kept as a
+/// branch.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn replay_by_entry(model: &mut Model) {
     let Some(jump) = first_jump(model) else { return };

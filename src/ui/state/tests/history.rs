@@ -20,7 +20,7 @@ use crate::ui::state::types::panes::{Pane, Panes};
 use crate::ui::state::update::update;
 use crate::ui::view::diagram::highlights::collect;
 
-/// Returns a paused model that shows the History of an election, and then of these lines.
+/// Returns a paused model with the History open, after running an election and then the command lines in `lines`.
 fn showing(lines: &[&str]) -> Model {
     let mut model = new_model();
     update(&mut model, Msg::PlayOrPause);
@@ -41,7 +41,7 @@ fn in_sight(model: &Model) -> Vec<Entry> {
     model.viewport.scene.as_ref().unwrap().figure.entries(from, to)
 }
 
-/// Returns a message whose line in the list has these words, and a point of the picture on its arrow.
+/// Finds a visible message whose description contains `words`. Returns the message, and a point on its arrow to press.
 fn find_arrow(model: &Model, words: &str) -> (Target, (f64, f64)) {
     let target = in_sight(model).into_iter().find(|entry| entry.words.contains(words)).unwrap().target;
     let Target::Message { id, .. } = target else { panic!("{words} is no message") };

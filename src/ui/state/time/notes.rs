@@ -68,7 +68,7 @@ pub(crate) fn go_to_number(model: &mut Model, number: usize) {
     model.guide.shows_events = false;
 }
 
-/// Seeks to the next note. Unless the user has paused, playback goes on after the time to read it.
+/// Seeks to the next note. Unless the user has paused, playback waits long enough to read the note and then continues.
 pub(crate) fn skip(model: &mut Model) {
     let is_pause_chosen = model.playback.is_pause_chosen;
     turn_page(model, Direction::Onward);

@@ -61,8 +61,9 @@ pub struct Playback {
     pub(crate) reading_time_left: f64,
     /// Whether playback is sped up until an election timer fires.
     pub(crate) fast_forwards: bool,
-    /// Whether the user paused or stepped. Only a request to play ends such a pause. The page's own pauses, as after
-    /// opening a saved run, also end with the next action on the stage.
+    /// Whether the user chose to pause, by pausing or stepping. Such a pause ends only when the user asks to play. A
+    /// pause that the page made by itself, such as after opening a saved run, also ends with the next action on the
+    /// stage.
     pub(crate) is_pause_chosen: bool,
 }
 

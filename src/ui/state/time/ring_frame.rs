@@ -33,7 +33,8 @@ impl RingFrame {
         RingFrame::with_tallies(model, Rc::new(Tallies::of(&model.frame.cluster, events)))
     }
 
-    /// Returns the model's present. Between two events, it keeps the tallies.
+    /// Returns the model's current state, like `RingFrame::of`, but reuses the tallies of `self` if the model's frame
+    /// hasn't changed.
     pub fn next(&self, model: &Model) -> RingFrame {
         match Rc::ptr_eq(&self.frame, &model.frame) {
             true => RingFrame::with_tallies(model, self.tallies.clone()),

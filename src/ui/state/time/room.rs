@@ -1,39 +1,46 @@
-//! Divides the History's box among the servers' names, their past, their discs, their logs and their data.
+//! Divides the History's box among its parts: the servers' names, the diagram of past events, and the servers' discs,
+//! logs and data.
 
 use crate::diagram::svg::NAMES_WIDTH;
 use crate::diagram::{Level, Style};
 
-/// In a narrower box, time runs down, unless the box is also flat.
+/// Time runs from top to bottom in a box that is narrower than `MAX_UPRIGHT_WIDTH`, provided that the ratio of its
+/// height to its width is above `MIN_UPRIGHT_ASPECT`. In any other box, time runs from left to right.
 const MAX_UPRIGHT_WIDTH: f64 = 600.0;
 const MIN_UPRIGHT_ASPECT: f64 = 0.55;
-/// The size at which type has 13 pixels. In a larger box it grows, and on a projector it grows sooner.
+/// The size of the box up to which the font is 13 pixels high. In a larger box the whole diagram is scaled up. While
+/// presenting, the smaller `PRESENTED_SIZE` is used instead, so that the text is larger.
 const USUAL_SIZE: (f64, f64) = (1_300.0, 500.0);
 const PRESENTED_SIZE: (f64, f64) = (930.0, 390.0);
-/// The height that the diagram needs without rows, and for each row, before its type may grow.
+/// The diagram is scaled up only if the box has height to spare. It needs the first height in any case, plus the second
+/// height for each server's row.
 const ROOMY_HEIGHTS: (f64, f64) = (130.0, 42.0);
-/// The widths of the discs' column, and of logs and data in boxes of at least a certain width.
+/// The width of the column of discs. `HOLDINGS_WIDTHS` below has the widths of the columns for logs and data, as
+/// `(minimum width of the box, (logs, data))`.
 const DISCS_WIDTH: i32 = 58;
 const HOLDINGS_WIDTHS: [(i32, (i32, i32)); 4] =
     [(1_100, (250, 90)), (860, (210, 70)), (700, (210, 0)), (560, (130, 0))];
-/// The height of the key under the diagram, and the least height of a box that has one.
+/// The height of the legend under the diagram, and the minimum height of a box that shows the legend.
 const KEY_HEIGHTS: (i32, i32) = (24, 400);
-/// The height of one line of entries under the discs if time runs down, and the heights of boxes with 2, 3 and 4 of them.
+/// For a diagram in which time runs down: the height of one line of log entries under the discs, and the minimum
+/// heights of the box for 2, 3 and 4 such lines.
 const UPRIGHT_LINES: (i32, [i32; 3]) = (22, [340, 420, 500]);
 
 /// The sizes of the History's parts. All but `scale` are in the figure's pixels.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) struct Room {
-    /// The pixels of the screen for one pixel of the figure.
+    /// The number of screen pixels per pixel of the figure.
     pub scale: f64,
     pub width: i32,
     pub style: Style,
-    /// Where the past begins along time, and how much of it is in sight.
+    /// Where the diagram of past events begins on the time axis. `length` is the diagram's visible length on that axis.
     pub start: i32,
     pub length: i32,
-    /// The radius of a disc, and the room for it along time.
+    /// The radius of a server's disc. `discs` is the length that is reserved for the discs on the time axis.
     pub radius: i32,
     pub discs: i32,
-    /// The widths of logs and data; zero if they are left out. If time runs down, `logs` is their number of lines.
+    /// The widths of the columns for logs and data; zero for a column that is left out. If time runs down, `logs` is
+    /// instead the number of lines of log entries.
     pub logs: i32,
     pub data: i32,
     pub has_key: bool,
@@ -46,12 +53,12 @@ pub(crate) struct Needs {
     pub has_paper_words: bool,
     pub servers: usize,
     pub is_presented: bool,
-    /// Whether the data matters. Otherwise the logs get its room.
+    /// Whether to show the servers' data. If not, the logs also get the width of the data's column.
     pub has_data: bool,
 }
 
 impl Room {
-    /// Divides a box of this size in pixels of the screen.
+    /// Computes the sizes of the parts for a box whose width and height are given in screen pixels.
     pub fn of((width, height): (f64, f64), needs: Needs) -> Room {
         let style = Style { level: needs.level, has_paper_words: needs.has_paper_words, ..Style::default() };
         if width < MAX_UPRIGHT_WIDTH && height > width * MIN_UPRIGHT_ASPECT {
@@ -91,7 +98,7 @@ impl Room {
         Room { scale: 1.0, width, style, start: 0, length, radius, discs, logs, data: 0, has_key: false }
     }
 
-    /// Returns where the past ends along time, and the discs' room begins.
+    /// Returns the position on the time axis where the diagram of past events ends and the space for the discs begins.
     pub fn end(&self) -> i32 {
         self.start + self.length
     }

@@ -11,7 +11,8 @@ use crate::ui::state::time::viewport::{Gesture, Press};
 
 /// How far the pointer must move before a press becomes a drag, in pixels.
 const DRAG_THRESHOLD: f64 = 4.0;
-/// Zoom factors change the level once their product has this logarithm. That is two notches of a wheel.
+/// The zoom level changes once the logarithms of the accumulated zoom factors add up to this value, in either
+/// direction. That takes two notches of a mouse wheel.
 const ZOOM_PER_LEVEL: f64 = 0.38;
 
 /// Zooms out if `factor` is above one, and in otherwise, around `x` or the playhead.
@@ -35,7 +36,8 @@ pub(crate) fn pan(model: &mut Model, pixels: f64) {
     model.viewport.pan(pixels, &model.player, model.latest);
 }
 
-/// Shows a fraction of the run, from 0 to 1. If the playhead is there, the picture moves with it again.
+/// Centres the picture on the time that is `fraction` (0 to 1) of the way through the run. If the playhead is at that
+/// time, the picture scrolls with the playhead again instead.
 pub(crate) fn center_on(model: &mut Model, fraction: f64) {
     let at = Time((fraction.clamp(0.0, 1.0) * model.latest.0 as f64) as u64);
     (model.pointed, model.viewport.is_panned) = (None, false);
@@ -46,7 +48,8 @@ pub(crate) fn center_on(model: &mut Model, fraction: f64) {
     }
 }
 
-/// Chooses the nearest level at which the whole run is in sight, or else the farthest. A second call returns to the default.
+/// Zooms to the most detailed level, from `Level::Steps` on, at which the whole run is in sight, or to the least
+/// detailed level if the run never fits. If the History is already zoomed out like this, returns to `Level::Steps`.
 pub(crate) fn toggle_whole_run(model: &mut Model) {
     let Model { viewport, player, pointed, .. } = model;
     (*pointed, viewport.is_panned) = (None, false);
@@ -61,7 +64,7 @@ pub(crate) fn toggle_whole_run(model: &mut Model) {
     }
 }
 
-/// Scrolls and zooms with two fingers, which are this far apart around `x`.
+/// Scrolls and zooms with two fingers. `distance` is the distance between the fingers, and `x` is their midpoint.
 pub(crate) fn pinch(model: &mut Model, distance: f64, x: f64) {
     model.viewport.gesture.press = None;
     if let Some((before, middle)) = model.viewport.gesture.pinch.replace((distance, x)) {
@@ -75,7 +78,7 @@ pub(crate) fn press(model: &mut Model, x: f64, y: f64) {
     model.viewport.gesture = Gesture { press: Some(Press::Rests(x, y)), ..Gesture::default() };
 }
 
-/// Moves the playhead if the drag began on it, and otherwise scrolls the picture.
+/// Moves the playhead if the drag began on the playhead, and otherwise scrolls the picture.
 pub(crate) fn drag(model: &mut Model, x: f64) {
     let viewport = &mut model.viewport;
     let press = match viewport.gesture.press {
@@ -99,7 +102,8 @@ pub(crate) fn cancel_press(model: &mut Model) {
     model.viewport.gesture = Gesture::default();
 }
 
-/// Ends a press. One that hasn't moved goes to what it is on, and returns what is to be selected.
+/// Ends a press. If the pointer hasn't moved, the press is a click, which seeks to the message, event or time under the
+/// pointer. Returns what to select if the click hit a message or an event, and `None` otherwise.
 pub(crate) fn release(model: &mut Model) -> Option<Selection> {
     match std::mem::take(&mut model.viewport.gesture).press? {
         Press::Rests(x, y) => {
@@ -119,8 +123,9 @@ pub(crate) fn release(model: &mut Model) -> Option<Selection> {
     }
 }
 
-/// Returns the event to go to for a target, and what to select there. A message is opened just before it arrives, so that
-/// it can still be dropped or delayed. If it is in flight now, there is no event to go to.
+/// Returns the event to seek to when `target` is clicked, and what to select there. For a message, that is the event
+/// just before it arrives, so that the message can still be dropped or delayed. For a message that is still in flight,
+/// the event is `None`.
 pub(crate) fn open_target(target: Target) -> (Option<EventId>, Selection) {
     match target {
         Target::Message { id, ended_in: None, .. } => (None, Selection::Message(id)),

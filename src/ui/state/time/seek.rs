@@ -33,7 +33,8 @@ const EVENTS_PER_FRAME: u32 = 4_000;
 const MAX_SYNCHRONOUS_EVENTS: u32 = if cfg!(test) { 10_000 } else { 100_000 };
 
 const MAX_SHOWN_LOSSES: usize = 12;
-/// A lost message is shown for this long, and with a stopped clock for this many events.
+/// Except in real time, a lost message is shown until `MAX_LOSS_AGE` has passed or `MAX_LOSS_EVENTS` events have
+/// happened. The second limit matters when many events happen while the clock stands still.
 const MAX_LOSS_AGE: Micros = Micros::millis(14);
 const MAX_LOSS_EVENTS: usize = 16;
 
@@ -91,7 +92,8 @@ pub(crate) fn play_or_pause(model: &mut Model) {
     }
 }
 
-/// Pauses because the user wants to look at a moment. In a lesson, the next action still plays its effect.
+/// Pauses because the user wants to look at a moment. In a lesson this doesn't count as a pause that the user chose, so
+/// the next action still plays on to show its effect.
 pub(crate) fn pause_to_look(model: &mut Model) {
     model.playback.playing = false;
     model.playback.is_pause_chosen |= model.learning.link.is_none();
@@ -125,7 +127,8 @@ pub(crate) fn go_to_turning_point(model: &mut Model, direction: Direction) {
 /// Goes to the start of the run.
 pub(crate) fn go_to_start(model: &mut Model) {
     prepare_seek(model);
-    // A lesson's set-up, and that of real servers, is no part of the run that can be changed.
+    // In a lesson or a run of real servers, stop after the events at time zero. They set the run up, and the user must
+    // not change them.
     match model.learning.link.is_some() || model.player.recording().is_real() {
         true => model.player.seek(Time(0)),
         false => model.player.go_to(BEGINNING),
@@ -304,7 +307,8 @@ pub(crate) fn sync_with_player(model: &mut Model) {
     clear_stale_selection(model);
 }
 
-/// Keeps the messages that were lost in the latest events, so that a paused picture is the same however it was reached.
+/// Sets `lost` to the messages that were lost in the latest events. The result depends only on `events`, so a paused
+/// picture looks the same however the user reached that moment.
 fn set_losses(lost: &mut Rc<Vec<LostMark>>, events: &[Event]) {
     let (latest, now) =
         (&events[events.len().saturating_sub(MAX_LOSS_EVENTS)..], events.last().map(|event| event.at));
@@ -314,7 +318,8 @@ fn set_losses(lost: &mut Rc<Vec<LostMark>>, events: &[Event]) {
     }
 }
 
-/// Adds newly lost messages, or clears the list if there are no new events. In real time a loss fades long after its moment.
+/// Adds the messages that were lost in the `fresh` events, or clears the list if there are no such events. This is for
+/// playback in real time, where older losses must stay in the list because they are still fading out.
 fn add_losses(lost: &mut Rc<Vec<LostMark>>, fresh: &[Event]) {
     let new = lost_in(fresh);
     if !new.is_empty() {

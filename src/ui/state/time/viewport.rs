@@ -1,7 +1,9 @@
 //! The part of the run that the History shows: its layout, its scroll position and its zoom level.
 //!
-//! The picture scrolls only when the playhead would leave it. A layout is kept for as long as it is true and near the
-//! playhead. When a new one is needed, the moment that the user is looking at stays in its place.
+//! The *figure* is the diagram as it is laid out, and the *picture* is the part of the figure that is in sight. The
+//! picture scrolls by itself only when the playhead would leave it. A layout is kept for as long as it matches the run
+//! and is near the playhead. When a new layout is needed, the moment that the user is looking at stays in its place on
+//! the screen.
 
 use std::rc::Rc;
 
@@ -15,17 +17,20 @@ use crate::ui::state::time::room::Room;
 
 /// The size of the History before it is measured, in pixels.
 const DEFAULT_SIZE: (f64, f64) = (1_276.0, 520.0);
-/// A scene reaches beyond what is in sight by at least this many pixels, and begins at a multiple of them.
+/// A `Scene` extends at least this many pixels beyond each end of the picture. Its ends are multiples of this number.
 const TILE: i32 = 256;
-/// If the playhead is more events ahead of the layout, a new layout begins near it.
+/// If the playhead is more than this many events past the end of the layout, a new layout is started near the playhead
+/// instead of extending the old layout.
 const MAX_CATCH_UP: u64 = 6_000;
-/// How far beyond the visible part the layout goes on while the user looks at the past.
+/// While the user has scrolled away, the layout is extended with new events only until it reaches this many pixels past
+/// the picture's beginning.
 const MAX_UNSEEN_WIDTH: i32 = 20_000;
 /// Where the playhead is after a jump, as a fraction of the visible length.
 const PLAYHEAD_FRACTION: f64 = 0.75;
-/// The real microseconds in which scrolling closes most of its distance.
+/// The time constant of smooth scrolling, in microseconds of real time. In this time, the picture covers about two
+/// thirds of the distance to its target.
 const GLIDE_TIME: f64 = 110_000.0;
-/// The position of a playhead that is outside the layout.
+/// A position far out of sight. The playhead is put at `FAR` if it is after the layout, and at `-FAR` if it is before.
 const FAR: i32 = i32::MAX / 4;
 
 #[derive(Clone, Default)]
@@ -34,13 +39,14 @@ pub(crate) struct Viewport {
     size: Option<(f64, f64)>,
     pub level: Level,
     pub room: Room,
-    /// `None` while the History is closed.
+    /// The layout of the part of the run around the picture; `None` while the History is closed.
     sheet: Option<Box<Sheet>>,
-    /// The edition of the run with which the sheet was last compared; `None` if it must be compared again.
+    /// The value of `Player::edition` when `sheet` was last checked against the run; `None` if `sheet` must be checked
+    /// again.
     edition: Option<u32>,
-    /// Whether the sheet was laid out in a hurry, so that it may not fill the picture.
+    /// Whether `sheet` was laid out quickly (see `Present::is_hurried`), so that it may not fill the picture.
     is_rough: bool,
-    /// The position of the figure at the picture's beginning.
+    /// The scroll position: the position in the figure at which the picture begins.
     left: f64,
     /// Whether the user has scrolled away, so that the picture doesn't move with the playhead.
     pub is_panned: bool,
@@ -53,9 +59,9 @@ pub(crate) struct Viewport {
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Gesture {
     pub press: Option<Press>,
-    /// The distance between two fingers and their middle, when they last moved.
+    /// The distance between the two fingers of a pinch, and the position of their midpoint, when they last moved.
     pub pinch: Option<(f64, f64)>,
-    /// The logarithm of the zoom factors that haven't changed the level yet.
+    /// The sum of the logarithms of the zoom factors that haven't yet caused a change of the zoom level.
     pub zoom: f64,
 }
 
@@ -63,28 +69,32 @@ pub(crate) struct Gesture {
 pub(crate) enum Press {
     /// The pointer hasn't moved from this point of the picture yet.
     Rests(f64, f64),
-    /// It scrolls the picture, and was last at this position.
+    /// The pointer is dragging the picture, and was last at this position on the time axis.
     Pans(f64),
-    /// It moves the playhead.
+    /// The pointer is dragging the playhead.
     Scrubs,
 }
 
-/// What is drawn. It changes with events, and when scrolling reaches its edge.
+/// Everything that the view needs to draw the History. A new scene is made when the frame changes, and when the picture
+/// scrolls near the end of the scene's `range`.
 pub(crate) struct Scene {
     pub room: Room,
     /// The part of the figure between the two positions of `range`.
     pub figure: Figure,
     pub range: (i32, i32),
-    /// The position up to which the run is known.
+    /// The position in the figure up to which the run has been laid out.
     pub end: i32,
     pub frame: Rc<Frame>,
-    /// The messages in flight, each with whether it is notable.
+    /// The messages in flight, each with whether it is notable, which means that it gets an arrow whatever becomes of
+    /// it.
     pub flights: Vec<(Flight, bool)>,
-    /// The frame and the latest event of the layout for which it was made.
+    /// The page's frame and the layout's last event when this scene was made. They show whether the scene is out of
+    /// date.
     made_for: (Rc<Frame>, EventId),
 }
 
-/// A moment, and where in the picture it is to be.
+/// A moment of the run, and where a new layout should show it: `offset` pixels of the figure after the picture's
+/// beginning.
 #[derive(Clone, Copy)]
 struct Anchor {
     event: EventId,
@@ -99,9 +109,11 @@ pub(crate) struct Present<'a> {
     /// The scene is made again when this frame changes.
     pub frame: &'a Rc<Frame>,
     pub has_flights: bool,
-    /// Whether the user drags through the whole run, so that layouts must be quick.
+    /// Whether the playhead is moving quickly through the run, as in a drag or a long seek, so that layouts must be
+    /// quick.
     pub is_hurried: bool,
-    /// The real microseconds since the last frame while time runs. With `None`, scrolling doesn't glide.
+    /// The microseconds of real time since the last animation frame, during playback. With `None`, the picture jumps to
+    /// its new scroll position instead of scrolling smoothly.
     pub wall: Option<f64>,
 }
 
@@ -121,7 +133,7 @@ impl Viewport {
         self.size.unwrap_or(DEFAULT_SIZE)
     }
 
-    /// Stores the measured size. A hidden element measures zero, and keeps its last size.
+    /// Stores the measured size. Ignores a size of zero, which is what a hidden element measures.
     pub fn measure(&mut self, width: f64, height: f64) {
         self.size = Some((width, height)).filter(|_| width > 0.0 && height > 0.0).or(self.size);
     }
@@ -131,7 +143,8 @@ impl Viewport {
         (self.sheet, self.scene, self.is_panned, self.gesture.press) = (None, None, false, None);
     }
 
-    /// Notes that the run may have been replaced by one that shares a part of it.
+    /// Makes the next update check the layout against the run. Call this when the run may have been replaced by another
+    /// run that has some of the same events.
     pub fn doubt(&mut self) {
         self.edition = None;
     }
@@ -140,7 +153,7 @@ impl Viewport {
         self.sheet.as_ref().map(|sheet| sheet.figure())
     }
 
-    /// Returns the positions of the figure at which the picture begins and ends.
+    /// Returns the positions in the figure at which the picture begins and ends.
     pub fn visible(&self) -> (i32, i32) {
         (self.left as i32, self.left as i32 + self.room.length)
     }
@@ -171,12 +184,14 @@ impl Viewport {
         (self.left.floor() + (x / self.room.scale).clamp(-1e6, 1e6)) as i32
     }
 
-    /// Returns whether a distance from the picture's beginning is on the playhead.
+    /// Returns whether the pointer is on the playhead. `x` is its distance from the picture's beginning, in screen
+    /// pixels.
     pub fn is_on_playhead(&self, x: f64) -> bool {
         (self.position_at(x) - self.playhead).abs() <= 10
     }
 
-    /// Returns what is at a point of the picture, in pixels of the screen along and across time.
+    /// Returns the message or event at a point of the picture. `x` is along the time axis and `y` across it, in screen
+    /// pixels.
     pub fn target_at(&self, x: f64, y: f64, now: Time) -> Option<Target> {
         let (scene, x, y) =
             (self.scene.as_ref()?, self.position_at(x), (y / self.room.scale).clamp(-1e4, 1e4) as i32);
@@ -192,7 +207,7 @@ impl Viewport {
         scene.figure.target_at(x, y).or_else(in_flight)
     }
 
-    /// Returns the events between which the picture shows the run, each with its time.
+    /// Returns the events at the beginning and at the end of the picture, each with its time.
     pub fn visible_events(&self, player: &Player) -> Option<[(EventId, Time); 2]> {
         let (figure, (from, to)) = (self.figure()?, self.visible());
         let present = (from..=to).contains(&self.playhead).then(|| (current_event(player), player.now()));
@@ -231,8 +246,9 @@ impl Viewport {
         self.update_scene(present);
     }
 
-    /// Returns the moment at a distance from the picture's beginning. With `None` it is the playhead's moment, or that in
-    /// the middle if the playhead is out of sight.
+    /// Returns an anchor for the moment that is `x` screen pixels after the picture's beginning. If `x` is `None` or
+    /// not before the playhead, the anchor is the playhead's moment, or the moment in the middle of the picture if the
+    /// playhead is out of sight.
     fn anchor_at(&self, x: Option<f64>, player: &Player) -> Anchor {
         let (from, to) = self.visible();
         let middle = (self.is_panned && self.offscreen_side().is_some()).then(|| from.midpoint(to));
@@ -248,12 +264,13 @@ impl Viewport {
         }
     }
 
-    /// Begins a new layout, in which the anchor is at its offset.
+    /// Starts a new layout, and scrolls so that the anchor's moment is `offset` pixels after the picture's beginning.
     fn lay_out(&mut self, player: &Player, Anchor { event, at, offset }: Anchor, is_hurried: bool) {
         let mut sheet =
             Sheet::open(player, self.room.style, event, if is_hurried { 0 } else { self.room.length });
         let beginning = |sheet: &Sheet| (sheet.first_event(), sheet.figure().begin, sheet.figure().style);
-        // From the same beginning, the past that hasn't changed gets the same positions.
+        // If the new layout begins like the old layout, unchanged events get the same positions, so keep the scroll
+        // position.
         let is_same = self.sheet.as_deref().is_some_and(|old| beginning(old) == beginning(&sheet));
         if !is_same {
             let left = sheet.figure().position(event, at) - offset as i32;
@@ -268,7 +285,7 @@ impl Viewport {
     fn keep_playhead_in_sight(&mut self, &Present { player, wall, .. }: &Present) {
         let Some(figure) = self.figure() else { return };
         let (playhead, length) = (f64::from(self.playhead), f64::from(self.room.length));
-        // The newest labels reach beyond the playhead.
+        // At the end of the run, also keep the newest labels in sight, which extend beyond the playhead.
         let labels = if current_event(player) >= player.timeline().last() { figure.width + 4 } else { 0 };
         let needed = f64::from((self.playhead + POINTER_LENGTH).max(labels)).min(playhead + length / 2.0);
         let target = match playhead < self.left {
@@ -307,7 +324,7 @@ impl Viewport {
             Some(Rc::new(Scene { room: self.room, figure, range, end, frame: now, flights, made_for }));
     }
 
-    /// Scrolls towards later times by this many pixels of the screen, but not beyond what is known.
+    /// Scrolls towards later times by this many screen pixels, but not beyond the latest time that the run has reached.
     pub fn pan(&mut self, pixels: f64, player: &Player, latest: Time) {
         let Some(sheet) = self.sheet.as_deref_mut() else { return };
         let (left, length) = (self.left + (pixels / self.room.scale).clamp(-1e5, 1e5), self.room.length);
@@ -336,7 +353,8 @@ impl Viewport {
         self.lay_out(player, Anchor { event, at, offset: f64::from(self.room.length) / 2.0 }, false);
     }
 
-    /// Changes the zoom level around a distance from the picture's beginning, or around the playhead.
+    /// Changes the zoom level. The moment that is `x` screen pixels after the picture's beginning stays in its place.
+    /// If `x` is `None`, the playhead stays in its place, or the middle of the picture if the playhead is out of sight.
     pub fn set_level(&mut self, level: Level, x: Option<f64>, player: &Player) {
         let anchor = self.anchor_at(x, player);
         (self.level, self.room.style.level) = (level, level);

@@ -51,8 +51,8 @@ pub fn matching<'a, T>(typed: &str, all: &'a [T], name_and_hint: impl Fn(&T) -> 
     if by_words.is_empty() { ranked(initials_score) } else { by_words }
 }
 
-/// Returns the items that match some of the longer words of a query, best first. A question such as "why five servers"
-/// has words that no item has.
+/// Returns the items that match some of the longer words of a query, best first. This serves questions such as "why
+/// five servers", where no item contains all the words.
 pub(crate) fn matching_some_words<'a, T>(
     typed: &str,
     all: &'a [T],

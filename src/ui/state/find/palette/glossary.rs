@@ -7,7 +7,8 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::types::stage::StageMsg;
 use crate::words::language::phrase;
 
-/// Returns an item for each entry, once the glossary has loaded. Its hint is the definition.
+/// Returns an item for each glossary entry, with the definition as the item's hint; empty until the glossary has
+/// loaded.
 pub(super) fn all(model: &Model) -> Vec<Item> {
     let LoadState::Here(glossary) = &model.learning.glossary else { return Vec::new() };
     let item = |(title, html): &(String, String)| {
@@ -20,7 +21,7 @@ pub(super) fn all(model: &Model) -> Vec<Item> {
     glossary.values().map(item).collect()
 }
 
-/// Removes the tags from the HTML of a lesson, in which `<` is otherwise escaped.
+/// Removes the tags from a lesson's HTML. Every `<` there begins a tag, because a literal `<` is escaped.
 fn plain_text(html: &str) -> String {
     let text: String =
         html.split('<').map(|part| part.split_once('>').map_or(part, |(_, text)| text)).collect();

@@ -174,7 +174,8 @@ fn themes(model: &Model) -> Vec<Item> {
 
 fn runs(model: &Model) -> Vec<Item> {
     let others = model.runs.kept.iter().map(|run| &run.name).filter(|name| **name != model.runs.name);
-    // After the colon a name counts less, so that a fresh situation comes before a run that was made from it.
+    // The run's name comes after a colon, where matches score lower. A search for a prepared situation therefore lists
+    // the situation before a saved run that was made from it.
     let item = |name: &String| {
         let text = phrase!("palette.open_run", name = name.clone()).to_string();
         Item::new("Runs", text, "", Msg::Runs(RunsMsg::Open(name.clone())))

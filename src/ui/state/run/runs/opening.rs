@@ -55,7 +55,8 @@ pub(crate) fn start_from_script(model: &mut Model, name: Option<String>, script:
         Ok(()) => {
             model.runs.said = format!("{name} has begun.");
             model.runs.name = name;
-            // The user chose a new run's settings in a dialog, and has never seen their script.
+            // Close the finished script of a new run: the user chose the settings in a dialog, and has never seen the
+            // script that was made from them.
             model.stepping.take_if(|script| is_new_run && script.next().is_none());
             model.playback.playing = play && !model.playback.is_pause_chosen;
             model.screen.dialog = None;
