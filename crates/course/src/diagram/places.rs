@@ -7,7 +7,7 @@ use crate::sim::packet::MessageId;
 use crate::sim::statement::Party;
 use crate::words::language::phrase;
 
-/// How far from a mark, an arrow or a step a pointer still counts as on it.
+/// The distance in pixels within which the pointer counts as being on a mark, an arrow or a step.
 const REACH: i32 = 8;
 
 /// A moment of a run.
@@ -21,20 +21,20 @@ pub enum Place {
 /// Something that can be pressed.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Target {
-    /// A message, with the event in which it was sent, and the one in which it arrived or was lost. That is `None` while it
-    /// is in flight.
+    /// A message, with the event in which it was sent and the event in which it arrived or was lost. `ended_in` is
+    /// `None` while the message is in flight.
     Message { id: MessageId, sent_in: EventId, ended_in: Option<EventId> },
     /// The mark or the label of an event.
     Event(EventId),
 }
 
-/// A line of the list that says in words what a figure shows.
+/// One item of the list that describes a figure in words.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Entry {
     pub at: Time,
     pub words: String,
     pub target: Target,
-    /// Whether it names a vote, a count or a commit, which might answer a lesson's question.
+    /// Whether `words` names a vote, a count or a commit, which might give away the answer to a lesson's question.
     pub is_verdict: bool,
 }
 
@@ -46,7 +46,7 @@ impl Figure {
         self.stops.get(next).map_or(position, |stop| position.min(stop.x))
     }
 
-    /// Returns the moment at a position. It is at most the time `latest`.
+    /// Returns the moment at position `x` on the time axis. Beyond the last step, time goes no further than `latest`.
     pub fn place_at(&self, x: i32, latest: Time) -> Place {
         let next = self.stops.partition_point(|stop| stop.x <= x + REACH / 2).max(1);
         let Some(stop) = self.stops.get(next - 1) else { return Place::At(Time(0)) };
@@ -62,7 +62,8 @@ impl Figure {
         Place::At(Time(late))
     }
 
-    /// Returns the event and time of the latest step up to a position, or else of the first step.
+    /// Returns the event and time of the last step at or before position `x`. If `x` is before all steps, returns those
+    /// of the first step.
     pub fn step_before(&self, x: i32) -> (EventId, Time) {
         let stop = self.stops.get(self.stops.partition_point(|stop| stop.x <= x).saturating_sub(1));
         stop.map_or_else(Default::default, |stop| (stop.event, stop.at))
@@ -115,7 +116,8 @@ impl Figure {
         entries.into_iter().map(|(_, entry)| entry).collect()
     }
 
-    /// Returns a label's words, after the name of its server.
+    /// Returns a label's text as one line. If time runs to the right, a server's label is preceded by the server's
+    /// name, as in `S1: elected`.
     fn describe(&self, Label { caption, .. }: &Label) -> String {
         match caption.row {
             Party::Server(_) if !self.style.is_upright() => {

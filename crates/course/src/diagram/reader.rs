@@ -1,8 +1,8 @@
-//! Decides what of a simulated or real event is worth drawing.
+//! Decides which parts of a simulated or real event are worth drawing.
 //!
-//! A message is *notable* if it gets an arrow whatever becomes of it. Heartbeats, repeats and routine traffic are not. They
-//! get an arrow only if their arrival changes the receiver. *Routine* are the requests of a `load`, and those that reach
-//! real servers in quick succession.
+//! A message is *notable* if it gets an arrow no matter what happens to it later. Heartbeats, repeated messages and
+//! routine traffic are not notable: they get an arrow only if their arrival changes the receiver. *Routine traffic*
+//! comes from the requests of a `load`, or from requests that reach real servers in quick succession.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
@@ -26,7 +26,8 @@ use crate::story::saved::log_of;
 use crate::story::sides::{is_gone, sides};
 use crate::story::turning::is_turning_note;
 
-/// Real servers are busy while this many requests have begun within this time.
+/// A number of requests and a time span. Real servers count as busy, and their traffic as routine, once that many
+/// requests have begun within the span.
 const BUSY_REQUESTS: (usize, Micros) = (5, Micros::millis(1_000));
 
 /// Remembers what has been drawn, so that repeats are recognised.
@@ -34,19 +35,21 @@ const BUSY_REQUESTS: (usize, Micros) = (5, Micros::millis(1_000));
 pub(super) struct Reader {
     style: Style,
     notable: BTreeSet<MessageId>,
-    /// For each sender and receiver, the term, prevLogIndex and number of the entries that were sent last.
+    /// For each sender and receiver, the term, prevLogIndex and entry count of the latest AppendEntries that carried
+    /// entries. A snapshot is recorded here too, with its last index and a count of zero.
     latest_entries: BTreeMap<(Party, Party), (Term, Index, usize)>,
-    /// Sender and receiver of each answer that a drawn request still waits for.
+    /// The sender and receiver of each reply that is still expected after a drawn message. Such a reply is drawn too.
     owed: BTreeSet<(Party, Party)>,
-    /// Each server's latest note that a leader's retries would repeat.
+    /// Each server's latest `Refused`, `CommitHeldBack` or `SnapshotNeeded` note. A leader's retries repeat these
+    /// notes, and only the first is drawn.
     latest_complaint: BTreeMap<ServerId, Note>,
     looks: BTreeMap<ServerId, Look>,
     cuts: Cuts,
-    /// Each server's log, so that an overwritten entry can be named. It is empty amid routine traffic.
+    /// Each server's log, so that an overwritten entry can be named. The map is empty during routine traffic.
     logs: BTreeMap<ServerId, Log>,
     /// The clients whose open request is drawn.
     drawn_calls: BTreeSet<ClientId>,
-    /// The entries of such requests that were appended amid routine traffic, and aren't committed yet.
+    /// The indexes of the uncommitted entries that were appended for drawn requests during routine traffic.
     awaited: BTreeSet<Index>,
     /// When the latest requests to real servers began.
     recent_requests: VecDeque<Time>,
@@ -54,7 +57,8 @@ pub(super) struct Reader {
 }
 
 impl Reader {
-    /// Returns a reader, and the step that shows the state after the event `last`, in which it begins.
+    /// Returns a reader that begins after the event `last`, and a first step that shows the cluster's state at that
+    /// moment.
     pub fn new(cluster: &Cluster, last: EventId, at: Time, style: Style) -> (Reader, Step) {
         let mut reader = Reader { style, is_busy: !cluster.loads.is_empty(), ..Reader::default() };
         reader.update_logs(cluster);
@@ -73,7 +77,7 @@ impl Reader {
         (reader, step)
     }
 
-    /// Returns the step of an event. `checked` is the state after it.
+    /// Returns what to draw for an event. `checked` is the state after the event.
     pub fn read(&mut self, event: &Event, checked: &CheckedCluster) -> Step {
         let cluster = &checked.cluster;
         let mut step = Step { event: event.id, at: event.at, ..Step::default() };
@@ -113,7 +117,8 @@ impl Reader {
         step
     }
 
-    /// Notes the requests that begin and end. A routine request leaves only a tick when it is answered.
+    /// Records the client requests that begin or end in this event. A routine request gets only a small mark, when it
+    /// is answered.
     fn read_calls(&mut self, event: &Event, cluster: &Cluster, step: &mut Step) {
         let (count, window) = BUSY_REQUESTS;
         self.recent_requests.retain(|at| *at + window > event.at);
@@ -162,7 +167,8 @@ impl Reader {
         End { post, loss: None, is_drawn }
     }
 
-    /// `is_asked` says whether a drawn request of a client has just arrived, so that all that it causes is notable.
+    /// Adds a sent or lost message, a crash or a start to `step`. `is_asked` says whether a client's drawn request has
+    /// arrived in this event. The messages that such a request causes are notable, unless the style is an outline.
     fn read_detail(&mut self, detail: &EventDetail, is_asked: bool, step: &mut Step) {
         match detail {
             EventDetail::Sent(packet) => {
@@ -217,7 +223,8 @@ impl Reader {
         match self.style.level {
             Level::Terms => false,
             _ if matches!(note, Note::Accepted { stored: 1.., .. }) => true,
-            // The outline leaves out the clients, and the refusals that lead to a repair.
+            // The outline has no arrows for clients' requests, or for the rejected AppendEntries before a log is
+            // repaired.
             Level::Outline | Level::Sketch => {
                 is_turning_note(server, note) && !matches!(note, Note::Appended { .. } | Note::Refused { .. })
             }
@@ -296,7 +303,7 @@ pub(super) fn post(packet: &Packet, style: Style) -> Post {
     Post { id, from, to, kind, name: name_message(packet, kind, style), sent_in, sent_at, due }
 }
 
-/// Returns the message that reaches its receiver in an event, by itself or by hand.
+/// Returns the message that reaches its receiver in an event, either on schedule or through a `deliver` statement.
 fn arrival(event: &Event) -> Option<&Arc<Packet>> {
     let packet = match &event.trigger {
         Trigger::Arrival(packet) => Some(packet),

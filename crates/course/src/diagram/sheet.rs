@@ -1,4 +1,5 @@
-//! The diagram of a part of a player's run. It is laid out from a keyframe, so its cost doesn't grow with the run's length.
+//! A sheet is the diagram of a part of a player's run. The layout starts from a keyframe (a saved state of the run), so
+//! its cost doesn't grow with the run's length.
 
 use super::figure::{Figure, Flight};
 use super::layout::Layout;
@@ -9,15 +10,16 @@ use crate::recording::{Player, Replay};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventId;
 
-/// How far a message in flight points beyond the present, towards its receiver.
+/// How many pixels the arrow of a message in flight extends past the present moment, towards its receiver.
 pub const POINTER_LENGTH: i32 = 40;
-/// The number of events before the wanted one that are laid out at first, and at most if they don't fill the width.
+/// How many events `Sheet::open` looks back: the number for its first try, and the limit for its second try, which it
+/// makes if the first doesn't fill the width. At `Level::Terms` the limit is tripled.
 const LOOK_BACK: [u64; 2] = [2_000, 20_000];
-/// The number of events that one call of `fill_until` lays out at most.
+/// The maximum number of events that one call of `fill_until` lays out.
 const MAX_FILLED_EVENTS: u64 = 20_000;
-/// A sheet that grows beyond twice this width forgets all but this much.
+/// The width in pixels that `trim_before` keeps. Nothing is trimmed until twice this width has accumulated.
 const KEPT_WIDTH: i32 = 8_000;
-/// The number of messages in flight that are drawn.
+/// The maximum number of messages in flight that are drawn.
 const MAX_FLIGHTS: usize = 40;
 
 #[derive(Clone, Debug)]
@@ -28,7 +30,8 @@ pub struct Sheet {
 }
 
 impl Sheet {
-    /// Lays out the run up to an event, and tries to fill a width before it. A width of zero is quick.
+    /// Lays out the run up to `event`, and tries to start early enough to fill `width` pixels. With a `width` of zero,
+    /// the run is laid out only once, which is faster.
     pub fn open(player: &Player, style: Style, event: EventId, width: i32) -> Sheet {
         let [least, most] = LOOK_BACK;
         let sheet = Sheet::look_back(player, style, event, least);
@@ -77,7 +80,7 @@ impl Sheet {
         self.figure().position(self.last_event(), until)
     }
 
-    /// Returns whether all that the sheet shows is still part of the player's run.
+    /// Returns whether everything that the sheet shows is still part of the player's run.
     pub fn is_part_of(&self, player: &Player) -> bool {
         self.replay.is_part_of(player)
     }
@@ -87,7 +90,7 @@ impl Sheet {
         self.extend(player, event, i32::MAX);
     }
 
-    /// Lays out the known run until it reaches a position.
+    /// Lays out more of the events that the player already has, until the figure reaches position `x`.
     pub fn fill_until(&mut self, player: &Player, x: i32) {
         if self.figure().width < x {
             let last = EventId(self.last_event().0 + MAX_FILLED_EVENTS).min(player.timeline().last());
@@ -103,15 +106,15 @@ impl Sheet {
         });
     }
 
-    /// Forgets what lies far before a position.
+    /// Discards the part of the figure that lies far before position `x`.
     pub fn trim_before(&mut self, x: i32) {
         if x - self.figure().begin > 2 * KEPT_WIDTH {
             self.layout.forget_before(x - KEPT_WIDTH);
         }
     }
 
-    /// Returns the messages in flight in a state of the run, unless their arrows are known already. Each comes with
-    /// whether it is notable.
+    /// Returns the messages in flight in `cluster`, except those that already have a complete arrow in the figure
+    /// `near`. The flag beside each message says whether it is notable or held.
     pub fn flights(&self, cluster: &Cluster, near: &Figure) -> Vec<(Flight, bool)> {
         let figure = self.figure();
         let flights = cluster.network.in_flight.values().filter(|_| figure.style.level != Level::Terms);

@@ -1,4 +1,5 @@
-//! What is drawn of one event, before it has a place. Steps come from our own runs, or from the message log of another Raft.
+//! A step lists what to draw for one event, before the layout gives it a position. Steps come from our own runs, or
+//! from the message log of another Raft implementation.
 
 use super::figure::{ArrowKind, Caption, Cuts, Look, Mark};
 use crate::raft::{ServerId, Time};
@@ -10,31 +11,33 @@ use crate::sim::statement::{ClientId, Party};
 pub struct Step {
     pub event: EventId,
     pub at: Time,
-    /// All messages that were sent, and whether each is notable: whether it gets an arrow whatever becomes of it.
+    /// All messages that were sent. The flag says whether the message is notable, which means that it gets an arrow no
+    /// matter what happens to it later.
     pub sent: Vec<(Post, bool)>,
     pub ended: Vec<End>,
     pub marks: Vec<(Party, Mark)>,
     /// Small marks of routine events, which take no room of their own.
     pub ticks: Vec<(Party, Mark)>,
     pub captions: Vec<Caption>,
-    /// The servers whose line changes.
+    /// The servers whose line changes its look, because their role, state or term has changed.
     pub looks: Vec<(ServerId, Look)>,
     /// The cut links; `None` if they are as before.
     pub cuts: Option<Cuts>,
-    /// The clients whose request begins or ends, and whether it begins.
+    /// The clients whose request begins (`true`) or ends (`false`) in this event.
     pub calls: Vec<(ClientId, bool)>,
-    /// Whether a load is running, whose requests are only counted. Its time is drawn to scale, and isn't folded.
+    /// Whether there is routine traffic, such as a `load`, whose requests get only small marks. During such traffic,
+    /// time is drawn to scale instead of being folded (compressed).
     pub is_busy: bool,
 }
 
-/// A message, as far as a diagram needs to know it.
+/// The facts about a message that a diagram needs.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Post {
     pub id: MessageId,
     pub from: Party,
     pub to: Party,
     pub kind: ArrowKind,
-    /// What it is, in a word or two.
+    /// The kind of message, in a word or two.
     pub name: &'static str,
     pub sent_in: EventId,
     pub sent_at: Time,
@@ -46,13 +49,14 @@ pub struct Post {
 #[derive(Debug)]
 pub struct End {
     pub post: Post,
-    /// `None` if it arrived.
+    /// Why the message was lost; `None` if it arrived.
     pub loss: Option<Loss>,
     pub is_drawn: bool,
 }
 
 impl Step {
-    /// Returns whether nothing of it takes room, so that its time may be folded.
+    /// Returns whether the step draws nothing that needs room on the time axis, so that the time around the step may be
+    /// folded (compressed).
     pub(super) fn is_quiet(&self) -> bool {
         let has_arrows =
             self.sent.iter().any(|(_, is_notable)| *is_notable) || self.ended.iter().any(|end| end.is_drawn);

@@ -1,12 +1,15 @@
 //! How much of a run is drawn, in which words, and at which distances.
 
-/// The room for the terms' ribbon and the clients' labels, with two lines of labels and with one.
+/// The height above the clients' row, which holds the ribbon of terms and the clients' labels. The first value is for
+/// two lines of labels, and the second is for one line.
 const HEAD_HEIGHTS: [i32; 2] = [72, 52];
 /// The room under the last row: its labels, the bar of cut links, and the axis.
 const FOOT_HEIGHT: i32 = 74;
-/// The least distance between rows, the least that leaves the clients two lines of labels, and the largest.
+/// Three distances between rows: the minimum, the distance below which the clients get one line of labels instead of
+/// two, and the maximum.
 const ROW_DISTANCES: [i32; 3] = [26, 54, 112];
-/// Where the clients' line is when time runs down, the least and largest distance between lines, and the room for labels.
+/// These three constants apply when time runs down. They are the position of the clients' line, the minimum and maximum
+/// distance between lines, and the width of the margin for labels.
 const UPRIGHT_CLIENTS: i32 = 28;
 const UPRIGHT_DISTANCES: [i32; 2] = [9, 44];
 const UPRIGHT_MARGIN: i32 = 160;
@@ -21,7 +24,8 @@ pub enum Level {
     Steps,
     /// Only the messages that cause a turning point or bring new entries have an arrow.
     Outline,
-    /// The arrows of the outline, closer together. Only notes, entries and their fates have words.
+    /// The same arrows as in `Outline`, but closer together. Only the main labels are kept, such as those of `note`
+    /// statements and of stored, committed or overwritten entries.
     Sketch,
     /// There are no arrows and no labels, only terms, roles, faults and commits.
     Terms,
@@ -35,7 +39,8 @@ impl Level {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Style {
     pub level: Level,
-    /// Whether messages have the paper's names. The word for a commit follows `select_paper_words`.
+    /// Whether messages are named as in the Raft paper. The word for a commit doesn't depend on this field, but on the
+    /// setting made with `select_paper_words`.
     pub has_paper_words: bool,
     /// Where the clients' row is, and the distance from each row to the next.
     pub clients_at: i32,
@@ -45,7 +50,7 @@ pub struct Style {
 }
 
 impl Default for Style {
-    /// Returns the style of a file.
+    /// Returns the style of an exported picture.
     fn default() -> Style {
         Style { level: Level::Steps, has_paper_words: false, clients_at: 84, row_distance: 76, margin: 0 }
     }
@@ -78,7 +83,7 @@ impl Style {
         self.level >= Level::Outline
     }
 
-    /// Returns the least distance along time between a message's two ends.
+    /// Returns the minimum distance on the time axis between the start and the end of a message's arrow.
     pub(super) fn hop(self) -> i32 {
         match self.level {
             Level::Terms => 0,
@@ -98,7 +103,8 @@ impl Style {
         }
     }
 
-    /// Returns the pixels for a second in which a notable message flies, and for a second of a load.
+    /// Returns two scales of the time axis, in pixels per second: the first applies while a notable message is in
+    /// flight, and the second during routine traffic, such as a `load`.
     pub(super) fn speeds(self) -> (u64, u64) {
         match self.level {
             Level::Messages | Level::Steps if self.is_upright() => (1_500, 40),
@@ -109,7 +115,7 @@ impl Style {
         }
     }
 
-    /// Returns the pixels by which a quiet time grows whenever it doubles.
+    /// Returns how many pixels wider a period without drawn events becomes each time its duration doubles.
     pub(super) fn fold_growth(self) -> u64 {
         if self.is_outline() { 3 } else { 7 }
     }

@@ -26,13 +26,13 @@ use shapes::rect;
 
 /// The width of the rows' names.
 pub const NAMES_WIDTH: i32 = 58;
-/// The space around a file's picture, and the room for its logs.
+/// The space around an exported picture, and the width that its logs may take.
 const MARGIN: i32 = 16;
 const LOGS_WIDTH: i32 = 470;
-/// A shorter figure is widened, for its legend.
+/// The minimum width of an exported picture, so that there is room for the legend.
 const MIN_WIDTH: i32 = 860;
 
-/// Returns a drawing as a document.
+/// Wraps a drawing in a complete SVG document.
 pub fn document(Drawing { marks, width, height }: &Drawing) -> String {
     format!(
         r#"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" viewBox="0 0 {width} {height}" role="img">
@@ -42,7 +42,8 @@ pub fn document(Drawing { marks, width, height }: &Drawing) -> String {
     )
 }
 
-/// Draws all that has been laid out, with a legend. `cluster` is the state at the time `now`, whose logs are at the right.
+/// Draws the whole layout with a legend, for export. `cluster` is the state at the time `now`; its logs are drawn to
+/// the right of the figure.
 pub(super) fn draw_file(layout: &Layout, cluster: &Cluster, now: Time, paint: &Paint) -> Drawing {
     let (figure, last) = (layout.figure(), EventId(u64::MAX));
     let position = figure.position(last, now);
@@ -77,8 +78,8 @@ pub(super) fn draw_file(layout: &Layout, cluster: &Cluster, now: Time, paint: &P
     Drawing { marks, width, height: height + 8 }
 }
 
-/// Draws the part of a figure from `left` on, in a picture of this width, with the rows' names. What comes after the moment
-/// `now` is pale. `extra` is drawn over the figure, in its coordinates.
+/// Draws the part of a figure that begins at position `left`, with the rows' names, in a picture of `width` pixels.
+/// Everything after the moment `now` is pale. `extra` is SVG text that is drawn on top, in the figure's coordinates.
 pub fn draw_still(
     figure: &Figure,
     paint: &Paint,

@@ -201,7 +201,7 @@ fn a_position_leads_back_to_its_moment_and_an_arrow_to_its_message() {
     };
     assert!(found.0.abs_diff(300_000) < 40_000, "{found:?}");
     let elected = figure.labels.iter().find(|label| label.caption.tone == Tone::Crown).unwrap();
-    // The leader's disk write follows at the same place.
+    // The leader's disk write is drawn at the same position as its election, so either event may be found.
     let found = figure.place_at(elected.x, player.now());
     assert!(matches!(found, Place::After(event) if event.0.abs_diff(elected.event.0) <= 1), "{found:?}");
     let request = figure.arrows.iter().rfind(|it| it.post.to == ServerId(3).into()).unwrap();

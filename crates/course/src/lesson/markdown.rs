@@ -14,7 +14,8 @@ use super::{Fault, Passage};
 /// The words that may follow a block's opening fence.
 pub const DIRECTIVES: [&str; 7] = ["show", "ask", "reveal", "do", "solution", "challenge", "notes"];
 
-/// One more such word. The length of [`DIRECTIVES`] is part of its type, so it can't be added there.
+/// One more word that may follow a block's opening fence. Adding it to [`DIRECTIVES`] would change the length, and so
+/// the type, of that public array.
 pub(super) const VIEW: &str = "view";
 
 /// A Markdown file, split into its parts.

@@ -244,7 +244,7 @@ impl Reader<'_> {
         }
     }
 
-    /// Returns the step's script with the view that the step chooses, if it chooses one.
+    /// Returns the step's script `show`. If the step has a `view` block, a comment that names the view is appended.
     fn add_view(&mut self, show: Option<Passage>, blocks: &[Block]) -> Option<Passage> {
         let Some(Block { argument, body, .. }) = self.unique_block(blocks, VIEW) else { return show };
         let Some(view) = View::named(&format!("{argument} {}", body.text)) else {

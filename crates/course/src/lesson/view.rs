@@ -1,7 +1,7 @@
 //! The view that a step chooses: the ring or the History.
 //!
-//! An author writes a `view` block. It is kept as a comment at the end of the step's script, so that rendered lessons keep
-//! their format.
+//! An author chooses the view with a `view` block. The choice is stored as a comment at the end of the step's script,
+//! so that the format of rendered lessons needs no new field.
 
 const COMMENT: &str = "# view: ";
 
@@ -15,7 +15,7 @@ pub enum View {
 impl View {
     const NAMES: [(View, &str); 2] = [(View::Ring, "ring"), (View::History, "history")];
 
-    /// Returns the view that a step's script chooses; `None` if the step keeps the view of the one before.
+    /// Returns the view that a step's script chooses; `None` if the step keeps the previous step's view.
     pub fn of(script: &str) -> Option<View> {
         View::named(script.lines().next_back()?.strip_prefix(COMMENT)?)
     }

@@ -1,6 +1,6 @@
-//! Checks that the page never says something false. A visitor does at random whatever the page offers, and after each
-//! event, headline, health line, card, log, data, signs and labels are compared with the run's events. Forecasts are
-//! played in a copy of the cluster, and the remedies of *Why?* are applied to one.
+//! Checks that the page never says something false. A simulated visitor takes random actions that the page offers.
+//! After each event, the headline, health line, card, log, data, signs and labels are compared with the run's events.
+//! Forecasts, and the remedies that *Why?* suggests, are tried out in a copy of the cluster.
 //!
 //! This is test code. It is part of the library so that the integration tests, which are optimised, can play thousands
 //! of visits and still read the private types of `story`. To check another part of the page, add a function to
@@ -81,12 +81,12 @@ struct Visit<'a> {
     run: Run,
     tried: TriedActions,
     card: Option<Card>,
-    /// The forecasts that were played since the last statement.
+    /// The forecasts that have been tested since the last statement.
     played: BTreeSet<Forecast>,
     shown: &'a mut BTreeSet<&'static str>,
 }
 
-/// The run with which a visit ended. `diagram::audit` checks its History.
+/// The run as it was at the end of a visit. `diagram::audit` checks the History diagram of this run.
 pub struct Played {
     pub(crate) setup: Setup,
     pub(crate) events: Vec<Event>,
@@ -216,7 +216,7 @@ impl Visit<'_> {
         Ok(())
     }
 
-    /// Makes the checks that read many events, where the visitor pauses between two actions.
+    /// Runs the checks that read many events. They run only in the pause between two of the visitor's actions.
     fn check_pause(&self) -> Result<(), String> {
         let Run { checked, events, record, statements, .. } = &self.run;
         let (facts, violations) = (Facts::of(&checked.cluster, record), checked.witness.violations());
@@ -225,7 +225,8 @@ impl Visit<'_> {
             return Ok(());
         }
         remedies::check_short_answer(&facts, violations, events)?;
-        // The health line blames no link once all are healed.
+        // The health line may report trouble only if some statement has changed a setting or a link's, clock's or
+        // disk's behaviour. Cut links alone are no reason.
         let narration = narrate_run(&checked.cluster, &[], events);
         let is_trouble = narration.verdict == phrase!("story.trouble").to_string();
         let is_slowed = |(_, act): &(Time, Statement)| {
@@ -278,7 +279,8 @@ fn check_sentences(moment: &Moment) -> Result<(), String> {
     })
 }
 
-/// Checks that the paper's words name the same servers and numbers as the everyday ones, so that both are true.
+/// Checks that each sentence names the same servers and numbers in the paper's words as in everyday words, so that both
+/// wordings are true.
 fn check_wordings(moment: &Moment) -> Result<(), String> {
     let numbers = |text: &str| text.chars().filter(char::is_ascii_digit).collect::<String>();
     moment.phrases().into_iter().filter(|_| moment.is_card_new).try_for_each(|phrase| {
@@ -292,7 +294,8 @@ fn check_wordings(moment: &Moment) -> Result<(), String> {
     })
 }
 
-/// Checks that a removed server that can topple a leader is named, unless worse is wrong, and so is chance.
+/// Checks that the health line mentions two problems: lost or held messages, and a removed server that can depose a
+/// leader. The verdict may name a worse problem instead, such as a stuck cluster.
 fn check_health(Moment { facts, verdict, .. }: &Moment) -> Result<(), String> {
     let is_among = |names: &[&str]| names.iter().any(|name| verdict.name.starts_with(name));
     let names_chance = is_among(&["story.stuck", "story.loss", "story.held", "story.lost"]);

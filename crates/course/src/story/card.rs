@@ -191,7 +191,8 @@ impl Situation<'_> {
         })
     }
 
-    /// Says who leads, and whether that server can save. If messages get lost, it says that instead.
+    /// Says which server leads, and whether it can save a write. If the network loses messages, reports the loss
+    /// instead.
     fn describe_leader(&self) -> Phrase {
         if let Some(doubt @ (Doubt::TotalLoss | Doubt::Loss)) = Doubt::of(self.cluster) {
             return describe_doubt(&self.scene, doubt).0;

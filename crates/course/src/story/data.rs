@@ -81,7 +81,8 @@ pub struct Sight {
     pub prefix: String,
     /// The key whose whole value is shown, if there is one.
     pub opened: Option<Bytes>,
-    /// Whether a lesson's question is open. A value that is saved but not applied could then give the answer away.
+    /// Whether a lesson's question is open. If so, values that are committed but not yet applied aren't shown, because
+    /// they could give the answer away.
     pub is_quiz: bool,
 }
 

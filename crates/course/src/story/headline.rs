@@ -158,7 +158,8 @@ pub(super) fn last_loser(cluster: &Cluster) -> Option<&Server> {
     candidates(cluster).all(|server| defeats::has_lost(cluster, server.id)).then_some(last)
 }
 
-/// Says that the latest election was lost or split; `None` if there was none, or one is still open.
+/// Says that the latest election was lost or split; `None` if no running server is a candidate, or if some candidate
+/// hasn't lost yet.
 fn describe_defeat(cluster: &Cluster) -> Option<Phrase> {
     let last = last_loser(cluster)?;
     Some(match &defeats::split_by(cluster, last.current_term)[..] {

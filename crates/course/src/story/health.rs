@@ -1,7 +1,7 @@
 //! The health line: a verdict in a few words, and what it means for a client that wants to write.
 //!
-//! It promises a write only if [`Scene::will_save`], and rules one out only if [`Scene::is_stuck`]. In between, it says
-//! what saving takes.
+//! The line promises that a write will be saved only if [`Scene::will_save`] is true, and says that a write won't be
+//! saved only if [`Scene::is_stuck`] is true. Otherwise it says which majority a write needs.
 
 use super::scene::{Scene, name_servers, running_servers};
 use super::standing::{self, Standing, leadership, running_server};
@@ -38,7 +38,8 @@ pub(super) fn describe_health(cluster: &Cluster, scene: &Scene) -> (Phrase, Phra
     }
 }
 
-/// Names what makes the future uncertain, without a forecast.
+/// Returns a verdict that names the `doubt`, such as lost messages, and a sentence that explains it. Neither promises
+/// that a write will be saved.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn describe_doubt(scene: &Scene, doubt: Doubt) -> (Phrase, Phrase) {
     match doubt {
@@ -68,13 +69,14 @@ fn describe_need(scene: &Scene) -> Phrase {
     })
 }
 
-/// Says what saving takes. That is true in every state, so it stands where a forecast would be unsure.
+/// Says how many voters are needed to save a write. This sentence is true in every state, so it is used wherever a
+/// forecast would be uncertain.
 fn describe_majority(scene: &Scene) -> Phrase {
     scene.unless_joint(phrase!("story.takes", needed = scene.majority_size(), voters = scene.voters.len()))
 }
 
 fn describe_old_leader(cluster: &Cluster, scene: &Scene, old: ServerId) -> Phrase {
-    // Its entries could reach a later leader over any link that is left.
+    // The old leader's entries could reach a later leader over any of the old leader's links that isn't cut.
     let is_near = |id: ServerId| id == old || !cluster.network.is_cut(old.into(), id.into());
     match prospects::are_cuts_clean(cluster) && prospects::is_hopeless(cluster, &is_near) {
         true => phrase!("story.apart.old", s = old),
@@ -198,8 +200,8 @@ fn describe_voters(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Phrase
     }
 }
 
-/// Returns whether the voters are settled, and every running one knows them. A server that doesn't would count another
-/// majority after the leader's crash.
+/// Returns whether the leader has no change of members or handover under way, and every running voter has the leader's
+/// configuration. A voter with another configuration would count a different majority if the leader crashed.
 fn do_all_agree_on_voters(cluster: &Cluster, scene: &Scene, leader: ServerId) -> bool {
     let mut voters = running_servers(cluster).filter(|server| scene.voters.contains(&server.id));
     running_server(cluster, leader).is_some_and(|leader| {

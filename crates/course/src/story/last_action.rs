@@ -56,7 +56,7 @@ pub(super) enum ActionKind<'a> {
     },
     /// Any other statement, with its event if that is still kept.
     Other(&'a Statement, Option<&'a Event>),
-    /// A button on real servers whose effect hasn't been recorded yet.
+    /// A button was pressed on real servers, and their recording doesn't show its effect yet.
     Unknown,
 }
 
@@ -199,7 +199,7 @@ fn is_slower(cluster: &Cluster, setting: &Setting) -> bool {
 /// Returns whether a server was neither one of the first, nor added before.
 fn is_new(cluster: &Cluster, id: ServerId, before: History) -> bool {
     let began_empty = |machine: &Machine| {
-        // After a snapshot, nothing shows how its log began.
+        // A snapshot overwrites this initial configuration, so a server that has a snapshot never counts as new.
         machine.disk.durable.log.prefix.configuration.voters.is_empty()
     };
     let names_it = |statement: &Statement| match statement {
@@ -211,7 +211,7 @@ fn is_new(cluster: &Cluster, id: ServerId, before: History) -> bool {
         && !before.iter().any(|(_, statement)| names_it(statement))
 }
 
-/// Returns the last event of a statement at this time.
+/// Returns the last event at the time `at` that was triggered by `statement`.
 fn find_event<'a>(events: &'a [Event], at: Time, statement: &Statement) -> Option<&'a Event> {
     let until_then = &events[..events.partition_point(|event| event.at <= at)];
     let mut then = until_then.iter().rev().take_while(|event| event.at == at);

@@ -75,7 +75,7 @@ pub struct LogLine {
     /// The first index in sight at which the leader has another entry; `None` if there is none.
     pub conflict: Option<Index>,
     pub pointers: Pointers,
-    /// The term of the last entry in its snapshot; zero if it has none.
+    /// The term of the last entry in the server's snapshot; zero if the server has no snapshot.
     pub snapshot_term: Term,
 }
 
@@ -264,7 +264,7 @@ impl<'a> Builder<'a> {
     fn row(&self, id: ServerId, columns: &[Column], has_receipt: bool) -> LogLine {
         let machine = &self.cluster.machines[&id];
         let own = log(machine);
-        // A leader that has been overtaken by a later term will overwrite nothing here.
+        // A leader whose term is older than this log's last entry can't overwrite this log, so no conflict is marked.
         let has_power = |id: &ServerId| {
             self.cluster.machines[id]
                 .host

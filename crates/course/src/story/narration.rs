@@ -64,7 +64,8 @@ pub fn narrate_run(cluster: &Cluster, violations: &[Violation], events: &[Event]
     }
 }
 
-/// Returns whether the verdict only warns of a disk or of timing, so that the harm which they have done says more.
+/// Returns whether the verdict is only a warning about a disk, the timing or slow links. If these have already caused
+/// trouble, such as repeated elections, that trouble is reported instead of the warning.
 fn only_warns(cluster: &Cluster, narration: &Narration) -> bool {
     let doubt =
         Doubt::of(cluster).filter(|it| matches!(it, Doubt::Disk(_) | Doubt::Timing | Doubt::SlowLinks));

@@ -52,7 +52,8 @@ pub struct SavedEntries<'a> {
     cluster: &'a Cluster,
     /// The most up-to-date log. It contains every committed entry (§5.4).
     pub newest: Option<&'a Log>,
-    /// The last index that was ever committed; zero if the newest log lacks that entry, which takes a broken rule.
+    /// The last index that was ever committed. It is zero if `newest` lacks that entry, which happens only if one of
+    /// Raft's rules or assumptions was broken.
     committed: Index,
 }
 

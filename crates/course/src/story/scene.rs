@@ -99,7 +99,7 @@ impl Scene {
         self.voters.iter().chain(&self.old_voters).copied().collect()
     }
 
-    /// Returns the old and new voters that are `crashed` or `paused`.
+    /// Returns the old and new voters that have this `role`, such as `"crashed"` or `"paused"`.
     pub(super) fn voters_that_are(&self, cluster: &Cluster, role: &str) -> Vec<ServerId> {
         let is = |id: &ServerId| cluster.machines.get(id).is_some_and(|machine| words::role(machine) == role);
         self.all_voters().into_iter().filter(is).collect()

@@ -100,7 +100,8 @@ fn judge_side(cluster: &Cluster, servers: Vec<ServerId>) -> Option<Side> {
     })
 }
 
-/// Says what a side can do. Where the count alone doesn't decide, it says only whether the side has a majority.
+/// Says whether one side of a network split can save a write or elect a leader. If the outcome is uncertain, says only
+/// whether the side has a majority.
 fn judge_prospects(cluster: &Cluster, servers: &[ServerId], has_majority: bool) -> Phrase {
     let (scene, is_here) = (Scene::of(cluster), |id| servers.contains(&id));
     let has_leader = servers.iter().any(|id| leadership(cluster, *id).is_some());

@@ -1,7 +1,7 @@
 //! Who voted for whom, and how far each candidate and leader is from its majority.
 //!
-//! The cluster's state doesn't record refusals, or that a majority has just been reached. So both are read from the latest
-//! events. The result depends only on the moment, not on how it was reached.
+//! The cluster's state doesn't record refused votes, or that a majority has just been reached, so both are read from
+//! the latest events. A moment of a run always gives the same result, whether the user played up to it or jumped there.
 
 mod ballots;
 mod counts;
@@ -15,8 +15,8 @@ pub use ballots::{Ballot, Delivery};
 pub(super) use counts::list_receipts;
 pub use counts::{Count, CountRow, Subject};
 
-/// The number of latest events that are read. Only a candidate that has been paused for long has an older election, and then
-/// its refusals are no longer shown.
+/// The maximum number of recent events that are read. An election began before those events only if its candidate has
+/// been paused for a long time. The refused votes of such an election are no longer shown.
 const MAX_READ_EVENTS: usize = 3_000;
 
 /// The votes and counts of one moment.
@@ -30,7 +30,7 @@ pub struct Tallies {
 }
 
 impl Tallies {
-    /// Returns the tallies of a cluster. `events` are those that led to it, oldest first.
+    /// Returns the tallies of a cluster. `events` are the events that led to the cluster's state, oldest first.
     pub fn of(cluster: &Cluster, events: &[Event]) -> Tallies {
         let events = &events[events.len().saturating_sub(MAX_READ_EVENTS)..];
         let counts = counts::list(cluster, events);

@@ -1,6 +1,7 @@
 //! The layers of a figure, from the background to the labels. Each is in the figure's coordinates.
 //!
-//! If time runs down, the shapes are mirrored at the diagonal, and texts are placed one by one.
+//! If time runs down, shapes are drawn as usual and then have their x and y swapped. That would mirror the letters of a
+//! text, so each text is positioned separately.
 
 use super::shapes::{Paint, crown, escape, line, path, rect, rounded, text};
 use crate::diagram::captions::name_time;
@@ -14,11 +15,11 @@ use crate::sim::event::EventId;
 use crate::sim::statement::Party;
 use crate::words::language::phrase;
 
-/// The height of the bar that names cut links, and the width of the ribbon if time runs down.
+/// The height of the bar that names cut links, and the width of the ribbon of terms if time runs down.
 const BAR_HEIGHT: i32 = 20;
 const UPRIGHT_RIBBON_WIDTH: i32 = 18;
 const MIN_WIDTH_FOR_FLIGHT_NAMES: i32 = 140;
-/// The number of requests that can be drawn above each other.
+/// The number of parallel tracks on the clients' row, on which requests are drawn as bars.
 const CALL_TRACKS: u32 = 3;
 
 const BOLD: &str = r#"font-weight="600""#;
@@ -28,7 +29,7 @@ const CENTRED: &str = r#"text-anchor="middle""#;
 pub struct Layers<'a> {
     pub figure: &'a Figure,
     pub paint: &'a Paint,
-    /// The latest event that has happened. Later ones are in the background.
+    /// The latest event that has happened. Later events are drawn by `background` instead of `foreground`.
     pub latest: EventId,
 }
 
@@ -37,7 +38,8 @@ fn all<T>(items: &[T], draw: impl Fn(&T) -> String) -> String {
 }
 
 impl Layers<'_> {
-    /// Draws all that lasts between two positions, and the events that haven't happened yet.
+    /// Draws everything that has a duration, such as terms, roles and cut links, between the positions `from` and `to`.
+    /// Also draws the events that haven't happened yet.
     pub fn background(&self, from: i32, to: i32) -> String {
         let Layers { figure, paint, .. } = self;
         let (clients, ribbon) = (figure.style.clients_at, self.ribbon_width());
@@ -94,7 +96,8 @@ impl Layers<'_> {
         self.turn(line(across, self.paint.ink, r#"class="playhead" stroke-width="1.5""#))
     }
 
-    /// Draws a message that has come this far, in thousandths, when the present is at `now`. It points at its receiver.
+    /// Draws a message in flight, pointing at its receiver. `progress` is how far the message has travelled, in
+    /// thousandths of its way, and `now` is the position of the present moment.
     pub fn flight(&self, flight: &Flight, is_notable: bool, now: i32, progress: i32) -> String {
         let ([behind, ahead], paint) = (flight.lines(self.figure, now, progress), self.paint);
         let (stroke, look, head) = paint.stroke(if is_notable { flight.post.kind } else { ArrowKind::Beat });
@@ -110,8 +113,9 @@ impl Layers<'_> {
         ))
     }
 
-    /// Names the notable messages that are on their way to each row, between the present at `now` and `to`. If time runs
-    /// down, or if the present is at the picture's edge, there is no room for that.
+    /// Writes on each row the names of the notable messages that are on their way to that row. The text goes between
+    /// the positions `now` and `to`. Nothing is written if that gap is too narrow, if time runs down, or while a
+    /// lesson's question is open.
     pub fn flight_names(&self, flights: &[(Flight, bool)], now: i32, to: i32) -> String {
         let (figure, left) = (self.figure, now + POINTER_LENGTH + 2);
         let describe = |Flight { post, is_held, .. }: &Flight| {
@@ -145,8 +149,8 @@ impl Layers<'_> {
         self.turn(lines + &all(points, circle))
     }
 
-    /// Writes the words of the terms and the cut links that are in sight between two positions. They begin at the edge of
-    /// the picture if their own beginning is out of sight. Those after `now` are pale.
+    /// Writes the titles of the terms and cut links that are visible between the positions `from` and `to`. If a term
+    /// or cut began before `from`, its title starts at `from`. Titles that begin after the position `now` are pale.
     pub fn titles(&self, from: i32, to: i32, now: i32) -> String {
         let Layers { figure, paint, .. } = self;
         let write = |begin: i32, end: Option<i32>, y: i32, versions: &[String], ink: &str| {
@@ -178,7 +182,8 @@ impl Layers<'_> {
         terms + &cuts.collect::<String>() + &self.clock_remark(from, to)
     }
 
-    /// Says under the axis that no time passes between two positions, if that is so.
+    /// Writes under the axis that the clock is stopped, if the steps between the positions `from` and `to` all have the
+    /// same time.
     fn clock_remark(&self, from: i32, to: i32) -> String {
         let figure = self.figure;
         let [(first, since), (last, until)] = [from, to].map(|x| figure.step_before(x));
@@ -195,7 +200,7 @@ impl Layers<'_> {
         )
     }
 
-    /// Writes the names of the rows before the figure's beginning.
+    /// Writes the names of the rows, to the left of the figure.
     pub fn names(&self) -> String {
         let Layers { figure, paint, .. } = self;
         let name = |row: Party, words: &str, fill: &str, more: &str| {
@@ -217,7 +222,8 @@ impl Layers<'_> {
         servers + &clients.unwrap_or_default() + &time
     }
 
-    /// Draws faint lines that lead from the end of each server's past to its disc.
+    /// Draws a faint dotted line on each server's row, from `from`, where the drawn run ends, to `to`. These lines
+    /// connect the rows to the servers' discs on the page.
     pub fn guides(&self, from: i32, to: i32) -> String {
         let guide = |y: i32| {
             line(Line { from: (to, y), to: (from.min(to), y) }, self.paint.faint, r#"stroke-dasharray="1 5""#)
@@ -225,7 +231,7 @@ impl Layers<'_> {
         self.turn(all(&self.figure.rows, |(id, _)| guide(self.figure.y((*id).into()))))
     }
 
-    /// Mirrors shapes at the diagonal if time runs down.
+    /// Swaps the x and y of the shapes if time runs down.
     fn turn(&self, shapes: String) -> String {
         match self.figure.style.is_upright() {
             true => format!(r#"<g transform="matrix(0 1 1 0 0 0)">{shapes}</g>"#),
@@ -242,7 +248,7 @@ impl Layers<'_> {
         rect(fold.from, top, width, self.figure.axis() - top, self.paint.fold) + &self.axis_break(fold)
     }
 
-    /// Draws the zigzag by which the axis says that time is left out.
+    /// Draws a zigzag on the axis, to show that time is compressed there.
     fn axis_break(&self, fold: &Span<()>) -> String {
         let middle = fold.from.midpoint(fold.to.unwrap_or(fold.from));
         let look = format!(r#"fill="none" stroke="{}" stroke-width="1.4""#, self.paint.grey);
@@ -254,7 +260,8 @@ impl Layers<'_> {
         }
     }
 
-    /// Hatches the rows of every side but the largest, and draws the bar that names the cuts.
+    /// Hatches the rows of the servers on every side of a network split except the largest side, and draws the bar that
+    /// carries the description of the cut links.
     fn cuts(&self, cuts: &Cuts, (from, to): (i32, i32)) -> String {
         let Layers { figure, paint, .. } = self;
         let distance = figure.style.row_distance;
@@ -274,7 +281,7 @@ impl Layers<'_> {
         if self.figure.style.is_upright() { String::new() } else { line(along, self.paint.grey, "") }
     }
 
-    /// Writes the times on the axis. It names only moments, each with a tick at its place.
+    /// Writes the times on the axis. Each is a point in time, not a duration, and has a tick at its position.
     fn stamps(&self) -> String {
         let (y, grey) = (self.figure.axis(), self.paint.grey);
         let stamp = |(x, at): &(i32, Time)| {
@@ -356,14 +363,16 @@ impl Layers<'_> {
 }
 
 impl Flight {
-    /// Returns how far it has come at a time, in thousandths. A message that is held or overdue waits halfway.
+    /// Returns how far the message has travelled at the time `now`, in thousandths of its way. A message that is held,
+    /// overdue or only just sent is shown halfway.
     pub fn progress(&self, now: Time) -> i32 {
         let (whole, part) =
             (self.post.due.0.saturating_sub(self.post.sent_at.0), now.0.saturating_sub(self.post.sent_at.0));
         if self.is_held || part == 0 || part > whole { 500 } else { (1_000 * part / whole) as i32 }
     }
 
-    /// Returns the way that it has come, and the rest of the way to its receiver. The present is at `now`.
+    /// Returns two lines: the way that the message has travelled, and the rest of the way to its receiver. `now` is the
+    /// position of the present moment.
     pub fn lines(&self, figure: &Figure, now: i32, progress: i32) -> [Line; 2] {
         let (from, to) =
             ((self.left, figure.y(self.post.from)), (now + POINTER_LENGTH - 4, figure.y(self.post.to)));

@@ -1,4 +1,5 @@
-//! The legends of a diagram: under a file's figure, under the page's, and in the page's pane.
+//! The legends of a diagram. There is one under an exported figure, one under the figure on the page, and a complete
+//! one in the page's legend pane.
 
 use super::shapes::{self, Paint};
 use crate::diagram::figure::{ArrowKind, Figure, Line, Look, Mark, Standing};
@@ -60,7 +61,7 @@ impl Sample {
         }
     }
 
-    /// Draws it from the origin to the right.
+    /// Draws the sample to the right of the point (0, 0).
     fn draw(self, paint: &Paint, term: Term) -> String {
         let across = Line { from: (0, 0), to: (SAMPLE_WIDTH - 4, 0) };
         match self {
@@ -75,12 +76,13 @@ impl Sample {
     }
 }
 
-/// Returns every sample with its meaning. A sample is 30 pixels wide, and its middle is at the height zero.
+/// Returns the SVG text of every sample, with its meaning. A sample is 30 pixels wide, and is centred vertically on
+/// `y = 0`.
 pub fn list_key(paint: &Paint, term: Term) -> Vec<(String, String)> {
     samples(term).into_iter().map(|(sample, words)| (sample.draw(paint, term), words.to_string())).collect()
 }
 
-/// Explains as much of what a figure has as fits into one line under it.
+/// Draws a one-line legend under a figure. The legend explains as many of the figure's symbols as fit into `width`.
 pub fn draw_key(figure: &Figure, paint: &Paint, width: i32) -> String {
     let y = figure.extent() + 12;
     arrange(list_shown(figure, paint), paint, y, width)
@@ -89,14 +91,14 @@ pub fn draw_key(figure: &Figure, paint: &Paint, width: i32) -> String {
         .collect()
 }
 
-/// Returns the samples of what a figure has, each with its meaning.
+/// Returns the samples of the symbols that occur in a figure, each with its meaning.
 fn list_shown(figure: &Figure, paint: &Paint) -> Vec<(String, String)> {
     let term = figure.terms.first().map_or(Term(1), |span| span.what.term);
     let shown = samples(term).into_iter().filter(|(sample, _)| sample.is_in(figure));
     shown.map(|(sample, words)| (sample.draw(paint, term), words.to_string())).collect()
 }
 
-/// Returns the legend of a figure, whose first line is at the height `top`, and its height.
+/// Returns the SVG text of a figure's legend, and the legend's height. The first line is at `y = top`.
 pub(super) fn draw(figure: &Figure, paint: &Paint, top: i32, width: i32) -> (String, i32) {
     let remark = match figure.style.level {
         Level::Messages | Level::Terms => phrase!("diagram.key.scale"),
@@ -109,7 +111,7 @@ pub(super) fn draw(figure: &Figure, paint: &Paint, top: i32, width: i32) -> (Str
     (items, tops.last().unwrap_or(&top) - top + LINE_HEIGHT)
 }
 
-/// Puts samples and their words into lines. Returns each with the height of its line.
+/// Arranges samples and their meanings in lines of `width` pixels. Returns the y coordinate and SVG text of each item.
 fn arrange(
     items: Vec<(String, String)>,
     paint: &Paint,

@@ -1,4 +1,4 @@
-//! What the servers hold at the end of their rows: logs and data.
+//! Draws each server's log and data at the end of its row.
 
 use super::shapes::{Paint, crown, line, path, rounded, text};
 use crate::diagram::figure::{Area, Figure, Line};
@@ -13,13 +13,14 @@ use crate::words::language::phrase;
 
 /// The width of a character in a log.
 const LETTER_WIDTH: i32 = 8;
-/// The characters that a table counts for a server's name and a receipt, which aren't drawn here.
+/// The width, in characters, that a `LogTable` reserves for a server's name and its receipt mark. Neither is drawn
+/// here, so this width is added to the room that the table is given.
 const HEAD_LETTERS: usize = 7;
 /// The least distance between rows that leaves room for a line of words above each log.
 const MIN_DISTANCE_FOR_ROLES: i32 = 42;
 /// The height of an entry's line if time runs down.
 const UPRIGHT_LINE_HEIGHT: i32 = 22;
-/// The number of values among which each server's latest ones are looked for.
+/// The maximum number of lines that are requested from `Data`. Each server's latest values are picked from those lines.
 const MAX_DATA_LINES: usize = 12;
 
 const SMALL: &str = r#"font-size="12""#;
@@ -41,7 +42,8 @@ pub struct Holdings<'a> {
 }
 
 impl Holdings<'_> {
-    /// Returns the logs of a file with their heading, and their width, which is zero if all are empty.
+    /// Draws the logs of an exported picture, with their heading. Returns the SVG text and its width, which is zero if
+    /// all logs are empty.
     pub(super) fn draw_final_logs(&self, room: LogRoom) -> (String, i32) {
         let (logs, width) = self.draw_logs(room);
         let (title, top) = (phrase!("diagram.logs").text(), self.figure.style.clients_at);
@@ -55,7 +57,8 @@ impl Holdings<'_> {
         }
     }
 
-    /// Returns the headings of the logs, and of the data if that ends somewhere.
+    /// Draws the heading of the logs at `left`. If `data_end` is given, also draws the heading of the data,
+    /// right-aligned at that position.
     pub fn draw_headings(&self, left: i32, data_end: Option<i32>) -> String {
         let data = |right| {
             text(
@@ -68,14 +71,14 @@ impl Holdings<'_> {
         };
         let dashed = format!("{}: {}", phrase!("diagram.key.dashed"), phrase!("log.unsaved"));
         let remarks = [dashed, phrase!("diagram.key.underlined").to_string()].into_iter().zip([33, 49]);
-        // With close rows, the indexes take this room.
+        // When the rows are close together, the log's indexes are drawn where these remarks would be.
         let remarks = remarks.filter(|_| self.figure.style.row_distance >= 54);
         remarks.map(|(words, y)| text(left, y, &words, self.paint.grey, SMALL)).collect::<String>()
             + &text(left, 15, phrase!("log.title").text(), self.paint.ink, BOLD)
             + &data_end.map(data).unwrap_or_default()
     }
 
-    /// Returns the logs under their indexes, and the width that they take.
+    /// Draws the logs, with the indexes above them. Returns the SVG text and its width.
     pub fn draw_logs(&self, room: LogRoom) -> (String, i32) {
         let Holdings { figure, paint, .. } = self;
         let table = self.table((room.width / LETTER_WIDTH) as usize);
@@ -115,7 +118,7 @@ impl Holdings<'_> {
         (drawn, x - room.left)
     }
 
-    /// Returns each server's latest values, which end at `right`. `is_suspect` says whether a guarantee is broken.
+    /// Draws each server's latest values, right-aligned at `right`. `is_suspect` says whether a guarantee is broken.
     pub fn draw_data(&self, right: i32, width: i32, is_suspect: bool) -> String {
         let Holdings { figure, paint, .. } = self;
         let (data, count) = (self.data(is_suspect), if figure.style.row_distance < 40 { 1 } else { 2 });
@@ -140,8 +143,8 @@ impl Holdings<'_> {
         figure.rows.iter().map(|(id, _)| draw(*id)).collect()
     }
 
-    /// Returns the latest entries and the latest value under each server's line, for a figure whose time runs down. They
-    /// take `count` lines from the height `top` on.
+    /// Draws the latest entries and the latest value under each server's line, for a figure whose time runs down. The
+    /// drawing starts at `y = top` and takes at most `count` lines.
     pub fn draw_upright(&self, top: i32, count: usize) -> String {
         let Holdings { figure, paint, .. } = self;
         let (table, distance) = (self.table(200), figure.style.row_distance);
@@ -196,7 +199,7 @@ impl Holdings<'_> {
             until: None,
         };
         let table = LogTable::of(self.cluster, room(letters + HEAD_LETTERS));
-        // A table with room for the roles counts a wider head.
+        // A table that shows roles reserves more than `HEAD_LETTERS` beside its columns. Add the actual amount instead.
         let head = table.letters() - table.columns.iter().map(|column| column.letters).sum::<usize>();
         let wider = LogTable::of(self.cluster, room(letters + head));
         if wider.has_roles == table.has_roles { wider } else { table }
@@ -261,7 +264,8 @@ fn lines(table: &LogTable) -> impl Iterator<Item = (ServerId, &LogLine)> {
     logs.flat_map(|log| log.servers.iter().map(move |id| (*id, log)))
 }
 
-/// Returns a server's role, and in the paper's words the indexes that point into its log. A nextIndex says that it follows.
+/// Returns a server's role, followed by its commitIndex and nextIndex if the paper's words are on. The role of a
+/// running server that has a nextIndex is left out, because only followers have one.
 fn describe_role(log: &LogLine) -> String {
     let pointers = [("commitIndex", log.pointers.commit), ("nextIndex", log.pointers.next)];
     let pointers = pointers.into_iter().filter_map(|(name, index)| Some(format!("{name} {}", index?)));

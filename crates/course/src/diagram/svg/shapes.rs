@@ -6,7 +6,7 @@ use crate::diagram::figure::{Area, ArrowKind, Line, Look, Mark, Standing};
 use crate::raft::Term;
 use crate::story::colours::term_colours;
 
-/// How far before its row an arrow's tip stops, so that a mark doesn't hide it.
+/// The gap between an arrow's tip and the receiver's row, so that a mark on the row doesn't hide the tip.
 const TIP_GAP: i32 = 6;
 
 /// The colours of a picture.
@@ -16,19 +16,20 @@ pub struct Paint {
     pub ink: &'static str,
     pub grey: &'static str,
     pub faint: &'static str,
-    /// The background of a quiet time.
+    /// The background of a fold: a period without drawn events, which is compressed on the time axis.
     pub fold: &'static str,
     pub alarm: &'static str,
-    /// The terms that have the colour of another term, in place of their own.
+    /// Maps a term to another term whose colour it uses. Terms that aren't in the map use their own colour.
     pub recoloured: BTreeMap<Term, Term>,
-    /// The beginning of the ids of arrowheads and hatchings. It must differ between the pictures of one document.
+    /// The prefix for the SVG ids of arrowheads and hatchings. Each picture in a document needs a different prefix.
     pub prefix: String,
-    /// Whether a lesson's question is open. Votes, counts, commits and conflicts could then give the answer away.
+    /// Whether to hide votes, counts, commits and conflicts, because they could give away the answer to a lesson's open
+    /// question.
     pub hides_verdicts: bool,
 }
 
 impl Paint {
-    /// Returns the colours for paper.
+    /// Returns the colours for printing.
     pub fn print() -> Paint {
         Paint::of(["#ffffff", "#15181d", "#5a616c", "#a4a9b1", "#efede7", "#b3001b"], "")
     }
@@ -80,7 +81,7 @@ impl Paint {
         format!("url(#{}{})", self.prefix, ["rising", "falling"][nth % 2])
     }
 
-    /// Draws a piece of a server's line. Its colour is the term, and its style is the role.
+    /// Draws a piece of a server's line. The colour shows the term, and the width and dashes show the role.
     pub(super) fn lane(&self, from: i32, to: i32, y: i32, Look { standing, term }: Look) -> String {
         let colour = self.term(term).0;
         let (stroke, width, dashes) = match standing {
@@ -91,7 +92,8 @@ impl Paint {
             Standing::Paused => (colour, 3, "2 4"),
             Standing::Down => (self.faint, 1, "4 4"),
         };
-        // The dashes keep their places when the beginning of a line is cut off. All patterns repeat after 72 pixels.
+        // The offset keeps the dashes in place when the start of a line is cropped. All patterns repeat after 72
+        // pixels.
         let look = format!(
             r#"stroke-width="{width}" stroke-dasharray="{dashes}" stroke-dashoffset="{}""#,
             from % 72
@@ -134,7 +136,7 @@ impl Paint {
         match mark {
             Mark::Stored(term) => square(x, self.term(term).0),
             Mark::Saved => path(x, y, "m0-9l9 9l-9 9l-9-9z", &outlined(surface)),
-            // The entries that replace the overwritten ones are stored in the same event, so this mark stands before it.
+            // The replacing entries are stored in the same event and get their mark at `x`, so this mark is moved back.
             Mark::Overwritten => square(x - 15, surface) + &stroke(x - 15, "m-8 8l16-16"),
             Mark::Snapshot => path(x, y, "m-11 0l4-7h14l4 7l-4 7h-14z", &outlined(faint)),
             Mark::Crash => stroke(x, "m-8-8l16 16m0-16l-16 16"),
@@ -186,7 +188,8 @@ pub(super) fn path(x: i32, y: i32, steps: &str, attributes: &str) -> String {
     format!("<path d=\"M{x} {y}{steps}\" {attributes}/>\n")
 }
 
-/// Draws the mark of a leader and of its first entry, 14 pixels wide, with the middle of its base at a point.
+/// Draws a crown, which marks a leader and the leader's first entry. The crown is 14 pixels wide, and the middle of its
+/// base is at (`x`, `y`).
 pub(super) fn crown(x: i32, y: i32, fill: &str) -> String {
     path(x - 7, y, "v-9l4 4l3-6l3 6l4-4v9z", &format!(r#"fill="{fill}""#))
 }

@@ -133,7 +133,8 @@ fn about_leader(facts: &Facts, slots: &Slots) -> Option<bool> {
         }
         "card.no_leader" => facts.leader().is_none(),
         "story.no_leader" | "story.no_leader.means" => facts.leader().is_none() && facts.anyone_can_win(),
-        // An old leader may count other voters than the rest. That they can elect one is played as a forecast.
+        // An old leader may have a different set of voters than the other servers. The claim that the others can elect
+        // a leader is tested in `forecasts`.
         "story.split.no_leader" => !facts.anyone_can_save(),
         "card.heal.elected" | "card.heal.elected.status" => facts.is_unchallenged(s) && is_elected_since(),
         "card.heal.stays" | "card.heal.stays.status" => facts.is_unchallenged(s) && !is_elected_since(),

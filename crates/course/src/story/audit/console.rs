@@ -18,7 +18,8 @@ const fn percent(share: u32) -> Share {
     Share(share * 10_000)
 }
 
-/// Every setting, with values that change what happens. The most telling ones are listed twice.
+/// Every setting, with values that change what happens. The most revealing settings are listed more than once, so that
+/// they are picked more often.
 const SETTINGS: &[Setting] = &[
     Setting::ElectionTimeout(ms(40), ms(60)),
     Setting::ElectionTimeout(ms(150), ms(150)),
@@ -102,7 +103,7 @@ impl Visitor {
         }
     }
 
-    /// Asks for any set of voters, with up to two new servers.
+    /// Returns statements that request a joint change to a random set of voters, which includes up to two new servers.
     fn reconfigure(&mut self, ids: &[ServerId]) -> Vec<Statement> {
         let last = ids[ids.len() - 1].0;
         let new = (1..=self.below(3) as u16).map(|nth| ServerId(last + nth));
@@ -133,7 +134,8 @@ impl Visitor {
         }
     }
 
-    /// Cuts some or all links of a server in one direction, or gives one of its links settings of its own.
+    /// Returns statements that cut some or all of a server's links in one direction, make those links lose every
+    /// message, or cut the server off from the first client.
     fn cut_links(&mut self, ids: &[ServerId], id: ServerId) -> Vec<Statement> {
         let (is_deaf, is_all) = (self.below(2) == 0, self.below(2) == 0);
         let ends = |other: &ServerId| {

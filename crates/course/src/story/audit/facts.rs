@@ -46,7 +46,8 @@ pub(super) struct Record {
     pub votes: BTreeSet<(Term, ServerId, ServerId)>,
     /// Whether a `hold` of future messages is in force.
     holds: bool,
-    /// Whether a rule was ever off, a disk ever forgot, or every copy of a committed entry was wiped, so that Raft guarantees nothing.
+    /// Whether Raft's guarantees no longer apply, because at some time a rule was switched off, a disk forgot data, or
+    /// every copy of a committed entry was wiped.
     pub is_tampered: bool,
     /// Whether a clock's speed or time was ever changed.
     pub has_touched_clocks: bool,
@@ -57,7 +58,7 @@ pub(super) struct Record {
 pub(super) struct Request {
     pub key: (u32, u64),
     pub label: String,
-    /// How reads were served when it began.
+    /// The setting for how reads are served, as it was when the request began.
     pub reads: Reads,
     pub committed_at: Option<Index>,
     /// Whether any server has ever applied it.
@@ -81,7 +82,8 @@ impl Record {
             self.is_tampered |=
                 matches!(**statement, Statement::Wipe(_)) && !cluster.machines.keys().any(is_held_by);
         }
-        // A snapshot may replace an entry in the event that commits it.
+        // A snapshot may remove an entry from the log in the same event that commits it, so the entry is taken from
+        // `Applied` instead of the log.
         for news in &event.news {
             if let EventDetail::Applied { server, index, term, payload, .. } = news
                 && *index == self.committed.next()
@@ -270,20 +272,21 @@ impl<'a> Facts<'a> {
         self.loses_messages() || self.holds_messages()
     }
 
-    /// Returns a leader that could save, but has only entries of earlier terms, some of them uncommitted.
+    /// Returns the leader if it is unchallenged, but its log has only entries of earlier terms, and some of those
+    /// entries are uncommitted.
     pub fn leader_without_own_entry(&self) -> Option<ServerId> {
         let leader = self.server(self.leader()?).filter(|leader| self.is_unchallenged(leader.id))?;
         (leader.log.last_term() < leader.current_term && leader.commit_index < leader.log.last_index())
             .then_some(leader.id)
     }
 
-    /// Returns whether a message is in flight or waits, or a disk is busy.
+    /// Returns whether a message is in flight or waits in a server's inbox, or a disk is busy.
     pub fn is_anything_under_way(&self) -> bool {
         let is_busy = |machine: &Machine| !machine.inbox.is_empty() || !machine.disk.pending.is_empty();
         !self.cluster.network.in_flight.is_empty() || self.cluster.machines.values().any(is_busy)
     }
 
-    /// Returns whether a candidate has too few votes, and no further one can reach it.
+    /// Returns whether a server is a candidate that won't win this term's election, even if all messages are delivered.
     pub fn has_lost(&self, id: ServerId) -> bool {
         let Some(server) = self.server(id) else { return false };
         let mut copy = self.cluster.clone();

@@ -16,21 +16,21 @@ use crate::words::language::{Phrase, phrase};
 
 /// The number of election timeouts within which a write must succeed.
 const MAX_TIMEOUTS: u64 = 20;
-/// The first of the clients that write in a copy. The visitor's have lower numbers.
+/// The lowest id of the clients that write to a copy of the cluster. The visitor's clients have lower ids.
 const FIRST_CLIENT: u32 = 100;
 
 /// What a sentence says about a new write.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Forecast {
-    /// It is saved, even after any this many running voters have crashed.
+    /// The write is saved even if `after_crashes` running voters crash first, no matter which ones.
     Saves {
         after_crashes: usize,
     },
-    /// It isn't saved after any this many running voters have crashed.
+    /// The write isn't saved if `after_crashes` running voters crash first, no matter which ones.
     Stalls {
         after_crashes: usize,
     },
-    /// It is saved if it is sent to a leader among these servers.
+    /// The write is saved if it is sent to a leader among these servers.
     SavesAt(Vec<ServerId>),
     StallsAt(Vec<ServerId>),
 }
@@ -82,7 +82,8 @@ fn read(phrase: &Phrase) -> Option<Forecast> {
     })
 }
 
-/// Plays a forecast. Where chance or a held message decides, promising a write is a fault in itself.
+/// Tests a forecast in copies of the cluster. While messages may be lost or are held, a forecast that promises a saved
+/// write fails without being tried.
 pub(super) fn check(facts: &Facts, forecast: &Forecast, sentence: &str) -> Result<(), String> {
     let all: Vec<ServerId> = facts.cluster.machines.keys().copied().collect();
     let (is_promised, crashes, asked) = match forecast {
@@ -105,13 +106,13 @@ pub(super) fn check(facts: &Facts, forecast: &Forecast, sentence: &str) -> Resul
     Ok(())
 }
 
-/// Returns when a copy has been played for this number of election timeouts.
+/// Returns the time that is `timeouts` maximum election timeouts after the cluster's current time.
 pub(super) fn deadline(cluster: &Cluster, timeouts: u64) -> Time {
     cluster.now + Micros(timeouts * cluster.settings.server.election_timeout.1.0)
 }
 
-/// Returns whether a write is applied in time, with the timers on. Each leader among `asked` gets one at once, and another
-/// after every election timeout.
+/// Returns whether a write is applied within `MAX_TIMEOUTS` election timeouts, with the timers on. Each server in
+/// `asked` is sent a write as soon as it leads, and another write after every election timeout.
 fn can_write(mut cluster: Cluster, asked: &[ServerId]) -> bool {
     let (end, mut written) = (deadline(&cluster, MAX_TIMEOUTS), BTreeSet::new());
     cluster.act(&Statement::Set(vec![Setting::Timers(true)])).expect("timers can always be on");

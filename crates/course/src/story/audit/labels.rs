@@ -33,7 +33,7 @@ fn is_count_true(facts: &Facts, count: &Count) -> bool {
         Subject::Receipts { index, .. } => {
             let term = own.term(*index);
             let is_committed = term.is_none_or(|term| facts.record.committed_terms.get(index) == Some(&term));
-            // A follower of a later term may have lost the entry since.
+            // A follower that has since received entries of a later term may have overwritten this entry.
             let has_it = |id| {
                 let (copy, disk) = (log(facts.cluster, id), &facts.cluster.machines[&id].disk);
                 term.is_none()

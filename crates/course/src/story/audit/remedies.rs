@@ -1,4 +1,5 @@
-//! Tests the answers to *Why?*: applies their remedies, and replays a moment without the rule that they offer to drop.
+//! Tests the answers to *Why?*. Applies the remedies that they suggest, and replays an event without the rule that an
+//! answer offers to switch off.
 
 use super::facts::{Facts, log};
 use super::forecasts::deadline;
@@ -13,12 +14,14 @@ use crate::sim::statement::Statement;
 use crate::story::{Reason, reason};
 use crate::why::{self, Subject};
 
-/// The number of election timeouts after which a remedy must have worked. *Why?* looks back for ten.
+/// The number of election timeouts after which a remedy must have worked. It is more than ten, because *Why?* looks at
+/// the events of the last ten election timeouts.
 const MAX_TIMEOUTS: u64 = 12;
 /// The number of past elections that are asked about.
 const MAX_ELECTIONS: usize = 4;
 
-/// Checks the short answer: a stall has a remedy, and the remedy ends what the answer names.
+/// Checks the short answer to *Why?*. If the cluster is stalled, the answer must give advice. After the answer's remedy
+/// has been applied, *Why?* must no longer name the same cause.
 pub(super) fn check_short_answer(
     facts: &Facts,
     violations: &[Violation],
@@ -37,7 +40,8 @@ pub(super) fn check_short_answer(
     while copy.now < end && copy.step() {}
     events.extend(copy.take_events());
     let later = reason(&copy, violations, &events);
-    // A client that asks every server in turn may be waiting for the same one again.
+    // A remedy that is just a timeout may leave the cause unchanged: a client that tries every server in turn may be
+    // waiting for the same server again.
     let only_waits = matches!(answer.remedy[..], [Statement::Timeout(_)]);
     require(only_waits || later.cause != answer.cause, || format!("a remedy that doesn't help: {answer:?}"))
 }
@@ -70,7 +74,8 @@ pub(super) fn check_answers(facts: &Facts, violations: &[Violation], events: &[E
     Ok(())
 }
 
-/// Checks that an answer speaks in the present only of faults that last, and repairs nothing else.
+/// Checks that an answer uses the present tense only for faults that still exist, and that each statement of its remedy
+/// has something to repair.
 fn check_tense(facts: &Facts, answer: &Reason, violations: &[Violation]) -> Result<(), String> {
     let machines = || facts.cluster.machines.values();
     let claims = [
@@ -85,7 +90,8 @@ fn check_tense(facts: &Facts, answer: &Reason, violations: &[Violation]) -> Resu
     }
     let mut copy = facts.cluster.clone();
     for statement in &answer.remedy {
-        // After a violation, the advice is to mend the cause and start over.
+        // After a violation, the advice is to fix the cause and start over, so a statement may change nothing right
+        // now.
         let is_needed = is_needed(&copy, statement) || !violations.is_empty();
         require(is_needed && copy.act(statement).is_ok(), || {
             format!("`{statement}` repairs nothing: {answer:?}")
@@ -94,7 +100,8 @@ fn check_tense(facts: &Facts, answer: &Reason, violations: &[Violation]) -> Resu
     Ok(())
 }
 
-/// Returns whether a remedy changes anything. The cluster itself refuses to start a server that runs.
+/// Returns whether a statement of a remedy would change anything. Starting a server needs no check here, because the
+/// cluster refuses to start a server that is already running.
 fn is_needed(cluster: &Cluster, statement: &Statement) -> bool {
     match statement {
         Statement::Heal(None) => cluster.network.any_cut(),

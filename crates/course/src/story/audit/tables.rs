@@ -25,7 +25,7 @@ const NUMBERS: [&str; 9] = ["one", "two", "three", "four", "five", "six", "seven
 
 /// Checks the look of each entry, the brace, the receipts and the word "old leader".
 pub(super) fn check_log(Moment { facts, events, .. }: &Moment) -> Result<(), String> {
-    // Each wording gets every other moment.
+    // Alternate between the paper's words and everyday words from one event to the next.
     let table = LogTable::of(facts.cluster, Room { has_paper_words: events.len().is_multiple_of(2), ..ROOM });
     table.groups.iter().try_for_each(|group| {
         check_receipts(group)?;
@@ -34,7 +34,8 @@ pub(super) fn check_log(Moment { facts, events, .. }: &Moment) -> Result<(), Str
     })
 }
 
-/// Checks, in a run with a rule switched off, that a committed entry stays saved unless the page says that one was lost.
+/// Checks that every committed entry is still in some log and shown as saved, unless the page reports a lost entry.
+/// This check is for runs that are `is_tampered`, for example because a rule was switched off.
 pub(super) fn check_lost_entries(facts: &Facts, narrate: impl Fn() -> Narration) -> Result<(), String> {
     let saved = SavedEntries::of(facts.cluster);
     let is_kept = |(index, term): (&Index, &Term)| {
@@ -141,7 +142,7 @@ fn is_verdict_true(facts: &Facts, data: &Data, stores: &BTreeMap<ServerId, &Stor
     let has_snapshot = facts.cluster.machines.keys().any(|id| log(facts.cluster, *id).prefix.index.0 > 0);
     let is_named = |id: &&ServerId| data.verdict.contains(&id.to_string());
     match (data.agreement, stores.values().map(|store| lag(store)).max()) {
-        // In a snapshot, a write that changed nothing leaves no trace.
+        // A snapshot keeps no trace of a write that changed nothing, so the number of missing writes isn't checked.
         (agreement, _) if has_snapshot => agreement == Agreement::Behind || are_equal,
         (Agreement::Behind, None) => true,
         (Agreement::Agree, Some(0)) => are_equal,

@@ -1,4 +1,5 @@
-//! A visitor who does at random what the page offers. A third of them keep to the stage.
+//! A simulated visitor who takes random actions that the page offers. A third of all visitors use only the stage, and
+//! never the console or the inspector.
 
 use rand_core::Rng;
 use rand_pcg::Pcg32;

@@ -1,4 +1,4 @@
-//! The card for a statement that has none of its own: it says what the statement did.
+//! The fallback card, for statements that have no card of their own. The card says what the statement did.
 
 use super::{Card, Situation};
 use crate::sim::event::Event;
@@ -9,10 +9,10 @@ use crate::words::{self, Sentence};
 
 /// Maximum number of characters of a statement in a title.
 const MAX_STATEMENT_CHARS: usize = 32;
-/// The room for the card's text.
+/// The maximum number of characters of an event's caption that fit on the card.
 const MAX_TEXT_LETTERS: usize = 120;
 
-/// Builds the card for a statement. `event` is `None` if it is no longer kept.
+/// Builds the card for a statement. `event` is the statement's event, or `None` if that event is no longer kept.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn card(now: &Situation, statement: &Statement, event: Option<&Event>) -> Card {
     let fits = |caption: &Sentence| words::count_letters(&caption.text) <= MAX_TEXT_LETTERS;

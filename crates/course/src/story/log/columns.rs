@@ -19,9 +19,10 @@ const PADDING_LETTERS: usize = 3;
 pub const SNAPSHOT_LETTERS: usize = 11;
 /// The number of newest entries that are never folded.
 const MIN_UNFOLDED: u64 = 2;
-/// Fewer entries aren't worth the words "2 entries".
+/// The minimum number of entries in a column that is labelled with their count. "2 entries" isn't worth the room.
 const MIN_FOLDED: u64 = 3;
-/// In longer logs the newest entry keeps its command, even if others are folded for it.
+/// If the logs have more entries than this after their snapshot, room is reserved for the newest entry's command, even
+/// if more of the older entries must be folded as a result.
 const MAX_SHORT_LOG: u64 = 12;
 
 /// One index, or several that look the same in every log.
@@ -89,8 +90,8 @@ impl Builder<'_> {
         (columns, false)
     }
 
-    /// Folds as little of the agreed beginning as it takes for all later entries to show their commands. Returns `None`
-    /// if no fold is enough.
+    /// Folds the beginning on which all logs agree, just far enough that all later entries have room for their
+    /// commands. Returns `None` if even the largest fold leaves too little room.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn fold_for_labels(&self, letters: usize) -> Option<Vec<Column>> {
         let agreed = self.find_agreed().min(self.end.0.saturating_sub(MIN_UNFOLDED));
@@ -104,7 +105,7 @@ impl Builder<'_> {
         (MIN_FOLDED..=agreed).rev().map_while(fold_up_to).last()
     }
 
-    /// Widens a folded column for the number of its entries, or for the word "snapshot".
+    /// Widens a folded column to fit its label, such as "17 entries" or "snapshot".
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn with_count(&self, column: Column) -> Column {
         if column.index <= self.compacted() {
@@ -169,7 +170,8 @@ impl Builder<'_> {
     }
 
     /// Gives columns their labels while there is room: first the last entry, which is what the user has just done, then
-    /// the configurations, then the newest entries. Returns whether all have theirs.
+    /// the configurations, then the other entries from newest to oldest. Returns whether there was room for every
+    /// label.
     fn add_labels(&self, columns: &mut [Column], letters: usize) -> bool {
         let is_configuration = |index: Index| {
             let mut entries = self.machines().filter_map(|machine| log(machine).get(index));
@@ -249,7 +251,7 @@ impl Builder<'_> {
             let term = if self.room.shows_terms() { count_digits(entry.term.0) + 1 } else { 0 };
             widest = widest.max(match self.label(log, column.index) {
                 Label::Blank => 0,
-                // A term's first entry always shows the number, because colours repeat.
+                // A term's first entry always shows the term's number, because the colours of terms repeat.
                 Label::Crown => count_digits(entry.term.0) + CROWN_LETTERS + PADDING_LETTERS - 1,
                 Label::Words(words) => term + count_letters(&words) + PADDING_LETTERS,
             });

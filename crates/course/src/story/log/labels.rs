@@ -83,7 +83,7 @@ pub(in crate::story) fn command_label(own: &Log, index: Index) -> Option<String>
     command(&own.get(index)?.payload).map(|command| trace::label(&command))
 }
 
-/// Returns each change of members that these messages carry, with the words that it has in the log.
+/// Returns each configuration entry that these messages carry, with the label that the log table gives that entry.
 #[doc(hidden)] // internal
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn label_changes<'a>(

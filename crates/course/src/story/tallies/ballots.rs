@@ -23,14 +23,14 @@ pub struct Ballot {
     pub delivery: Delivery,
 }
 
-/// Whether the candidate has got an answer.
+/// Whether an answer has reached the candidate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[doc(hidden)] // internal
 pub enum Delivery {
-    /// It waits for the voter's disk, is in flight, or waits at a paused candidate.
+    /// The answer waits for the voter's disk write, is in flight, or waits at a paused candidate.
     OnItsWay,
     Arrived,
-    /// The network lost it, or the voter crashed before it sent it.
+    /// The network lost the answer, or the voter crashed before sending it.
     Lost,
 }
 
@@ -65,7 +65,7 @@ impl Ballot {
 pub(super) fn list(cluster: &Cluster, events: &[Event], elections: &[&Count]) -> Vec<Ballot> {
     let mut ballots = read_events(events, elections);
     for count in elections {
-        // If the election began before the first of the events, the state still knows who voted yes.
+        // The election may have begun before the oldest of `events`. The servers' state still shows who voted yes.
         let has_voted = |id: &ServerId| {
             let server = cluster.machines[id].host.as_ref().map(|host| &host.server);
             let vote = server.map(|server| (server.current_term, server.voted_for));
@@ -127,7 +127,8 @@ fn new_ballot(voter: ServerId, count: &Count, denial: Option<Denial>, delivery: 
     Ballot { voter, candidate: count.server, is_pre: count.subject == Subject::PreVotes, denial, delivery }
 }
 
-/// Adds an answer unless that voter's is known. A duplicated request is answered twice, and then a yes is what counts.
+/// Adds an answer, unless `ballots` already has this voter's answer to this candidate. A duplicated request is answered
+/// twice, and in that case a yes replaces a no.
 fn add(ballots: &mut Vec<Ballot>, new: Ballot) {
     match ballots.iter_mut().find(|known| (known.voter, known.candidate) == (new.voter, new.candidate)) {
         Some(known) if known.denial.is_some() && new.denial.is_none() => *known = new,
@@ -141,7 +142,8 @@ fn is_counted(count: &Count, voter: ServerId) -> bool {
     count.rows.iter().any(|row| row.got.contains(&voter))
 }
 
-/// Returns whether a voter's yes would be in the count if it had arrived.
+/// Returns whether `voter` is in a set of voters that still lacks its majority. If so, a yes from `voter` would be in
+/// the count, had it arrived.
 fn is_missed(count: &Count, voter: ServerId) -> bool {
     count.rows.iter().any(|row| row.voters.contains(&voter) && row.got.len() < row.needed())
 }

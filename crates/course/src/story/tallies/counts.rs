@@ -1,4 +1,5 @@
-//! Counts a candidate's votes and a leader's receipts.
+//! Counts a candidate's votes and a leader's receipts. A receipt is a server's confirmation that it has stored an
+//! entry.
 
 use std::collections::BTreeSet;
 
@@ -13,11 +14,13 @@ use crate::sim::machine::Machine;
 use crate::story::log::{command_label, name_servers};
 use crate::words::language::phrase;
 
-/// How long a count stays after it has reached its majority. At the usual speed of 1/100, that is two seconds.
+/// How long a count is still shown after it has reached its majority, in simulated time. At the usual playback speed of
+/// 1/100, that is two seconds.
 const HOLD: Micros = Micros::millis(20);
-/// The same while the next entry is already waiting for its count.
+/// Replaces `HOLD` for a committed entry while the next entry is already waiting for receipts.
 const SHORT_HOLD: Micros = Micros::millis(8);
-/// An entry that has waited for less than this would only flicker in real time.
+/// How long an entry must wait for its majority before its count is no longer `is_fleeting`. At real-time speed, the
+/// count of a shorter wait would only flicker.
 const MIN_STALL: Micros = Micros::millis(100);
 
 /// What a candidate or leader has collected towards its majority.
@@ -31,7 +34,8 @@ pub struct Count {
     pub rows: Vec<CountRow>,
     /// Whether the election has just been won, or the entry has just been committed.
     pub is_reached: bool,
-    /// Whether it is about an entry that is being committed at the usual pace.
+    /// Whether the count is for an entry that has just been committed, or has waited for less than `MIN_STALL`. The
+    /// page hides such counts at real-time speed.
     pub is_fleeting: bool,
 }
 
@@ -46,7 +50,8 @@ pub enum Subject {
         index: Index,
         command: Option<String>,
     },
-    /// Nothing, because all uncommitted entries are of earlier terms, and a leader doesn't count those (§5.4.2).
+    /// Nothing is counted, because all uncommitted entries are of earlier terms, and a leader doesn't count the
+    /// receipts for such entries (§5.4.2).
     OlderEntries,
 }
 
@@ -66,7 +71,8 @@ impl Subject {
 }
 
 impl CountRow {
-    /// Returns a row for each set of which a configuration needs a majority.
+    /// Returns one row for each set of voters in which the configuration needs a majority: two rows in a joint change,
+    /// and otherwise one.
     pub(crate) fn list(configuration: &Configuration, got: &[ServerId]) -> Vec<CountRow> {
         let row = |voters: &BTreeSet<ServerId>| CountRow {
             voters: voters.clone(),
@@ -124,7 +130,7 @@ pub(super) fn list(cluster: &Cluster, events: &[Event]) -> Vec<Count> {
             Role::Follower { .. } => None,
             Role::Candidate { votes } => Some(count_votes(server, Subject::Votes, votes)),
             Role::PreCandidate { votes } => Some(count_votes(server, Subject::PreVotes, votes)),
-            // The only voter has nobody to wait for.
+            // A leader that is the only voter has nobody to wait for.
             Role::Leader(_)
                 if !server.configuration().is_joint()
                     && server.configuration().voters == [server.id].into() =>
@@ -137,7 +143,7 @@ pub(super) fn list(cluster: &Cluster, events: &[Event]) -> Vec<Count> {
     cluster.machines.values().filter_map(count).collect()
 }
 
-/// Counts votes. The server's own vote counts only once it is on the disk, but it has been cast, so it is shown.
+/// Counts votes. Raft counts the server's own vote only once it is on disk, but this count shows that vote at once.
 #[inline(never)] // Keeps it out of the code that a first visit loads first.
 fn count_votes(server: &Server, subject: Subject, votes: &[ServerId]) -> Count {
     let others = votes.iter().copied().filter(|id| *id != server.id);
@@ -172,7 +178,9 @@ fn latest(events: &[Event], span: Micros) -> &[Event] {
     &events[events.partition_point(|event| event.at + span <= now)..]
 }
 
-/// Returns the majority that a leader has just got, or else the count of its oldest uncommitted entry.
+/// Returns the count of the election or commit for which a leader has just got a majority. Otherwise returns the count
+/// of the leader's oldest uncommitted entry of its own term, or `OlderEntries` if only earlier terms have uncommitted
+/// entries.
 #[inline(never)] // Keeps it out of the code that a first visit loads first.
 fn count_for_leader(machine: &Machine, server: &Server, events: &[Event]) -> Option<Count> {
     let mut uncommitted = (server.commit_index.0 + 1..=server.log.last_index().0).map(Index);
@@ -207,7 +215,8 @@ fn count_for_leader(machine: &Machine, server: &Server, events: &[Event]) -> Opt
 /// A majority that a leader has just got.
 enum Majority {
     Elected,
-    /// `last_index` is where its log ended then, and `late` are the followers whose receipts came afterwards.
+    /// The entry at `index` was committed. `last_index` is where the leader's log ended at that moment, and `late`
+    /// lists the followers whose receipts came after the commit.
     Committed {
         index: Index,
         last_index: Index,
@@ -215,8 +224,9 @@ enum Majority {
     },
 }
 
-/// Returns the majority that is still to be shown. With a stopped clock no time passes, so it also gives way as soon as
-/// there is news of the `waiting` entry.
+/// Returns the majority that the leader has just got, if it should still be shown. A majority is shown for `HOLD` at
+/// most. That time never passes while the clock is stopped, so a majority also ends when a later event appends an entry
+/// or brings a receipt for `waiting`, the next entry to be committed.
 fn find_majority(leader: &Server, waiting: Option<Index>, events: &[Event]) -> Option<Majority> {
     let (mut late, mut last_index, mut news) = (Vec::new(), leader.log.last_index(), None);
     let recent = latest(events, HOLD);
@@ -257,7 +267,8 @@ fn list_voters(leader: ServerId, events: &[Event]) -> Vec<ServerId> {
     voters
 }
 
-/// Returns the servers whose receipt for an entry a leader has, itself first. Its own counts once the entry is on its disk.
+/// Returns the servers that the leader knows to have stored the entry at `index`. The leader itself comes first, but is
+/// listed only once the entry is on its own disk.
 pub(crate) fn list_receipts(machine: &Machine, server: &Server, index: Index) -> Vec<ServerId> {
     let Role::Leader(leader) = &server.role else { return Vec::new() };
     let disk = &machine.disk.durable.log;
