@@ -28,7 +28,7 @@ pub struct Export {
     /// The case to export, if the script has several.
     #[arg(long, value_name = "NAME")]
     case: Option<String>,
-    /// For `svg`: the words of the diagram.
+    /// For `svg`: whether the diagram uses everyday words or the Raft paper's terms.
     #[arg(long, value_name = "WORDS")]
     words: Option<Words>,
     /// For `svg`: the time of the run at which the diagram begins, such as `250ms`.
@@ -58,9 +58,9 @@ enum FormatName {
 /// The values of `--words`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 enum Words {
-    /// "vote?" and "saved". This is the default.
+    /// Everyday words, such as "vote?" and "saved". This is the default.
     Everyday,
-    /// "RequestVote" and "committed".
+    /// The Raft paper's terms, such as "RequestVote" and "committed".
     Paper,
 }
 

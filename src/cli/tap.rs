@@ -56,8 +56,8 @@ pub fn tap(arguments: &Tap) -> ExitCode {
     }
 }
 
-/// Says how to record a test. In the labs of 2026 each server is a program that only `make` rebuilds, so `go test` would
-/// test the student's previous code.
+/// Returns the hint that tells a student how to record a test. In the 2026 version of the labs, each server is a
+/// separate program that only `make` rebuilds, so plain `go test` would test the student's previous code.
 fn describe_next_step(network: &Path) -> &'static str {
     match network.with_file_name("../main/raft1d.go").is_file() {
         true => {

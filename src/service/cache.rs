@@ -19,9 +19,9 @@ use crate::store::{Bytes, Response, text};
 
 const SET: u8 = 1;
 const GET: u8 = 2;
-/// The code that the cache's program sends.
+/// The code of a JOIN request as the simple cache's own program sends it.
 const JOIN: u8 = 4;
-/// The code in the cache's description, which [`crate::store::compat`] writes.
+/// The code of a JOIN request as the simple cache's documentation gives it. [`crate::store::compat`] writes this code.
 const DOCUMENTED_JOIN: u8 = 3;
 
 const DONE: u8 = 1;

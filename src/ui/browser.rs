@@ -68,7 +68,7 @@ pub fn startup_input() -> StartupInput {
     let here = if embedded { None } else { run_storage::last_open_in_tab() };
     let mut panes =
         load_setting(PANES_KEY).filter(|_| !embedded).map(|panes| Panes::read(&panes)).unwrap_or_default();
-    // An earlier release saved the History among the panes.
+    // Only the URL decides whether the History pane is open. Ignore the value that an earlier release may have saved.
     panes.set(Pane::History, embed::requests_history(&query));
     StartupInput {
         look: Preferences {

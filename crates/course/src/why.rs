@@ -89,7 +89,8 @@ pub struct Why {
 }
 
 impl Why {
-    /// Returns the rule without which the event would have gone differently; `None` if it only relies on a rule.
+    /// Returns the rule without which the event would have gone differently. Returns `None` if there is no event or no
+    /// rule, or if the event obeys `rule` but would have gone the same way without it.
     #[doc(hidden)] // internal
     pub fn decisive_rule(&self) -> Option<Rule> {
         self.rule.filter(|_| self.event.is_some() && self.unruled.is_empty())

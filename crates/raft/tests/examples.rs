@@ -37,7 +37,7 @@ fn a_split_vote_elects_nobody_until_the_next_term() {
     assert_eq!(cluster.server(3).votes(), Some((2, 3)));
     assert!(cluster.leaders().is_empty());
 
-    // All votes of term 1 are spent. S3 times out first, and in term 2 every server may vote again.
+    // Every server has already voted in term 1. S3 times out first, and in term 2 every server may vote again.
     cluster.heal();
     cluster.run_election(3);
     assert_eq!(cluster.leaders(), [3]);
@@ -49,7 +49,7 @@ fn a_command_is_committed_once_a_majority_has_stored_it() {
     let mut cluster = Cluster::new(3);
     cluster.run_election(1);
 
-    // The leader is cut off. It stores the command, but may not apply it.
+    // The leader is cut off. It stores the command, but must not apply it without a majority.
     cluster.partition(&[1]);
     cluster.propose(1, "a");
     assert_eq!(cluster.log_terms(1), [1]);
@@ -89,7 +89,7 @@ fn a_new_leader_repairs_a_conflicting_log() {
     assert_eq!(cluster.applied(1), ["a", "b"]);
 }
 
-/// Figure 8 of the paper, with its letters.
+/// Plays Figure 8 of the paper. The letters (a) to (d) in the comments are the figure's steps.
 #[test]
 fn a_majority_does_not_commit_an_entry_of_an_earlier_term() {
     let mut cluster = Cluster::new(5);

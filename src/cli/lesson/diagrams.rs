@@ -1,4 +1,5 @@
-//! The diagrams of a printable lesson: the run so far, for each step that the app shows in the History.
+//! Draws the diagrams of a printable lesson. Each step that the app shows in the History view gets a diagram of the run
+//! up to that step.
 
 use crate::diagram::svg::{self, Paint};
 use crate::diagram::{Level, draw_events};
@@ -10,13 +11,13 @@ use crate::recording::Player;
 use crate::sim::event::EventId;
 use crate::words::language::current::select_paper_words;
 
-/// The widths up to which a diagram can still be read on a sheet, in pixels.
+/// The levels of detail to try, each with the greatest width in pixels at which its diagram is still readable in print.
 const MAX_WIDTHS: [(Level, i32); 3] = [(Level::Steps, 900), (Level::Outline, 900), (Level::Sketch, 1_100)];
 
-/// A step's figures as HTML, each empty if there is none.
+/// The two diagrams of a lesson's step, as HTML. A string is empty if the step doesn't have that diagram.
 #[derive(Default)]
 pub(super) struct Diagrams {
-    /// The run after the step's own script, and after its answer or solution.
+    /// `shown` is the run after the step's own script. `answered` is the run after the step's answer or solution.
     pub shown: String,
     pub answered: String,
 }
@@ -39,7 +40,7 @@ pub(super) fn draw(lesson: &Lesson) -> Vec<Diagrams> {
             let script = script.filter(|_| is_needed)?;
             let before = if begins_new_run(&script.text) { 0 } else { stage.events().len() };
             stage.allow_violations();
-            // `lesson check` reports the faults.
+            // Errors in the script are ignored here, because `lesson check` reports them.
             stage.play(script);
             count += 1;
             let paint =
@@ -53,7 +54,8 @@ pub(super) fn draw(lesson: &Lesson) -> Vec<Diagrams> {
     all
 }
 
-/// Draws the whole run, or only what came after `before` events if the whole is too wide.
+/// Draws the whole run. If that diagram is too wide, leaves out the first `before` events, which belong to earlier
+/// scripts. Returns `None` if the rest can't be drawn either.
 fn draw_run(stage: &Stage, before: usize, lesson: &Lesson, paint: &Paint) -> Option<String> {
     let (player, last) = (Player::open(stage.recording()).ok()?, EventId(stage.events().len() as u64));
     select_paper_words(!lesson.for_beginners);

@@ -2,7 +2,7 @@
 
 use crate::raft::Term;
 
-/// The CSS classes of the colours, by the last digit of a term.
+/// The CSS classes for the colours of terms. The last digit of a term is the index: term 13 has `hue-3`.
 pub(crate) const HUES: [&str; 10] =
     ["hue-0", "hue-1", "hue-2", "hue-3", "hue-4", "hue-5", "hue-6", "hue-7", "hue-8", "hue-9"];
 

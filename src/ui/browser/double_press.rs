@@ -1,7 +1,7 @@
-//! Keeps the second half of a double press off the buttons that the first half has opened.
+//! Keeps the second click of a double click or double tap from pressing a button that the first click has revealed.
 //!
-//! A press on the ring opens a menu, a bar or the inspector. Where room is short, one of their buttons may then be under
-//! the pointer.
+//! A click on the ring opens a menu, a bar or the inspector. On a small screen, one of their buttons may then be right
+//! under the pointer.
 
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;
@@ -11,7 +11,8 @@ use yew::Callback;
 use crate::ui::browser::window;
 use crate::ui::state::msg::{Msg, UserAction};
 
-/// Two presses are one double press within this many milliseconds and pixels. Some touch screens don't count clicks.
+/// Two clicks are a double press if they are at most this many milliseconds and this many pixels apart. The browser's
+/// own click count isn't enough, because some touch screens report every tap as a first click.
 const MAX_INTERVAL: f64 = 500.0;
 const MAX_DISTANCE: i32 = 12;
 
@@ -27,14 +28,16 @@ pub(super) fn listen(send: Callback<Msg>) -> EventListener {
     })
 }
 
-/// Stops the second click if it has missed the ring, and does what the double press was meant to do.
+/// Cancels the second click of a double press if the first click was on the ring or the History, and the second hit a
+/// menu, a bar or the side panel. If the first click was on a server, this also crashes or starts that server, as the
+/// double press was meant to.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn redirect(first: &MouseEvent, second: &MouseEvent, send: &Callback<Msg>) {
     const OPENED: &str = ".press-menu, .stage-bar, .side";
     let distance =
         (first.client_x() - second.client_x()).abs().max((first.client_y() - second.client_y()).abs());
     let is_soon = second.time_stamp() - first.time_stamp() <= MAX_INTERVAL;
-    // A click by the keyboard has no count, and no position.
+    // `detail` is the click count. It is 0 for a click made with the keyboard, which is never part of a double press.
     let is_double = second.detail() > 1 || second.detail() == 1 && is_soon && distance <= MAX_DISTANCE;
     if is_double && is_in(first, ".field, .history") && is_in(second, OPENED) {
         second.prevent_default();

@@ -34,7 +34,7 @@ pub(crate) fn code() -> Option<String> {
     found("code")
 }
 
-/// Fetches the site's languages; none if there is only one, or their list can't be had.
+/// Fetches the list of the site's languages. The result is empty if there is only one language, or if the fetch fails.
 pub(crate) async fn fetch_choices() -> Vec<LanguageChoice> {
     let list = fetch_text(&format!("{FOLDER}/index.txt")).await.unwrap_or_default();
     let shown = code().unwrap_or_else(|| "en".into());

@@ -56,7 +56,8 @@ pub struct Scale {
     pub k: f64,
     /// Whether labels are beside the discs, rather than only above and below.
     pub beside: bool,
-    /// Whether each server has room kept free for its role. Otherwise labels take what room they find.
+    /// Whether the layout reserves room at each server for the label with its role, such as "Leader". Otherwise labels
+    /// are placed wherever there is room.
     pub roles: bool,
 }
 
@@ -136,9 +137,9 @@ const MIN_ASPECT_FOR_SIDE_LABELS: f64 = 1.4;
 /// The maximum number of servers with written roles, and how far discs may shrink to make room for them.
 const MAX_SERVERS_WITH_ROLES: usize = 9;
 const MIN_SCALE_WITH_ROLES: f64 = 0.65;
-/// Discs shrink below this radius only where they would touch.
+/// The smallest radius of a server's disc. Discs become smaller than this only if they would otherwise touch.
 const MIN_RADIUS: f64 = 20.0;
-/// The smallest type of labels in the presenter view.
+/// The smallest font size of labels in the presenter view.
 pub(crate) const PRESENTED_FONT: f64 = 20.0;
 /// The size of a client's tag.
 pub const TAG_SIZE: Size = Size { width: 34.0, height: 22.0 };
@@ -236,7 +237,7 @@ impl Plan {
         self.bows = curve::link_curves(&self.servers, &self.clients, self.scale, self.size);
     }
 
-    /// Returns the box of the client's tag at `at`, with the words beside it.
+    /// Returns the box around the client's tag at `at`, including the room for the client's command and answer.
     fn tag_box(&self, at: Point) -> Rect {
         let (Scale { font, k, beside, .. }, is_below) = (self.scale, at.y > self.size.height / 2.0);
         let tag = Size { width: TAG_SIZE.width * k.max(1.0), height: TAG_SIZE.height * k.max(1.0) };

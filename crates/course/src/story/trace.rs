@@ -38,7 +38,8 @@ pub(super) struct Receipts {
     pub leader: ServerId,
     pub count: usize,
     pub needed: usize,
-    /// Whether the leader needs two majorities. The numbers are then those of the one that lacks more.
+    /// Whether the configuration is joint, so that the leader needs two majorities. `count` and `needed` then describe
+    /// the set of voters from which more receipts are missing.
     pub is_joint: bool,
 }
 
@@ -72,7 +73,8 @@ impl<'a> Trace<'a> {
             Some((*id, find_request(machine, (client.0, call.sequence), applied_at)?))
         };
         let copies: Vec<(ServerId, Index)> = cluster.machines.iter().filter_map(find).collect();
-        // A server may wait for its disk, or crash, before it applies what it has committed.
+        // `applied_at` alone would miss some commits: a server may wait for its disk, or crash, before it applies an
+        // entry that it has committed. So also look the copies up in the record of committed entries.
         let is_committed = |(id, index): &&(ServerId, Index)| {
             cluster
                 .committed()

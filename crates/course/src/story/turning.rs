@@ -1,7 +1,8 @@
 //! Turning points: the moments of a run that a teacher would talk about.
 //!
-//! *Next turning point* and the presenter's clicker stop at them, and the History's outline draws the messages that cause
-//! them. Heartbeats, disk writes and single receipts are no turning points.
+//! The button *Next turning point* and the presenter's clicker stop at turning points, and the History's outline draws
+//! the messages that cause them. A heartbeat, a disk write or a single acknowledgement of an entry is not a turning
+//! point.
 
 use crate::check::CheckedCluster;
 use crate::raft::message::Message;
@@ -15,7 +16,8 @@ use crate::sim::machine::Machine;
 use crate::sim::packet::Body;
 use crate::sim::statement::{Party, Statement};
 
-/// The number of events that one search looks at, and how many of them a search backwards replays at a time.
+/// The maximum number of events that a search for a turning point looks at, and the number of events by which a
+/// backward search steps back before each replay.
 const MAX_SEARCHED_EVENTS: u64 = 20_000;
 const EVENTS_PER_REPLAY: u64 = 256;
 
@@ -62,7 +64,8 @@ pub fn is_turning_point(event: &Event, checked: &CheckedCluster) -> bool {
         || ends_lost_election(event, &checked.cluster)
 }
 
-/// Returns whether an event brings a candidate the last answer that it will get, without a majority.
+/// Returns whether an event ends an election that the candidate hasn't won: the event delivers a vote request or an
+/// answer, and afterwards no request or answer of that candidate is still under way.
 fn ends_lost_election(event: &Event, cluster: &Cluster) -> bool {
     let packet =
         if let Trigger::Arrival(packet) = &event.trigger { Some(packet) } else { event.handled.as_ref() };
@@ -110,10 +113,11 @@ pub fn play_to_next(player: &mut Player, end: Time) -> bool {
     false
 }
 
-/// Returns the latest turning point before the player's moment; `None` if there is none.
+/// Returns the latest turning point before the player's current position; `None` if there is none.
 pub fn find_previous(player: &Player) -> Option<EventId> {
     let latest = player.events().last()?;
-    // Once time has moved on from a turning point, going back leads to that point itself.
+    // If the latest event happened just now, skip it, or going back from a turning point would stay there. If time has
+    // passed since that event, the search includes it.
     let start = latest.id.0 - u64::from(latest.at == player.now());
     let mut end = start;
     while end > 0 && start - end < MAX_SEARCHED_EVENTS {
@@ -128,7 +132,8 @@ pub fn find_previous(player: &Player) -> Option<EventId> {
             return found;
         }
     }
-    // A long quiet time isn't replayed. The run's summary knows the most important moments before it.
+    // The search gives up after `MAX_SEARCHED_EVENTS` events. For the time before those, use the turning points that
+    // the timeline has recorded, which are only the most important ones.
     player.timeline().turns_before(EventId(end + 1)).next().map(|turn| turn.event)
 }
 

@@ -1,6 +1,7 @@
 //! Estimates the width of texts, so that they can be placed without a browser.
 
-/// Returns the width of a text in Inter at a semibold weight, in hundredths of an em. It errs on the wide side.
+/// Estimates the width of a text in the font Inter, semibold, in hundredths of an em. The estimate tends to be too wide
+/// rather than too narrow.
 #[doc(hidden)] // internal
 pub fn text_width(text: &str) -> u32 {
     let width = |letter: char| match letter {

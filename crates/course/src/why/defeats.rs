@@ -28,7 +28,8 @@ pub(crate) fn has_lost(cluster: &Cluster, id: ServerId) -> bool {
     };
     let flying = cluster.network.in_flight.values().map(|flight| &flight.packet);
     let queued = cluster.machines.values().flat_map(|machine| &machine.inbox).filter_map(InboxItem::packet);
-    // Requests and answers leave a server only when its term and its vote are on the disk.
+    // A server sends a vote request or an answer only after its term and its vote are on its disk. So a server that is
+    // writing to its disk may still send one, and so may a paused server with input waiting.
     let mut busy = cluster
         .machines
         .values()
@@ -42,7 +43,8 @@ fn is_pre(candidate: &Server) -> bool {
     matches!(candidate.role, Role::PreCandidate { .. })
 }
 
-/// Returns the candidates that have all lost this term; empty if there are fewer than two.
+/// Returns the candidates of a split vote in `term`. The result is empty unless the term has at least two candidates
+/// and all of them have lost.
 pub(crate) fn split_by(cluster: &Cluster, term: Term) -> Vec<ServerId> {
     let stands =
         |id: &ServerId| candidate(cluster, *id).is_some_and(|it| it.current_term == term && !is_pre(it));
@@ -54,7 +56,7 @@ pub(crate) fn split_by(cluster: &Cluster, term: Term) -> Vec<ServerId> {
     }
 }
 
-/// Returns the candidate that an answer reached in this event.
+/// Returns the server that received a reply to RequestVote or PreVote in this event; `None` for any other event.
 pub(super) fn answered_in(event: &Event) -> Option<ServerId> {
     let packet =
         if let Trigger::Arrival(packet) = &event.trigger { packet } else { event.handled.as_ref()? };
@@ -64,7 +66,7 @@ pub(super) fn answered_in(event: &Event) -> Option<ServerId> {
     }
 }
 
-/// Returns whether an event has happened, and no election has begun since.
+/// Returns whether `event` is not in the future, and no election or pre-vote has begun between it and `cluster.now`.
 pub(super) fn is_of_latest_election(cluster: &Cluster, events: &[Event], event: &Event) -> bool {
     let later =
         events[events.partition_point(|it| it.id <= event.id)..].iter().take_while(|it| it.at <= cluster.now);
@@ -93,7 +95,8 @@ fn describe_result(cluster: &Cluster, loser: &Server) -> Phrase {
     }
 }
 
-/// Returns the sentences on why a candidate has lost, and one on what comes next; `None` unless it has lost.
+/// Returns the sentences that say why the candidate `s` has lost its election, and a sentence that says what happens
+/// next. Returns `None` unless `s` is a candidate that has lost.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn explain(cluster: &Cluster, events: &[Event], s: ServerId) -> Option<(Vec<Phrase>, Phrase)> {
     let server = candidate(cluster, s).filter(|_| has_lost(cluster, s))?;

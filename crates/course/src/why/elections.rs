@@ -161,7 +161,8 @@ fn diagnose(cluster: &Cluster, events: &[Event], begun: &Event, server: ServerId
     };
     let has_sent = waited.iter().any(|event| event.sent().any(|packet| is_from_leader(packet)));
     let machine = cluster.machines.get(&leader)?;
-    // Today's disks, clocks and timeouts explain nothing about a time when they were different.
+    // The current disks, clocks and timeouts can explain the election only if they were the same when it began. This
+    // finds the events that change them.
     let changes_timing = |event: &Event| {
         let Trigger::Act(statement) = &event.trigger else { return false };
         match &**statement {
@@ -237,7 +238,8 @@ fn skewed_clock(cluster: &Cluster, leader: ServerId, follower: ServerId) -> Opti
 }
 
 impl MissedLeader {
-    /// Returns whether the cause has ended. Disks, clocks and timeouts are only blamed while they last.
+    /// Returns whether the cause of the leader's silence has ended. This is always false for a blocked disk, a wrong
+    /// clock or a short timeout, because those are named as the cause only while they last.
     fn is_over(self, cluster: &Cluster) -> bool {
         let (from, to, leader) = (self.leader.into(), self.server.into(), cluster.machines.get(&self.leader));
         match self.silence {
@@ -319,7 +321,7 @@ impl MissedLeader {
         }
     }
 
-    /// Returns the advice against a cause that lasts, and its statements.
+    /// Returns advice on how to end the cause of the leader's silence, and the statements that carry out the advice.
     fn remedy(self, cluster: &Cluster) -> (Phrase, Vec<Statement>) {
         let MissedLeader { silence, leader, server: s } = self;
         match silence {
@@ -365,7 +367,7 @@ fn longer_timeout(cluster: &Cluster, latency: Micros) -> (Phrase, Vec<Statement>
 /// Blames repeated elections on the settings, if there is a grave warning about them.
 fn explain_settings(cluster: &Cluster) -> Option<Explanation> {
     let concern = words::concerns(cluster).into_iter().find(|concern| concern.grave)?;
-    // A longer timeout doesn't help against lost messages or wrong clocks, so those come first.
+    // A longer timeout doesn't help against lost messages or wrong clocks, so rule those out before suggesting one.
     if let Some(loss) = stalls::explain_loss(cluster) {
         return Some(loss);
     }

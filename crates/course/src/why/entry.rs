@@ -89,7 +89,7 @@ pub fn entry_status(cluster: &Cluster, server: ServerId, index: Index) -> Option
     let leader = cluster.leader().and_then(|id| cluster.machines.get(&id));
     let leads = leader.and_then(|m| m.host.as_ref()).map(|host| (host.server.id, host.server.current_term));
     let verdict = match verdict(machine, leader, index, entry, stored.len() >= needed, &voters) {
-        // The servers that knew may have crashed since.
+        // Every server that knew of the commit may have crashed since, so also ask the record of committed entries.
         verdict if verdict != Verdict::Committed && cluster.committed().term(index) == Some(entry.term) => {
             Verdict::NotToldYet
         }

@@ -134,8 +134,10 @@ impl Reachability {
     }
 }
 
-/// Returns the advice and the statements that bring crashed servers back. One without its disk can't come back, and one
-/// whose disk fails would crash again.
+/// Returns the advice and the statements that bring the crashed servers in `down` back.
+///
+/// A server whose disk was wiped gets only advice, because it can't start again while `Rule::NewDiskNewServer` is on. A
+/// failing disk is repaired before its server starts, or the server would crash again.
 fn restart(cluster: &Cluster, down: &[ServerId]) -> (Vec<Phrase>, Vec<Statement>) {
     let disk = |id: &ServerId| &cluster.machines[id].disk;
     let (wiped, others): (Vec<ServerId>, Vec<ServerId>) = down
@@ -154,7 +156,8 @@ fn restart(cluster: &Cluster, down: &[ServerId]) -> (Vec<Phrase>, Vec<Statement>
     (advice, repairs.chain(others.iter().map(|id| Statement::Start(*id))).collect())
 }
 
-/// Whether a disk of its own makes a server's oldest write take longer than the shortest election timeout.
+/// Returns whether a server's oldest pending write takes at least the shortest election timeout. Only a disk with a
+/// fault or with its own write times counts, not one that follows the common setting `fsync`.
 pub(super) fn is_disk_stuck(cluster: &Cluster, machine: &Machine) -> bool {
     let (timeout, disk) = (cluster.settings.server.election_timeout.0, &machine.disk);
     (disk.own.is_some() || disk.fault.is_some())
@@ -222,7 +225,8 @@ pub(super) fn explain_cluster(cluster: &Cluster) -> Option<Explanation> {
         return Some(explanation);
     }
     let (needed, reached) = (majority(best.voters), best.available.len());
-    // A slow disk finishes in the end, and a change of members may be undone.
+    // Say that nobody can commit only if that is certain. A majority may return by itself: a slow disk finishes in the
+    // end, and a change of members may be undone.
     let follows = vec![match prospects::is_hopeless(cluster, &|_| true) {
         true => phrase!("follows.nobody", needed = needed, voters = best.voters, reached = reached),
         false => phrase!("story.takes", needed = needed, voters = best.voters),

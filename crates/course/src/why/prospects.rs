@@ -1,7 +1,7 @@
-//! What can be foreseen about a new write, and what makes the future uncertain.
+//! Predicts whether a new write can be committed, and finds the conditions that make a prediction uncertain.
 //!
-//! These functions err on one side only: if they can't be sure, they promise nothing and rule nothing out. The audit in
-//! `story` plays their answers.
+//! The predictions are cautious: when in doubt, they say neither that a write will succeed nor that it will fail.
+//! `story::audit` tests them by playing on in a copy of the cluster.
 
 use std::collections::BTreeSet;
 
@@ -17,30 +17,33 @@ use crate::sim::machine::Machine;
 use crate::sim::settings::{LinkSettings, Share};
 use crate::words;
 
-/// 100 %, as a share of messages or the speed of a clock.
+/// The `Share` that means 100 %: all messages of a link, or the normal speed of a clock.
 const WHOLE: Share = Share(1_000_000);
 
-/// A condition under which chance or the user decides what happens next.
+/// A reason why the future can't be predicted: a condition under which chance or the user decides what happens next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Doubt {
     /// Every link loses every message.
     TotalLoss,
     /// A link loses messages.
     Loss,
-    /// A message is held, or will be.
+    /// A message is held until the user releases it, or a `hold` statement will hold future messages.
     Held,
     /// This server's disk is faulty, or so slow that it may miss an election.
     Disk(ServerId),
-    /// Timers may run out before messages arrive, or clocks are far off.
+    /// Election timers may run out before messages arrive or too close together, or a server's timer is due much later
+    /// than any election timeout.
     Timing,
-    /// The same, but only on links with settings of their own.
+    /// Like `Timing`, but the common settings are fine: only links with settings of their own are too slow.
     SlowLinks,
-    /// A new leader may refuse every write, because it has no no-op to commit its older entries with.
+    /// A new leader may refuse every write. The no-op is off, so the leader can't commit its older entries, and a log
+    /// is long enough for those entries to reach the limit `max_uncommitted`.
     FullLog,
 }
 
 impl Doubt {
-    /// Returns the most serious doubt; `None` if crashes and cuts alone decide.
+    /// Returns the most serious doubt; `None` if the future depends only on which servers are down and which links are
+    /// cut.
     pub fn of(cluster: &Cluster) -> Option<Doubt> {
         let (common, server) = (&cluster.settings.link, &cluster.settings.server);
         let links = || cluster.network.own_settings().map(|(_, link)| link);
@@ -56,7 +59,8 @@ impl Doubt {
             _ if links().chain([common]).any(|link| link.loss.0 > 0) => Doubt::Loss,
             _ if cluster.network.holds_any() => Doubt::Held,
             Some((id, _)) => Doubt::Disk(*id),
-            // The settings of a replay don't have the delays of its real network and disks.
+            // In a replay of real servers, the settings don't show the real delays of network and disks, so skip the
+            // remaining checks.
             None if cluster.is_replay() => return None,
             None if !is_in_time(cluster, common, fsync)
                 || cluster.machines.values().any(|it| is_far_off(cluster, it)) =>
@@ -72,7 +76,8 @@ impl Doubt {
     }
 }
 
-/// Returns whether heartbeats and votes always beat the election timers, and those differ enough to end a split vote.
+/// Returns whether, with this link and this disk delay, heartbeats and votes always arrive before an election timer
+/// runs out, and the range of election timeouts is wide enough to end a split vote.
 fn is_in_time(cluster: &Cluster, link: &LinkSettings, fsync: Micros) -> bool {
     let options = &cluster.settings.server;
     let rates = || cluster.machines.values().map(|machine| u64::from(machine.clock.rate.0).max(1));
@@ -84,7 +89,8 @@ fn is_in_time(cluster: &Cluster, link: &LinkSettings, fsync: Micros) -> bool {
     cluster.machines.len() == 1 || heartbeat + hop < shortest && 2 * hop < shortest && hop < spread
 }
 
-/// Returns whether a server's timer is much later than any timeout, as it is after its clock was put back.
+/// Returns whether a server's timer is due more than twice the longest election timeout from now. That happens after
+/// its clock was put back.
 fn is_far_off(cluster: &Cluster, machine: &Machine) -> bool {
     let longest = cluster.settings.server.election_timeout.1;
     machine.timer.is_some_and(|timer| timer.at > cluster.now + longest + longest)
@@ -98,7 +104,8 @@ fn running(cluster: &Cluster) -> impl Iterator<Item = &Server> + Clone {
     cluster.machines.values().filter(|it| it.is_running()).filter_map(|it| Some(&it.host.as_ref()?.server))
 }
 
-/// Returns whether these servers are a majority, of both halves in a joint configuration.
+/// Returns whether the servers that `is_among` accepts are a majority of the voters. In a joint configuration, they
+/// must be a majority of both the old and the new voters.
 fn are_majority(configuration: &Configuration, is_among: impl Fn(ServerId) -> bool) -> bool {
     let is_enough = |voters: &BTreeSet<ServerId>| {
         voters.iter().filter(|id| is_among(**id)).count() >= majority(voters.len())
@@ -106,11 +113,12 @@ fn are_majority(configuration: &Configuration, is_among: impl Fn(ServerId) -> bo
     is_enough(&configuration.voters) && configuration.outgoing.iter().all(is_enough)
 }
 
-/// Returns whether none of these servers can commit a new write, whichever change of members goes through or is undone.
+/// Returns whether none of the servers that `is_among` accepts can commit a new write, no matter whether the changes of
+/// members that are under way are completed or undone.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn is_hopeless(cluster: &Cluster, is_among: &dyn Fn(ServerId) -> bool) -> bool {
     let spreading = spreading_configurations(cluster);
-    // A server may lead and commit while its own removal or demotion is open.
+    // A server may lead and commit while the entry that removes or demotes it is still uncommitted.
     let is_open = has_open_change(cluster);
     let may_lead =
         |server: &Server| is_open || server.is_leader() || spreading.iter().any(|it| it.is_voter(server.id));
@@ -121,8 +129,9 @@ pub(crate) fn is_hopeless(cluster: &Cluster, is_among: &dyn Fn(ServerId) -> bool
     !running(cluster).filter(|server| is_among(server.id)).any(has_chance)
 }
 
-/// Returns the configurations that may still reach other servers: the newest, and those that a leader has, plans, or
-/// may go back to.
+/// Returns the configurations that may still be replicated to other servers. These are the configuration in the most
+/// up-to-date log and, for each leader, its current configuration, the configuration that it is preparing, and the
+/// previous configuration if the leader may still undo its change.
 fn spreading_configurations(cluster: &Cluster) -> Vec<Configuration> {
     let at = |log: &Log, index: Index| Configuration::clone(log.configuration_at(index).1);
     let newest = cluster.machines.values().map(log_of).max_by_key(|log| (log.last_term(), log.last_index()));
@@ -140,8 +149,8 @@ fn spreading_configurations(cluster: &Cluster) -> Vec<Configuration> {
                 .map(|it| Configuration { voters: it.voters.clone(), ..Configuration::default() }),
         );
     }
-    // Once a majority of the old voters has a joint configuration, its receipts may be on their way. Then the new voters
-    // go on alone.
+    // Once a majority of the old voters has stored a joint configuration, their acknowledgements may already be on the
+    // way to the leader. The new voters could then go on without the old ones, so add their configuration too.
     let has = |id: ServerId, joint: &Configuration| {
         cluster.machines.get(&id).map(log_of).is_some_and(|log| at(log, log.last_index()) == *joint)
     };
@@ -169,7 +178,8 @@ fn would_win(cluster: &Cluster, candidate: &Server) -> bool {
     are_majority(candidate.configuration(), would_vote)
 }
 
-/// Returns whether a leader keeps every other server from ever starting an election, because they all hear it in time.
+/// Returns whether no other running server will ever start an election, because each gets the heartbeats of `leader` in
+/// time.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn blocks_elections(cluster: &Cluster, leader: ServerId) -> bool {
     let options = &cluster.settings.server;
@@ -188,7 +198,7 @@ pub(crate) fn blocks_elections(cluster: &Cluster, leader: ServerId) -> bool {
         && running(cluster).filter(|server| server.id != leader).all(is_content)
 }
 
-/// Returns whether a leader has no change of members and no handover under way.
+/// Returns whether a server is a leader with no change of members and no leadership transfer under way.
 pub(crate) fn is_at_rest(leader: &Server) -> bool {
     let Role::Leader(state) = &leader.role else { return false };
     state.transfer.is_none()
@@ -197,7 +207,8 @@ pub(crate) fn is_at_rest(leader: &Server) -> bool {
         && leader.configuration_index() <= leader.commit_index.max(leader.log.prefix.index)
 }
 
-/// Returns whether a log has a change of members that isn't committed. Who can win then depends on who gets that entry.
+/// Returns whether any server's log has a configuration entry that isn't committed. If so, which servers can win an
+/// election depends on which servers receive that entry.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn has_open_change(cluster: &Cluster) -> bool {
     let is_change = |entry: &Entry| matches!(entry.payload, Payload::Configuration(_));
@@ -209,13 +220,13 @@ pub(crate) fn has_open_change(cluster: &Cluster) -> bool {
         .any(|log| log.from(first_open.max(log.first_index())).any(is_change))
 }
 
-/// Returns whether one of these servers can reach a majority that would vote for it.
+/// Returns whether one of the running voters that `is_among` accepts can reach a majority that would vote for it.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn can_elect(cluster: &Cluster, is_among: &dyn Fn(ServerId) -> bool) -> bool {
     running(cluster).any(|it| is_among(it.id) && it.configuration().is_voter(it.id) && would_win(cluster, it))
 }
 
-/// Returns whether the only doubt is about slow links, and a leader reaches a majority without them.
+/// Returns whether the only doubt is `Doubt::SlowLinks`, and `leader` reaches a majority without using the slow links.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn outruns_slow_links(cluster: &Cluster, leader: ServerId) -> bool {
     let is_fast = |from: ServerId, to: ServerId| {
@@ -228,8 +239,11 @@ pub(crate) fn outruns_slow_links(cluster: &Cluster, leader: ServerId) -> bool {
             .any(|it| it.id == leader && is_at_rest(it) && are_majority(it.configuration(), answers))
 }
 
-/// Returns whether the cuts leave groups within which all running members can talk, and nothing passes between groups.
-/// Otherwise a server that hears no leader can depose one through a third server, again and again.
+/// Returns whether the cut links divide the running members into separate groups: all links within a group work, and
+/// all links between groups are cut. This is also true if no link is cut.
+///
+/// With other cuts, a server that can't hear the leader may depose it again and again, by passing a higher term through
+/// a third server.
 pub(crate) fn are_cuts_clean(cluster: &Cluster) -> bool {
     let takes_part = |server: &&Server| server.is_leader() || words::is_member(cluster, server.id);
     let is_cut = |from: ServerId, to: ServerId| cluster.network.is_cut(from.into(), to.into());
@@ -243,7 +257,8 @@ pub(crate) fn are_cuts_clean(cluster: &Cluster) -> bool {
     }
 }
 
-/// Returns the leader if it has no entry of its own term, and older entries or a read wait for one (§5.4.2, §8).
+/// Returns the leader if its log has no entry of its current term, and older entries or a read are waiting for such an
+/// entry (§5.4.2, §8). Returns `None` otherwise, and whenever the no-op is on.
 pub(crate) fn leader_without_own_entry(cluster: &Cluster) -> Option<&Server> {
     let leader = cluster.leader().filter(|_| !cluster.settings.server.noop)?;
     let server = running(cluster)

@@ -29,15 +29,15 @@ pub(super) fn rules_for_detail(event: &Event, news: Option<&EventDetail>) -> Vec
     rules
 }
 
-/// Returns whether an event would go differently if a rule were switched off just before it.
+/// Returns whether an event would go differently if `rule` were switched off just before the event.
 ///
-/// That is so where the rule refuses, delays or deletes something. A vote that is granted, or an entry that is accepted,
-/// passes a rule too, but would also pass without it.
+/// A rule is decisive where it refuses, delays or deletes something. A granted vote or an accepted entry is checked
+/// against a rule too, but the outcome would be the same without that rule.
 pub(super) fn is_decisive(event: &Event, rule: Rule, rules: Rules) -> bool {
     let is_decided_by_it = |note: &Note| match note {
         Note::Accepted { last, end, .. } => rule == Rule::KeepMatching && last < end,
         Note::VoteCounted { votes, needed, .. } => rule == Rule::MajorityElects && votes < needed,
-        // Without the other rule, the entry is gone before anything conflicts with it.
+        // If `KeepMatching` is off, the follower deletes the entry anyway, before it looks for conflicts.
         Note::Deleted { .. } => {
             rule == Rule::DeleteConflicts && rules.broken().all(|it| it != Rule::KeepMatching)
         }

@@ -64,7 +64,8 @@ fn describe_role(id: ServerId, machine: &Machine) -> Phrase {
             phrase!("is.candidate.joint", s = id)
         }
         Role::Candidate { votes } => {
-            // Its own vote is cast at once, although it counts only when it is on the disk.
+            // The sentence includes the candidate's vote for itself at once, although `votes` gets that vote only when
+            // it is on the disk.
             let is_uncounted = !votes.contains(&id) && server.configuration().is_voter(id);
             let votes = votes.len() + usize::from(is_uncounted);
             phrase!("is.candidate", s = id, term = term, votes = votes, needed = majority(voters))

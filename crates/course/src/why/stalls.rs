@@ -10,7 +10,7 @@ use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
 use crate::store::Command;
 use crate::words::language::phrase;
 
-/// Returns the statements that end all loss by chance; empty if there is none.
+/// Returns the statements that set the random loss of messages to zero on all links; empty if no link has such loss.
 #[doc(hidden)] // internal
 pub fn stop_loss(cluster: &Cluster) -> Vec<Statement> {
     let none = || vec![Setting::Loss(Share(0))];

@@ -199,7 +199,7 @@ impl Server {
     }
 
     /// If AppendEntries fails because of log inconsistency: decrement nextIndex and retry (Figure 2, leaders). By
-    /// default it goes past a whole conflicting term at once (§5.3).
+    /// default, nextIndex moves back past a whole conflicting term at once (§5.3).
     fn on_refusal(&mut self, from: ServerId, reply: AppendEntriesReply, context: &mut StepContext) {
         let Some(progress) = self.progress(from) else { return };
         let (next, matched) = (progress.next_index, progress.match_index);

@@ -274,14 +274,16 @@ impl Rule {
 /// Which rules are in force. At first all are; a run with one off is *modified Raft*.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Rules {
-    /// A bit for each rule that is off, [`BOOK`] and [`BACK_UP_BY_ENTRY`].
+    /// A bit set with one bit for each rule that is off. It also holds two settings, in the bits `BOOK` and
+    /// `BACK_UP_BY_ENTRY`.
     broken: u128,
 }
 
 /// The bit that switches off the two rules that we add to the dissertation's membership changes. What is left is
 /// Raft, so it doesn't count as modified. It isn't a field of `Options`, whose layout real servers have stored.
 const BOOK: u128 = 1 << 127;
-/// The bit of `back-up=entry`, which is here for the same reason.
+/// The bit that is set for `back-up=entry`. Like `BOOK`, it isn't a field of `Options`, whose layout real servers have
+/// stored.
 const BACK_UP_BY_ENTRY: u128 = 1 << 126;
 /// The bits that are settings, not rules.
 const SETTING_BITS: u128 = BOOK | BACK_UP_BY_ENTRY;
@@ -315,7 +317,7 @@ impl Rules {
         if self.broken & BACK_UP_BY_ENTRY == 0 { BackUp::Term } else { BackUp::Entry }
     }
 
-    /// Returns the same with another value of the setting `back-up`.
+    /// Returns a copy of these rules in which the setting `back-up` has the given value.
     pub fn with_back_up(self, back_up: BackUp) -> Rules {
         match back_up {
             BackUp::Term => Rules { broken: self.broken & !BACK_UP_BY_ENTRY },
@@ -323,7 +325,7 @@ impl Rules {
         }
     }
 
-    /// Returns the same settings with all rules switched on.
+    /// Returns a copy in which all rules are switched on. The settings `changes` and `back-up` keep their values.
     #[doc(hidden)] // internal
     pub fn with_all_mended(self) -> Rules {
         Rules { broken: self.broken & SETTING_BITS }

@@ -70,7 +70,8 @@ const FIGURE_8: Scenario = Scenario {
     script: concat!(include_str!("scenarios/figure-8.raft"), include_str!("scenarios/figure-8-d.raft")),
 };
 
-/// Figure 8 with the ending (d), and with the ending (e). Only the first is among [`SCENARIOS`].
+/// Two scenarios for Figure 8 of the paper: one ends with the figure's step (d), the other with its step (e). Only the
+/// first is among [`SCENARIOS`].
 #[doc(hidden)] // internal
 pub const FIGURE_8_ENDINGS: &[Scenario; 2] = &[
     FIGURE_8,

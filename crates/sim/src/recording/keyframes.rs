@@ -101,7 +101,7 @@ impl Keyframes {
         Keyframes { can_grow: false, ..Keyframes::new(first) }
     }
 
-    /// Returns whether new keyframes are added. They aren't in a temporary player.
+    /// Returns whether new keyframes are added as the run goes on. This is false for a temporary player.
     pub fn can_grow(&self) -> bool {
         self.can_grow
     }

@@ -1,4 +1,4 @@
-//! Plays a part of a run again beside its player, for readers that need the state after each event.
+//! Plays a part of a run again without moving the run's `Player`, for code that needs the state after each event.
 
 use std::ops::RangeInclusive;
 
@@ -6,7 +6,8 @@ use super::player::Player;
 use crate::check::CheckedCluster;
 use crate::sim::event::{Event, EventId};
 
-/// A copy of a run that only goes forward. It keeps no events, and its player doesn't move.
+/// A copy of a run that can only be played forward. It doesn't collect the events that it plays, and playing it doesn't
+/// move the `Player` that it was made from.
 #[derive(Clone, Debug)]
 #[doc(hidden)] // internal
 pub struct Replay {
@@ -36,12 +37,13 @@ impl Replay {
         self.copy.last_event_id()
     }
 
-    /// Returns the state after that event.
+    /// Returns the state after the latest event that has been played.
     pub fn checked(&self) -> &CheckedCluster {
         &self.copy.checked
     }
 
-    /// Returns whether everything that has been played is also part of the player's run, which may have been changed.
+    /// Returns whether everything that this replay has played is still part of the run of `player`. That run may have
+    /// been changed since the replay was made.
     pub fn is_part_of(&self, player: &Player) -> bool {
         let (own, other) = (&self.copy.recording, &player.recording);
         let begun = self.copy.executed_statements + usize::from(self.copy.settling.is_some());
@@ -52,8 +54,8 @@ impl Replay {
             && other.acts.get(begun).is_none_or(|next| (next.at, next.nth) >= position)
     }
 
-    /// Plays the player's run on, and passes each event and the state after it to `on_event`. Stops after the event
-    /// `last`, or when `on_event` returns false.
+    /// Advances this replay along the run of `player`, and passes each event and the state after it to `on_event`.
+    /// Stops after the event `last`, or when `on_event` returns false.
     pub fn run(
         &mut self,
         player: &Player,
@@ -65,7 +67,7 @@ impl Replay {
             copy.recording.acts.clone_from(&player.recording.acts);
         }
         while goes_on && copy.last_event_id() < last {
-            // One event stays, because it tells the copy where it is.
+            // Drop all events but the latest, from which `copy` knows its position in the run.
             copy.events.drain(..copy.events.len().saturating_sub(1));
             copy.played_events = copy.events.len();
             let known = copy.played_events;

@@ -1,4 +1,5 @@
-//! Remembers which entries have been committed. The servers can't be asked: a commit index is lost in a crash.
+//! Remembers which entries have been committed. The servers' commit indexes aren't enough for that, because a server
+//! loses its commit index in a crash.
 
 use std::sync::Arc;
 
@@ -7,16 +8,19 @@ use crate::host::Action;
 use crate::raft::server::Server;
 use crate::raft::{Index, Term};
 
-/// The number of latest terms whose committed entries are looked for in the logs. It bounds the cost in long runs.
+/// The number of earlier terms that `has_lost_committed_entry` checks, besides the term of the last committed entry.
+/// The limit bounds the cost in long runs.
 const MAX_SEARCHED_TERMS: usize = 8;
 
-/// The entries that any server has ever committed. No event depends on this record.
+/// A record of the entries that any server has ever committed. It only observes the run, and never affects what
+/// happens.
 #[derive(Clone, Debug, Default)]
 #[doc(hidden)] // internal
 pub struct Committed {
-    /// The index and the term of the last entry. A term of zero is unknown, because a snapshot hid the entry.
+    /// The index and the term of the last committed entry. Term zero means that the term is unknown, because a snapshot
+    /// had already replaced the entry.
     last: (Index, Term),
-    /// The same for the last entry of each earlier term.
+    /// The index and the term of the last committed entry of each earlier term, oldest first.
     earlier: Arc<Vec<(Index, Term)>>,
 }
 
@@ -33,7 +37,8 @@ impl Committed {
         Some(run.1).filter(|term| index <= run.0 && term.0 > 0)
     }
 
-    /// Takes note of what a server has committed. `actions` still have the entries that a snapshot has just replaced.
+    /// Records the entries that `server` has newly committed. If a snapshot has just replaced some of them in its log,
+    /// their terms are taken from the `Action::Applied` items in `actions`.
     pub(super) fn update(&mut self, server: &Server, actions: &[Action]) {
         if server.commit_index <= self.last.0 {
             return;
@@ -69,7 +74,8 @@ impl Cluster {
         &self.committed
     }
 
-    /// Returns whether a committed entry is in no log any more. That takes a rule that is off, or disks that lose data.
+    /// Returns whether a committed entry has disappeared from all logs. That can happen only if a rule is switched off,
+    /// or if disks lose data.
     #[doc(hidden)] // internal
     pub fn has_lost_committed_entry(&self) -> bool {
         let is_kept = |&(index, term): &(Index, Term)| {
@@ -80,7 +86,8 @@ impl Cluster {
             term.0 == 0 || logs.any(|log| index < log.prefix.index || log.term(index) == Some(term))
         };
         let Committed { last, earlier } = &self.committed;
-        // The journals of real servers may lack a server's disk.
+        // A replay of real servers never reports a loss, because their journals may not show what is on every server's
+        // disk.
         !self.is_replay() && !earlier.iter().rev().take(MAX_SEARCHED_TERMS).chain([last]).all(is_kept)
     }
 }

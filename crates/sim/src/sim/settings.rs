@@ -110,7 +110,7 @@ pub enum Setting {
     Revisions(u64),
     /// `changes=careful`. It belongs to the rules: see [`Setup::set_all`](super::statement::Setup::set_all).
     Changes(Changes),
-    /// `back-up=term`. It belongs to the rules too.
+    /// `back-up=term`. Like `changes`, it is stored in `Rules`, not in `Settings`.
     BackUp(BackUp),
 }
 
@@ -137,7 +137,8 @@ impl Settings {
         self.set_with_rules(&mut Rules::default(), settings)
     }
 
-    /// Like [`set_all`](Settings::set_all), and puts `changes` and `back-up` into `rules`.
+    /// Works like [`set_all`](Settings::set_all), but accepts every value of `changes` and `back-up`, and stores those
+    /// two settings in `rules`.
     pub(super) fn set_with_rules(&mut self, rules: &mut Rules, settings: &[Setting]) -> Result<(), String> {
         let (mut new, mut new_rules) = (self.clone(), *rules);
         settings.iter().for_each(|setting| new.put(*setting, &mut new_rules));

@@ -148,7 +148,7 @@ fn weight_of_note(note: &Note) -> u8 {
         Note::Follows { .. } => 56,
         Note::TermAdopted { .. } => 54,
         Note::OwnEntriesKept { .. } => 52,
-        // A late AppendEntries, whose entries end before the log does.
+        // A late AppendEntries: it carries entries, but the follower's log already goes beyond the last of them.
         Note::Accepted { prev, last, end, .. } if prev < last && last < end => 46,
         Note::Accepted { .. } | Note::AnswerIgnored { .. } | Note::PrefixCovered { .. } => 25,
     }

@@ -24,7 +24,7 @@ use std::sync::LazyLock;
 
 use crate::raft::rules::Rule;
 
-/// Phrases that English no longer has. A translation that still has them stays valid.
+/// The names of phrases that were removed from English. A translation that still has these phrases stays valid.
 const RETIRED_PHRASES: [&str; 8] = [
     "lesson.clock_switched",
     "voters.copies",
@@ -130,7 +130,8 @@ impl Language {
         let language = Language::read(text)?;
         for (line, name, _) in phrase_lines(text) {
             let name = name.unwrap_or_default();
-            // A translation may have a twin that English no longer needs.
+            // A twin (`paper.NAME`, a phrase in the paper's words) is checked against the everyday phrase `NAME`,
+            // because a translation may have a twin that English no longer has.
             let everyday = name.strip_prefix(paper::PREFIX).unwrap_or(name);
             let Some(known) = ENGLISH.parts(everyday).map(slot_names) else {
                 match RETIRED_PHRASES.contains(&everyday)
@@ -182,7 +183,8 @@ impl Language {
         self.render_in_words(phrase, current::has_paper_words())
     }
 
-    /// Renders a phrase in the paper's words or in everyday ones, regardless of the page's choice.
+    /// Renders a phrase in the paper's words if `has_paper_words` is set, and otherwise in everyday words. It ignores
+    /// which of the two wordings the page has selected.
     #[doc(hidden)] // internal
     pub fn render_in_words(&self, phrase: &Phrase, has_paper_words: bool) -> String {
         let mut rendered = String::new();

@@ -1,17 +1,21 @@
-//! Where messages fly: on their link, from a start at which those of a broadcast don't cover each other.
+//! Computes where messages are drawn in flight. A message moves along its link. The messages of a broadcast start far
+//! enough from their sender that they don't cover each other.
 //!
-//! Two messages that would still meet step aside. That is a function of time, so a paused picture shows it too.
+//! Two messages that would still overlap step aside. The sidestep is computed from the run's time, so a paused picture
+//! shows it too.
 
 use crate::raft::Time;
 use crate::sim::statement::Party;
 use crate::ui::draw::geometry::{Lane, Plan, Point, Size, TIMER_RADIUS, progress};
 
-/// The widths that messages with words may have, at scale 1, and their height.
+/// The possible widths of a message that shows text, widest first, and its height. Both are in pixels at scale 1.
 const WORD_WIDTHS: [f64; 7] = [104.0, 88.0, 74.0, 62.0, 52.0, 44.0, 36.0];
 pub(crate) const WORD_HEIGHT: f64 = 22.0;
-/// A message with words must have this many pixels left to fly.
+/// The shortest distance, in pixels, that a message must be able to travel. A message shows text only if this much of
+/// its link remains free.
 const MIN_FLIGHT: f64 = 14.0;
-/// In a larger cluster, messages carry no words and start at their sender's edge.
+/// The maximum number of servers for which the messages of a broadcast start apart from each other. In a larger
+/// cluster, messages show no text and start at their sender's edge.
 const MAX_SPREAD_SERVERS: usize = 9;
 /// With more messages than this, none steps aside, because the work grows with the square of their number.
 const MAX_SIDESTEPPING: usize = 32;
@@ -42,7 +46,8 @@ impl Plan {
             .unwrap_or_default()
     }
 
-    /// Returns the path of the centre of a message of this size. A request starts where it is clear of its siblings.
+    /// Returns the path that the centre of a message of this size follows. A request starts further along its link,
+    /// where it doesn't overlap the other requests of the same broadcast.
     pub(crate) fn flight_lane(&self, from: Party, to: Party, size: Size, is_request: bool) -> Option<Lane> {
         let link = self.link(from, to)?;
         let (edge, end) = (self.edge_distance(from, &link, size), self.edge_distance(to, &link, size));
@@ -52,13 +57,15 @@ impl Plan {
         Some(link.trimmed(start, end))
     }
 
-    /// Returns how far from a party's centre a message on this link is clear of the party.
+    /// Returns how far the centre of a message on `link` must be from the centre of `party` so that the two don't
+    /// overlap.
     fn edge_distance(&self, party: Party, link: &Lane, size: Size) -> f64 {
         let reach = (size.width * link.along.x.abs()).hypot(size.height * link.along.y.abs()) / 2.0;
         reach + if matches!(party, Party::Server(_)) { self.scale.radius * TIMER_RADIUS } else { 4.0 }
     }
 
-    /// Returns how far from its sender a message is clear of equal ones on the sender's other links.
+    /// Returns how far from its sender a message must start so that it overlaps neither the sender nor messages of the
+    /// same size on the sender's other links.
     fn launch_distance(&self, from: Party, to: Party, size: Size) -> f64 {
         let heading = |to: Party| self.link(from, to).map(|link| link.part(0.0, 0.35).along);
         let (Some(link), Some(own)) = (self.link(from, to), heading(to)) else { return 0.0 };
@@ -72,15 +79,16 @@ impl Plan {
     }
 }
 
-/// One message's way through space and time.
+/// The path of one message on the screen, and the times at which the message leaves and arrives.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Flight {
     pub lane: Lane,
     pub sent_at: Time,
     pub arrives_at: Time,
-    /// Whether it waits at the end of its lane until it is delivered by hand.
+    /// Whether the message waits at the end of its lane until the user delivers it.
     pub is_held: bool,
-    /// Its size on the screen; `None` for a heartbeat, which passes underneath the others.
+    /// The size of the message on the screen. It is `None` for a heartbeat, which passes underneath other messages and
+    /// never steps aside.
     pub size: Option<Size>,
 }
 
@@ -97,7 +105,8 @@ impl Flight {
     }
 }
 
-/// Returns how far the `nth` flight steps aside at a moment. Each of two messages that meet takes half of the way.
+/// Returns the offset from its lane by which the `nth` message avoids the other messages at the time `now`. When two
+/// messages meet, each moves by half of the distance that is needed to separate them.
 pub(crate) fn sidestep(flights: &[Flight], nth: usize, now: Time) -> Point {
     let (own, mut step) = (&flights[nth], Point::default());
     let Some(size) = own.size.filter(|_| flights.len() <= MAX_SIDESTEPPING) else { return step };
@@ -105,7 +114,8 @@ pub(crate) fn sidestep(flights: &[Flight], nth: usize, now: Time) -> Point {
     for (place, other) in flights.iter().enumerate() {
         let is_there = place != nth && (other.is_held || now <= other.arrives_at);
         let Some(other_size) = other.size.filter(|_| is_there) else { continue };
-        // The unit is the distance at which the two just touch.
+        // Measure distances in units of `unit`: the horizontal and the vertical distance between the centres at which
+        // the two messages just touch. Both messages can then be treated as squares of size 1.
         let unit = Point {
             x: (size.width + other_size.width) / 2.0 + 1.0,
             y: (size.height + other_size.height) / 2.0 + 1.0,
@@ -131,8 +141,10 @@ pub(crate) fn sidestep(flights: &[Flight], nth: usize, now: Time) -> Point {
     step
 }
 
-/// Returns the push that separates two unit squares whose centres are `apart`. It is across their relative `motion`, so
-/// it grows and fades smoothly as they pass, and never changes sides.
+/// Returns the displacement that separates two squares of size 1, where `apart` is the vector between their centres.
+///
+/// The displacement is perpendicular to `motion`, the squares' relative velocity. So it grows and fades smoothly as the
+/// squares pass each other, and never flips to the other side.
 fn push_across(apart: Point, motion: Point) -> Point {
     let (sin, cos) = motion.y.atan2(motion.x).sin_cos();
     let (along, across, reach) =
@@ -160,7 +172,7 @@ mod tests {
         Flight { lane, sent_at: Time(0), arrives_at: Time(1_000), is_held: false, size: Some(size) }
     }
 
-    /// Returns how deep any two of the messages overlap, at worst.
+    /// Returns the deepest overlap between any two of the messages during their flight.
     fn worst_overlap(flights: &[Flight]) -> f64 {
         let overlap_at = |now: Time| {
             let rect = |nth: usize| {
@@ -190,7 +202,7 @@ mod tests {
                     .map(|to| flight(&plan, (from, to), size))
                     .collect();
                 let overlap = worst_overlap(&flights);
-                // Two messages have this much padding between their words.
+                // The boxes may overlap by the padding around their texts, because the texts then still don't touch.
                 assert!(overlap < 9.0, "from S{from} in {:?}: {overlap}", plan.size);
                 for center in flights.iter().flat_map(|it| [it.lane.start, it.lane.end]) {
                     let covers = |at| Rect { center, size }.circle_overlap(at, plan.scale.radius) > 2.0;

@@ -6,7 +6,7 @@ use crate::ui::draw::geometry::ellipse::MAX_LABEL_WIDTH_EM;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::{Anchor, Point, Scale, ServerPosition, Size, TIMER_RADIUS};
 
-/// The room for each voter in a count, in em.
+/// The width, in em, of each voter's mark in the row of marks that shows a candidate's votes.
 const PIP_SPACING: f64 = 0.86;
 
 /// The number of half ems by which a label may slide. Further away it wouldn't seem to belong to its server.

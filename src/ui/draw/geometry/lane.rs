@@ -4,7 +4,8 @@ use crate::raft::Time;
 use crate::ui::draw::geometry::Point;
 use crate::ui::draw::glyph::px;
 
-/// The share of a lane that trimming may take. The rest keeps a message moving between two close discs.
+/// The largest fraction of a lane that `trimmed` may cut off. Some of the lane must remain, so that a message still
+/// moves between two discs that are close together.
 const MAX_TRIMMED_SHARE: f64 = 0.94;
 
 /// A directed path: a line or a quadratic curve.
@@ -46,16 +47,18 @@ impl Lane {
         }
     }
 
-    /// Returns the lane without this many pixels at its start and at its end. If it is too short for that, both gaps shrink.
+    /// Returns the lane shortened by `start_gap` pixels at its start and by `end_gap` pixels at its end. If the lane is
+    /// too short for that, both gaps shrink in proportion.
     pub(crate) fn trimmed(self, start_gap: f64, end_gap: f64) -> Lane {
-        // Near an end, a curve runs at twice the distance to its control point.
+        // Convert a gap from pixels to a fraction of the lane. Near an end of a quadratic curve, a small fraction `t`
+        // covers about `2 * t` times the distance from that end to the control point.
         let share = |gap: f64, end: Point| gap / (2.0 * end.distance(self.control_point)).max(1.0);
         let (before, after) = (share(start_gap, self.start), share(end_gap, self.end));
         let shrink = (MAX_TRIMMED_SHARE / (before + after)).min(1.0);
         self.part(before * shrink, 1.0 - after * shrink)
     }
 
-    /// Returns the part between two fractions.
+    /// Returns the part of the lane between the fractions `from` and `to`, where 0 is its start and 1 is its end.
     pub(crate) fn part(self, from: f64, to: f64) -> Lane {
         let straight = Lane::new(self.at(from), self.at(to), 0.0, 0.0, 0.0);
         if self.is_straight() {
@@ -88,7 +91,7 @@ impl Lane {
         }
     }
 
-    /// Returns the point that is this many pixels to the right of the point at a fraction of the path.
+    /// Returns the point that is `right` pixels to the right of `self.at(share)`, seen in the direction of travel.
     pub(crate) fn beside(&self, share: f64, right: f64) -> Point {
         let at = self.at(share);
         Point { x: at.x - self.along.y * right, y: at.y + self.along.x * right }

@@ -86,7 +86,8 @@ impl Layout {
             (layout, misfits == 0)
         };
         let has_all_signs = |layout: &Layout| layout.verdict_boxes.iter().all(|sign| sign.size.width > 0.0);
-        // The discs keep their size before signs and cards do.
+        // Large discs matter more than room for signs and cards. So reject a narrower ring if it shrinks the discs
+        // below `MIN_RADIUS`, or shrinks them further when they are already smaller.
         let min_radius = MIN_RADIUS.min(attempt(0.0).plan.scale.radius);
         let attempts = RING_INSETS.into_iter().map(attempt).filter(|it| it.plan.scale.radius >= min_radius);
         let attempts = attempts.filter(has_all_signs).map(add_cards);
@@ -162,7 +163,8 @@ impl Layout {
         }
     }
 
-    /// Returns SVG path data for a client's line. It has gaps where it would cross a verdict, the seat, or one of the `labels`.
+    /// Returns SVG path data for a client's line. The path has gaps where it would cross a group's verdict, the seat
+    /// (the control that adds a server), or one of the `labels`.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn path_around_texts(&self, line: &Lane, labels: &[Rect]) -> String {
         let texts: Vec<Rect> =
@@ -191,9 +193,11 @@ impl Layout {
     }
 }
 
-/// Returns the box of the seat that adds a server, with the network's control. The stylesheet puts it into the upper left corner.
+/// Returns the box around the seat (the control that adds a server) and the network's control. The stylesheet puts both
+/// into the upper left corner.
 fn seat_box(scale: Scale) -> Rect {
-    // Only the presenter view has large type in a narrow ring, and there the seat has no words.
+    // A large font in a narrow ring occurs only in the presenter view. There the seat has no text, so its box is
+    // narrower.
     let width = if scale.beside {
         19.0
     } else if scale.font < PRESENTED_FONT {

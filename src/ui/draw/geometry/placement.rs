@@ -1,8 +1,8 @@
-//! Places the labels beside the servers, so that none covers another.
+//! Places the labels beside the servers, so that no label covers another.
 //!
-//! A label has several versions, from long to short. First each label gets a place for its shortest version, and then, in
-//! the order of their importance, they grow as far as the others allow. So a long label never takes the last place of a
-//! short one.
+//! A label has several versions of its text, from long to short. First the important labels each get a place for their
+//! shortest version. Then the labels grow, one after another, to the longest version that still fits, and the less
+//! important labels take the room that is left. `Need` says how important a label is.
 
 use std::f64::consts::TAU;
 
@@ -12,40 +12,41 @@ use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::wall::THICKNESS;
 use crate::ui::draw::geometry::{Anchor, Point, ServerPosition, Size, TIMER_RADIUS};
 
-/// The number of directions in which a label may be from its disc.
+/// The number of directions around a server's disc in which a place for a label is tried.
 const DIRECTIONS: u8 = 24;
 /// The free pixels between two labels, between a label and its disc, and between a label and a link.
 const LABEL_GAP: f64 = 2.0;
 const DISC_GAP: f64 = 7.0;
 const LINK_GAP: f64 = 7.0;
-/// Labels of different servers stay further apart, or they would be read as one.
+/// The gap in pixels between labels of different servers. It is wider than `LABEL_GAP`, so that the two labels aren't
+/// read as one text.
 const STRANGER_GAP: f64 = 12.0;
 
-/// A label's server and place, once it has one.
+/// The server and the place of a label; `None` while the label has no place.
 type Taken = Option<(ServerId, Place)>;
 
-/// A label that wants a place.
+/// A label to be placed.
 pub(crate) struct Request {
     pub server: ServerId,
-    /// The size of each version, the longest first.
+    /// The size of each version of the label's text, the longest version first.
     pub sizes: Vec<Size>,
     pub need: Need,
-    /// Whether it prefers the place that the layout keeps free for the server's role.
+    /// Whether the label first tries its "home": the place that the layout reserves for the server's role.
     pub is_at_home: bool,
 }
 
-/// How much a label is needed.
+/// How important a label is. This decides when the label is placed, and what it may cover.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Need {
-    /// It is always drawn.
+    /// The label is always drawn, even if it has to cover something.
     Always,
-    /// It may cover links.
+    /// The label may cover links. It is left out if it still finds no room.
     High,
-    /// It may cover links too, but gets its place only after the counts have grown.
+    /// Like `High`, but the label is placed only after the `Always` labels, such as vote counts, have grown.
     Medium,
-    /// It covers nothing.
+    /// The label may cover nothing, not even links. It is left out if there is no free place.
     Modest,
-    /// It takes only the room that all others leave.
+    /// For the least important labels. `place` treats them like `Modest` ones, so the caller lists them last.
     Low,
 }
 
@@ -55,9 +56,9 @@ pub(crate) struct Place {
     /// The index of the version that fits.
     pub version: usize,
     pub rect: Rect,
-    /// The alignment of its lines.
+    /// The horizontal alignment of the label's lines of text.
     pub anchor: Anchor,
-    /// Whether links pass under it, so that it needs a plate.
+    /// Whether links pass under the label, so that its text needs a background to stay readable.
     pub covers_links: bool,
 }
 
@@ -66,27 +67,30 @@ pub(crate) struct Obstacles<'a> {
     pub layout: &'a Layout,
     /// Cards, signs, and other boxes with text.
     pub boxes: Vec<Rect>,
-    /// The links, as straight pieces.
+    /// The links, each split into straight line segments.
     pub lines: Vec<(Point, Point)>,
 }
 
-/// What a label may do to find room.
+/// How far the rules for placing a label are relaxed. Each variant allows more than the variant before it.
 #[derive(Clone, Copy, PartialEq, PartialOrd)]
 enum Licence {
     Nothing,
     CoverLinks,
-    /// It may also be further from its own disc, and nearer to another.
+    /// The label may cover links, and may also be further from its own disc, even nearer to another server's disc.
     Stray,
 }
 
 impl Obstacles<'_> {
-    /// Returns a place for each request; `None` where there is no room. The most important requests come first.
+    /// Returns a place for each request, in the same order; `None` for a label that finds no room.
+    ///
+    /// The caller must sort `requests` by importance, the most important first, because earlier labels grow first.
     #[inline(never)] // Keeps it out of the code that a first visit loads first.
     pub fn place(&self, requests: &[Request]) -> Vec<Option<Place>> {
         let mut places = vec![None; requests.len()];
         let with = |need: Need| (0..requests.len()).filter(move |nth| requests[*nth].need == need);
         for nth in with(Need::Always) {
-            // The server's role comes first, or its count would take the role's place.
+            // Place the same server's role label before this label. Otherwise this label, such as a vote count, could
+            // take the place that is reserved for the role.
             let is_role = |other: &usize| {
                 requests[*other].is_at_home && requests[*other].server == requests[nth].server
             };
@@ -103,7 +107,7 @@ impl Obstacles<'_> {
         places.into_iter().map(|place| place.map(|(_, place)| place)).collect()
     }
 
-    /// Finds a place for the shortest version of a label that has none yet.
+    /// Finds a place for the shortest version of the `nth` label, unless that label already has a place.
     fn seat(&self, requests: &[Request], nth: usize, places: &mut [Taken]) {
         let (request, shortest) = (&requests[nth], requests[nth].sizes.len() - 1);
         if places[nth].is_none() {
@@ -118,7 +122,8 @@ impl Obstacles<'_> {
         }
     }
 
-    /// Gives a label its longest version that covers nothing. If there is none, it stays as it is.
+    /// Gives the `nth` label a place for its longest version that covers nothing. If no version fits that way, the
+    /// label keeps the place that it had, if any.
     fn grow(&self, requests: &[Request], nth: usize, places: &mut [Taken]) {
         let (request, own) = (&requests[nth], places[nth].take());
         let better = (0..request.sizes.len())
@@ -154,7 +159,8 @@ impl Obstacles<'_> {
         Some(Place { version, rect, anchor: anchor_beside(rect, position.at), covers_links })
     }
 
-    /// Returns a place for a label that is always drawn, whatever it covers.
+    /// Returns a place next to the disc, regardless of what the label covers there. Returns `None` unless the label has
+    /// `Need::Always`.
     fn force(&self, request: &Request, version: usize) -> Option<Place> {
         let position =
             self.layout.plan.servers.get(&request.server).filter(|_| request.need == Need::Always)?;
@@ -162,7 +168,8 @@ impl Obstacles<'_> {
         Some(Place { version, rect, anchor: Anchor::Middle, covers_links: true })
     }
 
-    /// Returns the box whose first line is where the layout has put the role, so that the role stays when lines are added.
+    /// Returns the box for a label at the place that the layout reserves for the server's role; `None` if the layout
+    /// reserves no such places. Extra lines extend the box in one direction only, so the first line doesn't move.
     fn home(&self, ServerPosition { at, label }: &ServerPosition, size: Size) -> Option<Rect> {
         let plan = &self.layout.plan;
         let x = at.x + label.at.x + size.width * (0.5 - label.anchor.share());
@@ -174,7 +181,9 @@ impl Obstacles<'_> {
         plan.scale.roles.then(|| Rect { center: Point { x, y }, size }.clamped_to(plan.size))
     }
 
-    /// Returns boxes all around a disc, beginning with those on the side of its role. They are inside the field.
+    /// Returns the boxes to try for a label all around a disc, beginning on the side where the layout puts the server's
+    /// role. `further` is added to their distance from the disc. A box that would stick out of the stage is moved
+    /// inside.
     fn around(
         &self,
         position: &ServerPosition,
@@ -185,7 +194,8 @@ impl Obstacles<'_> {
         let distance = self.layout.plan.scale.radius * TIMER_RADIUS + DISC_GAP + further;
         let outwards = position.label.at.y.atan2(position.label.at.x);
         (0..DIRECTIONS).map(move |step| {
-            // Above a disc, the left side comes first. The client's line arrives from the right.
+            // Alternate between the two sides, counterclockwise first. Above a disc that tries the left side first,
+            // because the client's line arrives from the right.
             let turn = f64::from(step.div_ceil(2)) * TAU / f64::from(DIRECTIONS)
                 * if step % 2 == 1 { -1.0 } else { 1.0 };
             let (sin, cos) = (outwards + turn).sin_cos();
@@ -196,7 +206,8 @@ impl Obstacles<'_> {
         })
     }
 
-    /// Returns whether a box is clear of discs, walls and other boxes, and plainly belongs to the disc at `owner`.
+    /// Returns whether `rect` overlaps no disc, no wall of a partition and none of `boxes`, and clearly belongs to the
+    /// disc at `owner`: no wall is between the two, and no other disc is nearer, unless `licence` is `Stray`.
     fn is_clear(&self, rect: Rect, owner: Point, licence: Licence) -> bool {
         let Layout { plan, walls, .. } = self.layout;
         let distance = |disc: Point| rect.nearest(disc).distance(disc);

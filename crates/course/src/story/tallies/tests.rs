@@ -1,4 +1,4 @@
-//! Tests of votes and counts, at moments that scripts bring about.
+//! Tests of the ballots and counts in `Tallies`. Each test plays a short script to reach the moment that it checks.
 
 use super::*;
 use crate::recording::Player;
@@ -7,7 +7,7 @@ use crate::sim::statement::Setup;
 
 const ELECTED: &str = "timeout S1\nsettle";
 
-/// Plays statements with a stopped clock, and returns the ballots and counts in words.
+/// Plays the statements in `lines` with timers switched off, and returns the ballots and the counts as text.
 fn tally(servers: u16, lines: &str) -> (Vec<String>, Vec<String>) {
     let mut player = Player::new(Setup { servers, ..Setup::default() }).unwrap();
     for line in format!("set timers=off fsync=0ms changes=book\n{lines}").lines() {

@@ -263,8 +263,8 @@ impl<'a, M: Lookahead> Search<'a, M> {
         by_end.take(MAX_FIRST_CALLS).filter(|index| self.answered[*index].begins <= deadline).collect()
     }
 
-    /// Returns the possible steps that `list_first_calls` left out, except lost calls. The most promising one is
-    /// last.
+    /// Returns the possible next steps that `list_first_calls` left out. Lost calls aren't included: `list_lost_steps`
+    /// returns those. The most promising step is last in the list, because the search takes steps from the end.
     fn list_other_steps(&self, state: &Arc<M::State>) -> Vec<Step> {
         let (deadline, few) = (self.earliest_end(), self.list_first_calls());
         let next = self.remaining().take_while(|index| self.answered[*index].begins <= deadline);

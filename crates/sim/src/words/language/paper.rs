@@ -41,7 +41,7 @@ mod tests {
 
     /// The phrases of the stage in which "save" doesn't mean "commit".
     const NOT_ABOUT_COMMITS: [&str; 1] = ["top.unsaved"];
-    /// How the names of the stage's phrases in `english-later.txt` begin.
+    /// The name prefixes of those phrases in `english-later.txt` that are shown on the stage.
     const STAGE_PREFIXES: [&str; 9] =
         ["legend.", "story.", "card.", "cause.", "follows.", "helps.", "defeat.", "is.", "result."];
 

@@ -84,7 +84,7 @@ fn english_has_exactly_the_phrases_that_the_code_uses() {
     }
 }
 
-/// On the stage, a write is a client's command.
+/// In the texts of the stage, "write" means a client's command, so the word must not also be used for what a disk does.
 #[test]
 fn no_phrase_about_a_disk_calls_its_work_a_write() {
     let is_confusing = |(_, _, text): &(usize, Option<&str>, &str)| {

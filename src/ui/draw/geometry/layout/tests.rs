@@ -254,7 +254,7 @@ fn the_count_of_votes_is_inside_a_low_box() {
 
 #[test]
 fn discs_keep_their_size_in_every_split_on_a_laptop() {
-    // The ring at 1280×720: beside the console, with all panes, and in a presented lesson.
+    // The sizes of the ring in a 1280×720 window: beside the console, with all panes open, and in a presented lesson.
     for (width, height, presenting) in [(612.0, 340.0, false), (706.0, 280.0, false), (731.0, 280.0, true)] {
         for sizes in [
             &[1, 8][..],
