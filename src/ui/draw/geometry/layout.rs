@@ -199,7 +199,7 @@ fn seat_box(scale: Scale) -> Rect {
     // A large font in a narrow ring occurs only in the presenter view. There the seat has no text, so its box is
     // narrower.
     let width = if scale.beside {
-        19.0
+        20.0
     } else if scale.font < PRESENTED_FONT {
         8.6
     } else {
