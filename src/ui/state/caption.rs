@@ -232,8 +232,8 @@ fn most_important_after(events: &[Event], before: EventId) -> Option<&Event> {
     events[known..].iter().max_by_key(|event| words::weight(event))
 }
 
-/// Returns the most important event that a jump forward from the event `before` has passed. If the jump passed any
-/// statements, the events before the last statement are ignored.
+/// Returns the most important of the events that were skipped in a jump forward, which began at the event `before`. If
+/// the jump skipped any statements, the events before the last statement are ignored.
 fn most_important_of_jump(events: &[Event], before: EventId) -> Option<&Event> {
     let passed = &events[events.partition_point(|event| event.id <= before)..];
     let start = passed.iter().rposition(|event| matches!(event.trigger, Trigger::Act(_)));

@@ -113,6 +113,16 @@ async fn the_palette_finds_actions(page: &Page) {
 }
 
 #[test]
+fn pausing_does_not_scroll_the_page() {
+    journey("a still page", async |page: Page| {
+        page.emulate_phone().await;
+        page.wait_for_text("Healthy.").await;
+        let focus = "document.body.style.minHeight = '1000px'; document.querySelector('#play').focus(); return scrollY";
+        assert_eq!(page.eval::<u32>(focus, vec![]).await, 0);
+    });
+}
+
+#[test]
 fn servers_are_picked_by_dragging_across_them() {
     journey("dragging across servers", async |page: Page| {
         page.emulate_phone().await;

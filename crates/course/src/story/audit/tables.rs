@@ -142,7 +142,7 @@ fn is_verdict_true(facts: &Facts, data: &Data, stores: &BTreeMap<ServerId, &Stor
     let has_snapshot = facts.cluster.machines.keys().any(|id| log(facts.cluster, *id).prefix.index.0 > 0);
     let is_named = |id: &&ServerId| data.verdict.contains(&id.to_string());
     match (data.agreement, stores.values().map(|store| lag(store)).max()) {
-        // A snapshot keeps no trace of a write that changed nothing, so the number of missing writes isn't checked.
+        // A snapshot keeps no trace of a write that changed nothing, so we can't count how many writes a store is behind.
         (agreement, _) if has_snapshot => agreement == Agreement::Behind || are_equal,
         (Agreement::Behind, None) => true,
         (Agreement::Agree, Some(0)) => are_equal,
