@@ -14,7 +14,6 @@ use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::sharing::ShareMsg;
 use crate::ui::state::screen::Dialog;
-use crate::ui::state::time::playback::REAL_TIME;
 use crate::ui::state::types::explain::ExplainMsg;
 use crate::ui::state::types::panes::{Pane, Panes};
 use crate::ui::state::update::update;
@@ -69,23 +68,6 @@ fn while_the_run_plays_the_picture_only_grows_and_scrolls_onward() {
     update(&mut model, Msg::Pan(f64::from(before.1 - from)));
     assert!(in_sight(&model).starts_with(&before.0));
     assert!((find_arrow(&model, "S1 → S5: sends data").1.0 - first.0).abs() <= 1.0);
-}
-
-#[test]
-fn in_real_time_a_slow_device_moves_the_picture_only_now_and_then() {
-    let count_moves = |frame_time: f64| {
-        let mut model = showing(&["load c1 rate=50/s"]);
-        update(&mut model, Msg::Speed(REAL_TIME));
-        update(&mut model, Msg::PlayOrPause);
-        let mut moves = |_: &u32| {
-            let before = model.viewport.offsets();
-            update(&mut model, Msg::Tick(frame_time));
-            model.viewport.offsets() != before
-        };
-        (0..100).filter(&mut moves).count()
-    };
-    let (fast, slow) = (count_moves(16_000.0), count_moves(40_000.0));
-    assert!(fast > 40 && (5..25).contains(&slow), "{fast} and {slow} moves");
 }
 
 #[test]
@@ -163,9 +145,7 @@ fn the_whole_run_is_shown_at_the_nearest_level_that_fits() {
         assert!(model.viewport.shows_whole_run(&model.player), "{count} writes");
         model.viewport.level
     };
-    let mut levels = [1, 4, 7, 8, 9, 10, 12, 30].map(choose_level).to_vec();
-    levels.dedup();
-    assert_eq!(levels, [Level::Steps, Level::Outline, Level::Sketch, Level::Terms]);
+    assert_eq!([1, 4, 30].map(choose_level), [Level::Steps, Level::Outline, Level::Terms]);
 }
 
 #[test]

@@ -44,11 +44,14 @@ fn texts_change_ten_times_a_second_and_less_often_on_a_slow_device() {
 }
 
 #[test]
-fn the_history_scrolls_in_every_frame_but_is_drawn_only_with_the_texts() {
+fn the_history_is_drawn_with_the_texts_and_scrolls_between_them_unless_the_device_is_slow() {
     let mut model = under_load();
-    let drawings = play(&mut model, 20, |model| model.viewport.scene.as_ref().map(|scene| scene.event()));
-    assert!((2..=4).contains(&drawings), "{drawings} drawings");
-    assert_eq!(play(&mut model, 20, |model| model.viewport.offsets().playhead), 20);
+    let scene = |model: &Model| model.viewport.scene.as_ref().map(|scene| scene.event());
+    let playhead = |model: &Model| model.viewport.offsets().playhead;
+    let counts = [play(&mut model, 60, scene), play(&mut model, 60, playhead)];
+    assert!((8..=12).contains(&counts[0]) && counts[1] > 40, "{counts:?} drawings and moves");
+    let counts = [play(&mut model, 20, scene), play(&mut model, 20, playhead)];
+    assert!(counts.iter().all(|count| (2..=4).contains(count)), "{counts:?} drawings and moves");
 }
 
 #[test]
