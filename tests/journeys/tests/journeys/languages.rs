@@ -142,8 +142,9 @@ fn no_english_is_left_in_free_play_and_the_dialogs() {
             }
         }
         let mut dialogs = vec![".health".to_owned(), ".why-button".into()];
-        // The third item opens the search, which is for experts, and the fourth adds a server.
-        dialogs.extend([1, 2, 5, 6, 7, 8].map(|nth| format!(".main-menu > button:nth-child({nth})")));
+        // The third item opens the search, which is for experts. The next three add a server, edit the logs
+        // and open a pane.
+        dialogs.extend([1, 2, 7, 8, 9, 10].map(|nth| format!(".main-menu > button:nth-child({nth})")));
         for dialog in dialogs {
             if dialog.contains("main-menu") {
                 reader.press(MENU_BUTTON).await;

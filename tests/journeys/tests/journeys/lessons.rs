@@ -29,10 +29,12 @@ fn a_lesson_can_be_completed_by_keyboard() {
         }
         page.send_shortcut("b").await;
         wait_for_heading(&page, "Why a majority").await;
-        page.wait_for("the steps of a run without time", async |page| {
-            (page.count(".sequence li").await == 10).then_some(())
+        page.send_shortcut("v").await;
+        page.wait_for("the arrows of a run without time", async |page| {
+            (page.count("[data-fate=lost]").await == 7).then_some(())
         })
         .await;
+        page.send_shortcut("v").await;
         page.send_shortcut("n").await;
         wait_for_heading(&page, "Make one lead").await;
         let named = "#lesson=02-leader-election&step=make-one-lead";

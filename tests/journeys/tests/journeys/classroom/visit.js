@@ -39,4 +39,4 @@ async function visit() {
     await pressWhile(() => has('.shown .btn'));
 }
 
-visit().then(() => done([looks, [...found]]));
+visit().catch(error => found.add(String(error))).then(() => done([looks, [...found]]));
