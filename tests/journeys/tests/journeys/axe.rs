@@ -164,6 +164,7 @@ async fn check_first_screen(page: &Page, screen: &Screen) -> Vec<String> {
     let mut violations =
         violations_in(page, around_the_ring, &format!("{}, the first screen", screen.name)).await;
     for button in ["Split the network", "One slow disk"] {
+        page.click_button("Play").await;
         page.click_button("Start over").await;
         page.click_button(button).await;
         page.click_button("Pause").await;
