@@ -127,7 +127,11 @@ impl Writer<'_> {
     /// that names the other servers on its side. This shows who is on one side even if their rows aren't neighbours.
     fn describe_cuts(&self, cuts: &Cuts) -> Vec<Caption> {
         if *cuts == Cuts::default() {
-            return vec![caption(TOP_ROW, Tone::Strong, phrase!("diagram.healed"))];
+            // `Cuts` has only links between servers, so a client may still be cut off.
+            let is_whole = !self.cluster.network.any_cut();
+            return Vec::from_iter(
+                is_whole.then(|| caption(TOP_ROW, Tone::Strong, phrase!("diagram.healed"))),
+            );
         }
         if self.style.is_upright() {
             return vec![caption(TOP_ROW, Tone::Strong, cuts.describe())];
