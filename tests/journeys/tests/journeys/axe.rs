@@ -97,10 +97,11 @@ async fn check_lesson(page: &Page, screen: &Screen) -> Vec<String> {
 
 /// Checks the History as a diagram and as a list, and returns to the ring.
 async fn check_history(page: &Page, screen: &Screen) -> Vec<String> {
-    // An earlier check may have left the History open.
-    if screen.phone || page.count(".history").await == 0 {
-        page.click_button("History").await;
+    // An earlier check may have left the History open. On a phone, its controls show only while no pane is under it.
+    if page.count(".history").await == 1 {
+        page.send_shortcut("v").await;
     }
+    page.click_button("History").await;
     page.wait_for("arrows", async |page| (page.count("[data-arrow]").await > 0).then_some(())).await;
     let mut violations = page_violations(page, &format!("{}, the History", screen.name)).await;
     page.click_button("List").await;
