@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, MouseEvent};
 use yew::Callback;
 
-use crate::ui::browser::window;
+use crate::ui::browser::document;
 use crate::ui::state::msg::{Msg, UserAction};
 
 /// Two clicks are a double press if they are at most this many milliseconds and this many pixels apart. The browser's
@@ -16,11 +16,12 @@ use crate::ui::state::msg::{Msg, UserAction};
 const MAX_INTERVAL: f64 = 500.0;
 const MAX_DISTANCE: i32 = 12;
 
-/// Listens to clicks before any button gets them.
+/// Listens to clicks before any button gets them. It listens on the document, because `boot.js` must get a click first,
+/// on the window, to hold it back until all of the WebAssembly has loaded.
 pub(super) fn listen(send: Callback<Msg>) -> EventListener {
     let options = EventListenerOptions { phase: EventListenerPhase::Capture, passive: false };
     let mut previous: Option<MouseEvent> = None;
-    EventListener::new_with_options(&window(), "click", options, move |event| {
+    EventListener::new_with_options(&document(), "click", options, move |event| {
         let Some(second) = event.dyn_ref::<MouseEvent>() else { return };
         if let Some(first) = previous.replace(second.clone()) {
             redirect(&first, second, &send);
