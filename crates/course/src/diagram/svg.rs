@@ -1,7 +1,7 @@
 //! Draws a figure as SVG text, for the page and for files. Colour only repeats what numbers and line styles say, so a
 //! figure can be printed in black and white.
 //!
-//! The page stacks the [`layers`] and moves them by itself. [`draw_still`] and [`draw_file`] join them into one picture.
+//! The page stacks the `layers` and moves them by itself. [`draw_still`] and `draw_file` join them into one picture.
 
 mod layers;
 mod legend;
