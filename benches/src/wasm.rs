@@ -89,7 +89,8 @@ pub extern "C" fn open_history() -> u32 {
 pub extern "C" fn lay_out(events: u32) -> i32 {
     PLAYER.with_borrow(|player| {
         let player = player.as_ref().expect("a recorded run");
-        let mut sheet = Sheet::open(player, Style { level: Level::Messages, ..Style::default() }, EventId(0), 0);
+        let mut sheet =
+            Sheet::open(player, Style { level: Level::Messages, ..Style::default() }, EventId(0), 0);
         sheet.extend_to(player, EventId(events.into()));
         sheet.figure().width
     })
