@@ -5,10 +5,12 @@ use crate::ui::draw::geometry::{Point, Size};
 
 /// The number of steps in which each side of the field is searched.
 const STEPS: u8 = 32;
+/// The cost of covering any of the buttons. It equals the cost of reaching 30 pixels into a server's disc.
+const BUTTONS_COST: f64 = 900.0;
 
-/// Returns the place for a box that is near the pressed servers and covers as few servers as possible. The pressed ones
-/// matter most, because a double press must still reach them.
-pub(crate) fn place(size: Size, field: Size, pressed: &[Rect], servers: &[Rect]) -> Rect {
+/// Returns the place for a box that is near the pressed servers and covers as few servers and buttons as possible. The
+/// pressed servers matter most, because a double press must still reach them.
+pub(crate) fn place(size: Size, field: Size, pressed: &[Rect], servers: &[Rect], buttons: &[Rect]) -> Rect {
     let anchor = pressed.first().zip(pressed.last()).map(|(one, other)| one.center.toward(other.center, 0.5));
     let (anchor, middle) =
         (anchor.unwrap_or_default(), Point { x: field.width / 2.0, y: field.height / 2.0 });
@@ -18,7 +20,9 @@ pub(crate) fn place(size: Size, field: Size, pressed: &[Rect], servers: &[Rect])
     };
     let cost = |rect: &Rect| {
         let distance = rect.nearest(anchor).distance(anchor) + rect.center.distance(middle) / 8.0;
-        (2.0 * covered(*rect, pressed) + covered(*rect, servers) + distance) as u64
+        let hides_buttons = buttons.iter().any(|button| rect.overlap(*button) > 0.0);
+        let lost_buttons = if hides_buttons { BUTTONS_COST } else { 0.0 };
+        (2.0 * covered(*rect, pressed) + covered(*rect, servers) + lost_buttons + distance) as u64
     };
     let share = |step: u8| f64::from(step) / f64::from(STEPS);
     let grid = (0..=STEPS).flat_map(|x| (0..=STEPS).map(move |y| (share(x), share(y))));
@@ -33,6 +37,16 @@ mod tests {
     use crate::ui::draw::geometry::Plan;
 
     #[test]
+    fn a_menu_keeps_off_the_buttons_if_there_is_room_elsewhere() {
+        let rect = |x, y, width, height| Rect { center: Point { x, y }, size: Size { width, height } };
+        let (field, size) = (Size { width: 600.0, height: 500.0 }, Size { width: 590.0, height: 100.0 });
+        let discs = [rect(300.0, 330.0, 100.0, 100.0), rect(300.0, 130.0, 100.0, 100.0)];
+        let button = rect(300.0, 470.0, 200.0, 60.0);
+        let overlap = |buttons: &[Rect]| place(size, field, &discs[..1], &discs, buttons).overlap(button);
+        assert!(overlap(&[]) > 0.0 && overlap(&[button]) == 0.0);
+    }
+
+    #[test]
     fn a_menu_is_beside_its_server_and_hides_no_name() {
         let field = Size { width: 770.0, height: 395.0 };
         for count in 1..=7 {
@@ -40,7 +54,7 @@ mod tests {
             let size = Size { width: 2.0 * plan.scale.radius, height: 2.0 * plan.scale.radius };
             let discs: Vec<Rect> = plan.servers.values().map(|it| Rect { center: it.at, size }).collect();
             for pressed in &discs {
-                let menu = place(Size { width: 344.0, height: 92.0 }, field, &[*pressed], &discs);
+                let menu = place(Size { width: 344.0, height: 92.0 }, field, &[*pressed], &discs, &[]);
                 let distance = |disc: &Rect| menu.nearest(disc.center).distance(disc.center);
                 assert!(
                     discs.iter().all(|disc| distance(disc) >= plan.scale.radius / 2.0),

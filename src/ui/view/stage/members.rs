@@ -94,7 +94,8 @@ fn PressMenu(Props { menu, servers, send }: &Props) -> Html {
     // The menu isn't moved when only the server's state changes, because the user may be moving the pointer to an item.
     let (placed, shape) = ((area.clone(), node.clone()), (*servers, size, is_expanded, menu.items.len()));
     use_effect_with((menu.servers.clone(), shape), move |(pressed, _)| {
-        place(&placed.0, &placed.1, pressed).unwrap_or_default()
+        mark_buttons(place(&placed.0, &placed.1, pressed).unwrap_or_default());
+        || mark_buttons(false)
     });
     use_effect_with((node.clone(), menu.servers.clone()), |(node, _)| borrow_focus(node));
     let toggled = if is_expanded { Vec::new() } else { menu.servers.clone() };
@@ -125,8 +126,17 @@ fn PressMenu(Props { menu, servers, send }: &Props) -> Html {
     }
 }
 
-/// Moves the menu to where it covers as few servers and messages as possible.
-fn place(area: &NodeRef, menu: &NodeRef, pressed: &[ServerId]) -> Option<()> {
+/// Tells the stylesheet whether the menu covers any of the three buttons, which are then hidden.
+fn mark_buttons(are_covered: bool) {
+    for buttons in find_all(".acts") {
+        // This fails only for an invalid name.
+        let _ = buttons.toggle_attribute_with_force("data-covered", are_covered);
+    }
+}
+
+/// Moves the menu to where it covers as few servers, messages and buttons as possible. Returns whether it covers any of
+/// the three buttons, or `None` if the menu isn't in the page.
+fn place(area: &NodeRef, menu: &NodeRef, pressed: &[ServerId]) -> Option<bool> {
     let field = area.cast::<Element>()?.get_bounding_client_rect();
     let rect_of = |element: &Element| {
         let it = element.get_bounding_client_rect();
@@ -144,10 +154,12 @@ fn place(area: &NodeRef, menu: &NodeRef, pressed: &[ServerId]) -> Option<()> {
         .map(rect_of)
         .collect();
     let size = Size { width: field.width(), height: field.height() };
-    let corner = popup::place(rect_of(&menu.cast()?).size, size, &pressed, &discs).corner();
+    let buttons: Vec<Rect> = find_all(".acts .act").iter().map(rect_of).collect();
+    let placed = popup::place(rect_of(&menu.cast()?).size, size, &pressed, &discs, &buttons);
+    let corner = placed.corner();
     AnimatedStyle::of(menu, "--x")?.set(format!("{}px", px(corner.x)));
     AnimatedStyle::of(menu, "--y")?.set(format!("{}px", px(corner.y)));
-    Some(())
+    Some(buttons.iter().any(|button| placed.overlap(*button) > 0.0))
 }
 
 /// Moves the keyboard's focus from the ring into the menu. Returns what gives it back when the menu closes.
