@@ -76,12 +76,13 @@ fn a_word_typed_anywhere_goes_to_the_field_and_the_run_is_kept() {
         .await;
         page.type_text("rtition S1 S2 | S3 S4 S5").await;
         page.press_key("Enter").await;
-        page.wait_for_text("The network is split").await;
+        // What the headline says depends on whether a leader was elected before the split, so look for the button.
+        page.wait_for_text("Heal the network").await;
         assert_eq!(page.count("[data-mode=present], .rail").await, 0);
         let address = page.address().await;
         page.navigate("about:blank").await;
         page.navigate(&address).await;
-        page.wait_for_text("The network is split").await;
+        page.wait_for_text("Heal the network").await;
     });
 }
 
