@@ -56,6 +56,7 @@ pub use narration::{Narration, narrate, narrate_run};
 pub use next::{Step, Suggestion, TriedActions, next};
 pub use portrait::{ServerDescription, portrait};
 pub use scene::Scene;
+pub(crate) use standing::is_removed;
 #[doc(hidden)] // internal
 pub use standing::{describe_outsider, is_old_leader, outsider_label};
 pub use writes::{first_write, prompt_retry};

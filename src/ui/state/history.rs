@@ -75,7 +75,9 @@ fn update(model: &mut Model, wall: Option<f64>) {
     if moves_in_stills && model.viewport.is_made_for(&model.reading.frame) {
         return;
     }
+    let given = model.player.recording().setup.given.iter();
     let needs = Needs {
+        given_entries: given.map(|it| it.log.iter().map(|run| run.times).sum()).max().unwrap_or(0),
         level: model.viewport.level,
         has_paper_words: model.has_paper_words(),
         servers: model.player.timeline().lanes.len(),

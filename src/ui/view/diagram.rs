@@ -104,6 +104,7 @@ fn Diagram(props: &Props) -> Html {
         false => format!(r#"<g transform="translate({} 0)">{}</g>"#, room.start, layers.names()),
     };
     let key = (room.has_key && words.is_none()).then(|| svg::draw_key(&scene.figure, &paint, room.width));
+    let foreground = layers.foreground_from(props.visible.map(|(from, _)| from));
     let handlers = pointer::use_handlers(props);
     let (ends, bar) = ends::use_ends(props, &paint);
     let (tools, list) = tools::use_tools(props);
@@ -118,7 +119,7 @@ fn Diagram(props: &Props) -> Html {
                             <div>{ raw_svg("history-layer", &layers.background(scene.range.0.max(scene.figure.begin), scene.range.1)) }</div>
                             <i class="history-veil" ref={moving.veil}></i><i class="history-unknown" ref={moving.unknown}></i>
                             <svg class="history-layer" aria-hidden="true" ref={moving.live}></svg>
-                            <div>{ raw_svg("history-layer", &(layers.foreground() + &layers.highlights(lines, points))) }</div>
+                            <div>{ raw_svg("history-layer", &(foreground + &layers.highlights(lines, points))) }</div>
                         </div>
                     </div>
                     { ends }

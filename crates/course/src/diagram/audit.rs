@@ -90,6 +90,7 @@ impl Change<'_> {
         let mut others = cluster.machines.keys().filter(|other| **other != id && !is_gone(cluster, **other));
         Some(match (words.as_str(), before.zip(after)) {
             ("crashes", _) => before.is_some() && after.is_none(),
+            ("switched off", _) => before.is_some() && is_gone(cluster, id),
             ("restarts", _) => before.is_none() && after.is_some(),
             ("paused", _) => machine.paused,
             ("resumes", _) => !machine.paused,
@@ -172,6 +173,10 @@ impl Change<'_> {
             "elected" => leads(after) && (!leads(before) || after.current_term > before.current_term),
             "steps down" => leads(before) && !leads(after),
             "steps down / hears of a newer term" => leads(before) && after.current_term > before.current_term,
+            "steps down / is removed" => !leads(after) && !after.configuration().is_voter(after.id),
+            "steps down / hears no majority" => {
+                leads(before) && !leads(after) && self.checked.cluster.settings.server.checkquorum
+            }
             "no: ask S#" => !leads(after),
             // The server may still be the leader: a leader that is transferring its leadership also gives this answer.
             "no: ask another server" => self.event.news.iter().any(is_redirection),
@@ -203,6 +208,7 @@ impl Change<'_> {
             "no: entry # differs" => log.last_index() >= index,
             "retries S# from entry #" | "nextIndex[S#] = #" => leads(after),
             "snapshot up to entry #" => log.prefix.index >= index,
+            "gets a snapshot up to entry #" => before.log.prefix.index < index && index <= log.prefix.index,
             _ if words.ends_with(" saved") || words.ends_with(" committed") => {
                 before.commit_index < after.commit_index && after.commit_index <= committed
             }

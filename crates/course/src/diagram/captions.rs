@@ -17,6 +17,7 @@ use crate::sim::event::{Event, EventDetail, Outcome, Trigger};
 use crate::sim::packet::{Answer, Body, Packet};
 use crate::sim::statement::{Party, Statement};
 use crate::store::text::{cut, escaped};
+use crate::story::is_removed;
 use crate::story::log::{Label, entry_label};
 use crate::story::saved::log_of;
 use crate::story::tallies::{Ballot, Delivery};
@@ -170,6 +171,9 @@ impl Writer<'_> {
 
     fn describe_detail(&self, detail: &EventDetail, step: &Step) -> Option<Caption> {
         let (row, words) = match detail {
+            EventDetail::Crashed { server, .. } if is_removed(self.cluster, *server) => {
+                (*server, phrase!("diagram.switched_off"))
+            }
             EventDetail::Crashed { server, .. } => (*server, phrase!("diagram.crashes")),
             EventDetail::Started { server } if (self.is_known)(*server) => {
                 (*server, phrase!("diagram.restarts"))
@@ -263,6 +267,12 @@ impl Writer<'_> {
             Note::SteppedDown { was: "leader", why: SteppedDown::HigherTerm } if !self.style.is_outline() => {
                 caption(id, Tone::Strong, phrase!("diagram.steps_down")).above(phrase!("diagram.newer_term"))
             }
+            Note::SteppedDown { was: "leader", why: SteppedDown::Removed } if !self.style.is_outline() => {
+                caption(id, Tone::Strong, phrase!("diagram.steps_down")).above(phrase!("diagram.removed"))
+            }
+            Note::SteppedDown { was: "leader", why: SteppedDown::NoQuorum } if !self.style.is_outline() => {
+                caption(id, Tone::Strong, phrase!("diagram.steps_down")).above(phrase!("diagram.no_quorum"))
+            }
             Note::SteppedDown { was: "leader", .. } => {
                 caption(id, Tone::Strong, phrase!("diagram.steps_down"))
             }
@@ -288,6 +298,8 @@ impl Writer<'_> {
         let entry = |index: Index| phrase!("tally.entry", index = index).to_string();
         let is_detailed = !self.style.is_outline();
         Some(match *note {
+            // A leader that resumes after a pause can append an entry and lose it again within one event.
+            Note::Appended { index, term } if log.term(index) != Some(term) => return None,
             Note::Appended { index, term } if self.style.has_paper_words => {
                 caption(id, Tone::Entry(term), words_of(index)?).above("AppendEntries")
             }
@@ -342,8 +354,9 @@ impl Writer<'_> {
                 caption(id, Tone::Plain, phrase!("diagram.retries", s = follower, index = to))
                     .needed_if(is_detailed)
             }
-            Note::Compacted { index } | Note::SnapshotInstalled { index, .. } => {
-                caption(id, Tone::Plain, phrase!("diagram.snapshot", index = index))
+            Note::Compacted { index } => caption(id, Tone::Plain, phrase!("diagram.snapshot", index = index)),
+            Note::SnapshotInstalled { index, .. } => {
+                caption(id, Tone::Plain, phrase!("diagram.gets_snapshot", index = index))
             }
             _ => return None,
         })
@@ -438,9 +451,18 @@ impl Cuts {
     pub(super) fn describe(&self) -> String {
         let names = |side: &Vec<ServerId>| side.iter().map(ServerId::to_string).collect::<Vec<_>>().join(" ");
         let sides = self.sides.iter().map(names).collect::<Vec<_>>().join(" | ");
-        let link = |&(from, to): &(ServerId, ServerId)| match self.links.contains(&(to, from)) {
-            true => (from < to).then(|| phrase!("diagram.cut", one = from, other = to).to_string()),
-            false => Some(format!("{to} {}", phrase!("label.deaf", servers = from.to_string()))),
+        let is_one_way = |&(from, to): &(ServerId, ServerId)| !self.links.contains(&(to, from));
+        let link = |ends @ &(from, to): &(ServerId, ServerId)| {
+            if !is_one_way(ends) {
+                return (from < to).then(|| phrase!("diagram.cut", one = from, other = to).to_string());
+            }
+            // The first one-way cut towards a server names all senders that the server can't hear.
+            let unheard =
+                self.links.iter().filter(|it| it.1 == to && is_one_way(it)).map(|it| it.0.to_string());
+            let unheard: Vec<String> = unheard.collect();
+            let servers = cut(&unheard.join(", "), MAX_LETTERS);
+            (unheard[0] == from.to_string())
+                .then(|| format!("{to} {}", phrase!("label.deaf", servers = servers)))
         };
         let mut links: Vec<String> = self.links.iter().filter_map(link).collect();
         if links.len() > MAX_NAMED_LINKS {

@@ -84,6 +84,8 @@ pub(super) struct Reign {
     pub leader: Option<ServerId>,
     /// A second leader, which only a run with a rule switched off can have.
     pub rival: Option<ServerId>,
+    /// The `x` at which the leader crashed or stepped down; `None` if it led until the end of this span.
+    pub leaderless_from: Option<i32>,
     /// Whether the term began before the figure, so that it may have had a leader that the figure doesn't know.
     pub began_earlier: bool,
     /// The number of routine client requests, such as those of a load, that were answered while this term was the
@@ -149,6 +151,14 @@ pub enum Mark {
     Beat,
     /// A routine request was answered.
     Answered,
+}
+
+impl Mark {
+    /// Returns how far the mark is drawn from its event along the time axis. A deletion is drawn just before its event,
+    /// because the same event also stores entries.
+    pub(super) fn offset(self) -> i32 {
+        if self == Mark::Overwritten { -15 } else { 0 }
+    }
 }
 
 /// A mark on its row.

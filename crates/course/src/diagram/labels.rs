@@ -29,6 +29,11 @@ pub(super) fn width_of(text: &str) -> i32 {
     text_width(text) as i32 * FONT / 90
 }
 
+/// Returns the width of a text in the font size of remarks, which is 12 pixels, in our typeface.
+pub(super) fn small_width_of(text: &str) -> i32 {
+    text_width(text) as i32 * 12 / 100
+}
+
 /// Cuts a text off with `…` where it gets wider than `width`.
 pub(super) fn shorten(text: &str, width: i32) -> String {
     let ends = text.char_indices().map(|(at, _)| format!("{}…", &text[..at]));
@@ -50,6 +55,25 @@ fn wrap(text: &str, width: i32) -> Vec<String> {
         }
     }
     lines
+}
+
+/// Joins captions where a step has more than two for one row, because a row has room for only one label above it and
+/// one below. That happens when a paused server resumes, and handles all its waiting messages in one event.
+pub(super) fn join_crowded(captions: &mut Vec<Caption>) {
+    for later in (1..captions.len()).rev() {
+        let is_on_row = |it: &&Caption| it.row == captions[later].row && it.is_needed;
+        let can_join = |it: &Caption| is_on_row(&it) && matches!(it.tone, Tone::Strong | Tone::Plain);
+        let is_crowded = captions.iter().filter(is_on_row).count() > 2 && can_join(&captions[later]);
+        let Some(earlier) = captions[..later].iter().rposition(can_join).filter(|_| is_crowded) else {
+            continue;
+        };
+        let words = format!("{}, {}", captions[earlier].lines[0], captions[later].lines[0]);
+        if width_of(&words) <= MAX_REACH / 2 {
+            let joined = captions.remove(later);
+            captions[earlier].is_verdict |= joined.is_verdict;
+            captions[earlier].lines = vec![words];
+        }
+    }
 }
 
 /// What is already drawn around a step, and must be considered when the step's labels are placed.
@@ -100,7 +124,14 @@ impl Room<'_> {
             let area = Area { left, top, width: LINE_HEIGHT * lines.len() as i32 + 4, height: margin };
             labels.push(Label { caption: Caption { lines, ..caption.clone() }, area, event: step.event, x });
         }
-        (if labels.is_empty() { earliest } else { x }, labels)
+        // The label that ends a quiet time comes first. The step itself belongs beside the label after that one.
+        let x = match &labels[..] {
+            [] => earliest,
+            [first, _, ..] if first.caption.tone == Tone::Lasting => x + first.area.width,
+            _ => x,
+        };
+        labels.iter_mut().for_each(|label| label.x = x);
+        (x, labels)
     }
 
     /// Places the step's labels as if the step were at `x`, and returns their total cost and the labels. Returns `None`

@@ -11,7 +11,7 @@ use super::figure::{
     Area, Arrow, Caption, Cuts, Figure, Flight, Line, Look, Mark, Placed, Reign, Span, Standing, Stop,
     TOP_ROW, Tone,
 };
-use super::labels::{MAX_REACH, Room, width_of};
+use super::labels::{MAX_REACH, Room, join_crowded, width_of};
 use super::step::{End, Post, Step};
 use super::style::{Level, Style};
 use crate::raft::{Micros, ServerId, Time};
@@ -103,7 +103,11 @@ impl Layout {
                 ),
             );
         }
-        let earliest = reached.max(self.earliest_position(&step));
+        if !style.is_upright() {
+            join_crowded(&mut step.captions);
+        }
+        let has_replaced = step.replaces_cuts && step.cuts.is_some() && self.take_back_cuts(step.at);
+        let earliest = if has_replaced { reached } else { reached.max(self.earliest_position(&step)) };
         self.near_labels.retain(|area| area.right() > earliest - MAX_REACH);
         self.near_arrows.retain(|line| line.to.0 > earliest - MAX_REACH);
         let room = Room {
@@ -142,6 +146,20 @@ impl Layout {
     /// Forgets what lies before a position, so that a run that is watched for hours doesn't fill the memory.
     pub(super) fn forget_before(&mut self, x: i32) {
         self.figure = self.figure.crop(x, i32::MAX);
+    }
+
+    /// Removes the cut links of the previous step and their labels, if that step changed links at the time `at`.
+    /// Returns whether it removed them.
+    fn take_back_cuts(&mut self, at: Time) -> bool {
+        let (Figure { cuts, labels, .. }, anchor) = (&mut self.figure, self.anchor);
+        if cuts.pop_if(|span| anchor.at == at && span.to.is_none() && span.from == anchor.x).is_none() {
+            return false;
+        }
+        let ends_quiet_time = |it: &Caption| it.row == TOP_ROW && it.tone == Tone::Lasting;
+        while labels.pop_if(|it| it.event == anchor.event && !ends_quiet_time(&it.caption)).is_some() {
+            self.near_labels.pop();
+        }
+        true
     }
 
     fn add_rows(&mut self, step: &Step) {
@@ -293,6 +311,14 @@ impl Layout {
             let leader = (look.standing == Standing::Leader).then_some(id);
             reign.leader = reign.leader.or(leader);
             reign.rival = reign.rival.or(leader.filter(|_| leader != reign.leader));
+        }
+        // A paused leader still has its role, and may go on leading.
+        let has_stopped = !matches!(look.standing, Standing::Leader | Standing::Paused);
+        if let Some(Span { what: reign, .. }) = terms.last_mut()
+            && (reign.leader, reign.rival) == (Some(id), None)
+            && has_stopped
+        {
+            reign.leaderless_from.get_or_insert(x);
         }
     }
 }

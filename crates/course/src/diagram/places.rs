@@ -77,7 +77,8 @@ impl Figure {
     /// Returns the label, mark or arrow at a point; `None` if there is none.
     pub fn target_at(&self, x: i32, y: i32) -> Option<Target> {
         let label = self.labels.iter().find(|label| label.area.contains(x, y)).map(|label| label.event);
-        let is_near = |it: &&Placed| (it.x - x).abs().max((self.y(it.row) - y).abs()) <= REACH;
+        let is_near =
+            |it: &&Placed| (it.x + it.mark.offset() - x).abs().max((self.y(it.row) - y).abs()) <= REACH;
         let event = label.or_else(|| self.marks.iter().rfind(is_near).map(|it| it.event));
         let arrows = self.arrows.iter().map(|arrow| (arrow.line.distance(x, y), arrow));
         let arrow = arrows.filter(|(distance, _)| *distance <= REACH).min_by_key(|(distance, _)| *distance);

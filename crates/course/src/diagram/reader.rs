@@ -45,6 +45,8 @@ pub(super) struct Reader {
     latest_complaint: BTreeMap<ServerId, Note>,
     looks: BTreeMap<ServerId, Look>,
     cuts: Cuts,
+    /// If the latest event cut (`true`) or healed (`false`) one link: its time, and which of the two it did.
+    link_change: Option<(Time, bool)>,
     /// Each server's log, so that an overwritten entry can be named. The map is empty during routine traffic.
     logs: BTreeMap<ServerId, Log>,
     /// The clients whose open request is drawn.
@@ -91,6 +93,8 @@ impl Reader {
         );
         step.ended.extend(arrived.map(|packet| self.read_arrival(packet, &notes, cluster)));
         event.news.iter().for_each(|detail| self.read_detail(detail, is_asked, &mut step));
+        let earlier = std::mem::replace(&mut self.link_change, link_change(event));
+        step.replaces_cuts = earlier.is_some() && earlier == self.link_change;
         if let Trigger::Act(statement) = &event.trigger {
             step.cuts = self.update_cuts(cluster);
             step.marks.extend(matches!(**statement, Statement::Note(_)).then_some((TOP_ROW, Mark::Note)));
@@ -313,6 +317,13 @@ fn arrival(event: &Event) -> Option<&Arc<Packet>> {
     packet.filter(|packet| {
         !event.news.iter().any(|it| matches!(it, EventDetail::Lost(lost, _) if lost.id == packet.id))
     })
+}
+
+/// Returns the time of an event that cuts (`true`) or heals (`false`) one link; `None` for any other event.
+fn link_change(event: &Event) -> Option<(Time, bool)> {
+    let Trigger::Act(statement) = &event.trigger else { return None };
+    let is_cut = matches!(**statement, Statement::Cut(_));
+    (is_cut || matches!(**statement, Statement::Heal(Some(_)))).then_some((event.at, is_cut))
 }
 
 fn look(machine: &Machine) -> Look {

@@ -23,6 +23,9 @@ pub struct Step {
     pub looks: Vec<(ServerId, Look)>,
     /// The cut links; `None` if they are as before.
     pub cuts: Option<Cuts>,
+    /// Whether this event cuts or heals one more link right after the previous event did the same, as when one press
+    /// cuts all links of a server. The step then replaces the previous step's cut links, which never had an effect.
+    pub replaces_cuts: bool,
     /// The clients whose request begins (`true`) or ends (`false`) in this event.
     pub calls: Vec<(ClientId, bool)>,
     /// Whether there is routine traffic, such as a `load`, whose requests get only small marks. During such traffic,

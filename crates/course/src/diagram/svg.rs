@@ -10,7 +10,7 @@ mod shapes;
 
 pub use layers::Layers;
 pub use legend::{draw_key, list_key};
-pub use logs::{Holdings, LogRoom};
+pub use logs::{Holdings, LogRoom, MIN_ENTRY_WIDTH};
 pub use shapes::{Paint, escape};
 
 use super::export::Drawing;
@@ -94,7 +94,7 @@ pub fn draw_still(
     let parts = [
         layers.background(left.max(figure.begin), end),
         layers.veil(position, left + length),
-        layers.foreground(),
+        layers.foreground_from(Some(left)),
         layers.titles(left.max(figure.begin), end, position),
         layers.playhead(position),
     ];

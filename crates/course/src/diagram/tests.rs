@@ -155,6 +155,11 @@ fn in_random_runs_arrows_are_true_labels_are_apart_and_nothing_moves() {
             }
             if step == 200 {
                 early = layout.figure().clone();
+                // The next cut may replace the labels of the latest one.
+                let is_cut_last =
+                    early.cuts.last().map(|span| span.from) == early.stops.last().map(|it| it.x);
+                let latest = early.stops.last().filter(|_| is_cut_last).map(|stop| stop.event);
+                early.labels.retain(|label| Some(label.event) != latest);
             }
         }
         let (whole, in_flight) = (layout.figure(), &watched.cluster.network.in_flight);
@@ -240,4 +245,70 @@ fn text_from_users_stays_text() {
         "{document}"
     );
     assert!(!document.contains("<b>") && !document.contains('\u{1}'));
+}
+
+#[test]
+fn the_ribbon_of_a_term_ends_where_its_leader_stops() {
+    let figure = lay_out(&format!("{ELECTED}pause S1\nresume S1\nkill S2\nrun 20ms"));
+    assert_eq!(figure.terms[0].what.leaderless_from, None);
+    let figure = lay_out(&format!("{ELECTED}kill S1\nstart S1\nrun 1s"));
+    let crash = figure.marks.iter().find(|it| it.mark == Mark::Crash).unwrap();
+    assert_eq!(figure.terms[0].what.leaderless_from, Some(crash.x));
+}
+
+#[test]
+fn a_still_picture_leaves_out_the_label_of_an_event_before_its_edge() {
+    let (figure, paint) = (lay_out(&format!("{ELECTED}kill S1")), svg::Paint::print());
+    let crash = figure.labels.last().unwrap();
+    let layers = svg::Layers { figure: &figure, paint: &paint, latest: EventId(u64::MAX) };
+    let shows_crash = |edge| layers.foreground_from(Some(edge)).contains(">crashes<");
+    assert_eq!([crash.area.left, crash.x].map(shows_crash), [true, false]);
+}
+
+#[test]
+fn a_press_on_the_mark_of_a_deletion_opens_its_event() {
+    let split = "partition S1 | S2 S3\nSET x old @S1\nrun 50ms\ntimeout S2\nrun 100ms\nheal\nrun 200ms";
+    let figure = lay_out(&format!("{ELECTED}{split}"));
+    let deletion = figure.marks.iter().find(|it| it.mark == Mark::Overwritten).unwrap();
+    assert_eq!(
+        figure.target_at(deletion.x - 15, figure.y(deletion.row)),
+        Some(Target::Event(deletion.event))
+    );
+}
+
+#[test]
+fn links_that_are_cut_or_healed_at_once_are_one_change() {
+    let figure =
+        lay_out(&format!("{ELECTED}cut S2 -> S1\ncut S3 -> S1\nrun 20ms\nheal S2 -> S1\nheal S3 -> S1"));
+    assert_eq!(Vec::from_iter(figure.cuts.iter().map(|it| it.what.describe())), ["S1 can’t hear S2, S3"]);
+    let mut deaf = words_on(&figure, "S1");
+    deaf.retain(|words| words.starts_with("can’t"));
+    assert_eq!(deaf, ["can’t hear S2, S3"]);
+}
+
+#[test]
+fn a_removed_leader_says_why_it_steps_down_and_does_not_crash() {
+    let words = words_on(&lay_out(&format!("{ELECTED}remove S1\nrun 100ms\nkill S1")), "S1");
+    assert!(
+        words.ends_with(&["steps down, is removed", "entry 2 saved", "switched off"].map(String::from)),
+        "{words:?}"
+    );
+}
+
+#[test]
+fn a_resumed_leader_that_loses_its_entry_at_once_is_not_credited_with_another() {
+    let meanwhile = "pause S1\nSET x old @S1\nrun 20ms\ntimeout S2\nrun 100ms\nc2: SET x new @S2\nrun 100ms";
+    let words = words_on(
+        &lay_out(&format!("cluster 3\nset noop=off\ntimeout S1\nrun 100ms\n{meanwhile}\nresume S1")),
+        "S1",
+    );
+    assert_eq!(words[3..], ["resumes", "steps down, no: S2’s log is too old, deletes entry 1"]);
+}
+
+#[test]
+fn if_time_runs_down_an_event_after_a_quiet_time_is_beside_its_own_label() {
+    let sheet = open(&play(&format!("{ELECTED}run 400ms\nkill S3")), Style::default().fit_width(360, 3));
+    let (label, crash) = (sheet.figure().labels.last().unwrap(), sheet.figure().marks.last().unwrap());
+    assert_eq!(label.caption.lines, ["S3: crashes"]);
+    assert!((label.area.left..label.area.right()).contains(&crash.x));
 }

@@ -42,6 +42,11 @@ pub(super) fn standing(cluster: &Cluster, id: ServerId) -> Standing {
     }
 }
 
+/// Returns whether a server is in neither the latest nor the committed configuration.
+pub(crate) fn is_removed(cluster: &Cluster, id: ServerId) -> bool {
+    standing(cluster, id) == Standing::Removed
+}
+
 /// Returns the word beside a server that is no member: it is leaving until its removal is committed.
 #[doc(hidden)] // internal
 pub fn outsider_label(cluster: &Cluster, id: ServerId) -> Phrase {

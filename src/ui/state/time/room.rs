@@ -1,7 +1,7 @@
 //! Divides the History's box among its parts: the servers' names, the diagram of past events, and the servers' discs,
 //! logs and data.
 
-use crate::diagram::svg::NAMES_WIDTH;
+use crate::diagram::svg::{MIN_ENTRY_WIDTH, NAMES_WIDTH};
 use crate::diagram::{Level, Style};
 
 /// Time runs from top to bottom in a box that is narrower than `MAX_UPRIGHT_WIDTH`, provided that the ratio of its
@@ -19,7 +19,9 @@ const ROOMY_HEIGHTS: (f64, f64) = (130.0, 42.0);
 /// `(minimum width of the box, (logs, data))`.
 const DISCS_WIDTH: i32 = 58;
 const HOLDINGS_WIDTHS: [(i32, (i32, i32)); 4] =
-    [(1_100, (250, 90)), (860, (210, 70)), (700, (210, 0)), (560, (130, 0))];
+    [(1_100, (250, 90)), (860, (210, 70)), (700, (210, 0)), (560, (150, 0))];
+/// The column of logs is widened for the logs that a run starts with, up to this number of entries.
+const MAX_WHOLE_LOG: usize = 12;
 /// The height of the legend under the diagram, and the minimum height of a box that shows the legend.
 const KEY_HEIGHTS: (i32, i32) = (24, 400);
 /// For a diagram in which time runs down: the height of one line of log entries under the discs, and the minimum
@@ -52,6 +54,8 @@ pub(crate) struct Needs {
     pub level: Level,
     pub has_paper_words: bool,
     pub servers: usize,
+    /// The length of the longest log that the run starts with.
+    pub given_entries: usize,
     pub is_presented: bool,
     /// Whether to show the servers' data. If not, the logs also get the width of the data's column.
     pub has_data: bool,
@@ -74,6 +78,9 @@ impl Room {
         let (logs, data) =
             HOLDINGS_WIDTHS.iter().find(|(least, _)| width >= *least).map_or((0, 0), |it| it.1);
         let (logs, data) = if needs.has_data { (logs, data) } else { (logs + data, 0) };
+        // One more entry is for the first leader's own entry.
+        let whole = (needs.given_entries + 1).min(MAX_WHOLE_LOG) as i32 * MIN_ENTRY_WIDTH + 8;
+        let logs = if logs > 0 { logs.max(whole) } else { 0 };
         let length = (width - NAMES_WIDTH - DISCS_WIDTH - logs - data).max(1);
         let radius = (style.row_distance * 3 / 8).min(21);
         Room {
@@ -108,11 +115,23 @@ impl Room {
 mod tests {
     use super::*;
 
+    const NEEDS: Needs = Needs {
+        level: Level::Steps,
+        has_paper_words: false,
+        servers: 5,
+        given_entries: 0,
+        is_presented: false,
+        has_data: true,
+    };
+
     fn room(size: (f64, f64), servers: usize, is_presented: bool) -> Room {
-        Room::of(
-            size,
-            Needs { level: Level::Steps, has_paper_words: false, servers, is_presented, has_data: true },
-        )
+        Room::of(size, Needs { servers, is_presented, ..NEEDS })
+    }
+
+    #[test]
+    fn the_logs_that_a_run_starts_with_get_room_in_a_narrow_box() {
+        let logs = |given_entries| Room::of((660.0, 500.0), Needs { given_entries, ..NEEDS }).logs;
+        assert_eq!([0, 12, 5_000].map(logs), [150, 224, 224]);
     }
 
     #[test]

@@ -86,10 +86,11 @@ fn draw_holdings(frame: &Frame, figure: &Figure, room: Room, paint: &Paint) -> S
         (0, _) => String::new(),
         (lines, true) => holdings.draw_upright(left, lines as usize),
         (width, false) => {
-            let logs = holdings.draw_logs(LogRoom { left: left + 4, width: width - 8 }).0;
+            let log_room = LogRoom { left: left + 4, width: width - 8 };
+            let logs = holdings.draw_logs(log_room).0;
             let data = (room.data > 0)
                 .then(|| holdings.draw_data(room.width, room.data, !frame.violations.is_empty()));
-            holdings.draw_headings(left + 4, data.as_ref().map(|_| room.width))
+            holdings.draw_headings(log_room, data.as_ref().map(|_| room.width))
                 + &logs
                 + &data.unwrap_or_default()
         }

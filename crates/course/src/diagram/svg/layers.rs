@@ -8,7 +8,7 @@ use crate::diagram::captions::name_time;
 use crate::diagram::figure::{
     Area, Arrow, ArrowKind, Cuts, Figure, Flight, Label, Line, Mark, Placed, Span, TOP_ROW, Tone,
 };
-use crate::diagram::labels::{CROWN_WIDTH, LINE_HEIGHT, RIBBON_HEIGHT, shorten, width_of};
+use crate::diagram::labels::{CROWN_WIDTH, LINE_HEIGHT, RIBBON_HEIGHT, shorten, small_width_of, width_of};
 use crate::diagram::sheet::POINTER_LENGTH;
 use crate::raft::Time;
 use crate::sim::event::EventId;
@@ -18,6 +18,10 @@ use crate::words::language::phrase;
 /// The height of the bar that names cut links, and the width of the ribbon of terms if time runs down.
 const BAR_HEIGHT: i32 = 20;
 const UPRIGHT_RIBBON_WIDTH: i32 = 18;
+/// The height of the ribbon of terms after a term's leader has stopped.
+const STRIP_HEIGHT: i32 = 3;
+/// The width at the left edge of the page's diagram in which the picture fades out.
+const FADE_WIDTH: i32 = 16;
 const MIN_WIDTH_FOR_FLIGHT_NAMES: i32 = 140;
 /// The number of parallel tracks on the clients' row, on which requests are drawn as bars.
 const CALL_TRACKS: u32 = 3;
@@ -49,7 +53,11 @@ impl Layers<'_> {
             all(&figure.cuts, |span| self.cuts(&span.what, clamp(span.from, span.to))),
             all(&figure.terms, |span| {
                 let (begin, end) = clamp(span.from, span.to.map(|to| to - 2));
-                rect(begin, 0, end - begin, ribbon, paint.term(span.what.term).0)
+                let (middle, fill) = (span.what.leaderless_from.unwrap_or(end), paint.term(span.what.term).0);
+                let middle = middle.min(end).max(begin);
+                // Only a thin strip goes on once the term's leader has stopped, so an outage is a gap in the ribbon.
+                rect(begin, 0, middle - begin, ribbon, fill)
+                    + &rect(middle, 0, end - middle, STRIP_HEIGHT, fill)
             }),
             line(Line { from: (from, clients), to: (to, clients) }, paint.faint, ""),
             all(&figure.calls, |call| {
@@ -63,20 +71,28 @@ impl Layers<'_> {
             }),
             all(&figure.ticks, |tick| paint.mark(tick.x, figure.y(tick.row), tick.mark)),
         ];
-        self.turn(shapes.concat()) + &self.axis(from, to) + &self.events(false)
+        self.turn(shapes.concat()) + &self.axis(from, to) + &self.events(false, i32::MIN)
     }
 
     /// Draws the arrows, marks and labels of the events that have happened.
     pub fn foreground(&self) -> String {
-        self.stamps() + &self.events(true)
+        self.foreground_from(None)
     }
 
-    fn events(&self, have_happened: bool) -> String {
+    /// Like `foreground`, for a picture whose visible part begins at `edge`. Leaves out the words of which only the
+    /// end would be in sight: the labels of events before the edge, and the times that the edge cuts.
+    pub fn foreground_from(&self, edge: Option<i32>) -> String {
+        let edge = edge.filter(|edge| *edge > 0).unwrap_or(i32::MIN);
+        self.stamps(edge) + &self.events(true, edge)
+    }
+
+    fn events(&self, have_happened: bool, edge: i32) -> String {
         let (figure, is_wanted) = (self.figure, |event: EventId| (event <= self.latest) == have_happened);
         let arrows = figure.arrows.iter().filter(|it| is_wanted(it.ended_in)).map(|arrow| self.arrow(arrow));
         let marks = figure.marks.iter().filter(|it| is_wanted(it.event)).map(|mark| self.mark(mark));
         let labels = figure.labels.iter().filter(|it| is_wanted(it.event));
         let labels = labels
+            .filter(|it| it.area.left >= edge || it.x >= edge + FADE_WIDTH)
             .filter(|it| !(self.paint.hides_verdicts && it.caption.is_verdict))
             .map(|it| self.label(it));
         self.turn(arrows.chain(marks).collect()) + &labels.collect::<String>()
@@ -163,8 +179,13 @@ impl Layers<'_> {
         };
         let terms = all(&figure.terms, |Span { from: begin, to: end, what: reign }| {
             let (ink, top) = (paint.term(reign.term).1, from.max(*begin));
+            let outage = reign
+                .leaderless_from
+                .filter(|_| !figure.style.is_upright())
+                .map(|since| write(since, *end, 16, &[phrase!("diagram.no_leader").to_string()], paint.grey));
+            let end = reign.leaderless_from.or(*end);
             match figure.style.is_upright() {
-                false => write(*begin, *end, 15, &reign.describe(figure), ink),
+                false => write(*begin, end, 15, &reign.describe(figure), ink) + &outage.unwrap_or_default(),
                 true if end.unwrap_or(to).min(to) - top < LINE_HEIGHT => String::new(),
                 true => text(
                     UPRIGHT_RIBBON_WIDTH / 2,
@@ -191,13 +212,9 @@ impl Layers<'_> {
         if first == last || since != until || figure.style.is_upright() {
             return String::new();
         }
-        text(
-            left,
-            figure.axis() + 17,
-            phrase!("diagram.stopped").text(),
-            self.paint.grey,
-            r#"font-size="12""#,
-        )
+        let versions = [phrase!("diagram.stopped").text(), phrase!("diagram.stopped.short").text()];
+        let words = versions.into_iter().find(|words| left + small_width_of(words) <= to + POINTER_LENGTH);
+        text(left, figure.axis() + 17, words.unwrap_or(versions[1]), self.paint.grey, r#"font-size="12""#)
     }
 
     /// Writes the names of the rows, to the left of the figure.
@@ -282,9 +299,12 @@ impl Layers<'_> {
     }
 
     /// Writes the times on the axis. Each is a point in time, not a duration, and has a tick at its position.
-    fn stamps(&self) -> String {
+    fn stamps(&self, edge: i32) -> String {
         let (y, grey) = (self.figure.axis(), self.paint.grey);
         let stamp = |(x, at): &(i32, Time)| {
+            if x - width_of(&name_time(*at)) / 2 < edge {
+                return String::new();
+            }
             line(Line { from: (*x, y), to: (*x, y + 5) }, grey, "")
                 + &text(*x, y + 17, &name_time(*at), grey, r#"text-anchor="middle" font-size="12""#)
         };

@@ -31,6 +31,8 @@ fn samples(term: Term) -> [(Sample, Phrase); 21] {
         (Sample::Lost, phrase!("pill.lost")),
         (Sample::Mark(Mark::Stored(term)), phrase!("diagram.key.stored")),
         (Sample::Mark(Mark::Saved), phrase!("legend.saved_committed")),
+        (Sample::Mark(Mark::Overwritten), phrase!("diagram.key.overwritten")),
+        (Sample::Mark(Mark::Snapshot), phrase!("log.snapshot.short")),
         (Sample::Mark(Mark::Answered), phrase!("diagram.key.answered")),
         (Sample::Mark(Mark::Note), phrase!("diagram.key.note")),
         (Sample::Fold, phrase!("diagram.key.fold")),
@@ -41,9 +43,7 @@ fn samples(term: Term) -> [(Sample, Phrase); 21] {
         (Sample::Lane(Standing::Follower), phrase!("role.follower")),
         (Sample::Lane(Standing::Down), phrase!("log.crashed")),
         (Sample::Side, phrase!("diagram.key.side")),
-        (Sample::Mark(Mark::Overwritten), phrase!("diagram.key.overwritten")),
         (Sample::Arrow(ArrowKind::Beat), phrase!("legend.heartbeat")),
-        (Sample::Mark(Mark::Snapshot), phrase!("log.snapshot.short")),
         (Sample::Lane(Standing::Learner), phrase!("role.learner")),
         (Sample::Lane(Standing::Paused), phrase!("log.paused")),
     ]
@@ -93,7 +93,7 @@ pub fn draw_key(figure: &Figure, paint: &Paint, width: i32) -> String {
 
 /// Returns the samples of the symbols that occur in a figure, each with its meaning.
 fn list_shown(figure: &Figure, paint: &Paint) -> Vec<(String, String)> {
-    let term = figure.terms.first().map_or(Term(1), |span| span.what.term);
+    let term = figure.terms.last().map_or(Term(1), |span| span.what.term);
     let shown = samples(term).into_iter().filter(|(sample, _)| sample.is_in(figure));
     shown.map(|(sample, words)| (sample.draw(paint, term), words.to_string())).collect()
 }

@@ -2,7 +2,7 @@
 
 use super::shapes::{Paint, crown, line, path, rounded, text};
 use crate::diagram::figure::{Area, Figure, Line};
-use crate::diagram::labels::{shorten, width_of};
+use crate::diagram::labels::{shorten, small_width_of, width_of};
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::store::text::escaped;
@@ -11,8 +11,10 @@ use crate::story::log::{Column, Label, LogCell, LogLine, LogTable, Room};
 use crate::story::saved::Status;
 use crate::words::language::phrase;
 
-/// The width of a character in a log.
-const LETTER_WIDTH: i32 = 8;
+/// The width of a character in a log. The second width is used if it lets more entries fit, without their commands.
+const LETTER_WIDTHS: [i32; 2] = [8, 6];
+/// The width of an entry that shows only its term, at the second of the `LETTER_WIDTHS`.
+pub const MIN_ENTRY_WIDTH: i32 = 18;
 /// The width, in characters, that a `LogTable` reserves for a server's name and its receipt mark. Neither is drawn
 /// here, so this width is added to the room that the table is given.
 const HEAD_LETTERS: usize = 7;
@@ -57,9 +59,9 @@ impl Holdings<'_> {
         }
     }
 
-    /// Draws the heading of the logs at `left`. If `data_end` is given, also draws the heading of the data,
-    /// right-aligned at that position.
-    pub fn draw_headings(&self, left: i32, data_end: Option<i32>) -> String {
+    /// Draws the heading of the logs. If `data_end` is given, also draws the heading of the data, right-aligned at that
+    /// position.
+    pub fn draw_headings(&self, LogRoom { left, width }: LogRoom, data_end: Option<i32>) -> String {
         let data = |right| {
             text(
                 right,
@@ -73,6 +75,8 @@ impl Holdings<'_> {
         let remarks = [dashed, phrase!("diagram.key.underlined").to_string()].into_iter().zip([33, 49]);
         // When the rows are close together, the log's indexes are drawn where these remarks would be.
         let remarks = remarks.filter(|_| self.figure.style.row_distance >= 54);
+        let width = data_end.map_or(width, |end| end - left);
+        let remarks = remarks.filter(|(words, _)| small_width_of(words) <= width);
         remarks.map(|(words, y)| text(left, y, &words, self.paint.grey, SMALL)).collect::<String>()
             + &text(left, 15, phrase!("log.title").text(), self.paint.ink, BOLD)
             + &data_end.map(data).unwrap_or_default()
@@ -81,7 +85,7 @@ impl Holdings<'_> {
     /// Draws the logs, with the indexes above them. Returns the SVG text and its width.
     pub fn draw_logs(&self, room: LogRoom) -> (String, i32) {
         let Holdings { figure, paint, .. } = self;
-        let table = self.table((room.width / LETTER_WIDTH) as usize);
+        let (table, letter_width) = self.fit_table(room.width);
         let height =
             (figure.style.row_distance - 4).min(if figure.style.row_distance < 54 { 22 } else { 26 });
         let has_roles = figure.style.row_distance >= MIN_DISTANCE_FOR_ROLES;
@@ -89,7 +93,7 @@ impl Holdings<'_> {
         let (mut drawn, mut x) = (String::new(), room.left);
         for (nth, column) in table.columns.iter().enumerate() {
             let (width, top) = (
-                column.letters as i32 * LETTER_WIDTH,
+                column.letters as i32 * letter_width,
                 first_row - height / 2 - if has_roles { 22 } else { 6 },
             );
             drawn += &text(
@@ -100,8 +104,19 @@ impl Holdings<'_> {
                 r#"text-anchor="middle" font-size="12""#,
             );
             for (id, log) in lines(&table).filter(|(_, log)| log.ends_at.is_none()) {
-                let area = Area { left: x, top: figure.y(id.into()) - height / 2, width: width - 4, height };
-                drawn += &self.draw_cell(id, log, nth, column, area);
+                let area = Area {
+                    left: x,
+                    top: figure.y(id.into()) - height / 2,
+                    width: width - letter_width / 2,
+                    height,
+                };
+                // A snapshot is one shape, which is drawn at its last column and reaches back to the first.
+                let is_in_snapshot = |nth: usize| matches!(log.cells.get(nth), Some(LogCell::InSnapshot));
+                let back = if is_in_snapshot(nth) { x - room.left } else { 0 };
+                let area = Area { left: x - back, width: area.width + back, ..area };
+                if !is_in_snapshot(nth + 1) {
+                    drawn += &self.draw_cell(id, log, nth, column, area);
+                }
             }
             x += width;
         }
@@ -110,7 +125,7 @@ impl Holdings<'_> {
             let length = log.ends_at.map(|end| phrase!("count.entries", n = end).to_string());
             drawn.extend(length.map(|words| text(room.left, y + 5, &words, paint.grey, "")));
             if has_roles {
-                let words = shorten(&describe_role(log), room.width * 13 / 12);
+                let words = describe_role(log, room.width);
                 drawn += &text(room.left, y - height / 2 - 4, &words, paint.grey, SMALL);
                 x = x.max(room.left + width_of(&words) * i32::from(!table.columns.is_empty()));
             }
@@ -188,6 +203,27 @@ impl Holdings<'_> {
         drawn + &margin(y, &format!("{}: {}", phrase!("data.title"), escaped(key)))
     }
 
+    /// Returns the table of logs for a width in pixels, and the width of a character in that table.
+    fn fit_table(&self, width: i32) -> (LogTable, i32) {
+        let [usual, narrow] = LETTER_WIDTHS;
+        let table = self.table((width / usual) as usize);
+        if table.columns.first().is_none_or(|oldest| oldest.first().0 == 1) {
+            return (table, usual);
+        }
+        let mut whole = self.table((width / narrow) as usize);
+        let is_plain = |column: &Column| column.count == 1 && column.index.0 < 100;
+        if whole.columns.first().is_some_and(|oldest| oldest.first().0 == 1)
+            && whole.columns.iter().all(is_plain)
+        {
+            for column in &mut whole.columns {
+                *column =
+                    Column { has_label: false, letters: (MIN_ENTRY_WIDTH / narrow) as usize, ..*column };
+            }
+            return (whole, narrow);
+        }
+        (table, usual)
+    }
+
     fn table(&self, letters: usize) -> LogTable {
         let (has_paper_words, is_quiz) = (self.figure.style.has_paper_words, self.paint.hides_verdicts);
         let room = |letters| Room {
@@ -222,8 +258,10 @@ impl Holdings<'_> {
             Some(LogCell::InSnapshot) => {
                 let (half, inner) = (area.height / 2, area.width - 10);
                 let hexagon = format!("l5-{half}h{inner}l5 {half}l-5 {half}h-{inner}z");
+                let word = phrase!("log.snapshot.short").text();
+                let (word, base) = if width_of(word) <= inner { (word, base) } else { ("…", base - 3) };
                 return path(area.left, area.top + half, &hexagon, &format!(r#"fill="{grey}""#))
-                    + &text(middle, base - 3, "…", surface, CENTRED);
+                    + &text(middle, base, word, surface, CENTRED);
             }
             Some(LogCell::Entry { term, label, status, .. }) => (*term, label, *status),
         };
@@ -234,19 +272,25 @@ impl Holdings<'_> {
             }
             Status::Committed | Status::Applied => (format!(r#"fill="{fill}" stroke="{fill}""#), on_fill),
         };
-        let sign = if log.conflict == Some(column.index) { "≠" } else { "" };
         let words = match label {
             Label::Words(words) if column.has_label => {
-                text(middle, base, &format!("{sign}{term} | {words}"), letters, CENTRED)
+                text(middle, base, &format!("{term} | {words}"), letters, CENTRED)
             }
             Label::Crown if column.has_label => {
-                text(middle - 9, base, &format!("{sign}{term}"), letters, CENTRED)
+                text(middle - 9, base, &term.to_string(), letters, CENTRED)
                     + &crown(middle + 7, base, letters)
             }
             Label::Words(_) | Label::Blank | Label::Crown => {
-                text(middle, base, &format!("{sign}{term}"), letters, CENTRED)
+                text(middle, base, &term.to_string(), letters, CENTRED)
             }
         };
+        // The sign is a badge on the entry's lower edge, because before the term it would read as "not term 2".
+        let sign = (log.conflict == Some(column.index)).then(|| {
+            let (x, y) = (middle.min(area.left + 10), area.bottom() + 1);
+            format!(r#"<circle cx="{x}" cy="{y}" r="7" fill="{ink}"/>"#)
+                + &text(x, y + 4, "≠", surface, CENTRED)
+        });
+        let words = words + &sign.unwrap_or_default();
         let under = Line { from: (area.left, area.bottom()), to: (area.right(), area.bottom()) };
         let under =
             if status == Status::Applied { line(under, ink, r#"stroke-width="3""#) } else { String::new() };
@@ -265,16 +309,20 @@ fn lines(table: &LogTable) -> impl Iterator<Item = (ServerId, &LogLine)> {
 }
 
 /// Returns a server's role, followed by its commitIndex and nextIndex if the paper's words are on. The role of a
-/// running server that has a nextIndex is left out, because only followers have one.
-fn describe_role(log: &LogLine) -> String {
+/// running server that has a nextIndex is left out, because only followers have one. If the text is wider than `width`,
+/// parts are left out from the left, except that a crashed server keeps its role.
+fn describe_role(log: &LogLine, width: i32) -> String {
     let pointers = [("commitIndex", log.pointers.commit), ("nextIndex", log.pointers.next)];
     let pointers = pointers.into_iter().filter_map(|(name, index)| Some(format!("{name} {}", index?)));
-    let parts: Vec<String> = [log.role.to_owned()]
+    let mut parts: Vec<String> = [log.role.to_owned()]
         .into_iter()
         .filter(|it| !it.is_empty() && (log.pointers.next.is_none() || log.is_down))
         .chain(pointers)
         .collect();
-    parts.join(" · ")
+    while parts.len() > 1 && small_width_of(&parts.join(" · ")) > width {
+        parts.remove(usize::from(log.is_down));
+    }
+    shorten(&parts.join(" · "), width * 13 / 12)
 }
 
 fn describe_value(line: &DataLine) -> String {

@@ -137,7 +137,9 @@ impl Paint {
             Mark::Stored(term) => square(x, self.term(term).0),
             Mark::Saved => path(x, y, "m0-9l9 9l-9 9l-9-9z", &outlined(surface)),
             // The replacing entries are stored in the same event and get their mark at `x`, so this mark is moved back.
-            Mark::Overwritten => square(x - 15, surface) + &stroke(x - 15, "m-8 8l16-16"),
+            Mark::Overwritten => {
+                square(x + mark.offset(), surface) + &stroke(x + mark.offset(), "m-8 8l16-16")
+            }
             Mark::Snapshot => path(x, y, "m-11 0l4-7h14l4 7l-4 7h-14z", &outlined(faint)),
             Mark::Crash => stroke(x, "m-8-8l16 16m0-16l-16 16"),
             Mark::Start => stroke(x, "m0-9v18"),

@@ -92,11 +92,7 @@ fn no_phrase_about_a_disk_calls_its_work_a_write() {
         text.contains("disk") && words.any(|word| ["write", "writes"].contains(&word))
     };
     let found: Vec<_> = phrase_lines(STAGE_ENGLISH_FILE).filter(is_confusing).filter_map(|it| it.1).collect();
-    assert_eq!(
-        found,
-        ["card.started.text", "scenario.slow-disk.note.1"],
-        "only these mean a client's writes"
-    );
+    assert_eq!(found, ["scenario.slow-disk.note.1"], "only these mean a client's writes");
 }
 
 #[test]

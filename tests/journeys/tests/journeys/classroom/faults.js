@@ -35,6 +35,8 @@ function findFaults() {
             const differs = other => indexOf(other) === indexOf(entry) && other.dataset.term !== entry.dataset.term;
             if (entry.dataset.fold && entries.some(differs)) faults.push(`${entry.dataset.entry} is folded`);
         }
+        const first = Math.min(...entries.map(indexOf));
+        if (first > 1 && all('.history').length > 0) faults.push(`the History's logs begin at entry ${first}`);
         if (all('.log header .link-button, .log .part').length > 0) faults.push('entries are hidden');
     }
     return faults;
