@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use crate::check::invariants::Invariant;
 use crate::raft::rules::Rule;
+use crate::script::{Line, parse_line};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
@@ -88,14 +89,26 @@ pub(crate) fn reason_view(
         [Statement::Start(server)] => phrase!("story.start", servers = *server).to_string(),
         _ => phrase!("why.remedy").text().into(),
     };
+    let alternatives = quoted_settings(advice).filter(|it| !remedy.contains(it)).map(|statement| {
+        let label = phrase!("why.remedy.other", statement = statement.to_string()).to_string();
+        html! { <>{ " " }{ button("btn", &label, Msg::Remedy(vec![statement]), send) }</> }
+    });
     html! {
         <div class="cause">
             <p><b>{ console::sentence(cause) }</b></p>
             <p>{ console::sentence(consequence) }</p>
             if !advice.is_empty() { <p><b>{ with_gap(phrase!("why.helps").text()) }</b>{ console::sentence(advice) }</p> }
-            if !remedy.is_empty() { <p>{ button("btn primary", &label, Msg::Remedy(remedy.clone()), send) }</p> }
+            if !remedy.is_empty() { <p>{ button("btn primary", &label, Msg::Remedy(remedy.clone()), send) }{ for alternatives }</p> }
         </div>
     }
+}
+
+/// Returns the `set` statements that a text quotes in backticks.
+fn quoted_settings(text: &str) -> impl Iterator<Item = Statement> {
+    text.split('`').skip(1).step_by(2).filter_map(|quote| match parse_line(quote) {
+        Ok(Some(Line::Act(statement @ Statement::Set(_)))) => Some(statement),
+        _ => None,
+    })
 }
 
 /// Renders a list of events, each with a button that seeks to it.
@@ -224,5 +237,16 @@ fn what_if_button(rule: Rule, is_decisive: bool, cluster: &Cluster, send: &Callb
 pub fn help_button(subject: Subject, what: &str, send: &Callback<Msg>) -> Html {
     html! {
         <button class="why-small" aria-label={phrase!("why.value", what = what).to_string()} title={phrase!("stage.why").text()} onclick={on_click(send, ExplainMsg::Of(subject))}>{ "?" }</button>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_quoted_settings_become_buttons() {
+        let found = quoted_settings("set reads=log, or `kill S1`, or `set prevote=on`.");
+        assert_eq!(Vec::from_iter(found.map(|it| it.to_string())), ["set prevote=on"]);
     }
 }

@@ -157,7 +157,7 @@ fn crash_button(scene: &Scene) -> ButtonParts {
     statements.push(Statement::Kill(leader));
     let usual =
         if scene.voters.len() > 2 { phrase!("story.crash.hint") } else { phrase!("story.crash.stops") };
-    let hint = name_revived(&statements).map(|servers| phrase!("story.revives", servers = servers));
+    let hint = describe_first_step(&statements);
     (title, hint.unwrap_or(usual), statements)
 }
 
@@ -184,7 +184,7 @@ fn split_button(cluster: &Cluster, scene: &Scene) -> ButtonParts {
         voters.iter().chain(learners).filter(|id| !small.contains(id)).copied().collect();
     let mut statements = revive(scene);
     statements.push(Statement::Partition(vec![small, large]));
-    let hint = name_revived(&statements).map(|servers| phrase!("story.revives", servers = servers));
+    let hint = describe_first_step(&statements);
     (title, hint.unwrap_or(phrase!("story.split.hint")), statements)
 }
 
@@ -211,11 +211,23 @@ fn name_revived(statements: &[Statement]) -> Option<Slot> {
     (!servers.is_empty()).then(|| name_or_count(&servers))
 }
 
+/// Says which servers a button starts or resumes before its own action; `None` if there are none.
+fn describe_first_step(statements: &[Statement]) -> Option<Phrase> {
+    let servers = name_revived(statements)?;
+    Some(match statements.iter().any(|it| matches!(it, Statement::Start(_))) {
+        true => phrase!("story.revives", servers = servers),
+        false => phrase!("story.revives.paused", servers = servers),
+    })
+}
+
 /// Returns the title for screens without hints, if the button first starts servers that its title doesn't name.
 #[doc(hidden)] // internal
 pub fn describe_revival(offer: &Offer) -> Option<Phrase> {
     let servers = name_revived(&offer.statements)?;
+    let only_resumes = !offer.statements.iter().any(|it| matches!(it, Statement::Start(_)));
     match offer.action {
+        Action::Split if only_resumes => Some(phrase!("story.split.resumes", servers = servers)),
+        Action::Crash if only_resumes => Some(phrase!("story.crash.resumes", servers = servers)),
         Action::Split => Some(phrase!("story.split.revives", servers = servers)),
         Action::Crash => Some(phrase!("story.crash.revives", servers = servers)),
         Action::Write | Action::Start | Action::Heal => None,

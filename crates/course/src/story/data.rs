@@ -197,6 +197,7 @@ impl Stores<'_> {
     fn agreement(&self, cluster: &Cluster, down: &[ServerId]) -> Phrase {
         let is_any_paused = self.all.iter().any(|(id, _)| cluster.machines[id].paused);
         let count = spelled(self.all.len() as u64);
+        let up = cluster.machines.values().filter(|machine| machine.host.is_some()).count();
         match (&self.all[..], down.is_empty()) {
             ([(_, ahead), ..], _) if ahead.applied() == 0 && highest_index(cluster).0 > 1 => {
                 phrase!("data.nothing_applied")
@@ -204,6 +205,7 @@ impl Stores<'_> {
             ([(only, _)], _) => phrase!("data.alone", s = *only),
             ([_, _], true) => phrase!("data.agree.both"),
             (_, true) => phrase!("data.agree", count = count),
+            (_, false) if up > self.all.len() => phrase!("data.agree.members", count = count),
             (_, false) if is_any_paused || self.all.len() == 2 => phrase!("data.agree.up", count = count),
             (_, false) => phrase!("data.agree.running", count = count),
         }

@@ -29,7 +29,10 @@ pub(super) fn headline(cluster: &Cluster, scene: &Scene) -> Phrase {
         (Some(leader), _) => leader_headline(cluster, scene, leader),
         (None, true) if scene.is_split() => describe_defeat(cluster).unwrap_or(phrase!("story.split.elects")),
         (None, true) => election_headline(cluster, scene),
-        (None, false) if !scene.is_stuck(cluster) => phrase!("story.unable"),
+        (None, false) if !scene.is_stuck(cluster) => match scene.leader {
+            Some(leader) => phrase!("story.leads.stuck", s = leader),
+            None => phrase!("story.unable"),
+        },
         (None, false) if scene.is_split() => phrase!("story.split.none"),
         (None, false) => match scene.running_voters() {
             0 if running_servers(cluster).next().is_none() => phrase!("story.none_runs"),

@@ -92,6 +92,9 @@ pub fn next(cluster: &Cluster, tried: &TriedActions) -> Suggestion {
         }
         Step::Act(Action::Start) if scene.startable.len() > 1 => phrase!("next.start.many"),
         Step::Act(Action::Start) => phrase!("next.start"),
+        Step::Act(Action::Heal) if !scene.is_split() && scene.working_leader().is_none() => {
+            phrase!("next.heal.stuck")
+        }
         Step::Act(Action::Heal) if !scene.is_split() => phrase!("next.heal.links"),
         Step::Act(Action::Heal) => phrase!("next.heal"),
         Step::Watch(scenario) => phrase!("next.scenario", title = scenario_text(scenario.title)),

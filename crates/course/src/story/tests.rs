@@ -263,7 +263,7 @@ fn a_joint_change_is_split_in_two_and_needs_both_majorities() {
     let headline = |sides: &str| narrate(&cluster(&format!("{JOINT}\npartition {sides}"))).headline;
     assert_eq!(headline("S1 S2 | S3 S4 S5"), "The network is split, and no side can save.");
     // S2 and S3 don't know of the change, so they can still elect a leader as a majority of the old voters.
-    assert_eq!(headline("S1 S4 S5 | S2 S3"), "No leader reaches a majority.");
+    assert_eq!(headline("S1 S4 S5 | S2 S3"), "S1 leads, but too few servers can answer it.");
     assert_eq!(headline("S1 S3 S4 | S2 S5"), "The network is split. Only the side with S1 can save.");
 }
 
@@ -543,4 +543,78 @@ fn with_too_few_servers_up_starting_them_comes_before_healing_a_link() {
     let step = |lines: &str| next(&cluster(lines), &TriedActions::default()).step;
     assert_eq!(step("cut S1 - S2\nkill S2\nkill S3"), Step::Act(Action::Start));
     assert_eq!(step("partition S1 | S2 | S3"), Step::Act(Action::Heal));
+}
+
+#[test]
+fn the_card_counts_every_write_that_a_split_has_lost() {
+    let mut visit = at_rest();
+    for line in ["partition S1 S2 | S3 S4 S5", "c1: SET a 1 @S1", "c2: SET b 2 @S1"] {
+        visit.enter(line);
+        visit.run(Micros::millis(20));
+    }
+    visit.run(Micros::millis(1_000));
+    visit.press(Action::Heal);
+    visit.run(Micros::millis(3_000));
+    assert_eq!(visit.card().status.to_string(), "b = 2 and 1 earlier write will never be saved.");
+}
+
+#[test]
+fn the_card_gives_the_result_of_a_forced_election() {
+    let mut visit = at_rest();
+    visit.enter("timeout S2");
+    visit.wait_for_card("You let the timer of S2 run out / S2 won the vote, so it leads.");
+    visit.run(Micros::millis(100));
+    for line in ["cut S3 -> S1", "cut S3 -> S2", "cut S3 -> S4", "kill S2", "timeout S4", "timeout S3"] {
+        visit.enter(line);
+    }
+    visit.wait_for(|cluster| cluster.leader().is_some());
+    visit.run(Micros::millis(20));
+    assert!(visit.read_card().ends_with(" leads now, not S3."), "{}", visit.read_card());
+}
+
+#[test]
+fn the_card_explains_a_setting_of_the_network_without_quoting_its_statement() {
+    let mut visit = at_rest();
+    visit.enter("set latency=40ms..60ms");
+    assert_eq!(visit.card().title.to_string(), "You changed the speed of the network");
+}
+
+#[test]
+fn the_card_speaks_of_all_links_of_a_leader_that_cannot_hear() {
+    let mut visit = at_rest();
+    (2..=5).for_each(|id| visit.enter(&format!("cut S{id} -> S1")));
+    assert_eq!(
+        visit.read_card(),
+        "S1 can’t hear the other servers / S1 leads, but too few servers can answer it."
+    );
+    assert!(visit.card().text.to_string().starts_with("The followers still get the messages of S1"));
+    assert_eq!(visit.card().next.unwrap().to_string(), "Next: Heal the network.");
+}
+
+#[test]
+fn a_button_resumes_a_paused_server_and_starts_a_crashed_one() {
+    let title = |fault: &str| {
+        let offer = offer(&cluster(&format!("timeout S1\nsettle\n{fault} S2")), Action::Split);
+        describe_revival(&offer).unwrap().to_string()
+    };
+    assert_eq!(["pause", "kill"].map(title), ["Resume S2, then split", "Start S2, then split"]);
+}
+
+#[test]
+fn a_leader_that_removes_itself_is_not_counted_and_the_page_says_so() {
+    let mut visit = at_rest();
+    ["kill S2", "kill S5", "remove S1"].into_iter().for_each(|line| visit.enter(line));
+    visit.run(Micros::millis(50));
+    let data = data::Data::of(visit.cluster(), false, &data::Sight::default());
+    assert_eq!(data.verdict, "The two members that are up agree");
+    let why = reason(visit.cluster(), &[], &visit.events).consequence;
+    assert!(why.contains("S1 doesn’t count itself"), "{why}");
+}
+
+#[test]
+fn a_server_that_never_caught_up_is_not_called_removed() {
+    let mut visit = at_rest();
+    ["add S6", "kill S6"].into_iter().for_each(|line| visit.enter(line));
+    visit.run(Micros::millis(3_000));
+    assert_eq!(outsider_label(visit.cluster(), ServerId(6)).to_string(), "didn’t join");
 }

@@ -180,6 +180,8 @@ pub(super) fn explain_leader(cluster: &Cluster, id: ServerId) -> Option<Explanat
         voters = reach.voters,
         reached = reach.available.len()
     )];
+    let is_leaving = !server.configuration().contains(id);
+    follows.extend(is_leaving.then(|| phrase!("follows.leader.leaving", s = id)));
     follows.extend(newer.map(|leader| phrase!("follows.leader.other", leader = leader)));
     let is_deaf = !reach.cannot_reply.is_empty() && reach.blocks_election();
     if is_deaf && prospects::blocks_elections(cluster, id) {

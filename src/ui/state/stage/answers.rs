@@ -244,6 +244,7 @@ fn of_call(cluster: &Cluster, client: ClientId, call: &Call) -> Answer {
         {
             failed(phrase!("result.gone"))
         }
+        _ if call.is_unknown() && !command.reads_only() => pending(phrase!("result.unknown")),
         _ if call.is_unknown() => pending(phrase!("result.none")),
         (Outcome::Answered(response), None) => of_response(command, response),
         (Outcome::Unknown, None) => failed(phrase!("result.silent", s = call.asked)),

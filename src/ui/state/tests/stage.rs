@@ -56,6 +56,14 @@ pub(super) fn press_menu(model: &mut Model, server: u16, label: &str) {
 }
 
 #[test]
+fn a_write_whose_client_has_given_up_does_not_promise_an_answer() {
+    let mut model = settled();
+    (2..=5).for_each(|id| enter(&mut model, &format!("cut S{id} -> S1")));
+    enter(&mut model, "SET x 1");
+    await_reply(&mut model, "SET x 1 → No answer. It may still be saved.");
+}
+
+#[test]
 fn each_type_is_written_and_offers_its_read() {
     let mut model = settled();
     for (write, answer, read, value) in [

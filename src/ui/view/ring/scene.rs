@@ -233,10 +233,13 @@ fn flight(flight: &Flight) -> FlightMark {
     FlightMark { packet: flight.packet.clone(), held: flight.held }
 }
 
-/// Returns a link for each pair of members, and the clients' links that are cut.
+/// Returns a link for each pair of members, and the clients' links that are cut. A leader that is removing itself
+/// counts as a member, because it still sends messages.
 fn links(cluster: &Cluster) -> Vec<LinkMark> {
     let configuration = words::configuration(cluster);
-    let members = cluster.machines.keys().filter(|id| configuration.is_none_or(|c| c.contains(**id)));
+    let leader = cluster.leader();
+    let is_linked = |id: &&ServerId| configuration.is_none_or(|c| c.contains(**id)) || leader == Some(**id);
+    let members = cluster.machines.keys().filter(is_linked);
     let servers: Vec<Party> = members.map(|id| Party::from(*id)).collect();
     let pairs = servers.iter().enumerate().flat_map(|(i, a)| servers[i + 1..].iter().map(move |b| (*a, *b)));
     let clients = cluster.clients.keys().map(|id| Party::from(*id));
@@ -346,6 +349,12 @@ mod tests {
         assert_eq!(scene.links.len(), 10);
         assert_eq!(scene.servers.len(), 5);
         assert!(scene.clients.is_empty());
+    }
+
+    #[test]
+    fn a_leader_keeps_its_links_while_it_removes_itself() {
+        let cluster = crate::ui::state::picture::cells::tests::cluster("timeout S1\nsettle\nremove S1");
+        assert_eq!(Scene::of(&cluster, &Scene::default()).links.len(), 3);
     }
 
     #[test]

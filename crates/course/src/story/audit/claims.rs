@@ -17,14 +17,19 @@ const GENERAL: &[&str] = &[
     "card.add.votes",
     "card.add.votes.done",
     "card.add.votes.later",
+    "card.by_entry.text",
+    "card.by_term.text",
     "card.cut.text",
     "card.did",
+    "card.duplicates.text",
     "card.election",
     "card.election.text",
     "card.failed.text",
     "card.heal.vote",
     "card.ignore",
+    "card.latency.text",
     "card.leaving.text",
+    "card.loss.text",
     "card.paused.text",
     "card.read.log.text",
     "card.read.other.text",
@@ -37,6 +42,7 @@ const GENERAL: &[&str] = &[
     "card.saved.text",
     "card.start",
     "card.saving.joint",
+    "card.started.snapshot",
     "card.started.text",
     "card.stop_loss",
     "card.write.joint.text",
@@ -109,6 +115,7 @@ fn about_leader(facts: &Facts, slots: &Slots) -> Option<bool> {
         "story.apart.means" | "story.links.means" => facts.can_save(s),
         "story.apart.old" => is_stale(s),
         "card.won" => facts.leader() == Some(s),
+        "card.won.other" => facts.leader() == Some(s) && s != slots.server("other"),
         "story.hands_over" => hands_over(s) == Some(slots.server("to")),
         "story.changing.handover" => hands_over(s).is_some(),
         "story.rival" | "story.changing.rival" => {
@@ -218,6 +225,11 @@ fn about_faults(facts: &Facts, slots: &Slots) -> Option<bool> {
         "card.resumed" => facts.runs(s),
         "card.cut" => facts.is_cut(a, b) && facts.is_cut(b, a),
         "card.cut.one_way" => facts.is_cut(a, b),
+        "card.cut.deaf" => facts.voters.iter().all(|id| *id == s || facts.is_cut(*id, s)),
+        "card.cut.mute" => facts.voters.iter().all(|id| *id == s || facts.is_cut(s, *id)),
+        "card.cut.answers.text" => {
+            facts.leadership(s).is_some() && facts.voters.iter().all(|id| *id == s || !facts.is_cut(s, *id))
+        }
         "card.cut.unheard" => facts.leader() == Some(s) && facts.is_cut(other, s),
         "card.cut.harmless" => facts.record.cut.zip(facts.leader()).is_some_and(|(ends, leader)| {
             ends.iter().all(|id| *id != leader && facts.runs(*id) && !facts.is_cut(leader, *id))
@@ -384,6 +396,10 @@ fn about_request(facts: &Facts, request: &Request, slots: &Slots) -> Option<bool
         }
         "card.failed" => matches!(outcome, Some(Outcome::Answered(Response::Error(_)))),
         "card.lost" | "card.lost.status" | "story.doomed" => facts.is_hopeless(request),
+        "card.lost.several" => {
+            let lost = facts.record.requests.iter().filter(|other| facts.is_hopeless(other));
+            facts.is_hopeless(request) && lost.count() > n
+        }
         "story.gone" => facts.is_hopeless(request) && facts.holders(request).is_empty(),
         "story.refused" => facts.is_hopeless(request) && answerer == Some(s),
         "card.read" => facts.holders(request).is_empty(),

@@ -14,21 +14,35 @@ use crate::words::language::{Phrase, phrase};
 pub(super) fn cut(now: &Situation, link: Option<ServerLink>) -> Card {
     let card = match link {
         _ if now.scene.is_split() => split_card(now),
-        Some(link @ ServerLink { from, to, both }) => {
-            let title = if both {
-                phrase!("card.cut", a = from, b = to)
-            } else {
-                phrase!("card.cut.one_way", a = from, b = to)
-            };
-            let status = describe_ends(now, link).unwrap_or_else(|| now.describe_leader());
-            Card::new(title, phrase!("card.cut.text"), status)
-        }
+        Some(link) => link_card(now, link),
         None if now.cluster.network.any_cut() => {
             Card::new(phrase!("card.cut.some"), phrase!("card.cut.text"), now.describe_leader())
         }
         None => return healed(now, None, now.since),
     };
     card.with_next_step(now)
+}
+
+/// Builds the card for one cut link. If a server has lost all its links in one direction, the card speaks of them all,
+/// because one press cuts them one after the other.
+fn link_card(now: &Situation, link @ ServerLink { from, to, both }: ServerLink) -> Card {
+    let is_cut = |from: ServerId, to: ServerId| now.cluster.network.is_cut(from.into(), to.into());
+    let others = |id: ServerId| now.scene.voters.iter().copied().filter(move |other| *other != id);
+    let is_whole_side = !both && now.scene.voters.len() > 2;
+    let (title, ends) = if is_whole_side && others(to).all(|other| is_cut(other, to)) {
+        (phrase!("card.cut.deaf", s = to), None)
+    } else if is_whole_side && others(from).all(|other| is_cut(from, other)) {
+        (phrase!("card.cut.mute", s = from), None)
+    } else if both {
+        (phrase!("card.cut", a = from, b = to), describe_ends(now, link))
+    } else {
+        (phrase!("card.cut.one_way", a = from, b = to), describe_ends(now, link))
+    };
+    let text = match now.scene.leader == Some(to) && others(to).all(|other| !is_cut(to, other)) {
+        true => phrase!("card.cut.answers.text", s = to),
+        false => phrase!("card.cut.text"),
+    };
+    Card::new(title, text, ends.unwrap_or_else(|| now.describe_leader()))
 }
 
 fn split_card(now: &Situation) -> Card {
@@ -83,26 +97,28 @@ pub(super) fn healed(now: &Situation, link: Option<ServerLink>, cut_at: Time) ->
         }
     };
     let card = Card::new(phrase!("idea.heal"), text, status).with_next_step_or_your_turn(now);
-    let Some(write) = unsaved_write(now, cut_at) else { return card };
-    let card = Card { text: describe_outcome(now.cluster, &now.scene, &write), ..card };
+    let writes = unsaved_writes(now, cut_at);
+    let Some(write) = writes.first() else { return card };
+    let card = Card { text: describe_outcome(now.cluster, &now.scene, write), ..card };
     match write.state {
         WriteState::Lost => {
-            let status = phrase!("card.lost.status", what = write.label());
+            let status = match writes.iter().filter(|other| other.state == WriteState::Lost).count() - 1 {
+                0 => phrase!("card.lost.status", what = write.label()),
+                n => phrase!("card.lost.several", what = write.label(), n = n),
+            };
             offer_to_send_again(Card { status, ..card }, now, write.call)
         }
         WriteState::Pending | WriteState::Saved | WriteState::Refused => card,
     }
 }
 
-/// Returns the latest write since `cut_at` that is pending or lost, and wasn't sent again.
-fn unsaved_write<'a>(now: &Situation<'a>, cut_at: Time) -> Option<Trace<'a>> {
+/// Returns the recent writes since `cut_at` that are pending or lost, and weren't sent again. The latest comes first.
+fn unsaved_writes<'a>(now: &Situation<'a>, cut_at: Time) -> Vec<Trace<'a>> {
     let writes = recent_writes(now.cluster);
     let recent = writes.iter().enumerate().take_while(|(_, (_, call))| call.invoked_at >= cut_at);
-    let mut last_tries = recent.filter(|(position, (_, call))| {
+    let last_tries = recent.filter(|(position, (_, call))| {
         writes[..*position].iter().all(|(_, newer)| newer.operation.command != call.operation.command)
     });
-    last_tries.find_map(|(_, &(client, call))| {
-        Some(Trace::of(now.cluster, client, call))
-            .filter(|write| matches!(write.state, WriteState::Pending | WriteState::Lost))
-    })
+    let traces = last_tries.map(|(_, &(client, call))| Trace::of(now.cluster, client, call));
+    traces.filter(|write| matches!(write.state, WriteState::Pending | WriteState::Lost)).collect()
 }

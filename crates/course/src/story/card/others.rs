@@ -1,7 +1,9 @@
 //! The fallback card, for statements that have no card of their own. The card says what the statement did.
 
 use super::{Card, Situation};
+use crate::raft::options::BackUp;
 use crate::sim::event::Event;
+use crate::sim::settings::Setting;
 use crate::sim::statement::{Party, Statement};
 use crate::store::text;
 use crate::words::language::{Phrase, phrase};
@@ -16,9 +18,35 @@ const MAX_TEXT_LETTERS: usize = 120;
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn card(now: &Situation, statement: &Statement, event: Option<&Event>) -> Card {
     let fits = |caption: &Sentence| words::count_letters(&caption.text) <= MAX_TEXT_LETTERS;
-    let did = event.map(words::caption).filter(fits).unwrap_or_else(|| words::act(statement));
-    let card = Card::new(name_action(statement), phrase!("card.did", what = did.text), now.describe_leader());
-    card.with_next_step(now)
+    let (title, text) = explain_setting(statement).unwrap_or_else(|| {
+        let did = event.map(words::caption).filter(fits).unwrap_or_else(|| words::act(statement));
+        (name_action(statement), phrase!("card.did", what = did.text))
+    });
+    let status = describe_election(now, statement).unwrap_or_else(|| now.describe_leader());
+    Card::new(title, text, status).with_next_step(now)
+}
+
+/// Returns the title and the text for a statement that changes one setting of the dialog *Network and size*.
+fn explain_setting(statement: &Statement) -> Option<(Phrase, Phrase)> {
+    let Statement::Set(settings) = statement else { return None };
+    Some(match settings[..] {
+        [Setting::Loss(_)] => (phrase!("card.you.loss"), phrase!("card.loss.text")),
+        [Setting::Duplicate(_)] => (phrase!("card.you.duplicates"), phrase!("card.duplicates.text")),
+        [Setting::Latency(..)] => (phrase!("card.you.latency"), phrase!("card.latency.text")),
+        [Setting::BackUp(BackUp::Entry)] => (phrase!("card.you.repair"), phrase!("card.by_entry.text")),
+        [Setting::BackUp(BackUp::Term)] => (phrase!("card.you.repair"), phrase!("card.by_term.text")),
+        _ => return None,
+    })
+}
+
+/// Says who won after the user let a server's timer run out; `None` for another statement, or if nobody has won since.
+fn describe_election(now: &Situation, statement: &Statement) -> Option<Phrase> {
+    let Statement::Timeout(Party::Server(id)) = *statement else { return None };
+    let leader = now.settled_leader().filter(|leader| now.is_elected_since(*leader))?;
+    Some(match leader == id {
+        true => phrase!("card.won", s = leader),
+        false => phrase!("card.won.other", s = leader, other = id),
+    })
 }
 
 /// Names an action in the words of its button, or else by its statement.

@@ -64,7 +64,9 @@ fn crash_card(now: &Situation, id: ServerId) -> Card {
 /// Builds the card for a restart.
 pub(super) fn started(now: &Situation, id: Option<ServerId>) -> Card {
     let status = id.map_or_else(|| now.describe_leader(), |id| describe_catching_up(now, id));
-    Card::new(phrase!("idea.start"), phrase!("card.started.text"), status).with_next_step_or_your_turn(now)
+    let has_snapshot = now.cluster.machines.values().any(|machine| machine.disk.durable.snapshot.is_some());
+    let text = if has_snapshot { phrase!("card.started.snapshot") } else { phrase!("card.started.text") };
+    Card::new(phrase!("idea.start"), text, status).with_next_step_or_your_turn(now)
 }
 
 /// Builds the card for the end of a pause.
