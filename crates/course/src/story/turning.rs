@@ -5,6 +5,7 @@
 //! point.
 
 use crate::check::CheckedCluster;
+use crate::raft::log::Payload;
 use crate::raft::message::Message;
 use crate::raft::note::{CommittedBy, Denial, Note};
 use crate::raft::server::{Effect, Role};
@@ -62,6 +63,21 @@ pub fn is_turning_point(event: &Event, checked: &CheckedCluster) -> bool {
         || matches!(&event.trigger, Trigger::Act(statement) if is_fault(statement))
         || checked.witness.violations().last().is_some_and(|violation| violation.event == event.id)
         || ends_lost_election(event, &checked.cluster)
+        || completes_write(event, &checked.cluster)
+}
+
+/// Returns whether an event tells the last of the followers that the leader can reach that a write is committed.
+fn completes_write(event: &Event, cluster: &Cluster) -> bool {
+    let server =
+        |id: &ServerId| Some(&cluster.machines.get(id).filter(|it| it.is_running())?.host.as_ref()?.server);
+    event.notes().any(|(id, note)| {
+        let Note::Committed { index, by: CommittedBy::Leader(leader) } = *note else { return false };
+        let Some(own) = server(&id) else { return false };
+        let members = own.configuration().members();
+        let mut reached = members.iter().filter(|other| cluster.can_talk(leader, **other)).filter_map(server);
+        own.log.get(index).is_some_and(|entry| matches!(entry.payload, Payload::Command(_)))
+            && reached.all(|other| other.commit_index >= index)
+    })
 }
 
 /// Returns whether an event ends an election that the candidate hasn't won: the event delivers a vote request or an
@@ -176,6 +192,7 @@ mod tests {
                 "entry 2",
                 "up to index 2",
                 "has its answer",
+                "learns from S1",
             ],
         );
     }

@@ -254,7 +254,13 @@ fn seek_turning_point(
         }
     };
     match (found, direction) {
-        (Some(event), _) => player.seek_event(event),
+        (Some(event), _) => {
+            // If time has passed since the latest event, seeking straight to that event wouldn't turn the clock back.
+            if event == last && direction == Direction::Back {
+                player.seek_event(EventId(event.0.saturating_sub(1)));
+            }
+            player.seek_event(event);
+        }
         (None, Direction::Back) if wanted.is_none() => player.seek(Time(0)),
         (None, _) => {
             player.go_to(here);
