@@ -207,14 +207,13 @@ impl Holdings<'_> {
     fn fit_table(&self, width: i32) -> (LogTable, i32) {
         let [usual, narrow] = LETTER_WIDTHS;
         let table = self.table((width / usual) as usize);
-        if table.columns.first().is_none_or(|oldest| oldest.first().0 == 1) {
+        let shows_each_entry =
+            |table: &LogTable| table.columns.iter().zip(1..).all(|(column, index)| column.index.0 == index);
+        if shows_each_entry(&table) {
             return (table, usual);
         }
         let mut whole = self.table((width / narrow) as usize);
-        let is_plain = |column: &Column| column.count == 1 && column.index.0 < 100;
-        if whole.columns.first().is_some_and(|oldest| oldest.first().0 == 1)
-            && whole.columns.iter().all(is_plain)
-        {
+        if shows_each_entry(&whole) {
             for column in &mut whole.columns {
                 *column =
                     Column { has_label: false, letters: (MIN_ENTRY_WIDTH / narrow) as usize, ..*column };
