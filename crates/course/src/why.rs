@@ -11,7 +11,7 @@ mod chain;
 mod clients;
 pub(crate) mod defeats;
 mod difference;
-mod elections;
+pub(crate) mod elections;
 mod explanation;
 mod last_change;
 mod majority;

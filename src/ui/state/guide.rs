@@ -134,7 +134,10 @@ pub(crate) fn card(model: &Model, next: &Suggestion) -> Option<Card> {
         return Some(Card::of(cluster, &LastAction::of_button(cluster, model.guide.tried.latest?), next));
     }
     let acts = &model.player.recording().acts;
-    let executed = usize::from(begins_with_idle_write(model))..model.player.executed_statement_count();
+    // Neither the page's first write nor a scenario's script is the user's doing.
+    let scripted = model.guide.scenario.as_ref().and_then(|open| open.change).map(|change| change.statements);
+    let first = scripted.unwrap_or_else(|| usize::from(begins_with_idle_write(model)));
+    let executed = first..model.player.executed_statement_count();
     let latest = executed.rev().take(MAX_STATEMENTS).filter_map(|position| acts.get(position));
     let statements: Vec<_> = latest.map(|act| (act.at, &act.statement)).collect();
     Some(Card::of(cluster, &LastAction::find(cluster, &statements, model.player.events())?, next))

@@ -130,6 +130,7 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
             notes::go_to_number(model, notes::slide(model).number.saturating_sub(1))
         }
         StageMsg::OpenEnding(id) => scenario::visit_ending(model, id),
+        StageMsg::BackToScenario => scenario::take_back_changes(model),
         StageMsg::Define(text) => model.notice = Some(Notice { text, offer: None }),
         StageMsg::Languages(languages) => {
             model.screen.languages = languages;

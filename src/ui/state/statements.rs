@@ -13,6 +13,7 @@ use crate::ui::state::msg::{Msg, UserAction};
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::apply::{self, Fork, RunChange, refuse};
 use crate::ui::state::run::runs::autosave;
+use crate::ui::state::run::scenario;
 use crate::ui::state::run::{actions, assignment, branches};
 use crate::ui::state::screen::{Dialog, Panel, Rail};
 use crate::ui::state::time::seek::sync_with_player;
@@ -108,7 +109,7 @@ fn record_statement(model: &mut Model, statement: &Statement) {
     }
     (model.guide.shortens_waits, model.guide.has_only_auto_write) = (false, false);
     model.guide.statement_event = model.player.events().last().map(|event| event.id);
-    model.guide.scenario.iter_mut().for_each(|open| open.is_changed = true);
+    scenario::record_change(model);
 }
 
 /// Says that a statement has opened a branch, and offers to undo it.

@@ -11,7 +11,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
 use crate::sim::statement::Statement;
 use crate::why::prospects::Doubt;
-use crate::why::{self, Explanation, Subject, defeats, stalls};
+use crate::why::{self, Explanation, RootCause, Subject, defeats, elections, stalls};
 use crate::words::join_sentences;
 use crate::words::language::{Phrase, phrase};
 
@@ -95,6 +95,11 @@ fn explain_defeat(cluster: &Cluster, scene: &Scene, events: &[Event]) -> Option<
 fn explain_doubt(cluster: &Cluster, scene: &Scene) -> Option<Reason> {
     let doubt = Doubt::of(cluster)?;
     let (cause, consequence) = describe_doubt(scene, doubt);
+    let timing = (doubt == Doubt::Timing).then(|| elections::explain_settings(cluster)).flatten();
+    if let Some(timing) = timing.filter(|it| it.root_cause == RootCause::ShortTimeout) {
+        // The explanation's own consequence says that no leader lasts, which isn't known here.
+        return Some(Reason { consequence: consequence.to_string(), ..timing.into() });
+    }
     let (advice, remedy) = match doubt {
         Doubt::Held => (Some(phrase!("helps.release")), vec![Statement::Release(None)]),
         Doubt::Disk(id) => (Some(phrase!("helps.disks", servers = id)), vec![Statement::Disk(id, None)]),

@@ -252,7 +252,14 @@ impl<'a> Builder<'a> {
         }
         let mut receipts = list_receipts(machine, server, index);
         receipts.retain(|id| server.configuration().is_voter(*id));
+        let first_uncommitted = self.cluster.committed().last_index().next().min(index);
         let waiting = match &CountRow::list(server.configuration(), &receipts)[..] {
+            // The words begin under the first uncommitted entry. If that entry is of an older term, they must not seem
+            // to count its copies (Figure 8).
+            [row] if row.got.len() < row.needed() && newest.term(first_uncommitted) != Some(term) => Some(
+                phrase!("log.receipts.of", index = index, n = row.got.len(), needed = row.needed())
+                    .to_string(),
+            ),
             [row] => (row.got.len() < row.needed())
                 .then(|| phrase!("log.receipts", n = row.got.len(), needed = row.needed()).to_string()),
             rows => CountRow::describe_joint(rows),

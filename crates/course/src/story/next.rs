@@ -100,6 +100,9 @@ pub fn next(cluster: &Cluster, tried: &TriedActions) -> Suggestion {
         Step::Watch(scenario) => phrase!("next.scenario", title = scenario_text(scenario.title)),
         Step::Learn => phrase!("next.learn"),
         Step::Wait if scene.working_leader().is_some() => phrase!("next.wait.write"),
+        Step::Wait if !cluster.settings.timers && cluster.next_at().is_none() => {
+            phrase!("next.wait.no_timers")
+        }
         Step::Wait => phrase!("next.wait"),
     };
     Suggestion { step, text: text.to_string() }

@@ -618,3 +618,11 @@ fn a_server_that_never_caught_up_is_not_called_removed() {
     visit.run(Micros::millis(3_000));
     assert_eq!(outsider_label(visit.cluster(), ServerId(6)).to_string(), "didn’t join");
 }
+
+#[test]
+fn why_gives_the_numbers_and_a_remedy_for_a_network_that_is_too_slow_for_its_timers() {
+    let mut visit = at_rest();
+    visit.enter("set latency=100ms..150ms");
+    let why = reason(visit.cluster(), &[], &visit.events);
+    assert!(why.cause.contains("150") && matches!(why.remedy[..], [Statement::Set(_)]), "{why:?}");
+}

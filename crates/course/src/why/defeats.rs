@@ -122,7 +122,7 @@ pub(crate) fn explain(cluster: &Cluster, events: &[Event], s: ServerId) -> Optio
         }
     }
     let reasons = [
-        (&taken, phrase!("defeat.taken", voters = Slot::list(&taken))),
+        (&taken, phrase!("defeat.taken", voters = Slot::list(&taken), s = s)),
         (&newer, phrase!("defeat.newer", voters = Slot::list(&newer), n = newer.len(), s = s)),
         (&led, phrase!("defeat.led", voters = Slot::list(&led))),
         (&silent, phrase!("defeat.silent", voters = Slot::list(&silent), s = s)),

@@ -281,17 +281,28 @@ impl MissedLeader {
     fn describe(self, cluster: &Cluster, is_over: bool) -> (RootCause, Phrase) {
         let (MissedLeader { silence, leader, server: s }, settings) = (self, &cluster.settings);
         let in_tense = |past, present| if is_over { past } else { present };
+        // A lasting cause may already have cost the leader its role.
+        let by_role = |former, current| if cluster.leader() == Some(leader) { current } else { former };
         match silence {
             SilenceCause::LinkCut => {
                 let past = phrase!("cause.link.past", s = s, leader = leader);
-                (RootCause::Cut, in_tense(past, phrase!("cause.link", s = s, leader = leader)))
+                let former = phrase!("cause.link.former", s = s, leader = leader);
+                (
+                    RootCause::Cut,
+                    in_tense(past, by_role(former, phrase!("cause.link", s = s, leader = leader))),
+                )
             }
             SilenceCause::MessagesLost => {
                 let past = phrase!("cause.loss.past", s = s, leader = leader);
-                (RootCause::Loss, in_tense(past, phrase!("cause.loss", s = s, leader = leader)))
+                let former = phrase!("cause.loss.former", s = s, leader = leader);
+                (
+                    RootCause::Loss,
+                    in_tense(past, by_role(former, phrase!("cause.loss", s = s, leader = leader))),
+                )
             }
             SilenceCause::DiskBlocked => {
-                (RootCause::Disks(vec![leader]), phrase!("cause.blocked", leader = leader))
+                let former = phrase!("cause.blocked.former", leader = leader);
+                (RootCause::Disks(vec![leader]), by_role(former, phrase!("cause.blocked", leader = leader)))
             }
             SilenceCause::ClockSkew(id) => {
                 let percent = cluster.machines.get(&id).map_or(100, |machine| machine.clock.rate.0 / 10_000);
@@ -365,7 +376,7 @@ fn longer_timeout(cluster: &Cluster, latency: Micros) -> (Phrase, Vec<Statement>
 }
 
 /// Blames repeated elections on the settings, if there is a grave warning about them.
-fn explain_settings(cluster: &Cluster) -> Option<Explanation> {
+pub(crate) fn explain_settings(cluster: &Cluster) -> Option<Explanation> {
     let concern = words::concerns(cluster).into_iter().find(|concern| concern.grave)?;
     // A longer timeout doesn't help against lost messages or wrong clocks, so rule those out before suggesting one.
     if let Some(loss) = stalls::explain_loss(cluster) {

@@ -165,7 +165,7 @@ fn repeated_elections_come_from_a_cut_link_a_short_timeout_or_losses() {
     check(
         "timeout S3\nrun until leader S3 within 1s\ncut S1 - S3\nclock S2 60%\nrun 5s",
         &RootCause::Cut,
-        "S1 hears nothing from S3, the leader: the link from S3 to S1 is cut.",
+        "When S3 leads, S1 hears nothing from it: the link from S3 to S1 is cut.",
     );
     let short = Run::from_script("set heartbeat=400ms\nrun 5s").trouble().expect("leaders come and go");
     assert_eq!(short.root_cause, RootCause::ShortTimeout);
@@ -410,7 +410,8 @@ fn a_lost_election_and_a_split_vote_name_who_refused_and_why() {
         assert!(stale.ask(subject).sentence.contains(reasons), "{}", stale.ask(subject).sentence);
     }
     let split = Run::from_script("set timers=off\nkill S3\ntimeout S1\ntimeout S2\nrun 100ms");
-    let reasons = "S1 and S2 split the votes: none of them won. S2 had already voted for another candidate. No vote of S3";
+    let reasons =
+        "S1 and S2 split the votes: none of them won. S2 had already voted, and not for S1. No vote of S3";
     assert!(split.ask(Subject::Role(ServerId(1))).sentence.contains(reasons));
     let open = Run::from_script("set timers=off\ntimeout S1");
     assert_eq!(

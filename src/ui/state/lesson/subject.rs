@@ -20,7 +20,7 @@ pub(crate) struct Subject {
 
 /// Returns the subject of what is open. Free play has the data, and favours the ring.
 pub(crate) fn of(model: &Model) -> Subject {
-    let is_free = model.learning.link.is_none() && model.guide.unmodified_scenario().is_none();
+    let is_free = model.learning.link.is_none() && model.guide.scenario.is_none();
     if is_free { FREE_PLAY } else { find(model) }
 }
 
@@ -29,7 +29,8 @@ const FREE_PLAY: Subject = Subject { has_logs: false, has_data: true, has_terms:
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn find(model: &Model) -> Subject {
     let learning = &model.learning;
-    let texts = match (&learning.sheet, &learning.lesson, model.guide.unmodified_scenario()) {
+    let scenario = model.guide.scenario.as_ref().map(|open| open.scenario);
+    let texts = match (&learning.sheet, &learning.lesson, scenario) {
         (Some(sheet), ..) if learning.is_staged() => texts_of_task(&sheet.task),
         (None, Some(lesson), _) if learning.is_staged() => {
             // A step without scripts speaks of the picture that the one before has left.
@@ -39,7 +40,8 @@ fn find(model: &Model) -> Subject {
         (_, _, Some(scenario)) => {
             let has =
                 |word| scenario.script.lines().any(|line| line.contains("note ") && line.contains(word));
-            return Subject { has_logs: false, has_data: has(" data "), has_terms: has(" term") };
+            let has_data = has(" data ") || model.guide.unmodified_scenario().is_none();
+            return Subject { has_logs: false, has_data, has_terms: has(" term") };
         }
         _ => return FREE_PLAY,
     };

@@ -93,6 +93,7 @@ fn forbidding_lock(msg: &Msg) -> Option<Lock> {
         | Msg::Stage(
             StageMsg::FreshCluster(_)
             | StageMsg::OpenEnding(_)
+            | StageMsg::BackToScenario
             | StageMsg::EditLogs
             | StageMsg::LogEditor(_)
             | StageMsg::RepairByEntry,

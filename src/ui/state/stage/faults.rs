@@ -13,12 +13,13 @@ use crate::sim::statement::{Ends, Statement};
 use crate::ui::state::model::Model;
 use crate::ui::state::run::action_list::NORMAL_CLOCK_RATE;
 use crate::ui::state::stage::network::{self, Choice, custom_links, link_values, set_everywhere};
+use crate::ui::state::types::stage::StageMsg;
 use crate::words::language::{Phrase, Slot, phrase};
 
 /// The description of a fault, and the statements that undo the fault.
 type Fault = (Phrase, Vec<Statement>);
 
-/// Returns a button for each fault or changed setting. Returns no buttons while a scenario or a script is open, because
+/// Returns a button for each fault or changed setting, and one that takes back the user's changes to a scenario. Returns no buttons while a scenario or a script is open, because
 /// those explain their faults themselves.
 pub(crate) fn list(model: &Model) -> Vec<Choice> {
     let is_narrated =
@@ -37,7 +38,10 @@ fn find(model: &Model) -> Vec<Choice> {
     let cluster = &model.frame.cluster;
     let faults =
         settings(cluster).into_iter().chain(links(cluster)).chain(machines(cluster)).chain(others(cluster));
-    faults.map(|(text, undo)| Choice::of_statements(model, text.to_string(), &undo)).collect()
+    let way_back =
+        || Choice::of_message(model, phrase!("fault.scenario").to_string(), StageMsg::BackToScenario);
+    let faults = faults.map(|(text, undo)| Choice::of_statements(model, text.to_string(), &undo));
+    model.guide.scenario.is_some().then(way_back).into_iter().chain(faults).collect()
 }
 
 /// Returns the changed settings as faults: one fault for each setting that the dialog *Network and size* offers, and

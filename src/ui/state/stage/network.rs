@@ -45,7 +45,7 @@ impl Choice {
         }
     }
 
-    fn of_message(model: &Model, label: String, msg: StageMsg) -> Choice {
+    pub(super) fn of_message(model: &Model, label: String, msg: StageMsg) -> Choice {
         let msg = Some(Msg::Stage(msg)).filter(|msg| assignment::lock_against(model, msg).is_none());
         Choice { label, msg, is_current: None }
     }

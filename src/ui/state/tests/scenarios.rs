@@ -83,3 +83,33 @@ fn without_notes_the_clicker_goes_to_turning_points() {
     });
     assert_eq!(leaders, [false, false, true]);
 }
+
+#[test]
+fn a_changed_scenario_has_a_way_back_and_its_script_is_not_the_users_doing() {
+    use crate::ui::base::direction::Direction;
+    use crate::ui::state::{guide, stage::faults};
+    let mut model = open_fragment("#scenario=figure-8");
+    for _ in 0..5 {
+        update(&mut model, Msg::Page(Direction::Onward));
+    }
+    let (step, next) = (slide(&model), crate::story::next(&model.frame.cluster, &model.guide.tried));
+    update(&mut model, Msg::Act(Action::Start));
+    assert!(guide::card(&model, &next).is_some());
+    update(&mut model, Msg::Page(Direction::Back));
+    assert_eq!(guide::card(&model, &next), None);
+    let way_back = faults::list(&model).remove(0).msg.unwrap();
+    update(&mut model, way_back);
+    assert_eq!((slide(&model), model.playback.playing), (step, false));
+    assert!(model.guide.unmodified_scenario().is_some());
+}
+
+#[test]
+fn the_previous_turning_point_turns_the_clock_back_to_the_latest_event() {
+    use crate::ui::base::direction::Direction;
+    let mut model =
+        open_fragment("#script=cluster%203%0Aset%20timers=off%0Arun%2010ms%0Akill%20S1%0Arun%2050ms");
+    crate::ui::state::time::seek::go_to_latest(&mut model);
+    assert_eq!(model.now, Time(60_000));
+    update(&mut model, Msg::Page(Direction::Back));
+    assert_eq!(model.now, Time(10_000));
+}

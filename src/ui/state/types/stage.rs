@@ -86,6 +86,8 @@ pub enum StageMsg {
     Step(Direction),
     /// Opens the ending of Figure 8 that has this id.
     OpenEnding(&'static str),
+    /// Returns to the scenario that the user has changed, at the step at which they interfered.
+    BackToScenario,
     /// Shows this entry of the glossary, as plain text.
     Define(String),
     /// The site's languages have loaded, for the palette.

@@ -17,13 +17,13 @@ const GENERAL: &[&str] = &[
     "card.add.votes",
     "card.add.votes.done",
     "card.add.votes.later",
+    "card.add.votes.unsaved",
     "card.by_entry.text",
     "card.by_term.text",
     "card.cut.text",
     "card.did",
     "card.duplicates.text",
     "card.election",
-    "card.election.text",
     "card.failed.text",
     "card.heal.vote",
     "card.ignore",
@@ -123,6 +123,8 @@ fn about_leader(facts: &Facts, slots: &Slots) -> Option<bool> {
         }
         "story.changing" => facts.leader().is_some_and(|leader| !facts.is_unchallenged(leader)),
         "story.asks" => is_candidate(s) && facts.is_anything_under_way(),
+        "card.election.text" => facts.cluster.settings.timers,
+        "card.election.no_timers" => !facts.cluster.settings.timers,
         "story.timers.off" => !facts.anyone_can_save() && !facts.cluster.settings.timers,
         "story.leads.blocked" => facts.leader() == Some(s) && facts.cluster.machines[&s].disk.is_blocking(),
         "story.asks.several" => {

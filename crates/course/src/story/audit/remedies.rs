@@ -88,6 +88,11 @@ fn check_tense(facts: &Facts, answer: &Reason, violations: &[Violation]) -> Resu
     for (words, is_true) in claims {
         require(is_true || !answer.cause.contains(words), || format!("the cause is over: {answer:?}"))?;
     }
+    for id in facts.cluster.machines.keys().filter(|id| answer.cause.contains(&format!("{id}, the leader"))) {
+        let leads = facts.cluster.machines[id].host.as_ref().is_some_and(|host| host.server.is_leader());
+        let has_stopped = [" has crashed", " is paused"].iter().any(|words| answer.cause.contains(words));
+        require(leads || has_stopped, || format!("{id} doesn't lead: {answer:?}"))?;
+    }
     let mut copy = facts.cluster.clone();
     for statement in &answer.remedy {
         // After a violation, the advice is to fix the cause and start over, so a statement may change nothing right

@@ -32,7 +32,12 @@ pub(super) fn added(now: &Situation, id: ServerId, is_new: bool) -> Card {
         let again = Statement::Add { server: id, learner: false, at: None };
         return offer_to_try_again(Card::new(title, text, status), now, again);
     };
-    let vote = if done == 3 { phrase!("card.add.votes.done") } else { phrase!("card.add.votes.later") };
+    // A configuration applies as soon as it is in the log, so the vote counts before it is committed.
+    let vote = match done {
+        3 => phrase!("card.add.votes.done"),
+        2 => phrase!("card.add.votes.unsaved"),
+        _ => phrase!("card.add.votes.later"),
+    };
     let steps = [
         (phrase!("card.add.joins", s = id), phrase!("card.add.joins.detail")),
         (phrase!("card.add.copies", s = id), phrase!("card.add.copies.detail")),

@@ -39,7 +39,9 @@ fn election_card(now: &Situation) -> Card {
         Some(leader) => phrase!("card.won", s = leader),
         None => now.describe_leader(),
     };
-    Card::new(phrase!("card.election"), phrase!("card.election.text"), status)
+    let has_timers = now.cluster.settings.timers;
+    let text = if has_timers { phrase!("card.election.text") } else { phrase!("card.election.no_timers") };
+    Card::new(phrase!("card.election"), text, status)
 }
 
 fn crash_card(now: &Situation, id: ServerId) -> Card {
