@@ -135,7 +135,7 @@ pub(crate) fn card(model: &Model, next: &Suggestion) -> Option<Card> {
     }
     let acts = &model.player.recording().acts;
     // Neither the page's first write nor a scenario's script is the user's doing.
-    let scripted = model.guide.scenario.as_ref().and_then(|open| open.change).map(|change| change.statements);
+    let scripted = model.guide.scenario.as_ref().and_then(|open| open.changed_after);
     let first = scripted.unwrap_or_else(|| usize::from(begins_with_idle_write(model)));
     let executed = first..model.player.executed_statement_count();
     let latest = executed.rev().take(MAX_STATEMENTS).filter_map(|position| acts.get(position));

@@ -13,7 +13,6 @@ use crate::ui::state::msg::{Msg, UserAction};
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::apply::{self, Fork, RunChange, refuse};
 use crate::ui::state::run::runs::autosave;
-use crate::ui::state::run::scenario;
 use crate::ui::state::run::{actions, assignment, branches};
 use crate::ui::state::screen::{Dialog, Panel, Rail};
 use crate::ui::state::time::seek::sync_with_player;
@@ -109,7 +108,11 @@ fn record_statement(model: &mut Model, statement: &Statement) {
     }
     (model.guide.shortens_waits, model.guide.has_only_auto_write) = (false, false);
     model.guide.statement_event = model.player.events().last().map(|event| event.id);
-    scenario::record_change(model);
+    if let Some(open) = &mut model.guide.scenario {
+        // The visitor may have gone back in time, and interfered earlier than before.
+        let before = model.player.executed_statement_count().saturating_sub(1);
+        open.changed_after = Some(open.changed_after.map_or(before, |earlier| earlier.min(before)));
+    }
 }
 
 /// Says that a statement has opened a branch, and offers to undo it.

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use crate::examples::scenarios::Scenario;
 use crate::recording::{Player, Recording};
+use crate::sim::statement::Statement;
 use crate::store::text;
 use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::model::Model;
@@ -15,7 +16,7 @@ use crate::ui::state::screen::{self, Dialog, Rail};
 use crate::ui::state::time::notes;
 use crate::ui::state::time::playback::SPEEDS;
 use crate::ui::state::time::seek::{BEGINNING, restore_playhead, sync_with_player};
-use crate::ui::state::types::guide::{FirstChange, OpenScenario};
+use crate::ui::state::types::guide::OpenScenario;
 use crate::ui::state::types::panes::Pane;
 use crate::words::language::{phrase, scenario_text};
 
@@ -70,7 +71,7 @@ pub(crate) fn open(model: &mut Model, id: &str) {
     model.screen.dialog = None;
     model.screen.make_room_for_text();
     model.guide.tried.scenarios.insert(id.into());
-    model.guide.scenario = Some(OpenScenario { scenario, change: None, run_before, speed_before });
+    model.guide.scenario = Some(OpenScenario { scenario, changed_after: None, run_before, speed_before });
     sync_with_player(model);
 }
 
@@ -85,23 +86,16 @@ pub(crate) fn visit_ending(model: &mut Model, id: &str) {
     }
 }
 
-/// Remembers that the statement that has just run is the visitor's own, if a scenario is open.
-pub(crate) fn record_change(model: &mut Model) {
-    let Some(open) = &model.guide.scenario else { return };
-    let statements = model.player.executed_statement_count().saturating_sub(1);
-    // The visitor may have gone back, and interfered earlier than before.
-    if open.change.is_none_or(|change| statements < change.statements) {
-        let change = Some(FirstChange { notes: notes::slide(model).number, statements });
-        model.guide.scenario.iter_mut().for_each(|open| open.change = change);
-    }
-}
-
 /// Opens a fresh copy of a changed scenario, paused at the step at which the visitor interfered.
 pub(crate) fn take_back_changes(model: &mut Model) {
-    let Some(OpenScenario { scenario, change: Some(change), .. }) = model.guide.scenario else { return };
+    let Some(OpenScenario { scenario, changed_after: Some(count), .. }) = model.guide.scenario else {
+        return;
+    };
     open(model, scenario.id);
     if model.guide.unmodified_scenario().is_some() {
-        notes::go_to_number(model, change.notes);
+        let before = model.player.recording().acts.iter().take(count);
+        let number = before.filter(|act| matches!(act.statement, Statement::Note(_))).count();
+        notes::go_to_number(model, number);
     }
 }
 

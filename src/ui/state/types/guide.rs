@@ -36,20 +36,12 @@ pub(crate) struct Guide {
 #[derive(Clone, Debug)]
 pub(crate) struct OpenScenario {
     pub scenario: &'static Scenario,
-    /// Where the visitor first changed the run; `None` if they haven't. The scenario's texts hold only until then.
-    pub change: Option<FirstChange>,
+    /// The number of the scenario's statements that had run when the visitor interfered; `None` if they haven't. The
+    /// scenario's texts hold only until then.
+    pub changed_after: Option<usize>,
     /// Name and text of the run before; `None` if nothing was done in it.
     pub run_before: Option<(String, String)>,
     pub speed_before: usize,
-}
-
-/// The place in a scenario at which the visitor first interfered.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct FirstChange {
-    /// The number of the scenario's notes before the change.
-    pub notes: usize,
-    /// The number of the scenario's own statements before the change.
-    pub statements: usize,
 }
 
 /// A prepared situation that is open. `end` is the time at which its script has finished setting the situation up.
@@ -72,6 +64,6 @@ impl Guide {
 
     /// Returns the open scenario, unless the user has changed its run.
     pub fn unmodified_scenario(&self) -> Option<&'static Scenario> {
-        self.scenario.as_ref().filter(|open| open.change.is_none()).map(|open| open.scenario)
+        self.scenario.as_ref().filter(|open| open.changed_after.is_none()).map(|open| open.scenario)
     }
 }
