@@ -57,8 +57,8 @@ fn committed_entry(cluster: &Cluster, index: Index) -> Option<&Entry> {
     servers.filter(|server| server.commit_index >= index).find_map(|server| server.log.get(index))
 }
 
-/// Returns the term of the earliest snapshot that covers `index`. It stands in for the term of a compacted entry, which
-/// is no longer known.
+/// Returns the term of the earliest snapshot that covers `index`. That term is used for a compacted entry, whose own
+/// term is no longer known.
 fn compacted_term(cluster: &Cluster, index: Index) -> Term {
     let prefixes = cluster.machines.values().map(|machine| &log_of(machine).prefix);
     prefixes.filter(|prefix| prefix.index >= index).map(|prefix| prefix.term).min().unwrap_or_default()

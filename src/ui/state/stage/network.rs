@@ -100,7 +100,7 @@ pub(crate) fn edit_logs(model: &Model) -> Choice {
     Choice::of_message(model, phrase!("editor.title").to_string(), StageMsg::EditLogs)
 }
 
-/// Returns the servers that can be split off; none if that is forbidden.
+/// Returns the servers that can be split off. The list is empty if splitting is forbidden.
 pub(crate) fn separable_servers(model: &Model) -> Vec<ServerId> {
     let cluster = &model.frame.cluster;
     let servers: Vec<ServerId> =

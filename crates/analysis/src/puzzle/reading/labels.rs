@@ -275,8 +275,8 @@ pub(super) fn is_heading_label(label: &str) -> bool {
     label.split([' ', '\\', '/', '_']).any(|it| is_among(it, INDEX_WORDS)) || is_among(label, SERVER_WORDS)
 }
 
-/// Returns a short label for each row, of letters and digits only, or none if they are S1, S2 and so on. Returns `None` if
-/// two are the same.
+/// Returns a short label for each row, of letters and digits only. The list is empty if the labels are S1, S2 and so on.
+/// Returns `None` if two labels are the same.
 pub(super) fn choose_labels(rows: &[Row]) -> Option<Vec<String>> {
     let shorten = |(server, row): (usize, &Row)| {
         let words = row.name_words();
