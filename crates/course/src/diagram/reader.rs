@@ -93,12 +93,14 @@ impl Reader {
         );
         step.ended.extend(arrived.map(|packet| self.read_arrival(packet, &notes, cluster)));
         event.news.iter().for_each(|detail| self.read_detail(detail, is_asked, &mut step));
-        let earlier = std::mem::replace(&mut self.link_change, link_change(event));
-        step.replaces_cuts = earlier.is_some() && earlier == self.link_change;
         if let Trigger::Act(statement) = &event.trigger {
             step.cuts = self.update_cuts(cluster);
             step.marks.extend(matches!(**statement, Statement::Note(_)).then_some((TOP_ROW, Mark::Note)));
         }
+        let change = link_change(event);
+        step.replaces_cuts = change.is_some() && change == self.link_change;
+        // A statement that changes no link draws nothing that the next statement could replace.
+        self.link_change = change.filter(|_| step.cuts.is_some() || step.replaces_cuts);
         let violation =
             checked.witness.violations().iter().rev().take_while(|it| it.event == event.id).last();
         step.marks.extend(violation.map(|_| (TOP_ROW, Mark::Violation)));

@@ -312,3 +312,10 @@ fn if_time_runs_down_an_event_after_a_quiet_time_is_beside_its_own_label() {
     assert_eq!(label.caption.lines, ["S3: crashes"]);
     assert!((label.area.left..label.area.right()).contains(&crash.x));
 }
+
+#[test]
+fn a_cut_that_changes_nothing_does_not_let_the_next_cut_replace_an_earlier_event() {
+    let cuts = "cut S2 -> S1\nsnapshot S1\ncut S2 -> S1\ncut S3 -> S1";
+    let figure = lay_out(&format!("{ELECTED}run 100ms\n{cuts}"));
+    assert!(words_on(&figure, "S1").contains(&"snapshot up to entry 1".into()));
+}
