@@ -66,7 +66,8 @@ pub fn is_turning_point(event: &Event, checked: &CheckedCluster) -> bool {
         || completes_write(event, &checked.cluster)
 }
 
-/// Returns whether an event tells the last of the followers that the leader can reach that a write is committed.
+/// Returns whether a follower learns in this event that a write is committed, and is the last follower to learn that.
+/// Followers that the leader can't reach don't count.
 fn completes_write(event: &Event, cluster: &Cluster) -> bool {
     let server =
         |id: &ServerId| Some(&cluster.machines.get(id).filter(|it| it.is_running())?.host.as_ref()?.server);

@@ -19,8 +19,8 @@ use crate::words::language::{Phrase, Slot, phrase};
 /// The description of a fault, and the statements that undo the fault.
 type Fault = (Phrase, Vec<Statement>);
 
-/// Returns a button for each fault or changed setting, and one that takes back the user's changes to a scenario. Returns no buttons while a scenario or a script is open, because
-/// those explain their faults themselves.
+/// Returns a button for each fault or changed setting, and a button that takes back the user's changes to a scenario.
+/// Returns no buttons while an unchanged scenario or a script is open, because those explain their faults themselves.
 pub(crate) fn list(model: &Model) -> Vec<Choice> {
     let is_narrated =
         model.guide.unmodified_scenario().is_some() || model.guide.shows_notes || model.stepping.is_some();

@@ -36,8 +36,8 @@ pub(crate) struct Guide {
 #[derive(Clone, Debug)]
 pub(crate) struct OpenScenario {
     pub scenario: &'static Scenario,
-    /// The number of the scenario's statements that had run when the visitor interfered; `None` if they haven't. The
-    /// scenario's texts hold only until then.
+    /// The number of the scenario's statements that had run when the visitor interfered; `None` if the visitor
+    /// hasn't interfered. The scenario's texts hold only until then.
     pub changed_after: Option<usize>,
     /// Name and text of the run before; `None` if nothing was done in it.
     pub run_before: Option<(String, String)>,
