@@ -228,7 +228,7 @@ impl Component for App {
             || self.model.learning.lesson.is_some()
             || self.model.learning.sheet.is_some()
         {
-            select_paper_words(self.model.has_paper_words());
+            self.model.select_words();
         }
         let is_moving = passes && self.model.needs_frames() && self.frames.clock.is_none();
         changed = self.update_ring(is_moving, changed);

@@ -14,8 +14,9 @@ const MODULES: &[(&str, &[&str])] = &[
     ("host", &["raft", "store"]),
     ("sim", &["host", "raft", "store"]),
     ("check", &["sim", "host", "raft", "store"]),
-    ("words", &["check", "sim", "host", "raft", "store"]),
-    ("why", &["words", "check", "sim", "host", "raft", "store"]),
+    ("facts", &["sim", "host", "raft", "store"]),
+    ("words", &["facts", "check", "sim", "host", "raft", "store"]),
+    ("why", &["facts", "words", "check", "sim", "host", "raft", "store"]),
     ("examples", &[]),
     ("figures", &["words", "sim", "host", "raft", "store"]),
     ("script", &["words", "check", "sim", "host", "raft", "store"]),
@@ -31,9 +32,9 @@ const MODULES: &[(&str, &[&str])] = &[
         "lesson",
         &["story", "examples", "recording", "script", "words", "check", "sim", "host", "raft", "store"],
     ),
-    ("diagram", &["story", "recording", "script", "words", "check", "sim", "host", "raft", "store"]),
+    ("diagram", &["facts", "story", "recording", "script", "words", "check", "sim", "host", "raft", "store"]),
     ("live", &["recording", "script", "words", "sim", "host", "raft", "store"]),
-    ("story", &["why", "examples", "recording", "words", "check", "sim", "host", "raft", "store"]),
+    ("story", &["facts", "why", "examples", "recording", "words", "check", "sim", "host", "raft", "store"]),
     ("recording", &["script", "figures", "words", "check", "sim", "host", "raft", "store"]),
 ];
 

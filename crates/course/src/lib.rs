@@ -20,7 +20,7 @@
 #![forbid(unsafe_code)]
 
 use raftarium_raft::raft;
-use raftarium_sim::{check, examples, host, recording, script, sim, store, words};
+use raftarium_sim::{check, examples, facts, host, recording, script, sim, store, words};
 
 #[doc(hidden)] // internal
 pub mod diagram;

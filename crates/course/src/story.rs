@@ -11,10 +11,16 @@
 //! disk. The entry is *saved* when it is committed, and *applied* when a server's store has carried it out.
 
 mod action;
+#[doc(hidden)] // internal
+pub mod answers;
 #[doc(hidden)]
 pub mod audit;
 #[doc(hidden)] // internal
+pub mod caption;
+#[doc(hidden)] // internal
 pub mod card;
+#[doc(hidden)] // internal
+pub mod clients;
 #[doc(hidden)] // internal
 pub mod colours;
 #[doc(hidden)] // internal
@@ -27,17 +33,17 @@ pub mod last_action;
 #[doc(hidden)] // internal
 pub mod log;
 mod narration;
+mod news;
 mod next;
+mod outsiders;
 mod portrait;
 #[doc(hidden)] // internal
-pub mod saved;
+pub use crate::facts as saved;
 mod scene;
 #[doc(hidden)] // internal
 pub mod sides;
-mod standing;
 #[doc(hidden)] // internal
 pub mod tallies;
-mod trace;
 #[doc(hidden)] // internal
 pub mod turning;
 #[doc(hidden)] // internal
@@ -46,6 +52,7 @@ pub mod typeface;
 pub mod voters;
 mod writes;
 
+pub(crate) use crate::facts::is_removed;
 #[doc(hidden)] // internal
 pub use action::idle_client;
 pub use action::{Action, Offer, offer, offers};
@@ -54,11 +61,10 @@ pub use action::{describe_revival, describe_side, redirect_write, write_after};
 pub use insight::{Insight, Reason, insight, reason};
 pub use narration::{Narration, narrate, narrate_run};
 pub use next::{Step, Suggestion, TriedActions, next};
+#[doc(hidden)] // internal
+pub use outsiders::{describe_outsider, outsider_label};
 pub use portrait::{ServerDescription, portrait};
 pub use scene::Scene;
-pub(crate) use standing::is_removed;
-#[doc(hidden)] // internal
-pub use standing::{describe_outsider, is_old_leader, outsider_label};
 pub use writes::{first_write, prompt_retry};
 
 #[cfg(test)]

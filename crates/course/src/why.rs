@@ -15,7 +15,6 @@ pub(crate) mod elections;
 mod explanation;
 mod last_change;
 mod majority;
-pub(crate) mod prospects;
 mod ruling;
 mod sentence;
 pub(crate) mod stalls;
@@ -35,7 +34,7 @@ pub use chain::find;
 pub use explanation::{Explanation, RootCause, explain_main_problem};
 pub use ruling::{rules, ruling};
 #[doc(hidden)] // internal
-pub use {defeats::describe_defeat, stalls::stop_loss};
+pub use {explanation::other_remedy, stalls::stop_loss};
 
 /// The thing that a user asks about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

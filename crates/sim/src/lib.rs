@@ -7,6 +7,7 @@
 //! 3. [`sim`]: machines, disks, clocks, links and clients, one event at a time. `sim/statement.rs` lists what can be
 //!    done to a cluster, and `sim/event.rs` what can happen in it.
 //! 4. [`check`]: checks the invariants after every event, and checks the clients' calls for linearizability.
+//!    `facts` works out what became of requests and elections, for everything that describes a run. Internal.
 //! 5. [`words`]: a sentence for every event. `words/languages/` has the English phrases of the whole page.
 //! 6. [`figures`]: measures a run's elections, latencies, traffic and availability.
 //! 7. [`script`]: parses, prints and runs the script language. [`examples`] has the built-in scripts and scenarios.
@@ -33,6 +34,8 @@ use raftarium_raft::raft;
 
 pub mod check;
 pub mod examples;
+#[doc(hidden)] // internal
+pub mod facts;
 pub mod figures;
 pub mod host;
 pub mod recording;

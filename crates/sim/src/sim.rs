@@ -18,13 +18,19 @@ pub mod network;
 
 pub mod act;
 mod calls;
+#[doc(hidden)] // internal
+pub mod changes;
 pub mod cluster;
 #[doc(hidden)] // internal
 pub mod committed;
 mod delivery;
 pub mod fate;
 mod leader;
+#[doc(hidden)] // internal
+pub mod leaders;
 pub mod load;
+#[doc(hidden)] // internal
+pub mod observed;
 #[doc(hidden)] // internal
 pub mod parties;
 pub mod real;

@@ -45,6 +45,8 @@ pub use status::{
     configuration, has_slow_disk, is_member, modified, no_leader, no_majority, role, role_in, server, state,
     summary, wrong_clock,
 };
+#[doc(hidden)] // internal
+pub use {caption::caption_phrase, status::describe_minority};
 
 /// A sentence, with a reference for further reading.
 #[derive(Clone, Debug, PartialEq, Eq)]

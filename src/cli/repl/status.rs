@@ -17,7 +17,7 @@ pub fn describe(cluster: &Cluster) -> String {
 
 fn describe_server(cluster: &Cluster, id: ServerId) -> String {
     let machine = &cluster.machines[&id];
-    let log = machine.host.as_ref().map_or(&machine.disk.durable.log, |host| &host.server.log);
+    let log = machine.log();
     let entries = format_latest_entries(log);
     let separator = if entries.is_empty() { "" } else { ": " };
     format!("{}{separator}{entries}", words::server(cluster, id))

@@ -11,9 +11,8 @@ use crate::raft::Time;
 use crate::raft::note::{CommittedBy, Note};
 use crate::recording::Frame;
 use crate::sim::event::{Event, EventId, Trigger};
-use crate::story::voters::describe_joint_event;
+use crate::story::caption::describe_event;
 use crate::ui::state::announcements::to_sentence;
-use crate::why::describe_defeat;
 use crate::words::language::current::has_paper_words;
 use crate::words::language::{phrase, translate};
 use crate::words::{self, Sentence, Weight};
@@ -183,25 +182,20 @@ impl CaptionState {
             frame.cluster.machines.values().filter(|it| it.is_running()).flat_map(|it| &it.host);
         let is_electing = servers.any(|host| host.server.votes().is_some());
         let no_leader = || words::no_leader(&frame.cluster).filter(|_| !is_electing);
-        let trouble = words::no_majority(&frame.cluster).or_else(no_leader);
+        let trouble = words::describe_minority(&frame.cluster)
+            .map(|it| it.in_selected_words().to_string())
+            .or_else(no_leader);
         let by_hand = matches!(event.trigger, Trigger::Act(_));
-        let sentence = match trouble.filter(|_| is_now) {
+        let sentence = describe_event(&frame.cluster, before, event, is_now);
+        let Sentence { text, section } = match trouble.filter(|_| is_now) {
             Some(text) if weight == Weight::Dull => Sentence { text, section: None },
-            Some(trouble) if by_hand => {
-                let Sentence { text, section } = words::caption_after(before, event);
-                // A user's note may lack a full stop.
-                Sentence {
-                    text: words::join_sentences(to_sentence(&text).into_iter().chain([trouble])),
-                    section,
-                }
-            }
-            _ => describe_defeat(&frame.cluster, event)
-                .filter(|_| is_now)
-                .or_else(|| describe_joint_event(&frame.cluster, event))
-                .unwrap_or_else(|| words::caption_after(before, event)),
+            // A user's note may lack a full stop.
+            Some(trouble) if by_hand => Sentence {
+                text: words::join_sentences(to_sentence(&sentence.text).into_iter().chain([trouble])),
+                ..sentence
+            },
+            Some(_) | None => sentence,
         };
-        let Sentence { text, section } = sentence;
-        let text = if has_paper_words() { text } else { say_saved(text, event) };
         let shown = CaptionText { at: Some(event.at), text, section, broken: false, event: Some(event.id) };
         let event = shown.event;
         *self = CaptionState {
@@ -214,22 +208,33 @@ impl CaptionState {
     }
 }
 
-/// Replaces the sentence about a leader's commit in `text` with one in everyday words. The sentences about events use
-/// the Raft paper's words, because traces print the same sentences.
-fn say_saved(text: String, event: &Event) -> String {
-    event.notes().fold(text, |text, (s, note)| match note {
-        Note::Committed { index, by: CommittedBy::Majority } => text.replace(
-            &phrase!("committed.majority", s = s, index = *index).to_string(),
-            &phrase!("committed.saved", s = s, index = *index).to_string(),
-        ),
-        _ => text,
-    })
+/// Returns the most important of these events; of equally important ones, the latest. A server's refusal of entries is
+/// left out if that server has accepted entries since, because the picture no longer shows the refusal.
+fn most_important(events: &[Event]) -> Option<&Event> {
+    let mut repaired = Vec::new();
+    let mut best: Option<(Weight, &Event)> = None;
+    for event in events.iter().rev() {
+        let is_outdated =
+            event.notes().any(|(id, note)| matches!(note, Note::Refused { .. }) && repaired.contains(&id));
+        for (id, note) in event.notes() {
+            if matches!(note, Note::Accepted { .. } | Note::SnapshotInstalled { .. })
+                && !repaired.contains(&id)
+            {
+                repaired.push(id);
+            }
+        }
+        let weight = words::weight(event);
+        if !is_outdated && best.is_none_or(|(highest, _)| weight > highest) {
+            best = Some((weight, event));
+        }
+    }
+    best.map(|(_, event)| event)
 }
 
 /// Returns the most important event after `before`; of equally important ones, the latest.
 fn most_important_after(events: &[Event], before: EventId) -> Option<&Event> {
     let known = events.partition_point(|event| event.id <= before);
-    events[known..].iter().max_by_key(|event| words::weight(event))
+    most_important(&events[known..])
 }
 
 /// Returns the most important of the events that were skipped in a jump forward, which began at the event `before`. If
@@ -237,11 +242,11 @@ fn most_important_after(events: &[Event], before: EventId) -> Option<&Event> {
 fn most_important_of_jump(events: &[Event], before: EventId) -> Option<&Event> {
     let passed = &events[events.partition_point(|event| event.id <= before)..];
     let start = passed.iter().rposition(|event| matches!(event.trigger, Trigger::Act(_)));
-    passed[start.unwrap_or(0)..].iter().max_by_key(|event| words::weight(event))
+    most_important(&passed[start.unwrap_or(0)..])
 }
 
 /// Returns the most important of the events that happened at the same time as `latest`.
 fn most_important_at_same_time<'a>(events: &'a [Event], latest: &'a Event) -> &'a Event {
     let first = events.partition_point(|event| event.at < latest.at);
-    events[first..].iter().max_by_key(|event| words::weight(event)).unwrap_or(latest)
+    most_important(&events[first..]).unwrap_or(latest)
 }

@@ -8,6 +8,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::runs::autosave;
 use crate::ui::state::types::panes::{Pane, Panes};
+use crate::words::language::current;
 
 pub use crate::ui::state::types::screen::{Dialog, Panel, Preferences, Rail, Screen, Theme};
 
@@ -51,11 +52,27 @@ impl Model {
         !has_console && self.learning.link.is_none() && !self.screen.embedded
     }
 
-    /// Returns whether the page uses the paper's words: by the switch, or in a lesson that isn't for beginners.
+    /// Returns whether the page uses the paper's words: by the switch, or in a lesson or challenge that isn't for
+    /// beginners.
     pub(crate) fn has_paper_words(&self) -> bool {
         let learning = &self.learning;
-        let is_chosen_by_lesson = learning.link.is_some() && !learning.is_lesson_for_beginners();
+        let is_first_challenge = learning.lesson.is_none()
+            && learning.sheet.as_ref().is_some_and(|sheet| sheet.challenge.level == 1);
+        let is_chosen_by_lesson =
+            learning.link.is_some() && !is_first_challenge && !learning.is_lesson_for_beginners();
         self.screen.wants_paper_words || is_chosen_by_lesson && !self.screen.overrules_lessons
+    }
+
+    /// Selects the wording for everything that is drawn next, and rewords the caption if the wording has changed.
+    pub(crate) fn select_words(&mut self) {
+        if current::has_paper_words() == self.has_paper_words() {
+            return;
+        }
+        current::select_paper_words(self.has_paper_words());
+        if let Some(event) = self.telling.told.event.filter(|_| !self.telling.told.broken) {
+            self.telling.show_event(event, self.player.events(), &self.frame);
+            self.reading.told = self.telling.told.clone();
+        }
     }
 
     /// Returns whether to use the dense layout, with smaller type: in a lesson, or with two or

@@ -13,13 +13,13 @@ pub(crate) mod repair;
 
 use std::rc::Rc;
 
+use crate::facts::highest_index;
 use crate::raft::ServerId;
 use crate::script::{self, Line};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
-use crate::story::saved::highest_index;
 use crate::story::sides::{is_gone, sides};
 use crate::story::{self, Action, Scene};
 use crate::ui::base::direction::Direction;

@@ -3,8 +3,10 @@
 
 use std::rc::Rc;
 
+use crate::facts::ChangeGoal;
 use crate::raft::rules::{RULES, RuleInfo};
 use crate::sim::statement::Statement;
+use crate::ui::state::console::answer::RequestStatus;
 use crate::ui::state::console::state::line::LineContent;
 use crate::ui::state::lesson;
 use crate::ui::state::live::orders;
@@ -138,5 +140,8 @@ fn update_transcript(model: &mut Model, statement: &Statement) {
     if let Statement::Ask { client, .. } = statement {
         model.heard.asker = Some(*client);
         console.await_answer(model.now, &model.player.checked().cluster, *client);
+    } else if ChangeGoal::of(statement).is_some() {
+        let said = RequestStatus::of_change(last_event_id(&model.player));
+        console.append(model.now, LineContent::Answer { whose: None, said });
     }
 }

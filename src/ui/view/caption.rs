@@ -9,6 +9,7 @@ use crate::ui::state::caption::CaptionText;
 use crate::ui::state::find::explain::ExplainMsg;
 use crate::ui::state::msg::Msg;
 use crate::ui::view::button::button;
+use crate::words::language::current::has_paper_words;
 use crate::words::language::{phrase, translate};
 
 /// A sentence with more characters is set in smaller type, so that it fits into the same space.
@@ -49,7 +50,7 @@ pub fn Caption(props: &Props) -> Html {
     html! {
         <div {class} data-announce={is_announced.then_some("")} data-event={id.map(|event| event.0.to_string())}>
             <p class="told">{ text }</p>
-            <small><time>{ time.unwrap_or_default() }</time>{ " " }{ translate(event.and_then(|told| told.section).unwrap_or_default()) }</small>
+            <small><time>{ time.unwrap_or_default() }</time>{ " " }{ translate(event.and_then(|told| told.section).filter(|_| has_paper_words()).unwrap_or_default()) }</small>
             if is_broken { { button("btn before", phrase!("stage.before").text(), Msg::BeforeViolation, send) } }
             { button("btn why-button", phrase!("stage.why").text(), why, send) }
         </div>

@@ -6,9 +6,11 @@ use std::sync::Arc;
 use yew::prelude::*;
 
 use crate::sim::client::{Call, Client};
+use crate::sim::cluster::Cluster;
 use crate::sim::event::Outcome;
 use crate::sim::watch::WatchEvent;
 use crate::store::Response;
+use crate::story::clients::RealOutcome;
 use crate::ui::base::clock;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
@@ -40,7 +42,6 @@ pub struct Props {
 #[component]
 pub fn Clients(props: &Props) -> Html {
     let cluster = &props.moment.cluster;
-    let (fates, trails) = (Fates::of(cluster), props.trails.0.borrow());
     let another = cluster.clients.keys().last().map_or(1, |id| id.0 + 1);
     let ask = props.send.reform(move |_: MouseEvent| Msg::Try(format!("c{another}: SET x {another}")));
     let export = props.send.reform(|_: MouseEvent| Msg::Runs(RunsMsg::ExportHistory));
@@ -51,7 +52,7 @@ pub fn Clients(props: &Props) -> Html {
             <section key={client.id.to_string()}>
                 <h3 class="client-head"><button class="btn small" onclick={select}>{ client.id.to_string() }</button><span>{ client_status(client) }</span></h3>
                 { watch_summary(client) }
-                { operations(client, &fates, &trails) }
+                { operations(cluster, client) }
             </section>
         }
     };
@@ -98,56 +99,24 @@ fn watch_summary(client: &Client) -> Html {
 }
 
 /// Renders a client's operations, newest first.
-fn operations(client: &Client, fates: &Fates, trails: &OperationLog) -> Html {
+fn operations(cluster: &Cluster, client: &Client) -> Html {
     let calls =
         client.open.iter().chain(client.closed.iter().rev().map(Arc::as_ref).take(MAX_LISTED_OPERATIONS));
     let operation = |call: &Call| {
         let (answer, more) = answer::describe_call(call, None);
-        let found = describe_outcome(client, call, fates, trails);
-        let alarm = found.as_ref().is_some_and(|(_, alarm)| *alarm);
+        let found = RealOutcome::of(cluster, client.id, call);
+        let alarm = found.as_ref().is_some_and(|outcome| outcome.is_alarm);
         let again =
             if call.attempts > 1 { format!(" · asked {} times", call.attempts) } else { String::new() };
         html! {
             <li key={call.sequence.to_string()}>
                 <div><b>{ call.operation.to_string() }</b><b class="answered">{ answer }</b></div>
                 <div><small>{ format!("{}{again}", clock::seconds(call.invoked_at)) }</small><small>{ more }</small></div>
-                <p class={classes!("fate", alarm.then_some("alarm"))}>{ found.map_or(String::new(), |(text, _)| text) }</p>
+                <p class={classes!("fate", alarm.then_some("alarm"))}>{ found.map_or(String::new(), |outcome| outcome.text.to_string()) }</p>
             </li>
         }
     };
     html! { <ul class="calls">{ for calls.map(operation) }</ul> }
-}
-
-/// Describes what really happened to an operation. The flag is true if that contradicts the client's answer.
-fn describe_outcome(
-    client: &Client,
-    call: &Call,
-    fates: &Fates,
-    operations: &OperationLog,
-) -> Option<(String, bool)> {
-    let operation = (client.id, call.sequence);
-    if call.operation.command.reads_only() {
-        let behind = operations.missed_changes(operation).filter(|behind| *behind > 0)?;
-        let revisions = if behind == 1 { "revision" } else { "revisions" };
-        return Some((format!("Stale: {behind} {revisions} behind when it was answered."), false));
-    }
-    let fate = fates.find(operation)?;
-    match call.end.as_ref().map(|end| &end.outcome) {
-        Some(Outcome::Answered(Response::Error(_))) if !call.is_unknown() => None,
-        Some(_) if call.is_unknown() => Some((fate.describe(), false)),
-        None if fate == Fate::Lost => {
-            Some(("It is in no log and no message, so the client will retry.".into(), false))
-        }
-        Some(Outcome::Answered(_)) => match fate {
-            Fate::Happened(_) | Fate::Applied => Some((fate.describe(), false)),
-            _ => Some((format!("✕ Lost though it was answered. {}", fate.describe()), true)),
-        },
-        Some(Outcome::NotLeader | Outcome::Busy) => match fate {
-            Fate::Lost | Fate::Overruled { .. } => None,
-            _ => Some((format!("✕ The client was told that it failed. {}", fate.describe()), true)),
-        },
-        Some(Outcome::Unknown) | None => Some((fate.describe(), false)),
-    }
 }
 
 /// Renders a client in the inspector: its state, the steps of its latest operation, and its recent
@@ -158,7 +127,7 @@ pub fn inspector_view(
     trails: &SharedOperationLog,
     send: &Callback<Msg>,
 ) -> Html {
-    let (fates, trails) = (Fates::of(&moment.cluster), trails.0.borrow());
+    let trails = trails.0.borrow();
     let timeout = client.deadline.map_or("–".into(), |deadline| clock::seconds(deadline.at));
     let open_call = client.open.as_ref().map_or("none".into(), |call| call.operation.to_string());
     let tries = client.open.as_ref().map_or("–".into(), |call| match call.attempts {
@@ -192,7 +161,7 @@ pub fn inspector_view(
                 <ol class="trail">{ for steps.iter().map(|step| step_row(step, send)) }</ol>
                 { watch_summary(client) }
                 <h3><span>{ "Operations and their outcomes" }</span></h3>
-                { operations(client, &fates, &trails) }
+                { operations(&moment.cluster, client) }
             </div>
             <div class="actions">
                 { button("SET x", format!("{id}: SET x {}", client.closed.len() + client.waiting.len() + 1)) }

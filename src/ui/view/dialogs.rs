@@ -40,7 +40,7 @@ pub struct Props {
     pub sharing: Sharing,
     /// Whether a lesson, a challenge or a scenario is open.
     pub in_lesson: bool,
-    /// The moment whose health is shown; `None` in other dialogs.
+    /// The moment whose health is shown or explained; `None` in other dialogs.
     #[prop_or_default]
     pub moment: Option<Moment>,
     /// The short answer to *Why?*; `None` in other dialogs.
@@ -99,7 +99,11 @@ fn content(props: &Props, open: Dialog) -> Html {
         ),
         Dialog::Why => (
             phrase!("dialog.why").text(),
-            props.reason.iter().map(|reason| why::short_answer(reason, send)).collect(),
+            props
+                .reason
+                .iter()
+                .map(|reason| why::short_answer(reason, props.moment.as_ref().map(|it| &it.cluster), send))
+                .collect(),
         ),
         Dialog::Menu => (phrase!("dialog.menu").text(), header::menu(send)),
         Dialog::Runs => (phrase!("dialog.runs").text(), runs::view(&props.runs, send)),

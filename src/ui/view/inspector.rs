@@ -55,7 +55,7 @@ pub fn Inspector(props: &Props) -> Html {
                 if let Some(portrait) = portrait {
                     <div class="brief">
                         <p>{ &portrait.text }</p>
-                        { for portrait.commit_problem.iter().map(|trouble| why::reason_view(trouble, &props.send)) }
+                        { for portrait.commit_problem.iter().map(|trouble| why::reason_view(trouble, Some(&props.moment.cluster), &props.send)) }
                     </div>
                 }
                 { why::view(props.asked.as_deref(), props.selection.is_some(), &props.moment.cluster, &props.send) }

@@ -8,10 +8,10 @@ pub(crate) mod row;
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::facts::Status;
 use crate::raft::{Index, ServerId};
 use crate::sim::cluster::Cluster;
 use crate::story::log::{Column, LogCell, LogGroup, LogLine, LogTable, Room};
-use crate::story::saved::Status;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::icons::OutlineIcon;

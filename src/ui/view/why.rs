@@ -16,7 +16,7 @@ use crate::ui::state::find::explain::{ExplainMsg, OpenExplanation};
 use crate::ui::state::msg::Msg;
 use crate::ui::view::button::button;
 use crate::ui::view::console;
-use crate::why::{Step, Subject, Why, code};
+use crate::why::{Step, Subject, Why, code, other_remedy};
 use crate::words;
 use crate::words::language::{Slot, phrase, translate};
 use crate::words::with_gap;
@@ -57,7 +57,7 @@ fn answer(OpenExplanation { why, news }: &OpenExplanation, cluster: &Cluster, se
                 <h2>{ phrase!("stage.why").text() }</h2>
                 <button class="btn plain square" aria-label={phrase!("why.close").text()} title={close} onclick={on_click(send, ExplainMsg::Close)}>{ icons::close() }</button>
             </header>
-            { for why.explanation.clone().map(|explanation| reason_view(&explanation.into(), send)) }
+            { for why.explanation.clone().map(|explanation| reason_view(&explanation.into(), Some(cluster), send)) }
             <p class="asked" role="status">{ &why.sentence }</p>
             { event_list(phrase!("why.steps").text(), &why.steps, why.earlier, why.event, send) }
             <p>{ begun.unwrap_or_default() }</p>
@@ -70,18 +70,20 @@ fn answer(OpenExplanation { why, news }: &OpenExplanation, cluster: &Cluster, se
 }
 
 /// Draws the short explanation of the cluster's state, with a button for the detailed one.
-pub(crate) fn short_answer(reason: &Reason, send: &Callback<Msg>) -> Html {
+pub(crate) fn short_answer(reason: &Reason, cluster: Option<&Cluster>, send: &Callback<Msg>) -> Html {
     html! {
         <div class="short-answer" tabindex="-1" autofocus=true role="group" aria-labelledby="short-cause">
-            <div id="short-cause">{ reason_view(reason, send) }</div>
+            <div id="short-cause">{ reason_view(reason, cluster, send) }</div>
             { button("link-button", phrase!("why.latest").text(), Msg::Ask(ExplainMsg::Told), send) }
         </div>
     }
 }
 
-/// Draws a problem's cause, consequence and fix, with a button that applies the fix.
+/// Draws a problem's cause, consequence and fix, with a button that applies the fix. With a `cluster`, there is also a
+/// button for the settings that would help instead.
 pub(crate) fn reason_view(
     Reason { cause, consequence, advice, remedy }: &Reason,
+    cluster: Option<&Cluster>,
     send: &Callback<Msg>,
 ) -> Html {
     let label = match &remedy[..] {
@@ -89,7 +91,7 @@ pub(crate) fn reason_view(
         [Statement::Start(server)] => phrase!("story.start", servers = *server).to_string(),
         _ => phrase!("why.remedy").text().into(),
     };
-    let alternatives = quoted_settings(advice).filter(|it| !remedy.contains(it)).map(|statement| {
+    let alternatives = cluster.and_then(|cluster| other_remedy(cluster, remedy)).map(|statement| {
         let label = phrase!("why.remedy.other", statement = statement.to_string()).to_string();
         html! { <>{ " " }{ button("btn", &label, Msg::Remedy(vec![statement]), send) }</> }
     });
@@ -101,14 +103,6 @@ pub(crate) fn reason_view(
             if !remedy.is_empty() { <p>{ button("btn primary", &label, Msg::Remedy(remedy.clone()), send) }{ for alternatives }</p> }
         </div>
     }
-}
-
-/// Returns the `set` statements that a text quotes in backticks.
-fn quoted_settings(text: &str) -> impl Iterator<Item = Statement> {
-    text.split('`').skip(1).step_by(2).filter_map(|quote| match parse_line(quote) {
-        Ok(Some(Line::Act(statement @ Statement::Set(_)))) => Some(statement),
-        _ => None,
-    })
 }
 
 /// Renders a list of events, each with a button that seeks to it.

@@ -11,13 +11,13 @@ use super::headline::describe_succession;
 use super::health::describe_doubt;
 use super::last_action::{ActionKind, LastAction};
 use super::next::{Step, Suggestion};
-use super::scene::{Scene, running_servers};
-use super::standing::{self, running_server};
+use super::scene::Scene;
+use crate::facts::prospects::Doubt;
+use crate::facts::{self, running_server, running_servers};
 use crate::raft::{Index, ServerId, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::Statement;
-use crate::why::prospects::Doubt;
 use crate::words::language::{Phrase, Slot, phrase};
 
 /// The number of entries at the end of a log that are read to find the previous term.
@@ -91,9 +91,10 @@ impl Card {
             ActionKind::Cut(link) => network::cut(&now, link),
             ActionKind::Heal { link, cut_at } => network::healed(&now, link, cut_at),
             ActionKind::SlowDown(link) => network::slowed(&now, link),
-            ActionKind::Add { server, is_new } => changes::added(&now, server, is_new),
+            ActionKind::Add { request, server, is_new } => changes::added(&now, request, server, is_new),
             ActionKind::Remove(id) => changes::removed(&now, id),
-            ActionKind::Transfer { from, to } => changes::handed_over(&now, from, to),
+            ActionKind::Transfer(request, to) => changes::handed_over(&now, request, to),
+            ActionKind::Change(request) => changes::changed(&now, request),
             ActionKind::Other(statement, event) => others::card(&now, statement, event),
             ActionKind::Unknown => Card::new(
                 phrase!("card.write", needed = now.scene.majority_size()),
@@ -103,9 +104,15 @@ impl Card {
             .with_next_step(&now),
         };
         let may_elect =
-            matches!(action.kind, ActionKind::Stop(_) | ActionKind::Cut(_) | ActionKind::Transfer { .. });
+            matches!(action.kind, ActionKind::Stop(_) | ActionKind::Cut(_) | ActionKind::Transfer(..));
         if may_elect && now.has_second_leader() {
             card.text = phrase!("card.term.text");
+        }
+        if matches!(
+            action.kind,
+            ActionKind::Stop(_) | ActionKind::Cut(_) | ActionKind::Heal { .. } | ActionKind::Other(..)
+        ) {
+            card = changes::report_failed_change(card, &now);
         }
         let is_about_network =
             matches!(action.kind, ActionKind::Heal { .. } | ActionKind::Other(Statement::Set(_), _));
@@ -115,7 +122,7 @@ impl Card {
         }
         // The cure stays one press away, whatever the user does meanwhile.
         let lacks_cure = |id: &ServerId| card.buttons.iter().all(|it| it.statement != Statement::Kill(*id));
-        if let Some(removed) = standing::disturber(cluster).filter(lacks_cure) {
+        if let Some(removed) = facts::disturber(cluster).filter(lacks_cure) {
             (card.next, card.buttons) = (None, Vec::new());
             card = card
                 .with_primary_button(phrase!("card.switch_off.named", s = removed), Statement::Kill(removed));
@@ -176,7 +183,7 @@ impl Situation<'_> {
     /// Returns whether this leader was elected after the user's action.
     fn is_elected_since(&self, leader: ServerId) -> bool {
         let clock = &self.cluster.machines[&leader].clock;
-        standing::leadership(self.cluster, leader)
+        facts::leadership(self.cluster, leader)
             .is_some_and(|state| clock.simulation_time(state.led_since) > self.since)
     }
 
@@ -228,7 +235,7 @@ impl Situation<'_> {
         matches!(self.next.step, Step::Watch(_) | Step::Learn)
             && self.scene.voters.iter().all(is_at_rest)
             && !running_servers(self.cluster).any(|server| has_name(server.id))
-            && standing::disturber(self.cluster).is_none()
+            && facts::disturber(self.cluster).is_none()
     }
 }
 

@@ -7,8 +7,8 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use super::saved::{SavedEntries, highest_index, log_of};
 use super::sides::sides;
+use crate::facts::{SavedEntries, highest_index, log_of};
 use crate::host::apply_to;
 use crate::raft::log::{Log, Payload};
 use crate::raft::{Index, Micros, ServerId};
@@ -202,6 +202,7 @@ impl Stores<'_> {
             ([(_, ahead), ..], _) if ahead.applied() == 0 && highest_index(cluster).0 > 1 => {
                 phrase!("data.nothing_applied")
             }
+            ([(only, _)], _) if up > 1 => phrase!("data.alone.member", s = *only),
             ([(only, _)], _) => phrase!("data.alone", s = *only),
             ([_, _], true) => phrase!("data.agree.both"),
             (_, true) => phrase!("data.agree", count = count),

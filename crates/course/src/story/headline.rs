@@ -1,14 +1,16 @@
 //! The sentence on top of the stage, which says what the servers are doing.
 
-use super::scene::{Scene, name_servers, running_servers};
-use super::standing::{self, Standing, leadership, running_server};
-use super::trace::WriteState;
+use super::news;
+use super::scene::{Scene, name_servers};
 use super::writes::latest_write;
+use crate::facts::prospects::Doubt;
+use crate::facts::{
+    self, Election, ProcessState, Standing, WriteState, leadership, running_server, running_servers,
+};
 use crate::raft::ServerId;
 use crate::raft::server::Server;
 use crate::sim::cluster::Cluster;
 use crate::why::defeats;
-use crate::why::prospects::Doubt;
 use crate::words::language::{Phrase, phrase};
 
 /// Returns the headline.
@@ -19,6 +21,9 @@ pub(super) fn headline(cluster: &Cluster, scene: &Scene) -> Phrase {
     if let Some(leader) = scene.stuck_leader() {
         return phrase!("story.leads.stuck", s = leader);
     }
+    if scene.outdated_hubs(cluster).is_some() {
+        return phrase!("story.deadlock");
+    }
     match (scene.working_leader(), scene.majority_side.is_some()) {
         (Some(leader), _) if !cluster.machines[&leader].is_responsive() => {
             phrase!("story.leads.blocked", s = leader)
@@ -27,7 +32,9 @@ pub(super) fn headline(cluster: &Cluster, scene: &Scene) -> Phrase {
             phrase!("story.split.one", s = leader)
         }
         (Some(leader), _) => leader_headline(cluster, scene, leader),
-        (None, true) if scene.is_split() => describe_defeat(cluster).unwrap_or(phrase!("story.split.elects")),
+        (None, true) if scene.is_split() => describe_defeat(cluster)
+            .filter(|_| !has_minority_lost(cluster, scene))
+            .unwrap_or(phrase!("story.split.elects")),
         (None, true) => election_headline(cluster, scene),
         (None, false) if !scene.is_stuck(cluster) => match scene.leader {
             Some(leader) => phrase!("story.leads.stuck", s = leader),
@@ -47,9 +54,11 @@ pub(super) fn headline(cluster: &Cluster, scene: &Scene) -> Phrase {
 fn leader_headline(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Phrase {
     let news = running_server(cluster, leader).and_then(|server| {
         describe_succession(cluster, leader)
+            .or_else(|| news::describe_old_leader(cluster, server))
             .or_else(|| describe_write(cluster, scene, leader))
             .or_else(|| describe_catch_up(cluster, server))
             .or_else(|| describe_removal(cluster, server))
+            .or_else(|| Some(news::describe_repeat(&news::repeated_write(cluster, server)?)?.0))
     });
     match news {
         Some(news) => news,
@@ -66,9 +75,7 @@ fn leader_headline(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Phrase
 pub(super) fn describe_succession(cluster: &Cluster, leader: ServerId) -> Option<Phrase> {
     match leadership(cluster, leader)?.transfer {
         Some(transfer) => Some(phrase!("story.hands_over", s = leader, to = transfer.to)),
-        None => {
-            standing::rival(cluster, leader).map(|rival| phrase!("story.rival", s = leader, rival = rival))
-        }
+        None => facts::rival(cluster, leader).map(|rival| phrase!("story.rival", s = leader, rival = rival)),
     }
 }
 
@@ -85,7 +92,7 @@ fn describe_write(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Option<
                 false => phrase!("story.sends", s = leader, what = what),
             })
         }
-        WriteState::Saved if write.has_failed() => None,
+        WriteState::Saved if write.has_failed() || write.repeat().is_some() => None,
         WriteState::Saved => {
             // A server that restarts later applies the write again, which is no news about the write.
             let heartbeat = cluster.settings.server.heartbeat;
@@ -117,24 +124,29 @@ fn describe_catch_up(cluster: &Cluster, leader: &Server) -> Option<Phrase> {
     };
     let behind: Vec<ServerId> =
         running_servers(cluster).filter(is_catching_up).map(|server| server.id).collect();
-    (!behind.is_empty()).then(|| {
-        phrase!("story.catches_up", servers = name_servers(&behind), n = behind.len(), s = leader.id)
+    let needs_snapshot = |id: &ServerId| state.progress[id].snapshot.is_some();
+    let servers = name_servers(&behind);
+    let n = behind.len();
+    (n > 0).then(|| match behind.iter().all(needs_snapshot) {
+        true => phrase!("story.catches_up.snapshot", servers = servers, n = n, s = leader.id),
+        false => phrase!("story.catches_up", servers = servers, n = n, s = leader.id),
     })
 }
 
 /// Names a server that is leaving or has just left.
 fn describe_removal(cluster: &Cluster, leader: &Server) -> Option<Phrase> {
-    match standing::first_with(cluster, Standing::Leaving) {
+    match facts::first_with(cluster, Standing::Leaving) {
         Some(other) if other == leader.id => Some(phrase!("story.leads.leaving", s = leader.id)),
         Some(other) => Some(phrase!("story.leads.leaves", s = leader.id, other = other)),
-        None => standing::just_removed(cluster, leader)
+        None => facts::just_removed(cluster, leader)
             .map(|other| phrase!("story.leads.left", s = leader.id, other = other)),
     }
 }
 
 /// Returns the headline for a cluster that has no leader but can elect one.
 fn election_headline(cluster: &Cluster, scene: &Scene) -> Phrase {
-    let open = || candidates(cluster).filter(|server| !defeats::has_lost(cluster, server.id));
+    let open =
+        || candidates(cluster).filter(|server| Election::of(cluster, server.id) == Some(Election::Open));
     // Candidates of different terms don't compete for the same votes, so only the newest term counts.
     let newest = open().map(|server| server.current_term).max();
     let asking: Vec<_> = open().filter(|it| Some(it.current_term) == newest).map(|it| it.id).collect();
@@ -147,7 +159,7 @@ fn election_headline(cluster: &Cluster, scene: &Scene) -> Phrase {
             None => phrase!("story.timers.off"),
         },
     };
-    match &scene.voters_that_are(cluster, "crashed")[..] {
+    match &scene.voters_that_are(cluster, ProcessState::Crashed)[..] {
         [] => asks,
         down => phrase!("story.crashed", servers = name_servers(down), n = down.len(), then = asks),
     }
@@ -160,15 +172,18 @@ fn candidates(cluster: &Cluster) -> impl Iterator<Item = &Server> {
 /// Returns the candidate of the newest term, if all candidates have lost.
 pub(super) fn last_loser(cluster: &Cluster) -> Option<&Server> {
     let last = candidates(cluster).max_by_key(|server| server.current_term)?;
-    candidates(cluster).all(|server| defeats::has_lost(cluster, server.id)).then_some(last)
+    candidates(cluster).all(|server| Election::of(cluster, server.id) != Some(Election::Open)).then_some(last)
 }
 
 /// Says that the latest election was lost or split; `None` if no running server is a candidate, or if some candidate
 /// hasn't lost yet.
 fn describe_defeat(cluster: &Cluster) -> Option<Phrase> {
-    let last = last_loser(cluster)?;
-    Some(match &defeats::split_by(cluster, last.current_term)[..] {
-        [] => phrase!("story.votes.lost", s = last.id),
-        rivals => phrase!("story.votes.split", servers = name_servers(rivals)),
-    })
+    defeats::describe_result(cluster, last_loser(cluster)?.id, name_servers)
+}
+
+/// Returns whether the latest election was lost on the smaller side of a split, which is no news.
+fn has_minority_lost(cluster: &Cluster, scene: &Scene) -> bool {
+    last_loser(cluster)
+        .zip(scene.majority_side.as_ref())
+        .is_some_and(|(loser, side)| !side.contains(&loser.id))
 }

@@ -3,13 +3,13 @@
 //! The line promises that a write will be saved only if [`Scene::will_save`] is true, and says that a write won't be
 //! saved only if [`Scene::is_stuck`] is true. Otherwise it says which majority a write needs.
 
-use super::scene::{Scene, name_servers, running_servers};
-use super::standing::{self, Standing, leadership, running_server};
+use super::scene::{Scene, name_servers};
 use super::writes::pending_write;
+use crate::facts::prospects::{self, Doubt};
+use crate::facts::{self, OldLeader, ProcessState, Standing, leadership, running_server, running_servers};
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::Reads;
-use crate::why::prospects::{self, Doubt};
 use crate::words;
 use crate::words::language::{Phrase, phrase};
 
@@ -23,8 +23,13 @@ pub(super) fn describe_health(cluster: &Cluster, scene: &Scene) -> (Phrase, Phra
         return (phrase!("story.no_guarantee"), phrase!("story.modified"));
     }
     let doubt = Doubt::of(cluster);
-    match (scene.working_leader(), doubt, standing::disturber(cluster)) {
-        (None, ..) if scene.is_stuck(cluster) => (phrase!("story.stuck"), describe_need(scene)),
+    match (scene.working_leader(), doubt, facts::disturber(cluster)) {
+        (None, ..) if scene.is_stuck(cluster) => {
+            let hubs = scene.outdated_hubs(cluster);
+            let behind = hubs
+                .map(|hubs| phrase!("story.deadlock.means", servers = name_servers(&hubs), n = hubs.len()));
+            (phrase!("story.stuck"), behind.unwrap_or_else(|| describe_need(scene)))
+        }
         (_, Some(doubt @ (Doubt::TotalLoss | Doubt::Loss | Doubt::Held)), _) => describe_doubt(scene, doubt),
         (_, _, Some(removed)) => (phrase!("story.disturbs", s = removed), phrase!("story.disturbs.means")),
         (None, Some(doubt), None) => describe_doubt(scene, doubt),
@@ -34,6 +39,7 @@ pub(super) fn describe_health(cluster: &Cluster, scene: &Scene) -> (Phrase, Phra
             .or_else(|| describe_unsafe_setting(cluster))
             .or_else(|| doubt.map(|doubt| describe_doubt(scene, doubt)))
             .or_else(|| describe_change(cluster, leader))
+            .or_else(|| describe_impatient_clients(cluster))
             .unwrap_or_else(|| (phrase!("story.healthy"), describe_healthy(cluster, scene, leader))),
     }
 }
@@ -63,7 +69,7 @@ fn describe_vacancy(cluster: &Cluster, scene: &Scene) -> (Phrase, Phrase) {
 }
 
 fn describe_need(scene: &Scene) -> Phrase {
-    scene.unless_joint(match scene.voters.len() {
+    scene.unless_changing(match scene.voters.len() {
         1 => phrase!("story.stuck.alone"),
         voters => phrase!("story.stuck.means", needed = scene.majority_size(), voters = voters),
     })
@@ -72,7 +78,7 @@ fn describe_need(scene: &Scene) -> Phrase {
 /// Says how many voters are needed to save a write. This sentence is true in every state, so it is used wherever a
 /// forecast would be uncertain.
 fn describe_majority(scene: &Scene) -> Phrase {
-    scene.unless_joint(phrase!("story.takes", needed = scene.majority_size(), voters = scene.voters.len()))
+    scene.unless_changing(phrase!("story.takes", needed = scene.majority_size(), voters = scene.voters.len()))
 }
 
 fn describe_old_leader(cluster: &Cluster, scene: &Scene, old: ServerId) -> Phrase {
@@ -98,7 +104,7 @@ fn describe_faults(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Option
     let is_apart = |id: &ServerId| scene.majority_side.as_ref().is_some_and(|side| !side.contains(id));
     let apart: Vec<ServerId> = scene.all_voters().into_iter().filter(is_apart).collect();
     if !apart.is_empty() {
-        let means = match scene.stale_leader() {
+        let means = match scene.old_leader {
             Some(old) => describe_old_leader(cluster, scene, old),
             None if scene.will_save(cluster) => phrase!("story.apart.means", s = leader),
             None => describe_majority(scene),
@@ -106,22 +112,23 @@ fn describe_faults(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Option
         return Some((phrase!("story.apart", servers = name_servers(&apart), n = apart.len()), means));
     }
     let has_cuts = cluster.network.any_cut();
-    let verdict =
-        match (&scene.voters_that_are(cluster, "crashed")[..], &scene.voters_that_are(cluster, "paused")[..])
-        {
-            ([], []) if has_cuts => phrase!("story.links"),
-            ([], []) => return None,
-            ([], paused) => phrase!("story.away.paused", servers = name_servers(paused), n = paused.len()),
-            (down, []) => phrase!("story.away", servers = name_servers(down), n = down.len()),
-            (down, paused) => {
-                phrase!(
-                    "story.away.both",
-                    down = name_servers(down),
-                    n = down.len(),
-                    paused = name_servers(paused)
-                )
-            }
-        };
+    let verdict = match (
+        &scene.voters_that_are(cluster, ProcessState::Crashed)[..],
+        &scene.voters_that_are(cluster, ProcessState::Paused)[..],
+    ) {
+        ([], []) if has_cuts => phrase!("story.links"),
+        ([], []) => return None,
+        ([], paused) => phrase!("story.away.paused", servers = name_servers(paused), n = paused.len()),
+        (down, []) => phrase!("story.away", servers = name_servers(down), n = down.len()),
+        (down, paused) => {
+            phrase!(
+                "story.away.both",
+                down = name_servers(down),
+                n = down.len(),
+                paused = name_servers(paused)
+            )
+        }
+    };
     Some((
         verdict,
         if has_cuts {
@@ -151,15 +158,30 @@ fn describe_unsafe_setting(cluster: &Cluster) -> Option<(Phrase, Phrase)> {
     Some((phrase!("story.unsafe"), means))
 }
 
+/// Reports that clients may stop waiting before a healthy cluster can answer.
+fn describe_impatient_clients(cluster: &Cluster) -> Option<(Phrase, Phrase)> {
+    prospects::time_beyond_client_timeout(&cluster.settings).filter(|_| !cluster.is_replay())?;
+    Some((
+        phrase!("story.impatient"),
+        phrase!("story.impatient.means", time = words::span(cluster.settings.client_timeout)),
+    ))
+}
+
 /// Reports a leader that is about to step down, or a removal that isn't committed.
 fn describe_change(cluster: &Cluster, leader: ServerId) -> Option<(Phrase, Phrase)> {
     if leadership(cluster, leader)?.transfer.is_some() {
         return Some((phrase!("story.changing"), phrase!("story.changing.handover", s = leader)));
     }
-    if let Some(rival) = standing::rival(cluster, leader) {
+    if let Some(rival) = facts::rival(cluster, leader) {
         return Some((phrase!("story.changing"), phrase!("story.changing.rival", s = leader, rival = rival)));
     }
-    let leaving = standing::first_with(cluster, Standing::Leaving)?;
+    if let Some(OldLeader::AboutToStepDown(old)) = OldLeader::of(cluster, running_server(cluster, leader)?) {
+        return Some((
+            phrase!("story.two_leaders"),
+            phrase!("story.two_leaders.means", s = leader, old = old),
+        ));
+    }
+    let leaving = facts::first_with(cluster, Standing::Leaving)?;
     Some((phrase!("story.leaving", s = leaving), phrase!("story.leaving.means")))
 }
 
@@ -190,7 +212,7 @@ fn describe_voters(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Phrase
             describe_spare(scene)
         }
         [] => describe_majority(scene),
-        learners => scene.unless_joint(phrase!(
+        learners => scene.unless_changing(phrase!(
             "story.learners",
             servers = name_servers(learners),
             n = learners.len(),

@@ -3,17 +3,22 @@
 use super::action::Action;
 use super::headline::last_loser;
 use super::health::describe_doubt;
+use super::news;
 use super::scene::Scene;
-use super::{standing, writes};
+use super::writes;
 use crate::check::Violation;
+use crate::facts;
+use crate::facts::prospects::Doubt;
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
-use crate::sim::event::Event;
-use crate::sim::statement::Statement;
-use crate::why::prospects::Doubt;
+use crate::sim::event::{Event, Trigger};
+use crate::sim::statement::{ReadMode, Statement};
 use crate::why::{self, Explanation, RootCause, Subject, defeats, elections, stalls};
-use crate::words::join_sentences;
 use crate::words::language::{Phrase, phrase};
+use crate::words::{caption_phrase, join_sentences};
+
+/// The number of events after which *Why?* no longer speaks of the user's latest action.
+const MAX_EVENTS_SINCE_ACTION: usize = 1_000;
 
 /// The concept that the current situation illustrates.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,22 +62,28 @@ pub fn insight(cluster: &Cluster, latest: Action) -> Insight {
 
 /// Answers *Why?* for the whole cluster. Explains its most serious problem or, if it has none, the current situation.
 pub fn reason(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> Reason {
-    if let Some(removed) = standing::disturber(cluster).filter(|_| violations.is_empty()) {
+    if let Some(removed) = facts::disturber(cluster).filter(|_| violations.is_empty()) {
         return explain_disturber(removed);
     }
     let scene = Scene::of(cluster);
     let waiting = cluster.clients.values().filter(|client| client.open.is_some());
-    let mut suspects = scene
-        .old_leader
-        .map(Subject::Role)
-        .into_iter()
-        .chain(waiting.map(|client| Subject::Client(client.id)));
-    let trouble = why::explain_main_problem(cluster, violations, events)
-        .or_else(|| suspects.find_map(|subject| why::why(cluster, events, subject)?.explanation));
+    let leaders = scene.old_leader.into_iter().chain(scene.stuck_leader());
+    let mut suspects = leaders.map(Subject::Role).chain(waiting.map(|client| Subject::Client(client.id)));
+    let trouble = why::explain_main_problem(cluster, violations, events);
+    if trouble.is_none()
+        && let Some(news) = explain_old_value(cluster, events).or_else(|| explain_old_leader(cluster, &scene))
+    {
+        return news;
+    }
+    let trouble =
+        trouble.or_else(|| suspects.find_map(|subject| why::why(cluster, events, subject)?.explanation));
     let trouble = trouble.or_else(|| stalls::explain_loss(cluster)).map(Reason::from);
     trouble
         .or_else(|| explain_defeat(cluster, &scene, events))
+        .or_else(|| explain_repeat(cluster, &scene))
+        .or_else(|| explain_late_message(events))
         .or_else(|| explain_doubt(cluster, &scene))
+        .or_else(|| stalls::explain_client_timeout(cluster).map(Reason::from))
         .unwrap_or_else(|| {
             let writing = scene.working_leader().and_then(|leader| writes::pending_write(cluster, leader));
             let (cause, consequence) = title_and_text(&scene, writing.map(|_| Action::Write));
@@ -82,6 +93,51 @@ pub fn reason(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> 
                 ..Reason::default()
             }
         })
+}
+
+fn without_advice(cause: &Phrase, consequence: &Phrase) -> Reason {
+    Reason { cause: cause.to_string(), consequence: consequence.to_string(), ..Reason::default() }
+}
+
+/// Returns the event of the latest statement, unless that was long ago.
+fn latest_action(events: &[Event]) -> Option<&Event> {
+    events.iter().rev().take(MAX_EVENTS_SINCE_ACTION).find(|event| matches!(event.trigger, Trigger::Act(_)))
+}
+
+/// Explains the answer to a read that got an old value, if that read is the user's latest action.
+fn explain_old_value(cluster: &Cluster, events: &[Event]) -> Option<Reason> {
+    let action = latest_action(events)?.id;
+    let read = cluster
+        .clients
+        .values()
+        .filter_map(|client| client.latest())
+        .find(|call| call.invoked_in == action)?;
+    let advice = (read.operation.how == ReadMode::Local).then(|| phrase!("helps.read.local"));
+    Some(Reason {
+        advice: join_sentences(advice),
+        ..without_advice(&news::describe_old_value(read)?, &phrase!("follows.read.old"))
+    })
+}
+
+fn explain_old_leader(cluster: &Cluster, scene: &Scene) -> Option<Reason> {
+    let leader =
+        facts::running_server(cluster, scene.working_leader()?).filter(|_| Doubt::of(cluster).is_none())?;
+    Some(without_advice(
+        &news::describe_old_leader(cluster, leader)?,
+        &phrase!("idea.heal.text", s = leader.id),
+    ))
+}
+
+fn explain_repeat(cluster: &Cluster, scene: &Scene) -> Option<Reason> {
+    let leader = facts::running_server(cluster, scene.working_leader()?)?;
+    let (cause, consequence) = news::describe_repeat(&news::repeated_write(cluster, leader)?)?;
+    Some(without_advice(&cause, &consequence))
+}
+
+/// Explains what a held message did when it arrived, if releasing it is the user's latest action.
+fn explain_late_message(events: &[Event]) -> Option<Reason> {
+    let (caption, _) = caption_phrase(&[], news::late_arrival(events, latest_action(events)?)?);
+    Some(without_advice(&caption.in_selected_words(), &phrase!("follows.late")))
 }
 
 /// Explains why nobody leads, if the latest election was lost or split.
@@ -135,7 +191,7 @@ fn title_and_text(scene: &Scene, latest: Option<Action>) -> (Phrase, Phrase) {
         return (phrase!("idea.stuck"), phrase!("idea.stuck.text", half = half));
     }
     if scene.is_split() {
-        let has_two_leaders = scene.working_leader().is_some() && scene.stale_leader().is_some();
+        let has_two_leaders = scene.working_leader().is_some() && scene.old_leader.is_some();
         let title = if has_two_leaders { phrase!("idea.split.two") } else { phrase!("idea.split") };
         return (title, phrase!("idea.split.text", half = half));
     }

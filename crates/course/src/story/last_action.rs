@@ -1,8 +1,8 @@
 //! Finds the last thing that the user did to the cluster among a run's latest statements.
 
-use super::scene::running_servers;
-use super::standing::{Standing, has_failed_to_join, standing};
+use super::news::late_arrival;
 use super::writes::recent_calls;
+use crate::facts::{ChangeRequest, Standing, has_failed_to_join, recent_changes, running_servers, standing};
 use crate::raft::note::Note;
 use crate::raft::{ServerId, Time};
 use crate::sim::client::Call;
@@ -44,17 +44,17 @@ pub(super) enum ActionKind<'a> {
     SlowDown(ServerLink),
     /// `is_new` is false if the server has had a log before.
     Add {
+        request: &'a ChangeRequest,
         server: ServerId,
         is_new: bool,
     },
     /// A removal, or a cure for a removed server that still runs.
     Remove(ServerId),
-    /// A handover; `from` is `None` if its event is no longer kept.
-    Transfer {
-        from: Option<ServerId>,
-        to: ServerId,
-    },
-    /// Any other statement, with its event if that is still kept.
+    /// A handover to this server.
+    Transfer(&'a ChangeRequest, ServerId),
+    /// Any other change of members.
+    Change(&'a ChangeRequest),
+    /// Any other statement, with its event if that is still kept. For a release, that is the message's arrival.
     Other(&'a Statement, Option<&'a Event>),
     /// A button was pressed on real servers, and their recording doesn't show its effect yet.
     Unknown,
@@ -83,11 +83,16 @@ impl<'a> LastAction<'a> {
             let before = &statements[position + 1..];
             let is_by_user = !is_automatic(cluster, at, statement, before);
             is_by_user.then(|| {
-                let kind = classify(cluster, at, statement, before, events);
+                let kind = classify(cluster, at, statement, before);
                 LastAction {
                     at,
-                    kind: kind
-                        .unwrap_or_else(|| ActionKind::Other(statement, find_event(events, at, statement))),
+                    kind: kind.unwrap_or_else(|| {
+                        let event = find_event(events, at, statement);
+                        ActionKind::Other(
+                            statement,
+                            event.map(|act| late_arrival(events, act).unwrap_or(act)),
+                        )
+                    }),
                 }
             })
         })
@@ -130,8 +135,8 @@ fn classify<'a>(
     at: Time,
     statement: &Statement,
     before: History,
-    events: &[Event],
 ) -> Option<ActionKind<'a>> {
+    let change = || recent_changes(cluster).find(|request| request.asked_at == at);
     Some(match statement {
         Statement::Ask { client, operation } => {
             ActionKind::Request(*client, find_call(cluster, *client, operation, at)?)
@@ -154,16 +159,18 @@ fn classify<'a>(
             ActionKind::SlowDown(server_link(ends)?)
         }
         Statement::Add { server, learner: false, .. } => {
-            ActionKind::Add { server: *server, is_new: is_new(cluster, *server, before) }
+            ActionKind::Add { request: change()?, server: *server, is_new: is_new(cluster, *server, before) }
         }
         Statement::Remove { server, .. } => ActionKind::Remove(*server),
         Statement::Set(settings) if settings.contains(&Setting::Stickiness(true)) => {
             let mut running = running_servers(cluster).map(|server| server.id);
             ActionKind::Remove(running.find(|id| standing(cluster, *id) == Standing::Removed)?)
         }
-        Statement::Transfer { to, .. } => {
-            ActionKind::Transfer { from: leader_that_handed_over(events, at), to: *to }
-        }
+        Statement::Transfer { to, .. } => ActionKind::Transfer(change()?, *to),
+        Statement::Add { learner: true, .. }
+        | Statement::Promote { .. }
+        | Statement::Demote { .. }
+        | Statement::Reconfigure { .. } => ActionKind::Change(change()?),
         _ => return None,
     })
 }
@@ -216,11 +223,4 @@ fn find_event<'a>(events: &'a [Event], at: Time, statement: &Statement) -> Optio
     let until_then = &events[..events.partition_point(|event| event.at <= at)];
     let mut then = until_then.iter().rev().take_while(|event| event.at == at);
     then.find(|event| matches!(&event.trigger, Trigger::Act(act) if **act == *statement))
-}
-
-/// Returns the leader that began the last handover at this time.
-fn leader_that_handed_over(events: &[Event], at: Time) -> Option<ServerId> {
-    let until_then = &events[..events.partition_point(|event| event.at <= at)];
-    let mut notes = until_then.iter().rev().take_while(|event| event.at == at).flat_map(Event::notes);
-    notes.find(|(_, note)| matches!(note, Note::TransferStarted { .. })).map(|(leader, _)| leader)
 }

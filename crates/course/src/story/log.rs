@@ -4,10 +4,10 @@
 mod columns;
 mod labels;
 
-use super::saved::{SavedEntries, Status, highest_index, log_of as log};
+use super::outsiders::outsider_label;
 use super::sides::sides;
-use super::standing::{is_old_leader, outsider_label};
-use super::tallies::{CountRow, list_receipts};
+use super::tallies::CountRow;
+use crate::facts::{SavedEntries, Status, highest_index, is_old_leader, list_receipts, log_of as log};
 use crate::raft::log::Log;
 use crate::raft::server::Role;
 use crate::raft::{Index, ServerId, Term};
@@ -43,6 +43,8 @@ pub struct LogTable {
     /// Whether entries show their term beside their command.
     pub has_terms: bool,
     pub groups: Vec<LogGroup>,
+    /// The width of a name with its role, in characters.
+    role_letters: usize,
 }
 
 /// The logs on one side of a wall.
@@ -142,7 +144,8 @@ impl LogTable {
         let shares_rows = count + 2 * sides.len() - 1 > room.rows || count >= MIN_GROUPED_SERVERS;
 
         let fit = |head: usize| builder.fit_columns(room.letters.saturating_sub(head + RECEIPT_LETTERS));
-        let (with_roles, is_whole) = fit(role_letters());
+        let role_letters = role_letters(room.has_paper_words && cluster.settings.server.prevote);
+        let (with_roles, is_whole) = fit(role_letters);
         let has_roles = is_whole || room.letters >= MIN_LETTERS_WITH_ROLES || count >= MIN_GROUPED_SERVERS;
         let columns = if has_roles { with_roles } else { fit(NAME_LETTERS).0 };
 
@@ -152,7 +155,7 @@ impl LogTable {
         }
         let ends = columns.first().zip(columns.last());
         let hidden = ends.map_or((0, 0), |(first, last)| (first.first().0 - 1, builder.end.0 - last.index.0));
-        LogTable { columns, hidden, has_roles, has_terms: room.shows_terms(), groups }
+        LogTable { columns, hidden, has_roles, has_terms: room.shows_terms(), groups, role_letters }
     }
 
     /// Returns the number of rows, braces and walls.
@@ -167,13 +170,15 @@ impl LogTable {
 
     /// Returns the width of the servers' names and roles, in characters.
     pub fn head_letters(&self) -> usize {
-        if self.has_roles { role_letters() } else { NAME_LETTERS }
+        if self.has_roles { self.role_letters } else { NAME_LETTERS }
     }
 }
 
 /// Returns the width of a name with the longest role of the current language, in characters.
-fn role_letters() -> usize {
-    MIN_ROLE_LETTERS.max("S1".len() + words::count_letters(phrase!("label.old_leader").text()))
+fn role_letters(has_precandidates: bool) -> usize {
+    let letters = |role: Phrase| "S1".len() + words::count_letters(role.text());
+    let precandidate = if has_precandidates { letters(phrase!("role.precandidate")) } else { 0 };
+    MIN_ROLE_LETTERS.max(letters(phrase!("label.old_leader"))).max(precandidate)
 }
 
 struct Builder<'a> {
@@ -215,7 +220,7 @@ impl<'a> Builder<'a> {
         let is_saved = |log: &Log, index: Index| {
             index <= log.prefix.index || log.term(index).is_some_and(|term| self.saved.contains(index, term))
         };
-        let newest = super::saved::newest_log(self.cluster, servers).filter(|newest| {
+        let newest = crate::facts::newest_log(self.cluster, servers).filter(|newest| {
             let last = newest.last_index();
             !is_saved(newest, last) && columns.iter().any(|column| column.index == last)
         });
@@ -252,17 +257,19 @@ impl<'a> Builder<'a> {
         }
         let mut receipts = list_receipts(machine, server, index);
         receipts.retain(|id| server.configuration().is_voter(*id));
-        let first_uncommitted = self.cluster.committed().last_index().next().min(index);
+        // The words begin under the first uncommitted entry, which is also the one that the ring counts. So they name their
+        // entry if it is a later one. In Figure 8, they must not seem to count the copies of an older term's entry.
+        let is_first = server.commit_index.next() >= index;
         let waiting = match &CountRow::list(server.configuration(), &receipts)[..] {
-            // The words begin under the first uncommitted entry. If that entry is of an older term, they must not seem
-            // to count its copies (Figure 8).
-            [row] if row.got.len() < row.needed() && newest.term(first_uncommitted) != Some(term) => Some(
+            [row] if row.got.len() < row.needed() && !is_first => Some(
                 phrase!("log.receipts.of", index = index, n = row.got.len(), needed = row.needed())
                     .to_string(),
             ),
             [row] => (row.got.len() < row.needed())
                 .then(|| phrase!("log.receipts", n = row.got.len(), needed = row.needed()).to_string()),
-            rows => CountRow::describe_joint(rows),
+            rows if is_first => CountRow::describe_joint(rows),
+            rows => CountRow::describe_joint(rows)
+                .map(|needs| phrase!("log.needs.of", index = index, needs = needs).to_string()),
         };
         // After a change of voters, the leader counts again only at its next receipt.
         (waiting.or_else(|| Some(phrase!("log.unsaved").to_string())), receipts)
@@ -346,7 +353,8 @@ impl<'a> Builder<'a> {
             "paused" => Some(phrase!("log.paused")),
             "removed" => Some(outsider_label(self.cluster, id)),
             "follower" if has_paper_words => Some(phrase!("role.follower")),
-            "candidate" | "pre-candidate" if has_paper_words => Some(phrase!("role.candidate")),
+            "candidate" if has_paper_words => Some(phrase!("role.candidate")),
+            "pre-candidate" if has_paper_words => Some(phrase!("role.precandidate")),
             "learner" if has_paper_words => Some(phrase!("role.learner")),
             _ => self.saved.configuration().filter(|it| !it.is_voter(id)).map(|_| phrase!("log.new")),
         }

@@ -5,10 +5,10 @@ use super::health::{describe_doubt, describe_health};
 use super::scene::Scene;
 use super::writes;
 use crate::check::Violation;
+use crate::facts::prospects::Doubt;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
 use crate::why;
-use crate::why::prospects::Doubt;
 use crate::words::join_sentences;
 use crate::words::language::{phrase, translate};
 
@@ -53,10 +53,9 @@ pub fn narrate_run(cluster: &Cluster, violations: &[Violation], events: &[Event]
             let cause = cause().unwrap_or_else(|| translate(&violation.text));
             (phrase!("story.broken"), Some(join_sentences(lost.into_iter().chain([cause]))))
         }
-        None => (
-            phrase!("story.trouble"),
-            (narration.is_healthy || only_warns(cluster, &narration)).then(cause).flatten(),
-        ),
+        None => {
+            (phrase!("story.trouble"), (narration.is_healthy || only_warns(cluster)).then(cause).flatten())
+        }
     };
     match meaning {
         Some(meaning) => Narration { verdict: verdict.to_string(), meaning, is_healthy: false, ..narration },
@@ -66,8 +65,11 @@ pub fn narrate_run(cluster: &Cluster, violations: &[Violation], events: &[Event]
 
 /// Returns whether the verdict is only a warning about a disk, the timing or slow links. If these have already caused
 /// trouble, such as repeated elections, that trouble is reported instead of the warning.
-fn only_warns(cluster: &Cluster, narration: &Narration) -> bool {
+fn only_warns(cluster: &Cluster) -> bool {
     let doubt =
         Doubt::of(cluster).filter(|it| matches!(it, Doubt::Disk(_) | Doubt::Timing | Doubt::SlowLinks));
-    doubt.is_some_and(|doubt| narration.verdict == describe_doubt(&Scene::of(cluster), doubt).0.to_string())
+    doubt.is_some_and(|doubt| {
+        let scene = Scene::of(cluster);
+        describe_health(cluster, &scene) == describe_doubt(&scene, doubt)
+    })
 }

@@ -6,6 +6,8 @@ use super::action::Action;
 use super::scene::Scene;
 use super::writes::{is_saved, is_under_way, uncommitted_commands};
 use crate::examples::scenarios::{SCENARIOS, Scenario};
+use crate::facts::ProcessState;
+use crate::facts::prospects::Doubt;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, Trigger};
 use crate::sim::statement::Statement;
@@ -87,7 +89,10 @@ pub fn next(cluster: &Cluster, tried: &TriedActions) -> Suggestion {
         },
         Step::Act(Action::Crash) => phrase!("next.crash"),
         Step::Act(Action::Split) => phrase!("next.split"),
-        Step::Act(Action::Start) if scene.startable.is_empty() && !scene.paused.is_empty() => {
+        Step::Act(Action::Start)
+            if scene.startable.is_empty()
+                && !scene.voters_that_are(cluster, ProcessState::Paused).is_empty() =>
+        {
             phrase!("next.resume")
         }
         Step::Act(Action::Start) if scene.startable.len() > 1 => phrase!("next.start.many"),
@@ -103,6 +108,7 @@ pub fn next(cluster: &Cluster, tried: &TriedActions) -> Suggestion {
         Step::Wait if !cluster.settings.timers && cluster.next_at().is_none() => {
             phrase!("next.wait.no_timers")
         }
+        Step::Wait if Doubt::of(cluster) == Some(Doubt::TotalLoss) => phrase!("next.wait.loss"),
         Step::Wait => phrase!("next.wait"),
     };
     Suggestion { step, text: text.to_string() }
@@ -111,9 +117,13 @@ pub fn next(cluster: &Cluster, tried: &TriedActions) -> Suggestion {
 fn suggest_step(cluster: &Cluster, scene: &Scene, tried: &TriedActions) -> Step {
     let has_tried = |old| uncommitted_commands(cluster, old).next().is_some();
     match (scene.working_leader(), &scene.majority_side) {
-        (None, Some(_)) if scene.stuck_leader().is_some() => return Step::Act(Action::Heal),
+        (None, Some(_)) if scene.stuck_leader().is_some() || scene.outdated_hubs(cluster).is_some() => {
+            return Step::Act(Action::Heal);
+        }
         (None, Some(_)) => return Step::Wait,
-        (None, None) if scene.running_voters() >= scene.majority_size() => return Step::Act(Action::Heal),
+        (None, None) if cluster.network.any_cut() && scene.running_voters() >= scene.majority_size() => {
+            return Step::Act(Action::Heal);
+        }
         (None, None) => return Step::Act(Action::Start),
         (Some(leader), _) if tried.latest == Some(Action::Write) && is_under_way(cluster, leader) => {
             return Step::Wait;

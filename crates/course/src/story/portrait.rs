@@ -1,7 +1,8 @@
 //! Describes one server in plain language.
 
 use super::insight::Reason;
-use super::scene::{Scene, running_servers};
+use super::scene::Scene;
+use crate::facts::{Majority, running_servers};
 use crate::raft::ServerId;
 use crate::raft::server::Role;
 use crate::sim::cluster::Cluster;
@@ -30,9 +31,9 @@ pub fn portrait(cluster: &Cluster, events: &[Event], id: ServerId) -> ServerDesc
         None => phrase!("portrait.crashed"),
         Some(Role::Leader { .. }) if is_stuck => phrase!("portrait.old_leader"),
         Some(Role::Leader { .. }) => phrase!("portrait.leader"),
-        Some(Role::Candidate { .. } | Role::PreCandidate { .. }) => match scene.is_joint() {
-            true => phrase!("portrait.candidate.joint"),
-            false => phrase!("portrait.candidate", needed = scene.majority_size()),
+        Some(Role::Candidate { .. } | Role::PreCandidate { .. }) => match running.map(Majority::of_votes) {
+            Some(Majority::Single(votes)) => phrase!("portrait.candidate", needed = votes.needed()),
+            Some(Majority::Joint { .. }) | None => phrase!("portrait.candidate.joint"),
         },
         Some(Role::Follower { .. }) if !scene.voters.contains(&id) => phrase!("portrait.no_vote"),
         Some(Role::Follower { leader: Some(leader) }) => phrase!("portrait.follower", s = *leader),

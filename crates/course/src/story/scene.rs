@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use super::standing;
+use crate::facts::prospects::{self, Doubt};
+use crate::facts::{self, NextElection, ProcessState, Standing, running_servers};
 use crate::raft::ServerId;
 use crate::raft::quorum::majority;
 use crate::raft::server::Server;
 use crate::sim::cluster::Cluster;
-use crate::why::prospects::{self, Doubt};
 use crate::words;
 use crate::words::language::{Phrase, Slot, phrase};
 
@@ -25,7 +25,7 @@ pub struct Scene {
     pub old_leader: Option<ServerId>,
     /// The crashed voters.
     pub down: Vec<ServerId>,
-    /// The crashed voters that can restart, because their disk was not wiped.
+    /// The crashed voters that can restart, because their disk was not wiped. This includes the voters that are leaving.
     pub startable: Vec<ServerId>,
     /// The paused voters.
     pub paused: Vec<ServerId>,
@@ -33,53 +33,55 @@ pub struct Scene {
     pub sides: Vec<Vec<ServerId>>,
     /// The group that has a majority of running servers; `None` if no group has.
     pub majority_side: Option<Vec<ServerId>>,
-    /// Number of voters that exchange messages with the leader, itself included. It is 0 without a leader, or
-    /// if that lacks the old majority of a joint change.
-    reachable_voters: usize,
+    /// Whether `leader` exchanges messages with a majority of its voters.
+    leader_has_majority: bool,
     /// The old voters of a joint change; empty if there is no such change.
     old_voters: Vec<ServerId>,
+    /// Two servers that need different majorities, each with its number of voters. The second has the voters above.
+    /// `None` if there are no such servers, or if the first is only a follower that lags behind a working leader.
+    disagreement: Option<[(ServerId, usize); 2]>,
 }
 
 impl Scene {
     /// Summarizes a cluster.
     pub fn of(cluster: &Cluster) -> Scene {
-        let configured = words::configuration(cluster).map(|configuration| &configuration.voters);
-        let voters: Vec<ServerId> = configured
-            .map_or_else(|| cluster.machines.keys().copied().collect(), |all| all.iter().copied().collect());
-        let are = |wanted: &str| {
-            let is = |id: &&ServerId| {
-                cluster.machines.get(id).is_some_and(|machine| words::role(machine) == wanted)
-            };
-            voters.iter().filter(is).copied().collect::<Vec<_>>()
+        let configuration = facts::configuration(cluster);
+        let voters: Vec<ServerId> = match configuration {
+            Some(configuration) => configuration.voters.iter().copied().collect(),
+            None => cluster.machines.keys().copied().collect(),
         };
-        // A joint change needs a majority of the old voters too.
-        let outgoing = words::configuration(cluster).and_then(|it| it.outgoing.as_ref());
-        let old: Vec<ServerId> = outgoing.into_iter().flatten().copied().collect();
-        let sides = connected_components(cluster, &[&voters[..], &old].concat());
-        let reach = |id, set: &[ServerId]| set.iter().filter(|other| cluster.can_talk(id, **other)).count();
-        let has_old_majority = |id| old.is_empty() || reach(id, &old) >= majority(old.len());
-        let has_majority = |side: &&Vec<ServerId>| {
-            side.iter().any(|id| reach(*id, &voters) >= majority(voters.len()) && has_old_majority(*id))
-        };
-        let majority_side = sides.iter().find(has_majority).cloned();
+        let old_voters: Vec<ServerId> =
+            configuration.and_then(|it| it.outgoing.as_ref()).into_iter().flatten().copied().collect();
         let leader = cluster.leader();
+        // A server whose removal isn't saved may still lead, and the servers that lack the removal still count it.
+        let leaving =
+            cluster.machines.keys().copied().filter(|id| facts::standing(cluster, *id) == Standing::Leaving);
+        let counted: BTreeSet<ServerId> =
+            voters.iter().chain(&old_voters).copied().chain(leaving).chain(leader).collect();
+        let mut startable =
+            servers_that_are(cluster, &Vec::from_iter(counted.clone()), ProcessState::Crashed);
+        startable.retain(|id| !cluster.machines[id].disk.wiped);
+        let sides = connected_components(cluster, counted);
+        let has_majority =
+            |side: &&Vec<ServerId>| side.iter().any(|id| facts::reaches_majority(cluster, *id));
+        let majority_side = sides.iter().find(has_majority).cloned();
         let is_old =
             |server: &&Server| Some(server.id) != leader || !is_among(majority_side.as_deref(), server.id);
         let old_leader =
             running_servers(cluster).filter(|server| server.is_leader()).find(is_old).map(|server| server.id);
-        let down = are("crashed");
-        let starts = |id: &ServerId| !cluster.machines[id].disk.wiped;
-        let startable = down.iter().copied().filter(starts).collect();
+        let leader_has_majority = leader.is_some_and(|id| facts::reaches_majority(cluster, id));
+        let down = servers_that_are(cluster, &voters, ProcessState::Crashed);
         Scene {
-            reachable_voters: leader.filter(|id| has_old_majority(*id)).map_or(0, |id| reach(id, &voters)),
-            old_voters: old,
             leader,
             old_leader,
-            down,
             startable,
-            paused: are("paused"),
+            down,
+            paused: servers_that_are(cluster, &voters, ProcessState::Paused),
             sides,
             majority_side,
+            leader_has_majority,
+            disagreement: find_disagreement(cluster, leader_has_majority),
+            old_voters,
             voters,
         }
     }
@@ -99,10 +101,20 @@ impl Scene {
         self.voters.iter().chain(&self.old_voters).copied().collect()
     }
 
-    /// Returns the old and new voters that have this `role`, such as `"crashed"` or `"paused"`.
-    pub(super) fn voters_that_are(&self, cluster: &Cluster, role: &str) -> Vec<ServerId> {
-        let is = |id: &ServerId| cluster.machines.get(id).is_some_and(|machine| words::role(machine) == role);
-        self.all_voters().into_iter().filter(is).collect()
+    /// Returns the old and new voters that are in this state.
+    pub(super) fn voters_that_are(&self, cluster: &Cluster, state: ProcessState) -> Vec<ServerId> {
+        servers_that_are(cluster, &Vec::from_iter(self.all_voters()), state)
+    }
+
+    /// Returns the servers that reach a majority, if nobody can be elected because their logs are behind.
+    pub(super) fn outdated_hubs(&self, cluster: &Cluster) -> Option<Vec<ServerId>> {
+        if self.leader_has_majority || !cluster.network.any_cut() {
+            return None;
+        }
+        match NextElection::of(cluster) {
+            NextElection::LogsBehind(hubs) => Some(hubs),
+            NextElection::Possible | NextElection::NoMajority => None,
+        }
     }
 
     /// Returns whether a new write is sure to be saved, if the user changes nothing and the timers run.
@@ -110,12 +122,12 @@ impl Scene {
         let is_heard_by_all = |leader: ServerId| {
             let hears = |id: ServerId| id == leader || !cluster.network.is_cut(leader.into(), id.into());
             running_servers(cluster).all(|server| hears(server.id))
-                && standing::running_server(cluster, leader).is_some_and(prospects::is_at_rest)
-                && standing::rival(cluster, leader).is_none()
+                && facts::running_server(cluster, leader).is_some_and(prospects::is_at_rest)
+                && facts::rival(cluster, leader).is_none()
         };
         let outruns = |leader| prospects::outruns_slow_links(cluster, leader);
         (Doubt::of(cluster).is_none() || self.working_leader().is_some_and(outruns))
-            && standing::disturber(cluster).is_none()
+            && facts::disturber(cluster).is_none()
             && match self.working_leader() {
                 Some(leader) => prospects::are_cuts_clean(cluster) || is_heard_by_all(leader),
                 None => {
@@ -130,14 +142,24 @@ impl Scene {
     pub(super) fn is_stuck(&self, cluster: &Cluster) -> bool {
         let is_blocked =
             self.stuck_leader().is_some_and(|leader| prospects::blocks_elections(cluster, leader));
-        is_blocked || self.majority_side.is_none() && prospects::is_hopeless(cluster, &|_| true)
+        is_blocked
+            || self.outdated_hubs(cluster).is_some()
+            || self.majority_side.is_none() && prospects::is_hopeless(cluster, &|_| true)
     }
 
-    /// Returns `usual`, a sentence that assumes a single majority. During a joint change that would be wrong, so it
-    /// returns a sentence that names both majorities instead: that of the old voters, and that of the new voters.
-    pub(super) fn unless_joint(&self, usual: Phrase) -> Phrase {
+    /// Returns `usual`, a sentence that assumes one majority for all servers. During a change of members that may be
+    /// wrong, so it then returns a sentence that names both majorities instead.
+    pub(super) fn unless_changing(&self, usual: Phrase) -> Phrase {
         if !self.is_joint() {
-            return usual;
+            let Some([(other, voters), (s, own)]) = self.disagreement else { return usual };
+            return phrase!(
+                "story.disagree",
+                other = other,
+                voters = voters,
+                needed = majority(voters),
+                s = s,
+                own = own
+            );
         }
         let (old, new) = (self.old_voters.len(), self.voters.len());
         phrase!("story.joint", of_old = majority(old), old = old, of_new = majority(new), new = new)
@@ -150,12 +172,7 @@ impl Scene {
 
     /// Returns the leader if it can reach a majority.
     pub fn working_leader(&self) -> Option<ServerId> {
-        self.leader.filter(|_| self.reachable_voters >= self.majority_size())
-    }
-
-    /// Returns the old leader, unless it is a working leader that has removed itself from the voters.
-    pub(super) fn stale_leader(&self) -> Option<ServerId> {
-        self.old_leader.filter(|old| Some(*old) != self.working_leader())
+        self.leader.filter(|_| self.leader_has_majority)
     }
 
     /// Returns the number of voters that are neither crashed nor paused.
@@ -165,9 +182,33 @@ impl Scene {
 
     /// Returns the leader if it is on the majority side, but cut links keep it from reaching a majority directly.
     pub(super) fn stuck_leader(&self) -> Option<ServerId> {
-        let is_stuck = (1..self.majority_size()).contains(&self.reachable_voters);
-        self.leader.filter(|leader| is_stuck && is_among(self.majority_side.as_deref(), *leader))
+        self.leader
+            .filter(|leader| !self.leader_has_majority && is_among(self.majority_side.as_deref(), *leader))
     }
+}
+
+fn servers_that_are(cluster: &Cluster, servers: &[ServerId], state: ProcessState) -> Vec<ServerId> {
+    servers
+        .iter()
+        .copied()
+        .filter(|id| cluster.machines.get(id).map(ProcessState::of) == Some(state))
+        .collect()
+}
+
+/// Finds the value of [`Scene::disagreement`].
+fn find_disagreement(cluster: &Cluster, has_working_leader: bool) -> Option<[(ServerId, usize); 2]> {
+    let shown = facts::configuration(cluster)?;
+    let differs = |server: &&Server| {
+        let own = server.configuration();
+        let matters =
+            server.is_leader() || !has_working_leader && own.is_voter(server.id) && shown.contains(server.id);
+        matters && !own.is_joint() && own.voters.len() != shown.voters.len()
+    };
+    let other = running_servers(cluster).find(differs)?;
+    let agreeing = cluster
+        .leader()
+        .or_else(|| running_servers(cluster).find(|it| it.configuration() == shown).map(|it| it.id))?;
+    Some([(other.id, other.configuration().voters.len()), (agreeing, shown.voters.len())])
 }
 
 fn is_among(side: Option<&[ServerId]>, id: ServerId) -> bool {
@@ -182,16 +223,9 @@ pub(super) fn name_servers(servers: &[ServerId]) -> Slot {
     }
 }
 
-/// Returns the running servers.
-pub(super) fn running_servers(cluster: &Cluster) -> impl Iterator<Item = &Server> {
-    let running = cluster.machines.values().filter(|machine| machine.is_running());
-    running.filter_map(|machine| Some(&machine.host.as_ref()?.server))
-}
-
 /// Groups the voters into connected components, largest first.
-fn connected_components(cluster: &Cluster, voters: &[ServerId]) -> Vec<Vec<ServerId>> {
+fn connected_components(cluster: &Cluster, mut left: BTreeSet<ServerId>) -> Vec<Vec<ServerId>> {
     let cut = |a: ServerId, b: ServerId| cluster.network.is_cut(a.into(), b.into());
-    let mut left: BTreeSet<ServerId> = voters.iter().copied().collect();
     let mut sides: Vec<Vec<ServerId>> = Vec::new();
     while let Some(first) = left.pop_first() {
         let mut side = vec![first];

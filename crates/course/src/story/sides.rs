@@ -2,13 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use super::saved::newest_log;
 use super::scene::Scene;
-use super::standing::leadership;
+use crate::facts::{Majority, Turnout, VoterSet, leadership, newest_log, prospects};
 use crate::raft::ServerId;
 use crate::raft::quorum::majority;
 use crate::sim::cluster::Cluster;
-use crate::why::prospects;
 use crate::words;
 use crate::words::language::{Phrase, phrase};
 
@@ -66,23 +64,22 @@ fn connected_groups(cluster: &Cluster) -> Vec<Vec<ServerId>> {
 fn judge_side(cluster: &Cluster, servers: Vec<ServerId>) -> Option<Side> {
     let newest = newest_log(cluster, &servers)?;
     let configuration = newest.configuration_at(newest.last_index()).1;
-    let reached = |from: ServerId, voters: &BTreeSet<ServerId>| {
-        voters.iter().filter(|to| cluster.can_talk(from, **to)).count()
-    };
-    let voters_here = || servers.iter().copied().filter(|id| configuration.is_voter(*id));
-    // A joint configuration needs both majorities, so the weaker one decides.
-    let weakest = |id| {
-        let sets = [&configuration.voters].into_iter().chain(&configuration.outgoing);
-        let counts = sets.map(|voters| (reached(id, voters), voters));
-        counts.map(|(count, voters)| (count >= majority(voters.len()), count, voters)).min()
-    };
-    let (has_majority, count, voters) =
-        voters_here().filter_map(weakest).max().unwrap_or((false, 0, &configuration.voters));
+    let is_counting = |id: &ServerId| configuration.is_voter(*id) || leadership(cluster, *id).is_some();
+    let turnout = |from: ServerId| Majority::count(configuration, &|to| cluster.can_talk(from, to)).weakest();
+    let best = servers
+        .iter()
+        .copied()
+        .filter(is_counting)
+        .map(turnout)
+        .max_by_key(|it| (it.missing() == 0, it.count));
+    let best = best.unwrap_or(Majority::count(configuration, &|_| false).weakest());
+    let Turnout { group, voters, count } = best;
+    let has_majority = best.missing() == 0;
     let present = || servers.iter().filter(|id| voters.contains(id));
     let (n, all) = (count, voters.len());
     let reason = match count {
-        _ if configuration.outgoing.as_ref() == Some(voters) => phrase!("side.old", n = n, all = all),
-        _ if configuration.is_joint() => phrase!("side.new", n = n, all = all),
+        _ if group == VoterSet::Old => phrase!("side.old", n = n, all = all),
+        _ if group == VoterSet::New => phrase!("side.new", n = n, all = all),
         _ if count == servers.iter().filter(|id| !is_gone(cluster, **id)).count() => {
             phrase!("side.servers", n = n, all = all)
         }

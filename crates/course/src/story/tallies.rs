@@ -12,7 +12,6 @@ use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
 
 pub use ballots::{Ballot, Delivery};
-pub(super) use counts::list_receipts;
 pub use counts::{Count, CountRow, Subject};
 
 /// The maximum number of recent events that are read. An election began before those events only if its candidate has

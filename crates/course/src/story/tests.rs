@@ -1,5 +1,6 @@
 //! Tests the three actions in every order, and the card, on simulated clusters.
 
+#[path = "../../../sim/src/facts/tests/fixture.rs"]
 mod fixture;
 
 use std::collections::BTreeSet;

@@ -3,8 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::log::name_servers;
-use super::saved::log_of;
-use super::scene::running_servers;
+use crate::facts::{is_removed, log_of, running_servers};
 use crate::raft::ServerId;
 use crate::raft::note::{CommittedBy, Note};
 use crate::raft::server::Server;
@@ -28,8 +27,12 @@ pub struct VoterGroup {
 /// Returns the groups, oldest first; empty if all running servers count the same voters.
 #[doc(hidden)] // internal
 pub fn voter_groups(cluster: &Cluster) -> Vec<VoterGroup> {
-    // A new server has no configuration yet.
-    let servers = || running_servers(cluster).filter(|server| !server.configuration().voters.is_empty());
+    // A new server has no configuration yet, and that of a removed server is out of date for good.
+    let takes_part = |server: &&Server| {
+        !server.configuration().voters.is_empty()
+            && (server.is_leader() || cluster.rules.are_modified() || !is_removed(cluster, server.id))
+    };
+    let servers = || running_servers(cluster).filter(takes_part);
     let Some(first) = servers().next().map(Server::configuration) else { return Vec::new() };
     let agrees = |it: &Server| !it.configuration().is_joint() && it.configuration().voters == first.voters;
     if servers().all(agrees) { Vec::new() } else { list_groups(servers().collect()) }
@@ -54,8 +57,7 @@ fn list_groups(mut servers: Vec<&Server>) -> Vec<VoterGroup> {
 }
 
 /// Describes an event in which a server commits, wins or counts a vote under a joint configuration; `None` for any other.
-#[doc(hidden)] // internal
-pub fn describe_joint_event(cluster: &Cluster, event: &Event) -> Option<Sentence> {
+pub(super) fn describe_joint_event(cluster: &Cluster, event: &Event) -> Option<Sentence> {
     let EventDetail::Server(s, note) = main_news(event).filter(|_| !cluster.rules.are_modified())? else {
         return None;
     };
@@ -74,7 +76,7 @@ fn describe_joint_note(s: ServerId, note: &Note) -> Option<Sentence> {
         Note::VoteCounted { from, pre: false, .. } => phrase!("vote.counted.joint", s = s, from = *from),
         _ => return None,
     };
-    Some(Sentence { text: text.to_string(), section: Some("§6") })
+    Some(Sentence { text: text.in_selected_words().to_string(), section: Some("§6") })
 }
 
 /// Returns the sets of which a server needs a majority, the old one first.
@@ -107,7 +109,7 @@ mod tests {
             let event = cluster.take_events().pop().unwrap();
             told.extend(describe_joint_event(&cluster, &event).map(|sentence| sentence.text));
         }
-        assert_eq!(told, ["S1 commits up to index 2: majorities of the old and the new voters hold it."]);
+        assert_eq!(told, ["S1 has saved entry 2: majorities of the old and the new voters hold it."]);
     }
 
     #[test]
@@ -129,6 +131,6 @@ mod tests {
         assert!(groups("add S4 learner\nsettle").is_empty());
         let expected = ["Old: S1–3", "New: S1,2"];
         assert_eq!(groups("remove S3\ntimeout S3"), expected);
-        assert!(groups("remove S3\nsettle\nkill S3").is_empty());
+        assert!(groups("remove S3\nsettle").is_empty());
     }
 }

@@ -1,7 +1,7 @@
 //! Describes what happened to recent writes, claiming no more than the logs show.
 
-use super::scene::{Scene, name_servers, running_servers};
-use super::trace::{Trace, WriteState, request_in};
+use super::scene::{Scene, name_servers};
+use crate::facts::{Location, Trace, WriteState, request_in_entry, running_servers};
 use crate::host::system_command;
 use crate::raft::log::{Entry, Payload};
 use crate::raft::{Index, ServerId};
@@ -126,6 +126,7 @@ pub(super) fn describe_previous_write(cluster: &Cluster, scene: &Scene) -> Optio
 pub(super) fn describe_outcome(cluster: &Cluster, scene: &Scene, write: &Trace) -> Phrase {
     let (what, call) = (write.label(), write.call);
     match write.state {
+        WriteState::Saved if write.is_erased(cluster) => phrase!("story.lost"),
         WriteState::Saved => match &call.end {
             Some(end) if end.outcome == Outcome::Unknown => phrase!("story.saved.unheard", what = what),
             Some(end) if call.attempts > 1 && end.at - call.invoked_at >= cluster.settings.client_timeout => {
@@ -137,7 +138,7 @@ pub(super) fn describe_outcome(cluster: &Cluster, scene: &Scene, write: &Trace) 
         WriteState::Lost if write.holders().is_empty() => phrase!("story.gone", what = what),
         WriteState::Lost => phrase!("story.doomed", what = what),
         WriteState::Pending if write.holders().is_empty() => describe_uncopied(cluster, write),
-        WriteState::Pending => describe_copies(scene, write),
+        WriteState::Pending => describe_copies(cluster, scene, write),
     }
 }
 
@@ -159,12 +160,19 @@ pub(super) fn describe_uncopied(cluster: &Cluster, write: &Trace) -> Phrase {
 }
 
 /// Describes a pending write that is in some logs.
-fn describe_copies(scene: &Scene, write: &Trace) -> Phrase {
-    let (what, holders, needed) = (write.label(), write.holders(), scene.majority_size());
-    let (servers, n) = (name_servers(&holders), holders.len());
-    if n >= needed || scene.is_joint() {
+fn describe_copies(cluster: &Cluster, scene: &Scene, write: &Trace) -> Phrase {
+    let what = write.label();
+    let holders = write.holders();
+    let servers = name_servers(&holders);
+    let n = holders.len();
+    let receipts = write.receipts(cluster);
+    let needed = receipts.map_or(scene.majority_size(), |got| got.needed);
+    let has_enough = n >= needed || receipts.map_or(scene.is_joint(), |got| got.is_joint);
+    if has_enough && matches!(write.location(cluster), Location::Overruled { .. }) {
+        phrase!("card.write.pending", what = what)
+    } else if has_enough {
         phrase!("story.stored.enough", what = what, servers = servers)
-    } else if scene.stale_leader().is_some_and(|old| write.is_copied_to(old)) {
+    } else if scene.old_leader.is_some_and(|old| write.is_copied_to(old)) {
         phrase!("story.stored.apart", what = what, servers = servers, n = n, needed = needed)
     } else {
         phrase!("story.stored", what = what, servers = servers, n = n, needed = needed)
@@ -179,7 +187,7 @@ pub(super) fn is_in_flight(cluster: &Cluster, write: &Trace) -> bool {
 /// Returns whether a server that is up has a request in the uncommitted part of its log.
 fn is_uncommitted_somewhere(cluster: &Cluster, client: ClientId, call: &Call) -> bool {
     let mut entries = cluster.machines.keys().flat_map(|id| uncommitted_commands(cluster, *id));
-    entries.any(|(_, entry)| request_in(entry) == Some((client.0, call.sequence)))
+    entries.any(|(_, entry)| request_in_entry(entry) == Some((client.0, call.sequence)))
 }
 
 /// Returns whether a server is crashed, paused or blocked by its disk.

@@ -2,7 +2,8 @@
 
 use super::elections;
 use super::explanation::{Explanation, RootCause, Sentences};
-use super::majority::{explain_cluster, explain_leader, is_disk_stuck};
+use super::majority::{explain_cluster, explain_leader};
+use crate::facts::{Connection, DiskState, ProcessState};
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
@@ -28,19 +29,23 @@ pub(super) fn explain(cluster: &Cluster, events: &[Event], id: ClientId) -> Opti
 
 /// Finds out why the server that was asked cannot answer, if it can't.
 fn cause_of_silence(cluster: &Cluster, client: ClientId, asked: ServerId) -> Option<(RootCause, Phrase)> {
-    let machine = cluster.machines.get(&asked)?;
-    let cut = |from, to| cluster.network.is_cut(from, to);
-    if machine.host.is_none() {
-        Some((RootCause::Down(vec![asked]), phrase!("cause.asked.down", c = client, s = asked)))
-    } else if machine.paused {
-        Some((RootCause::Paused(vec![asked]), phrase!("cause.asked.paused", c = client, s = asked)))
-    } else if machine.disk.is_blocking() {
-        Some((RootCause::Disks(vec![asked]), phrase!("cause.asked.blocked", c = client, s = asked)))
-    } else if cut(client.into(), asked.into()) || cut(asked.into(), client.into()) {
-        Some((RootCause::Cut, phrase!("cause.asked.cut", c = client, s = asked)))
-    } else {
-        None
-    }
+    Some(match ProcessState::of(cluster.machines.get(&asked)?) {
+        ProcessState::Crashed => {
+            (RootCause::Down(vec![asked]), phrase!("cause.asked.down", c = client, s = asked))
+        }
+        ProcessState::Paused => {
+            (RootCause::Paused(vec![asked]), phrase!("cause.asked.paused", c = client, s = asked))
+        }
+        ProcessState::Blocked => {
+            (RootCause::Disks(vec![asked]), phrase!("cause.asked.blocked", c = client, s = asked))
+        }
+        ProcessState::Running
+            if Connection::between(cluster, client.into(), asked.into()) == Connection::Open =>
+        {
+            return None;
+        }
+        ProcessState::Running => (RootCause::Cut, phrase!("cause.asked.cut", c = client, s = asked)),
+    })
 }
 
 /// Explains what the client will do about a server that doesn't answer.
@@ -67,7 +72,7 @@ fn explain_silence(cluster: &Cluster, client: ClientId, root: RootCause, cause: 
 pub(super) fn explain_disk(cluster: &Cluster, id: ServerId) -> Option<Explanation> {
     let machine = cluster.machines.get(&id)?;
     machine.host.as_ref().filter(|host| host.server.is_leader())?;
-    if !is_disk_stuck(cluster, machine) || cluster.settings.server.early_send {
+    if DiskState::of(cluster, machine) != DiskState::Stuck || cluster.settings.server.early_send {
         return None;
     }
     let sentences = Sentences {

@@ -1,5 +1,6 @@
 //! Explains an election that a candidate didn't win.
 
+use crate::facts::{Election, NextElection, running_server};
 use crate::raft::message::Message;
 use crate::raft::note::{Denial, Note};
 use crate::raft::server::{Role, Server};
@@ -12,52 +13,8 @@ use crate::sim::statement::Party;
 use crate::words::language::{Phrase, Slot, phrase};
 use crate::words::{self, Sentence, join_sentences};
 
-fn candidate(cluster: &Cluster, id: ServerId) -> Option<&Server> {
-    let server = &cluster.machines.get(&id).filter(|machine| machine.is_running())?.host.as_ref()?.server;
-    server.votes().map(|_| server)
-}
-
-/// Returns whether a server is a candidate with too few votes, and no request or answer of its election is under way.
-#[inline(never)] // Keeps it out of the code that a first visit loads first.
-pub(crate) fn has_lost(cluster: &Cluster, id: ServerId) -> bool {
-    let Some(server) = candidate(cluster, id) else { return false };
-    let is_of_election = |packet: &Packet| match packet.message() {
-        Some(Message::RequestVote(_) | Message::PreVote(_)) => packet.from == id.into(),
-        Some(Message::RequestVoteReply(_) | Message::PreVoteReply(_)) => packet.to == id.into(),
-        Some(_) | None => false,
-    };
-    let flying = cluster.network.in_flight.values().map(|flight| &flight.packet);
-    let queued = cluster.machines.values().flat_map(|machine| &machine.inbox).filter_map(InboxItem::packet);
-    // A server sends a vote request or an answer only after its term and its vote are on its disk. So a server that is
-    // writing to its disk may still send one, and so may a paused server with input waiting.
-    let mut busy = cluster
-        .machines
-        .values()
-        .filter(|it| !it.disk.pending.is_empty() || it.paused && !it.inbox.is_empty());
-    let may_answer = |voter: &Server| voter.current_term >= server.current_term || is_pre(server);
-    !flying.chain(queued).any(|packet| is_of_election(packet))
-        && !busy.any(|machine| machine.host.as_ref().is_some_and(|host| may_answer(&host.server)))
-}
-
-fn is_pre(candidate: &Server) -> bool {
-    matches!(candidate.role, Role::PreCandidate { .. })
-}
-
-/// Returns the candidates of a split vote in `term`. The result is empty unless the term has at least two candidates
-/// and all of them have lost.
-pub(crate) fn split_by(cluster: &Cluster, term: Term) -> Vec<ServerId> {
-    let stands =
-        |id: &ServerId| candidate(cluster, *id).is_some_and(|it| it.current_term == term && !is_pre(it));
-    let candidates: Vec<ServerId> = cluster.machines.keys().copied().filter(stands).collect();
-    if candidates.len() > 1 && candidates.iter().all(|id| has_lost(cluster, *id)) {
-        candidates
-    } else {
-        Vec::new()
-    }
-}
-
 /// Returns the server that received a reply to RequestVote or PreVote in this event; `None` for any other event.
-pub(super) fn answered_in(event: &Event) -> Option<ServerId> {
+pub(crate) fn answered_in(event: &Event) -> Option<ServerId> {
     let packet =
         if let Trigger::Arrival(packet) = &event.trigger { packet } else { event.handled.as_ref()? };
     match (packet.message()?, packet.to) {
@@ -77,29 +34,27 @@ fn begins_election(note: &Note) -> bool {
     matches!(note, Note::ElectionStarted { .. } | Note::PreVoteStarted { .. })
 }
 
-/// Describes the arrival of the last answer in an election that is lost; `None` for any other event.
-#[doc(hidden)] // internal
-pub fn describe_defeat(cluster: &Cluster, event: &Event) -> Option<Sentence> {
-    let id = answered_in(event).filter(|id| has_lost(cluster, *id))?;
-    let text = join_sentences([
-        words::caption(event).text,
-        describe_result(cluster, candidate(cluster, id)?).to_string(),
-    ]);
-    Some(Sentence { text, section: Some("§5.2") })
-}
-
-fn describe_result(cluster: &Cluster, loser: &Server) -> Phrase {
-    match &split_by(cluster, loser.current_term)[..] {
-        rivals if rivals.contains(&loser.id) => phrase!("story.votes.split", servers = Slot::list(rivals)),
-        _ => phrase!("story.votes.lost", s = loser.id),
-    }
+/// Says how a candidate's election has ended; `None` if it hasn't, or if the server is no candidate. `name` lists the
+/// rivals of a split vote.
+pub(crate) fn describe_result(
+    cluster: &Cluster,
+    s: ServerId,
+    name: fn(&[ServerId]) -> Slot,
+) -> Option<Phrase> {
+    Some(match Election::of(cluster, s)? {
+        Election::Open => return None,
+        Election::WonBy(winner) => phrase!("story.votes.won_by", s = s, winner = winner),
+        Election::Split(rivals) => phrase!("story.votes.split", servers = name(&rivals)),
+        Election::Lost => phrase!("story.votes.lost", s = s),
+    })
 }
 
 /// Returns the sentences that say why the candidate `s` has lost its election, and a sentence that says what happens
 /// next. Returns `None` unless `s` is a candidate that has lost.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn explain(cluster: &Cluster, events: &[Event], s: ServerId) -> Option<(Vec<Phrase>, Phrase)> {
-    let server = candidate(cluster, s).filter(|_| has_lost(cluster, s))?;
+    let result = describe_result(cluster, s, |rivals| Slot::list(rivals))?;
+    let server = running_server(cluster, s)?;
     let (Role::Candidate { votes } | Role::PreCandidate { votes }) = &server.role else { return None };
     let notes = events.iter().rev().filter(|event| event.at <= cluster.now).flat_map(Event::notes);
     let election = notes.take_while(|(id, note)| *id != s || !begins_election(note));
@@ -128,11 +83,10 @@ pub(crate) fn explain(cluster: &Cluster, events: &[Event], s: ServerId) -> Optio
         (&silent, phrase!("defeat.silent", voters = Slot::list(&silent), s = s)),
     ];
     let reasons = reasons.into_iter().filter(|(voters, _)| !voters.is_empty()).map(|(_, reason)| reason);
-    let result = describe_result(cluster, server);
-    let next = if split_by(cluster, server.current_term).contains(&s) {
-        phrase!("defeat.split")
-    } else {
-        phrase!("defeat.next")
+    let next = match Election::of(cluster, s)? {
+        Election::Split(_) => phrase!("defeat.split"),
+        _ if NextElection::of(cluster) != NextElection::Possible => phrase!("defeat.hopeless"),
+        Election::Open | Election::WonBy(_) | Election::Lost => phrase!("defeat.next"),
     };
     Some(([result].into_iter().chain(reasons).collect(), next))
 }

@@ -270,10 +270,7 @@ impl MissedLeader {
             (true, true) => phrase!("follows.deposed", s = s, leader = leader),
             (false, _) => phrase!("follows.stands", s = s),
         };
-        let prevote =
-            (silence == SilenceCause::LinkCut && deposes && !is_over && !cluster.settings.server.prevote)
-                .then(|| phrase!("helps.prevote", s = s));
-        let advice = std::iter::once(help).chain(prevote).collect();
+        let advice = vec![help];
         Sentences { cause: vec![cause], consequence: vec![follows], advice }.explain(root, remedy)
     }
 
@@ -364,15 +361,26 @@ impl MissedLeader {
     }
 }
 
-/// Suggests an election timeout that is long enough for heartbeats and votes. Returns the advice and its
-/// statement.
+/// Suggests an election timeout that is long enough for heartbeats and votes, and varies enough to end a split vote.
+/// Returns the advice and its statement.
 fn longer_timeout(cluster: &Cluster, latency: Micros) -> (Phrase, Vec<Statement>) {
     let settings = &cluster.settings;
     let votes = 4 * (latency.0 + settings.fsync.1.0);
     let low = votes.max(3 * settings.server.heartbeat.0 + latency.0).next_multiple_of(10_000);
-    let timeout = (Micros(low), Micros(3 * low));
-    let help = phrase!("helps.timeout.longer", low = span(timeout.0), high = span(timeout.1));
-    (help, vec![Statement::Set(vec![Setting::ElectionTimeout(timeout.0, timeout.1)])])
+    let present = settings.server.election_timeout.0;
+    let is_long_enough = present.0 >= low;
+    let low = present.max(Micros(low));
+    let high = Micros(low.0 * if is_long_enough { 2 } else { 3 });
+    let mut help = match is_long_enough {
+        true => phrase!("helps.timeout.wider", low = span(low), high = span(high)),
+        false => phrase!("helps.timeout.longer", low = span(low), high = span(high)),
+    };
+    let mut remedy = vec![Setting::ElectionTimeout(low, high)];
+    if let Some(longer) = stalls::longer_client_timeout(cluster) {
+        help = phrase!("helps.timeout.clients", first = help, setting = longer.to_string());
+        remedy.push(longer);
+    }
+    (help, vec![Statement::Set(remedy)])
 }
 
 /// Blames repeated elections on the settings, if there is a grave warning about them.

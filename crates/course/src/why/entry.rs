@@ -1,5 +1,6 @@
 //! The replication status of an entry: which servers have it, and why it is committed or not.
 
+use crate::facts::{Receipts, Replication, SavedEntries, running_server};
 use crate::raft::log::{Entry, Log};
 use crate::raft::quorum::majority;
 use crate::raft::rules::Rule;
@@ -77,77 +78,43 @@ impl Verdict {
 /// Returns the status of a server's entry; `None` if its log has no entry at `index`.
 pub fn entry_status(cluster: &Cluster, server: ServerId, index: Index) -> Option<EntryStatus> {
     let machine = cluster.machines.get(&server)?;
-    let entry = log(machine).get(index)?;
+    let entry = machine.log().get(index)?;
     let copies: Vec<(ServerId, Copy)> =
         cluster.machines.iter().map(|(id, machine)| (*id, copy_status(machine, index, entry))).collect();
-    let configuration = words::configuration(cluster);
-    let voters = configuration.map_or_else(Vec::new, |c| c.voters.iter().copied().collect::<Vec<_>>());
-    let on_disk = |copy: Copy| matches!(copy, Copy::Disk | Copy::Snapshot);
-    let stored: Vec<ServerId> =
-        copies.iter().filter(|(id, copy)| on_disk(*copy) && voters.contains(id)).map(|(id, _)| *id).collect();
-    let needed = majority(voters.len());
-    let leader = cluster.leader().and_then(|id| cluster.machines.get(&id));
-    let leads = leader.and_then(|m| m.host.as_ref()).map(|host| (host.server.id, host.server.current_term));
-    let verdict = match verdict(machine, leader, index, entry, stored.len() >= needed, &voters) {
-        // Every server that knew of the commit may have crashed since, so also ask the record of committed entries.
-        verdict if verdict != Verdict::Committed && cluster.committed().term(index) == Some(entry.term) => {
-            Verdict::NotToldYet
-        }
-        verdict => verdict,
+    let replication = Replication::of(cluster, index, entry.term);
+    let leader = cluster.leader().and_then(|id| running_server(cluster, id));
+    let is_known = machine.host.as_ref().is_some_and(|host| index <= host.server.commit_index);
+    let verdict = match leader {
+        _ if is_known => Verdict::Committed,
+        _ if SavedEntries::of(cluster).contains(index, entry.term) => Verdict::NotToldYet,
+        None => Verdict::NobodyLeads,
+        Some(leader) => match leader.log.term(index) {
+            Some(term) if term != entry.term => Verdict::Conflicts(term),
+            _ if replication.missing > 0 => Verdict::TooFew,
+            _ => Receipts::of(cluster, leader.id, index)
+                .map_or(Verdict::OlderTerm, |got| Verdict::NotHeard(got.count)),
+        },
     };
     Some(EntryStatus {
         copies,
-        stored,
-        needed,
-        voters: voters.len(),
-        leader: leads,
+        needed: majority(replication.new_voters),
+        voters: replication.new_voters,
+        stored: replication.stored,
+        leader: leader.map(|leader| (leader.id, leader.current_term)),
         term: entry.term,
         verdict,
     })
 }
 
-fn verdict(
-    machine: &Machine,
-    leader: Option<&Machine>,
-    index: Index,
-    entry: &Entry,
-    enough: bool,
-    voters: &[ServerId],
-) -> Verdict {
-    if machine.host.as_ref().is_some_and(|host| index <= host.server.commit_index) {
-        return Verdict::Committed;
-    }
-    let Some(host) = leader.and_then(|machine| machine.host.as_ref()) else { return Verdict::NobodyLeads };
-    let server = &host.server;
-    match server.log.term(index) {
-        Some(term) if term != entry.term => Verdict::Conflicts(term),
-        Some(_) if index <= server.commit_index => Verdict::NotToldYet,
-        _ if !enough => Verdict::TooFew,
-        _ if entry.term != server.current_term => Verdict::OlderTerm,
-        _ => {
-            let Role::Leader(leader) = &server.role else { return Verdict::NobodyLeads };
-            let known = |id: &&ServerId| {
-                **id == server.id || leader.progress.get(id).is_some_and(|p| p.match_index >= index)
-            };
-            Verdict::NotHeard(voters.iter().filter(known).count())
-        }
-    }
-}
-
 fn copy_status(machine: &Machine, index: Index, entry: &Entry) -> Copy {
     let disk = &machine.disk.durable.log;
-    match log(machine).get(index) {
+    match machine.log().get(index) {
         _ if disk.get(index) == Some(entry) => Copy::Disk,
         Some(own) if own == entry => Copy::Memory,
         Some(other) => Copy::Other(other.term),
-        None if index <= log(machine).prefix.index => Copy::Snapshot,
+        None if index <= machine.log().prefix.index => Copy::Snapshot,
         None => Copy::Missing,
     }
-}
-
-/// Returns a server's log: from memory or, if the server is down, from disk.
-fn log(machine: &Machine) -> &Log {
-    machine.host.as_ref().map_or(&machine.disk.durable.log, |host| &host.server.log)
 }
 
 // The names of release 0.1.0.

@@ -3,16 +3,18 @@
 //! Explanations rest on evidence in the run, such as a message lost on a cut link. A setting or rule is
 //! blamed only if the events show its effect.
 
-use super::prospects::Doubt;
 use super::{Subject, clients, elections, find, majority, stalls, violation};
 use crate::check::Violation;
+use crate::facts::Reply;
+use crate::facts::prospects::{self, Doubt};
 use crate::raft::ServerId;
 use crate::raft::rules::Rule;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
+use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::words::join_sentences;
-use crate::words::language::Phrase;
+use crate::words::language::{Phrase, phrase};
 
 /// The explanation of a problem, in a few sentences.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,7 +53,7 @@ pub enum RootCause {
     Paused(Vec<ServerId>),
     /// The disks of these servers are slow, full, or block them.
     Disks(Vec<ServerId>),
-    /// Election timeouts are too short for the network, the disks or the heartbeats.
+    /// Election timeouts don't suit the network, the disks or the heartbeats, or clients stop waiting too soon.
     ShortTimeout,
     /// Messages are lost by chance.
     Loss,
@@ -93,6 +95,34 @@ pub fn explain_main_problem(
         .or_else(slow)
         .or_else(|| stalls::explain_missing_entry(cluster))
         .or_else(|| elections::explain_instability(cluster, events))
+        .map(|explanation| add_other_remedy(cluster, explanation))
+}
+
+/// Returns the settings with which the cluster would cope with its cut links, if `remedy` is to heal them. Returns
+/// `None` if these settings are on already, or aren't sure to help.
+///
+/// The three are only recommended together. With pre-vote and stickiness alone, a leader that has lost its majority
+/// stays in office for as long as the one server that could win still hears it.
+#[doc(hidden)] // internal
+pub fn other_remedy(cluster: &Cluster, remedy: &[Statement]) -> Option<Statement> {
+    let options = &cluster.settings.server;
+    let would_help = remedy.iter().any(|statement| matches!(statement, Statement::Heal(_)))
+        && !(options.prevote && options.stickiness && options.checkquorum)
+        && !cluster.rules.are_modified()
+        && Doubt::of(cluster).is_none()
+        && !prospects::are_cuts_clean(cluster)
+        && !prospects::has_open_change(cluster)
+        && prospects::can_elect(cluster, &|_| true);
+    would_help.then(|| {
+        Statement::Set(vec![Setting::Prevote(true), Setting::Stickiness(true), Setting::Checkquorum(true)])
+    })
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn add_other_remedy(cluster: &Cluster, explanation: Explanation) -> Explanation {
+    let Some(settings) = other_remedy(cluster, &explanation.remedy) else { return explanation };
+    let other = phrase!("helps.settings", statement = settings.to_string()).to_string();
+    Explanation { advice: join_sentences([explanation.advice, other]), ..explanation }
 }
 
 fn explain_total_loss(cluster: &Cluster) -> Option<Explanation> {
@@ -107,7 +137,7 @@ pub(super) fn explain(
     subject: Subject,
 ) -> Option<Explanation> {
     let missing_entry = |id| stalls::explain_missing_entry(cluster).filter(|_| cluster.leader() == Some(id));
-    match subject {
+    let explanation = match subject {
         Subject::Event(id) => {
             let broken = violations.iter().find(|violation| violation.event == id);
             let broken = broken.and_then(|found| violation::explain(cluster, violations, events, found));
@@ -116,6 +146,7 @@ pub(super) fn explain(
         Subject::Role(id) | Subject::Commit(id) => explain_total_loss(cluster)
             .or_else(|| majority::explain_leader(cluster, id))
             .or_else(|| missing_entry(id))
+            .or_else(|| majority::explain_outdated_hubs(cluster))
             .or_else(|| elections::explain(cluster, events)),
         Subject::Entry(id, index) => {
             let server = &cluster.machines.get(&id)?.host.as_ref()?.server;
@@ -127,11 +158,16 @@ pub(super) fn explain(
                 .or_else(|| missing_entry(id))
         }
         Subject::Client(id) => {
-            let call = cluster.clients.get(&id)?.open.as_ref()?;
+            let call = cluster.clients.get(&id)?.latest()?;
+            if call.end.is_some() {
+                return stalls::explain_client_timeout(cluster)
+                    .filter(|_| matches!(Reply::of(call), Reply::TimedOut(_)));
+            }
             let read_waits = || missing_entry(call.asked).filter(|_| call.operation.command.reads_only());
             explain_total_loss(cluster).or_else(|| clients::explain(cluster, events, id)).or_else(read_waits)
         }
         Subject::Term(_) => elections::explain(cluster, events),
         Subject::Vote(_) | Subject::Log(_) | Subject::Message(_) | Subject::Link(..) => None,
-    }
+    };
+    explanation.map(|explanation| add_other_remedy(cluster, explanation))
 }

@@ -4,7 +4,10 @@ use std::collections::BTreeSet;
 use std::iter::once;
 
 use super::explanation::{Explanation, RootCause, Sentences};
-use super::prospects;
+use crate::facts::{
+    Connection, DiskState, Majority, NextElection, ProcessState, Turnout, VoterSet, is_removed, may_lead,
+    prospects, reaches_majority, running_servers, would_win,
+};
 use crate::raft::ServerId;
 use crate::raft::quorum::majority;
 use crate::raft::rules::Rule;
@@ -18,6 +21,7 @@ use crate::words::language::{Phrase, Slot, phrase};
 struct Reachability {
     server: ServerId,
     voters: usize,
+    group: VoterSet,
     /// Voters that can store and acknowledge entries, which may include the server itself.
     available: Vec<ServerId>,
     down: Vec<ServerId>,
@@ -33,20 +37,25 @@ struct Reachability {
 }
 
 impl Reachability {
-    /// Groups the voters; `None` if no running server knows them. In a joint configuration, it picks the half
-    /// that lacks a majority.
+    /// Groups a server's own voters; `None` if it is down. In a joint configuration, it picks the set that lacks a majority.
     fn of(cluster: &Cluster, server: ServerId) -> Option<Reachability> {
-        let configuration = words::configuration(cluster)?;
-        let halves = once(&configuration.voters).chain(&configuration.outgoing);
-        halves
-            .map(|voters| Reachability::of_voters(cluster, server, voters))
+        let turnouts =
+            Majority::in_reach(cluster, &cluster.machines.get(&server)?.host.as_ref()?.server).turnouts();
+        turnouts
+            .into_iter()
+            .map(|it| Reachability::of_voters(cluster, server, it))
             .min_by_key(Reachability::has_majority)
     }
 
-    fn of_voters(cluster: &Cluster, server: ServerId, voters: &BTreeSet<ServerId>) -> Reachability {
+    fn of_voters(
+        cluster: &Cluster,
+        server: ServerId,
+        Turnout { group, voters, .. }: Turnout,
+    ) -> Reachability {
         let mut reach = Reachability {
             server,
             voters: voters.len(),
+            group,
             available: Vec::new(),
             down: Vec::new(),
             paused: Vec::new(),
@@ -55,18 +64,20 @@ impl Reachability {
             cannot_reply: Vec::new(),
             cannot_receive: Vec::new(),
         };
-        let cut = |from: ServerId, to: ServerId| from != to && cluster.network.is_cut(from.into(), to.into());
         for id in voters.iter().copied() {
             let Some(machine) = cluster.machines.get(&id) else { continue };
-            let group = match (cut(server, id), cut(id, server)) {
-                _ if machine.host.is_none() => &mut reach.down,
-                _ if machine.paused => &mut reach.paused,
-                (true, true) => &mut reach.disconnected,
-                (true, false) => &mut reach.cannot_receive,
-                (false, true) => &mut reach.cannot_reply,
-                (false, false) if is_disk_stuck(cluster, machine) => &mut reach.disk_stuck,
-                (false, false) => &mut reach.available,
-            };
+            let group =
+                match (ProcessState::of(machine), Connection::between(cluster, server.into(), id.into())) {
+                    (ProcessState::Crashed, _) => &mut reach.down,
+                    (ProcessState::Paused, _) => &mut reach.paused,
+                    (_, Connection::Cut) => &mut reach.disconnected,
+                    (_, Connection::OnlyReceives) => &mut reach.cannot_receive,
+                    (_, Connection::OnlySends) => &mut reach.cannot_reply,
+                    (_, Connection::Open) if DiskState::of(cluster, machine) == DiskState::Stuck => {
+                        &mut reach.disk_stuck
+                    }
+                    (_, Connection::Open) => &mut reach.available,
+                };
             group.push(id);
         }
         reach
@@ -101,6 +112,34 @@ impl Reachability {
             ),
         ];
         all.into_iter().filter(|(servers, _)| !servers.is_empty()).map(|(_, cause)| cause).collect()
+    }
+
+    /// Says which of the two majorities of a joint change is missing; `None` if there is no such change.
+    fn describe_joint(&self) -> Option<Phrase> {
+        let needed = majority(self.voters);
+        let n = self.available.len();
+        match self.group {
+            VoterSet::All => None,
+            VoterSet::Old => Some(phrase!(
+                "follows.joint.old",
+                s = self.server,
+                needed = needed,
+                voters = self.voters,
+                n = n
+            )),
+            VoterSet::New => Some(phrase!(
+                "follows.joint.new",
+                s = self.server,
+                needed = needed,
+                voters = self.voters,
+                n = n
+            )),
+        }
+    }
+
+    /// Says that removing the crashed servers is no way out; `None` if the others would be a majority.
+    fn describe_lasting_loss(&self) -> Option<Phrase> {
+        (self.voters - self.down.len() < majority(self.voters)).then(|| phrase!("follows.no_removal"))
     }
 
     fn root_cause(&self) -> RootCause {
@@ -156,14 +195,6 @@ fn restart(cluster: &Cluster, down: &[ServerId]) -> (Vec<Phrase>, Vec<Statement>
     (advice, repairs.chain(others.iter().map(|id| Statement::Start(*id))).collect())
 }
 
-/// Returns whether a server's oldest pending write takes at least the shortest election timeout. Only a disk with a
-/// fault or with its own write times counts, not one that follows the common setting `fsync`.
-pub(super) fn is_disk_stuck(cluster: &Cluster, machine: &Machine) -> bool {
-    let (timeout, disk) = (cluster.settings.server.election_timeout.0, &machine.disk);
-    (disk.own.is_some() || disk.fault.is_some())
-        && disk.pending.front().is_some_and(|write| write.done.0 - write.began.0 >= timeout.0)
-}
-
 /// Explains why a leader cannot commit; `None` if the server has a majority or is not a leader.
 pub(super) fn explain_leader(cluster: &Cluster, id: ServerId) -> Option<Explanation> {
     let server = &cluster.machines.get(&id)?.host.as_ref().filter(|host| host.server.is_leader())?.server;
@@ -173,31 +204,59 @@ pub(super) fn explain_leader(cluster: &Cluster, id: ServerId) -> Option<Explanat
         let host = cluster.machines.get(other).and_then(|machine| machine.host.as_ref());
         host.is_some_and(|host| host.server.current_term > server.current_term)
     });
-    let mut follows = vec![phrase!(
+    let mut follows = vec![reach.describe_joint().unwrap_or(phrase!(
         "follows.leader",
         s = id,
         needed = majority(reach.voters),
         voters = reach.voters,
         reached = reach.available.len()
-    )];
+    ))];
+    follows.extend(Majority::of_read(server).map(|_| phrase!("follows.leader.read", s = id)));
     let is_leaving = !server.configuration().contains(id);
     follows.extend(is_leaving.then(|| phrase!("follows.leader.leaving", s = id)));
     follows.extend(newer.map(|leader| phrase!("follows.leader.other", leader = leader)));
     let is_deaf = !reach.cannot_reply.is_empty() && reach.blocks_election();
     if is_deaf && prospects::blocks_elections(cluster, id) {
         follows.push(phrase!("follows.leader.heard", s = id));
+    } else {
+        follows.extend(describe_loyal_servers(cluster, id).filter(|_| newer.is_none()));
     }
+    follows
+        .extend(reach.describe_lasting_loss().filter(|_| prospects::is_at_rest(server) && newer.is_none()));
     let (mut advice, remedy) = reach.remedy(cluster);
-    if is_deaf && !cluster.settings.server.checkquorum && prospects::can_elect(cluster, &|other| other != id)
-    {
-        advice.push(phrase!("helps.checkquorum", s = id));
-    }
     if let Some(leader) = newer.filter(|_| reach.is_cut_off() && words::is_member(cluster, id)) {
         advice.push(phrase!("helps.follows", s = id, leader = leader));
     }
     Some(
         Sentences { cause: reach.causes(), consequence: follows, advice }.explain(reach.root_cause(), remedy),
     )
+}
+
+/// Names the servers that could replace a leader without a majority, if they all still hear it, and the settings keep
+/// the other servers from deposing it.
+fn describe_loyal_servers(cluster: &Cluster, leader: ServerId) -> Option<Phrase> {
+    let options = &cluster.settings.server;
+    let could_win =
+        running_servers(cluster).filter(|it| it.id != leader && may_lead(it) && would_win(cluster, it));
+    let servers: Vec<ServerId> = could_win.map(|server| server.id).collect();
+    let all_hear_it =
+        !servers.is_empty() && servers.iter().all(|id| !cluster.network.is_cut(leader.into(), (*id).into()));
+    (all_hear_it && !options.checkquorum && (options.prevote || options.stickiness)).then(|| {
+        phrase!("follows.leader.loyal", servers = Slot::list(&servers), n = servers.len(), s = leader)
+    })
+}
+
+/// Explains that nobody can be elected, because the only servers that reach a majority lack entries.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn explain_outdated_hubs(cluster: &Cluster) -> Option<Explanation> {
+    let NextElection::LogsBehind(hubs) = NextElection::of(cluster) else { return None };
+    let sentences = Sentences {
+        cause: vec![phrase!("story.deadlock.means", servers = Slot::list(&hubs), n = hubs.len())],
+        consequence: vec![phrase!("follows.deadlock")],
+        advice: vec![phrase!("helps.heal")],
+    };
+    (cluster.network.any_cut() && !cluster.rules.are_modified())
+        .then(|| sentences.explain(RootCause::Cut, vec![Statement::Heal(None)]))
 }
 
 /// Explains why the cluster cannot commit; `None` if some server has a majority and is or can become the
@@ -210,17 +269,24 @@ pub(super) fn explain_cluster(cluster: &Cluster) -> Option<Explanation> {
     {
         return Some(explanation);
     }
-    let voters = words::configuration(cluster).map(|configuration| configuration.all_voters());
-    let Some(voters) = voters else { return explain_all_down(cluster) };
-    let running = |id: &ServerId| cluster.machines.get(id).is_some_and(Machine::is_running);
-    let reaches: Option<Vec<Reachability>> = voters
-        .into_iter()
-        .filter(running)
-        .map(|id| Reachability::of(cluster, id).filter(|reach| !reach.has_majority()))
-        .collect();
+    if words::configuration(cluster).is_none() {
+        return explain_all_down(cluster);
+    }
+    let mut minorities = Vec::new();
+    for server in
+        running_servers(cluster).filter(|server| may_lead(server) && !is_removed(cluster, server.id))
+    {
+        let reach = Reachability::of(cluster, server.id)?;
+        if !reach.has_majority() {
+            minorities.push(reach);
+        } else if reaches_majority(cluster, server.id) {
+            let is_doubtful = cluster.network.any_cut() && !would_win(cluster, server);
+            return is_doubtful.then(|| explain_outdated_hubs(cluster))?;
+        }
+    }
     let leader = cluster.leader();
     let best =
-        reaches?.into_iter().max_by_key(|reach| (reach.available.len(), Some(reach.server) == leader))?;
+        minorities.into_iter().max_by_key(|reach| (reach.available.len(), Some(reach.server) == leader))?;
     if let Some(explanation) =
         leader.filter(|id| *id == best.server).and_then(|id| explain_leader(cluster, id))
     {
@@ -229,10 +295,21 @@ pub(super) fn explain_cluster(cluster: &Cluster) -> Option<Explanation> {
     let (needed, reached) = (majority(best.voters), best.available.len());
     // Say that nobody can commit only if that is certain. A majority may return by itself: a slow disk finishes in the
     // end, and a change of members may be undone.
-    let follows = vec![match prospects::is_hopeless(cluster, &|_| true) {
-        true => phrase!("follows.nobody", needed = needed, voters = best.voters, reached = reached),
-        false => phrase!("story.takes", needed = needed, voters = best.voters),
+    let is_hopeless = prospects::is_hopeless(cluster, &|_| true);
+    let mut follows = vec![match best.describe_joint() {
+        Some(joint) => joint,
+        None if is_hopeless && !prospects::has_open_change(cluster) => {
+            phrase!("follows.nobody", needed = needed, voters = best.voters, reached = reached)
+        }
+        None => phrase!(
+            "follows.needs",
+            s = best.server,
+            needed = needed,
+            voters = best.voters,
+            reached = reached
+        ),
     }];
+    follows.extend(best.describe_lasting_loss().filter(|_| is_hopeless));
     let (advice, remedy) = best.remedy(cluster);
     Some(Sentences { cause: best.causes(), consequence: follows, advice }.explain(best.root_cause(), remedy))
 }

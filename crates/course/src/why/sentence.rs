@@ -2,6 +2,7 @@
 
 use super::Subject;
 use super::entry::{self, EntryStatus, Verdict};
+use crate::facts::{Connection, Freshness, Majority, Reply, Trace, WriteState};
 use crate::raft::quorum::majority;
 use crate::raft::server::{Role, Server};
 use crate::raft::{Index, ServerId};
@@ -37,7 +38,7 @@ pub(super) fn sentence(cluster: &Cluster, subject: Subject) -> Option<Phrase> {
             Some(phrase!("is.message", message = words::message_label(packet)))
         }
         Subject::Link(from, to) => Some(describe_link(cluster, from, to)),
-        Subject::Client(id) => Some(describe_client(cluster.clients.get(&id)?)),
+        Subject::Client(id) => Some(describe_client(cluster, cluster.clients.get(&id)?)),
     }
 }
 
@@ -56,22 +57,19 @@ pub(super) fn describe_other_cause(cluster: &Cluster, event: &Event) -> Phrase {
 fn describe_role(id: ServerId, machine: &Machine) -> Phrase {
     let Some(host) = &machine.host else { return phrase!("is.down", s = id) };
     let server = &host.server;
-    let (term, voters) = (server.current_term, server.configuration().all_voters().len());
+    let term = server.current_term;
+    let votes = Majority::of_votes(server).weakest();
     match &server.role {
         _ if machine.paused => phrase!("is.paused", s = id),
         Role::Leader(_) => phrase!("is.leader", s = id, term = term),
         Role::Candidate { .. } | Role::PreCandidate { .. } if server.configuration().is_joint() => {
             phrase!("is.candidate.joint", s = id)
         }
-        Role::Candidate { votes } => {
-            // The sentence includes the candidate's vote for itself at once, although `votes` gets that vote only when
-            // it is on the disk.
-            let is_uncounted = !votes.contains(&id) && server.configuration().is_voter(id);
-            let votes = votes.len() + usize::from(is_uncounted);
-            phrase!("is.candidate", s = id, term = term, votes = votes, needed = majority(voters))
+        Role::Candidate { .. } => {
+            phrase!("is.candidate", s = id, term = term, votes = votes.count, needed = votes.needed())
         }
-        Role::PreCandidate { votes } => {
-            phrase!("is.precandidate", s = id, term = term, votes = votes.len(), needed = majority(voters))
+        Role::PreCandidate { .. } => {
+            phrase!("is.precandidate", s = id, term = term, votes = votes.count, needed = votes.needed())
         }
         Role::Follower { .. } if server.is_learner() => phrase!("is.learner", s = id),
         Role::Follower { leader: Some(leader) } => {
@@ -128,28 +126,41 @@ fn describe_entry(cluster: &Cluster, id: ServerId, index: Index, standing: &Entr
 }
 
 fn describe_link(cluster: &Cluster, from: Party, to: Party) -> Phrase {
-    let network = &cluster.network;
-    match (network.is_cut(from, to), network.is_cut(to, from)) {
-        (false, false) => phrase!("is.link", from = from, to = to),
-        (true, true) => phrase!("is.link.cut", from = from, to = to),
-        (true, false) => phrase!("is.link.one_way", from = from, to = to),
-        (false, true) => phrase!("is.link.one_way", from = to, to = from),
+    match Connection::between(cluster, from, to) {
+        Connection::Open => phrase!("is.link", from = from, to = to),
+        Connection::Cut => phrase!("is.link.cut", from = from, to = to),
+        Connection::OnlyReceives => phrase!("is.link.one_way", from = from, to = to),
+        Connection::OnlySends => phrase!("is.link.one_way", from = to, to = from),
     }
 }
 
-fn describe_client(client: &Client) -> Phrase {
+fn describe_client(cluster: &Cluster, client: &Client) -> Phrase {
     let c = client.id;
     let Some(call) = client.latest() else { return phrase!("is.client.idle", c = c) };
     let (command, asked) = (&call.operation.command, call.asked);
-    match call.end.as_ref().map(|end| &end.outcome) {
-        None if call.attempts > 1 => {
+    match Reply::of(call) {
+        Reply::Awaited if call.attempts > 1 => {
             phrase!("is.client.again", c = c, command = command, asked = asked, attempts = call.attempts)
         }
-        None => phrase!("is.client.waits", c = c, command = command, asked = asked),
-        Some(Outcome::Answered(response)) => {
+        Reply::Awaited => phrase!("is.client.waits", c = c, command = command, asked = asked),
+        Reply::Answered(response, Freshness::Old) => {
+            phrase!("is.client.old", c = c, command = command, response = response)
+        }
+        Reply::Answered(response, _) => {
             phrase!("is.client.answered", c = c, command = command, response = response)
         }
-        Some(Outcome::Unknown) => phrase!("is.client.unknown", c = c, command = command),
-        Some(Outcome::NotLeader | Outcome::Busy) => phrase!("is.client.refused", c = c, command = command),
+        Reply::TimedOut(_) if command.reads_only() => phrase!("closed.timed_out.read", c = c),
+        Reply::TimedOut(_) | Reply::ServerUnsure if !command.reads_only() => {
+            match Trace::of(cluster, c, call).state {
+                WriteState::Pending => phrase!("is.client.unknown", c = c, command = command),
+                WriteState::Saved => phrase!("is.client.unknown.saved", c = c, command = command),
+                WriteState::Lost | WriteState::Refused => {
+                    phrase!("is.client.unknown.lost", c = c, command = command)
+                }
+            }
+        }
+        Reply::NotLeader | Reply::Busy | Reply::TimedOut(_) | Reply::ServerUnsure => {
+            phrase!("is.client.refused", c = c, command = command)
+        }
     }
 }

@@ -1,14 +1,16 @@
-//! Explains why a cluster may stall although a majority runs and is connected: lost messages, or a leader without an
-//! entry of its own term.
+//! Explains why a cluster may stall although a majority runs and is connected: lost messages, a leader without an
+//! entry of its own term, or clients that stop waiting too soon.
 
 use super::explanation::{Explanation, RootCause, Sentences};
-use super::prospects::{self, Doubt};
+use crate::facts::prospects::{self, Doubt};
+use crate::raft::Micros;
 use crate::raft::rules::Rule;
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
 use crate::store::Command;
 use crate::words::language::phrase;
+use crate::words::span;
 
 /// Returns the statements that set the random loss of messages to zero on all links; empty if no link has such loss.
 #[doc(hidden)] // internal
@@ -57,4 +59,29 @@ pub(super) fn explain_missing_entry(cluster: &Cluster) -> Option<Explanation> {
     };
     let remedy = room.into_iter().chain([Statement::Ask { client, operation }]).collect();
     Some(sentences.explain(RootCause::Rules(vec![Rule::NoOpFirst]), remedy))
+}
+
+/// Returns a client timeout that outlasts a request, even one that waits for an earlier entry; `None` if the present
+/// timeout is long enough.
+pub(super) fn longer_client_timeout(cluster: &Cluster) -> Option<Setting> {
+    let request =
+        prospects::time_beyond_client_timeout(&cluster.settings).filter(|_| !cluster.is_replay())?;
+    Some(Setting::ClientTimeout(Micros((2 * request.0).next_multiple_of(100_000))))
+}
+
+/// Explains that clients stop waiting before a healthy cluster can answer; `None` if they wait long enough.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn explain_client_timeout(cluster: &Cluster) -> Option<Explanation> {
+    let longer = longer_client_timeout(cluster)?;
+    let takes = span(prospects::time_beyond_client_timeout(&cluster.settings)?);
+    let sentences = Sentences {
+        cause: vec![phrase!(
+            "cause.client_timeout",
+            time = span(cluster.settings.client_timeout),
+            takes = takes
+        )],
+        consequence: vec![phrase!("follows.client_timeout")],
+        advice: vec![phrase!("helps.client_timeout", setting = longer.to_string())],
+    };
+    Some(sentences.explain(RootCause::ShortTimeout, vec![Statement::Set(vec![longer])]))
 }

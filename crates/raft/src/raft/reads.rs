@@ -141,7 +141,9 @@ impl Server {
         let Role::Leader(leader) = &mut self.role else { return };
         let round = if own_round { round.min(leader.round) } else { leader.round };
         let reads_wait = leader.confirmed_round < leader.round && !leader.reads.is_empty();
-        if round < leader.round && reads_wait {
+        // The answer still counts for a read that waits for this round or an earlier one.
+        let oldest_awaited = leader.reads.first().and_then(|read| read.round).unwrap_or(leader.round);
+        if round < oldest_awaited && reads_wait {
             context.note(Note::AnswerIgnored { from, why: Rule::ReadAcksTheirOwnRound });
         }
         if let Some(progress) = leader.progress.get_mut(&from) {
@@ -149,6 +151,14 @@ impl Server {
             progress.has_answered = true;
             progress.round_acknowledged = progress.round_acknowledged.max(round);
         }
+    }
+
+    /// Returns whether `id` has confirmed this leader for the oldest read that waits; `None` if no read waits for that.
+    #[doc(hidden)] // internal
+    pub fn has_confirmed_read(&self, id: ServerId) -> Option<bool> {
+        let Role::Leader(leader) = &self.role else { return None };
+        let round = leader.reads.first()?.round?;
+        Some(id == self.id || leader.progress.get(&id).is_some_and(|it| it.round_acknowledged >= round))
     }
 
     /// Serves the reads whose round a majority has answered.

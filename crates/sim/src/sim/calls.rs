@@ -6,6 +6,7 @@ use super::client::{Client, Deadline, End, Reaction};
 use super::cluster::Cluster;
 use super::event::{EventDetail, Outcome};
 use super::fate::is_unknown;
+use super::observed::Freshness;
 use super::packet::{Body, ClientRequest, Packet};
 use super::statement::{ClientId, Operation, Party};
 use crate::host::Answer;
@@ -42,6 +43,9 @@ impl Cluster {
         let command = operation.command.clone();
         let sequence = client.next_sequence;
         let asked = client.begin(operation, reads, now, event);
+        if let Some(call) = &mut client.open {
+            call.observed.applied_before = self.highest_applied;
+        }
         self.emit(EventDetail::Invoked { client: id, sequence, command });
         self.ask(id, asked);
     }
@@ -104,7 +108,11 @@ impl Cluster {
 
     /// Handles a client's timeout.
     pub(super) fn client_timed_out(&mut self, id: ClientId) {
-        if self.is_replay() {
+        let is_replay = self.is_replay();
+        if let Some(call) = self.clients.get_mut(&id).and_then(|client| client.open.as_mut()) {
+            call.observed.has_timed_out = is_replay || call.operation.at.is_some();
+        }
+        if is_replay {
             return self.close(id, Outcome::Unknown);
         }
         let servers: Vec<ServerId> = self.machines.keys().copied().collect();
@@ -125,8 +133,11 @@ impl Cluster {
         let (at, event) = (self.now, self.current.id);
         let fails = outcome == Outcome::Unknown && !self.rules.keep(Rule::UnknownIsNotFailed);
         let outcome = if fails { Outcome::NotLeader } else { outcome };
-        let Some(client) = self.clients.get_mut(&id) else { return };
-        let Some(mut call) = client.open.take() else { return };
+        let Some(mut call) = self.clients.get_mut(&id).and_then(|client| client.open.take()) else { return };
+        if call.observed.freshness == Freshness::MaybeOld {
+            call.observed.freshness = self.compare_answer(&call, &outcome);
+        }
+        let client = self.client(id);
         client.deadline = None;
         let (sequence, asked) = (call.sequence, call.asked);
         call.end = Some(End { at, event, outcome: outcome.clone() });

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use super::event::{EventId, Outcome};
 use super::fate::{Fate, is_unknown};
+use super::observed::Observed;
 use super::packet::Answer;
 use super::settings::Reads;
 use super::statement::{ClientId, Operation};
@@ -72,6 +73,7 @@ pub struct Call {
     pub applied: Option<Index>,
     /// The real outcome, if the client doesn't know it but the simulator does.
     pub fate: Option<Fate>,
+    pub(crate) observed: Observed,
     /// The number of redirects that it followed since its last timeout.
     pub(super) redirects: u32,
 }
@@ -98,6 +100,14 @@ pub(super) enum Reaction {
 }
 
 impl Call {
+    /// Returns the index at which it was first applied, even if that was after its client gave up.
+    pub(crate) fn applied_at(&self) -> Option<Index> {
+        match self.fate {
+            Some(Fate::Happened(index)) => Some(index),
+            Some(Fate::CannotHappen) | None => self.applied,
+        }
+    }
+
     /// Whether it is a write that ended with an unknown outcome.
     pub fn is_unknown(&self) -> bool {
         let ended_so = self.end.as_ref().is_some_and(|end| is_unknown(&end.outcome));
@@ -163,6 +173,7 @@ impl Client {
             end: None,
             applied: None,
             fate: None,
+            observed: Observed::default(),
             redirects: 0,
         });
         asked

@@ -7,17 +7,21 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
+use super::changes::ChangeRequest;
 use super::client::Client;
 use super::committed::Committed;
 use super::event::{Event, EventDetail, EventId, Loss, Trigger};
+use super::fate::is_session_expired;
+use super::leaders::ElectedLeader;
 use super::load::Generator;
 use super::machine::{InboxItem, Machine, Timer};
 use super::network::{Flight, Network};
+use super::observed::Repeat;
 use super::packet::{Body, ClientReply, MessageId, Packet, WatchReply};
 use super::real::Replay;
 use super::settings::Settings;
 use super::statement::{ClientId, DiskFault, Given, Party};
-use crate::host::{Action, Host, HostContext};
+use crate::host::{Action, Answer, Host, HostContext};
 use crate::raft::rules::Rules;
 use crate::raft::server::{Input, Write, WriteId};
 use crate::raft::{Index, ServerId, Time};
@@ -58,6 +62,8 @@ pub struct Cluster {
     /// The highest index that any server has applied.
     pub(super) highest_applied: Index,
     pub(super) committed: Committed,
+    pub(super) leaders: Arc<Vec<ElectedLeader>>,
+    pub(super) changes: Arc<Vec<ChangeRequest>>,
     /// The digest of the store after each entry applied in the latest event, or `None` if digests are off.
     pub(crate) store_digests: Option<Vec<(ServerId, Index, u64)>>,
 }
@@ -114,6 +120,8 @@ impl Cluster {
             next_message: MessageId(1),
             highest_applied: Index(0),
             committed: Committed::default(),
+            leaders: Arc::default(),
+            changes: Arc::default(),
             store_digests: None,
         }
     }
@@ -282,7 +290,11 @@ impl Cluster {
         }
         let CurrentEvent { id, handled_packet: handled, details: news, .. } =
             std::mem::take(&mut self.current);
-        self.events.push(Event { id, at: self.now, cause, trigger, handled, news });
+        let event = Event { id, at: self.now, cause, trigger, handled, news };
+        if !self.changes.is_empty() {
+            self.update_changes(&event);
+        }
+        self.events.push(event);
         self.events_now += 1;
     }
 
@@ -347,6 +359,9 @@ impl Cluster {
                 Action::Write(write_id, write) => done.extend(self.write(id, write_id, write)),
                 Action::Send { to, message } => self.send(id.into(), to.into(), Body::Server(message)),
                 Action::Answer { client, sequence, answer } => {
+                    if matches!(answer, Answer::Done(_)) {
+                        self.observe_answer(id, ClientId(client), sequence);
+                    }
                     let reply = ClientReply { sequence_num: sequence, answer };
                     self.send(id.into(), ClientId(client).into(), Body::Reply(reply));
                 }
@@ -354,13 +369,23 @@ impl Cluster {
                     self.send(id.into(), ClientId(client).into(), Body::News(WatchReply { watch, report }));
                 }
                 Action::Applied { index, term, payload, response, repeated, asked } => {
+                    let has_expired = response.as_ref().is_some_and(is_session_expired);
                     self.emit(EventDetail::Applied { server: id, index, term, payload, response, repeated });
+                    if let Some((client, sequence)) =
+                        asked.filter(|_| index > self.highest_applied && !has_expired)
+                    {
+                        let repeat = if repeated { Repeat::Recognised } else { Repeat::CarriedOut };
+                        self.observe_repeat(ClientId(client), sequence, repeat);
+                    }
                     self.record_applied(index, asked.filter(|_| !repeated));
                 }
                 Action::Expired { index, keys } => {
                     self.emit(EventDetail::Expired { server: id, index, keys })
                 }
-                Action::Note(note) => self.emit(EventDetail::Server(id, note)),
+                Action::Note(note) => {
+                    self.observe_leader(id, &note);
+                    self.emit(EventDetail::Server(id, note));
+                }
             }
         }
         for write_id in done {

@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use super::cluster::Cluster;
+use super::machine::Machine;
 use crate::host::Action;
 use crate::raft::server::Server;
 use crate::raft::{Index, Term};
@@ -24,7 +25,28 @@ pub struct Committed {
     earlier: Arc<Vec<(Index, Term)>>,
 }
 
+/// Whether an entry is committed, or still can be.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[doc(hidden)] // internal
+pub enum Commitment {
+    Committed,
+    Open,
+    /// Another entry is committed at its index, or an entry of a later term is committed before it.
+    Overruled,
+}
+
 impl Committed {
+    /// Returns whether the entry with this index and term is committed, or still can be.
+    pub fn commitment(&self, index: Index, term: Term) -> Commitment {
+        match self.term(index) {
+            Some(committed) if committed == term => Commitment::Committed,
+            Some(_) => Commitment::Overruled,
+            // Terms never decrease along a log, so an older entry can't follow the last committed entry.
+            None if index > self.last.0 && term < self.last.1 => Commitment::Overruled,
+            None => Commitment::Open,
+        }
+    }
+
     /// Returns the index of the last committed entry; zero if there is none.
     pub fn last_index(&self) -> Index {
         self.last.0
@@ -79,10 +101,7 @@ impl Cluster {
     #[doc(hidden)] // internal
     pub fn has_lost_committed_entry(&self) -> bool {
         let is_kept = |&(index, term): &(Index, Term)| {
-            let mut logs = self
-                .machines
-                .values()
-                .map(|it| it.host.as_ref().map_or(&it.disk.durable.log, |host| &host.server.log));
+            let mut logs = self.machines.values().map(Machine::log);
             term.0 == 0 || logs.any(|log| index < log.prefix.index || log.term(index) == Some(term))
         };
         let Committed { last, earlier } = &self.committed;

@@ -102,7 +102,18 @@ impl Cluster {
             (Body::Server(message), Party::Server(from)) => {
                 self.deliver(server, from, message.clone());
             }
-            (Body::Request(request), _) => self.serve(server, request),
+            (Body::Request(request), _) => {
+                let log_end = |cluster: &Cluster| {
+                    cluster.machines.get(&server).map(|it| (it.log().last_index(), it.log().last_term()))
+                };
+                let end_before = log_end(self);
+                self.serve(server, request);
+                if let Some((_, term)) = log_end(self).filter(|end| Some(*end) > end_before)
+                    && let Some(call) = self.open_call_mut(request.client_id, request.sequence_num)
+                {
+                    call.observed.appended_in = term;
+                }
+            }
             (Body::Watch(request), _) => self.serve_watch(server, request),
             _ => {}
         }

@@ -36,9 +36,13 @@ type RequestKey = (u32, u64);
 pub(super) fn is_unknown(outcome: &Outcome) -> bool {
     match outcome {
         Outcome::Unknown => true,
-        Outcome::Answered(Response::Error(error)) => error.code == Code::SessionExpired,
-        _ => false,
+        Outcome::Answered(response) => is_session_expired(response),
+        Outcome::NotLeader | Outcome::Busy => false,
     }
+}
+
+pub(super) fn is_session_expired(response: &Response) -> bool {
+    matches!(response, Response::Error(error) if error.code == Code::SessionExpired)
 }
 
 impl Cluster {
@@ -125,8 +129,7 @@ impl Cluster {
     /// that is older than the last applied one can't follow it.
     #[doc(hidden)] // internal
     pub fn can_commit_request(&self, id: ClientId, sequence: u64) -> bool {
-        let servers = self.machines.values().filter_map(|machine| Some(&machine.host.as_ref()?.server));
-        let applied_term = servers.filter_map(|server| server.log.term(server.last_applied)).max();
+        let applied_term = self.committed().term(self.highest_applied);
         self.pending_requests(applied_term.unwrap_or_default()).any(|asked| asked == (id.0, sequence))
     }
 
@@ -151,7 +154,7 @@ impl Cluster {
         let writes = writes.flat_map(move |(from, entries)| unapplied(*from, entries, applied));
         let logs = disks.map(|disk| &disk.durable.log).chain(hosts.map(|host| &host.server.log));
         let logs = logs.flat_map(move |log| log.from(log.first_index().max(applied.next())));
-        bodies.flat_map(move |body| requests_in_message(body, applied)).chain(
+        bodies.flat_map(move |body| requests_in_message(body, applied, min_term)).chain(
             writes.chain(logs).filter(move |entry| entry.term >= min_term).filter_map(request_in_entry),
         )
     }
@@ -166,11 +169,12 @@ fn queued_message(arrived: &InboxItem) -> Option<&Body> {
 }
 
 /// Returns the requests in a message.
-fn requests_in_message(body: &Body, applied: Index) -> Vec<RequestKey> {
+fn requests_in_message(body: &Body, applied: Index, min_term: Term) -> Vec<RequestKey> {
     match body {
         Body::Request(request) => vec![(request.client_id.0, request.sequence_num)],
         Body::Server(Message::AppendEntries(append)) => {
             unapplied(append.prev_log_index.next(), &append.entries, applied)
+                .filter(|entry| entry.term >= min_term)
                 .filter_map(request_in_entry)
                 .collect()
         }
@@ -183,7 +187,9 @@ fn unapplied(from: Index, entries: &[Entry], applied: Index) -> impl Iterator<It
     entries.iter().skip(applied.next().0.saturating_sub(from.0) as usize)
 }
 
-fn request_in_entry(entry: &Entry) -> Option<RequestKey> {
+/// Returns the client and the sequence number of an entry's command.
+#[doc(hidden)] // internal
+pub fn request_in_entry(entry: &Entry) -> Option<RequestKey> {
     match &entry.payload {
         Payload::Command(bytes) => client_and_sequence(bytes),
         Payload::Noop | Payload::Configuration(_) => None,

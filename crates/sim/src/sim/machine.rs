@@ -9,6 +9,7 @@ use super::event::EventId;
 use super::packet::Packet;
 use super::rng::{RandomStream, StreamPurpose};
 use crate::host::Host;
+use crate::raft::log::Log;
 use crate::raft::server::{Durable, WriteId};
 use crate::raft::{Micros, ServerId, Time};
 
@@ -69,6 +70,12 @@ impl Machine {
             inbox: VecDeque::new(),
             rng: RandomStream::new(seed, StreamPurpose::Timer(id)),
         }
+    }
+
+    /// Returns the log in the server's memory or, after a crash, on its disk.
+    #[doc(hidden)] // internal
+    pub fn log(&self) -> &Log {
+        self.host.as_ref().map_or(&self.disk.durable.log, |host| &host.server.log)
     }
 
     /// Whether its process is up and not paused.

@@ -120,6 +120,12 @@ impl Network {
         }
     }
 
+    /// Iterates over the cut links of servers and clients, one direction at a time.
+    #[doc(hidden)] // internal
+    pub fn cuts(&self) -> impl Iterator<Item = (Party, Party)> {
+        self.links.iter().filter(|(_, link)| link.cut).map(|(ends, _)| *ends)
+    }
+
     /// Whether any link is cut.
     pub fn any_cut(&self) -> bool {
         self.links.values().any(|link| link.cut)

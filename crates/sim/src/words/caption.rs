@@ -6,7 +6,7 @@
 
 use std::iter::once;
 
-use super::language::{Language, Slot, phrase};
+use super::language::{Language, Phrase, Slot, phrase};
 use super::{CitedPhrase, Sentence, act, client, describe_detail, message, note};
 use crate::raft::ServerId;
 use crate::raft::message::Message;
@@ -61,6 +61,17 @@ pub fn caption_in(language: &Language, event: &Event) -> Sentence {
 /// Like [`caption`], but combines consecutive cuts at the same moment into one sentence, because one gesture
 /// can cut several links.
 pub fn caption_after(before: &[Event], event: &Event) -> Sentence {
+    describe_after(before, event).render()
+}
+
+/// Like [`caption_after`], but returns the phrase and its section, so that the page can choose the wording.
+#[doc(hidden)] // internal
+pub fn caption_phrase(before: &[Event], event: &Event) -> (Phrase, Option<&'static str>) {
+    let CitedPhrase { phrase, section } = describe_after(before, event);
+    (phrase, section)
+}
+
+fn describe_after(before: &[Event], event: &Event) -> CitedPhrase {
     let cut = |other: &Event| match &other.trigger {
         Trigger::Act(statement) if other.at == event.at => act::cut_link_label(statement),
         _ => None,
@@ -68,8 +79,8 @@ pub fn caption_after(before: &[Event], event: &Event) -> Sentence {
     let mut links: Vec<String> = once(event).chain(before.iter().rev()).map_while(cut).collect();
     links.reverse();
     match links.len() {
-        0 | 1 => caption(event),
-        _ => phrase!("act.cut.many", links = Slot::list(links)).uncited().render(),
+        0 | 1 => describe(event),
+        _ => phrase!("act.cut.many", links = Slot::list(links)).uncited(),
     }
 }
 
@@ -89,6 +100,12 @@ fn describe(event: &Event) -> CitedPhrase {
         (Trigger::Act(statement), Some(news)) if weight_of_detail(news) < MIN_EFFECT_WEIGHT => {
             describe_action(statement, event)
         }
+        // The new servers start in the same event, but the request is what the user did.
+        (Trigger::Act(statement), Some(EventDetail::Started { .. }))
+            if matches!(**statement, Statement::Add { .. } | Statement::Reconfigure { .. }) =>
+        {
+            describe_action(statement, event)
+        }
         (_, None) => describe_trigger(event),
         (_, Some(news)) => describe_combined(event, news).unwrap_or_else(|| describe_detail(news)),
     }
@@ -103,6 +120,7 @@ fn weight_of_detail(news: &EventDetail) -> u8 {
         EventDetail::Fate { .. } => 83,
         EventDetail::Told { .. } | EventDetail::Heard { .. } => 70,
         EventDetail::Expired { .. } => 52,
+        EventDetail::Applied { repeated: true, .. } => 71,
         EventDetail::Applied { .. } => 50,
         // Routine, because a server that is down misses every heartbeat.
         EventDetail::Lost(packet, _) | EventDetail::Queued(packet) if message::is_heartbeat(packet) => 39,
@@ -184,6 +202,9 @@ fn describe_trigger(event: &Event) -> CitedPhrase {
 fn describe_arrival(packet: &Packet) -> CitedPhrase {
     let (to, from) = (packet.to, packet.from);
     let phrase = match packet.message() {
+        Some(Message::AppendEntriesReply(m)) if m.success && m.round > 0 => {
+            phrase!("arrived.confirms", to = to, from = from)
+        }
         Some(Message::AppendEntriesReply(m)) if m.success => {
             phrase!("arrived.success", to = to, from = from, index = m.match_index)
         }
@@ -224,7 +245,9 @@ fn describe_combined(event: &Event, news: &EventDetail) -> Option<CitedPhrase> {
             Some(phrase.citing(if *why == Refusal::StaleTerm { "§5.1" } else { "§5.3" }))
         }
         EventDetail::WriteEnded { server } => Some(describe_finished_write(event, *server)),
-        EventDetail::Sent(packet) => describe_heartbeats(event, packet),
+        EventDetail::Sent(packet) => {
+            describe_confirmed_read(event).or_else(|| describe_heartbeats(event, packet))
+        }
         EventDetail::Asked { client, server, .. } if matches!(event.trigger, Trigger::ClientTimer(_)) => {
             Some(client::retry_after_timeout(*client, *server))
         }
@@ -289,4 +312,12 @@ fn describe_heartbeats(event: &Event, first: &Packet) -> Option<CitedPhrase> {
     let beats = |packet: &&Packet| message::is_heartbeat(packet);
     (first.from == leader.into() && packets.iter().all(beats))
         .then(|| message::describe_heartbeats(leader, &packets))
+}
+
+/// Describes the acknowledgement after which a leader answers a read; `None` for any other event.
+fn describe_confirmed_read(event: &Event) -> Option<CitedPhrase> {
+    let Trigger::Arrival(packet) = &event.trigger else { return None };
+    let Message::AppendEntriesReply(reply) = packet.message()? else { return None };
+    let answer = event.sent().find(|sent| reply.round > 0 && matches!(sent.to, Party::Client(_)))?;
+    Some(phrase!("read.confirmed", s = packet.to, from = packet.from, c = answer.to).citing("D 6.4"))
 }

@@ -14,6 +14,7 @@
 //! English, but it may only use names and slots that English has.
 
 pub mod current;
+mod everyday;
 mod messages;
 mod paper;
 mod tables;
@@ -25,7 +26,21 @@ use std::sync::LazyLock;
 use crate::raft::rules::Rule;
 
 /// The names of phrases that were removed from English. A translation that still has these phrases stays valid.
-const RETIRED_PHRASES: [&str; 8] = [
+const RETIRED_PHRASES: [&str; 22] = [
+    "reply.none",
+    "card.read.failed",
+    "card.transfer.failed",
+    "card.transfer.to",
+    "card.stays.status",
+    "card.add.given_up",
+    "card.add.interrupted",
+    "result.given_up.why",
+    "result.given_up",
+    "result.not_leader",
+    "result.silent",
+    "helps.checkquorum",
+    "helps.prevote",
+    "committed.saved",
     "lesson.clock_switched",
     "voters.copies",
     "voters.counted_by",

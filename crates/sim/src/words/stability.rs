@@ -4,6 +4,7 @@
 
 use super::grammar::{format_percent, span};
 use super::language::{Phrase, phrase};
+use crate::facts::prospects::time_beyond_client_timeout;
 use crate::raft::{Micros, ServerId};
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::{Reads, Settings, Share};
@@ -50,7 +51,7 @@ pub fn concerns_for_settings(
         check_loss(&timing),
         check_lease_clocks(settings, clocks),
         check_lease_length(settings, &timing),
-        check_client_timeout(settings, &timing),
+        check_client_timeout(settings),
     ];
     let mut found: Vec<Concern> = all.into_iter().flatten().collect();
     found.sort_by_key(|concern| !concern.grave);
@@ -245,11 +246,8 @@ fn check_lease_length(settings: &Settings, timing: &Timing) -> Option<Concern> {
 }
 
 /// The client timeout should be longer than a command takes.
-fn check_client_timeout(settings: &Settings, timing: &Timing) -> Option<Concern> {
-    let takes = 4 * timing.latency.1 + 2 * timing.write_time.1;
-    if settings.client_timeout.0 > takes {
-        return None;
-    }
+fn check_client_timeout(settings: &Settings) -> Option<Concern> {
+    let takes = time_beyond_client_timeout(settings)?.0;
     minor_concern(phrase!(
         "settings.clients",
         again = format_duration(settings.client_timeout.0),

@@ -1,16 +1,12 @@
 //! Describes the current state of servers and of the cluster.
 
-use std::cmp::Reverse;
-use std::collections::BTreeSet;
-use std::iter::once;
-
 use super::grammar::span;
-use super::language::{Slot, TableText, phrase, translate};
+use super::language::{Phrase, Slot, TableText, phrase, translate};
+use crate::facts::{self, ClockState, VoterSet};
 use crate::raft::configuration::Configuration;
 use crate::raft::log::Log;
-use crate::raft::quorum::majority;
 use crate::raft::rules::Rules;
-use crate::raft::server::{Role, Server};
+use crate::raft::server::Role;
 use crate::raft::{Micros, ServerId};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
@@ -45,20 +41,13 @@ pub fn role_in(cluster: &Cluster, id: ServerId) -> &'static str {
 
 /// Whether a server is in the cluster's [`configuration`]. If that is unknown, all servers count as members.
 pub fn is_member(cluster: &Cluster, id: ServerId) -> bool {
-    configuration(cluster).is_none_or(|configuration| configuration.contains(id))
+    facts::is_member(cluster, id)
 }
 
 /// Returns the leader's configuration or, without a leader, that of the running server with the most
 /// up-to-date log. `None` if no server runs, or that server has no configuration.
 pub fn configuration(cluster: &Cluster) -> Option<&Configuration> {
-    let leader = cluster.leader();
-    let running = cluster.machines.values().filter(|machine| machine.is_running());
-    let servers = running.filter_map(|machine| Some(&machine.host.as_ref()?.server));
-    let freshest = |server: &&Server| {
-        (leader == Some(server.id), server.log.last_term(), server.log.last_index(), Reverse(server.id))
-    };
-    Some(servers.max_by_key(freshest)?.configuration())
-        .filter(|configuration| !configuration.voters.is_empty())
+    facts::configuration(cluster)
 }
 
 fn members(cluster: &Cluster) -> impl Iterator<Item = (&ServerId, &Machine)> {
@@ -121,13 +110,12 @@ pub fn server(cluster: &Cluster, id: ServerId) -> String {
 
 /// Returns whether a server's disk was made slower than the others.
 pub fn has_slow_disk(cluster: &Cluster, machine: &Machine) -> bool {
-    machine.disk.own.is_some_and(|(_, longest)| longest > cluster.settings.fsync.1)
+    facts::has_slow_disk(cluster, machine)
 }
 
 /// Returns a clock's speed in percent if it is further off than `clock-drift` allows.
 pub fn wrong_clock(cluster: &Cluster, machine: &Machine) -> Option<u32> {
-    let rate = machine.clock.rate.0;
-    (rate.abs_diff(1_000_000) > cluster.settings.server.clock_drift).then_some(rate / 10_000)
+    (ClockState::of(cluster, machine) != ClockState::Normal).then_some(machine.clock.rate.0 / 10_000)
 }
 
 /// Describes the whole cluster: `3 servers. S3 leads term 4. S1 follower, S2 crashed.`
@@ -168,19 +156,21 @@ pub fn no_leader(cluster: &Cluster) -> Option<String> {
 /// Reports a lost majority: `3 of 5 servers are needed to commit; 2 can be reached.` `None` if any voter can
 /// reach a majority, even if it is not the leader.
 pub fn no_majority(cluster: &Cluster) -> Option<String> {
-    let configuration = configuration(cluster)?;
-    let shortfall = |id: ServerId| {
-        let sets = once(&configuration.voters).chain(&configuration.outgoing);
-        let reached =
-            |voters: &BTreeSet<ServerId>| voters.iter().filter(|to| cluster.can_talk(id, **to)).count();
-        sets.map(|voters| (reached(voters), voters.len()))
-            .find(|(reached, voters)| *reached < majority(*voters))
-    };
-    let shortfalls: Option<Vec<(usize, usize)>> =
-        configuration.all_voters().into_iter().map(shortfall).collect();
-    let (reached, voters) = shortfalls?.into_iter().max()?;
-    let needed = majority(voters);
-    Some(phrase!("no_majority", needed = needed, voters = voters, reached = reached).to_string())
+    describe_minority(cluster).map(|phrase| phrase.to_string())
+}
+
+/// Like [`no_majority`], but returns the phrase.
+#[doc(hidden)] // internal
+pub fn describe_minority(cluster: &Cluster) -> Option<Phrase> {
+    let best = facts::best_minority(cluster)?;
+    let needed = best.needed();
+    let voters = best.voters.len();
+    let reached = best.count;
+    Some(match best.group {
+        VoterSet::All => phrase!("no_majority", needed = needed, voters = voters, reached = reached),
+        VoterSet::Old => phrase!("no_majority.old", needed = needed, voters = voters, reached = reached),
+        VoterSet::New => phrase!("no_majority.new", needed = needed, voters = voters, reached = reached),
+    })
 }
 
 #[cfg(test)]

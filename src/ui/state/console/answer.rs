@@ -1,19 +1,18 @@
 //! The status of a client's request as the console shows it: `OK index 3 · 3 of 5 · 38 ms`.
 
+use crate::facts::{self, Replication, Reply, Trace, WriteState};
 use crate::raft::log::{Entry, Payload};
 use crate::raft::server::Server;
 use crate::raft::{Index, ServerId, Time, quorum};
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
-use crate::sim::event::Outcome;
+use crate::sim::event::{EventId, Outcome};
 use crate::sim::fate::Fate;
 use crate::sim::statement::ClientId;
 use crate::store::{self, Command, Response};
+use crate::story::answers::{Answer, describe_missing_result, describe_peculiarity};
 use crate::words;
-use crate::words::language::{phrase, translate};
-
-/// Number of entries at the end of a log that are searched for a pending command.
-const MAX_SCANNED_ENTRIES: usize = 200;
+use crate::words::language::{Phrase, phrase, translate};
 
 /// The displayed status of one request.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -28,16 +27,13 @@ pub struct RequestStatus {
     completion: Option<(Time, Option<ReplicationState>)>,
     /// Whether the displayed answer is final.
     is_final: bool,
+    /// The event in which a change of members was asked for; `None` for a client's request, and once the run is closed.
+    pub(super) change: Option<EventId>,
 }
 
 /// A command's log index and the voters that have stored it.
 #[derive(Clone, Debug, PartialEq)]
-pub struct ReplicationState {
-    index: Index,
-    holders: Vec<ServerId>,
-    voters: usize,
-    needed: usize,
-}
+pub struct ReplicationState(Replication);
 
 /// Returns the sequence number of a client's latest operation, including queued ones.
 pub fn latest_sequence(cluster: &Cluster, client: ClientId) -> Option<u64> {
@@ -63,18 +59,43 @@ impl RequestStatus {
         let replication = match known {
             Some(((_, replication), _)) => replication.clone(),
             None => call
-                .and_then(|call| ReplicationState::of(cluster, call, client))
-                .or_else(|| self.replication.clone()),
+                .and_then(|call| Trace::of(cluster, client, call).replication(cluster))
+                .map(ReplicationState)
+                .or_else(|| self.replication.clone().filter(|_| end.is_some())),
         };
         let (answer, more) = match call {
+            Some(call) if call.is_unknown() => {
+                let (answer, more) = describe_call(call, None);
+                (
+                    answer,
+                    words::join_sentences([
+                        more,
+                        describe_fate(&Trace::of(cluster, client, call)).to_string(),
+                    ]),
+                )
+            }
             Some(call) => describe_call(call, replication.as_ref()),
             None => ("…".into(), phrase!("reply.after_previous").text().into()),
         };
         let closed = end.map(|(at, _)| (at, replication.clone())).or_else(|| self.completion.clone());
         // An unknown outcome is not final, because the simulator may determine it later.
         let is_final = end.is_some_and(|(_, call)| !call.is_unknown());
-        let new = RequestStatus { answer, more, replication, completion: closed, is_final };
+        let new = RequestStatus { answer, more, replication, completion: closed, is_final, change: None };
         (new != *self).then_some(new)
+    }
+
+    /// Like [`RequestStatus::changed_status`], for a change of members or a handover.
+    pub(super) fn changed_outcome(&self, cluster: &Cluster) -> Option<RequestStatus> {
+        let Answer { result, detail, took, .. } =
+            Answer::of_change(cluster, facts::change_in(cluster, self.change?)?);
+        let answer = result.map_or_else(|| "…".into(), |result| result.to_string());
+        let more = detail.map(|detail| detail.to_string()).or(took.map(words::span)).unwrap_or_default();
+        (answer != self.answer || more != self.more).then(|| RequestStatus { answer, more, ..self.clone() })
+    }
+
+    /// Creates the status of the change that was asked for in this event.
+    pub(crate) fn of_change(event: EventId) -> RequestStatus {
+        RequestStatus { change: Some(event), ..RequestStatus::default() }
     }
 
     /// Discards an answer given after `now`, because the run was changed at that time.
@@ -83,35 +104,38 @@ impl RequestStatus {
     }
 }
 
-/// Returns the answer and the details to show for a call.
+/// Returns the answer and the details to show for a call, as far as its client knows them.
 pub fn describe_call(call: &Call, replication: Option<&ReplicationState>) -> (String, String) {
-    let Some(end) = &call.end else {
-        return ("…".into(), describe_pending(call, replication));
-    };
-    let took = words::span(end.at - call.invoked_at);
-    match &end.outcome {
-        Outcome::Answered(Response::Error(error)) if call.is_unknown() => {
-            (error.code.to_string(), format!("{}. {}", translate(&error.sentence), describe_fate(call)))
+    let replication = replication.map(|state| &state.0);
+    match Reply::of(call) {
+        Reply::Awaited => ("…".into(), describe_pending(call, replication)),
+        Reply::Answered(Response::Error(error), _) if call.is_unknown() => {
+            (error.code.to_string(), format!("{}.", translate(&error.sentence)))
         }
-        Outcome::Answered(Response::Error(error)) => (error.code.to_string(), translate(&error.sentence)),
-        Outcome::Answered(response) => {
-            (format_response(&call.operation.command, response), describe_details(replication, &took))
+        Reply::Answered(Response::Error(error), _) => (error.code.to_string(), translate(&error.sentence)),
+        Reply::Answered(response, _) => {
+            let took =
+                call.end.as_ref().map_or_else(String::new, |end| words::span(end.at - call.invoked_at));
+            let remark = describe_peculiarity(call).map_or_else(String::new, |remark| format!(" · {remark}"));
+            (
+                format_response(&call.operation.command, response),
+                describe_details(replication, &took) + &remark,
+            )
         }
-        Outcome::NotLeader => ("NOTLEADER".into(), phrase!("reply.not_leader", s = call.asked).to_string()),
-        Outcome::Busy => ("BUSY".into(), phrase!("reply.too_much").text().into()),
-        Outcome::Unknown => (
-            phrase!("tag.unknown").to_string(),
-            phrase!("reply.none", fate = describe_fate(call)).to_string(),
-        ),
+        Reply::NotLeader => ("NOTLEADER".into(), phrase!("reply.not_leader", s = call.asked).to_string()),
+        Reply::Busy => ("BUSY".into(), phrase!("reply.too_much").text().into()),
+        Reply::TimedOut(_) | Reply::ServerUnsure => {
+            (phrase!("tag.unknown").to_string(), describe_missing_result(call).to_string())
+        }
     }
 }
 
-/// Describes what the simulator knows about a call whose client got no answer.
-fn describe_fate(call: &Call) -> String {
-    match call.fate {
-        None => phrase!("reply.command_may").text().into(),
-        Some(Fate::Happened(index)) => phrase!("reply.happened", index = index).to_string(),
-        Some(Fate::CannotHappen) => phrase!("reply.can_no").text().into(),
+/// Says what became of a write whose client doesn't know.
+fn describe_fate(write: &Trace) -> Phrase {
+    match (write.state, write.committed_at) {
+        (WriteState::Saved, Some(index)) => phrase!("reply.happened", index = index),
+        (WriteState::Pending | WriteState::Saved, _) => phrase!("reply.command_may"),
+        (WriteState::Lost | WriteState::Refused, _) => phrase!("reply.can_no"),
     }
 }
 
@@ -128,12 +152,12 @@ fn format_response(command: &Command, response: &Response) -> String {
     }
 }
 
-fn describe_details(replication: Option<&ReplicationState>, took: &str) -> String {
+fn describe_details(replication: Option<&Replication>, took: &str) -> String {
     match replication {
         Some(replication) => phrase!(
             "reply.details",
             index = replication.index,
-            n = replication.holders.len(),
+            n = replication.stored.len(),
             all = replication.voters,
             took = took
         )
@@ -142,50 +166,17 @@ fn describe_details(replication: Option<&ReplicationState>, took: &str) -> Strin
     }
 }
 
-fn describe_pending(call: &Call, replication: Option<&ReplicationState>) -> String {
-    let Some(replication) = replication.filter(|replication| !replication.holders.is_empty()) else {
+fn describe_pending(call: &Call, replication: Option<&Replication>) -> String {
+    let Some(replication) = replication.filter(|replication| !replication.stored.is_empty()) else {
         return match call.attempts > 1 {
             true => phrase!("tag.asks.again", s = call.asked, n = call.attempts).to_string(),
             false => phrase!("tag.asks", s = call.asked).to_string(),
         };
     };
-    let on: Vec<String> = replication.holders.iter().map(ServerId::to_string).collect();
-    match replication.needed.saturating_sub(replication.holders.len()) {
+    let on: Vec<String> = replication.stored.iter().map(ServerId::to_string).collect();
+    match replication.missing {
         0 => phrase!("reply.on", servers = on.join(" ")).to_string(),
         1 => phrase!("reply.on.one_more", servers = on.join(" ")).to_string(),
         more => phrase!("reply.on.more", servers = on.join(" "), n = more).to_string(),
-    }
-}
-
-impl ReplicationState {
-    /// Finds an operation's entry and the voters that have it on disk. Searches the leader's log; without a
-    /// leader, that of the server that was asked; if that is down, any log.
-    fn of<'a>(cluster: &'a Cluster, call: &Call, client: ClientId) -> Option<ReplicationState> {
-        let server = |id: ServerId| Some(&cluster.machines.get(&id)?.host.as_ref()?.server);
-        let carries = |entry: &Entry| match &entry.payload {
-            Payload::Command(bytes) => store::decode_command(bytes)
-                .is_ok_and(|(request, _)| (request.client, request.sequence) == (client.0, call.sequence)),
-            _ => false,
-        };
-        let find = |server: &'a Server| {
-            let found = server.log.iter().rev().take(MAX_SCANNED_ENTRIES).find(|(_, entry)| carries(entry));
-            found.map(|(index, entry)| (server, index, entry))
-        };
-        let (server, index, entry) = match cluster.leader().or(Some(call.asked)).and_then(server) {
-            Some(server) => find(server),
-            None => cluster.machines.keys().filter_map(|id| server(*id)).find_map(find),
-        }?;
-        let voters = server.configuration().all_voters();
-        let holds = |id: &ServerId| {
-            let log = cluster.machines.get(id).map(|machine| &machine.disk.durable.log);
-            log.is_some_and(|log| log.get(index) == Some(entry))
-        };
-        let needed = quorum::majority(voters.len());
-        Some(ReplicationState {
-            index,
-            needed,
-            voters: voters.len(),
-            holders: voters.into_iter().filter(holds).collect(),
-        })
     }
 }

@@ -94,7 +94,10 @@ impl ConsoleState {
         for line in &mut self.lines {
             (line.at, line.event, line.later) = (Time(0), EventId(0), false);
             match &mut line.words {
-                LineContent::Answer { whose, .. } => *whose = None,
+                LineContent::Answer { whose, said } => {
+                    *whose = None;
+                    said.change = None;
+                }
                 LineContent::Clicked(text) => {
                     line.words = LineContent::Typed { text: std::mem::take(text), fault: None }
                 }

@@ -11,7 +11,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 use crate::words::language::phrase;
 
-pub use crate::story::saved::{Status, highest_index, log_of as log};
+pub use crate::facts::{Status, highest_index, log_of as log};
 
 /// The default minimum number of columns.
 const MIN_COLUMNS: u64 = 8;

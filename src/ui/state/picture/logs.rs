@@ -4,10 +4,10 @@ pub(crate) mod legend;
 
 use std::fmt::Write;
 
+use crate::facts::Status;
 use crate::raft::{Index, Term};
 use crate::sim::cluster::Cluster;
 use crate::story::log::{Column, Label, LogCell, LogLine, LogTable, Room};
-use crate::story::saved::Status;
 use crate::ui::state::picture::palette::{self, Palette};
 use crate::ui::state::picture::{Drawing, escape_xml};
 use crate::words::count_letters;

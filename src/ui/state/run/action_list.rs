@@ -3,6 +3,7 @@
 //! The menus, the bar under the ring, the inspector, the palette and the keys all read these lists, so an action has the
 //! same name and the same effect everywhere.
 
+use crate::facts::{ClockState, NORMAL_CLOCK_RATE, is_slow_link};
 use crate::raft::{Micros, ServerId};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
@@ -17,7 +18,6 @@ use crate::words::language::{Phrase, phrase};
 
 /// The latency of a link that is slowed down.
 const SLOW_LATENCY: Micros = Micros::millis(100);
-pub(crate) const NORMAL_CLOCK_RATE: Share = Share(1_000_000);
 const HALF_CLOCK_RATE: Share = Share(500_000);
 
 /// One thing that can be done to a server, a link or a message.
@@ -112,7 +112,7 @@ pub(crate) fn of_server(cluster: &Cluster, id: ServerId) -> Vec<ListedAction> {
             .with_hint(phrase!("inspector.drop_all")),
         one_way(cluster, outgoing, phrase!("inspector.cant_send"), phrase!("menu.send_again"))
             .with_hint(phrase!("inspector.drop_all_messages")),
-        clock(id, machine).with_key(UserAction::SlowClock).main_if(false),
+        clock(id, ClockState::of(cluster, machine)).with_key(UserAction::SlowClock).main_if(false),
         ListedAction::new(Symbol::Log, phrase!("inspector.snapshot"), [Statement::Snapshot(id)])
             .with_hint(phrase!("inspector.compact_log"))
             .with_key(UserAction::Snapshot)
@@ -176,18 +176,18 @@ fn voting(cluster: &Cluster, server: ServerId) -> ListedAction {
     }
 }
 
-fn clock(id: ServerId, machine: &Machine) -> ListedAction {
-    let (label, rate) = match has_slow_clock(machine) {
-        true => (phrase!("inspector.reset_clock"), NORMAL_CLOCK_RATE),
-        false => (phrase!("inspector.slow_clock"), HALF_CLOCK_RATE),
+fn clock(id: ServerId, state: ClockState) -> ListedAction {
+    let (label, rate) = match state {
+        ClockState::Slow | ClockState::Fast => (phrase!("inspector.reset_clock"), NORMAL_CLOCK_RATE),
+        ClockState::Normal => (phrase!("inspector.slow_clock"), HALF_CLOCK_RATE),
     };
     ListedAction::new(Symbol::Slow, label, [Statement::Clock(id, rate)])
         .with_hint(phrase!("inspector.switch_clock"))
 }
 
-/// Returns whether a server's clock runs slow.
+/// Returns whether a server's clock runs slow, even if only within `clock-drift`.
 pub fn has_slow_clock(machine: &Machine) -> bool {
-    machine.clock.rate < NORMAL_CLOCK_RATE
+    ClockState::within(machine, Share(0)) == ClockState::Slow
 }
 
 fn other_servers(cluster: &Cluster, id: ServerId) -> impl Iterator<Item = ServerId> {
@@ -202,11 +202,12 @@ fn connection(cluster: &Cluster, id: ServerId) -> ListedAction {
         let action = ListedAction::new(Symbol::Cut, phrase!("menu.cut_off"), cut_off(cluster, id));
         return action.with_hint(phrase!("inspector.cut_off"));
     }
-    // A plain `heal` is shorter, but heals all links. If links between other servers are cut, heal only this server's
-    // links.
+    // A plain `heal` is shorter, but heals all links. If any other link is cut, even a client's, heal only this
+    // server's links to the other servers.
     let heal =
         |other: ServerId| Statement::Heal(Some(Ends { from: id.into(), to: other.into(), both: true }));
-    let statements = match others().any(|one| others().any(|other| is_cut(one, other))) {
+    let is_own = |link| matches!(link, (Party::Server(from), Party::Server(to)) if from == id || to == id);
+    let statements = match !cluster.network.cuts().all(is_own) {
         true => others().map(heal).collect(),
         false => vec![Statement::Heal(None)],
     };
@@ -278,16 +279,11 @@ fn direction(from: Party, to: Party, is_cut: bool) -> ListedAction {
     ListedAction::new(if is_cut { Symbol::Heal } else { Symbol::OneWay }, label, [statement])
 }
 
-/// Returns whether a link is slower than the rest of the network.
-pub(crate) fn is_slow(cluster: &Cluster, from: Party, to: Party) -> bool {
-    cluster.network.link_settings(from, to).is_some_and(|own| own.latency.1 > cluster.settings.link.latency.1)
-}
-
 fn latency(cluster: &Cluster, link: Ends) -> ListedAction {
     let usual = cluster.settings.link.latency;
     // If the whole network is slow already, a slowed link gets twice the network's maximum latency.
     let slow = SLOW_LATENCY.max(Micros(usual.1.0.saturating_mul(2)));
-    let (label, (low, high)) = match is_slow(cluster, link.from, link.to) {
+    let (label, (low, high)) = match is_slow_link(cluster, link.from, link.to) {
         true => (phrase!("menu.speed_up"), usual),
         false => (phrase!("menu.slow_down"), (slow, slow)),
     };

@@ -6,7 +6,7 @@ use crate::recording::{Origin, Player};
 use crate::sim::event::{Event, EventId, Trigger};
 use crate::sim::statement::Statement;
 use crate::ui::base::clock;
-use crate::ui::state::console::state::line::LineContent;
+use crate::ui::state::console::state::line::{self, LineContent};
 use crate::ui::state::model::Model;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::saved_run::SavedRun;
@@ -31,6 +31,7 @@ pub(crate) fn open_recording(model: &mut Model, kept: SavedRun, origin: Origin) 
     model.playback.stop = kept.stop.unwrap_or(model.playback.stop);
     restore_playhead(model, kept.now, kept.end);
     sync_with_player(model);
+    model.stage.reopened_at = Some(kept.end);
     model.branches = kept.branches;
     let acts = &model.player.recording().acts;
     let talk = Rc::make_mut(&mut model.talk);
@@ -50,6 +51,8 @@ pub(crate) fn open_recording(model: &mut Model, kept: SavedRun, origin: Origin) 
                 .map_or(EventId(0), |event| event.id),
         );
     }
+    // The statements after the playhead are marked as still to come.
+    line::sync(&mut model.talk, &model.frame, model.now);
     let talk = phrase!("open.continues", n = acts.len()).to_string();
     Rc::make_mut(&mut model.talk).append(model.now, LineContent::Remark(talk));
     if let Some((at, statement, why)) = &model.player.timeline().refused

@@ -221,6 +221,8 @@ fn open_script(model: &mut Model, script: ScriptLink) -> Result<(), String> {
     }
     branches::replace_run(model, |model| loading::open_recording(model, kept, Origin::current()))?;
     model.runs.name = model.runs.unique_name(phrase!("share.script").text());
+    // In a script, `remove` does only what it says.
+    model.stage.reopened_at = None;
     model.playback.slow_down_by_at_most(slowdown);
     model.playback.playing = true;
     warning.into_iter().for_each(|why| show_error(model, why));

@@ -1,21 +1,23 @@
 //! The answers under the stage's field: what became of the latest commands, as of the playhead.
 
+use crate::facts::{self, ChangeGoal, ChangeState, SavedEntries};
 use crate::raft::ServerId;
 use crate::script::{self, Line};
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{EventId, Outcome};
 use crate::sim::fate::Fate;
-use crate::sim::statement::{ClientId, Party, Statement};
+use crate::sim::statement::{ClientId, Operation, Party, ReadMode, Statement};
 use crate::store::{Command, Kind, Response, text};
 use crate::story::Scene;
-use crate::story::saved::SavedEntries;
+use crate::story::answers::{self, AnswerState};
 use crate::story::sides::is_gone;
 use crate::ui::state::console::state::line::{self, LineContent};
 use crate::ui::state::model::Model;
 use crate::ui::state::stage::{mistakes, queue};
 use crate::ui::state::types::stage::StageMsg;
 use crate::why;
+use crate::words;
 use crate::words::language::{Phrase, phrase};
 
 /// The number of answers that are shown.
@@ -23,15 +25,19 @@ const MAX_ANSWERS: usize = 2;
 /// The number of requests among which one that hangs or has failed is looked for, and of commands that are read for them.
 const MAX_RECENT_COMMANDS: usize = 4;
 const MAX_READ_COMMANDS: usize = 24;
+/// The number of a client's latest calls among which a request is looked for.
+const MAX_SEARCHED_CALLS: usize = 256;
 
 /// A command and what became of it.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Answer {
     pub command: String,
-    /// The outcome in a few words, such as `OK.`; empty if the picture shows it.
+    /// The outcome in a few words, such as `OK.`; empty while the outcome is open.
     pub result: String,
     /// What follows the result, such as `Saved.`
     pub detail: String,
+    /// How long the command took, such as `52 ms`; empty unless it has succeeded and time has passed.
+    pub took: String,
     /// Whether the outcome is still open.
     pub is_pending: bool,
     pub has_failed: bool,
@@ -88,6 +94,9 @@ fn waiting(cluster: &Cluster, statement: &Statement) -> Answer {
     let scene = Scene::of(cluster);
     let detail = match (scene.working_leader(), scene.leader) {
         (Some(_), _) => phrase!("result.waits.turn"),
+        (None, _) if queue::is_change(statement) && scene.majority_side.is_none() => {
+            phrase!("result.waits.majority")
+        }
         (None, Some(_)) => phrase!("result.waits.able_leader"),
         (None, None) => phrase!("result.waits.leader"),
     };
@@ -102,7 +111,7 @@ fn waiting(cluster: &Cluster, statement: &Statement) -> Answer {
 
 fn without_client(statement: &Statement) -> String {
     match statement {
-        Statement::Ask { operation, .. } => operation.command.to_string(),
+        Statement::Ask { operation, .. } => command_line(operation),
         other => other.to_string(),
     }
 }
@@ -120,6 +129,13 @@ fn answer(model: &Model, lines: &[line::Line]) -> Option<Answer> {
             return None;
         }
         Ok(Some(Line::Act(statement))) => Some(statement),
+        Ok(Some(Line::At { line: Some(line), .. })) => {
+            if let Line::Act(statement) = *line {
+                Some(statement)
+            } else {
+                None
+            }
+        }
         // Scripts pass time with these, and the clock shows the result.
         Ok(Some(Line::At { line: None, .. } | Line::Run(_))) => return None,
         _ => None,
@@ -130,7 +146,7 @@ fn answer(model: &Model, lines: &[line::Line]) -> Option<Answer> {
     let outcome = real_outcome(cluster, statement.as_ref(), later)
         .or_else(|| own.clone().find_map(|line| request_or_refusal(cluster, line)))
         .or_else(|| reopened_request(cluster, statement.as_ref()?, first.event))
-        .or_else(|| change(cluster, statement.as_ref()?, later))
+        .or_else(|| change(cluster, statement.as_ref()?, first.event))
         .or_else(|| lasting_loss(cluster).filter(|_| matches!(statement, Some(Statement::Heal(None)))))
         .or_else(|| own.clone().find_map(remark).filter(|_| statement.is_none()));
     let next = later.iter().find(|line| !line.later && !line.undone && command_in(line).is_some());
@@ -194,16 +210,18 @@ fn real_outcome(cluster: &Cluster, statement: Option<&Statement>, later: &[line:
 /// Describes a request of a run that was opened from a file, whose transcript has no answers.
 fn reopened_request(cluster: &Cluster, statement: &Statement, event: EventId) -> Option<Answer> {
     let describe = |(client, call)| of_call(cluster, client, call);
-    matches!(statement, Statement::Ask { .. })
-        .then(|| find_call(cluster, statement, event).map(describe).unwrap_or_default())
+    matches!(statement, Statement::Ask { .. }).then(|| {
+        find_call(cluster, statement, event).map_or_else(|| pending(phrase!("result.waits.turn")), describe)
+    })
 }
 
-/// Finds the call that `request` started in `event`. Searches only the most recent calls of the request's client.
+/// Finds the call for a `request` that was made in `event`. The call begins later if its client was busy then.
 fn find_call<'a>(cluster: &'a Cluster, request: &Statement, event: EventId) -> Option<(ClientId, &'a Call)> {
-    let Statement::Ask { client: id, .. } = request else { return None };
+    let Statement::Ask { client: id, operation } = request else { return None };
     let client = cluster.clients.get(id)?;
     let calls = client.open.iter().chain(client.closed.iter().rev().map(|call| &**call));
-    Some((*id, calls.take(MAX_RECENT_COMMANDS).find(|call| call.invoked_in == event)?))
+    let since = calls.take(MAX_SEARCHED_CALLS).take_while(|call| call.invoked_in >= event);
+    Some((*id, since.filter(|call| call.operation.command == operation.command).last()?))
 }
 
 fn request_or_refusal(cluster: &Cluster, line: &line::Line) -> Option<Answer> {
@@ -219,128 +237,65 @@ fn request_or_refusal(cluster: &Cluster, line: &line::Line) -> Option<Answer> {
     }
 }
 
-/// Describes a request. "Not saved" is said only of what can no longer happen.
-fn of_call(cluster: &Cluster, client: ClientId, call: &Call) -> Answer {
-    let command = &call.operation.command;
-    let Some(end) = &call.end else {
-        let is_saved = call.applied.is_some() && !command.reads_only();
-        return pending(if is_saved { phrase!("result.saved.unanswered") } else { phrase!("result.none") });
-    };
-    let failed = |detail: Phrase| Answer {
-        has_failed: true,
-        detail: detail.to_string(),
-        offer: Some((phrase!("result.again").to_string(), StageMsg::Run(command.to_string()))),
-        ..result(if command.reads_only() { phrase!("result.not_read") } else { phrase!("result.not_saved") })
-    };
-    match (&end.outcome, call.fate) {
-        (_, Some(Fate::Happened(_))) => {
-            Answer { detail: phrase!("result.unheard").to_string(), ..result(phrase!("result.saved")) }
-        }
-        (_, Some(Fate::CannotHappen)) => failed(phrase!("result.gone")),
-        // The simulator keeps the fate open while any copy is left, even on a server that is no member.
-        _ if call.is_unknown()
-            && !cluster.is_replay()
-            && !cluster.can_commit_request(client, call.sequence) =>
-        {
-            failed(phrase!("result.gone"))
-        }
-        _ if call.is_unknown() && !command.reads_only() => pending(phrase!("result.unknown")),
-        _ if call.is_unknown() => pending(phrase!("result.none")),
-        (Outcome::Answered(response), None) => of_response(command, response),
-        (Outcome::Unknown, None) => failed(phrase!("result.silent", s = call.asked)),
-        (Outcome::NotLeader, None) => failed(phrase!("result.not_leader", s = call.asked)),
-        (Outcome::Busy, None) => failed(phrase!("result.busy", s = call.asked)),
+/// Prints an operation as it would be typed. The page chooses the server by itself, except for special reads.
+fn command_line(operation: &Operation) -> String {
+    match operation.how == ReadMode::AsSet && operation.revision.is_none() {
+        true => operation.command.to_string(),
+        false => operation.to_string(),
     }
 }
 
-fn of_response(command: &Command, response: &Response) -> Answer {
-    let count = |count: &i64| count.unsigned_abs();
-    let words = match (command, response) {
-        (_, Response::Error(error)) => {
-            return Answer { detail: error.sentence.clone(), ..result(phrase!("result.refused")) };
-        }
-        (Command::SetIf { .. } | Command::Cas { .. }, Response::No | Response::Nil) => {
-            return result(phrase!("result.unchanged"));
-        }
-        (_, Response::Ok) => phrase!("result.ok").to_string(),
-        (Command::HGet { .. }, Response::Nil) => phrase!("result.no_field").to_string(),
-        (_, Response::Nil) => return result(phrase!("result.no_key")),
-        (Command::HSet { .. }, Response::Count(n)) => phrase!("result.fields", n = count(n)).to_string(),
-        (Command::SSet { .. }, Response::Count(n)) => phrase!("result.members", n = count(n)).to_string(),
-        (Command::Del { .. } | Command::HDel { .. } | Command::SDel { .. }, Response::Count(n)) => {
-            phrase!("result.deleted", n = count(n)).to_string()
-        }
-        (Command::HGetAll { .. } | Command::SMembers { .. }, Response::List(items)) if items.is_empty() => {
-            phrase!("result.no_key").to_string()
-        }
-        (_, Response::Value(value)) if !value.is_empty() => text::escaped(value),
-        (_, other) => other.to_string(),
-    };
+/// Renders an answer. If its command has failed, `retry` gives the label and the line of the button that repeats it.
+fn render(answer: answers::Answer, retry: &dyn Fn() -> (Phrase, String)) -> Answer {
+    let text = |phrase: Option<Phrase>| phrase.map_or_else(String::new, |phrase| phrase.to_string());
+    let has_failed = answer.state == AnswerState::Failed;
+    Answer {
+        result: text(answer.result),
+        detail: text(answer.detail),
+        took: answer.took.filter(|time| time.0 > 0).map_or_else(String::new, words::span),
+        is_pending: answer.state == AnswerState::Pending,
+        has_failed,
+        offer: has_failed.then(retry).map(|(label, line)| (label.to_string(), StageMsg::Run(line))),
+        ..Answer::default()
+    }
+}
+
+/// Describes a request. A write that has succeeded offers to read its value back.
+fn of_call(cluster: &Cluster, client: ClientId, call: &Call) -> Answer {
+    let command = &call.operation.command;
+    let answer = answers::Answer::of_call(cluster, client, call);
     let written = match command {
+        _ if answer.took.is_none() => None,
         Command::Set { .. } => Some(Kind::String),
         Command::HSet { .. } => Some(Kind::Hash),
         Command::SSet { .. } => Some(Kind::Set),
         _ => None,
     };
-    let read = written.map(|kind| mistakes::read_of(kind, command.key()).to_string());
-    let detail = if command.reads_only() { String::new() } else { phrase!("result.saved").to_string() };
-    Answer {
-        result: words,
-        detail,
-        offer: read.map(|read| (read.clone(), StageMsg::Run(read))),
-        ..Answer::default()
+    let mut answer = render(answer, &|| (phrase!("result.again"), command_line(&call.operation)));
+    if let Some(read) = written.map(|kind| mistakes::read_of(kind, command.key()).to_string()) {
+        answer.offer = Some((read.clone(), StageMsg::Run(read)));
     }
+    answer
 }
 
-/// Describes a change of members or of the leader; `None` for other statements.
-fn change(cluster: &Cluster, statement: &Statement, later: &[line::Line]) -> Option<Answer> {
-    let is_voter = |id: ServerId| {
-        let saved = SavedEntries::of(cluster);
-        saved.newest.is_some_and(|log| log.configuration_at(saved.last_index()).1.voters.contains(&id))
+/// Describes a change of members or of the leader that was asked for in `event`; `None` for other statements.
+fn change(cluster: &Cluster, statement: &Statement, event: EventId) -> Option<Answer> {
+    if let Statement::Kill(server) = statement {
+        return facts::is_removed(cluster, *server).then(|| result(phrase!("result.off")));
+    }
+    let goal = ChangeGoal::of(statement)?;
+    let request = match cluster.is_replay() {
+        false => facts::change_in(cluster, event),
+        // The journals of real servers show the request some events later.
+        true => facts::recent_changes(cluster).filter(|it| it.event >= event && it.goal == goal).last(),
     };
-    let (is_done, done, under_way) = match *statement {
-        Statement::Add { server, learner: false, .. } | Statement::Promote { server, .. } => {
-            (is_voter(server), phrase!("result.votes"), phrase!("result.catches_up"))
-        }
-        Statement::Remove { server, .. } if queue::has_left(cluster, server) && is_gone(cluster, server) => {
-            return Some(Answer {
-                detail: phrase!("result.off").to_string(),
-                ..result(phrase!("result.removed"))
-            });
-        }
-        Statement::Remove { server, .. } if server != ServerId::LEADER => {
-            (queue::has_left(cluster, server), phrase!("result.removed"), phrase!("result.leaves"))
-        }
-        Statement::Transfer { to, .. } => {
-            (cluster.leader() == Some(to), phrase!("result.leads", s = to), phrase!("result.hands_over"))
-        }
-        Statement::Kill(server) if queue::has_left(cluster, server) => {
-            return Some(result(phrase!("result.off")));
-        }
-        _ => return None,
-    };
-    let mut commands = later.iter().filter(|line| !line.later && !line.undone).filter_map(command_in);
-    let is_latest = match *statement {
-        // Only a command about the same server, or about all, takes a server out again.
-        Statement::Add { server, .. } => !commands.any(|command| {
-            let is_about_it = command.split(' ').any(|word| word == server.to_string());
-            is_about_it && !command.starts_with("partition")
-                || command.starts_with("reconfigure")
-                || command == "remove leader"
-        }),
-        _ => commands.next().is_none(),
-    };
-    let again = (phrase!("result.retry").to_string(), StageMsg::Run(statement.to_string()));
-    Some(match queue::settled_leader(cluster) {
-        _ if is_done => result(done),
-        // A later command may have undone it, so its absence proves nothing.
-        Some(_) if !is_latest => Answer::default(),
-        Some(_) if !cluster.is_replay() => Answer {
-            detail: phrase!("result.given_up.why").to_string(),
-            offer: Some(again),
-            has_failed: true,
-            ..result(phrase!("result.given_up"))
-        },
-        _ => pending(under_way),
-    })
+    let Some(request) = request else { return Some(pending(phrase!("result.none"))) };
+    let mut answer = render(answers::Answer::of_change(cluster, request), &|| {
+        (phrase!("result.retry"), goal.statement().to_string())
+    });
+    if matches!(statement, Statement::Remove { server, .. } if request.state == ChangeState::Done && is_gone(cluster, *server))
+    {
+        answer.detail = phrase!("result.off").to_string();
+    }
+    Some(answer)
 }

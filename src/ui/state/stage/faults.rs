@@ -5,13 +5,13 @@
 
 use std::mem::discriminant;
 
+use crate::facts::{ClockState, DiskState, NORMAL_CLOCK_RATE};
 use crate::raft::rules::Rules;
 use crate::script::settings::{all, changed_settings, name_and_value};
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::{Setting, Settings};
 use crate::sim::statement::{Ends, Statement};
 use crate::ui::state::model::Model;
-use crate::ui::state::run::action_list::NORMAL_CLOCK_RATE;
 use crate::ui::state::stage::network::{self, Choice, custom_links, link_values, set_everywhere};
 use crate::ui::state::types::stage::StageMsg;
 use crate::words::language::{Phrase, Slot, phrase};
@@ -101,11 +101,10 @@ fn machines(cluster: &Cluster) -> Vec<Fault> {
         if machine.paused {
             faults.push((phrase!("fault.paused", s = id), vec![Statement::Resume(id)]));
         }
-        // With clock drift, every clock runs at a slightly different rate. Only a rate outside that range is a fault.
-        if machine.clock.rate.0.abs_diff(NORMAL_CLOCK_RATE.0) > cluster.settings.server.clock_drift {
+        if ClockState::of(cluster, machine) != ClockState::Normal {
             faults.push((phrase!("fault.clock", s = id), vec![Statement::Clock(id, NORMAL_CLOCK_RATE)]));
         }
-        if machine.disk.own.is_some() || machine.disk.fault.is_some() {
+        if DiskState::of(cluster, machine) != DiskState::Usual {
             faults.push((phrase!("fault.disk", s = id), vec![Statement::Disk(id, None)]));
         }
     }

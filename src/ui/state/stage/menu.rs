@@ -1,5 +1,6 @@
 //! The menu that a press on a server or a link opens.
 
+use crate::facts::{Connection, is_slow_link};
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Ends, Party};
@@ -94,11 +95,11 @@ fn of_link(cluster: &Cluster, low: ServerId, high: ServerId) -> Menu {
 }
 
 fn describe_link(cluster: &Cluster, Ends { from, to, .. }: Ends) -> Phrase {
-    match (cluster.network.is_cut(from, to), cluster.network.is_cut(to, from)) {
-        (true, true) => phrase!("menu.is_cut"),
-        (true, false) => phrase!("menu.is_cut.one_way", from = from, to = to),
-        (false, true) => phrase!("menu.is_cut.one_way", from = to, to = from),
-        (false, false) if action_list::is_slow(cluster, from, to) => phrase!("menu.is_slow"),
-        (false, false) => phrase!("menu.works"),
+    match Connection::between(cluster, from, to) {
+        Connection::Cut => phrase!("menu.is_cut"),
+        Connection::OnlyReceives => phrase!("menu.is_cut.one_way", from = from, to = to),
+        Connection::OnlySends => phrase!("menu.is_cut.one_way", from = to, to = from),
+        Connection::Open if is_slow_link(cluster, from, to) => phrase!("menu.is_slow"),
+        Connection::Open => phrase!("menu.works"),
     }
 }

@@ -2,14 +2,14 @@
 //!
 //! The queue is the page's own: a statement is recorded only when it is run, so runs replay without it.
 
-use crate::raft::ServerId;
+use crate::facts::{self, ChangeRequest, SavedEntries, prospects};
 use crate::raft::log::Log;
 use crate::raft::server::{Role, Server};
+use crate::raft::{ServerId, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::packet::Body;
 use crate::sim::setup::MAX_SERVERS;
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
-use crate::story::saved::SavedEntries;
 use crate::story::{self, Scene};
 use crate::ui::state::guide;
 use crate::ui::state::model::Model;
@@ -35,9 +35,13 @@ pub(super) fn enter(model: &mut Model, statement: Statement, names_client: bool)
 /// Runs the next queued statement that is due, and switches off removed servers. Does nothing while the playhead is in
 /// the past, where a statement would start a new branch, except in a prepared scenario or situation.
 pub(crate) fn run_due(model: &mut Model) {
-    let is_idle = model.stage.queue.is_empty() && model.stage.leaving.is_empty();
+    let is_idle =
+        model.stage.queue.is_empty() && model.stage.leaving.is_empty() && model.stage.reopened_at.is_none();
     if is_idle || model.now < model.latest && !model.guide.is_prepared() || model.goal.is_some() {
         return;
+    }
+    if let Some(end) = model.stage.reopened_at.take() {
+        continue_removals(model, end);
     }
     let has_run = switch_off_removed(model) | run_queued(model);
     if has_run {
@@ -55,19 +59,28 @@ fn run_queued(model: &mut Model) -> bool {
 /// Switches off a server whose removal is saved, and forgets those whose removal was given up.
 fn switch_off_removed(model: &mut Model) -> bool {
     let cluster = &model.frame.cluster;
-    let is_over = |id: &mut ServerId| has_left(cluster, *id) || settled_leader(cluster).is_some();
+    let is_over = |id: &mut ServerId| {
+        facts::latest_removal(cluster, *id).is_none_or(|request| !request.state.is_open())
+    };
     let over: Vec<ServerId> = model.stage.leaving.extract_if(.., is_over).collect();
     let is_up = |id: &ServerId| cluster.machines.get(id).is_some_and(|machine| machine.host.is_some());
-    let removed: Vec<ServerId> = over.into_iter().filter(|id| has_left(cluster, *id) && is_up(id)).collect();
+    let removed: Vec<ServerId> =
+        over.into_iter().filter(|id| facts::is_removed(cluster, *id) && is_up(id)).collect();
     removed.iter().for_each(|id| apply_from_ui(model, Statement::Kill(*id)));
     !removed.is_empty()
 }
 
-/// Returns whether a saved configuration is without this server, and no later one has it back.
-pub(super) fn has_left(cluster: &Cluster, id: ServerId) -> bool {
-    let saved = SavedEntries::of(cluster);
-    let is_in = |log: &Log| log.configuration_at(saved.last_index()).1.contains(id);
-    !saved.newest.is_some_and(is_in) && !words::is_member(cluster, id)
+/// Takes care of the removals that were under way at `end`, when a reopened run was saved or shared.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn continue_removals(model: &mut Model, end: Time) {
+    let cluster = &model.frame.cluster;
+    let was_under_way = |request: &ChangeRequest| {
+        request.asked_at <= end && (request.state.is_open() || request.updated_at > end)
+    };
+    let is_leaving = |id: &&ServerId| {
+        !cluster.is_replay() && facts::latest_removal(cluster, **id).is_some_and(was_under_way)
+    };
+    model.stage.leaving.extend(cluster.machines.keys().filter(is_leaving));
 }
 
 fn run(model: &mut Model, mut statement: Statement) {
@@ -118,12 +131,14 @@ fn could_overtake(cluster: &Cluster) -> bool {
     })
 }
 
-/// Queues the write of a button if it could overtake an earlier one. Returns whether it did.
+/// Queues the write of a button if it could overtake an earlier one, or if a leader is still to be elected.
+/// Returns whether it did.
 pub(crate) fn defer_write(model: &mut Model, write: &Statement) -> bool {
     let (Statement::Ask { client, operation }, cluster) = (write, &model.frame.cluster) else { return false };
     let is_behind_others = model.stage.queue.iter().any(|it| matches!(it, Statement::Ask { .. }));
     let is_on_stage = model.learning.link.is_none() && !cluster.is_replay() && model.now >= model.latest;
-    if !(is_on_stage && (is_behind_others || could_overtake(cluster))) {
+    let awaits_election = operation.at.is_none() && Scene::of(cluster).majority_side.is_some();
+    if !(is_on_stage && (is_behind_others || awaits_election || could_overtake(cluster))) {
         return false;
     }
     // The leader may change meanwhile. In a split, the button has chosen a side.
@@ -151,12 +166,9 @@ pub(super) fn is_change(statement: &Statement) -> bool {
 /// Returns the leader if it can save and has no change under way, so that it would take another.
 pub(crate) fn settled_leader(cluster: &Cluster) -> Option<&Server> {
     let server = &cluster.machines.get(&Scene::of(cluster).working_leader()?)?.host.as_ref()?.server;
-    let Role::Leader(leader) = &server.role else { return None };
-    let is_changing = server.configuration_index() > server.commit_index || server.configuration().is_joint();
     let awaits_own_commit = server.log.last_term() == server.current_term
         && server.log.term(server.commit_index) != Some(server.current_term);
-    let is_busy = leader.catch_up.is_some() || leader.transfer.is_some();
-    (!is_changing && !awaits_own_commit && !is_busy).then_some(server)
+    (prospects::is_at_rest(server) && !awaits_own_commit).then_some(server)
 }
 
 /// Returns the server that a command is sent to; `None` while it has to wait for an election. If none can be won, a

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::raft::ServerId;
+use crate::raft::{ServerId, Time};
 use crate::sim::statement::Statement;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::types::log_editor::{LogEditor, LogEditorMsg};
@@ -15,6 +15,9 @@ pub(crate) struct Stage {
     pub queue: Vec<Statement>,
     /// The servers to switch off once their removal is saved.
     pub leaving: Vec<ServerId>,
+    /// The end of a run that was opened from storage or a link; `None` once it plays on from there. A recording doesn't
+    /// store `leaving`, so that is then restored from the removals that were under way.
+    pub reopened_at: Option<Time>,
     /// The removed servers that the ring leaves out, as long as they are off.
     pub cleared: Vec<ServerId>,
     /// Whether the field asks for a name, which then needs no quotes.

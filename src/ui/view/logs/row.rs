@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
+use crate::facts::Status;
 use crate::raft::{Index, ServerId};
 use crate::story::log::{Column, Label, LogCell, LogLine, LogTable, Pointers, SNAPSHOT_LETTERS};
-use crate::story::saved::Status;
 use crate::ui::base::selection::Selection;
 use crate::ui::base::term::hue;
 use crate::ui::draw::glyph::CROWN;

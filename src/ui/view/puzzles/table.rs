@@ -2,10 +2,10 @@
 
 use yew::prelude::*;
 
+use crate::facts::Status;
 use crate::puzzle::{Answer, Fate, Log, Safety, Table};
 use crate::raft::{Index, ServerId, Term};
 use crate::story::log::{Column, Label, LogCell, LogGroup, LogLine, LogTable};
-use crate::story::saved::Status;
 use crate::ui::view::logs::{self, row::RowNotes};
 use crate::words::language::phrase;
 

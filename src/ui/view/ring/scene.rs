@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::sync::Arc;
 
+use crate::facts::{Majority, Reply, Trace, is_slow_link};
 use crate::raft::quorum::majority;
 use crate::raft::server::{Effect, Role, Server};
 use crate::raft::{Micros, ServerId, Time};
@@ -20,6 +21,7 @@ use crate::sim::packet::{MessageId, Packet};
 use crate::sim::settings::LinkSettings;
 use crate::sim::statement::{ClientId, Party};
 use crate::store::text;
+use crate::story::clients::name_location;
 use crate::ui::base::clients::drawn_clients;
 use crate::ui::draw::glyph::client::ClientMark;
 use crate::ui::draw::glyph::link::LinkMark;
@@ -192,26 +194,17 @@ fn server(cluster: &Cluster, id: ServerId, machine: &Machine, wording: Wording) 
 fn role(server: &Server) -> RoleMark {
     match &server.role {
         Role::Leader(_) => RoleMark::Leader,
-        Role::Candidate { votes } => RoleMark::Candidate(count_votes(server, votes, false)),
-        Role::PreCandidate { votes } => RoleMark::Candidate(count_votes(server, votes, true)),
+        Role::Candidate { .. } => RoleMark::Candidate(count_votes(server, false)),
+        Role::PreCandidate { .. } => RoleMark::Candidate(count_votes(server, true)),
         Role::Follower { .. } if server.is_learner() => RoleMark::Learner,
         Role::Follower { .. } => RoleMark::Follower,
     }
 }
 
-fn count_votes(server: &Server, votes: &[ServerId], pre: bool) -> Votes {
-    let configuration = server.configuration();
-    // Its own vote counts only once it is on the disk, but it has been cast.
-    let is_own_pending =
-        |voters: &BTreeSet<ServerId>| !votes.contains(&server.id) && voters.contains(&server.id);
-    let among = |voters: &BTreeSet<ServerId>| {
-        let counts = |id: &&ServerId| !configuration.is_joint() || voters.contains(id);
-        let got = votes.iter().filter(counts).count() + usize::from(is_own_pending(voters));
-        Votes { got, needed: majority(voters.len()), voters: voters.len(), pre }
-    };
-    // A joint configuration needs two majorities, and the one that is further away is shown.
-    let (new, missing) = (among(&configuration.voters), |it: &Votes| it.needed.saturating_sub(it.got));
-    configuration.outgoing.as_ref().map(among).filter(|old| missing(old) > missing(&new)).unwrap_or(new)
+/// Counts a candidate's votes. Of the two majorities of a joint configuration, the one that is further away is shown.
+fn count_votes(server: &Server, pre: bool) -> Votes {
+    let votes = Majority::of_votes(server).weakest();
+    Votes { got: votes.count, needed: votes.needed(), voters: votes.voters.len(), pre }
 }
 
 /// Counts the messages and answers that wait for the disk.
@@ -251,19 +244,12 @@ fn links(cluster: &Cluster) -> Vec<LinkMark> {
 fn link(cluster: &Cluster, ends: (Party, Party)) -> LinkMark {
     let network = &cluster.network;
     let cut = (network.is_cut(ends.0, ends.1), network.is_cut(ends.1, ends.0));
-    let usual = &cluster.settings.link;
-    let slow = is_slow(network, usual, ends) || is_slow(network, usual, (ends.1, ends.0));
+    let slow = is_slow_link(cluster, ends.0, ends.1);
     LinkMark { ends, cut, slow }
-}
-
-fn is_slow(network: &Network, usual: &LinkSettings, (from, to): (Party, Party)) -> bool {
-    network.link_settings(from, to).is_some_and(|own| own.latency.1 > usual.latency.1)
 }
 
 /// Returns the clients that have sent a command.
 fn clients(cluster: &Cluster, wording: Wording) -> Vec<ClientMark> {
-    // Only needed if an outcome is unknown.
-    let fates = LazyCell::new(|| Fates::of(cluster));
     let mut drawn: Vec<&Client> = drawn_clients(cluster).collect();
     if wording.plain && cluster.loads.is_empty() {
         drawn
@@ -271,15 +257,15 @@ fn clients(cluster: &Cluster, wording: Wording) -> Vec<ClientMark> {
         drawn.truncate(MAX_PLAIN_CLIENTS);
         drawn.sort_by_key(|client| client.id);
     }
-    drawn.into_iter().filter_map(|asking| client(asking, wording, || fates.clone())).collect()
+    drawn.into_iter().filter_map(|asking| client(cluster, asking, wording)).collect()
 }
 
-fn client(client: &Client, wording: Wording, fates: impl Fn() -> Fates) -> Option<ClientMark> {
+fn client(cluster: &Cluster, client: &Client, wording: Wording) -> Option<ClientMark> {
     let call = client.latest()?;
-    let fate = if call.is_unknown() { fates().find((client.id, call.sequence)) } else { None };
+    let fate = call.is_unknown().then(|| Trace::of(cluster, client.id, call).location(cluster));
     let told = match fate {
         Some(_) if wording.quiz => phrase!("tag.gave_up").text().into(),
-        Some(fate) => phrase!("tag.unknown.fate", fate = fate.word()).to_string(),
+        Some(fate) => phrase!("tag.unknown.fate", fate = name_location(&fate)).to_string(),
         None => describe_outcome(call),
     };
     let wants = command_line(&call.operation.command.to_string(), wording);
@@ -301,13 +287,16 @@ fn command_line(command: &str, wording: Wording) -> String {
 }
 
 fn describe_outcome(call: &Call) -> String {
-    match call.end.as_ref().map(|end| &end.outcome) {
-        None if call.attempts > 1 => phrase!("tag.asks.again", s = call.asked, n = call.attempts).to_string(),
-        None => phrase!("tag.asks", s = call.asked).to_string(),
-        Some(Outcome::Answered(response)) => text::cut(&response.to_string(), MAX_CLIENT_LETTERS),
-        Some(Outcome::NotLeader) => phrase!("tag.no_leader", s = call.asked).to_string(),
-        Some(Outcome::Busy) => phrase!("tag.busy").text().into(),
-        Some(Outcome::Unknown) => phrase!("tag.unknown").text().into(),
+    match Reply::of(call) {
+        Reply::Awaited if call.attempts > 1 => {
+            phrase!("tag.asks.again", s = call.asked, n = call.attempts).to_string()
+        }
+        Reply::Awaited => phrase!("tag.asks", s = call.asked).to_string(),
+        Reply::Answered(response, _) => text::cut(&response.to_string(), MAX_CLIENT_LETTERS),
+        Reply::NotLeader => phrase!("tag.no_leader", s = call.asked).to_string(),
+        Reply::Busy => phrase!("tag.busy").text().into(),
+        Reply::TimedOut(_) => phrase!("tag.gave_up").text().into(),
+        Reply::ServerUnsure => phrase!("tag.unknown").text().into(),
     }
 }
 

@@ -1,12 +1,13 @@
 //! The words for servers and clients on the stage.
 
+use crate::facts::{Reply, is_old_leader};
 use crate::raft::ServerId;
 use crate::raft::log::Payload;
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::Outcome;
 use crate::store::{Command, Response, text};
-use crate::story::{is_old_leader, outsider_label};
+use crate::story::outsider_label;
 use crate::ui::base::label::command_label;
 use crate::ui::state::picture::cells::log;
 use crate::words;
@@ -69,20 +70,21 @@ pub(crate) fn describe_call(call: &Call) -> String {
     let command = &call.operation.command;
     let is_write = matches!(command, Command::Set { .. });
     let read_key = matches!(command, Command::Get { .. }).then(|| text::escaped(command.key()));
-    let phrase = match (call.end.as_ref().map(|end| &end.outcome), read_key) {
-        (None, Some(key)) => phrase!("call.reads", key = key),
-        (None, None) if is_write => phrase!("call.writes", what = command_label(command)),
-        (None, None) => phrase!("call.sends", name = command.name()),
-        (Some(Outcome::Answered(Response::Ok)), _) if is_write => {
+    let phrase = match (Reply::of(call), read_key) {
+        (Reply::Awaited, Some(key)) => phrase!("call.reads", key = key),
+        (Reply::Awaited, None) if is_write => phrase!("call.writes", what = command_label(command)),
+        (Reply::Awaited, None) => phrase!("call.sends", name = command.name()),
+        (Reply::Answered(Response::Ok, _), _) if is_write => {
             phrase!("call.wrote", what = command_label(command))
         }
-        (Some(Outcome::Answered(Response::Value(value))), Some(key)) => {
+        (Reply::Answered(Response::Value(value), _), Some(key)) => {
             phrase!("call.read", key = key, value = text::escaped(value))
         }
-        (Some(Outcome::Answered(response)), _) => phrase!("call.got", answer = response),
-        (Some(Outcome::NotLeader), _) => phrase!("call.no_leader"),
-        (Some(Outcome::Busy), _) => phrase!("call.busy"),
-        (Some(Outcome::Unknown), _) => phrase!("call.unknown"),
+        (Reply::Answered(response, _), _) => phrase!("call.got", answer = response),
+        (Reply::NotLeader, _) => phrase!("call.no_leader"),
+        (Reply::Busy, _) => phrase!("call.busy"),
+        (Reply::TimedOut(_), _) => phrase!("call.timed_out"),
+        (Reply::ServerUnsure, _) => phrase!("call.unknown"),
     };
     phrase.to_string()
 }

@@ -134,7 +134,7 @@ fn example(label: &str, command: &str, tabindex: &'static str, send: &Callback<M
 }
 
 fn answer(
-    Answer { command, result, detail, is_pending, offer, .. }: &Answer,
+    Answer { command, result, detail, took, is_pending, offer, .. }: &Answer,
     is_newest: bool,
     send: &Callback<Msg>,
 ) -> Html {
@@ -148,6 +148,7 @@ fn answer(
                 if !(result.is_empty() && detail.is_empty()) { <i aria-hidden="true">{ "→ " }</i> }
                 <b>{ result }</b>{ gap_after(result) }{ sentence(detail) }
             </span>
+            if !took.is_empty() { <small class="took" title={phrase!("result.took").text()} data-quiet="">{ took }</small> }
             if let Some((label, msg)) = offer {
                 { button("offer", label, Msg::Stage(msg.clone()), send) }
             } else if is_long {

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::facts::label;
 use crate::raft::configuration::Configuration;
 use crate::raft::log::{Log, Payload};
 use crate::raft::note::{CommittedBy, Note};
@@ -16,7 +17,6 @@ use crate::sim::settings::Reads;
 use crate::sim::statement::{ClientId, DiskFault, Ends, Party, Statement};
 use crate::store::wire::client_and_sequence;
 use crate::store::{Bytes, Command, decode_command};
-use crate::story::trace::label;
 use crate::words;
 
 /// What the events of a run have reported.

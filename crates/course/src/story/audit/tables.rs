@@ -4,12 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::facts::{Facts, log};
 use super::{Moment, require};
+use crate::facts::{SavedEntries, Status};
 use crate::raft::{Index, ServerId, Term};
 use crate::store::{Bytes, Store};
 use crate::story::Narration;
 use crate::story::data::{Agreement, Data, Sight};
 use crate::story::log::{Column, LogCell, LogGroup, LogLine, LogTable, Room};
-use crate::story::saved::{SavedEntries, Status};
 use crate::story::sides::sides;
 use crate::words::language::phrase;
 

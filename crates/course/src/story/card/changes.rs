@@ -1,36 +1,34 @@
 //! The cards for adding a server, removing one, and handing the leadership over.
 
 use super::{Card, Milestone, Situation, spell};
+use crate::facts::{
+    self, ChangeGoal, ChangeRequest, ChangeState, Election, Standing, leadership, running_server,
+};
 use crate::raft::ServerId;
-use crate::raft::membership::CatchUp;
+use crate::raft::membership::{CatchUp, Change};
 use crate::raft::quorum::majority;
 use crate::raft::server::Role;
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
-use crate::story::standing::{self, Standing, leadership, running_server};
+use crate::story::answers::describe_failure;
 use crate::why::defeats;
 use crate::words::language::{Phrase, phrase};
 
 /// Builds the card for `add`.
-pub(super) fn added(now: &Situation, id: ServerId, is_new: bool) -> Card {
+pub(super) fn added(now: &Situation, request: &ChangeRequest, id: ServerId, is_new: bool) -> Card {
     let is_voter = now.scene.voters.contains(&id);
     let voters = now.scene.voters.len() + usize::from(!is_voter);
     let title = if is_new { phrase!("card.add", s = id) } else { phrase!("card.add.again", s = id) };
     let text = phrase!("card.add.text", s = id, needed = majority(voters), voters = voters);
-    let (done, status) = if standing::has_committed_vote(now.cluster, id) && is_voter {
-        (3, phrase!("card.add.done", s = id))
-    } else if is_voter && now.scene.leader.is_some() {
-        (2, phrase!("card.add.saving", s = id))
-    } else if pending_change(now).is_some_and(|change| change.servers.contains(&id)) {
-        (1, phrase!("card.add.copying", s = id))
-    } else {
-        let status = match now.scene.leader {
-            None => phrase!("card.no_leader"),
-            Some(leader) if now.is_elected_since(leader) => phrase!("card.add.interrupted", s = id),
-            Some(_) => phrase!("card.add.given_up", s = id),
-        };
-        let again = Statement::Add { server: id, learner: false, at: None };
-        return offer_to_try_again(Card::new(title, text, status), now, again);
+    let (done, status) = match request.state {
+        ChangeState::Done => (3, phrase!("card.add.done", s = id)),
+        ChangeState::Saving if is_voter => (2, phrase!("card.add.saving", s = id)),
+        ChangeState::Preparing if now.scene.leader == Some(request.leader) => {
+            (1, phrase!("card.add.copying", s = id))
+        }
+        ChangeState::Preparing | ChangeState::Saving | ChangeState::Undoing | ChangeState::NotDone(_) => {
+            return card_with_outcome(title, text, now, request);
+        }
     };
     // A configuration applies as soon as it is in the log, so the vote counts before it is committed.
     let vote = match done {
@@ -48,17 +46,17 @@ pub(super) fn added(now: &Situation, id: ServerId, is_new: bool) -> Card {
 
 /// Builds the card for `remove`, and for whatever is done to the removed server later.
 pub(super) fn removed(now: &Situation, id: ServerId) -> Card {
-    let is_planned = pending_change(now).is_some_and(|change| !change.voters.contains(&id));
     let is_up = now.cluster.machines.get(&id).is_some_and(|machine| machine.host.is_some());
     let text = phrase!("card.leaving.text");
-    match standing::standing(now.cluster, id) {
-        Standing::Member if !is_planned => {
-            let card = Card::new(phrase!("card.stays", s = id), text, phrase!("card.stays.status", s = id));
-            offer_to_try_again(card, now, Statement::Remove { server: id, at: None })
-        }
-        Standing::Member | Standing::Leaving => {
-            Card::new(phrase!("card.leaving", s = id), text, phrase!("card.leaving.status", s = id))
-        }
+    match facts::standing(now.cluster, id) {
+        Standing::Member | Standing::Leaving => match facts::latest_removal(now.cluster, id) {
+            Some(request) if !matches!(request.state, ChangeState::Preparing | ChangeState::Saving) => {
+                card_with_outcome(phrase!("card.stays", s = id), text, now, request)
+            }
+            Some(_) | None => {
+                Card::new(phrase!("card.leaving", s = id), text, phrase!("card.leaving.status", s = id))
+            }
+        },
         Standing::Removed if is_up => still_running_card(now, id),
         Standing::Removed => switched_off_card(now, id),
     }
@@ -77,7 +75,7 @@ fn switched_off_card(now: &Situation, id: ServerId) -> Card {
 fn describe_remaining(now: &Situation) -> Phrase {
     let (voters, needed) = (now.scene.voters.len(), now.scene.majority_size());
     match voters {
-        _ if now.scene.is_joint() => now.scene.unless_joint(phrase!("card.rule")),
+        _ if now.scene.is_joint() => now.scene.unless_changing(phrase!("card.rule")),
         1 => phrase!("card.removed.alone"),
         2 => phrase!("card.removed.pair"),
         _ => phrase!("card.removed.left", count = spell(voters), needed = needed),
@@ -87,10 +85,10 @@ fn describe_remaining(now: &Situation) -> Phrase {
 fn still_running_card(now: &Situation, id: ServerId) -> Card {
     let server = running_server(now.cluster, id);
     let (title, switch_off) = (phrase!("card.removed.runs", s = id), phrase!("card.switch_off"));
-    if !standing::disturbs(now.cluster, id) {
+    if !facts::disturbs(now.cluster, id) {
         let asks = server.is_some_and(|server| server.next_deadline().is_some());
         let card =
-            match asks && now.cluster.settings.timers && standing::is_ignoring_removed_servers(now.cluster) {
+            match asks && now.cluster.settings.timers && facts::is_ignoring_removed_servers(now.cluster) {
                 true => Card::new(
                     phrase!("card.ignored", s = id),
                     phrase!("card.ignored.text", s = id),
@@ -119,25 +117,19 @@ fn still_running_card(now: &Situation, id: ServerId) -> Card {
 }
 
 /// Builds the card for `transfer`.
-pub(super) fn handed_over(now: &Situation, from: Option<ServerId>, to: ServerId) -> Card {
-    let title = match from {
-        Some(from) => phrase!("card.transfer", s = from, to = to),
-        None => phrase!("card.transfer.to", to = to),
-    };
+pub(super) fn handed_over(now: &Situation, request: &ChangeRequest, to: ServerId) -> Card {
+    let title = phrase!("card.transfer", s = request.leader, to = to);
     let text = phrase!("card.transfer.text", to = to);
-    let transfer = now.scene.leader.and_then(|leader| leadership(now.cluster, leader)?.transfer);
-    let is_candidate =
-        running_server(now.cluster, to).is_some_and(|server| matches!(server.role, Role::Candidate { .. }));
-    let is_recent = now.cluster.now < now.since + now.cluster.settings.server.election_timeout.1;
-    let (done, status) = match transfer.filter(|transfer| transfer.to == to) {
-        _ if now.scene.leader == Some(to) => (3, phrase!("card.won", s = to)),
-        Some(transfer) => (usize::from(transfer.ordered), now.describe_leader()),
-        None if is_candidate && is_recent && !defeats::has_lost(now.cluster, to) => {
+    let transfer = leadership(now.cluster, request.leader).and_then(|leader| leader.transfer);
+    let (done, status) = match (request.state, transfer) {
+        (ChangeState::Done, _) if now.scene.leader == Some(to) => (3, phrase!("card.won", s = to)),
+        (ChangeState::Preparing, Some(transfer)) => (usize::from(transfer.ordered), now.describe_leader()),
+        (ChangeState::Preparing, None) if Election::of(now.cluster, to) == Some(Election::Open) => {
             (1, phrase!("story.asks", s = to))
         }
-        None => {
-            let card = Card::new(title, text, phrase!("card.transfer.failed", to = to));
-            return offer_to_try_again(card, now, Statement::Transfer { to, at: None });
+        (ChangeState::NotDone(_), _) => return card_with_outcome(title, text, now, request),
+        (ChangeState::Preparing | ChangeState::Saving | ChangeState::Undoing | ChangeState::Done, _) => {
+            return Card::new(title, text, now.describe_leader());
         }
     };
     let steps = [
@@ -148,20 +140,60 @@ pub(super) fn handed_over(now: &Situation, from: Option<ServerId>, to: ServerId)
     Card { milestones: Some(Milestone::in_order(done, steps)), ..Card::new(title, text, status) }
 }
 
-/// Returns the leader's change of voters that isn't in the log yet.
-fn pending_change<'a>(now: &Situation<'a>) -> Option<&'a CatchUp> {
-    leadership(now.cluster, now.scene.leader?)?.catch_up.as_ref()
+/// Builds the card for a change of members that has no card of its own.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn changed(now: &Situation, request: &ChangeRequest) -> Card {
+    card_with_outcome(phrase!("card.change"), phrase!("card.change.text"), now, request)
 }
 
-/// Adds a button that repeats a change, if a leader can begin one now.
-fn offer_to_try_again(card: Card, now: &Situation, statement: Statement) -> Card {
-    let leader = now.settled_leader().and_then(|leader| running_server(now.cluster, leader));
-    let is_ready = leader.is_some_and(|leader| {
-        leader.log.term(leader.commit_index) == Some(leader.current_term)
-            && leader.configuration_index() <= leader.commit_index
-    });
-    match is_ready && pending_change(now).is_none() {
-        true => card.with_button(phrase!("card.try_again"), statement),
-        false => card,
+/// Replaces a card's status if the latest change has failed since the user's action, which probably interrupted it.
+pub(super) fn report_failed_change(card: Card, now: &Situation) -> Card {
+    match facts::recent_changes(now.cluster).next() {
+        Some(request)
+            if matches!(request.state, ChangeState::NotDone(_)) && request.updated_at >= now.since =>
+        {
+            let report = card_with_outcome(card.title, card.text, now, request);
+            // The action's own button, such as the one that starts a crashed server, has to come before another try.
+            Card { buttons: if card.buttons.is_empty() { report.buttons } else { card.buttons }, ..report }
+        }
+        Some(_) | None => card,
     }
+}
+
+/// Builds a card whose status says how far a change has come.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn card_with_outcome(title: Phrase, text: Phrase, now: &Situation, request: &ChangeRequest) -> Card {
+    let status = match request.state {
+        ChangeState::Preparing | ChangeState::Saving => phrase!("card.change.unsaved"),
+        ChangeState::Undoing => phrase!("result.undoing"),
+        ChangeState::Done => phrase!("card.change.saved"),
+        ChangeState::NotDone(why) => {
+            let why = describe_failure(why);
+            let status = match request.goal {
+                ChangeGoal::Members(Change::Add { server, .. }) => {
+                    phrase!("card.failed.add", s = server, why = why)
+                }
+                ChangeGoal::Members(Change::Remove(server)) => {
+                    phrase!("card.failed.remove", s = server, why = why)
+                }
+                ChangeGoal::Members(Change::Promote(_) | Change::Demote(_) | Change::Reconfigure(_)) => {
+                    phrase!("card.failed.change", why = why)
+                }
+                ChangeGoal::Handover(to) => phrase!("card.failed.handover", to = to, why = why),
+            };
+            return offer_to_try_again(Card::new(title, text, status), now, &request.goal);
+        }
+    };
+    Card::new(title, text, status)
+}
+
+/// Adds a button that repeats a change, if the leader would accept it now.
+fn offer_to_try_again(card: Card, now: &Situation, goal: &ChangeGoal) -> Card {
+    let leader = now.settled_leader().filter(|id| now.cluster.machines[id].is_responsive());
+    let is_accepted =
+        leader.and_then(|id| running_server(now.cluster, id)).is_some_and(|leader| match goal {
+            ChangeGoal::Members(change) => leader.check_change(change).is_ok(),
+            ChangeGoal::Handover(to) => *to != leader.id && leader.configuration().voters.contains(to),
+        });
+    if is_accepted { card.with_button(phrase!("card.try_again"), goal.statement()) } else { card }
 }

@@ -2,11 +2,10 @@
 
 use super::requests::offer_to_send_again;
 use super::{Card, Situation};
+use crate::facts::{Trace, WriteState, running_server};
 use crate::raft::{ServerId, Time};
 use crate::story::last_action::ServerLink;
 use crate::story::scene::name_servers;
-use crate::story::standing::running_server;
-use crate::story::trace::{Trace, WriteState};
 use crate::story::writes::{describe_outcome, recent_writes};
 use crate::words::language::{Phrase, phrase};
 
@@ -49,15 +48,19 @@ fn split_card(now: &Situation) -> Card {
     let scene = &now.scene;
     let (needed, voters) = (scene.majority_size(), scene.voters.len());
     if scene.majority_side.is_none() {
-        let text = scene.unless_joint(phrase!("card.stuck.text", needed = needed, voters = voters));
+        let text = scene.unless_changing(phrase!("card.stuck.text", needed = needed, voters = voters));
         return Card::new(phrase!("idea.stuck"), text, now.describe_leader());
     }
     let (title, status) =
-        match scene.working_leader().zip(scene.stale_leader()).filter(|_| scene.will_save(now.cluster)) {
+        match scene.working_leader().zip(scene.old_leader).filter(|_| scene.will_save(now.cluster)) {
             Some((new, old)) => (phrase!("idea.split.two"), phrase!("card.split.two", s = new, old = old)),
             None => (phrase!("idea.split"), now.describe_leader()),
         };
-    Card::new(title, scene.unless_joint(phrase!("card.split.text", needed = needed, voters = voters)), status)
+    Card::new(
+        title,
+        scene.unless_changing(phrase!("card.split.text", needed = needed, voters = voters)),
+        status,
+    )
 }
 
 /// Says what a cut link means for its two servers; `None` unless both are running members with a leader.
@@ -78,7 +81,7 @@ fn describe_ends(now: &Situation, ServerLink { from, to, .. }: ServerLink) -> Op
 /// Builds the card for a link that was made slower.
 pub(super) fn slowed(now: &Situation, ServerLink { from, to, .. }: ServerLink) -> Card {
     let text = phrase!("card.slow.text", needed = now.scene.majority_size(), voters = now.scene.voters.len());
-    Card::new(phrase!("card.slow", a = from, b = to), now.scene.unless_joint(text), now.describe_leader())
+    Card::new(phrase!("card.slow", a = from, b = to), now.scene.unless_changing(text), now.describe_leader())
 }
 
 /// Builds the card for one healed link or for all. The links were first cut at `cut_at`.

@@ -1,11 +1,13 @@
 //! The fallback card, for statements that have no card of their own. The card says what the statement did.
 
+use super::requests::card_for_lost_answer;
 use super::{Card, Situation};
 use crate::raft::options::BackUp;
 use crate::sim::event::Event;
 use crate::sim::settings::Setting;
 use crate::sim::statement::{Party, Statement};
 use crate::store::text;
+use crate::story::writes::latest_write;
 use crate::words::language::{Phrase, phrase};
 use crate::words::{self, Sentence};
 
@@ -17,13 +19,27 @@ const MAX_TEXT_LETTERS: usize = 120;
 /// Builds the card for a statement. `event` is the statement's event, or `None` if that event is no longer kept.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn card(now: &Situation, statement: &Statement, event: Option<&Event>) -> Card {
-    let fits = |caption: &Sentence| words::count_letters(&caption.text) <= MAX_TEXT_LETTERS;
+    if let Some(card) = card_for_disturbed_write(now, statement) {
+        return card;
+    }
+    let fits = |caption: &String| words::count_letters(caption) <= MAX_TEXT_LETTERS;
+    let caption = |event| words::caption_phrase(&[], event).0.in_selected_words().to_string();
     let (title, text) = explain_setting(statement).unwrap_or_else(|| {
-        let did = event.map(words::caption).filter(fits).unwrap_or_else(|| words::act(statement));
-        (name_action(statement), phrase!("card.did", what = did.text))
+        let did = event.map(caption).filter(fits).unwrap_or_else(|| words::act(statement).text);
+        (name_action(statement), phrase!("card.did", what = did))
     });
     let status = describe_election(now, statement).unwrap_or_else(|| now.describe_leader());
     Card::new(title, text, status).with_next_step(now)
+}
+
+/// Returns the card of the latest write, if the user interfered with messages while it was under way, and the write has
+/// since been repeated, or was saved without an answer.
+fn card_for_disturbed_write(now: &Situation, statement: &Statement) -> Option<Card> {
+    let is_about_messages = statement.handles().is_some()
+        || matches!(statement, Statement::Hold(_) | Statement::Release(_) | Statement::Delay(..));
+    let write = latest_write(now.cluster).filter(|_| is_about_messages)?;
+    let was_under_way = write.call.end.as_ref().is_none_or(|end| end.at >= now.since);
+    card_for_lost_answer(now, &write).filter(|_| was_under_way)
 }
 
 /// Returns the title and the text for a statement that changes one setting of the dialog *Network and size*.

@@ -1,15 +1,16 @@
 //! The cards for a write and for a read.
 
 use super::{Card, Milestone, MilestoneState, Situation};
+use crate::facts::{Reply, Trace, WriteState, leadership, running_server};
 use crate::raft::ServerId;
 use crate::sim::client::Call;
 use crate::sim::event::Outcome;
 use crate::sim::settings::Reads;
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
 use crate::store::Command;
+use crate::story::answers::describe_missing_result;
+use crate::story::news::{describe_old_value, describe_repeat};
 use crate::story::scene::name_servers;
-use crate::story::standing::{leadership, running_server};
-use crate::story::trace::{Trace, WriteState};
 use crate::story::writes::{describe_outcome, describe_uncopied, is_in_flight, recent_writes};
 use crate::story::{Step, idle_client};
 use crate::words;
@@ -23,7 +24,7 @@ pub(super) fn card(now: &Situation, client: ClientId, call: &Call) -> Card {
     let write = Trace::of(now.cluster, client, call);
     match write.state {
         WriteState::Pending => pending_card(now, &write),
-        WriteState::Saved => saved_card(now, &write),
+        WriteState::Saved => card_for_lost_answer(now, &write).unwrap_or_else(|| saved_card(now, &write)),
         WriteState::Lost | WriteState::Refused => {
             let text = describe_outcome(now.cluster, &now.scene, &write);
             let card =
@@ -40,6 +41,29 @@ pub(super) fn offer_to_send_again(card: Card, now: &Situation, call: &Call) -> C
         phrase!("card.send_again"),
         Statement::Ask { client: idle_client(now.cluster), operation },
     )
+}
+
+/// Builds the card for a saved write that was repeated, or whose client stopped waiting; `None` for any other write.
+pub(super) fn card_for_lost_answer(now: &Situation, write: &Trace) -> Option<Card> {
+    if let Some((status, text)) = describe_repeat(write) {
+        return Some(Card::new(phrase!("card.repeat"), text, status));
+    }
+    if write.state != WriteState::Saved
+        || !matches!(Reply::of(write.call), Reply::TimedOut(_))
+        || now.cluster.is_replay()
+    {
+        return None;
+    }
+    let card = Card::new(
+        phrase!("card.timed_out"),
+        phrase!("card.timed_out.text"),
+        phrase!("story.saved.unheard", what = write.label()),
+    );
+    let operation = Operation { at: None, ..Operation::clone(&write.call.operation) };
+    Some(card.with_button(
+        phrase!("card.with_retries"),
+        Statement::Ask { client: idle_client(now.cluster), operation },
+    ))
 }
 
 fn pending_card(now: &Situation, write: &Trace) -> Card {
@@ -177,18 +201,14 @@ fn read_card(now: &Situation, client: ClientId, call: &Call) -> Card {
     };
     // A client that has asked several servers remembers the one that answered.
     let answerer = now.cluster.clients.get(&client).map_or(call.asked, |client| client.believes);
-    let status = match call.end.as_ref().map(|end| &end.outcome) {
-        None => phrase!("card.read.waits", s = call.asked),
-        Some(Outcome::Answered(_)) if mode == Some(Reads::Index) => {
-            phrase!("card.read.checked", s = answerer)
-        }
-        Some(Outcome::Answered(_)) => phrase!("card.read.answered", s = answerer),
-        Some(Outcome::NotLeader | Outcome::Busy | Outcome::Unknown) => {
-            return offer_to_send_again(
-                Card::new(title, text, phrase!("card.read.failed", s = call.asked)),
-                now,
-                call,
-            );
+    let status = match Reply::of(call) {
+        Reply::Awaited => phrase!("card.read.waits", s = call.asked),
+        Reply::Answered(..) => describe_old_value(call).unwrap_or_else(|| match mode == Some(Reads::Index) {
+            true => phrase!("card.read.checked", s = answerer),
+            false => phrase!("card.read.answered", s = answerer),
+        }),
+        Reply::NotLeader | Reply::Busy | Reply::TimedOut(_) | Reply::ServerUnsure => {
+            return offer_to_send_again(Card::new(title, text, describe_missing_result(call)), now, call);
         }
     };
     Card::new(title, text, status)

@@ -1,9 +1,9 @@
 //! The cards for a server that crashes, pauses or comes back.
 
 use super::{Card, Situation, spell};
+use crate::facts::running_server;
 use crate::raft::ServerId;
 use crate::sim::statement::Statement;
-use crate::story::standing::running_server;
 use crate::words::language::{Phrase, phrase};
 
 /// Builds the card for a crash or a pause.
@@ -50,7 +50,7 @@ fn crash_card(now: &Situation, id: ServerId) -> Card {
     let stuck = || phrase!("card.stuck.text", needed = needed, voters = voters);
     let (title, text) = if voters > 1 && now.cluster.machines.values().all(|machine| machine.host.is_none()) {
         (phrase!("card.down.all"), stuck())
-    } else if (1..needed).contains(&running) && now.scene.is_stuck(now.cluster) {
+    } else if !now.scene.is_joint() && (1..needed).contains(&running) && now.scene.is_stuck(now.cluster) {
         (phrase!("card.down.too_few", s = id, count = spell(running), n = running), stuck())
     } else if now.scene.majority_side.is_none() {
         (phrase!("card.down", s = id), stuck())
@@ -60,7 +60,7 @@ fn crash_card(now: &Situation, id: ServerId) -> Card {
         let title = phrase!("card.down.enough", s = id, count = spell(running), n = running);
         (title, phrase!("card.down.text", needed = needed, voters = voters))
     };
-    Card::new(title, now.scene.unless_joint(text), now.describe_leader())
+    Card::new(title, now.scene.unless_changing(text), now.describe_leader())
 }
 
 /// Builds the card for a restart.

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::facts::{self, log_of as log};
 use crate::raft::configuration::Configuration;
 use crate::raft::log::{Entry, Log, Payload};
 use crate::raft::message::Message;
@@ -9,8 +10,6 @@ use crate::raft::{Index, ServerId};
 use crate::sim::cluster::Cluster;
 use crate::sim::packet::{Body, Packet};
 use crate::store::{self, Command, text};
-use crate::story::saved::log_of as log;
-use crate::story::trace;
 use crate::words;
 use crate::words::language::{Phrase, phrase};
 

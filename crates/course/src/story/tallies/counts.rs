@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::facts::{Majority, Turnout, list_receipts};
 use crate::raft::configuration::Configuration;
 use crate::raft::note::{CommittedBy, Note};
 use crate::raft::quorum::majority;
@@ -74,11 +75,16 @@ impl CountRow {
     /// Returns one row for each set of voters in which the configuration needs a majority: two rows in a joint change,
     /// and otherwise one.
     pub(crate) fn list(configuration: &Configuration, got: &[ServerId]) -> Vec<CountRow> {
-        let row = |voters: &BTreeSet<ServerId>| CountRow {
-            voters: voters.clone(),
-            got: got.iter().copied().filter(|id| voters.contains(id)).take(majority(voters.len())).collect(),
+        let row = |turnout: Turnout| CountRow {
+            voters: turnout.voters.clone(),
+            got: got
+                .iter()
+                .copied()
+                .filter(|id| turnout.voters.contains(id))
+                .take(turnout.needed())
+                .collect(),
         };
-        configuration.outgoing.iter().chain([&configuration.voters]).map(row).collect()
+        Majority::count(configuration, &|id| got.contains(&id)).turnouts().into_iter().map(row).collect()
     }
 
     pub fn needed(&self) -> usize {
@@ -140,7 +146,12 @@ pub(super) fn list(cluster: &Cluster, events: &[Event]) -> Vec<Count> {
             Role::Leader(_) => count_for_leader(machine, server, events),
         }
     };
-    cluster.machines.values().filter_map(count).collect()
+    // "A majority has it" is no longer true once one of that majority has lost its disk.
+    let is_outdated = |count: &Count| {
+        let mut counted = count.rows.iter().flat_map(|row| &row.got);
+        count.is_reached && counted.any(|id| cluster.machines.get(id).is_some_and(|it| it.disk.wiped))
+    };
+    cluster.machines.values().filter_map(count).filter(|count| !is_outdated(count)).collect()
 }
 
 /// Counts votes. Raft counts the server's own vote only once it is on disk, but this count shows that vote at once.
@@ -193,11 +204,11 @@ fn count_for_leader(machine: &Machine, server: &Server, events: &[Event]) -> Opt
         new_count(server, Subject::Receipts { index, command }, CountRow::list(configuration, &got))
     };
     match (find_majority(server, waiting, events), waiting) {
-        (Some(Majority::Elected), _) => Some(Count {
+        (Some(Success::Elected), _) => Some(Count {
             is_reached: true,
             ..count_votes(server, Subject::Votes, &list_voters(server.id, events))
         }),
-        (Some(Majority::Committed { index, last_index, late }), _) => {
+        (Some(Success::Committed { index, last_index, late }), _) => {
             let count = receipts(index, server.log.configuration_at(last_index).1, &late);
             Some(Count { is_reached: true, is_fleeting: true, ..count })
         }
@@ -213,7 +224,7 @@ fn count_for_leader(machine: &Machine, server: &Server, events: &[Event]) -> Opt
 }
 
 /// A majority that a leader has just got.
-enum Majority {
+enum Success {
     Elected,
     /// The entry at `index` was committed. `last_index` is where the leader's log ended at that moment, and `late`
     /// lists the followers whose receipts came after the commit.
@@ -227,7 +238,7 @@ enum Majority {
 /// Returns the majority that the leader has just got, if it should still be shown. A majority is shown for `HOLD` at
 /// most. That time never passes while the clock is stopped, so a majority also ends when a later event appends an entry
 /// or brings a receipt for `waiting`, the next entry to be committed.
-fn find_majority(leader: &Server, waiting: Option<Index>, events: &[Event]) -> Option<Majority> {
+fn find_majority(leader: &Server, waiting: Option<Index>, events: &[Event]) -> Option<Success> {
     let (mut late, mut last_index, mut news) = (Vec::new(), leader.log.last_index(), None);
     let recent = latest(events, HOLD);
     for (event, note) in notes_of(leader.id, recent) {
@@ -243,13 +254,13 @@ fn find_majority(leader: &Server, waiting: Option<Index>, events: &[Event]) -> O
             }
             Note::Committed { index, by: CommittedBy::Majority } => {
                 let is_too_old = waiting.is_some() && event.at + SHORT_HOLD <= recent.last()?.at;
-                return (!is_outdated && !is_too_old).then_some(Majority::Committed {
+                return (!is_outdated && !is_too_old).then_some(Success::Committed {
                     index: *index,
                     last_index,
                     late,
                 });
             }
-            Note::Elected { .. } => return (!is_outdated && late.is_empty()).then_some(Majority::Elected),
+            Note::Elected { .. } => return (!is_outdated && late.is_empty()).then_some(Success::Elected),
             _ => {}
         }
     }
@@ -265,14 +276,4 @@ fn list_voters(leader: ServerId, events: &[Event]) -> Vec<ServerId> {
     let mut voters: Vec<ServerId> = notes.filter_map(voter).collect();
     voters.reverse();
     voters
-}
-
-/// Returns the servers that the leader knows to have stored the entry at `index`. The leader itself comes first, but is
-/// listed only once the entry is on its own disk.
-pub(crate) fn list_receipts(machine: &Machine, server: &Server, index: Index) -> Vec<ServerId> {
-    let Role::Leader(leader) = &server.role else { return Vec::new() };
-    let disk = &machine.disk.durable.log;
-    let is_stored = index <= disk.prefix.index || disk.term(index) == server.log.term(index);
-    let others = leader.progress.iter().filter(|(_, progress)| progress.match_index >= index);
-    is_stored.then_some(server.id).into_iter().chain(others.map(|(id, _)| *id)).collect()
 }

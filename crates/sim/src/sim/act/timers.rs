@@ -1,11 +1,12 @@
 //! Statements that fire timers or instruct a leader: membership changes and transfers.
 
 use super::{ActResult, refuse};
-use crate::raft::ServerId;
 use crate::raft::configuration::Configuration;
 use crate::raft::membership::Change;
 use crate::raft::note::{ChangeRefusal, Note};
 use crate::raft::server::{Durable, Input};
+use crate::raft::{ServerId, Term};
+use crate::sim::changes::ChangeGoal;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventDetail;
 use crate::sim::setup::MAX_SERVERS;
@@ -61,8 +62,18 @@ impl Cluster {
     pub(super) fn hand_to_leader(&mut self, at: Option<ServerId>, input: Input) -> ActResult {
         let Some(leader) = at.or_else(|| self.leader()) else { return refuse("there is no leader now") };
         self.require_running(leader)?;
-        self.with_host(leader, |host, call| host.input(input, call));
-        self.check_server_refusal()
+        let mut term = Term(0);
+        self.with_host(leader, |host, call| {
+            term = host.server.current_term;
+            host.input(input.clone(), call);
+        });
+        self.check_server_refusal()?;
+        if let Input::Change(change) = input {
+            self.track_change(leader, term, ChangeGoal::Members(change));
+        } else if let Input::Transfer { to } = input {
+            self.track_change(leader, term, ChangeGoal::Handover(to));
+        }
+        Ok(())
     }
 
     pub(super) fn check_server_refusal(&self) -> ActResult {

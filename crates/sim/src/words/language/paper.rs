@@ -88,6 +88,7 @@ mod tests {
         let has_everyday_word = |name: &&str| {
             english.twin_of(name).map(Vec::as_slice).or(english.parts(name)).unwrap().iter().any(is_everyday)
         };
+        let names = names.filter(|name| !name.starts_with(super::super::everyday::PREFIX));
         let found: Vec<&str> = names.filter(has_everyday_word).collect();
         assert_eq!(found, NOT_ABOUT_COMMITS, "add their twins to english-paper.txt");
     }

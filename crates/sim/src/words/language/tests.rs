@@ -80,7 +80,18 @@ fn english_has_exactly_the_phrases_that_the_code_uses() {
     for name in
         english.names().filter(|name| !is_found_by_english(name) && !script.contains(&format!("'{name}'")))
     {
-        assert!(used.iter().any(|(used, _)| used == name), "{name} is unused");
+        assert!(
+            used.iter().any(|(used, _)| used == name) || everyday::VERSIONS.contains(&name),
+            "{name} is unused"
+        );
+    }
+}
+
+#[test]
+fn an_everyday_version_needs_only_the_slots_of_its_sentence() {
+    let slots = |name: &str| slot_names(Language::english().parts(name).expect(name));
+    for plain in everyday::VERSIONS {
+        assert!(slots(plain).is_subset(&slots(&plain[everyday::PREFIX.len()..])), "{plain}");
     }
 }
 

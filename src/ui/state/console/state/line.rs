@@ -40,7 +40,8 @@ pub enum LineContent {
     Asked(String),
     /// A statement issued by a button or gesture.
     Clicked(String),
-    /// The status of a client's request. `whose` is `None` once its run has been closed.
+    /// The status of a client's request. `whose` is `None` for a change of members, and once its run has been
+    /// closed.
     Answer {
         /// The request's client and sequence number.
         whose: Option<(ClientId, u64)>,
@@ -109,6 +110,9 @@ pub fn sync(console: &mut Rc<ConsoleState>, frame: &Frame, now: Time) {
             let said = match &line.words {
                 LineContent::Answer { whose: Some((client, sequence)), said } if !line.undone && !later => {
                     said.changed_status(&frame.cluster, *client, *sequence)
+                }
+                LineContent::Answer { whose: None, said } if !line.undone && !later => {
+                    said.changed_outcome(&frame.cluster)
                 }
                 _ => None,
             };

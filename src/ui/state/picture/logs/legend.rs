@@ -1,8 +1,8 @@
 //! The legend of exported logs.
 
 use super::{CROWN, HEIGHT, Place, entry_box, pointer, text};
+use crate::facts::Status;
 use crate::raft::Term;
-use crate::story::saved::Status;
 use crate::ui::state::picture::palette::{Palette, term_colours};
 use crate::words::language::phrase;
 

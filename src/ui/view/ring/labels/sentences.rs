@@ -78,7 +78,9 @@ fn refusals(facts: &Facts, mark: &ServerMark, yes: Option<&Ballot>) -> Vec<Remar
     let own = facts.tallies.ballots.iter().filter(|ballot| ballot.voter == mark.id);
     let refusal = |ballot: &Ballot| {
         let why = ballot.denial?;
-        if yes.is_some_and(|yes| why == Denial::AlreadyVoted(yes.candidate)) {
+        // After "its yes was lost", a "so" would give the loss as the reason, of which the voter knows nothing.
+        if yes.is_some_and(|yes| yes.delivery != Delivery::Lost && why == Denial::AlreadyVoted(yes.candidate))
+        {
             return Some((
                 vec![Line::Faint(phrase!("tally.no.so", s = ballot.candidate).to_string())],
                 Vec::new(),

@@ -1,12 +1,12 @@
 //! Which entries are saved, as an observer of the whole cluster sees it. A single server may learn it later.
 
+use super::{Standing, configuration, standing};
 use crate::raft::configuration::Configuration;
 use crate::raft::log::Log;
 use crate::raft::server::Server;
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
-use crate::words;
 
 /// The progress of an entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,17 +37,16 @@ pub fn highest_index(cluster: &Cluster) -> Index {
 
 /// Returns the log in a server's memory or, after a crash, on its disk.
 pub fn log_of(machine: &Machine) -> &Log {
-    machine.host.as_ref().map_or(&machine.disk.durable.log, |host| &host.server.log)
+    machine.log()
 }
 
 /// Returns the most up-to-date log among these servers (§5.4.1).
-pub(super) fn newest_log<'a>(cluster: &'a Cluster, servers: &[ServerId]) -> Option<&'a Log> {
+pub fn newest_log<'a>(cluster: &'a Cluster, servers: &[ServerId]) -> Option<&'a Log> {
     let logs = servers.iter().filter_map(|id| cluster.machines.get(id)).map(log_of);
     logs.max_by_key(|log| (log.last_term(), log.last_index()))
 }
 
 /// The saved entries of a cluster at one moment.
-#[doc(hidden)] // internal
 pub struct SavedEntries<'a> {
     cluster: &'a Cluster,
     /// The most up-to-date log. It contains every committed entry (§5.4).
@@ -71,6 +70,17 @@ impl<'a> SavedEntries<'a> {
         self.cluster.committed().term(index) == Some(term)
             || self.servers().any(|server| index <= server.commit_index && has_it(&server.log))
             || index <= self.committed && self.newest.is_some_and(has_it)
+            || index <= self.committed && self.precedes_snapshot(index, term)
+    }
+
+    /// Returns whether a log has this entry, and after it the last entry of some server's snapshot. By Log Matching, the
+    /// snapshot then covers this very entry (§5.3). A run that begins with snapshots has no other record of that.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    fn precedes_snapshot(&self, index: Index, term: Term) -> bool {
+        let logs = || self.cluster.machines.values().map(log_of);
+        logs().map(|log| &log.prefix).filter(|prefix| index <= prefix.index).any(|prefix| {
+            logs().any(|log| log.term(index) == Some(term) && log.term(prefix.index) == Some(prefix.term))
+        })
     }
 
     /// Returns the index of the last saved entry; zero if there is none.
@@ -81,13 +91,16 @@ impl<'a> SavedEntries<'a> {
     /// Returns the configuration in force. If no server runs, it is read from the newest log.
     pub fn configuration(&self) -> Option<&'a Configuration> {
         let on_disk = || self.newest.map(|log| &**log.configuration_at(log.last_index()).1);
-        words::configuration(self.cluster).or_else(on_disk)
+        configuration(self.cluster).or_else(on_disk)
     }
 
-    /// Returns the voters and learners, in order.
+    /// Returns the voters and learners in order, including those whose removal isn't saved yet.
     pub fn members(&self) -> Vec<ServerId> {
         let configuration = self.configuration().filter(|configuration| !configuration.voters.is_empty());
-        let is_member = |id: &ServerId| configuration.is_none_or(|configuration| configuration.contains(*id));
+        let is_member = |id: &ServerId| {
+            configuration.is_none_or(|it| it.contains(*id))
+                || standing(self.cluster, *id) == Standing::Leaving
+        };
         self.cluster.machines.keys().copied().filter(is_member).collect()
     }
 
@@ -99,7 +112,7 @@ impl<'a> SavedEntries<'a> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::story::tests::cluster;
+    use crate::facts::tests::cluster;
 
     const ELECTED: &str = "set timers=off fsync=0ms\ntimeout S1\nsettle";
 

@@ -1,4 +1,4 @@
-//! Makes a cluster from a script. The tests of the page include this file too.
+//! Makes a cluster from a script. The tests of `story` and of the page include this file too.
 
 use crate::recording::Player;
 use crate::script;

@@ -3,8 +3,7 @@
 //! The predictions are cautious: when in doubt, they say neither that a write will succeed nor that it will fail.
 //! `story::audit` tests them by playing on in a copy of the cluster.
 
-use std::collections::BTreeSet;
-
+use super::{are_majority, has_slow_disk, is_member, log_of, running_servers, would_win};
 use crate::raft::configuration::Configuration;
 use crate::raft::log::{Entry, Log, Payload};
 use crate::raft::options::Changes;
@@ -14,15 +13,14 @@ use crate::raft::{Index, Micros, ServerId};
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
-use crate::sim::settings::{LinkSettings, Share};
-use crate::words;
+use crate::sim::settings::{LinkSettings, Settings, Share};
 
 /// The `Share` that means 100 %: all messages of a link, or the normal speed of a clock.
 const WHOLE: Share = Share(1_000_000);
 
 /// A reason why the future can't be predicted: a condition under which chance or the user decides what happens next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Doubt {
+pub enum Doubt {
     /// Every link loses every message.
     TotalLoss,
     /// A link loses messages.
@@ -50,7 +48,7 @@ impl Doubt {
         let has_bad_disk = |(_, machine): &(&ServerId, &Machine)| {
             let is_slow = machine.disk.own.is_some_and(|(_, longest)| !is_in_time(cluster, common, longest));
             machine.host.is_some()
-                && (machine.disk.fault.is_some() || is_slow && words::has_slow_disk(cluster, machine))
+                && (machine.disk.fault.is_some() || is_slow && has_slow_disk(cluster, machine))
         };
         let is_full = |machine: &Machine| server.max_uncommitted <= log_of(machine).last_index().0 + 1;
         let fsync = cluster.settings.fsync.1;
@@ -96,27 +94,10 @@ fn is_far_off(cluster: &Cluster, machine: &Machine) -> bool {
     machine.timer.is_some_and(|timer| timer.at > cluster.now + longest + longest)
 }
 
-fn log_of(machine: &Machine) -> &Log {
-    machine.host.as_ref().map_or(&machine.disk.durable.log, |host| &host.server.log)
-}
-
-fn running(cluster: &Cluster) -> impl Iterator<Item = &Server> + Clone {
-    cluster.machines.values().filter(|it| it.is_running()).filter_map(|it| Some(&it.host.as_ref()?.server))
-}
-
-/// Returns whether the servers that `is_among` accepts are a majority of the voters. In a joint configuration, they
-/// must be a majority of both the old and the new voters.
-fn are_majority(configuration: &Configuration, is_among: impl Fn(ServerId) -> bool) -> bool {
-    let is_enough = |voters: &BTreeSet<ServerId>| {
-        voters.iter().filter(|id| is_among(**id)).count() >= majority(voters.len())
-    };
-    is_enough(&configuration.voters) && configuration.outgoing.iter().all(is_enough)
-}
-
 /// Returns whether none of the servers that `is_among` accepts can commit a new write, no matter whether the changes of
 /// members that are under way are completed or undone.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn is_hopeless(cluster: &Cluster, is_among: &dyn Fn(ServerId) -> bool) -> bool {
+pub fn is_hopeless(cluster: &Cluster, is_among: &dyn Fn(ServerId) -> bool) -> bool {
     let spreading = spreading_configurations(cluster);
     // A server may lead and commit while the entry that removes or demotes it is still uncommitted.
     let is_open = has_open_change(cluster);
@@ -126,7 +107,7 @@ pub(crate) fn is_hopeless(cluster: &Cluster, is_among: &dyn Fn(ServerId) -> bool
         would_win(cluster, hub)
             || may_lead(hub) && spreading.iter().any(|it| are_majority(it, |id| cluster.can_talk(hub.id, id)))
     };
-    !running(cluster).filter(|server| is_among(server.id)).any(has_chance)
+    !running_servers(cluster).filter(|server| is_among(server.id)).any(has_chance)
 }
 
 /// Returns the configurations that may still be replicated to other servers. These are the configuration in the most
@@ -136,7 +117,7 @@ fn spreading_configurations(cluster: &Cluster) -> Vec<Configuration> {
     let at = |log: &Log, index: Index| Configuration::clone(log.configuration_at(index).1);
     let newest = cluster.machines.values().map(log_of).max_by_key(|log| (log.last_term(), log.last_index()));
     let mut all = Vec::from_iter(newest.map(|log| at(log, log.last_index())));
-    for server in running(cluster) {
+    for server in running_servers(cluster) {
         let Role::Leader(leader) = &server.role else { continue };
         let index = server.configuration_index();
         let may_go_back = cluster.rules.changes() == Changes::Careful && index > server.commit_index;
@@ -168,23 +149,13 @@ fn spreading_configurations(cluster: &Cluster) -> Vec<Configuration> {
     [all, next].concat()
 }
 
-/// Returns whether a server reaches a majority whose logs are no newer than its own (§5.4.1).
-fn would_win(cluster: &Cluster, candidate: &Server) -> bool {
-    let freshness = |log: &Log| (log.last_term(), log.last_index());
-    let would_vote = |id: ServerId| {
-        cluster.can_talk(candidate.id, id)
-            && freshness(log_of(&cluster.machines[&id])) <= freshness(&candidate.log)
-    };
-    are_majority(candidate.configuration(), would_vote)
-}
-
 /// Returns whether no other running server will ever start an election, because each gets the heartbeats of `leader` in
 /// time.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn blocks_elections(cluster: &Cluster, leader: ServerId) -> bool {
+pub fn blocks_elections(cluster: &Cluster, leader: ServerId) -> bool {
     let options = &cluster.settings.server;
     let next_heartbeat = cluster.now + options.heartbeat + cluster.settings.link.latency.1;
-    let Some(leads) = running(cluster).find(|server| server.id == leader) else { return false };
+    let Some(leads) = running_servers(cluster).find(|server| server.id == leader) else { return false };
     let is_content = |server: &Server| {
         server.current_term == leads.current_term
             && server.leader() == Some(leader)
@@ -195,11 +166,11 @@ pub(crate) fn blocks_elections(cluster: &Cluster, leader: ServerId) -> bool {
     !options.checkquorum
         && Doubt::of(cluster).is_none()
         && is_at_rest(leads)
-        && running(cluster).filter(|server| server.id != leader).all(is_content)
+        && running_servers(cluster).filter(|server| server.id != leader).all(is_content)
 }
 
 /// Returns whether a server is a leader with no change of members and no leadership transfer under way.
-pub(crate) fn is_at_rest(leader: &Server) -> bool {
+pub fn is_at_rest(leader: &Server) -> bool {
     let Role::Leader(state) = &leader.role else { return false };
     state.transfer.is_none()
         && state.catch_up.is_none()
@@ -210,7 +181,7 @@ pub(crate) fn is_at_rest(leader: &Server) -> bool {
 /// Returns whether any server's log has a configuration entry that isn't committed. If so, which servers can win an
 /// election depends on which servers receive that entry.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn has_open_change(cluster: &Cluster) -> bool {
+pub fn has_open_change(cluster: &Cluster) -> bool {
     let is_change = |entry: &Entry| matches!(entry.payload, Payload::Configuration(_));
     let first_open = cluster.committed().last_index().next();
     cluster
@@ -222,20 +193,21 @@ pub(crate) fn has_open_change(cluster: &Cluster) -> bool {
 
 /// Returns whether one of the running voters that `is_among` accepts can reach a majority that would vote for it.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn can_elect(cluster: &Cluster, is_among: &dyn Fn(ServerId) -> bool) -> bool {
-    running(cluster).any(|it| is_among(it.id) && it.configuration().is_voter(it.id) && would_win(cluster, it))
+pub fn can_elect(cluster: &Cluster, is_among: &dyn Fn(ServerId) -> bool) -> bool {
+    running_servers(cluster)
+        .any(|it| is_among(it.id) && it.configuration().is_voter(it.id) && would_win(cluster, it))
 }
 
 /// Returns whether the only doubt is `Doubt::SlowLinks`, and `leader` reaches a majority without using the slow links.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn outruns_slow_links(cluster: &Cluster, leader: ServerId) -> bool {
+pub fn outruns_slow_links(cluster: &Cluster, leader: ServerId) -> bool {
     let is_fast = |from: ServerId, to: ServerId| {
         let own = cluster.network.link_settings(from.into(), to.into());
         own.is_none_or(|link| is_in_time(cluster, link, cluster.settings.fsync.1))
     };
     let answers = |id| cluster.can_talk(leader, id) && is_fast(leader, id) && is_fast(id, leader);
     Doubt::of(cluster) == Some(Doubt::SlowLinks)
-        && running(cluster)
+        && running_servers(cluster)
             .any(|it| it.id == leader && is_at_rest(it) && are_majority(it.configuration(), answers))
 }
 
@@ -244,11 +216,12 @@ pub(crate) fn outruns_slow_links(cluster: &Cluster, leader: ServerId) -> bool {
 ///
 /// With other cuts, a server that can't hear the leader may depose it again and again, by passing a higher term through
 /// a third server.
-pub(crate) fn are_cuts_clean(cluster: &Cluster) -> bool {
-    let takes_part = |server: &&Server| server.is_leader() || words::is_member(cluster, server.id);
+pub fn are_cuts_clean(cluster: &Cluster) -> bool {
+    let takes_part = |server: &&Server| server.is_leader() || is_member(cluster, server.id);
     let is_cut = |from: ServerId, to: ServerId| cluster.network.is_cut(from.into(), to.into());
     !cluster.network.any_cut() || {
-        let members: Vec<ServerId> = running(cluster).filter(takes_part).map(|server| server.id).collect();
+        let members: Vec<ServerId> =
+            running_servers(cluster).filter(takes_part).map(|server| server.id).collect();
         let group = |id: ServerId| members.iter().position(|other| cluster.can_talk(id, *other));
         let groups: Vec<(ServerId, Option<usize>)> = members.iter().map(|id| (*id, group(*id))).collect();
         groups
@@ -259,11 +232,18 @@ pub(crate) fn are_cuts_clean(cluster: &Cluster) -> bool {
 
 /// Returns the leader if its log has no entry of its current term, and older entries or a read are waiting for such an
 /// entry (§5.4.2, §8). Returns `None` otherwise, and whenever the no-op is on.
-pub(crate) fn leader_without_own_entry(cluster: &Cluster) -> Option<&Server> {
+pub fn leader_without_own_entry(cluster: &Cluster) -> Option<&Server> {
     let leader = cluster.leader().filter(|_| !cluster.settings.server.noop)?;
-    let server = running(cluster)
+    let server = running_servers(cluster)
         .find(|server| server.id == leader && server.log.last_term() < server.current_term)?;
     let mut calls = cluster.clients.values().filter_map(|client| client.open.as_ref());
     let is_read = |call: &Call| call.asked == leader && call.operation.command.reads_only();
     (server.commit_index < server.log.last_index() || calls.any(is_read)).then_some(server)
+}
+
+/// Returns the longest time that a request takes on a healthy cluster with the common settings, if clients stop waiting
+/// before that. The request, the entry, the acknowledgement and the answer each cross a link, and two disks store the entry.
+pub fn time_beyond_client_timeout(settings: &Settings) -> Option<Micros> {
+    let longest = Micros(4 * settings.link.latency.1.0 + 2 * settings.fsync.1.0);
+    (settings.timers && settings.client_timeout <= longest).then_some(longest)
 }

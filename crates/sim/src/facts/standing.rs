@@ -1,23 +1,19 @@
 //! The progress of a server in a change of members, and which servers disturb a leader.
 
-use super::saved::log_of;
-use super::scene::running_servers;
+use super::{is_member, log_of, running_server, running_servers};
 use crate::raft::configuration::Configuration;
 use crate::raft::log::Payload;
-use crate::raft::progress::Leader;
-use crate::raft::server::{Role, Server};
+use crate::raft::server::Server;
 use crate::raft::{Index, ServerId};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
-use crate::words;
-use crate::words::language::{Phrase, phrase};
 
 /// Maximum number of new leaders after which a removal still counts as the latest news.
 const MAX_LEADERS_SINCE_REMOVAL: usize = 3;
 
 /// Whether a server belongs to the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Standing {
+pub enum Standing {
     /// A voter or a learner.
     Member,
     /// Its removal is in the log, but not committed.
@@ -27,8 +23,8 @@ pub(super) enum Standing {
 }
 
 /// Returns whether a server is a member, is leaving, or is removed.
-pub(super) fn standing(cluster: &Cluster, id: ServerId) -> Standing {
-    if words::is_member(cluster, id) {
+pub fn standing(cluster: &Cluster, id: ServerId) -> Standing {
+    if is_member(cluster, id) {
         return Standing::Member;
     }
     // The leader may be outdated. The most up-to-date log has every committed entry.
@@ -43,32 +39,12 @@ pub(super) fn standing(cluster: &Cluster, id: ServerId) -> Standing {
 }
 
 /// Returns whether a server is in neither the latest nor the committed configuration.
-pub(crate) fn is_removed(cluster: &Cluster, id: ServerId) -> bool {
+pub fn is_removed(cluster: &Cluster, id: ServerId) -> bool {
     standing(cluster, id) == Standing::Removed
 }
 
-/// Returns the word beside a server that is no member: it is leaving until its removal is committed.
-#[doc(hidden)] // internal
-pub fn outsider_label(cluster: &Cluster, id: ServerId) -> Phrase {
-    match standing(cluster, id) {
-        Standing::Leaving => phrase!("log.leaving"),
-        Standing::Member | Standing::Removed if has_failed_to_join(cluster, id) => phrase!("log.not_joined"),
-        Standing::Member | Standing::Removed => phrase!("log.removed"),
-    }
-}
-
-/// Like [`outsider_label`], for the heading of the server's menu.
-#[doc(hidden)] // internal
-pub fn describe_outsider(cluster: &Cluster, id: ServerId) -> Phrase {
-    match standing(cluster, id) {
-        Standing::Leaving => phrase!("menu.is_leaving"),
-        Standing::Member | Standing::Removed if has_failed_to_join(cluster, id) => phrase!("menu.not_joined"),
-        Standing::Member | Standing::Removed => phrase!("menu.is_removed"),
-    }
-}
-
 /// Returns whether a server was started to join, and has no entry of the cluster's log that lets it in.
-pub(super) fn has_failed_to_join(cluster: &Cluster, id: ServerId) -> bool {
+pub fn has_failed_to_join(cluster: &Cluster, id: ServerId) -> bool {
     let (Some(machine), Some(newest)) = (cluster.machines.get(&id), newest_machine(cluster)) else {
         return false;
     };
@@ -79,18 +55,12 @@ pub(super) fn has_failed_to_join(cluster: &Cluster, id: ServerId) -> bool {
 }
 
 /// Returns the first server with this standing.
-pub(super) fn first_with(cluster: &Cluster, wanted: Standing) -> Option<ServerId> {
+pub fn first_with(cluster: &Cluster, wanted: Standing) -> Option<ServerId> {
     cluster.machines.keys().copied().find(|id| standing(cluster, *id) == wanted)
 }
 
-/// Returns whether a committed configuration gives this server a vote.
-pub(super) fn has_committed_vote(cluster: &Cluster, id: ServerId) -> bool {
-    newest_machine(cluster)
-        .is_some_and(|newest| configuration_at(newest, cluster.committed().last_index()).is_voter(id))
-}
-
 /// Returns the server that the leader's latest entry removed, apart from the entries that begin a term.
-pub(super) fn just_removed(cluster: &Cluster, leader: &Server) -> Option<ServerId> {
+pub fn just_removed(cluster: &Cluster, leader: &Server) -> Option<ServerId> {
     let mut latest = leader.log.iter().rev().take(MAX_LEADERS_SINCE_REMOVAL + 1);
     let (index, _) = latest.find(|(_, entry)| entry.payload != Payload::Noop)?;
     let is_removed = |id: &ServerId| {
@@ -101,17 +71,17 @@ pub(super) fn just_removed(cluster: &Cluster, leader: &Server) -> Option<ServerI
 }
 
 /// Returns the first removed server that [`disturbs`].
-pub(super) fn disturber(cluster: &Cluster) -> Option<ServerId> {
+pub fn disturber(cluster: &Cluster) -> Option<ServerId> {
     cluster.machines.keys().copied().find(|id| disturbs(cluster, *id))
 }
 
 /// Returns whether a removed server runs and will ask members for votes, which makes their leader step down
 /// (D 4.2.3).
-pub(super) fn disturbs(cluster: &Cluster, id: ServerId) -> bool {
+pub fn disturbs(cluster: &Cluster, id: ServerId) -> bool {
     let Some(server) = running_server(cluster, id) else { return false };
     let is_heard_by = |other: &ServerId| {
         running_server(cluster, *other).is_some()
-            && words::is_member(cluster, *other)
+            && is_member(cluster, *other)
             && !cluster.network.is_cut(id.into(), (*other).into())
     };
     cluster.settings.timers
@@ -122,13 +92,13 @@ pub(super) fn disturbs(cluster: &Cluster, id: ServerId) -> bool {
 }
 
 /// Returns whether a setting protects the leader from removed servers.
-pub(super) fn is_ignoring_removed_servers(cluster: &Cluster) -> bool {
+pub fn is_ignoring_removed_servers(cluster: &Cluster) -> bool {
     cluster.settings.server.stickiness || cluster.settings.server.prevote
 }
 
 /// Returns a member in a newer term than the leader's, if possible the candidate that began that term. The leader steps
 /// down as soon as it hears from any of them.
-pub(super) fn rival(cluster: &Cluster, leader: ServerId) -> Option<ServerId> {
+pub fn rival(cluster: &Cluster, leader: ServerId) -> Option<ServerId> {
     let leads = running_server(cluster, leader)?;
     let is_newer =
         |other: &&Server| other.current_term > leads.current_term && leads.configuration().contains(other.id);
@@ -139,25 +109,12 @@ pub(super) fn rival(cluster: &Cluster, leader: ServerId) -> Option<ServerId> {
 }
 
 /// Returns whether a server believes that it leads, although a later leader was elected.
-#[doc(hidden)] // internal
 pub fn is_old_leader(cluster: &Cluster, id: ServerId) -> bool {
     let leader_term = |machine: &Machine| {
         Some(&machine.host.as_ref()?.server).filter(|server| server.is_leader()).map(|it| it.current_term)
     };
     let Some(own) = cluster.machines.get(&id).and_then(leader_term) else { return false };
     cluster.machines.values().any(|other| leader_term(other).unwrap_or(log_of(other).last_term()) > own)
-}
-
-/// Returns a server if it is up and not paused.
-pub(super) fn running_server(cluster: &Cluster, id: ServerId) -> Option<&Server> {
-    let machine = cluster.machines.get(&id).filter(|machine| machine.is_running())?;
-    Some(&machine.host.as_ref()?.server)
-}
-
-/// Returns the state that a running server has as leader; `None` if it doesn't lead.
-pub(super) fn leadership(cluster: &Cluster, id: ServerId) -> Option<&Leader> {
-    let Role::Leader(leader) = &running_server(cluster, id)?.role else { return None };
-    Some(leader)
 }
 
 fn newest_machine(cluster: &Cluster) -> Option<&Machine> {

@@ -1,0 +1,178 @@
+//! The answer to a request or to a change of members, in a few words. The command field and the console show it.
+
+use crate::facts::{
+    self, ChangeFailure, ChangeGoal, ChangeRequest, ChangeState, Freshness, Repeat, Reply, Trace, WriteState,
+};
+use crate::raft::Micros;
+use crate::raft::membership::Change;
+use crate::sim::client::Call;
+use crate::sim::cluster::Cluster;
+use crate::sim::statement::ClientId;
+use crate::store::{Command, Response, text};
+use crate::words::language::{Phrase, phrase};
+use crate::words::span;
+
+/// What became of a request. At least one of `result` and `detail` is set.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Answer {
+    pub state: AnswerState,
+    /// The outcome in a word or two, such as `OK.`; `None` while it is open.
+    pub result: Option<Phrase>,
+    /// What follows the result, such as `Saved.`
+    pub detail: Option<Phrase>,
+    /// The time from the request to its result; `None` unless the client has got one.
+    pub took: Option<Micros>,
+}
+
+/// Whether a request needs the user's attention.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum AnswerState {
+    Pending,
+    Finished,
+    /// It had no effect, and never will have. Sending it again may help.
+    Failed,
+}
+
+impl Answer {
+    /// Describes a client's write or read.
+    pub fn of_call(cluster: &Cluster, client: ClientId, call: &Call) -> Answer {
+        match call.operation.command.reads_only() {
+            true => of_read(call),
+            false => of_write(cluster, &Trace::of(cluster, client, call)),
+        }
+    }
+
+    /// Describes a change of members or a handover.
+    pub fn of_change(cluster: &Cluster, request: &ChangeRequest) -> Answer {
+        let (under_way, done) = match request.goal {
+            ChangeGoal::Members(Change::Add { learner: false, .. } | Change::Promote(_)) => {
+                (phrase!("result.catches_up"), phrase!("result.votes"))
+            }
+            ChangeGoal::Members(Change::Remove(_)) => (phrase!("result.leaves"), phrase!("result.removed")),
+            ChangeGoal::Members(
+                Change::Add { learner: true, .. } | Change::Demote(_) | Change::Reconfigure(_),
+            ) => (phrase!("result.unsaved"), phrase!("result.saved")),
+            ChangeGoal::Handover(to) => (phrase!("result.hands_over"), phrase!("result.leads", s = to)),
+        };
+        match request.state {
+            ChangeState::Preparing | ChangeState::Saving if facts::best_minority(cluster).is_some() => {
+                pending(phrase!("result.waits.majority"))
+            }
+            ChangeState::Preparing | ChangeState::Saving => pending(under_way),
+            ChangeState::Undoing => pending(phrase!("result.undoing")),
+            ChangeState::Done => {
+                Answer { took: Some(request.updated_at - request.asked_at), ..finished(done, None) }
+            }
+            ChangeState::NotDone(why) if matches!(request.goal, ChangeGoal::Members(Change::Add { .. })) => {
+                failed(phrase!("result.not_joined"), describe_failure(why))
+            }
+            ChangeState::NotDone(why) => failed(phrase!("result.not_done"), describe_failure(why)),
+        }
+    }
+}
+
+fn pending(detail: Phrase) -> Answer {
+    Answer { state: AnswerState::Pending, result: None, detail: Some(detail), took: None }
+}
+
+fn finished(result: Phrase, detail: Option<Phrase>) -> Answer {
+    Answer { state: AnswerState::Finished, result: Some(result), detail, took: None }
+}
+
+fn failed(result: Phrase, detail: Phrase) -> Answer {
+    Answer { state: AnswerState::Failed, ..finished(result, Some(detail)) }
+}
+
+/// Says why a change wasn't carried out.
+pub(super) fn describe_failure(why: ChangeFailure) -> Phrase {
+    match why {
+        ChangeFailure::TooSlow => phrase!("result.why.slow"),
+        ChangeFailure::LeaderChanged => phrase!("result.why.leader"),
+        ChangeFailure::Replaced => phrase!("result.why.replaced"),
+        ChangeFailure::TakenBack => phrase!("result.why.taken_back"),
+    }
+}
+
+/// Says what a client has heard, if it has no result.
+pub fn describe_missing_result(call: &Call) -> Phrase {
+    match Reply::of(call) {
+        Reply::Awaited => phrase!("result.none"),
+        Reply::NotLeader => phrase!("result.turned_away", s = call.asked),
+        Reply::Busy => phrase!("result.busy", s = call.asked),
+        Reply::TimedOut(Micros(0)) => phrase!("result.timed_out"),
+        Reply::TimedOut(time) => phrase!("result.timed_out.after", time = span(time)),
+        Reply::ServerUnsure | Reply::Answered(..) => phrase!("result.unsure", s = call.asked),
+    }
+}
+
+/// Says that a write was repeated, or that a read's value is old; `None` for any other call.
+pub fn describe_peculiarity(call: &Call) -> Option<Phrase> {
+    match (facts::repeat_of(call), Reply::of(call)) {
+        (Some(Repeat::Recognised), _) => Some(phrase!("result.repeat")),
+        (Some(Repeat::CarriedOut), _) => Some(phrase!("result.repeat.again")),
+        (None, Reply::Answered(_, Freshness::Old)) => Some(phrase!("result.old")),
+        (None, Reply::Answered(_, Freshness::MaybeOld)) => Some(phrase!("result.maybe_old")),
+        (None, _) => None,
+    }
+}
+
+fn of_read(call: &Call) -> Answer {
+    match Reply::of(call) {
+        Reply::Awaited => pending(phrase!("result.none")),
+        Reply::Answered(response, _) => of_response(call, response),
+        Reply::NotLeader | Reply::Busy | Reply::TimedOut(_) | Reply::ServerUnsure => {
+            failed(phrase!("result.not_read"), describe_missing_result(call))
+        }
+    }
+}
+
+/// Describes a write. "Not saved" is said only of what can no longer happen.
+fn of_write(cluster: &Cluster, write: &Trace) -> Answer {
+    let call = write.call;
+    match (write.state, Reply::of(call)) {
+        (WriteState::Pending, Reply::Awaited) => pending(phrase!("result.none")),
+        (WriteState::Pending, Reply::TimedOut(_)) => pending(phrase!("result.timed_out.open")),
+        (WriteState::Pending, _) => pending(phrase!("result.unknown")),
+        (WriteState::Saved, _) if write.is_erased(cluster) => finished(phrase!("result.erased"), None),
+        (WriteState::Saved, Reply::Awaited) => pending(phrase!("result.saved.unanswered")),
+        (WriteState::Saved, Reply::Answered(response, _)) if !call.is_unknown() => {
+            of_response(call, response)
+        }
+        (WriteState::Saved, Reply::TimedOut(_)) => {
+            finished(phrase!("result.saved"), Some(describe_missing_result(call)))
+        }
+        (WriteState::Saved, _) => finished(phrase!("result.saved"), Some(phrase!("result.unheard"))),
+        (WriteState::Lost, _) => failed(phrase!("result.not_saved"), phrase!("result.gone")),
+        (WriteState::Refused, _) => failed(phrase!("result.not_saved"), describe_missing_result(call)),
+    }
+}
+
+fn of_response(call: &Call, response: &Response) -> Answer {
+    let command = &call.operation.command;
+    let count = |count: &i64| count.unsigned_abs();
+    let verbatim = |text: String| phrase!("answer.done", response = text);
+    let result = match (command, response) {
+        (_, Response::Error(error)) => {
+            return finished(phrase!("result.refused"), Some(verbatim(error.sentence.clone())));
+        }
+        (Command::SetIf { .. } | Command::Cas { .. }, Response::No | Response::Nil) => {
+            return finished(phrase!("result.unchanged"), None);
+        }
+        (_, Response::Ok) => phrase!("result.ok"),
+        (Command::HGet { .. }, Response::Nil) => phrase!("result.no_field"),
+        (_, Response::Nil) => phrase!("result.no_key"),
+        (Command::HSet { .. }, Response::Count(n)) => phrase!("result.fields", n = count(n)),
+        (Command::SSet { .. }, Response::Count(n)) => phrase!("result.members", n = count(n)),
+        (Command::Del { .. } | Command::HDel { .. } | Command::SDel { .. }, Response::Count(n)) => {
+            phrase!("result.deleted", n = count(n))
+        }
+        (Command::HGetAll { .. } | Command::SMembers { .. }, Response::List(items)) if items.is_empty() => {
+            phrase!("result.no_key")
+        }
+        (_, Response::Value(value)) if !value.is_empty() => verbatim(text::escaped(value)),
+        (_, other) => verbatim(other.to_string()),
+    };
+    let has_written = !command.reads_only() && *response != Response::Nil;
+    let detail = describe_peculiarity(call).or_else(|| has_written.then(|| phrase!("result.saved")));
+    Answer { took: call.end.as_ref().map(|end| end.at - call.invoked_at), ..finished(result, detail) }
+}

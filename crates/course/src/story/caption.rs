@@ -1,0 +1,67 @@
+//! The sentence about one event, in the selected wording and with what only the cluster's state can add to it.
+
+use super::sides::sides;
+use super::voters::describe_joint_event;
+use crate::facts::{self, Majority, Reply};
+use crate::raft::message::Message;
+use crate::sim::cluster::Cluster;
+use crate::sim::event::{Event, EventDetail, Trigger};
+use crate::sim::statement::{Party, Statement};
+use crate::why::defeats;
+use crate::words::language::{Phrase, Slot, phrase};
+use crate::words::{self, Sentence, join_sentences};
+
+/// Describes an event. `before` are the events before it, and `is_latest` says whether `cluster` is the state right
+/// after the event, and not a later one.
+pub fn describe_event(cluster: &Cluster, before: &[Event], event: &Event, is_latest: bool) -> Sentence {
+    let (phrase, section) = words::caption_phrase(before, event);
+    let is_unusual = cluster.network.any_cut() || !cluster.clients.is_empty();
+    let phrase =
+        is_unusual.then(|| describe_with_state(cluster, event, is_latest)).flatten().unwrap_or(phrase);
+    let text = phrase.in_selected_words().to_string();
+    let candidate = defeats::answered_in(event).filter(|_| is_latest);
+    match candidate.and_then(|id| defeats::describe_result(cluster, id, |rivals| Slot::list(rivals))) {
+        Some(defeat) => Sentence { text: join_sentences([text, defeat.to_string()]), section: Some("§5.2") },
+        None => describe_joint_event(cluster, event).unwrap_or(Sentence { text, section }),
+    }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads first.
+fn describe_with_state(cluster: &Cluster, event: &Event, is_latest: bool) -> Option<Phrase> {
+    describe_split(cluster, event)
+        .or_else(|| describe_timeout(cluster, event))
+        .or_else(|| describe_confirmation(cluster, event).filter(|_| is_latest))
+}
+
+/// Describes a cut link that lies between two sides of a split. A wall is drawn by cutting its links one by one.
+fn describe_split(cluster: &Cluster, event: &Event) -> Option<Phrase> {
+    let Trigger::Act(statement) = &event.trigger else { return None };
+    let Statement::Cut(ends) = **statement else { return None };
+    let groups: Vec<_> = sides(cluster).into_iter().map(|side| side.servers).collect();
+    let side_of = |end: Party| groups.iter().position(|group| group.iter().any(|id| end == (*id).into()));
+    (side_of(ends.from)? != side_of(ends.to)?)
+        .then(|| phrase!("act.split", how = words::act(&Statement::Partition(groups)).text))
+}
+
+/// Describes a client that stops waiting.
+fn describe_timeout(cluster: &Cluster, event: &Event) -> Option<Phrase> {
+    let EventDetail::Closed { client, sequence, .. } = words::main_news(event)? else { return None };
+    let call = cluster.clients.get(client)?.call(*sequence)?;
+    matches!(Reply::of(call), Reply::TimedOut(_)).then(|| match call.operation.command.reads_only() {
+        true => phrase!("closed.timed_out.read", c = *client),
+        false => phrase!("closed.timed_out", c = *client),
+    })
+}
+
+/// Describes an acknowledgement that counts for a waiting read, but doesn't complete its majority.
+fn describe_confirmation(cluster: &Cluster, event: &Event) -> Option<Phrase> {
+    let Trigger::Arrival(packet) = &event.trigger else { return None };
+    let (Party::Server(from), Party::Server(s)) = (packet.from, packet.to) else { return None };
+    let leader = facts::running_server(cluster, s)?;
+    let counts = matches!(packet.message()?, Message::AppendEntriesReply(_))
+        && event.news.is_empty()
+        && leader.configuration().is_voter(from)
+        && leader.has_confirmed_read(from)?;
+    let missing = Majority::of_read(leader)?.missing();
+    (counts && missing > 0).then(|| phrase!("read.counted", s = s, from = from, n = missing))
+}

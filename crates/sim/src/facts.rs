@@ -1,0 +1,42 @@
+//! Works out each fact about a cluster once, so that no two parts of the page can disagree. The answers are enums and
+//! numbers; a view only chooses words for them.
+//!
+//! | question | answer |
+//! |---|---|
+//! | What has a client heard? | [`Reply`] |
+//! | What became of this write? | [`Trace`], with its [`WriteState`] and [`Location`] |
+//! | Is this entry saved, and who has it? | [`SavedEntries`], [`Replication`] |
+//! | What became of this change of members, or handover? | [`ChangeState`] |
+//! | Is this server a member? | [`Standing`] |
+//! | How did this election end? | [`Election`] |
+//! | Can anybody win the next one? | [`NextElection`] |
+//! | Whose majority does this server need? | [`Majority`] |
+//! | What is wrong with this server or link? | [`ProcessState`], [`ClockState`], [`DiskState`], [`Connection`] |
+//! | Will a new write be saved? | [`prospects`] |
+//!
+//! Where the cluster's state doesn't hold the answer, the simulator keeps a record: see `committed.rs`, `changes.rs`,
+//! `leaders.rs` and `observed.rs` in `sim/`. The audit of the page's sentences doesn't use this module, so that a
+//! mistake here can't hide from it.
+
+mod changes;
+mod elections;
+mod faults;
+mod majority;
+pub mod prospects;
+mod replication;
+mod reply;
+mod saved;
+mod servers;
+mod standing;
+mod trace;
+
+pub use crate::sim::changes::{ChangeFailure, ChangeGoal, ChangeRequest, ChangeState};
+pub use crate::sim::fate::request_in_entry;
+pub use crate::sim::observed::{Freshness, Repeat};
+pub use {
+    changes::*, elections::*, faults::*, majority::*, replication::*, reply::*, saved::*, servers::*,
+    standing::*, trace::*,
+};
+
+#[cfg(test)]
+mod tests;

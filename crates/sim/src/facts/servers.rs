@@ -1,0 +1,43 @@
+//! Looks up the running servers, and the configuration that the page shows for the whole cluster.
+
+use std::cmp::Reverse;
+
+use crate::raft::ServerId;
+use crate::raft::configuration::Configuration;
+use crate::raft::progress::Leader;
+use crate::raft::server::{Role, Server};
+use crate::sim::cluster::Cluster;
+
+/// Returns the running servers.
+pub fn running_servers(cluster: &Cluster) -> impl Iterator<Item = &Server> {
+    let running = cluster.machines.values().filter(|machine| machine.is_running());
+    running.filter_map(|machine| Some(&machine.host.as_ref()?.server))
+}
+
+/// Returns a server if it is up and not paused.
+pub fn running_server(cluster: &Cluster, id: ServerId) -> Option<&Server> {
+    let machine = cluster.machines.get(&id).filter(|machine| machine.is_running())?;
+    Some(&machine.host.as_ref()?.server)
+}
+
+/// Returns the state that a running server has as leader; `None` if it doesn't lead.
+pub fn leadership(cluster: &Cluster, id: ServerId) -> Option<&Leader> {
+    let Role::Leader(leader) = &running_server(cluster, id)?.role else { return None };
+    Some(leader)
+}
+
+/// Returns the leader's configuration or, without a leader, that of the running server with the most
+/// up-to-date log. `None` if no server runs, or that server has no configuration.
+pub fn configuration(cluster: &Cluster) -> Option<&Configuration> {
+    let leader = cluster.leader();
+    let freshest = |server: &&Server| {
+        (leader == Some(server.id), server.log.last_term(), server.log.last_index(), Reverse(server.id))
+    };
+    Some(running_servers(cluster).max_by_key(freshest)?.configuration())
+        .filter(|configuration| !configuration.voters.is_empty())
+}
+
+/// Returns whether a server is in the cluster's [`configuration`]. If that is unknown, all servers count as members.
+pub fn is_member(cluster: &Cluster, id: ServerId) -> bool {
+    configuration(cluster).is_none_or(|configuration| configuration.contains(id))
+}

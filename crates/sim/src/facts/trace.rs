@@ -1,0 +1,242 @@
+//! Finds out how far one write has come: where it is copied, whether it is saved, and who has applied it.
+
+use super::elections::packets_under_way;
+use super::{Receipts, Repeat, Replication, SavedEntries, log_of};
+use crate::raft::log::Entry;
+use crate::raft::quorum::majority;
+use crate::raft::{Index, ServerId, Term};
+use crate::sim::client::Call;
+use crate::sim::cluster::Cluster;
+use crate::sim::committed::Commitment;
+use crate::sim::event::Outcome;
+use crate::sim::fate::{Fate, request_in_entry};
+use crate::sim::machine::Machine;
+use crate::sim::packet::Body;
+use crate::sim::statement::ClientId;
+use crate::store::{Command, Response, text};
+
+/// Maximum number of entries searched at the end of each log. It is above the default of `max-uncommitted`.
+const MAX_SEARCHED_ENTRIES: u64 = 1024;
+/// Maximum number of characters with which a sentence names a write.
+const MAX_LABEL_CHARS: usize = 16;
+
+/// What has become of a write.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum WriteState {
+    /// It isn't committed, but still may be.
+    Pending,
+    /// It is committed.
+    Saved,
+    /// It can never be committed.
+    Lost,
+    /// The server didn't put it into its log.
+    Refused,
+}
+
+/// Where a write is now.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Location {
+    /// It is committed at this index, and a log or a snapshot has it.
+    Committed(Index),
+    /// A store has applied it, at an index that is no longer known.
+    Applied,
+    /// These servers have it at this index, and it may still be committed. That takes `missing` more voters
+    /// to store it. `needed` is the size of a majority, in a joint change that of the new voters.
+    Copied { index: Index, on: Vec<ServerId>, missing: usize, needed: usize },
+    /// These servers have it at this index, but it can't be committed there.
+    Overruled { index: Index, on: Vec<ServerId> },
+    /// It is in no log, but a message carries it.
+    InFlight,
+    /// It is in no log and no message. If it was saved, Raft's guarantee is broken.
+    Nowhere,
+}
+
+/// One write at one moment.
+pub struct Trace<'a> {
+    pub client: ClientId,
+    pub call: &'a Call,
+    pub state: WriteState,
+    /// The servers that have it in their log, crashed ones included, each with its index there.
+    copies: Vec<(ServerId, Index)>,
+    /// The index at which it is committed; `None` if it isn't, or if a real server's journal doesn't say.
+    pub committed_at: Option<Index>,
+}
+
+impl<'a> Trace<'a> {
+    /// Looks for a client's write in all logs.
+    pub fn of(cluster: &Cluster, client: ClientId, call: &'a Call) -> Trace<'a> {
+        let applied_at = call.applied_at();
+        let find = |(id, machine): (&ServerId, &Machine)| Some((*id, find_request(machine, client, call)?));
+        let copies: Vec<(ServerId, Index)> = cluster.machines.iter().filter_map(find).collect();
+        // `applied_at` alone would miss some commits: a server may wait for its disk, or crash, before it applies an
+        // entry that it has committed. So also look the copies up in the record of committed entries.
+        let is_committed = |(id, index): &&(ServerId, Index)| {
+            cluster
+                .committed()
+                .term(*index)
+                .is_some_and(|term| log_of(&cluster.machines[id]).term(*index) == Some(term))
+        };
+        let committed_at = applied_at.or_else(|| copies.iter().find(is_committed).map(|(_, index)| *index));
+        let state = match call.end.as_ref().map(|end| &end.outcome) {
+            _ if committed_at.is_some() => WriteState::Saved,
+            Some(Outcome::Answered(_)) => WriteState::Saved,
+            Some(Outcome::NotLeader | Outcome::Busy) => WriteState::Refused,
+            Some(Outcome::Unknown) if is_ruled_out(cluster, client, call) => WriteState::Lost,
+            Some(Outcome::Unknown) | None => WriteState::Pending,
+        };
+        Trace { client, call, state, copies, committed_at }
+    }
+
+    /// Returns the short name of the write.
+    pub fn label(&self) -> String {
+        label(&self.call.operation.command)
+    }
+
+    /// Returns whether the store has answered with an error, so that the write changed no data. An expired session is
+    /// no such error, because an earlier copy of the request may have taken effect.
+    pub fn has_failed(&self) -> bool {
+        let outcome = self.call.end.as_ref().map(|end| &end.outcome);
+        matches!(outcome, Some(Outcome::Answered(Response::Error(_)))) && !self.call.is_unknown()
+    }
+
+    /// Returns what the stores did with a second entry of this write; `None` if they have applied none.
+    pub fn repeat(&self) -> Option<Repeat> {
+        repeat_of(self.call)
+    }
+
+    /// Returns whether `leader` appended the write the last time that it led, and that entry can't be committed any more.
+    /// The client may not know that yet, and may send the write again.
+    pub fn is_discarded_from(&self, cluster: &Cluster, leader: ServerId) -> bool {
+        let last_term = cluster.elected_leaders().iter().rfind(|it| it.server == leader).map(|it| it.term);
+        last_term == Some(self.call.observed.appended_in)
+            && self.state != WriteState::Saved
+            && !cluster.can_commit_request(self.client, self.call.sequence)
+    }
+
+    /// Returns whether the write was saved, but no log has it any more. That takes a broken rule or lost disks.
+    pub fn is_erased(&self, cluster: &Cluster) -> bool {
+        self.committed_at.is_some() && self.copies.is_empty() && !cluster.is_replay()
+    }
+
+    /// Returns where the write is. If its client sent it twice, that is the copy that has come furthest.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn location(&self, cluster: &Cluster) -> Location {
+        let Some((commitment, index, term)) = self.best_copy(cluster) else {
+            return match self.state {
+                WriteState::Saved if self.is_erased(cluster) => Location::Nowhere,
+                WriteState::Saved => self.committed_at.map_or(Location::Applied, Location::Committed),
+                _ if cluster.holds_request(self.client, self.call.sequence) => Location::InFlight,
+                WriteState::Pending | WriteState::Lost | WriteState::Refused => Location::Nowhere,
+            };
+        };
+        let on = self.copies.iter().filter(|(_, at)| *at == index).map(|(id, _)| *id).collect();
+        match commitment {
+            Commitment::Committed => Location::Committed(index),
+            Commitment::Open => {
+                let Replication { missing, new_voters, .. } = Replication::of(cluster, index, term);
+                Location::Copied { index, on, missing, needed: majority(new_voters) }
+            }
+            Commitment::Overruled if is_request_in_flight(cluster, self.client, self.call) => {
+                Location::InFlight
+            }
+            Commitment::Overruled => Location::Overruled { index, on },
+        }
+    }
+
+    /// Counts the voters that have stored the write; `None` if it is in no log.
+    pub fn replication(&self, cluster: &Cluster) -> Option<Replication> {
+        self.best_copy(cluster).map(|(_, index, term)| Replication::of(cluster, index, term))
+    }
+
+    /// Returns the entry that has come furthest: a committed one, or else the newest that can still be committed.
+    fn best_copy(&self, cluster: &Cluster) -> Option<(Commitment, Index, Term)> {
+        let saved = SavedEntries::of(cluster);
+        let judge = |&(id, index): &(ServerId, Index)| match log_of(&cluster.machines[&id]).term(index) {
+            // The entry is in this server's snapshot.
+            None => (Commitment::Committed, index, cluster.committed().term(index).unwrap_or_default()),
+            Some(term) if saved.contains(index, term) => (Commitment::Committed, index, term),
+            Some(term) => (cluster.committed().commitment(index, term), index, term),
+        };
+        let rank = |&(commitment, _, term): &(Commitment, Index, Term)| {
+            (commitment == Commitment::Committed, commitment == Commitment::Open, term)
+        };
+        self.copies.iter().map(judge).max_by_key(rank)
+    }
+
+    /// Returns the servers that have a copy.
+    pub fn holders(&self) -> Vec<ServerId> {
+        self.copies.iter().map(|(id, _)| *id).collect()
+    }
+
+    /// Returns whether this server has a copy.
+    pub fn is_copied_to(&self, id: ServerId) -> bool {
+        self.copies.iter().any(|(holder, _)| *holder == id)
+    }
+
+    /// Returns whether the write is in this server's data.
+    pub fn is_applied_on(&self, cluster: &Cluster, id: ServerId) -> bool {
+        let host = cluster.machines.get(&id).and_then(|machine| machine.host.as_ref());
+        host.zip(self.committed_at).is_some_and(|(host, index)| host.store.applied() >= index.0)
+    }
+
+    /// Returns the receipts of the running leader that appended the write in its own term, if there is one.
+    pub fn receipts(&self, cluster: &Cluster) -> Option<Receipts> {
+        self.copies.iter().find_map(|&(leader, index)| Receipts::of(cluster, leader, index))
+    }
+}
+
+/// Names a write in a few characters: `x = 1`, or `HSET pet`.
+pub fn label(command: &Command) -> String {
+    // One character takes at most four bytes, so the rest of a long value needn't be escaped.
+    let start = |bytes: &[u8]| text::escaped(&bytes[..bytes.len().min(4 * MAX_LABEL_CHARS + 4)]);
+    let label = if let Command::Set { key, value, .. } = command {
+        format!("{} = {}", start(key), start(value))
+    } else {
+        format!("{} {}", command.name(), start(command.key()))
+    };
+    text::cut(label.trim_end(), MAX_LABEL_CHARS)
+}
+
+/// Like [`Trace::repeat`], without searching the logs. A read is never a repeat, even if it goes through the log.
+pub fn repeat_of(call: &Call) -> Option<Repeat> {
+    call.observed.repeat.filter(|_| !call.operation.command.reads_only())
+}
+
+/// Returns the client and the call whose request an entry holds; `None` for other entries.
+fn call_in<'a>(cluster: &'a Cluster, entry: &Entry) -> Option<(ClientId, &'a Call)> {
+    let (client, sequence) = request_in_entry(entry)?;
+    Some((ClientId(client), cluster.clients.get(&ClientId(client))?.call(sequence)?))
+}
+
+/// Returns whether the entry at `index` holds a write that is committed at an earlier index.
+pub fn is_repeat(cluster: &Cluster, index: Index, entry: &Entry) -> bool {
+    let Some((client, call)) = call_in(cluster, entry) else { return false };
+    let first = call.applied_at().or_else(|| Trace::of(cluster, client, call).committed_at);
+    first.is_some_and(|first| first < index) && !call.operation.command.reads_only()
+}
+
+/// Returns whether a write whose client has given up can never be committed. A real client may send its request again at
+/// any time, so its writes are never ruled out.
+fn is_ruled_out(cluster: &Cluster, client: ClientId, call: &Call) -> bool {
+    call.fate == Some(Fate::CannotHappen)
+        || !cluster.is_replay() && !cluster.can_commit_request(client, call.sequence)
+}
+
+fn is_request_in_flight(cluster: &Cluster, client: ClientId, call: &Call) -> bool {
+    packets_under_way(cluster).any(|packet| matches!(&packet.body, Body::Request(it) if it.client_id == client && it.sequence_num == call.sequence))
+}
+
+/// Returns the index of a request in a server's log. Once it is applied, only that index counts.
+fn find_request(machine: &Machine, client: ClientId, call: &Call) -> Option<Index> {
+    let log = log_of(machine);
+    let is_at = |index: &Index| log.get(*index).and_then(request_in_entry) == Some((client.0, call.sequence));
+    if let Some(index) = call.applied_at() {
+        return Some(index).filter(|index| *index <= log.prefix.index || is_at(index));
+    }
+    // The simulator notes where an open or unknown write is applied, so only the later entries can have it. With a rule
+    // off, a write that is answered or refused may be anywhere.
+    let is_tracked = call.end.is_none() || call.is_unknown() || call.observed.appended_in.0 == 0;
+    let applied = machine.host.as_ref().filter(|_| is_tracked).map_or(0, |host| host.store.applied());
+    let last = log.last_index().0;
+    (applied.max(last.saturating_sub(MAX_SEARCHED_ENTRIES)) + 1..=last).map(Index).find(is_at)
+}

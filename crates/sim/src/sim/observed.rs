@@ -1,0 +1,95 @@
+//! Notes what happens to a client's call that neither the client nor the servers remember. These notes never affect the
+//! run.
+
+use std::sync::Arc;
+
+use super::client::Call;
+use super::cluster::Cluster;
+use super::event::Outcome;
+use super::statement::ClientId;
+use crate::raft::{Index, ServerId, Term};
+
+/// The number of a client's latest calls among which a repeated request is looked for.
+const MAX_SEARCHED_CALLS: usize = 64;
+
+/// What the simulator has seen of one call.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Observed {
+    /// The highest index that any server had applied when the call began.
+    pub applied_before: Index,
+    /// The term in which a leader last put the request into its log; zero if no leader has.
+    pub appended_in: Term,
+    /// Whether the call ended because the client stopped waiting.
+    pub has_timed_out: bool,
+    /// `None` unless a second entry with this request was applied.
+    pub repeat: Option<Repeat>,
+    pub freshness: Freshness,
+}
+
+/// What the stores did with a second entry of one request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Repeat {
+    /// The client's session showed that it is a repeat, so the entry changed nothing.
+    Recognised,
+    /// The command was carried out again, because sessions are off.
+    CarriedOut,
+}
+
+/// Whether the answer to a read reflects all writes that were applied before the read began.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Freshness {
+    #[default]
+    Current,
+    /// The answering server lacked entries, and no server that has applied them is up to compare with.
+    MaybeOld,
+    /// The answering server lacked entries, and a server that has applied them answers differently.
+    Old,
+}
+
+impl Cluster {
+    /// Returns a client's open call, if it has this sequence number.
+    pub(super) fn open_call_mut(&mut self, id: ClientId, sequence: u64) -> Option<&mut Call> {
+        self.clients.get_mut(&id)?.open.as_mut().filter(|call| call.sequence == sequence)
+    }
+
+    /// Notes that a store has applied a new entry with this request, if the request had been applied before.
+    pub(super) fn observe_repeat(&mut self, id: ClientId, sequence: u64, repeat: Repeat) {
+        if let Some(call) = self.open_call_mut(id, sequence) {
+            call.observed.repeat = call.applied_at().map(|_| repeat);
+            return;
+        }
+        let Some(closed) = self.clients.get_mut(&id).map(|client| &mut client.closed) else { return };
+        let is_repeated = |call: &Arc<Call>| call.sequence == sequence && call.applied_at().is_some();
+        let from_end = closed.iter().rev().take(MAX_SEARCHED_CALLS).position(is_repeated);
+        if let Some(call) = from_end.and_then(|from_end| closed.get_mut(closed.len() - 1 - from_end)) {
+            Arc::make_mut(call).observed.repeat = Some(repeat);
+        }
+    }
+
+    /// Notes whether a server that answers a read lacks entries that were applied before the read began.
+    pub(super) fn observe_answer(&mut self, server: ServerId, id: ClientId, sequence: u64) {
+        let Some(host) = self.machines.get(&server).and_then(|machine| machine.host.as_ref()) else { return };
+        let applied = Index(host.store.applied());
+        if let Some(call) = self.open_call_mut(id, sequence)
+            && applied < call.observed.applied_before
+            && call.operation.command.reads_only()
+        {
+            call.observed.freshness = Freshness::MaybeOld;
+        }
+    }
+
+    /// Compares an answer that may be old with the answer of the store that is furthest ahead.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(super) fn compare_answer(&self, call: &Call, outcome: &Outcome) -> Freshness {
+        let Outcome::Answered(response) = outcome else { return Freshness::Current };
+        let stores = self.machines.values().filter_map(|machine| Some(&machine.host.as_ref()?.store));
+        let ahead = stores.max_by_key(|store| store.applied());
+        match ahead.filter(|store| store.applied() >= call.observed.applied_before.0) {
+            None => Freshness::MaybeOld,
+            Some(store) if store.read(&call.operation.command, call.operation.revision) == *response => {
+                Freshness::Current
+            }
+            Some(_) => Freshness::Old,
+        }
+    }
+}
