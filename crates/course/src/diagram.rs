@@ -3,7 +3,8 @@
 //! Events are placed one by one, oldest first, without looking at later ones. So what has been drawn stays where it is when
 //! the run goes on.
 //!
-//! 1. `reader` decides what of an event is worth drawing, and `captions` finds the words for it. The result is a `step`.
+//! 1. `reader` decides what of an event is worth drawing, and `captions` what to say about it. Each caption's words are
+//!    made from a `claim`. The result is a `step`.
 //! 2. `layout` gives the step its place in time, and `labels` gives each caption a place where it covers no other.
 //! 3. The result is a `figure`. `svg` draws it, and `places` says what is where in it.
 //!
@@ -12,10 +13,12 @@
 #[doc(hidden)]
 pub mod audit;
 mod captions;
+mod claim;
 mod export;
 mod figure;
 mod labels;
 mod layout;
+mod old_logs;
 mod places;
 mod reader;
 mod sheet;

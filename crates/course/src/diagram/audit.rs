@@ -1,49 +1,44 @@
-//! Checks that every label in the History view is true, by comparing the label's English words with the state of the
-//! cluster before and after the label's event.
+//! Checks that every label in the History view is true, by comparing the label's claim with the state of the cluster
+//! before and after the label's event.
 //!
 //! This is test code. It checks the runs that `story::audit` plays. Like that module, it is part of the library so that
 //! tests in other crates can call it.
 
+#[cfg(test)]
+mod tests;
+
 use std::collections::BTreeMap;
 
-use super::figure::{Caption, Tone};
+use super::claim::{Claim, LeadershipClaim, LogClaim, MachineClaim, RunClaim};
+use super::figure::{Caption, Cuts};
 use super::reader::Reader;
 use super::style::Style;
 use crate::check::CheckedCluster;
 use crate::raft::message::{Message, RequestVote};
+use crate::raft::note::{Denial, Refusal, SteppedDown};
 use crate::raft::server::{Role, Server};
-use crate::raft::{Index, ServerId, Term, Time};
+use crate::raft::{Index, ServerId, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, EventId, Trigger};
 use crate::sim::packet::{Answer, Body, Packet};
-use crate::sim::statement::{Party, Statement};
 use crate::story::audit::Played;
 use crate::story::sides::is_gone;
 
-/// Replays a run and checks its labels in both wordings: everyday words, and the Raft paper's terms.
+/// Replays a run and checks its labels in both directions of time, which label cut links differently.
 ///
 /// # Errors
-/// If a label is false, or if there is no check for it.
+/// If a label is false, or if it has no claim.
 pub fn check_labels(Played { setup, events }: &Played) -> Result<(), String> {
     let mut checked = CheckedCluster::new(setup).map_err(|refused| refused.to_string())?;
-    let mut readers = [false, true].map(|has_paper_words| {
-        Reader::new(&checked.cluster, EventId(0), Time(0), Style { has_paper_words, ..Style::default() }).0
-    });
+    let styles = [Style::default(), Style::default().fit_width(360, checked.cluster.machines.len())];
+    let mut readers = styles.map(|style| Reader::new(&checked.cluster, EventId(0), Time(0), style).0);
     for event in events {
-        let before = servers(&checked.cluster);
-        match &event.trigger {
-            Trigger::Act(statement) => drop(checked.act(statement)),
-            _ => drop(checked.step()),
-        }
-        let change = Change { event, before, checked: &checked };
-        for caption in readers.iter_mut().flat_map(|reader| reader.read(event, &checked).captions) {
-            let fault = match change.is_true(&caption) {
-                Some(true) => continue,
-                Some(false) => "is false",
-                None => "has no check",
-            };
-            let Caption { row, lines, .. } = caption;
-            return Err(format!("seed {}, {}us: {lines:?} at {row} {fault}", setup.seed, event.at.0));
+        let change = Change::replay(event, &mut checked);
+        for caption in readers.iter_mut().flat_map(|reader| reader.read(event, change.checked).captions) {
+            let Caption { lines, claim, .. } = caption;
+            if !claim.as_ref().is_some_and(|claim| change.is_true(claim)) {
+                return Err(format!("seed {}, {}us: {lines:?} is false: {claim:?}", setup.seed, event.at.0));
+            }
         }
     }
     Ok(())
@@ -53,21 +48,32 @@ fn servers(cluster: &Cluster) -> BTreeMap<ServerId, Server> {
     cluster.machines.iter().filter_map(|(id, it)| Some((*id, it.host.as_ref()?.server.clone()))).collect()
 }
 
+fn count_waiting(cluster: &Cluster) -> usize {
+    cluster.machines.values().map(|machine| machine.inbox.len()).sum()
+}
+
 fn leads(server: &Server) -> bool {
     matches!(server.role, Role::Leader(_))
 }
 
-fn is_redirection(detail: &EventDetail) -> bool {
-    matches!(detail, EventDetail::Sent(packet)
-        if matches!(&packet.body, Body::Reply(reply) if matches!(reply.answer, Answer::NotLeader(None))))
+/// Returns a server's nextIndex for a follower; `None` if the server doesn't lead that follower.
+fn next_index_for(server: &Server, follower: ServerId) -> Option<Index> {
+    let Role::Leader(leader) = &server.role else { return None };
+    Some(leader.progress.get(&follower)?.next_index)
 }
 
-/// Replaces each number in a text with `#`, and returns the numbers too.
-fn take_numbers(text: &str) -> (String, Vec<u64>) {
-    let numbers = text.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse().ok());
-    let mut pattern: Vec<char> = text.chars().map(|it| if it.is_ascii_digit() { '#' } else { it }).collect();
-    pattern.dedup_by(|one, other| *one == '#' && *other == '#');
-    (pattern.into_iter().collect(), numbers.collect())
+/// Returns whether `why` is a true reason for a voter to refuse a request.
+fn is_true_denial(why: Denial, request: &RequestVote, voter: &Server) -> bool {
+    let log = &voter.log;
+    match why {
+        Denial::StaleTerm => request.term <= voter.current_term,
+        Denial::AlreadyVoted(other) => voter.voted_for == Some(other) && other != request.candidate_id,
+        Denial::OlderLastTerm { .. } => request.last_log_term < log.last_term(),
+        Denial::ShorterLog { .. } => {
+            request.last_log_term == log.last_term() && request.last_log_index < log.last_index()
+        }
+        Denial::LeaderNear => !leads(voter),
+    }
 }
 
 /// One event, with the running servers before it and the cluster after it.
@@ -75,145 +81,192 @@ struct Change<'a> {
     event: &'a Event,
     before: BTreeMap<ServerId, Server>,
     checked: &'a CheckedCluster,
+    /// Whether a server handled what had waited while it was paused, or blocked by its disk.
+    has_read_inbox: bool,
 }
 
-impl Change<'_> {
-    /// Returns whether a caption is true of this event; `None` if there is no check for the caption's words.
-    fn is_true(&self, caption: &Caption) -> Option<bool> {
-        let (cluster, text) = (&self.checked.cluster, caption.lines.join(" / "));
-        let Party::Server(id) = caption.row else { return Some(self.is_true_above_servers(caption, &text)) };
-        let (words, numbers) = take_numbers(&text);
-        let machine = &cluster.machines[&id];
-        let (before, after) = (self.before.get(&id), machine.host.as_ref().map(|host| &host.server));
-        let is_named = |other: &ServerId| numbers.contains(&u64::from(other.0));
-        let is_deaf_to = |other: &ServerId| cluster.network.is_cut((*other).into(), id.into());
-        let mut others = cluster.machines.keys().filter(|other| **other != id && !is_gone(cluster, **other));
-        Some(match (words.as_str(), before.zip(after)) {
-            ("crashes", _) => before.is_some() && after.is_none(),
-            ("switched off", _) => before.is_some() && is_gone(cluster, id),
-            ("restarts", _) => before.is_none() && after.is_some(),
-            ("paused", _) => machine.paused,
-            ("resumes", _) => !machine.paused,
-            _ if words.starts_with("cut off") => others.all(|other| is_named(other) || is_deaf_to(other)),
-            _ if words.starts_with("can’t hear") => {
-                others.all(|other| !is_named(other) || is_deaf_to(other))
-            }
-            // A server that resumes handles all its waiting messages in one event, so the states between them are unknown.
-            _ if matches!(&self.event.trigger, Trigger::Act(it) if matches!(**it, Statement::Resume(_))) => {
-                true
-            }
-            (_, Some((before, after))) if let Tone::Entry(term) = caption.tone => {
-                let has_grown = after.log.last_index() > before.log.last_index();
-                (leads(before) || leads(after)) && has_grown && after.log.last_term() == term
-            }
-            (words, Some(both)) => self
-                .is_true_of_election(words, &numbers, both)
-                .or_else(|| self.is_true_of_log(words, &numbers, both))?,
-            (_, None) => return None,
-        })
+impl<'a> Change<'a> {
+    /// Repeats an event in a cluster that is in the state just before that event.
+    fn replay(event: &'a Event, checked: &'a mut CheckedCluster) -> Change<'a> {
+        let before = servers(&checked.cluster);
+        let waiting = count_waiting(&checked.cluster);
+        match &event.trigger {
+            Trigger::Act(statement) => drop(checked.act(statement)),
+            _ => drop(checked.step()),
+        }
+        let has_read_inbox = count_waiting(&checked.cluster) < waiting;
+        Change { event, before, checked, has_read_inbox }
     }
 
-    /// Returns whether a caption on the top row is true. That row shows the script's statements, the clients' requests
-    /// and results, broken guarantees and the healing of the network.
-    fn is_true_above_servers(&self, caption: &Caption, text: &str) -> bool {
-        let is_call = |detail: &EventDetail| {
-            matches!(detail, EventDetail::Invoked { client, .. } | EventDetail::Closed { client, .. }
-                if caption.row == Party::Client(*client))
-        };
-        match &self.event.trigger {
-            _ if caption.tone == Tone::Alarm => !self.checked.witness.violations().is_empty(),
-            _ if text == "network healed" => !self.checked.cluster.network.any_cut(),
-            Trigger::Act(statement) if statement.to_string().starts_with(text.trim_end_matches('…')) => {
-                true
-            }
-            _ => self.event.news.iter().any(is_call),
+    fn is_true(&self, claim: &Claim) -> bool {
+        match claim {
+            Claim::Run(claim) => self.is_true_of_run(claim),
+            Claim::Machine(id, claim) => self.is_true_of_machine(*id, claim),
+            // A server handles all its waiting messages in one event, so the states between them are unknown.
+            Claim::Leadership(..) | Claim::Log(..) if self.has_read_inbox => true,
+            Claim::Leadership(id, claim) => self.is_true_of_leadership(*id, *claim),
+            Claim::Log(id, claim) => self.is_true_of_log(*id, claim),
         }
     }
 
-    /// Returns the RequestVote or PreVote that arrives in this event, or that a paused server received earlier and
-    /// handles in this event. Returns `None` if there is neither.
-    fn vote_request(&self) -> Option<&RequestVote> {
+    /// Returns a server before and after the event; `None` if it was down at either time.
+    fn states(&self, id: ServerId) -> Option<(&Server, &Server)> {
+        Some((self.before.get(&id)?, &self.checked.cluster.machines[&id].host.as_ref()?.server))
+    }
+
+    /// Returns the Raft message that reaches a server in this event; `None` if there is none.
+    fn message_to(&self, id: ServerId) -> Option<&Message> {
         let packet: &Packet = match &self.event.trigger {
             Trigger::Arrival(packet) => packet,
             _ => self.event.handled.as_ref()?,
         };
-        match &packet.body {
-            Body::Server(Message::RequestVote(request) | Message::PreVote(request)) => Some(request),
-            _ => None,
+        let Body::Server(message) = &packet.body else { return None };
+        (packet.to == id.into()).then_some(message)
+    }
+
+    /// Returns this candidate's RequestVote or PreVote; `None` if it isn't what reaches the voter in this event.
+    fn vote_request(&self, voter: ServerId, candidate: ServerId) -> Option<&RequestVote> {
+        let (Message::RequestVote(request) | Message::PreVote(request)) = self.message_to(voter)? else {
+            return None;
+        };
+        (request.candidate_id == candidate).then_some(request)
+    }
+
+    fn is_cut(&self, from: ServerId, to: ServerId) -> bool {
+        self.checked.cluster.network.is_cut(from.into(), to.into())
+    }
+
+    /// Returns whether a server hears no other server outside `side`.
+    fn is_cut_off(&self, id: ServerId, side: &[ServerId]) -> bool {
+        let cluster = &self.checked.cluster;
+        let mut others = cluster.machines.keys().filter(|other| **other != id && !is_gone(cluster, **other));
+        others.all(|other| side.contains(other) || self.is_cut(*other, id))
+    }
+
+    fn is_true_of_run(&self, claim: &RunClaim) -> bool {
+        let mut details = self.event.news.iter();
+        match claim {
+            RunClaim::Broken(invariant) => {
+                self.checked.witness.violations().iter().any(|it| it.invariant == *invariant)
+            }
+            RunClaim::Executed(statement) => {
+                matches!(&self.event.trigger, Trigger::Act(it) if it == statement)
+            }
+            RunClaim::Healed => !self.checked.cluster.network.any_cut(),
+            RunClaim::Cut(Cuts { sides, links }) => {
+                sides.iter().all(|side| side.iter().all(|id| self.is_cut_off(*id, side)))
+                    && links.iter().all(|(from, to)| self.is_cut(*from, *to))
+            }
+            RunClaim::Invoked { client: id, command: claimed } => details.any(|detail| {
+                matches!(detail, EventDetail::Invoked { client, command, .. }
+                    if client == id && command == claimed)
+            }),
+            RunClaim::Closed { client: id, asked: server, outcome: claimed } => details.any(|detail| {
+                matches!(detail, EventDetail::Closed { client, asked, outcome, .. }
+                    if client == id && asked == server && outcome == claimed)
+            }),
         }
     }
 
-    fn is_true_of_election(&self, words: &str, numbers: &[u64], both: (&Server, &Server)) -> Option<bool> {
-        let (before, after) = both;
-        let fits = |test: &dyn Fn(&RequestVote) -> bool| self.vote_request().is_none_or(test);
-        let own_end = (after.log.last_term(), after.log.last_index());
-        let is_sender = |it: &RequestVote| u64::from(it.candidate_id.0) == numbers[0];
-        Some(match words {
-            "vote?" | "RequestVote" => {
-                after.current_term > before.current_term && after.voted_for == Some(after.id)
-            }
-            "pre-vote?" | "PreVote" => {
-                matches!(after.role, Role::PreCandidate { .. }) || after.current_term > before.current_term
-            }
-            "voted for S#" => after.voted_for.is_some_and(|it| u64::from(it.0) == numbers[0]),
-            "would vote for S#" => {
-                fits(&|it| is_sender(it) && (it.last_log_term, it.last_log_index) >= own_end)
-            }
-            "no: has voted" => fits(&|it| after.voted_for.is_some_and(|voted| voted != it.candidate_id)),
-            "no: S#’s term is too old" => fits(&|it| is_sender(it) && it.term <= after.current_term),
-            "no: S#’s log is too old" => fits(&|it| is_sender(it) && it.last_log_term < own_end.0),
-            "no: S#’s log is too short" => {
-                fits(&|it| is_sender(it) && it.last_log_term == own_end.0 && it.last_log_index < own_end.1)
-            }
-            "no to S#: has a leader" => !leads(after) && fits(&is_sender),
-            "no to S#: is the leader" => leads(after) && fits(&is_sender),
-            "# vote, needs #" | "# votes, needs #" => {
-                matches!(&after.role, Role::Candidate { votes } if votes.len() as u64 >= numbers[0])
-            }
-            "elected" => leads(after) && (!leads(before) || after.current_term > before.current_term),
-            "steps down" => leads(before) && !leads(after),
-            "steps down / hears of a newer term" => leads(before) && after.current_term > before.current_term,
-            "steps down / is removed" => !leads(after) && !after.configuration().is_voter(after.id),
-            "steps down / hears no majority" => {
-                leads(before) && !leads(after) && self.checked.cluster.settings.server.checkquorum
-            }
-            "no: ask S#" => !leads(after),
-            // The server may still be the leader: a leader that is transferring its leadership also gives this answer.
-            "no: ask another server" => self.event.news.iter().any(is_redirection),
-            "still leader?" | "heartbeat" | "take over" | "TimeoutNow" | "snapshot" | "InstallSnapshot" => {
-                leads(before) || leads(after)
-            }
-            _ => return None,
-        })
+    fn is_true_of_machine(&self, id: ServerId, claim: &MachineClaim) -> bool {
+        let machine = &self.checked.cluster.machines[&id];
+        let was_running = self.before.contains_key(&id);
+        match claim {
+            MachineClaim::Crashes => was_running && machine.host.is_none(),
+            MachineClaim::SwitchedOff => was_running && is_gone(&self.checked.cluster, id),
+            MachineClaim::Restarts => !was_running && machine.host.is_some(),
+            MachineClaim::Paused => machine.paused,
+            MachineClaim::Resumes => !machine.paused,
+            MachineClaim::CutOff { with } => self.is_cut_off(id, with),
+            MachineClaim::CannotHear(others) => others.iter().all(|other| self.is_cut(*other, id)),
+        }
     }
 
-    fn is_true_of_log(&self, words: &str, numbers: &[u64], both: (&Server, &Server)) -> Option<bool> {
-        let (before, after) = both;
-        let (log, committed) = (&after.log, self.checked.cluster.committed().last_index());
-        let index = Index(numbers.first().copied().unwrap_or_default());
-        let is_replaced =
-            |index: Index| before.log.get(index).is_some() && before.log.term(index) != log.term(index);
-        Some(match words {
-            "entry # saved" | "entry # committed" => before.commit_index < index && index <= committed,
-            "not saved / entry # is from old term #" | "not committed / entry # is from old term #" => {
-                let term = Term(numbers[1]);
+    fn is_true_of_leadership(&self, id: ServerId, claim: LeadershipClaim) -> bool {
+        use LeadershipClaim::*;
+        let Some((before, after)) = self.states(id) else { return false };
+        let has_new_term = after.current_term > before.current_term;
+        let has_stepped_down = leads(before) && !leads(after);
+        match claim {
+            AsksForVotes { is_pre: false } => has_new_term && after.voted_for == Some(id),
+            AsksForVotes { is_pre: true } => matches!(after.role, Role::PreCandidate { .. }) || has_new_term,
+            GrantsVote { candidate, is_pre: false } => after.voted_for == Some(candidate),
+            GrantsVote { candidate, is_pre: true } => {
+                let own_end = (after.log.last_term(), after.log.last_index());
+                self.vote_request(id, candidate)
+                    .is_some_and(|it| (it.last_log_term, it.last_log_index) >= own_end)
+            }
+            DeniesVote { candidate, why, .. } => {
+                self.vote_request(id, candidate).is_some_and(|request| is_true_denial(why, request, after))
+            }
+            DeniesVoteAsLeader { candidate } => leads(after) && self.vote_request(id, candidate).is_some(),
+            LacksVotes { votes: count, needed } => {
+                count < needed && matches!(&after.role, Role::Candidate { votes } if votes.len() >= count)
+            }
+            Elected => leads(after) && (!leads(before) || has_new_term),
+            StepsDown(SteppedDown::LeaderHeard) => has_stepped_down,
+            StepsDown(SteppedDown::HigherTerm) => leads(before) && has_new_term,
+            StepsDown(SteppedDown::Removed) => !leads(after) && !after.configuration().is_voter(id),
+            StepsDown(SteppedDown::NoQuorum) => {
+                has_stepped_down && self.checked.cluster.settings.server.checkquorum
+            }
+            HandsOver | SendsHeartbeats | ConfirmsLeadership => leads(before) || leads(after),
+            Redirects { leader } => {
+                let answer = Answer::NotLeader(leader);
+                let is_sent =
+                    self.event.sent().any(|it| matches!(&it.body, Body::Reply(it) if it.answer == answer));
+                // A leader that is transferring its leadership also refuses requests, but names no other server.
+                is_sent && (leader.is_none() || !leads(after))
+            }
+        }
+    }
+
+    fn is_true_of_log(&self, id: ServerId, claim: &LogClaim) -> bool {
+        use LogClaim::*;
+        let Some((before, after)) = self.states(id) else { return false };
+        let log = &after.log;
+        let committed = self.checked.cluster.committed().last_index();
+        let has_changed = |index: Index| before.log.term(index) != log.term(index);
+        let is_replaced = |index: Index| before.log.get(index).is_some() && has_changed(index);
+        let is_stored =
+            |index: Index| index <= log.prefix.index || log.get(index).is_some() && has_changed(index);
+        match *claim {
+            Appends { index, term, .. } => {
+                (leads(before) || leads(after))
+                    && index > before.log.last_index()
+                    && log.term(index) == Some(term)
+            }
+            Commits { index, .. } => {
+                before.commit_index < index && index <= after.commit_index.min(committed)
+            }
+            CannotCommit { index, term } => {
                 index > committed && log.term(index) == Some(term) && term < after.current_term
             }
-            "gets entries #–#" => (numbers[0]..=numbers[1]).map(Index).all(|it| {
-                it <= log.prefix.index || log.get(it).is_some() && before.log.term(it) != log.term(it)
-            }),
-            "deletes entry #" | "deletes entries #–#" => numbers.iter().all(|it| is_replaced(Index(*it))),
-            "no: old term" => after.current_term > Term(0),
-            "no: lacks entry #" => log.last_index() < index,
-            "no: entry # differs" => log.last_index() >= index,
-            "retries S# from entry #" | "nextIndex[S#] = #" => leads(after),
-            "snapshot up to entry #" => log.prefix.index >= index,
-            "gets a snapshot up to entry #" => before.log.prefix.index < index && index <= log.prefix.index,
-            _ if words.ends_with(" saved") || words.ends_with(" committed") => {
-                before.commit_index < after.commit_index && after.commit_index <= committed
+            Stores { from, to } => (from.0..=to.0).map(Index).all(is_stored),
+            Overwrites { index, .. } => is_replaced(index),
+            Deletes { from, to } => (from.0..=to.0).map(Index).all(is_replaced),
+            Refuses { prev, why } => self.is_true_refusal(prev, why, before),
+            BacksUp { follower, next_index } => {
+                next_index_for(after, follower) == Some(next_index)
+                    && next_index_for(before, follower).is_some_and(|old| old > next_index)
             }
-            _ if words.ends_with(" overwritten") => before.log.iter().any(|(index, _)| is_replaced(index)),
-            _ => return None,
-        })
+            Compacts(index) => before.log.prefix.index <= index && index <= log.prefix.index,
+            SendsSnapshot => leads(before) || leads(after),
+            InstallsSnapshot(index) => before.log.prefix.index < index && index <= log.prefix.index,
+        }
+    }
+
+    /// Returns whether an AppendEntries with the prevLogIndex `prev` arrives, and the receiver must refuse it for this reason.
+    fn is_true_refusal(&self, prev: Index, why: Refusal, receiver: &Server) -> bool {
+        let Some(Message::AppendEntries(request)) = self.message_to(receiver.id) else { return false };
+        let is_stale = request.term < receiver.current_term;
+        let has_reason = match why {
+            Refusal::StaleTerm => is_stale,
+            Refusal::Missing { .. } => !is_stale && receiver.log.last_index() < prev,
+            Refusal::Conflict { .. } => {
+                !is_stale && receiver.log.term(prev).is_some_and(|own| own != request.prev_log_term)
+            }
+        };
+        has_reason && request.prev_log_index == prev
     }
 }

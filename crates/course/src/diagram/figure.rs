@@ -1,6 +1,7 @@
 //! A diagram that has been laid out. Positions are in pixels: `x` runs along time and `y` across the rows, also if the
 //! picture is turned so that time runs down.
 
+use super::claim::Claim;
 use super::step::Post;
 use super::style::Style;
 use crate::raft::{Micros, ServerId, Term, Time};
@@ -182,6 +183,9 @@ pub struct Caption {
     /// Whether the caption reports a vote, a count of votes or a commit. Such a caption can be hidden, because it might
     /// give away the answer to a lesson's question.
     pub is_verdict: bool,
+    /// The claim from which the words were made; `None` for the end of a quiet time, and in a figure of another Raft's
+    /// message log.
+    pub(super) claim: Option<Claim>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -9,10 +9,10 @@ use std::sync::Arc;
 
 use super::captions::{Writer, name_message};
 use super::figure::{ArrowKind, Cuts, Look, Mark, Standing, TOP_ROW};
+use super::old_logs::OldLogs;
 use super::step::{End, Post, Step};
 use super::style::{Level, Style};
 use crate::check::CheckedCluster;
-use crate::raft::log::Log;
 use crate::raft::message::Message;
 use crate::raft::note::{CommittedBy, Note};
 use crate::raft::server::Role;
@@ -47,8 +47,8 @@ pub(super) struct Reader {
     cuts: Cuts,
     /// If the latest event cut (`true`) or healed (`false`) one link: its time, and which of the two it did.
     link_change: Option<(Time, bool)>,
-    /// Each server's log, so that an overwritten entry can be named. The map is empty during routine traffic.
-    logs: BTreeMap<ServerId, Log>,
+    /// Empty during routine traffic.
+    logs: OldLogs,
     /// The clients whose open request is drawn.
     drawn_calls: BTreeSet<ClientId>,
     /// The indexes of the uncommitted entries that were appended for drawn requests during routine traffic.
@@ -271,8 +271,7 @@ impl Reader {
     }
 
     fn update_logs(&mut self, cluster: &Cluster) {
-        let machines = cluster.machines.iter().filter(|_| !self.is_busy);
-        self.logs = machines.map(|(id, machine)| (*id, log_of(machine).clone())).collect();
+        self.logs = if self.is_busy { OldLogs::default() } else { OldLogs::of(cluster, self.style) };
     }
 
     fn update_looks(&mut self, cluster: &Cluster) -> Vec<(ServerId, Look)> {

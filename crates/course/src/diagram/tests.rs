@@ -102,6 +102,18 @@ fn an_overwritten_entry_is_named_by_the_command_that_is_lost() {
 }
 
 #[test]
+fn a_change_of_members_keeps_its_name_when_its_last_copy_is_overwritten() {
+    let figure = lay_out(
+        "cluster 5\ntimeout S1\nrun 100ms\npartition S1 S2 | S3 S4 S5\nremove S5\nrun 50ms\n\
+         timeout S3\nrun 100ms\nheal\nrun 200ms",
+    );
+    for row in ["S1", "S2"] {
+        let words = words_on(&figure, row);
+        assert!(words.contains(&"S5 leaves overwritten".into()), "{row}: {words:?}");
+    }
+}
+
+#[test]
 fn a_term_that_began_before_the_figure_is_not_called_leaderless() {
     let figure = lay_out("cluster 3\ngiven S1 term=3 log=1,3\nkill S1");
     assert_eq!(figure.terms[0].what.describe(&figure)[0], "term 3");
