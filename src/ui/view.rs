@@ -47,6 +47,8 @@ pub(crate) mod scenarios;
 pub mod script_runner;
 pub mod share;
 pub(crate) mod stage;
+#[cfg(test)]
+mod transcript_tests;
 pub mod transport;
 pub mod why;
 

@@ -117,6 +117,18 @@ fn layers_point_one_way() {
     }
 }
 
+/// A mistake in `facts` would otherwise be in both the sentence and its check.
+#[test]
+fn the_audits_work_out_what_is_true_without_the_module_facts() {
+    // These only fetch or name what is being checked.
+    let allowed =
+        ["crate::facts::label;", "crate::facts::change_in;", "crate::facts::{SavedEntries, Status};"];
+    for (file, text) in files_of("story/audit").into_iter().chain(files_of("diagram/audit")) {
+        let rest = allowed.iter().fold(text, |text, import| text.replace(import, ""));
+        assert!(!rest.contains("crate::facts"), "{}", file.display());
+    }
+}
+
 #[test]
 fn every_module_has_a_layer() {
     let entries = source_folders().into_iter().flat_map(|folder| fs::read_dir(folder).unwrap());

@@ -37,8 +37,6 @@ mod news;
 mod next;
 mod outsiders;
 mod portrait;
-#[doc(hidden)] // internal
-pub use crate::facts as saved;
 mod scene;
 #[doc(hidden)] // internal
 pub mod sides;
@@ -52,7 +50,6 @@ pub mod typeface;
 pub mod voters;
 mod writes;
 
-pub(crate) use crate::facts::is_removed;
 #[doc(hidden)] // internal
 pub use action::idle_client;
 pub use action::{Action, Offer, offer, offers};

@@ -19,7 +19,8 @@ use crate::raft::note::{Denial, Refusal, SteppedDown};
 use crate::raft::server::{Role, Server};
 use crate::raft::{Index, ServerId, Time};
 use crate::sim::cluster::Cluster;
-use crate::sim::event::{Event, EventDetail, EventId, Trigger};
+use crate::sim::event::{Event, EventDetail, EventId, Outcome, Trigger};
+use crate::sim::fate::request_in_entry;
 use crate::sim::packet::{Answer, Body, Packet};
 use crate::story::audit::Played;
 use crate::story::sides::is_gone;
@@ -161,7 +162,8 @@ impl<'a> Change<'a> {
                 matches!(detail, EventDetail::Invoked { client, command, .. }
                     if client == id && command == claimed)
             }),
-            RunClaim::Closed { client: id, asked: server, outcome: claimed } => details.any(|detail| {
+            RunClaim::StopsWaiting(id) => self.event.arrival().is_none() && details.any(|detail| matches!(detail, EventDetail::Closed { client, outcome: Outcome::Unknown, .. } if client == id)),
+RunClaim::Closed { client: id, asked: server, outcome: claimed } => details.any(|detail| {
                 matches!(detail, EventDetail::Closed { client, asked, outcome, .. }
                     if client == id && asked == server && outcome == claimed)
             }),
@@ -238,6 +240,12 @@ impl<'a> Change<'a> {
             }
             Commits { index, .. } => {
                 before.commit_index < index && index <= after.commit_index.min(committed)
+            }
+            CommitsRepeat { index, .. } => {
+                let request = log.get(index).and_then(request_in_entry);
+                let has_original =
+                    log.iter().any(|(at, entry)| at < index && request_in_entry(entry) == request);
+                index <= committed && (has_original || log.prefix.index.0 > 0)
             }
             CannotCommit { index, term } => {
                 index > committed && log.term(index) == Some(term) && term < after.current_term

@@ -6,6 +6,7 @@ use super::old_logs::{OldLogs, name_entry};
 use super::step::Step;
 use super::style::{Level, Style};
 use crate::check::invariants::Violation;
+use crate::facts::{Reply, is_removed, is_repeat, log_of};
 use crate::raft::log::Payload;
 use crate::raft::message::Message;
 use crate::raft::note::{CommittedBy, Denial, Note};
@@ -16,8 +17,6 @@ use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, Trigger};
 use crate::sim::packet::{Answer, Body, Packet};
 use crate::sim::statement::{Party, Statement};
-use crate::story::is_removed;
-use crate::story::saved::log_of;
 use crate::words::language::phrase;
 
 /// If the rows are fewer pixels apart than this, optional captions are left out, because they would cover the lines.
@@ -125,7 +124,7 @@ impl Writer<'_> {
             Claim::Leadership(_, SendsHeartbeats | Redirects { .. }) => false,
             Claim::Log(_, Commits { name, .. }) => name.is_some(),
             Claim::Log(_, Stores { .. } | Refuses { .. } | BacksUp { .. })
-            | Claim::Run(RunClaim::Closed { .. }) => !self.style.is_outline(),
+            | Claim::Run(RunClaim::Closed { .. } | RunClaim::StopsWaiting(_)) => !self.style.is_outline(),
             Claim::Run(_) | Claim::Machine(..) | Claim::Leadership(..) | Claim::Log(..) => true,
         }
     }
@@ -203,8 +202,16 @@ impl Writer<'_> {
             EventDetail::Invoked { client, command, .. } if step.calls.contains(&(*client, true)) => {
                 Claim::Run(RunClaim::Invoked { client: *client, command: command.clone() })
             }
-            EventDetail::Closed { client, asked, outcome, .. } if step.calls.contains(&(*client, false)) => {
-                Claim::Run(RunClaim::Closed { client: *client, asked: *asked, outcome: outcome.clone() })
+            EventDetail::Closed { client, sequence, asked, outcome }
+                if step.calls.contains(&(*client, false)) =>
+            {
+                let call = self.cluster.clients.get(client).and_then(|it| it.call(*sequence));
+                Claim::Run(match call.map(Reply::of) {
+                    Some(Reply::TimedOut(_)) => RunClaim::StopsWaiting(*client),
+                    Some(_) | None => {
+                        RunClaim::Closed { client: *client, asked: *asked, outcome: outcome.clone() }
+                    }
+                })
             }
             _ => return None,
         })
@@ -243,6 +250,11 @@ impl Writer<'_> {
             // A leader that resumes after a pause can append an entry and lose it again within one event.
             Note::Appended { index, term } if log.term(index) != Some(term) => return None,
             Note::Appended { index, term } => Appends { index, term, name: name(index)? },
+            Note::Committed { index, by: CommittedBy::Majority }
+                if log.get(index).is_some_and(|entry| is_repeat(self.cluster, index, entry)) =>
+            {
+                CommitsRepeat { index, name: name(index)? }
+            }
             Note::Committed { index, by: CommittedBy::Majority } => {
                 let is_command = log.get(index).is_some_and(|it| matches!(it.payload, Payload::Command(_)));
                 Commits { index, name: if is_command { name(index) } else { None } }

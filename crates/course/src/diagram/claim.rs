@@ -47,6 +47,7 @@ pub(super) enum RunClaim {
         asked: ServerId,
         outcome: Outcome,
     },
+    StopsWaiting(ClientId),
 }
 
 /// A claim about a server's process or links.
@@ -112,6 +113,11 @@ pub(super) enum LogClaim {
         index: Index,
         name: Option<String>,
     },
+    /// Like `Commits`, for a request that is also committed at an earlier index.
+    CommitsRepeat {
+        index: Index,
+        name: String,
+    },
     /// The entry isn't committed, because it is from an earlier term.
     CannotCommit {
         index: Index,
@@ -162,9 +168,11 @@ pub(super) fn list_servers(ids: &[ServerId]) -> String {
 impl Claim {
     pub fn row(&self) -> Party {
         match self {
-            Claim::Run(RunClaim::Invoked { client, .. } | RunClaim::Closed { client, .. }) => {
-                (*client).into()
-            }
+            Claim::Run(
+                RunClaim::Invoked { client, .. }
+                | RunClaim::Closed { client, .. }
+                | RunClaim::StopsWaiting(client),
+            ) => (*client).into(),
             Claim::Run(_) => TOP_ROW,
             Claim::Machine(id, _) | Claim::Leadership(id, _) | Claim::Log(id, _) => (*id).into(),
         }
@@ -178,7 +186,10 @@ impl Claim {
             Claim::Leadership(
                 _,
                 GrantsVote { .. } | DeniesVote { .. } | DeniesVoteAsLeader { .. } | LacksVotes { .. }
-            ) | Claim::Log(_, LogClaim::Commits { .. } | LogClaim::CannotCommit { .. })
+            ) | Claim::Log(
+                _,
+                LogClaim::Commits { .. } | LogClaim::CommitsRepeat { .. } | LogClaim::CannotCommit { .. }
+            )
         )
     }
 
@@ -211,6 +222,9 @@ impl RunClaim {
             Self::Cut(cuts) => one_line(Tone::Strong, cuts.describe()),
             Self::Invoked { client, command } => {
                 one_line(Tone::Strong, cut(&format!("{client}: {command}"), MAX_LETTERS))
+            }
+            Self::StopsWaiting(client) => {
+                one_line(Tone::Plain, format!("{client}: {}", phrase!("call.timed_out")))
             }
             Self::Closed { client, asked, outcome } => {
                 let result = match outcome {
@@ -302,6 +316,7 @@ impl LogClaim {
             Self::Commits { index, name: None } => {
                 plain(phrase!("tally.saved", what = phrase!("tally.entry", index = index).to_string()))
             }
+            Self::CommitsRepeat { name, .. } => strong(phrase!("diagram.repeat", what = name)),
             Self::CannotCommit { index, term } => {
                 let reason = phrase!("diagram.from_term", index = index, term = term);
                 (Tone::Strong, vec![phrase!("log.unsaved").to_string(), reason.to_string()])

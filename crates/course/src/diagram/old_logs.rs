@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use super::style::Style;
+use crate::facts::log_of;
 use crate::raft::log::Log;
 use crate::raft::{Index, ServerId};
 use crate::sim::cluster::Cluster;
 use crate::story::log::{Label, entry_label};
-use crate::story::saved::log_of;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct OldLogs {

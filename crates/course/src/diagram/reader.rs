@@ -13,6 +13,7 @@ use super::old_logs::OldLogs;
 use super::step::{End, Post, Step};
 use super::style::{Level, Style};
 use crate::check::CheckedCluster;
+use crate::facts::log_of;
 use crate::raft::message::Message;
 use crate::raft::note::{CommittedBy, Note};
 use crate::raft::server::Role;
@@ -22,7 +23,6 @@ use crate::sim::event::{Event, EventDetail, EventId, Loss, Outcome, Trigger};
 use crate::sim::machine::Machine;
 use crate::sim::packet::{Answer, Body, MessageId, Packet};
 use crate::sim::statement::{ClientId, Party, Statement};
-use crate::story::saved::log_of;
 use crate::story::sides::{is_gone, sides};
 use crate::story::turning::is_turning_note;
 

@@ -1,6 +1,7 @@
 //! Checks that the page never says something false. A simulated visitor takes random actions that the page offers.
-//! After each event, the headline, health line, card, log, data, signs and labels are compared with the run's events.
-//! Forecasts, and the remedies that *Why?* suggests, are tried out in a copy of the cluster.
+//! After each event, the headline, health line, card, answers, Clients panel, log, data, signs and labels are compared
+//! with the run's events. Forecasts, and the remedies that *Why?* suggests, are tried out in a copy of the
+//! cluster. What is true is worked out here again, without the module `facts` from which the page gets it.
 //!
 //! This is test code. It is part of the library so that the integration tests, which are optimised, can play thousands
 //! of visits and still read the private types of `story`. To check another part of the page, add a function to
@@ -11,6 +12,7 @@ mod console;
 mod facts;
 mod forecasts;
 mod labels;
+mod outcomes;
 mod remedies;
 mod tables;
 mod visitor;
@@ -24,6 +26,7 @@ use super::last_action::{LastAction, MAX_STATEMENTS};
 use super::{Scene, TriedActions, narrate_run, next, prompt_retry};
 use crate::check::CheckedCluster;
 use crate::raft::{ServerId, Time};
+use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
 use crate::sim::statement::{Setup, Statement};
 use crate::words::language::{Language, Phrase, Slot, phrase};
@@ -41,7 +44,7 @@ const MAX_LINE_CHARS: usize = 46;
 type Check = fn(&Moment) -> Result<(), String>;
 
 /// What is checked after each event, unless the visitor has tampered with Raft's assumptions.
-const CHECKS: [Check; 8] = [
+const CHECKS: [Check; 10] = [
     check_sentences,
     check_wordings,
     check_health,
@@ -50,6 +53,8 @@ const CHECKS: [Check; 8] = [
     tables::check_data,
     tables::check_signs,
     labels::check_ring,
+    outcomes::check_requests,
+    outcomes::check_changes,
 ];
 
 /// The stage after one event.
@@ -83,6 +88,8 @@ struct Visit<'a> {
     card: Option<Card>,
     /// The forecasts that have been tested since the last statement.
     played: BTreeSet<Forecast>,
+    /// The cluster after its first election, before the visitor's first statement.
+    untouched: Cluster,
     shown: &'a mut BTreeSet<&'static str>,
 }
 
@@ -102,7 +109,9 @@ pub fn play(seed: u64, shown: &mut BTreeSet<&'static str>) -> Result<Played, Str
     let checked = CheckedCluster::new(&setup).map_err(|refused| refused.to_string())?;
     let run =
         Run { checked, events: Vec::new(), statements: Vec::new(), record: Record::default(), leaving: None };
-    let mut visit = Visit { run, tried: TriedActions::default(), card: None, played: BTreeSet::new(), shown };
+    let untouched = run.checked.cluster.clone();
+    let mut visit =
+        Visit { run, untouched, tried: TriedActions::default(), card: None, played: BTreeSet::new(), shown };
     visit.play(&mut visitor).map_err(|fault| {
         let Run { statements, checked, .. } = &visit.run;
         let lines: Vec<String> =
@@ -124,6 +133,7 @@ impl Visit<'_> {
             let event = self.run.checked.step();
             self.run.add_events(event);
         }
+        self.untouched = self.run.checked.cluster.clone();
         for statement in visitor.choose_settings() {
             self.act(statement)?;
         }
@@ -225,6 +235,9 @@ impl Visit<'_> {
             return Ok(());
         }
         remedies::check_short_answer(&facts, violations, events)?;
+        if violations.is_empty() {
+            remedies::check_settings(&checked.cluster, events, &self.untouched, statements)?;
+        }
         // The health line may report trouble only if some statement has changed a setting or a link's, clock's or
         // disk's behaviour. Cut links alone are no reason.
         let narration = narrate_run(&checked.cluster, &[], events);

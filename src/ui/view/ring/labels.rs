@@ -3,7 +3,7 @@
 
 mod sentences;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 
 use yew::prelude::*;
 

@@ -3,12 +3,12 @@
 use super::shapes::{Paint, crown, line, path, rounded, text};
 use crate::diagram::figure::{Area, Figure, Line};
 use crate::diagram::labels::{shorten, small_width_of, width_of};
+use crate::facts::Status;
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::store::text::escaped;
 use crate::story::data::{Data, DataLine, Sight};
 use crate::story::log::{Column, Label, LogCell, LogLine, LogTable, Room};
-use crate::story::saved::Status;
 use crate::words::language::phrase;
 
 /// The width of a character in a log. The second width is used if it lets more entries fit, without their commands.

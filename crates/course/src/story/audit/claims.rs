@@ -1,6 +1,7 @@
 //! What each phrase of the stage claims about the cluster.
 
 use super::facts::{Facts, Request};
+use super::outcomes;
 use crate::raft::ServerId;
 use crate::raft::server::{Role, Server};
 use crate::sim::event::Outcome;
@@ -20,6 +21,8 @@ const GENERAL: &[&str] = &[
     "card.add.votes.unsaved",
     "card.by_entry.text",
     "card.by_term.text",
+    "card.change",
+    "card.change.text",
     "card.cut.text",
     "card.did",
     "card.duplicates.text",
@@ -59,6 +62,9 @@ const GENERAL: &[&str] = &[
     "card.transfer.leads.detail",
     "card.transfer.text",
     "card.try_again",
+    "card.with_retries",
+    "card.timed_out.text",
+    "card.repeat.text",
     "card.nowhere",
     "card.other",
     "card.send_again",
@@ -82,6 +88,10 @@ pub(super) fn is_true(facts: &Facts, phrase: &Phrase) -> Option<bool> {
         Some(match slots.get("what") {
             Some(Slot::Word(what)) => requests
                 .any(|request| request.label == *what && about_request(facts, request, &slots) == Some(true)),
+            // These are about the latest write, which a read may have followed.
+            _ if ["card.repeat", "card.timed_out"].contains(&phrase.name) => {
+                requests.any(|request| about_request(facts, request, &slots) == Some(true))
+            }
             _ => verdict,
         })
     };
@@ -89,6 +99,7 @@ pub(super) fn is_true(facts: &Facts, phrase: &Phrase) -> Option<bool> {
         .or_else(|| about_faults(facts, &slots))
         .or_else(|| about_chance(facts, &slots))
         .or_else(|| about_members(facts, &slots))
+        .or_else(|| outcomes::about_change(facts, facts.record.changes.last()?, phrase.name))
         .or_else(is_about_request)
         .or_else(|| {
             let is_general = ["card.number.", "card.you."].iter().any(|start| phrase.name.starts_with(start));
@@ -106,6 +117,7 @@ fn about_leader(facts: &Facts, slots: &Slots) -> Option<bool> {
     let is_elected_since = || facts.record.elected_in.get(&s) >= Some(&facts.record.changed_in);
     let hands_over =
         |leader| facts.leadership(leader).and_then(|state| state.transfer).map(|transfer| transfer.to);
+    let winner_of_term = |id| Some(facts.record.winners.get(&facts.server(id)?.current_term)?.0);
     let is_stale = |id| facts.leadership(id).is_some() && !facts.can_save(id);
     Some(match slots.0.name {
         "story.leads" => facts.is_unchallenged(s) && facts.voters.iter().all(|id| facts.talk(s, *id)),
@@ -136,8 +148,21 @@ fn about_leader(facts: &Facts, slots: &Slots) -> Option<bool> {
         }
         "story.votes.lost" => facts.has_lost(s),
         "story.votes.split" => {
-            slots.number("servers") > 1 && slots.names_only("servers", |id| facts.has_lost(id))
+            slots.number("servers") > 1
+                && slots.names_only("servers", |id| facts.has_lost(id) && winner_of_term(id).is_none())
+                && facts.running.iter().any(|it| is_candidate(it.id) && facts.would_be_elected(it.id))
         }
+        "story.votes.won_by" => facts.has_lost(s) && winner_of_term(s) == Some(slots.server("winner")),
+        "story.deadlock" => !facts.anyone_can_save(),
+        "story.deadlock.means" => slots
+            .names_only("servers", |id| facts.has_own_majority(id, |_| true) && !facts.would_be_elected(id)),
+        "story.gives_way" => {
+            is_stale(s) && facts.leader().is_some_and(|new| new != s && !facts.is_cut(new, s))
+        }
+        "story.gave_way" => facts.record.elected_in.contains_key(&s) && facts.leadership(s).is_none(),
+        "story.discards.nothing" => facts.can_save(s),
+        "story.two_leaders" => facts.running.iter().filter(|server| server.is_leader()).count() > 1,
+        "story.two_leaders.means" => is_stale(slots.server("old")) && facts.is_newer(s, slots.server("old")),
         "story.unable" => !facts.anyone_can_save(),
         "story.no_entry" => {
             facts.can_save(s) && facts.server(s).is_some_and(|it| it.log.last_term() < it.current_term)
@@ -155,7 +180,6 @@ fn about_leader(facts: &Facts, slots: &Slots) -> Option<bool> {
         "card.heal.stays" | "card.heal.stays.status" => facts.is_unchallenged(s) && !is_elected_since(),
         "card.split.two" => facts.can_save(s) && is_stale(slots.server("old")),
         "card.transfer" => facts.record.handover == Some((s, slots.server("to"))),
-        "card.transfer.failed" => facts.leader() != Some(slots.server("to")),
         _ => return None,
     })
 }
@@ -166,13 +190,14 @@ fn about_faults(facts: &Facts, slots: &Slots) -> Option<bool> {
     let (running, needed) = (facts.running_voters(), facts.needed());
     let is_quorum_right = || (slots.number("needed"), slots.number("voters")) == (needed, facts.voters.len());
     let has_cuts = || facts.cluster.network.any_cut();
-    let is_apart = |id| facts.side_of(id).len() < needed;
+    let is_apart = |id| facts.leader().is_some_and(|leader| !facts.side_of(id).contains(&leader));
     Some(match slots.0.name {
         "story.healthy" => {
             facts.leader().is_some_and(|leader| facts.is_unchallenged(leader))
                 && running == facts.voters.len()
                 && !has_cuts()
                 && !facts.has_disturber()
+                && facts.members().filter(|id| facts.leadership(*id).is_some()).count() <= 1
         }
         "story.spare.none" => running <= needed,
         "story.spare.pair" | "card.removed.pair" => facts.voters.len() == 2,
@@ -199,6 +224,11 @@ fn about_faults(facts: &Facts, slots: &Slots) -> Option<bool> {
             let (old, new) = (facts.old_voters.len(), facts.voters.len());
             ["of_old", "old", "of_new", "new"].map(|slot| slots.number(slot))
                 == [old / 2 + 1, old, new / 2 + 1, new]
+        }
+        "story.disagree" => {
+            let counts = |id| facts.server(id).map_or(0, |it| it.configuration().voters.len());
+            ["voters", "needed", "own"].map(|slot| slots.number(slot))
+                == [counts(other), counts(other) / 2 + 1, counts(s)]
         }
         "story.too_few.joint" => !facts.old_voters.is_empty() && !facts.anyone_can_win(),
         "story.unsafe" => facts.cluster.settings.reads == Reads::Local || !facts.cluster.settings.sessions,
@@ -268,6 +298,10 @@ fn about_chance(facts: &Facts, slots: &Slots) -> Option<bool> {
         "story.unstable.full" => {
             !settings.server.noop && settings.server.max_uncommitted < usual.server.max_uncommitted
         }
+        "story.impatient" | "story.impatient.means" => {
+            settings.client_timeout.0 <= 4 * settings.link.latency.1.0 + 2 * settings.fsync.1.0
+        }
+        "card.repeat.again.text" => !settings.sessions,
         "story.lost" => machines.any(|machine| machine.disk.wiped),
         _ => return None,
     })
@@ -283,7 +317,7 @@ fn about_members(facts: &Facts, slots: &Slots) -> Option<bool> {
     };
     let (voters, needed) = (facts.voters.len(), facts.needed());
     Some(match slots.0.name {
-        "story.catches_up" => {
+        "story.catches_up" | "story.catches_up.snapshot" => {
             facts.is_unchallenged(s)
                 && slots
                     .names_only("servers", |id| facts.talk(s, id) && (is_joining(id) || facts.lags(id, s)))
@@ -316,15 +350,10 @@ fn about_members(facts: &Facts, slots: &Slots) -> Option<bool> {
         "card.add.copying" => facts.learners.contains(&s) && is_joining(s),
         "card.add.saving" => facts.voters.contains(&s) && !has_saved_vote(),
         "card.add.done" => facts.voters.contains(&s) && has_saved_vote(),
-        "card.add.interrupted" | "card.add.given_up" => {
-            let is_new = facts.leader().and_then(|leader| facts.record.elected_in.get(&leader))
-                > Some(&facts.record.changed_in);
-            !facts.voters.contains(&s) && !is_joining(s) && is_new == (slots.0.name == "card.add.interrupted")
-        }
         "card.leaving" | "card.leaving.status" => {
             is_leaving(s) || change().is_some_and(|change| !change.voters.contains(&s))
         }
-        "card.stays" | "card.stays.status" => facts.is_member(s) || !facts.is_out(s),
+        "card.stays" => facts.is_member(s) || !facts.is_out(s),
         "card.removed" | "card.removed.status" => facts.is_out(s) && facts.is_down(s),
         "card.removed.runs" => facts.is_out(s) && !facts.is_down(s),
         "card.removed.quiet" => !facts.disturbs(s),
@@ -338,7 +367,7 @@ fn about_members(facts: &Facts, slots: &Slots) -> Option<bool> {
     })
 }
 
-fn about_request(facts: &Facts, request: &Request, slots: &Slots) -> Option<bool> {
+pub(super) fn about_request(facts: &Facts, request: &Request, slots: &Slots) -> Option<bool> {
     let (s, n, needed) = (slots.server("s"), slots.number("n"), slots.number("needed"));
     let (is_saved, is_unsaved) = (request.committed_at.is_some(), request.committed_at.is_none());
     let has_copy = |id| facts.copy_on(id, request).is_some();
@@ -411,8 +440,7 @@ fn about_request(facts: &Facts, request: &Request, slots: &Slots) -> Option<bool
         "story.saved.after_all" => is_saved,
         "card.read.waits" => outcome.is_none() && request.asked == s,
         "card.read.checked" => is_answered && answerer == Some(s),
-        "card.read.failed" => outcome.is_some() && !is_answered && request.asked == s,
-        _ => return None,
+        _ => return outcomes::about_answer(facts, request, slots),
     })
 }
 
@@ -442,7 +470,7 @@ impl Slots<'_> {
     }
 
     /// Returns whether a slot names only servers that fit. Servers that are merely counted can't be checked.
-    fn names_only(&self, name: &str, fits: impl Fn(ServerId) -> bool) -> bool {
+    pub fn names_only(&self, name: &str, fits: impl Fn(ServerId) -> bool) -> bool {
         match self.get(name) {
             Some(Slot::List(names)) => !names.is_empty() && names.iter().all(|name| fits(parse_server(name))),
             other => other.is_some(),

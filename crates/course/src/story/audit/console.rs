@@ -7,8 +7,9 @@ use crate::raft::{Micros, ServerId};
 use crate::sim::cluster::Cluster;
 use crate::sim::packet::{Between, Pattern};
 use crate::sim::settings::{Reads, Setting, Share};
-use crate::sim::statement::{ClientId, DiskFault, Ends, Statement};
-use crate::story::{Action, offer};
+use crate::sim::statement::{ClientId, DiskFault, Ends, Operation, ReadMode, Statement};
+use crate::store::Command;
+use crate::story::{Action, idle_client, offer};
 
 const fn ms(millis: u64) -> Micros {
     Micros::millis(millis)
@@ -69,7 +70,7 @@ impl Visitor {
     pub fn use_console(&mut self, cluster: &Cluster) -> Vec<Statement> {
         let ids: Vec<ServerId> = cluster.machines.keys().copied().collect();
         let id = cluster.leader().filter(|_| self.below(3) == 0).unwrap_or_else(|| self.pick(&ids));
-        match self.below(22) {
+        match self.below(27) {
             0..=2 => vec![self.change_setting()],
             3..=6 => vec![self.handle_message(cluster, id)],
             7 | 8 => (0..=self.below(2)).map(|_| Statement::Timeout(self.pick(&ids).into())).collect(),
@@ -80,6 +81,20 @@ impl Visitor {
             16..=18 => self.cut_links(&ids, id),
             19 => vec![self.change_member(&ids, id)],
             20 => vec![self.switch_rule(cluster)],
+            21 | 22 => self.cut_around(&ids),
+            23 | 24 => {
+                let change = match self.below(3) {
+                    0 => self.reconfigure(&ids),
+                    1 => vec![self.change_member(&ids, id)],
+                    _ => vec![Statement::Remove { server: id, at: None }],
+                };
+                [self.cut_around(&ids), change].concat()
+            }
+            25 => {
+                let command = Command::Get { key: b"x".to_vec() };
+                let operation = Operation { command, at: Some(id), how: ReadMode::Local, revision: None };
+                vec![Statement::Ask { client: idle_client(cluster), operation }]
+            }
             _ => offer(cluster, Action::Crash).statements,
         }
     }
@@ -149,6 +164,21 @@ impl Visitor {
             1 => links.iter().map(|ends| Statement::Link(*ends, vec![Setting::Loss(percent(100))])).collect(),
             _ => links.into_iter().map(Statement::Cut).collect(),
         }
+    }
+
+    /// Returns the statements of a partial partition: one server keeps its links, and all or most others are cut.
+    fn cut_around(&mut self, ids: &[ServerId]) -> Vec<Statement> {
+        let hub = self.pick(ids);
+        let is_star = self.below(2) == 0;
+        let mut cuts = Vec::new();
+        for from in ids.iter().filter(|id| **id != hub) {
+            for to in ids.iter().filter(|id| **id != hub && *id > from) {
+                if is_star || self.below(3) > 0 {
+                    cuts.push(Statement::Cut(Ends { from: (*from).into(), to: (*to).into(), both: true }));
+                }
+            }
+        }
+        cuts
     }
 
     fn switch_rule(&mut self, cluster: &Cluster) -> Statement {

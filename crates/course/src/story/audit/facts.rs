@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::facts::label;
 use crate::raft::configuration::Configuration;
-use crate::raft::log::{Log, Payload};
+use crate::raft::log::{Entry, Log, Payload};
 use crate::raft::note::{CommittedBy, Note};
 use crate::raft::progress::Leader;
 use crate::raft::server::{Role, Server};
@@ -12,6 +12,7 @@ use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, EventId, Outcome, Trigger};
 use crate::sim::machine::Machine;
+use crate::sim::network::Flight;
 use crate::sim::packet::{Body, Pattern};
 use crate::sim::settings::Reads;
 use crate::sim::statement::{ClientId, DiskFault, Ends, Party, Statement};
@@ -36,6 +37,12 @@ pub(super) struct Record {
     pub configuration: Option<Configuration>,
     /// The event in which each server was last elected.
     pub elected_in: BTreeMap<ServerId, EventId>,
+    /// The winner of each term, and the event in which it won.
+    pub winners: BTreeMap<Term, (ServerId, EventId)>,
+    /// All committed configurations, oldest first.
+    pub configurations: Vec<Configuration>,
+    /// The statements that ask a leader for a change, oldest first.
+    pub changes: Vec<AskedChange>,
     /// The event of the latest `heal`, `partition` or `add`.
     pub changed_in: EventId,
     /// The two ends of the link that was cut last.
@@ -53,6 +60,15 @@ pub(super) struct Record {
     pub has_touched_clocks: bool,
 }
 
+/// A request to change the members or the leader.
+#[derive(Clone)]
+pub(super) struct AskedChange {
+    pub statement: Statement,
+    pub event: EventId,
+    /// The number of configurations that were committed before it.
+    pub configurations_before: usize,
+}
+
 /// One call of a client.
 #[derive(Clone)]
 pub(super) struct Request {
@@ -61,6 +77,12 @@ pub(super) struct Request {
     /// The setting for how reads are served, as it was when the request began.
     pub reads: Reads,
     pub committed_at: Option<Index>,
+    /// The number of committed entries that hold it.
+    pub commits: usize,
+    /// The highest committed index when it began.
+    pub committed_before: Index,
+    /// The lowest index that a store had applied when it answered; `None` if none has answered.
+    pub answered_from: Option<Index>,
     /// Whether any server has ever applied it.
     pub was_applied: bool,
     /// The servers that have applied it since their last crash.
@@ -105,6 +127,20 @@ impl Record {
     }
 
     fn add_statement(&mut self, event: EventId, statement: &Statement) {
+        use Statement::{Add, Demote, Promote, Reconfigure, Remove, Transfer};
+        if let Add { .. }
+        | Promote { .. }
+        | Demote { .. }
+        | Remove { .. }
+        | Reconfigure { .. }
+        | Transfer { .. } = statement
+        {
+            self.changes.push(AskedChange {
+                statement: statement.clone(),
+                event,
+                configurations_before: self.configurations.len(),
+            });
+        }
         match statement {
             Statement::Heal(_) | Statement::Add { .. } | Statement::Partition(_) => self.changed_in = event,
             Statement::Cut(Ends { from: Party::Server(from), to: Party::Server(to), .. }) => {
@@ -121,7 +157,10 @@ impl Record {
     fn add_note(&mut self, cluster: &Cluster, event: EventId, id: ServerId, note: &Note) {
         match note {
             Note::Committed { index, by: CommittedBy::Majority } => self.commit(log(cluster, id), *index),
-            Note::Elected { .. } => drop(self.elected_in.insert(id, event)),
+            Note::Elected { term } => {
+                self.elected_in.insert(id, event);
+                self.winners.insert(*term, (id, event));
+            }
             Note::VoteGranted { to, term, pre: false } => drop(self.votes.insert((*term, id, *to))),
             Note::TransferStarted { to } => self.handover = Some((id, *to)),
             _ => {}
@@ -149,9 +188,11 @@ impl Record {
         }
         if let Payload::Configuration(configuration) = payload {
             self.configuration = Some(Configuration::clone(configuration));
+            self.configurations.push(Configuration::clone(configuration));
         }
         if let Some(request) = self.find(request_key(payload)) {
             request.committed_at.get_or_insert(index);
+            request.commits += 1;
         }
     }
 
@@ -162,6 +203,9 @@ impl Record {
                 label: label(command),
                 reads: cluster.settings.reads,
                 committed_at: None,
+                commits: 0,
+                committed_before: self.committed,
+                answered_from: None,
                 was_applied: false,
                 applied_on: BTreeSet::new(),
                 asked: ServerId(0),
@@ -181,6 +225,17 @@ impl Record {
                 if let Some(request) = self.find(request_key(payload)) {
                     request.was_applied = true;
                     request.applied_on.insert(*server);
+                }
+            }
+            EventDetail::Sent(packet) => {
+                if let (Party::Server(id), Party::Client(client), Body::Reply(reply)) =
+                    (packet.from, packet.to, &packet.body)
+                    && let Some(request) = self.find(Some((client.0, reply.sequence_num)))
+                {
+                    let applied =
+                        Index(cluster.machines[&id].host.as_ref().map_or(0, |host| host.store.applied()));
+                    request.answered_from =
+                        Some(request.answered_from.map_or(applied, |earlier| earlier.min(applied)));
                 }
             }
             EventDetail::Crashed { server, .. } => {
@@ -363,8 +418,35 @@ impl<'a> Facts<'a> {
         self.leader().is_some_and(|leader| self.reaches_majority(leader))
     }
 
+    /// Returns whether a server has a majority of its own voters among those that it reaches and `agrees` accepts.
+    pub fn has_own_majority(&self, id: ServerId, agrees: impl Fn(ServerId) -> bool) -> bool {
+        let Some(own) = self.server(id).map(Server::configuration) else { return false };
+        let mut sets = own.outgoing.iter().chain([&own.voters]);
+        sets.all(|set| set.iter().filter(|it| self.talk(id, **it) && agrees(**it)).count() > set.len() / 2)
+    }
+
+    /// Returns whether a server reaches a majority of its own voters that have no newer log.
+    pub fn would_be_elected(&self, id: ServerId) -> bool {
+        let end = |id| (log(self.cluster, id).last_term(), log(self.cluster, id).last_index());
+        self.has_own_majority(id, |voter| end(voter) <= end(id))
+    }
+
     pub fn anyone_can_win(&self) -> bool {
-        self.all_voters().iter().any(|id| self.reaches_majority(*id))
+        let can_win = |id: ServerId| {
+            self.would_be_elected(id) || self.reaches_majority(id) && self.has_own_majority(id, |_| true)
+        };
+        self.counted_servers().into_iter().any(can_win)
+    }
+
+    /// Returns the voters, the leader, and the servers whose removal is in the newest log but isn't committed.
+    fn counted_servers(&self) -> BTreeSet<ServerId> {
+        let logs = self.cluster.machines.keys().map(|id| log(self.cluster, *id));
+        let newest = logs.max_by_key(|log| (log.last_term(), log.last_index()));
+        let is_in_newest =
+            |id| newest.is_some_and(|log| log.configuration_at(log.last_index()).1.contains(id));
+        let is_leaving = |id: &ServerId| !self.is_member(*id) && !self.is_out(*id) && !is_in_newest(*id);
+        let leaving = self.cluster.machines.keys().copied().filter(is_leaving);
+        self.all_voters().into_iter().chain(self.leader()).chain(leaving).collect()
     }
 
     pub fn is_newer(&self, id: ServerId, than: ServerId) -> bool {
@@ -383,7 +465,7 @@ impl<'a> Facts<'a> {
     /// Returns the voters that a chain of links joins to this one.
     pub fn side_of(&self, id: ServerId) -> Vec<ServerId> {
         let mut side = vec![id];
-        let voters = self.all_voters();
+        let voters = self.counted_servers();
         while let Some(next) = voters.iter().find(|voter| {
             !side.contains(voter)
                 && side.iter().any(|near| !self.is_cut(*near, **voter) || !self.is_cut(**voter, *near))
@@ -394,7 +476,7 @@ impl<'a> Facts<'a> {
     }
 
     pub fn is_split(&self) -> bool {
-        self.side_of(self.voters[0]).len() < self.all_voters().len()
+        self.side_of(self.voters[0]).len() < self.counted_servers().len()
     }
 
     /// Returns whether a server is in neither the drawn nor the committed configuration.
@@ -460,15 +542,24 @@ impl<'a> Facts<'a> {
         self.cluster.machines.keys().copied().filter(|id| self.copy_on(*id, request).is_some()).collect()
     }
 
-    /// Returns whether a write can never be committed: its client has given up, and no copy is in a message or beyond
-    /// the committed part of a log.
+    /// Returns whether a write can never be committed: its client has given up, and no copy of it has a chance.
     pub fn is_hopeless(&self, request: &Request) -> bool {
-        let is_open =
-            |id: &ServerId| self.copy_on(*id, request).is_some_and(|index| index > self.record.committed);
+        request.end.is_some() && self.has_no_live_copy(request)
+    }
+
+    /// Returns whether a write is uncommitted, no request with it is in flight, and no entry with it could follow the
+    /// committed entries.
+    pub fn has_no_live_copy(&self, request: &Request) -> bool {
+        let last_term = self.record.committed_terms.get(&self.record.committed).copied().unwrap_or_default();
+        let is_alive = |(index, entry): (Index, &Entry)| {
+            index > self.record.committed
+                && entry.term >= last_term
+                && request_key(&entry.payload) == Some(request.key)
+        };
+        let is_sent = |flight: &Flight| matches!(&flight.packet.body, Body::Request(it) if (it.client_id.0, it.sequence_num) == request.key);
         request.committed_at.is_none()
-            && request.end.is_some()
-            && !self.cluster.machines.keys().any(is_open)
-            && !self.cluster.holds_request(ClientId(request.key.0), request.key.1)
+            && !self.cluster.machines.keys().any(|id| log(self.cluster, *id).iter().any(is_alive))
+            && !self.cluster.network.in_flight.values().any(is_sent)
     }
 
     /// Returns the number of voters' receipts that a leader has for a request, and how many it needs. Returns `None`
@@ -504,6 +595,7 @@ pub(super) fn request_key(payload: &Payload) -> Option<(u32, u64)> {
 
 /// Returns the server whose answer to a client arrived in this event.
 fn sender(event: &Event) -> Option<ServerId> {
-    let Trigger::Arrival(packet) = &event.trigger else { return None };
+    let packet =
+        if let Trigger::Arrival(packet) = &event.trigger { packet } else { event.handled.as_ref()? };
     if let (Party::Server(id), Body::Reply(_)) = (packet.from, &packet.body) { Some(id) } else { None }
 }

@@ -70,6 +70,7 @@ fn read(phrase: &Phrase) -> Option<Forecast> {
         "story.spare.three" => saves(3),
         "story.spare" => saves(Slots(phrase).number("n")),
         "story.stuck"
+        | "story.deadlock"
         | "story.too_few"
         | "story.too_few.links"
         | "story.split.none"
@@ -113,7 +114,7 @@ pub(super) fn deadline(cluster: &Cluster, timeouts: u64) -> Time {
 
 /// Returns whether a write is applied within `MAX_TIMEOUTS` election timeouts, with the timers on. Each server in
 /// `asked` is sent a write as soon as it leads, and another write after every election timeout.
-fn can_write(mut cluster: Cluster, asked: &[ServerId]) -> bool {
+pub(super) fn can_write(mut cluster: Cluster, asked: &[ServerId]) -> bool {
     let (end, mut written) = (deadline(&cluster, MAX_TIMEOUTS), BTreeSet::new());
     cluster.act(&Statement::Set(vec![Setting::Timers(true)])).expect("timers can always be on");
     while cluster.now <= end {

@@ -1,10 +1,11 @@
 //! Tests the answers to *Why?*. Applies the remedies that they suggest, and replays an event without the rule that an
 //! answer offers to switch off.
 
-use super::facts::{Facts, log};
-use super::forecasts::deadline;
+use super::facts::{Facts, Record, log};
+use super::forecasts::{can_write, deadline};
 use super::require;
 use crate::check::Violation;
+use crate::raft::Time;
 use crate::raft::note::Note;
 use crate::raft::rules::Rule;
 use crate::sim::cluster::Cluster;
@@ -44,6 +45,62 @@ pub(super) fn check_short_answer(
     // waiting for the same server again.
     let only_waits = matches!(answer.remedy[..], [Statement::Timeout(_)]);
     require(only_waits || later.cause != answer.cause, || format!("a remedy that doesn't help: {answer:?}"))
+}
+
+/// Checks the settings that *Why?* recommends, because an operator would leave them on. The `statements` of the run are
+/// played again from the cluster `untouched`, with the settings in force before any fault begins. The cause must not
+/// return then, and writes must be saved.
+pub(super) fn check_settings(
+    cluster: &Cluster,
+    events: &[Event],
+    untouched: &Cluster,
+    statements: &[(Time, Statement)],
+) -> Result<(), String> {
+    let answer = reason(cluster, &[], events);
+    let other = why::other_remedy(cluster, &answer.remedy);
+    let only_sets = matches!(answer.remedy[..], [Statement::Set(_)]).then(|| answer.remedy[0].clone());
+    let Some(settings) = other.clone().or(only_sets) else { return Ok(()) };
+    let saves =
+        |cluster: &Cluster| can_write(cluster.clone(), &Vec::from_iter(cluster.machines.keys().copied()));
+
+    let mut from_now = cluster.clone();
+    from_now.act(&settings).map_err(|why| why.to_string())?;
+    require(other.is_none() || saves(&from_now), || format!("`{settings}` doesn't help: {answer:?}"))?;
+
+    let mut from_before = replay_with(&settings, untouched, statements, cluster.now);
+    let replayed = from_before.take_events();
+    let later = reason(&from_before, &[], &replayed);
+    // The replay may take another course, after which no server could be elected with any settings.
+    let record = Record::default();
+    let facts = Facts::of(&from_before, &record);
+    let has_chance =
+        facts.running.iter().any(|it| it.next_deadline().is_some() && facts.would_be_elected(it.id));
+    let holds = match other {
+        Some(_) => !has_chance || saves(&from_before),
+        None => later.cause != answer.cause || later.remedy != answer.remedy,
+    };
+    require(holds, || format!("`{settings}` doesn't help from before the fault: {answer:?}"))
+}
+
+/// Plays statements at their times until `end`, with `settings` in force throughout. Refused statements are skipped.
+fn replay_with(
+    settings: &Statement,
+    start: &Cluster,
+    statements: &[(Time, Statement)],
+    end: Time,
+) -> Cluster {
+    let mut cluster = start.clone();
+    let _ = cluster.act(settings);
+    for (at, statement) in statements.iter().chain([&(end, settings.clone())]) {
+        while cluster.next_at().is_some_and(|next| next <= *at) {
+            cluster.step();
+        }
+        cluster.pass_to(*at);
+        if cluster.act(statement).is_ok() && matches!(statement, Statement::Set(_)) {
+            let _ = cluster.act(settings);
+        }
+    }
+    cluster
 }
 
 /// Checks the answers about each server, its last entry, each client, and the latest elections.

@@ -55,7 +55,7 @@ fn candidates(cluster: &Cluster) -> Vec<ServerId> {
         .collect()
 }
 
-fn lay_out(
+pub(crate) fn lay_out(
     player: &Player,
     (width, height, presenting): (f64, f64, bool),
     is_plain: bool,

@@ -1,0 +1,144 @@
+//! Plays the transcripts in `tests/transcripts/`, and compares what every view says with what the file has.
+//!
+//! A transcript is a series of blocks, separated by empty lines. A block has its steps, a line `---`, and the views
+//! after those steps. `UPDATE=1 cargo unit transcripts` rewrites the views. A step is a line for the console, or:
+//!
+//! | step | does |
+//! |---|---|
+//! | `> LINE` | types a line into the command field |
+//! | `press Write` | presses `Write`, `Split` or `Heal`, or `Do it` in *Why?* |
+//! | `menu S1 Reconnect` | presses an item in a server's menu |
+//! | `play 100ms` | plays as the page does, so that waiting commands are sent |
+//! | `back 100ms` | goes back in time |
+//! | `reload`, `share` | opens the saved run, or a link to the playhead, in a new page |
+//! | `why S1`, `why c1`, `menu S1`, `roles` | adds that explanation, that menu, or the roles in the paper's words to the views |
+
+mod views;
+
+use std::fs;
+use std::path::Path;
+
+use crate::raft::{Micros, ServerId, Time};
+use crate::story::{self, Action};
+use crate::ui::state::console::command::run_command_line;
+use crate::ui::state::model::{Model, StartupInput};
+use crate::ui::state::msg::Msg;
+use crate::ui::state::run::sharing::ShareMsg;
+use crate::ui::state::run::{action_list, saved_run};
+use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::update::update;
+
+/// The real microseconds of one frame.
+const FRAME: f64 = 100_000.0;
+/// The number of frames after which `play` counts as stuck.
+const MAX_FRAMES: usize = 10_000;
+
+fn parse_span(text: &str) -> Micros {
+    Micros::millis(
+        text.strip_suffix("ms").and_then(|number| number.parse().ok()).expect("a time such as 20ms"),
+    )
+}
+
+fn parse_server(name: &str) -> ServerId {
+    ServerId(name[1..].parse().expect("a server such as S1"))
+}
+
+fn play(model: &mut Model, span: Micros) {
+    let end = model.now + span;
+    if !model.playback.playing {
+        update(model, Msg::PlayOrPause);
+    }
+    for _ in 0..MAX_FRAMES {
+        if model.now >= end {
+            return drop(update(model, Msg::PlayOrPause));
+        }
+        update(model, Msg::Tick(FRAME));
+    }
+    panic!("the run doesn't play");
+}
+
+fn press(model: &mut Model, button: &str) {
+    let msg = match button {
+        "Write" => Msg::Act(Action::Write),
+        "Split" => Msg::Act(Action::Split),
+        "Heal" => Msg::Act(Action::Heal),
+        "Do it" => Msg::Remedy(story::reason(&model.frame.cluster, &[], model.player.events()).remedy),
+        _ => panic!("there is no button {button}"),
+    };
+    update(model, msg);
+}
+
+/// Presses an item of a server's menu or, if no item is named, returns the menu as a view.
+fn use_menu(model: &mut Model, words: &str) -> Option<String> {
+    let (server, label) = words.split_once(' ').unwrap_or((words, ""));
+    let mut items = action_list::of_server(&model.frame.cluster, parse_server(server)).into_iter();
+    if label.is_empty() {
+        return Some(views::section("menu", [Vec::from_iter(items.map(|item| item.label)).join(", ")]));
+    }
+    update(model, Msg::Remedy(items.find(|item| item.label == label).expect(label).statements));
+    None
+}
+
+/// Carries out a step, and returns the view that it adds, if any.
+fn run_step(model: &mut Model, step: &str) -> Option<String> {
+    match step.split_once(' ').unwrap_or((step, "")) {
+        (">", line) => drop(update(model, Msg::Stage(StageMsg::Run(line.into())))),
+        ("press", button) => press(model, button),
+        ("play", span) => play(model, parse_span(span)),
+        ("back", span) => drop(update(model, Msg::Seek(Time(model.now.0 - parse_span(span).0)))),
+        ("reload", _) => {
+            let left_open = Some(("Run".into(), saved_run::write(model)));
+            *model = Model::new(StartupInput { left_open, returns: true, ..StartupInput::default() });
+        }
+        ("share", _) => {
+            update(model, Msg::Share(ShareMsg::Show));
+            *model = Model::new(StartupInput {
+                fragment: model.sharing.fragment.clone(),
+                ..StartupInput::default()
+            });
+        }
+        ("menu", words) => return use_menu(model, words),
+        ("why", party) => return Some(views::explain_party(model, party)),
+        ("roles", _) => return Some(views::roles_in_paper_words(model)),
+        _ => assert!(run_command_line(model, step), "{step}: {:?}", model.talk.latest_error()),
+    }
+    None
+}
+
+/// Returns a transcript with the views that its steps give today.
+fn replay(transcript: &str) -> String {
+    let mut model = Model::new(StartupInput::default());
+    update(&mut model, Msg::PlayOrPause);
+    let mut blocks = Vec::new();
+    for block in transcript.split("\n\n") {
+        let (steps, _) = block.split_once("\n---").expect("each block has a line ---");
+        let added: String = steps.lines().filter_map(|step| run_step(&mut model, step)).collect();
+        blocks.push(format!("{steps}\n---\n{}{added}", views::all(&model)));
+    }
+    blocks.join("\n")
+}
+
+#[test]
+fn every_view_says_what_the_transcripts_have() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/transcripts");
+    let paths: Vec<_> = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
+    assert!(!paths.is_empty());
+    let mut differences = Vec::new();
+    for path in paths {
+        println!("{}", path.display());
+        let expected = fs::read_to_string(&path).unwrap();
+        let actual = replay(&expected);
+        if std::env::var_os("UPDATE").is_some() {
+            fs::write(&path, actual).unwrap();
+        } else if actual != expected {
+            let first =
+                expected.lines().zip(actual.lines()).find(|(old, new)| old != new).unwrap_or_default();
+            differences.push(format!("{}\n- {}\n+ {}", path.display(), first.0, first.1));
+        }
+    }
+    assert!(
+        differences.is_empty(),
+        "{}\nIf that is intended: UPDATE=1 cargo unit transcripts",
+        differences.join("\n")
+    );
+}

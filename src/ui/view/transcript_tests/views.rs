@@ -1,0 +1,177 @@
+//! Prints what each view of the page says, as plain text.
+
+use super::parse_server;
+use crate::diagram::{Sheet, Style};
+use crate::facts::Status;
+use crate::sim::statement::ClientId;
+use crate::story::clients::RealOutcome;
+use crate::story::data::{Data, Sight};
+use crate::story::log::{LogCell, LogTable, Room};
+use crate::story::sides::sides;
+use crate::story::{self, Reason};
+use crate::ui::draw::glyph::label::Line;
+use crate::ui::state::console::answer::describe_call;
+use crate::ui::state::console::state::line::LineContent;
+use crate::ui::state::guide;
+use crate::ui::state::model::Model;
+use crate::ui::state::stage::answers;
+use crate::ui::view::ring::labels::tests::lay_out;
+use crate::why::{self, Subject};
+
+/// A ring that has room for every label in its long form.
+const RING: (f64, f64, bool) = (1400.0, 800.0, false);
+/// The number of the History's latest labels, and of the console's latest answers, that are printed.
+const MAX_LABELS: usize = 6;
+const MAX_CONSOLE_ANSWERS: usize = 2;
+
+/// Prints a view's name beside its lines. Empty lines are left out.
+pub(super) fn section(name: &str, lines: impl IntoIterator<Item = String>) -> String {
+    let mut printed = String::new();
+    for line in lines.into_iter().filter(|line| !line.is_empty()) {
+        printed +=
+            &format!("{:9}{}\n", if printed.is_empty() { name } else { "" }, line.replace('\u{a0}', " "));
+    }
+    printed
+}
+
+fn join(parts: impl IntoIterator<Item = String>, gap: &str) -> String {
+    Vec::from_iter(parts.into_iter().filter(|part| !part.is_empty())).join(gap)
+}
+
+pub(super) fn all(model: &Model) -> String {
+    let frame = &model.frame;
+    let events = model.player.events();
+    let narration = story::narrate_run(&frame.cluster, &frame.violations, events);
+    [
+        section("headline", [narration.headline]),
+        section("status", [format!("{} {}", narration.verdict, narration.meaning)]),
+        section("event", [model.telling.told.text.clone()]),
+        section("card", card(model)),
+        section("answers", field(model)),
+        section("ring", ring(model)),
+        section("log", logs(model)),
+        section("data", [Data::of(&frame.cluster, !frame.violations.is_empty(), &Sight::default()).verdict]),
+        section("history", [history(model)]),
+        section("why", reason(story::reason(&frame.cluster, &frame.violations, events))),
+        section("console", console(model)),
+        section("clients", clients(model)),
+    ]
+    .concat()
+}
+
+/// Prints the long answer to *Why?* about a server's role or a client, with the last steps that led there.
+pub(super) fn explain_party(model: &Model, name: &str) -> String {
+    let subject = match name.strip_prefix('c') {
+        Some(number) => Subject::Client(ClientId(number.parse().unwrap())),
+        None => Subject::Role(parse_server(name)),
+    };
+    let answer = why::why(&model.frame.cluster, model.player.events(), subject).unwrap();
+    let mut lines = vec![answer.sentence];
+    lines.extend(answer.explanation.into_iter().flat_map(|it| reason(it.into())));
+    lines.extend(answer.steps.iter().rev().take(2).rev().map(|step| format!("- {}", step.text)));
+    section(&format!("why {name}"), lines)
+}
+
+pub(super) fn roles_in_paper_words(model: &Model) -> String {
+    let table = LogTable::of(&model.frame.cluster, Room { has_paper_words: true, ..room() });
+    let rows = table.groups.iter().flat_map(|group| &group.rows);
+    section("roles", [join(rows.map(|row| format!("{} {}", row.servers[0], row.role)), ", ")])
+}
+
+fn reason(Reason { cause, consequence, advice, remedy }: Reason) -> [String; 4] {
+    [cause, consequence, advice, join(remedy.iter().map(|statement| format!("[{statement}]")), " ")]
+}
+
+fn card(model: &Model) -> Vec<String> {
+    let next = story::next(&model.frame.cluster, &model.guide.tried);
+    let Some(card) = guide::card(model, &next) else { return Vec::new() };
+    let buttons = card.buttons.iter().map(|button| format!("[{}]", button.label));
+    let progress = [card.status].into_iter().chain(card.next).map(|it| it.to_string());
+    vec![format!("{}: {}", card.title, card.text), join(progress.chain(buttons), " ")]
+}
+
+fn field(model: &Model) -> Vec<String> {
+    let print = |answer: answers::Answer| {
+        let took = if answer.took.is_empty() { answer.took } else { format!("({})", answer.took) };
+        let offer = answer.offer.map_or_else(String::new, |(label, _)| format!("[{label}]"));
+        join([answer.command, "→".into(), answer.result, answer.detail, took, offer], " ")
+    };
+    answers::latest(model).into_iter().map(print).collect()
+}
+
+fn ring(model: &Model) -> Vec<String> {
+    let (_, labels) = lay_out(&model.player, RING, true);
+    let text = |line: &Line| match line {
+        Line::Title(text)
+        | Line::Crowned(text)
+        | Line::Strong(text)
+        | Line::Plain(text)
+        | Line::Faint(text) => text.clone(),
+        Line::Term(_) | Line::Count(_) => String::new(),
+    };
+    let mut lines = Vec::new();
+    for id in model.frame.cluster.machines.keys() {
+        let own = labels.iter().filter(|label| label.server == *id);
+        let words = join(own.flat_map(|label| &label.lines).map(text), " / ");
+        lines.extend((!words.is_empty()).then(|| format!("{id} {words}")));
+    }
+    let signs = sides(&model.frame.cluster)
+        .into_iter()
+        .map(|side| format!("side of {}: {}, {}", side.servers[0], side.verdict, side.reason));
+    lines.push(join(signs, " | "));
+    lines
+}
+
+fn room() -> Room {
+    Room { letters: 200, rows: usize::MAX, ..Room::default() }
+}
+
+/// Prints each entry as its term, in brackets if it isn't saved. An entry in a snapshot is an `s`.
+fn logs(model: &Model) -> Vec<String> {
+    let cell = |cell: &LogCell| match cell {
+        LogCell::Missing => String::new(),
+        LogCell::InSnapshot => "s".into(),
+        LogCell::Entry { term, status: Status::Stored, .. } => format!("({term})"),
+        LogCell::Entry { term, .. } => term.to_string(),
+    };
+    let mut lines = Vec::new();
+    for group in LogTable::of(&model.frame.cluster, room()).groups {
+        let rows = group
+            .rows
+            .iter()
+            .map(|row| join([format!("{}:", row.servers[0]), join(row.cells.iter().map(cell), " ")], " "));
+        lines.push(join(rows.chain([group.waiting]), " | "));
+    }
+    lines
+}
+
+fn history(model: &Model) -> String {
+    let Some(event) = &model.frame.event else { return String::new() };
+    let sheet = Sheet::open(&model.player, Style::default(), event.id, 0);
+    let labels = Vec::from_iter(sheet.figure().labels.iter().map(|label| &label.caption));
+    join(labels[labels.len().saturating_sub(MAX_LABELS)..].iter().map(|it| it.lines.join(", ")), " | ")
+}
+
+fn console(model: &Model) -> Vec<String> {
+    let answers = model
+        .talk
+        .lines
+        .iter()
+        .filter(|line| !line.later && matches!(line.words, LineContent::Answer { .. }));
+    let mut lines: Vec<String> =
+        answers.rev().take(MAX_CONSOLE_ANSWERS).map(|line| line.to_string().trim().into()).collect();
+    lines.reverse();
+    lines
+}
+
+/// Prints each client's latest call.
+fn clients(model: &Model) -> Vec<String> {
+    let cluster = &model.frame.cluster;
+    let mut lines = Vec::new();
+    for (id, call) in cluster.clients.values().filter_map(|client| Some((client.id, client.latest()?))) {
+        let (answer, more) = describe_call(call, None);
+        let outcome = RealOutcome::of(cluster, id, call).map_or_else(String::new, |it| it.text.to_string());
+        lines.push(join([format!("{id}: {} → {answer}", call.operation), more, outcome], " | "));
+    }
+    lines
+}
