@@ -35,6 +35,23 @@ impl Table {
     /// A message that names the word that isn't understood, or the limit that is exceeded.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn read(text: &str) -> Result<Table, Phrase> {
+        let mut table = Table::read_as_written(text)?;
+        if table.logs.len() == 1 {
+            table.logs.resize(3, Log::new());
+            table.labels.clear();
+            table.unknown.extend([1, 2]);
+            table.notes.push(phrase!("puzzle.read.single").to_string());
+        }
+        Ok(table)
+    }
+
+    /// Reads a table like [`Table::read`], but takes a single log as a cluster of one server.
+    ///
+    /// # Errors
+    /// As for [`Table::read`].
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    #[doc(hidden)] // internal
+    pub fn read_as_written(text: &str) -> Result<Table, Phrase> {
         if text.len() > MAX_TEXT_BYTES {
             return Err(phrase!("puzzle.read.long", servers = MAX_SERVERS, entries = MAX_ENTRIES));
         }
@@ -56,11 +73,6 @@ impl Table {
             table.add_log(row, content)?;
         }
         table.clash = find_clash(&contents);
-        if rows.len() == 1 {
-            (table.logs, table.labels) = (vec![table.logs.remove(0), Log::new(), Log::new()], Vec::new());
-            table.unknown.extend([1, 2]);
-            notes.push(phrase!("puzzle.read.single"));
-        }
         table.notes = notes.iter().map(Phrase::to_string).collect();
         Ok(table)
     }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::puzzle::Table;
-use crate::raft::log::{Entry, Log, Payload};
+use crate::raft::log::{Log, Payload};
 use crate::raft::{Index, ServerId, Term};
 use crate::recording::Player;
 use crate::sim::cluster::Cluster;
@@ -29,12 +29,11 @@ pub(crate) fn read(cluster: &Cluster) -> StartingLogs {
     for (server, id) in (1..=count).map(ServerId).enumerate() {
         let machine = cluster.machines.get(&id);
         logs.table.down.extend(machine.is_none_or(|it| it.host.is_none()).then_some(server));
-        let mut terms = Vec::new();
-        for index in (1..=machine.map_or(0, |it| log_of(it).last_index().0)).map(Index) {
-            let entry =
-                machine.and_then(|it| log_of(it).get(index)).or_else(|| committed_entry(cluster, index));
-            let term = entry.map_or_else(|| compacted_term(cluster, index), |it| it.term).0 as usize;
-            if let Some(Entry { payload: Payload::Command(bytes), .. }) = entry
+        let log = machine.map(log_of);
+        let mut terms = log.map_or_else(Vec::new, |log| recover_compacted_terms(cluster, log));
+        for (index, entry) in log.into_iter().flat_map(|log| log.iter()) {
+            let term = entry.term.0 as usize;
+            if let Payload::Command(bytes) = &entry.payload
                 && let Ok((request, _)) = decode_command(bytes)
             {
                 logs.commands.insert((index.0 as usize, term), request.command);
@@ -50,18 +49,26 @@ fn log_of(machine: &Machine) -> &Log {
     machine.host.as_ref().map_or(&machine.disk.durable.log, |host| &host.server.log)
 }
 
-/// Finds the committed entry at `index` in the log of any server that still has it. This recovers an entry that another
-/// server has compacted.
-fn committed_entry(cluster: &Cluster, index: Index) -> Option<&Entry> {
-    let servers = cluster.machines.values().filter_map(|machine| Some(&machine.host.as_ref()?.server));
-    servers.filter(|server| server.commit_index >= index).find_map(|server| server.log.get(index))
+/// Returns the terms of the entries that a snapshot has replaced in `log`. If the run began with the snapshot, a term
+/// may be known nowhere. That entry gets the term of the entry after it.
+fn recover_compacted_terms(cluster: &Cluster, log: &Log) -> Vec<usize> {
+    let mut terms = Vec::new();
+    let mut term = log.prefix.term;
+    for index in (1..=log.prefix.index.0).rev().map(Index) {
+        term = cluster.committed().term(index).or_else(|| find_term(cluster, index, term)).unwrap_or(term);
+        terms.push(term.0 as usize);
+    }
+    terms.reverse();
+    terms
 }
 
-/// Returns the term of the earliest snapshot that covers `index`. That term is used for a compacted entry, whose own
-/// term is no longer known.
-fn compacted_term(cluster: &Cluster, index: Index) -> Term {
-    let prefixes = cluster.machines.values().map(|machine| &log_of(machine).prefix);
-    prefixes.filter(|prefix| prefix.index >= index).map(|prefix| prefix.term).min().unwrap_or_default()
+/// Finds the term that the leader of `later_term` had at `index`. Any log with an entry of that leader at or after
+/// `index` shows it (Log Matching). Returns `None` if there is no such log.
+fn find_term(cluster: &Cluster, index: Index, later_term: Term) -> Option<Term> {
+    cluster.machines.values().map(log_of).find_map(|log| {
+        let term = log.term(index)?;
+        (index.0..=log.last_index().0).any(|at| log.term(Index(at)) == Some(later_term)).then_some(term)
+    })
 }
 
 /// Fills in the command of each entry in `given` that was typed as only a term, using the command that `logs` has at

@@ -39,6 +39,9 @@ pub(super) fn update(model: &mut Model, msg: LogEditorMsg) {
         LogEditorMsg::Type(text) => return retype(editor, text),
         LogEditorMsg::Start => return start(model),
     }
+    // The clash and the notes describe the text that was typed, which the edit replaces.
+    editor.logs.table.clash = None;
+    editor.logs.table.notes.clear();
     (editor.text, editor.error) = (print(&editor.logs.table), None);
 }
 
@@ -47,7 +50,7 @@ pub(super) fn update(model: &mut Model, msg: LogEditorMsg) {
 fn retype(editor: &mut LogEditor, text: String) {
     let is_whole =
         |table: &Table| table.unknown.is_empty() && !table.logs.iter().flatten().any(|term| *term == 0);
-    editor.error = match Table::read(&text) {
+    editor.error = match Table::read_as_written(&text) {
         Ok(table) if is_whole(&table) => {
             // Drop the typed row labels, because the servers of a run are always called S1, S2 and so on.
             editor.logs.table = Table { labels: Vec::new(), ..table };

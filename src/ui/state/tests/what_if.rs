@@ -195,6 +195,49 @@ fn logs_that_cannot_begin_stay_in_the_editor() {
     }
 }
 
+/// Opens the log editor, makes the edits, and starts a run.
+fn start_edited(model: &mut Model, edits: &[LogEditorMsg]) {
+    send(model, StageMsg::EditLogs);
+    for edit in edits.iter().chain([&LogEditorMsg::Start]) {
+        send(model, StageMsg::LogEditor(edit.clone()));
+    }
+    assert_eq!(model.stage.log_editor, None);
+}
+
+#[test]
+fn an_entry_with_a_clashing_command_can_be_erased() {
+    let mut model = new_model();
+    start_edited(
+        &mut model,
+        &[LogEditorMsg::Type("1a / 1b / 1".into()), LogEditorMsg::Truncate { server: 0, index: 1 }],
+    );
+    assert_eq!(logs(&model), "-/1/1");
+}
+
+#[test]
+fn a_single_typed_log_starts_a_single_server() {
+    let mut model = new_model();
+    start_edited(&mut model, &[LogEditorMsg::Type("S1: 1 1".into())]);
+    assert_eq!(logs(&model), "1,1");
+}
+
+#[test]
+fn compacted_entries_keep_their_terms_and_commands_in_the_editor() {
+    let check = |script: &str, expected: &str, commands: usize| {
+        let mut model = new_model();
+        update(&mut model, Msg::Runs(RunsMsg::Begin { name: None, script: script.into(), play: false }));
+        update(&mut model, Msg::Latest);
+        start_edited(&mut model, &[]);
+        assert_eq!(logs(&model), expected);
+        assert_eq!(starting_logs::read(&model.frame.cluster).commands.len(), commands);
+    };
+    let two_terms =
+        "cluster 3\ntimeout S1\nsettle\nSET x 7\nsettle\ntimeout S2\nrun 200ms\nsnapshot S1\nsnapshot S2";
+    check(&format!("{two_terms}\nkill S3\nrun 10ms"), "1,1,2/1,1,2/1,1,2,down", 1);
+    check(&format!("{two_terms}\nsnapshot S3\nrun 10ms"), "1,1,2/1,1,2/1,1,2", 0);
+    check("cluster 3\ngiven S1 snapshot=3:2\ngiven S2 snapshot=3:2\ngiven S3 log=1,2", "1,2,2/1,2,2/1,2", 0);
+}
+
 #[test]
 fn a_typed_given_changes_one_of_the_present_logs() {
     let mut model = settled();
