@@ -185,7 +185,12 @@ fn reset_settings(best: &mut FailingRun, target: Target) {
     let may_go = |setting: &Setting| !(passes && matches!(setting, Setting::Latency(..)));
     let changed = |setup: &Setup| changed_settings(&setup.settings, setup.rules).into_iter();
     for setting in changed(&best.setup).filter(may_go) {
-        let rules = best.setup.rules.with_changes(Changes::Careful).with_back_up(BackUp::Term);
+        let rules = best
+            .setup
+            .rules
+            .with_changes(Changes::Careful)
+            .with_back_up(BackUp::Term)
+            .with_quick_retry(false);
         let mut setup = Setup { settings: manual_settings(), rules, ..best.setup.clone() };
         let others = changed(&best.setup).filter(|other| *other != setting);
         if setup.set_all(&others.collect::<Vec<_>>()).is_ok() {

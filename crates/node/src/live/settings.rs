@@ -87,6 +87,7 @@ fn unsupported_reason(setting: Setting) -> Option<String> {
         Setting::BackUp(back_up) => {
             (back_up != BackUp::Term).then(|| "a server that is far behind would hardly catch up".into())
         }
+        Setting::QuickRetry(on) => on.then(|| "it is for simulated clients".into()),
         Setting::MaxBatch(entries) => (entries > MAX_BATCH).then(|| format!("the maximum is {MAX_BATCH}")),
         Setting::SnapshotChunk(bytes) => (!(1..=MAX_CHUNK_BYTES).contains(&bytes))
             .then(|| format!("it must be between 1 and {MAX_CHUNK_BYTES}")),

@@ -274,8 +274,7 @@ impl Rule {
 /// Which rules are in force. At first all are; a run with one off is *modified Raft*.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Rules {
-    /// A bit set with one bit for each rule that is off. It also holds two settings, in the bits `BOOK` and
-    /// `BACK_UP_BY_ENTRY`.
+    /// A bit set with one bit for each rule that is off. It also holds the settings of `SETTING_BITS`.
     broken: u128,
 }
 
@@ -285,8 +284,11 @@ const BOOK: u128 = 1 << 127;
 /// The bit that is set for `back-up=entry`. Like `BOOK`, it isn't a field of `Options`, whose layout real servers have
 /// stored.
 const BACK_UP_BY_ENTRY: u128 = 1 << 126;
+/// The bit that is set for `quick-retry=on`. Only the simulator's clients read it. A new field in the simulator's
+/// `Settings` would break programs that build that struct.
+const QUICK_RETRY: u128 = 1 << 125;
 /// The bits that are settings, not rules.
-const SETTING_BITS: u128 = BOOK | BACK_UP_BY_ENTRY;
+const SETTING_BITS: u128 = BOOK | BACK_UP_BY_ENTRY | QUICK_RETRY;
 
 impl Rules {
     /// Whether the rule is obeyed.
@@ -325,7 +327,19 @@ impl Rules {
         }
     }
 
-    /// Returns a copy in which all rules are switched on. The settings `changes` and `back-up` keep their values.
+    /// Returns the setting `quick-retry`.
+    #[doc(hidden)] // internal
+    pub fn has_quick_retry(self) -> bool {
+        self.broken & QUICK_RETRY != 0
+    }
+
+    /// Returns a copy of these rules in which the setting `quick-retry` has the given value.
+    #[doc(hidden)] // internal
+    pub fn with_quick_retry(self, on: bool) -> Rules {
+        Rules { broken: if on { self.broken | QUICK_RETRY } else { self.broken & !QUICK_RETRY } }
+    }
+
+    /// Returns a copy in which all rules are switched on. The settings keep their values.
     #[doc(hidden)] // internal
     pub fn with_all_mended(self) -> Rules {
         Rules { broken: self.broken & SETTING_BITS }

@@ -190,6 +190,12 @@ pub const SETTINGS: &[SettingInfo] = {
             Choice(BACK_UP),
             "After a refusal, nextIndex goes back past a whole term, or by one entry as in Figure 2.",
         ),
+        row(
+            "quick-retry",
+            "off",
+            Switch(Setting::QuickRetry),
+            "A client that is refused and learns of no leader asks the next server after 20ms, not after its timeout.",
+        ),
     ]
 };
 
@@ -371,6 +377,7 @@ pub fn all(settings: &Settings, rules: Rules) -> [Setting; SETTINGS.len()] {
         Setting::SessionTimeout(settings.session_timeout),
         Setting::Revisions(settings.revisions),
         Setting::BackUp(rules.back_up()),
+        Setting::QuickRetry(rules.has_quick_retry()),
     ]
 }
 
@@ -401,6 +408,7 @@ pub fn name_and_value(setting: Setting) -> (&'static str, String) {
         Setting::Membership(_) => ("membership", choice_name(MEMBERSHIP, setting)),
         Setting::Changes(_) => ("changes", choice_name(CHANGES, setting)),
         Setting::BackUp(_) => ("back-up", choice_name(BACK_UP, setting)),
+        Setting::QuickRetry(on) => ("quick-retry", on_or_off(on)),
         Setting::EarlySend(on) => ("early-send", on_or_off(on)),
         Setting::Noop(on) => ("noop", on_or_off(on)),
         Setting::SnapshotEvery(count) => ("snapshot-every", count.to_string()),

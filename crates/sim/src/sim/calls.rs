@@ -10,12 +10,15 @@ use super::observed::Freshness;
 use super::packet::{Body, ClientRequest, Packet};
 use super::statement::{ClientId, Operation, Party};
 use crate::host::Answer;
-use crate::raft::ServerId;
 use crate::raft::rules::Rule;
+use crate::raft::{Micros, ServerId};
 use crate::store::{Command, Response};
 
 /// The number of recent calls among which a new operation looks for an equal one to share memory with.
 const MAX_COMPARED_CALLS: usize = 64;
+
+/// How long a refused client waits with `quick-retry=on`. Without a pause it would flood a cluster that has no leader.
+const QUICK_RETRY_PAUSE: Micros = Micros::millis(20);
 
 impl Cluster {
     /// Returns a client, after creating it if necessary.
@@ -85,12 +88,29 @@ impl Cluster {
         let retries = client.open.as_ref().is_some_and(|call| call.operation.at.is_none());
         // A real client retries by itself, and the journals say when.
         let waits = self.is_replay() && retries && !matches!(reply.answer, Answer::Done(_));
+        if reaction == Reaction::Wait && self.rules.has_quick_retry() {
+            self.schedule_quick_retry(id, by);
+        }
         let reaction = if waits { Reaction::Wait } else { self.override_uncertain_refusal(id, reaction) };
         if !matches!(reaction, Reaction::Close(_)) {
             let (sequence, answer) = (reply.sequence_num, reply.answer.clone());
             self.emit(EventDetail::Told { client: id, sequence, by, answer });
         }
         self.react(id, reaction);
+    }
+
+    /// Moves a refused client's deadline forward. A late refusal from a server that it asked earlier changes nothing,
+    /// because the server that it asked last may be about to answer.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    fn schedule_quick_retry(&mut self, id: ClientId, refused_by: ServerId) {
+        let at = self.now + QUICK_RETRY_PAUSE;
+        if let Some(Client { open: Some(call), deadline: Some(deadline), .. }) = self.clients.get_mut(&id)
+            && call.asked == refused_by
+            && at < deadline.at
+        {
+            deadline.at = at;
+            deadline.since = self.current.id;
+        }
     }
 
     /// Overrides a refusal if a copy of the request was applied or still can be. Neither the client nor the refusing

@@ -4,7 +4,8 @@ use crate::raft::Micros;
 use crate::raft::options::{BackUp, Changes, Membership, Options};
 use crate::raft::rules::Rules;
 
-/// Everything that `set NAME=VALUE` can set, with the values a run begins with. Only `changes` is in [`Rules`].
+/// Everything that `set NAME=VALUE` can set, with the values a run begins with. Only `changes`, `back-up` and
+/// `quick-retry` are in [`Rules`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
     /// The servers' options.
@@ -112,6 +113,8 @@ pub enum Setting {
     Changes(Changes),
     /// `back-up=term`. Like `changes`, it is stored in `Rules`, not in `Settings`.
     BackUp(BackUp),
+    /// `quick-retry=off`. Like `changes`, it is stored in `Rules`, not in `Settings`.
+    QuickRetry(bool),
 }
 
 impl Settings {
@@ -126,7 +129,7 @@ impl Settings {
     /// Changes all of these settings, or none.
     ///
     /// # Errors
-    /// If the resulting settings conflict, or one of them is `changes=book` or `back-up=entry`.
+    /// If the resulting settings conflict, or one of them is `changes=book`, `back-up=entry` or `quick-retry=on`.
     pub fn set_all(&mut self, settings: &[Setting]) -> Result<(), String> {
         if settings.contains(&Setting::Changes(Changes::Book)) {
             return Err("`changes=book` belongs to the rules: set it with `Setup::set_all`".into());
@@ -134,11 +137,14 @@ impl Settings {
         if settings.contains(&Setting::BackUp(BackUp::Entry)) {
             return Err("`back-up=entry` belongs to the rules: set it with `Setup::set_all`".into());
         }
+        if settings.contains(&Setting::QuickRetry(true)) {
+            return Err("`quick-retry=on` belongs to the rules: set it with `Setup::set_all`".into());
+        }
         self.set_with_rules(&mut Rules::default(), settings)
     }
 
-    /// Works like [`set_all`](Settings::set_all), but accepts every value of `changes` and `back-up`, and stores those
-    /// two settings in `rules`.
+    /// Works like [`set_all`](Settings::set_all), but accepts every value of `changes`, `back-up` and `quick-retry`,
+    /// and stores those settings in `rules`.
     pub(super) fn set_with_rules(&mut self, rules: &mut Rules, settings: &[Setting]) -> Result<(), String> {
         let (mut new, mut new_rules) = (self.clone(), *rules);
         settings.iter().for_each(|setting| new.put(*setting, &mut new_rules));
@@ -166,6 +172,7 @@ impl Settings {
             Setting::Membership(membership) => server.membership = membership,
             Setting::Changes(changes) => *rules = rules.with_changes(changes),
             Setting::BackUp(back_up) => *rules = rules.with_back_up(back_up),
+            Setting::QuickRetry(on) => *rules = rules.with_quick_retry(on),
             Setting::EarlySend(on) => server.early_send = on,
             Setting::Noop(on) => server.noop = on,
             Setting::SnapshotEvery(entries) => self.snapshot_every = entries,

@@ -99,7 +99,7 @@ kinds! {
         SnapshotChunk "snapshot-chunk": Setting::SnapshotChunk(_),
         MaxBatch "max-batch": Setting::MaxBatch(_) | Setting::BackUp(_),
         MaxInflight "max-inflight": Setting::MaxInflight(_),
-        ClientTimeout "client-timeout": Setting::ClientTimeout(_),
+        ClientTimeout "client-timeout": Setting::ClientTimeout(_) | Setting::QuickRetry(_),
         MaxUncommitted "max-uncommitted": Setting::MaxUncommitted(_),
         SessionTimeout "session-timeout": Setting::SessionTimeout(_),
         Revisions "revisions": Setting::Revisions(_),

@@ -16,6 +16,7 @@ pub const CHOICES: &[(&str, &[u64])] = &[
     ("stickiness", &[]),
     ("checkquorum", &[]),
     ("sessions", &[]),
+    ("quick-retry", &[]),
     ("membership", &[]),
     ("changes", &[]),
     ("back-up", &[]),
