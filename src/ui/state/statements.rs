@@ -4,7 +4,6 @@
 use std::rc::Rc;
 
 use crate::facts::ChangeGoal;
-use crate::raft::rules::{RULES, RuleInfo};
 use crate::sim::statement::Statement;
 use crate::ui::state::console::answer::RequestStatus;
 use crate::ui::state::console::state::line::LineContent;
@@ -66,7 +65,7 @@ pub(crate) fn simulate(model: &mut Model, statement: Statement) {
         Ok(change) => change,
         Err(why) => {
             refuse(model, &why);
-            return offer_to_break_rule(model, statement, &why);
+            return offer_to_break_rule(model, statement);
         }
     };
     // The guide comes first, because it knows whether a scenario or an untouched run is now worth saving.
@@ -85,14 +84,12 @@ pub(crate) fn simulate(model: &mut Model, statement: Statement) {
 
 /// Offers to run a refused statement without the rule that refused it, if that rule may be switched off.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn offer_to_break_rule(model: &mut Model, statement: Statement, why: &str) {
-    // A refusal is only a string, so find the rule in its text. It ends with the rule's id and source, such as
-    // `(catch-up-first, D 4.2.1)`.
-    let is_cited = |info: &&RuleInfo| info.breaks.is_some() && why.contains(&format!("({}, ", info.id));
-    let Some(info) = RULES.iter().find(is_cited) else { return };
-    let statements = vec![Statement::Break(vec![info.rule]), statement];
+fn offer_to_break_rule(model: &mut Model, statement: Statement) {
+    let rule = model.player.checked().cluster.find_refusing_rule(&statement);
+    let Some(rule) = rule.filter(|rule| rule.info().breaks.is_some()) else { return };
+    let statements = vec![Statement::Break(vec![rule]), statement];
     if are_allowed(model, &statements) && !model.runs_script() && !model.screen.embedded {
-        let text = phrase!("notice.refused_by_rule", rule = info.id.to_string()).to_string();
+        let text = phrase!("notice.refused_by_rule", rule = rule.id().to_string()).to_string();
         model.notice =
             Some(Notice::new(text, phrase!("notice.without_rule").text(), Msg::Remedy(statements)));
     }

@@ -11,12 +11,13 @@ mod waiting;
 use std::sync::Arc;
 
 use super::cluster::Cluster;
-use super::event::Trigger;
+use super::event::{EventDetail, Trigger};
 use super::settings::{Setting, Share};
 use super::setup::random_clock_rate;
 use super::statement::{Party, Refused, Statement};
 use crate::raft::ServerId;
 use crate::raft::membership::Change;
+use crate::raft::note::Note;
 use crate::raft::rules::Rule;
 use crate::raft::server::Input;
 
@@ -96,23 +97,43 @@ impl Cluster {
                 Some(_) => Ok(()),
                 None => refuse(format!("{client} has no load to stop")),
             },
-            always => {
-                self.perform_infallible(always);
+            Statement::Load { client, load: Some(load) } => {
+                self.begin_load(*client, load.clone());
                 Ok(())
             }
+            Statement::Heal(ends) => {
+                match ends {
+                    Some(ends) => self.network.set_cut(*ends, false),
+                    None => self.network.heal_all(),
+                }
+                Ok(())
+            }
+            Statement::Hold(pattern) => {
+                self.hold(pattern);
+                Ok(())
+            }
+            Statement::Release(pattern) => {
+                self.release(pattern.as_ref());
+                Ok(())
+            }
+            // A note changes nothing, and `act` runs the other two itself.
+            Statement::Note(_) | Statement::Settle(_) | Statement::Real(_) => Ok(()),
         }
     }
 
-    /// Runs a statement that is never refused.
-    fn perform_infallible(&mut self, statement: &Statement) {
-        match statement {
-            Statement::Heal(None) => self.network.heal_all(),
-            Statement::Heal(Some(ends)) => self.network.set_cut(*ends, false),
-            Statement::Hold(pattern) => self.hold(pattern),
-            Statement::Load { client, load: Some(load) } => self.begin_load(*client, load.clone()),
-            Statement::Release(pattern) => self.release(pattern.as_ref()),
-            _ => {}
-        }
+    /// Tries a statement on a copy of the cluster, and returns the rule that refuses it. Returns `None` if the statement
+    /// is accepted, or refused for another reason.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    #[doc(hidden)] // internal
+    pub fn find_refusing_rule(&self, statement: &Statement) -> Option<Rule> {
+        let statement = self.resolve_leader(statement).ok()?;
+        let mut copy = self.clone();
+        copy.begin_event();
+        copy.perform(&statement).err()?;
+        copy.current_details().iter().find_map(|detail| {
+            let EventDetail::Server(_, note @ Note::ChangeRefused { .. }) = detail else { return None };
+            note.rule()
+        })
     }
 }
 

@@ -159,6 +159,9 @@ fn a_refusal_offers_to_try_it_without_its_rule() {
     assert_eq!(statements(&model)[2..], ["break new-disk-new-server", "start S3"]);
     enter(&mut model, "start S3");
     assert_eq!(model.notice, None, "no rule refuses that");
+
+    update(&mut model, Msg::Say(Statement::Reconfigure { voters: vec![ServerId(1)], at: None }));
+    assert!(model.notice.unwrap().text.contains("one-server-at-a-time"));
 }
 
 #[test]
