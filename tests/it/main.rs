@@ -29,6 +29,7 @@ mod rules;
 mod search;
 mod sources;
 mod specimens;
+mod starting_states;
 mod stories;
 mod styles;
 mod translated_errors;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use crate::puzzle::Table;
+use crate::puzzle::{Table, find_earliest_term};
 use crate::raft::log::{Log, Payload};
 use crate::raft::{Index, ServerId, Term};
 use crate::recording::Player;
@@ -86,12 +86,18 @@ pub(crate) fn with_known_commands(mut given: Given, logs: &StartingLogs) -> Give
 
 /// Returns the set-up of a run with these logs and the present settings. `given` replaces one server's state.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn setup(model: &Model, logs: &StartingLogs, given: Option<Given>) -> Setup {
+pub(crate) fn setup(model: &Model, logs: &StartingLogs, mut given: Option<Given>) -> Setup {
     let (cluster, Table { logs: rows, .. }) = (&model.frame.cluster, &logs.table);
     // The servers start in the highest term that occurs anywhere. If they started in a lower term, one of them could be
-    // elected for a term that already has entries, which can't happen in Raft.
-    let given_terms = given.iter().flat_map(|it| it.log.iter().map(|entries| entries.term).chain(it.term));
-    let highest = rows.iter().flatten().map(|term| Term(*term as u64)).chain(given_terms).max();
+    // elected for a term that already has entries, which can't happen in Raft. Some logs need an even later term, whose
+    // leader only copied old entries.
+    let terms = rows.iter().flatten().copied().chain(find_earliest_term(rows).filter(|term| *term > 0));
+    let mut highest = terms.max().map(|term| Term(term as u64));
+    if let Some(given) = &mut given {
+        let last_term = given.log.last().map(|entries| entries.term);
+        highest = highest.max(last_term).max(given.term);
+        given.term = given.term.or(highest);
+    }
     let row = |(terms, id): (&Vec<usize>, u16)| {
         let mut row = Given {
             server: ServerId(id),

@@ -242,6 +242,23 @@ fn compacted_entries_keep_their_terms_and_commands_in_the_editor() {
 }
 
 #[test]
+fn edited_logs_start_in_a_term_by_which_they_can_happen() {
+    let terms = |model: &Model| -> Vec<u64> {
+        model.frame.cluster.machines.values().map(|machine| machine.disk.durable.current_term.0).collect()
+    };
+    let mut model = new_model();
+    for (typed, term) in [("1 2 / 1 4 4 / 1 2 3 3", 5), ("- / - / -", 0), ("1 / 1 3 / 1", 3)] {
+        start_edited(&mut model, &[LogEditorMsg::Type(typed.into())]);
+        assert_eq!(terms(&model), [term; 3], "{typed}");
+    }
+    for (line, term) in [("given S1 log=1,1", 3), ("given S1 log=1,6", 6)] {
+        update(&mut model, Msg::Try("run 1ms".into()));
+        enter(&mut model, line);
+        assert_eq!(terms(&model), [term; 3], "{line}");
+    }
+}
+
+#[test]
 fn a_typed_given_changes_one_of_the_present_logs() {
     let mut model = settled();
     enter(&mut model, "SET x 7");
