@@ -90,3 +90,18 @@ fn source_code(folder: PathBuf) -> String {
         |path: PathBuf| if path.is_dir() { source_code(path) } else { fs::read_to_string(path).unwrap() };
     entries.filter(|path| !is_test(path)).map(code).collect()
 }
+
+#[test]
+fn only_a_faulty_disk_is_blamed_for_a_lost_entry() {
+    let check = |lines: &str, expected: &str| {
+        let script =
+            Script::parse(&format!("cluster 3\nset timers=off\ntimeout S1\nsettle\n{lines}")).unwrap();
+        let violations = format!("{:?}", run(&script, &mut FirstViolations::default()).violations);
+        assert!(violations.contains(expected), "{violations}");
+    };
+    check("disk S2 forgets\nSET x 1\nsettle\nkill S2", "S2's disk lost entry 2 of term 1");
+    check(
+        "break vote-for-fresh-log\nkill S3\nSET x 1\nsettle\nstart S3\ntimeout S3\nsettle",
+        "S2 overwrote entry 2 of term 1",
+    );
+}

@@ -30,7 +30,7 @@ use crate::sim::machine::Machine;
 use crate::sim::packet::{Body, Packet, WatchRequest};
 use crate::sim::settings::Reads;
 use crate::sim::shared_memory::share_with_previous;
-use crate::sim::statement::{ClientId, Operation, Party, Setup, Statement};
+use crate::sim::statement::{ClientId, DiskFault, Operation, Party, Setup, Statement};
 
 /// The number of events between full comparisons of one server's logs.
 const SWEEP_INTERVAL: u64 = 4096;
@@ -389,7 +389,9 @@ fn check_disk(
     }
     let change = known.disk.update(log, extent);
     let term = std::mem::replace(&mut known.disk_term, machine.disk.durable.current_term);
-    commits::check_disk_change(id, term, &known.disk, &change, records, report);
+    // A forgetful disk loses its writes only in a crash.
+    let has_forgotten = machine.disk.fault == Some(DiskFault::Forgets) && machine.host.is_none();
+    commits::check_disk_change(id, term, &known.disk, &change, has_forgotten, records, report);
 }
 
 /// Returns how much of a log to compare. Usually only its end can change, so the whole log is compared only if a rule

@@ -149,12 +149,14 @@ fn is_majority(configuration: &Configuration, holds: impl Fn(ServerId) -> bool) 
     sets.all(|voters| 2 * voters.iter().filter(|id| holds(**id)).count() > voters.len())
 }
 
-/// Checks that a disk, which was in `term` before it changed, has lost no committed entry.
+/// Checks that a disk, which was in `term` before it changed, has lost no committed entry. `has_forgotten` is true if
+/// a fault of the disk made the change, and false if the server did.
 pub(super) fn check_disk_change(
     id: ServerId,
     term: Term,
     disk: &LogCopy,
     change: &Change,
+    has_forgotten: bool,
     records: &Records,
     report: &mut Report,
 ) {
@@ -172,9 +174,17 @@ pub(super) fn check_disk_change(
             servers: vec![id, *by],
             index: Some(index),
             terms: vec![term, *in_term],
-            text: format!(
-                "{id}'s disk lost entry {index} of term {term}, which {by} committed in term {in_term}"
-            ),
+            text: match (has_forgotten, index <= disk.last_index) {
+                (true, _) => format!(
+                    "{id}'s disk lost entry {index} of term {term}, which {by} committed in term {in_term}"
+                ),
+                (false, true) => format!(
+                    "{id} overwrote entry {index} of term {term}, which {by} committed in term {in_term}"
+                ),
+                (false, false) => format!(
+                    "{id} deleted entry {index} of term {term}, which {by} committed in term {in_term}"
+                ),
+            },
         });
     }
 }

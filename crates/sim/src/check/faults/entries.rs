@@ -144,7 +144,7 @@ fn losing_a_committed_entry_is_reported() {
             fixture.disk(3).truncate(Index(3));
             vec![]
         },
-        &[(CommittedStays, "S3's disk lost entry 3 of term 1, which S1 committed in term 1")],
+        &[(CommittedStays, "S3 deleted entry 3 of term 1, which S1 committed in term 1")],
     );
 }
 
@@ -161,7 +161,7 @@ fn losing_a_snapshot_is_reported() {
             *fixture.disk(3) = snapshot(2);
             vec![]
         },
-        &[(CommittedStays, "S3's disk lost entry 3 of term 1, which S1 committed in term 1")],
+        &[(CommittedStays, "S3 deleted entry 3 of term 1, which S1 committed in term 1")],
     );
 }
 
