@@ -45,10 +45,36 @@ impl Table {
     }
 }
 
-/// Quotes a CSV field if necessary (RFC 4180).
-fn quote_csv_field(text: &str) -> String {
-    match text.contains([',', '"', '\n', '\r']) {
+/// Writes a name as a CSV field, in quotes if necessary (RFC 4180). Spreadsheets may also split at semicolons and tabs.
+fn quote_csv_field(name: &str) -> String {
+    let text = if needs_apostrophe(name) { format!("'{name}") } else { name.into() };
+    match text.contains([',', ';', '\t', '"', '\n', '\r']) {
         true => format!("\"{}\"", text.replace('"', "\"\"")),
-        false => text.into(),
+        false => text,
+    }
+}
+
+/// Returns whether a spreadsheet would take a name for a formula, a number or a date, unless an apostrophe precedes it.
+fn needs_apostrophe(name: &str) -> bool {
+    let name = name.trim();
+    let is_formula = name.len() > 1 && name.starts_with(['=', '+', '-', '@']);
+    let has_digit = name.contains(|letter: char| letter.is_ascii_digit());
+    is_formula || has_digit && (!name.contains(char::is_alphabetic) || name.parse::<f64>().is_ok())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_stay_text_in_a_spreadsheet() {
+        for name in ["=1+1", " =A1", "+x", "-x", "@SUM(A1)", "007", "1.500", "3/5", "10%", "1e3"] {
+            assert_eq!(quote_csv_field(name), format!("'{name}"));
+        }
+        for name in ["", "-", "3 servers", "./01.raft", "loss=10%"] {
+            assert_eq!(quote_csv_field(name), name);
+        }
+        assert_eq!(quote_csv_field("=IF(1,\"a\")"), "\"'=IF(1,\"\"a\"\")\"");
+        assert_eq!(quote_csv_field("a;=1"), "\"a;=1\"");
     }
 }

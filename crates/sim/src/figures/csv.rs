@@ -40,8 +40,12 @@ fn or_empty(value: Option<impl ToString>) -> String {
 }
 
 /// Formats `number / scale` as a decimal, such as `12.5`. `scale` must be a power of ten.
+///
+/// Three decimals get a fourth, because a German or Spanish spreadsheet would read `36.352` as 36352.
 fn decimal(number: u64, scale: u64) -> String {
     let digits = scale.ilog10() as usize;
     let text = format!("{}.{:0digits$}", number / scale, number % scale);
-    text.trim_end_matches('0').trim_end_matches('.').into()
+    let text = text.trim_end_matches('0').trim_end_matches('.');
+    let has_three_decimals = text.split_once('.').is_some_and(|(_, decimals)| decimals.len() == 3);
+    if has_three_decimals { format!("{text}0") } else { text.into() }
 }

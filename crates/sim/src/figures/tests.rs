@@ -146,7 +146,7 @@ fn the_csv_has_one_row_per_bucket() {
     let columns = |row: &str| row.split(',').count();
     assert!(rows.iter().all(|row| columns(row) == columns(CSV_HEADER)), "{rows:?}");
     assert_eq!(rows[0], "0,0.01,1,0,1,0,,,2,14,,,0,0,0.01");
-    assert!(rows.iter().any(|row| row.starts_with("0.13,0.14,0,0,1,1,19.968,19.968,")), "{rows:#?}");
+    assert!(rows.iter().any(|row| row.starts_with("0.13,0.14,0,0,1,1,19.9680,19.9680,")), "{rows:#?}");
 }
 
 #[test]

@@ -145,5 +145,5 @@ fn the_figures_are_saved_up_to_the_moment_that_is_shown() {
         SideEffect::HandOver { text, .. } => text.lines().last().and_then(|row| row.split(',').nth(1)),
         _ => None,
     });
-    assert_eq!(saved, Some("1.234"), "{:?}", model.errands);
+    assert_eq!(saved, Some("1.2340"), "{:?}", model.errands);
 }
