@@ -16,6 +16,8 @@ mod tokens;
 
 mod entries;
 
+mod lost_cells;
+
 mod pairs;
 
 mod vocabulary;
@@ -69,6 +71,13 @@ impl Table {
         let mut contents = entries::read(&rows, &table, &mut notes)?;
         pairs::place_entries(&mut contents, &table, &mut notes)?;
         for (row, content) in rows.iter().zip(&contents) {
+            if let Some(word) = lost_cells::find_cell_in_label(row, &rows) {
+                return Err(phrase!(
+                    "puzzle.read.word",
+                    s = table.name(table.logs.len()),
+                    word = quote(word)
+                ));
+            }
             notes.extend(describe_ignored_parts(row, content, &table.name(table.logs.len())));
             table.add_log(row, content)?;
         }

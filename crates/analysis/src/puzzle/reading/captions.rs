@@ -92,7 +92,10 @@ fn attach_commands(rows: &mut Vec<Row>) {
 fn skip_labelled_headings(rows: &mut Vec<Row>, notes: &mut Vec<Phrase>) {
     let is_heading = |row: &Row| {
         let is_alone = row.is_bare() && !row.label.contains(' ');
+        // `S1 entries: 1 2` is a log.
+        let names_server = row.label.split(' ').any(|word| word.ends_with(char::is_numeric));
         is_heading_label(&row.label)
+            && !names_server
             && (is_alone || row.numbers().is_some_and(|it| counts_up(&it) || it == [1]))
     };
     let Some(at) = rows.iter().position(is_heading).filter(|_| !rows.iter().all(is_heading)) else { return };

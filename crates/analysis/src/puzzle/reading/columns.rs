@@ -108,7 +108,12 @@ fn read_column(cell: &str) -> Column {
 fn read_row<'a>(columns: &[Column], cells: &[&'a str]) -> (&'a str, String) {
     let cell =
         |wanted| columns.iter().zip(cells).find(|(it, _)| **it == wanted).map_or("", |(_, cell)| *cell);
-    let log = if columns.contains(&Column::Index) {
+    let lacks_term =
+        read_number(cell(Column::Index)).is_some() && !cell(Column::Term).contains(char::is_numeric);
+    let log = if lacks_term {
+        // An index alone is refused as an entry without a term.
+        format!("(index={}) ", cell(Column::Index))
+    } else if columns.contains(&Column::Index) {
         format!(
             "(index={}, term={}, command={}) ",
             cell(Column::Index),

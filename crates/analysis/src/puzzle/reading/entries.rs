@@ -1,6 +1,7 @@
 //! Groups the pieces of each row into entries, gaps and remarks.
 
 use super::labels::Row;
+use super::lost_cells;
 use super::tokens::{self, Field, Piece};
 use super::vocabulary::*;
 use crate::puzzle::table::{MAX_ENTRIES, Table};
@@ -63,7 +64,9 @@ pub(super) fn read(rows: &[Row], table: &Table, notes: &mut Vec<Phrase>) -> Resu
         rows.iter().map(|row| tokens::split(&row.rest)).unzip();
     notes.extend(describe_lone_pairs(&lists));
     let entry_brackets: Vec<char> = lists.iter().filter_map(|list| find_entry_bracket(list)).collect();
-    lists.iter_mut().for_each(|list| open_list(list, &entry_brackets));
+    for (server, list) in lists.iter_mut().enumerate() {
+        open_list(list, &entry_brackets, &table.name(server))?;
+    }
     if has_words_as_commands(&lists) {
         lists
             .iter_mut()
@@ -116,7 +119,7 @@ fn is_entry_group(piece: &Piece) -> bool {
     piece.group().is_some() && piece.has_term() && !is_remark_group(piece)
 }
 
-fn is_remark_group(piece: &Piece) -> bool {
+pub(super) fn is_remark_group(piece: &Piece) -> bool {
     let fields = piece.flatten();
     let is_word =
         |field: &&&Field| matches!(field, Field::Word(word) if word.starts_with(char::is_alphabetic));
@@ -128,12 +131,18 @@ fn is_remark_group(piece: &Piece) -> bool {
     piece.group().is_some() && (is_state || words > 0 && !piece.has_term() || words > 1 && !is_list)
 }
 
-/// Replaces the brackets around a whole log by what they contain.
-fn open_list(list: &mut Vec<Piece>, entry_brackets: &[char]) {
-    let Some(at) = list.iter().position(Piece::has_term) else { return };
-    let Some((bracket, inside)) = list[at].group().filter(|_| is_entry_group(&list[at])) else { return };
+/// Replaces the brackets around a whole log by what they contain. `s` is the server's name.
+///
+/// # Errors
+/// If the log goes on after the brackets.
+fn open_list(list: &mut Vec<Piece>, entry_brackets: &[char], s: &str) -> Result<(), Phrase> {
+    let Some(at) = list.iter().position(Piece::has_term) else { return Ok(()) };
+    let Some((bracket, inside)) = list[at].group().filter(|_| is_entry_group(&list[at])) else {
+        return Ok(());
+    };
     let is_alike = |piece: &Piece| is_entry_group(piece) && piece.text.starts_with(bracket);
-    let has_more = list[at + 1..].iter().take_while(|it| !is_lone_word(it)).any(is_alike);
+    let has_more =
+        list[at + 1..].iter().take_while(|it| it.group().is_some() || !is_lone_word(it)).any(is_alike);
     let is_nested = inside.iter().any(is_entry_group);
     // Two numbers and one command, as in `(1, 1, x←3)`, are one entry with an index and a term, not a log.
     let count = |test: fn(&&Field) -> bool| list[at].flatten().into_iter().filter(test).count();
@@ -148,17 +157,33 @@ fn open_list(list: &mut Vec<Piece>, entry_brackets: &[char]) {
         // What follows the list is a remark, even if it has numbers.
         if let Some(after) = list[at + 1..].iter().find(|it| it.has_term()).filter(|_| !has_more) {
             let first = list[at + 1..].iter().find(|it| it.fields != [Field::CellEnd]).unwrap_or(after);
+            if lost_cells::has_entry(&list[at + 1..], &list[at]) {
+                return Err(phrase!(
+                    "puzzle.read.mixed",
+                    s = s,
+                    word = quote(first.text),
+                    other = quote(list[at].text)
+                ));
+            }
             inside.push(Piece { fields: vec![Field::Word(REMARK)], ..first.clone() });
             list.truncate(at + 1);
         }
         list.splice(at..=at, inside);
     }
+    Ok(())
 }
 
-fn is_lone_word(piece: &Piece) -> bool {
+pub(super) fn is_lone_word(piece: &Piece) -> bool {
     let has_meaning =
         |word| [DOWN_WORDS, EMPTY_WORDS, LEADER_WORDS, FOLLOWER_WORDS].iter().any(|it| is_among(word, it));
     matches!(piece.flatten()[..], [Field::Word(word)] if word.starts_with(char::is_alphabetic) && !has_meaning(word))
+}
+
+/// Returns whether a piece is several words without spaces, like `up-to-date` or `hasn't`.
+fn is_compound_word(piece: &Piece) -> bool {
+    piece.fields.len() > 1
+        && piece.text.starts_with(char::is_alphabetic)
+        && piece.fields.iter().all(|field| matches!(field, Field::Word(_)))
 }
 
 /// Returns whether terms and words alternate in every row, as in `1 add 1 cmp` or `add 1 cmp 1`. The words are then
@@ -185,6 +210,9 @@ impl Content {
         let pieces = &pieces[usize::from(pieces.first().is_some_and(|it| it.fields == [Field::CellEnd]))..];
         let end =
             pieces.iter().enumerate().position(|(at, _)| begins_remark(pieces, at)).unwrap_or(pieces.len());
+        if let Some(cell) = lost_cells::find_cell_without_term(&pieces[..end]) {
+            return Err(cell);
+        }
         let mut entries_per_cell = Vec::new();
         for cell in pieces[..end].split(|piece| piece.fields == [Field::CellEnd]) {
             let before = self.cells.len();
@@ -280,23 +308,26 @@ impl Content {
 }
 
 /// Returns whether a word is a sign with which people mark an entry, for example as committed.
-fn is_mark(word: &str) -> bool {
+pub(super) fn is_mark(word: &str) -> bool {
     word.starts_with(['*', '✓', '✔', '✗', '!', '†'])
 }
 
-/// Returns whether a remark begins at `pieces[at]` and takes up the rest of the row. A word between plain terms
-/// (`1 foo 2`) or a single letter at the end (`1 2 x`) doesn't begin a remark, because it is probably a mistake.
+/// Returns whether a remark begins at `pieces[at]` and takes up the rest of the row. A word between entries
+/// (`1 foo 2`) or a placeholder (`1 2 x`) doesn't begin a remark, because it is probably a mistake.
 fn begins_remark(pieces: &[Piece], at: usize) -> bool {
-    let mut later = pieces[at + 1..].iter().filter(|it| it.fields != [Field::CellEnd]).peekable();
+    let mut later = pieces[at + 1..].iter().filter(|it| it.fields != [Field::CellEnd]);
     let is_after_log = pieces[..at].iter().any(|it| it.has_term() || matches!(it.text, "-" | "?" | "[]"));
     let is_plain = |piece: &Piece| matches!(piece.fields[..], [Field::Number(_)]);
     match pieces[at].fields[0] {
         Field::Word(REMARK) => true,
         Field::Word(word) if is_among(word, STATE_WORDS) => is_after_log,
         Field::Word(word) if is_among(word, LEADER_WORDS) => is_after_log,
-        Field::Word(word) if is_lone_word(&pieces[at]) => {
-            let is_last = later.peek().is_none();
-            is_after_log && if is_last { !is_letter(word) } else { !later.all(is_plain) }
+        Field::Word(_) if is_lone_word(&pieces[at]) || is_compound_word(&pieces[at]) => {
+            let Piece { text, tail, .. } = pieces[at];
+            let is_in_list = tail.matches(']').count() > tail.matches('[').count();
+            let begins_sentence = later.next().is_some_and(|it| is_lone_word(it) && !is_placeholder(it.text));
+            let is_cell = is_in_list || is_placeholder(text) && !begins_sentence;
+            is_after_log && !is_cell && !lost_cells::has_entry(&pieces[at + 1..], &pieces[0])
         }
         // `term=3` after `1 1 2` is the server's current term.
         Field::Term(..) => {

@@ -62,19 +62,24 @@ fn normalise(text: &str) -> String {
         '\t' | '\n' => Some(letter),
         _ => Some(if letter.is_whitespace() { ' ' } else { letter }),
     };
-    let text: String = text.chars().filter_map(plain).collect();
+    let lines = text.split_inclusive(['\n', '\r']).filter(|line| !is_fence(line));
+    let text: String = lines.flat_map(str::chars).filter_map(plain).collect();
     let text = REPLACEMENTS.iter().fold(text, |text, (from, to)| text.replace(from, to));
     // A spreadsheet may export 2 as 2.0.
     let decimals = text.split('.').skip(1).filter(|rest| rest.starts_with(|it: char| it.is_ascii_digit()));
     let is_zero =
         |rest: &str| rest.strip_prefix('0').is_some_and(|it| !it.starts_with(|it: char| it.is_ascii_digit()));
     let text = if { decimals }.all(is_zero) { text.replace(".0", "") } else { text };
-    let is_markup = |line: &&str| {
-        let line = line.trim();
-        line.strip_prefix("```").is_some_and(|language| !language.contains(' '))
-            || ["\\begin{", "\\end{", "sep="].iter().any(|start| line.starts_with(start))
-    };
+    let is_markup =
+        |line: &&str| ["\\begin{", "\\end{", "sep="].iter().any(|start| line.trim().starts_with(start));
     text.split('\n').filter(|line| !is_markup(line)).map(normalise_line).collect::<Vec<_>>().join("\n")
+}
+
+/// Returns whether a line opens or closes a block of code in Markdown. It may name a language, such as `text`.
+fn is_fence(line: &str) -> bool {
+    let line = line.trim();
+    let language = line.trim_start_matches(['`', '~']);
+    line.len() - language.len() >= 3 && language.trim_start().chars().all(char::is_alphabetic)
 }
 
 fn normalise_line(line: &str) -> String {

@@ -17,6 +17,7 @@ pub(super) fn place_entries(
     table: &Table,
     notes: &mut Vec<Phrase>,
 ) -> Result<(), Phrase> {
+    notes.extend(describe_possible_indexes(contents));
     for entry in entries_of(contents).filter(|entry| entry.numbers.len() == 1) {
         match entry.term {
             None => entry.term = entry.numbers.pop(),
@@ -55,6 +56,23 @@ pub(super) fn place_entries(
         entries_of(contents).for_each(|entry| order.apply(entry));
     }
     move_to_indexes(contents, table, notes)
+}
+
+/// Returns a note if every log is like `1:a 2:b 3:c`. The numbers are read as terms, but may be meant as indexes.
+fn describe_possible_indexes(contents: &[Content]) -> Option<Phrase> {
+    let first = *contents.iter().flat_map(|it| &it.cells).find_map(Cell::entry)?.numbers.first()?;
+    let mut example = None;
+    for content in contents {
+        for (at, cell) in content.cells.iter().enumerate() {
+            let Some(entry) = cell.entry() else { continue };
+            let is_unmarked = entry.term.is_none() && entry.index.is_none();
+            if !is_unmarked || entry.command.is_none() || entry.numbers != [first.saturating_add(at)] {
+                return None;
+            }
+            example = example.or((at > 0).then_some(entry));
+        }
+    }
+    example.map(|entry| phrase!("puzzle.read.maybe_index", word = quote(&entry.text), n = entry.numbers[0]))
 }
 
 fn entries_of(contents: &mut [Content]) -> impl Iterator<Item = &mut Entry> {

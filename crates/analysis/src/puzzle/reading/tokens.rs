@@ -98,7 +98,7 @@ impl<'a> Reader<'a> {
         };
         self.rest.starts_with(['←', '%'])
             || self.rest.starts_with("//")
-            || is_before_words("#")
+            || is_before_words("#") && !SPREADSHEET_ERRORS.iter().any(|error| self.rest.starts_with(error))
             || is_before_words("-- ")
     }
 

@@ -19,6 +19,9 @@ pub(super) const CAPTION_WORDS: &str = "figure fig table step time term round ca
 pub(super) const STATE_WORDS: &str =
     "commit committed commitindex leadercommit lastapplied nextindex matchindex currentterm votedfor";
 pub(super) const EMPTY_WORDS: &str = "- none empty nil null ∅ ø vacío vacio 空";
+/// What people and programs write in a cell whose term they don't know.
+const PLACEHOLDER_WORDS: &str = "xx xxx n/a na nan tbd";
+pub(super) const SPREADSHEET_ERRORS: [&str; 5] = ["#N/A", "#REF!", "#VALUE!", "#NAME?", "#DIV/0!"];
 pub(super) const NO_OP_WORDS: &str = "noop nop";
 pub(super) const LEADER_WORDS: &str = "leader líder 领导者 领导人";
 pub(super) const FOLLOWER_WORDS: &str = "follower candidate seguidor candidato 跟随者 候选人";
@@ -99,6 +102,12 @@ pub(super) fn is_name(word: &str) -> bool {
 
 pub(super) fn is_letter(word: &str) -> bool {
     word.len() == 1 && word.starts_with(char::is_alphabetic)
+}
+
+/// Returns whether a text stands in for a term, like `X`, `[x]` or `N/A`.
+pub(super) fn is_placeholder(text: &str) -> bool {
+    let word = text.trim_start_matches(OPENING).trim_end_matches(CLOSING).trim();
+    is_letter(word) || is_among(word, PLACEHOLDER_WORDS)
 }
 
 pub(super) fn counts_up(numbers: &[usize]) -> bool {

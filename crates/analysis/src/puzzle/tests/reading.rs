@@ -181,7 +181,8 @@ fn a_caption_or_heading_in_any_language_is_skipped_with_a_note() {
 #[test]
 fn a_remark_is_skipped_with_a_note() {
     let remarks = "← on 2 of 3;<- behind;(behind);(on 2 of 3);# 2 entries;// like S1;behind;- lags by 1 entry;commit=1;\
-        (commit 1);commitIndex: 1;term=3;(term 3);(2 entries);✓;落后";
+        (commit 1);commitIndex: 1;term=3;(term 3);(2 entries);✓;落后;up-to-date;out-of-date log;hasn't voted;\
+        behind by 1;missing 1 entry;a stale log;[behind];behind (term 3)";
     for remark in remarks.split(';') {
         for log in ["1 3", "[1, 3]"] {
             check_notations(&[(
@@ -193,10 +194,71 @@ fn a_remark_is_skipped_with_a_note() {
     check_notations(&[
         ("S1 (term 3): 1 1 2\nS2: 1 3\nS3: -", "S1: “term 3” was skipped"),
         ("S1: term=3, log=[1,1,2]\nS2 term=3 log=[1,3]\nS3: log=[]", "S2: “term=3” was skipped"),
+        ("S1,current,1,1,2\nS2,stale,1,3\nS3,new", "S2: “stale” was skipped"),
         ("S1: 1* 1* 2\nS2: 1* 3\nS3: -", "S1: “*” was skipped"),
         ("S1: 1 1 2 ← leader\nS2: 1 3\nS3: -", "ignore who leads"),
         ("S1 | 1 1 | 2\nS2 | 1 | 3\nS3", "S1: one cell has several numbers"),
     ]);
+}
+
+#[test]
+fn a_cell_without_a_term_is_refused_by_name() {
+    let mut faults = Vec::new();
+    let mut check = |text: &str, cell: &str| match Table::read(text) {
+        Err(why) if why.to_string().starts_with("S2: “") && why.to_string().contains(cell) => {}
+        other => {
+            faults.push(format!("{text:?}: {:?}", other.map(|it| it.to_link()).map_err(|it| it.to_string())))
+        }
+    };
+    let rows = ": [1][@][2];: [1] [1] [@] [2];: [@][1];: [1][2][@];: (1) (@) (2);: 1 [@] 2;: [1, @, 2];: [1, 2, @];\
+        : t1 | @ | t2;: 1 | @ | 2 down; | 1 | @ | @ | 2 | 2;: (1,1) (@) (3,2)";
+    for row in rows.split(';') {
+        for cell in ["X", "lost", "N/A", "#REF"] {
+            check(&format!("S1: 1 1 2\nS2{}\nS3: 1", row.replace('@', cell).replace("#REF", "#REF!")), cell);
+        }
+    }
+    for (row, cell) in [
+        (": 1 X Y 2", "X"),
+        (": 1 2 X X", "X"),
+        (" X 2", "X"),
+        (" | lost | 2", "lost"),
+        ("\tN/A\t2", "N/A"),
+        (": [1] X [2]", "X"),
+        (": [1 1] 2 3", "“2”"),
+        (": [1][y←4][2]", "y←4"),
+        (": 1 | noop | 2", "noop"),
+        (": 1 | ✗ | 2", "✗"),
+        (": 1:a lost 2:b", "lost"),
+    ] {
+        check(&format!("S1: 1 1 2\nS2{row}\nS3: 1"), cell);
+    }
+    check("Server,Index,Term\nS1,1,1\nS2,1,1\nS2,2,", "index=2");
+    assert!(faults.is_empty(), "\n{}", faults.join("\n"));
+}
+
+#[test]
+fn a_fence_is_no_row_and_a_log_is_no_heading() {
+    check_notations(&[
+        ("```text\n1 1 2\n1 3\n-\n```", ""),
+        ("~~~\r\n1 1 2 / 1 3 / -\r\n~~~", ""),
+        ("```1,1,2/1,3/-```", ""),
+    ]);
+    assert_eq!(
+        Table::read("S1 entries: 1 2\nS2 entries: 1 1\nS3 entries: 1").unwrap().to_link(),
+        "1,2/1,1/1"
+    );
+}
+
+#[test]
+fn terms_that_may_be_indexes_are_noted() {
+    let notes = |text: &str| Table::read(text).unwrap().notes.concat();
+    assert!(
+        notes("S1: [1:a] [2:b] [3:c]\nS2: [1:a] [2:b] [3:d]\nS3: [1:a]")
+            .contains("The 2 in “[2:b]” was read as a term")
+    );
+    for text in ["S1: 1:a 2:b\nS2: 1:a 1:c", "S1: t1:a t2:b\nS2: t1:a", "S1: 1 2\nS2: 1", "1a / 1b"] {
+        assert!(!notes(text).contains("If it is an index"), "{text}");
+    }
 }
 
 #[test]
