@@ -5,6 +5,7 @@
 
 mod availability;
 mod csv;
+mod outages;
 mod spread;
 
 use std::collections::BTreeMap;
@@ -14,6 +15,8 @@ pub use availability::Availability;
 #[doc(hidden)]
 pub use csv::CSV_HEADER as HEAD;
 pub use csv::{CSV_HEADER, rows};
+#[doc(hidden)] // internal
+pub use outages::Outages;
 pub use spread::Spread;
 
 use crate::host::wire;
@@ -39,6 +42,7 @@ pub struct Figures {
     /// The time up to which availability has been counted.
     until: Time,
     availability: Availability,
+    outages: Outages,
     term: Term,
     /// When each entry was appended by its leader. Entries are removed once any server applies them.
     appended: BTreeMap<(Index, Term), Time>,
@@ -74,6 +78,7 @@ impl Default for Figures {
             buckets: Vec::new(),
             until: Time(0),
             availability: Availability::NoLeader,
+            outages: Outages::default(),
             term: Term(0),
             appended: BTreeMap::new(),
             applied: Index(0),
@@ -113,6 +118,12 @@ impl Figures {
         figures
     }
 
+    /// Returns the periods in which no write could be saved.
+    #[doc(hidden)] // internal
+    pub fn outages(&self) -> Outages {
+        self.outages
+    }
+
     /// Sums all buckets.
     pub fn total(&self) -> Bucket {
         self.buckets.iter().fold(Bucket::default(), |total, bucket| total.with(bucket))
@@ -128,6 +139,10 @@ impl Figures {
             self.availability = Availability::of(cluster);
             let terms = cluster.machines.values().filter_map(|machine| machine.host.as_ref());
             self.term = terms.map(|host| host.server.current_term).fold(self.term, Term::max);
+            self.outages.update(cluster, event.at);
+        } else if cluster.machines.values().any(|machine| machine.disk.fault.is_some()) {
+            // A faulty disk may begin or cease to block its server in any event.
+            self.outages.update(cluster, event.at);
         }
         event.news.iter().for_each(|news| self.count_detail(news, event.at));
         let term = self.term;
@@ -137,6 +152,7 @@ impl Figures {
     /// Takes the initial state from the cluster, because real servers may have been running before the recording began.
     fn adopt_initial_state(&mut self, cluster: &Cluster) {
         self.availability = Availability::of(cluster);
+        self.outages.update(cluster, Time(0));
         for host in cluster.machines.values().filter_map(|machine| machine.host.as_ref()) {
             self.term = self.term.max(host.server.current_term);
             self.applied = self.applied.max(Index(host.store.applied()));
@@ -239,7 +255,7 @@ impl Bucket {
     }
 }
 
-/// Whether an effect can change the leader, the term or the servers that a leader reaches.
+/// Whether an effect can change the leader, the term, the servers that a leader reaches, or whether it accepts writes.
 fn affects_availability(news: &EventDetail) -> bool {
     match news {
         EventDetail::Crashed { .. } | EventDetail::Started { .. } | EventDetail::Stalled { .. } => true,
@@ -252,6 +268,8 @@ fn affects_availability(news: &EventDetail) -> bool {
                 | Note::Configured { .. }
                 | Note::ConfigurationBack { .. }
                 | Note::SnapshotInstalled { .. }
+                | Note::TransferStarted { .. }
+                | Note::TransferGivenUp { .. }
         ),
         _ => false,
     }

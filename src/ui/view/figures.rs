@@ -48,6 +48,7 @@ fn charts(figures: &Measured) -> Html {
         <div key="charts">
             { for chart::all(figures).iter().map(chart_figure) }
             <p class="axis"><span>{ clock::seconds(Time(0)) }</span><span>{ format!("{} per point", span(figures.width())) }</span><span>{ clock::seconds(figures.until()) }</span></p>
+            <p>{ chart::describe_outages(figures.outages()) }</p>
         </div>
     }
 }

@@ -2,8 +2,9 @@
 
 use std::fmt::Write;
 
-use crate::figures::{Availability, Bucket, Figures};
+use crate::figures::{Availability, Bucket, Figures, Outages};
 use crate::raft::{Micros, Term};
+use crate::ui::base::clock;
 use crate::ui::base::term::hue;
 use crate::words::span;
 
@@ -236,12 +237,42 @@ fn availability(figures: &Figures, total: &Bucket) -> Chart {
     Chart {
         name: "availability",
         title: "Availability",
-        value: format_availability(total),
+        value: summarise_outages(figures.outages()),
         top: String::new(),
         key: "full: leader and quorum · hatched: leader, no quorum · empty: no leader",
         said: format!("Availability: {}.", Availability::ALL.map(part).join(", ")),
         marks: vec![styled_path("full", available), styled_path("hatched", no_quorum)],
     }
+}
+
+fn summarise_outages(outages: Outages) -> String {
+    match outages {
+        Outages { ready_at: None, .. } => "not ready yet".into(),
+        Outages { open_since: Some(since), .. } => format!("down since {}", clock::seconds(since)),
+        Outages { count: 0, .. } => "no outage".into(),
+        Outages { total, .. } => format!("down for {}", span(total)),
+    }
+}
+
+/// Says for how long writes couldn't be saved.
+pub(crate) fn describe_outages(outages: Outages) -> String {
+    let Some(ready_at) = outages.ready_at else {
+        return "No leader has been able to save writes yet.".into();
+    };
+    let mut text = format!("The cluster was ready for writes at {}.", clock::seconds(ready_at));
+    let total = span(outages.total);
+    text += &match outages.count {
+        0 => String::new(),
+        1 => format!(" In one outage, writes couldn't be saved for {total}."),
+        count => format!(
+            " In {count} outages, writes couldn't be saved for {total} in all. The longest took {}.",
+            span(outages.longest)
+        ),
+    };
+    if let Some(since) = outages.open_since {
+        text += &format!(" Since {}, no write can be saved.", clock::seconds(since));
+    }
+    text
 }
 
 /// Returns the share of the time with a leader and a quorum.
@@ -355,6 +386,27 @@ mod tests {
         assert!(
             !path_of_class(availability, "full").is_empty()
                 && path_of_class(availability, "hatched").is_empty()
+        );
+    }
+
+    #[test]
+    fn availability_says_for_how_long_writes_could_not_be_saved() {
+        let lines = [
+            "set timers=off fsync=0ms latency=10ms",
+            "timeout S1",
+            "run 1s",
+            "pause S1",
+            "run 300ms",
+            "resume S1",
+            "pause S1",
+            "run 100ms",
+            "resume S1",
+        ];
+        let values = [1, 3, 5, 9].map(|end| charts_after(&lines[..end])[4].value.clone());
+        assert_eq!(values, ["not ready yet", "no outage", "down since 1.000 s", "down for 400 ms"]);
+        assert_eq!(
+            describe_outages(player_after(&lines).figures().outages()),
+            "The cluster was ready for writes at 0.020 s. In 2 outages, writes couldn't be saved for 400 ms in all. The longest took 300 ms."
         );
     }
 
