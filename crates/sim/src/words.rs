@@ -16,6 +16,7 @@ mod grammar;
 mod message;
 mod note;
 mod refusal;
+mod risk;
 mod stability;
 mod status;
 
@@ -40,6 +41,8 @@ pub use grammar::{format_list, format_time, span};
 #[doc(hidden)] // internal
 pub use message::describe_message;
 pub use message::{contents, message_label};
+#[doc(hidden)] // internal
+pub use risk::describe_risk;
 pub use stability::{Concern, concerns, concerns_for_settings};
 pub use status::{
     configuration, has_slow_disk, is_member, modified, no_leader, no_majority, role, role_in, server, state,

@@ -19,8 +19,8 @@ pub(super) fn describe_health(cluster: &Cluster, scene: &Scene) -> (Phrase, Phra
         return (phrase!("story.lost"), phrase!("story.lost.means"));
     }
     // The verdicts below assume that all of Raft's rules are on.
-    if cluster.rules.are_modified() {
-        return (phrase!("story.no_guarantee"), phrase!("story.modified"));
+    if let Some(risk) = words::describe_risk(cluster.rules) {
+        return (phrase!("story.no_guarantee"), risk);
     }
     let doubt = Doubt::of(cluster);
     match (scene.working_leader(), doubt, facts::disturber(cluster)) {
