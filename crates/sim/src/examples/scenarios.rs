@@ -58,6 +58,14 @@ pub const SCENARIOS: &[Scenario] = &[
         slowdown: 30,
         script: include_str!("scenarios/slow-disk.raft"),
     },
+    Scenario {
+        id: "regions",
+        title: "Three regions",
+        text: "Five servers are far apart, and one region fails.",
+        what_to_watch: "Watch how long a write takes.",
+        slowdown: 30,
+        script: include_str!("scenarios/regions.raft"),
+    },
     FIGURE_8,
 ];
 
