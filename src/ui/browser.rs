@@ -32,7 +32,7 @@ use yew::Callback;
 
 use crate::ui::base::ids::{COMMAND_LINE_ID, NOTE_FIELD_ID, OPEN_TAB_ID};
 use crate::ui::state::find::highlight::ATTRIBUTES;
-use crate::ui::state::keys::{self, Focus, KeyPress};
+use crate::ui::state::keys::{self, Focus, KeyPress, PhysicalKey};
 use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::lesson::preview::PreviewMsg;
 use crate::ui::state::model::{Model, StartupInput};
@@ -278,7 +278,13 @@ pub fn listen(send: &Callback<Msg>, on_close: Callback<()>) -> Vec<EventListener
             return;
         }
         let (alt, control) = (event.alt_key(), event.ctrl_key());
-        let Some(key) = keys::normalise(event.key(), &event.code(), alt) else { return };
+        let physical = PhysicalKey {
+            code: &event.code(),
+            number: event.key_code(),
+            has_shift: event.shift_key(),
+            has_alt: alt,
+        };
+        let Some(key) = keys::normalise(event.key(), physical) else { return };
         // Windows reports AltGr as Ctrl and Alt.
         let (command, letters) = (control && !alt || event.meta_key(), are_letter_shortcuts_on());
         let press = KeyPress { key, shift: event.shift_key(), command, on: focus_of(event), letters };

@@ -212,18 +212,42 @@ pub fn message_for(press: &KeyPress) -> Option<Msg> {
     found.map(|action| action.msg.clone())
 }
 
+/// The key that was pressed, whichever character the keyboard's layout gives it.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct PhysicalKey<'a> {
+    /// The name of the American key in its place, such as `KeyK`.
+    pub code: &'a str,
+    /// The event's `keyCode`.
+    pub number: u32,
+    pub has_shift: bool,
+    pub has_alt: bool,
+}
+
 /// Returns a key as the shortcuts name it, on any layout; `None` if Alt makes it the browser's. A symbol may need Alt to be
-/// typed, and a letter of another script counts as the American key in its place, which `code` names.
-pub(crate) fn normalise(key: String, code: &str, has_alt: bool) -> Option<String> {
+/// typed, and a letter of another script counts as the American key in its place.
+pub(crate) fn normalise(key: String, physical: PhysicalKey) -> Option<String> {
     const LAST_LATIN_LETTER: char = '\u{24f}';
-    const SYMBOLS: [(&str, &str); 4] =
-        [("BracketLeft", "["), ("BracketRight", "]"), ("Comma", ","), ("Period", ".")];
+    const PERIOD_NUMBER: u32 = 190;
+    /// The American symbols, without and with Shift.
+    const SYMBOLS: [(&str, [&str; 2]); 5] = [
+        ("BracketLeft", ["[", "{"]),
+        ("BracketRight", ["]", "}"]),
+        ("Comma", [",", "<"]),
+        ("Period", [".", ">"]),
+        ("Slash", ["/", "?"]),
+    ];
+    let PhysicalKey { code, number, has_shift, has_alt } = physical;
     let character = key.chars().next().filter(|_| is_character(&key));
     if has_alt {
         return character.filter(char::is_ascii_punctuation).and(Some(key));
     }
-    let symbol = || SYMBOLS.iter().find(|(name, _)| *name == code).map(|(_, symbol)| *symbol);
-    let is_foreign = character.is_some_and(|it| it.is_alphabetic() && it > LAST_LATIN_LETTER);
+    let level = usize::from(has_shift);
+    let symbol = || SYMBOLS.iter().find(|(name, _)| *name == code).map(|(_, symbols)| symbols[level]);
+    // A Russian keyboard has its full stop and comma on the American slash. A Turkish keyboard has its full stop there
+    // too, but numbers the key as a full stop.
+    let is_russian_stop = code == "Slash" && key == [".", ","][level] && number != PERIOD_NUMBER;
+    let is_foreign =
+        is_russian_stop || character.is_some_and(|it| it.is_alphabetic() && it > LAST_LATIN_LETTER);
     let american = code.strip_prefix("Key").or_else(symbol).filter(|_| is_foreign);
     Some(american.map_or(key, str::to_ascii_lowercase))
 }
@@ -302,7 +326,24 @@ mod tests {
             ("d", "KeyD", true, None),
             ("ArrowLeft", "ArrowLeft", true, None),
         ] {
-            assert_eq!(normalise(key.into(), code, has_alt).as_deref(), expected, "{key}");
+            let physical = PhysicalKey { code, has_alt, ..PhysicalKey::default() };
+            assert_eq!(normalise(key.into(), physical).as_deref(), expected, "{key}");
+        }
+    }
+
+    #[test]
+    fn a_russian_keyboard_has_the_american_symbols() {
+        for (key, code, number, has_shift, expected) in [
+            ("ю", "Period", 190, false, "."),
+            ("Ю", "Period", 190, true, ">"),
+            (".", "Slash", 191, false, "/"),
+            (",", "Slash", 191, true, "?"),
+            // Turkish and German keyboards keep their own symbols.
+            (".", "Slash", 190, false, "."),
+            ("-", "Slash", 189, false, "-"),
+        ] {
+            let physical = PhysicalKey { code, number, has_shift, has_alt: false };
+            assert_eq!(normalise(key.into(), physical).as_deref(), Some(expected), "{key}");
         }
     }
 

@@ -45,6 +45,9 @@ pub(crate) fn on_key_down(props: &Props, groups: Option<&Groups>) -> Callback<Ke
     let (select, run_statement, frame) = (props.select.clone(), props.say.clone(), props.frame.clone());
     let (on_action, partition) = (bar_action(props), groups.and_then(Groups::statement));
     Callback::from(move |event: KeyboardEvent| {
+        if event.ctrl_key() || event.meta_key() || event.alt_key() {
+            return;
+        }
         if let (Some(partition), "g" | "G") = (&partition, &*event.key()) {
             on_action.emit(BarAction::Say(partition.clone()));
             event.prevent_default();
