@@ -249,7 +249,7 @@ pub fn Ring(props: &Props) -> Html {
     };
     html! {
         <div class="ring">
-            <div class={classes!("field", scenery.previous.is_some().then_some("regrouped"))} ref={field} onpointerdown={down} oncontextmenu={context} onpointermove={touch.moved} onpointerup={touch.up}
+            <div class={classes!("field", scenery.previous.is_some().then_some("regrouped"), props.picked.is_some().then_some("picking"))} ref={field} onpointerdown={down} oncontextmenu={context} onpointermove={touch.moved} onpointerup={touch.up}
                 onpointercancel={touch.cancelled} onkeydown={on_key_down(props, groups.as_ref())}>
                 { if size.width > 0.0 { picture } else { html! { <div></div> } } }
                 <div>{ for bubble }</div>

@@ -1,7 +1,7 @@
 //! Gestures on the stage: a press, a stroke, or a drag of a message or server.
 //!
 //! A [`Drag`] lasts from pointer down to pointer up and is interpreted at its end. Mouse, pen and touch behave
-//! alike.
+//! alike, except that a finger or a pen may slip farther during a press.
 
 use crate::raft::{ServerId, Time};
 use crate::sim::packet::MessageId;
@@ -16,6 +16,8 @@ use crate::words::language::{Slot, phrase};
 
 /// Movement below this many pixels counts as a press.
 const MIN_DRAG: f64 = 6.0;
+/// The same limit for a finger or a pen. Chromium allows a tap as much.
+const MIN_TOUCH_DRAG: f64 = 15.0;
 /// A server dragged farther than this is cut off from the others.
 const MIN_ISOLATING_DRAG: f64 = 44.0;
 
@@ -37,6 +39,15 @@ pub struct Stage<'a> {
 pub struct Drag {
     target: DragTarget,
     path: Vec<Point>,
+    pointer: Pointer,
+}
+
+/// The mouse, finger or pen that makes a gesture.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(super) struct Pointer {
+    pub id: i32,
+    /// Whether it is a finger or a pen.
+    pub is_touch: bool,
 }
 
 /// A message being dragged.
@@ -75,7 +86,17 @@ pub enum Gesture {
 impl Drag {
     /// Starts a gesture.
     pub fn new(on: DragTarget, at: Point) -> Drag {
-        Drag { target: on, path: vec![at] }
+        Drag::with_pointer(on, at, Pointer::default())
+    }
+
+    /// Starts a gesture that only this pointer may continue.
+    pub(super) fn with_pointer(on: DragTarget, at: Point, pointer: Pointer) -> Drag {
+        Drag { target: on, path: vec![at], pointer }
+    }
+
+    /// Returns whether the pointer with this id started the gesture.
+    pub(super) fn has_pointer(&self, id: i32) -> bool {
+        self.pointer.id == id
     }
 
     /// Returns the gesture extended to a new point.
@@ -212,7 +233,7 @@ impl Drag {
 
     /// Returns whether it is a drag rather than a press.
     pub fn is_moving(&self) -> bool {
-        self.max_distance() > MIN_DRAG
+        self.max_distance() > if self.pointer.is_touch { MIN_TOUCH_DRAG } else { MIN_DRAG }
     }
 
     /// Returns the pointer's greatest distance from the start.
@@ -258,6 +279,14 @@ mod tests {
         assert_eq!(press(DragTarget::Stage), Gesture::Select(None));
         let ends = Ends { from: ServerId(1).into(), to: ServerId(2).into(), both: true };
         assert_eq!(press(DragTarget::Link(ends)), Gesture::Select(Some(Selection::Link(ends))));
+    }
+
+    #[test]
+    fn a_finger_may_slip_farther_than_a_mouse() {
+        for (is_touch, pixels, is_drag) in [(false, 8.0, true), (true, 14.0, false), (true, 16.0, true)] {
+            let press = Drag::with_pointer(DragTarget::Stage, at(0.0, 0.0), Pointer { id: 1, is_touch });
+            assert_eq!(press.moved(at(pixels, 0.0)).is_moving(), is_drag, "{pixels}");
+        }
     }
 
     #[test]

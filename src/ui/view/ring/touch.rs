@@ -12,7 +12,7 @@ use crate::sim::packet::MessageId;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::geometry::{Plan, Point};
 use crate::ui::draw::glyph::link::LinkMark;
-use crate::ui::view::ring::gesture::{Drag, DragTarget, Gesture, Stage};
+use crate::ui::view::ring::gesture::{Drag, DragTarget, Gesture, Pointer, Stage};
 use crate::ui::view::ring::scene::Scene;
 use crate::ui::view::ring::zones::Zones;
 
@@ -74,7 +74,11 @@ pub fn use_touch(
         down: on_pointer_down(field.node.clone(), field.scene.clone(), drag.clone()),
         moved: on_pointer_move(field.node.clone(), drag.clone()),
         up: on_pointer_up(field.clone(), zones.clone(), drag.clone(), on_gesture.clone()),
-        cancelled: Callback::from(move |_: PointerEvent| drag.set(None)),
+        cancelled: Callback::from(move |event: PointerEvent| {
+            if own_drag(&drag, &event).is_some() {
+                drag.set(None);
+            }
+        }),
         zones,
     }
 }
@@ -122,22 +126,26 @@ fn on_pointer_down(
         if event.button() != 0 || !event.is_primary() {
             return;
         }
+        let is_touch = matches!(&*event.pointer_type(), "touch" | "pen");
+        let pointer = Pointer { id: event.pointer_id(), is_touch };
+        let at = pointer_position(&event, &field);
+        let start = |on| drag.set(Some(Rc::new(Drag::with_pointer(on, at, pointer))));
         // Don't capture the pointer yet: this may be a click on the button.
         if let Some(button) = closest(&target, "button") {
             if let Some(id) = server(&button) {
-                drag.set(Some(Rc::new(Drag::new(DragTarget::Server(id), pointer_position(&event, &field)))));
+                start(DragTarget::Server(id));
             }
             return;
         }
         // Keep receiving events when the pointer leaves the field.
         let _ = field.set_pointer_capture(event.pointer_id());
-        drag.set(Some(Rc::new(Drag::new(drag_target(&target, &scene), pointer_position(&event, &field)))));
+        start(drag_target(&target, &scene));
     })
 }
 
 fn on_pointer_move(field: NodeRef, drag: UseStateHandle<Option<Rc<Drag>>>) -> Callback<PointerEvent> {
     Callback::from(move |event: PointerEvent| {
-        if let (Some(held), Some(field)) = (&*drag, field.cast::<Element>()) {
+        if let (Some(held), Some(field)) = (own_drag(&drag, &event), field.cast::<Element>()) {
             let held = held.moved(pointer_position(&event, &field));
             if held.is_moving() {
                 let _ = field.set_pointer_capture(event.pointer_id());
@@ -153,12 +161,17 @@ fn on_pointer_up(
     drag: UseStateHandle<Option<Rc<Drag>>>,
     on_gesture: Callback<Gesture>,
 ) -> Callback<PointerEvent> {
-    Callback::from(move |_: PointerEvent| {
-        if let Some(held) = &*drag {
+    Callback::from(move |event: PointerEvent| {
+        if let Some(held) = own_drag(&drag, &event) {
             on_gesture.emit(held.gesture(&field.stage(&zones)));
             drag.set(None);
         }
     })
+}
+
+/// Returns the gesture of the event's pointer; `None` for any other pointer, such as a second finger.
+fn own_drag<'a>(drag: &'a Option<Rc<Drag>>, event: &PointerEvent) -> Option<&'a Drag> {
+    drag.as_deref().filter(|drag| drag.has_pointer(event.pointer_id()))
 }
 
 /// Returns the message on which a key was pressed.
