@@ -9,13 +9,13 @@ use crate::sim::statement::{Ends, Party, Statement};
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::geometry::{Point, Size};
 use crate::ui::draw::glyph::server::StateMark;
+use crate::ui::legacy::context_menu::menu_with;
 use crate::ui::state::run::zone::Zone;
 use crate::ui::view::ring::bar::{BarAction, button, client_buttons, link_select, missing_selection};
-use crate::ui::view::ring::menu::menu_with;
 use crate::ui::view::ring::scene::Scene;
 use crate::words::language::phrase;
 
-/// Draws the context menu at a point.
+/// Draws the context menu at a point. It needs the stylesheet `styles/legacy.css`.
 pub fn menu(
     at: Point,
     size: Size,

@@ -201,7 +201,7 @@ impl App {
                     { story.health.clone() }
                     { story.faults.clone() }
                 </section>
-                <div class="cluster">
+                <div class="cluster" oncontextmenu={view::stage::members::expand_on_right_click(send)}>
                     if model.viewport.scene.is_some() { { view::diagram::view(model, send) } } else {
                     <ContextProvider<FreePlay> context={play}>
                     <Ring frame={self.ring.frame.clone()} now={self.ring.now} selection={model.selection} select={self.select.clone()}

@@ -125,6 +125,13 @@ pub(crate) fn sync_panel(model: &mut Model) {
     }
 }
 
+/// Shows all actions of the selection, or only the main ones. If neither a menu nor the bar under the ring has the
+/// actions, the inspector has them, so it must not stay hidden.
+pub(crate) fn expand_menu(model: &mut Model, expands: bool) {
+    model.screen.expanded_menu = model.selection.filter(|_| expands);
+    model.screen.folded &= model.has_menu() || model.screen.present || model.screen.embedded;
+}
+
 /// Opens a tab of the left rail.
 pub(crate) fn open_rail(model: &mut Model, rail: Rail) {
     model.screen.dialog.take_if(|dialog| *dialog == Dialog::Menu);

@@ -119,6 +119,7 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
         }
         StageMsg::Target(leader) => model.stage.target = Some(leader),
         StageMsg::SwitchWords => screen::toggle_paper_words(model),
+        StageMsg::ExpandMenu(expands) => screen::expand_menu(model, expands),
         StageMsg::ShowNetwork => (model.stage.shows_network, model.screen.dialog) = (true, None),
         StageMsg::CloseDialog => (model.stage.shows_network, model.stage.log_editor) = (false, None),
         StageMsg::FreshCluster(servers) => guide::start_over(model, Some(servers)),

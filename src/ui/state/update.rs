@@ -310,6 +310,9 @@ fn sync_views(model: &mut Model, wall: Option<f64>) {
     lesson::sync::sync_step(model);
     guide::sync(model);
     screen::sync_panel(model);
+    if model.screen.expanded_menu != model.selection {
+        model.screen.expanded_menu = None;
+    }
     let is_real_time = model.min_visible_flight().0 > 0;
     let is_dragged = model.viewport.is_scrubbing();
     if let Some(wall) = wall.filter(|_| is_real_time && !is_dragged) {

@@ -53,15 +53,15 @@ use crate::story::tallies::Tallies;
 use crate::story::voters::voter_groups;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
+use crate::ui::draw::geometry::Size;
 use crate::ui::draw::geometry::layout::LayoutInput;
-use crate::ui::draw::geometry::{Point, Size};
 use crate::ui::draw::glyph::client::ClientMark;
 use crate::ui::draw::measure::use_size;
 use crate::ui::state::lesson::requests::UpcomingRequest;
 use crate::ui::state::msg;
 use crate::ui::state::run::set_button::NextSetCommand;
 use crate::ui::state::time::lost::LostMark;
-use crate::ui::view::ring::bar::{bar, selected_actions};
+use crate::ui::view::ring::bar::bar;
 use crate::ui::view::ring::buttons::Buttons;
 use crate::ui::view::ring::gesture::Gesture;
 use crate::ui::view::ring::groups::Groups;
@@ -210,25 +210,6 @@ pub fn Ring(props: &Props) -> Html {
     }
     let drag = touch.grip.as_deref().filter(|_| !is_picking);
     let stage = shown.stage(&touch.zones);
-    let menu_at = use_state(|| None::<Point>);
-    let set_menu = {
-        let menu_at = menu_at.clone();
-        Callback::from(move |at: Option<Point>| menu_at.set(at))
-    };
-    let context = menu::open_handler(props, &scene, set_menu.clone());
-    let down = {
-        let (down, set_menu, is_open) = (touch.down.clone(), set_menu.clone(), menu_at.is_some());
-        Callback::from(move |event: PointerEvent| {
-            if is_open {
-                set_menu.emit(None);
-            }
-            down.emit(event);
-        })
-    };
-    let menu = menu_at.zip(props.selection).map(|(at, selection)| {
-        let buttons = |action: &_| selected_actions(&scene, &props.frame.cluster, selection, action);
-        menu::menu_with(at, *size, &bar_action(props), set_menu.reform(|()| None), buttons)
-    });
     let event = props.frame.event.as_ref().filter(|_| is_slow);
     let clients = props.frame.cluster.clients.values().filter(|_| is_slow);
     let calls: Vec<_> = clients.filter_map(|client| Some((client.id, client.open.as_ref()?.asked))).collect();
@@ -249,11 +230,10 @@ pub fn Ring(props: &Props) -> Html {
     };
     html! {
         <div class="ring">
-            <div class={classes!("field", scenery.previous.is_some().then_some("regrouped"), props.picked.is_some().then_some("picking"))} ref={field} onpointerdown={down} oncontextmenu={context} onpointermove={touch.moved} onpointerup={touch.up}
+            <div class={classes!("field", scenery.previous.is_some().then_some("regrouped"), props.picked.is_some().then_some("picking"))} ref={field} onpointerdown={touch.down} oncontextmenu={menu::on_context_menu(props, &scene)} onpointermove={touch.moved} onpointerup={touch.up}
                 onpointercancel={touch.cancelled} onkeydown={on_key_down(props, groups.as_ref())}>
                 { if size.width > 0.0 { picture } else { html! { <div></div> } } }
                 <div>{ for bubble }</div>
-                <div>{ for menu }</div>
             </div>
             if groups.is_some() || props.selection.is_some() { { bar(&scene, props, groups.as_ref(), &bar_action(props)) } }
         </div>

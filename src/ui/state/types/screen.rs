@@ -1,6 +1,7 @@
 //! The state of the layout and the theme.
 
 use crate::lesson::view::View;
+use crate::ui::base::selection::Selection;
 use crate::ui::state::types::panes::{Pane, Panes};
 
 /// Which panes and dialogs are open, and how the page looks.
@@ -27,6 +28,8 @@ pub struct Screen {
     pub open: Panes,
     /// While presenting, the panes that come back afterwards.
     pub(crate) open_before_presenting: Panes,
+    /// The server or link whose menu shows all its actions; `None` if no menu does.
+    pub(crate) expanded_menu: Option<Selection>,
     /// The view that the open lesson chose last; `None` outside lessons.
     pub(crate) lesson_view: Option<View>,
     /// Whether an embedded page has loaded the code for its strip of the whole run.
@@ -151,6 +154,7 @@ impl Screen {
             parting: false,
             open: Panes::default(),
             open_before_presenting: Panes::default(),
+            expanded_menu: None,
             lesson_view: None,
             has_strip: false,
             wants_paper_words: false,

@@ -71,6 +71,9 @@ pub enum StageMsg {
     Target(ServerId),
     /// Switches between the paper's words and everyday ones.
     SwitchWords,
+    /// Shows all actions of the selection, or only the main ones.
+    #[doc(hidden)] // internal
+    ExpandMenu(bool),
     /// Opens the dialog *Network and size*.
     ShowNetwork,
     /// Closes the dialog *Network and size* or the log editor.

@@ -120,11 +120,15 @@ fn use_timers(timers: &Rc<Vec<TimerMark>>, place: &dyn Fn(ServerId) -> Point, sc
 fn button(mark: &ServerMark, at: Point, side: f64, is_chosen: bool, send: &Callback<Msg>) -> Html {
     let (id, is_down) = (mark.id, mark.state == StateMark::Crashed);
     let onclick = send.reform(move |_| Msg::Select(Some(Selection::Server(id))));
+    let oncontextmenu = send.reform(move |event: MouseEvent| {
+        event.prevent_default();
+        Msg::Select(Some(Selection::Server(id)))
+    });
     let ondblclick =
         send.reform(move |_| Msg::Say(if is_down { Statement::Start(id) } else { Statement::Kill(id) }));
     html! {
         <foreignObject key={id.0} x={px(at.x - side / 2.0)} y={px(at.y - side / 2.0)} width={px(side)} height={px(side)}>
-            <button xmlns={XHTML_NAMESPACE} class="hit" aria-label={mark.name.clone()} aria-pressed={is_chosen.to_string()} {onclick} {ondblclick}
+            <button xmlns={XHTML_NAMESPACE} class="hit" aria-label={mark.name.clone()} aria-pressed={is_chosen.to_string()} {onclick} {ondblclick} {oncontextmenu}
                 data-server={id.to_string()} data-role={mark.role_name()} data-state={mark.state_name()}
                 data-term={mark.term.to_string()} data-member={mark.member.to_string()}></button>
         </foreignObject>

@@ -48,7 +48,7 @@ pub fn bar(scene: &Scene, props: &Props, groups: Option<&Groups>, action: &Callb
 }
 
 /// Renders the name of the selected item, and the actions that are possible now.
-pub(super) fn selected_actions(
+fn selected_actions(
     scene: &Scene,
     cluster: &Cluster,
     selection: Selection,

@@ -77,7 +77,7 @@ pub(crate) fn on_key_down(props: &Props, groups: Option<&Groups>) -> Callback<Ke
     })
 }
 
-/// Handles the buttons of the stage bar and the context menu.
+/// Handles the buttons of the stage bar.
 pub(crate) fn bar_action(props: &Props) -> Callback<BarAction> {
     let (select, run_statement, part) = (props.select.clone(), props.say.clone(), props.part.clone());
     let parting = props.parting;

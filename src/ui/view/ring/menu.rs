@@ -1,76 +1,27 @@
-//! The context menu of the stage. Each of its actions also has a button elsewhere.
+//! Handles a right click on the ring, and the keyboard's menu key.
 
-use wasm_bindgen::JsCast;
+use std::rc::Rc;
+
 use web_sys::Element;
 use yew::prelude::*;
 
 #[doc(hidden)]
-pub use crate::ui::legacy::scene_buttons::menu;
+pub use crate::ui::legacy::{context_menu::open_handler, scene_buttons::menu};
 
-use crate::ui::draw::geometry::{Point, Size};
-use crate::ui::draw::glyph::px;
 use crate::ui::view::ring::Props;
-use crate::ui::view::ring::bar::BarAction;
 use crate::ui::view::ring::scene::Scene;
 use crate::ui::view::ring::touch::selection_under;
-use crate::words::language::phrase;
 
-const XHTML_NAMESPACE: &str = "http://www.w3.org/1999/xhtml";
-const WIDTH: f64 = 260.0;
-/// The height reserved for the menu.
-const HEIGHT: f64 = 270.0;
-
-/// Opens the menu for what is under the pointer, and selects that.
-pub fn open_handler(props: &Props, scene: &Scene, set: Callback<Option<Point>>) -> Callback<MouseEvent> {
-    let (select, links) = (props.select.clone(), scene.links.clone());
+/// Selects what is under the pointer, and keeps the browser's menu closed. The event then bubbles to the page, which
+/// shows all actions of the selection.
+pub(super) fn on_context_menu(props: &Props, scene: &Rc<Scene>) -> Callback<MouseEvent> {
+    let select = props.select.clone();
+    let scene = scene.clone();
     Callback::from(move |event: MouseEvent| {
-        let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-        let field = target.as_ref().and_then(|target| target.closest(".field").ok().flatten());
-        let selection = target.as_ref().and_then(|target| selection_under(target, &links));
-        let (Some(field), Some(selection)) = (field, selection) else { return };
-        event.prevent_default();
-        let corner = field.get_bounding_client_rect();
-        let at = Point {
-            x: f64::from(event.client_x()) - corner.left(),
-            y: f64::from(event.client_y()) - corner.top(),
-        };
-        select.emit(Some(selection));
-        set.emit(Some(at));
-    })
-}
-
-/// Draws the menu at a point. `buttons` gets a callback that runs an action and closes the menu.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn menu_with(
-    at: Point,
-    size: Size,
-    action: &Callback<BarAction>,
-    close: Callback<()>,
-    buttons: impl FnOnce(&Callback<BarAction>) -> Html,
-) -> Html {
-    let x = at.x.min(size.width - WIDTH - 4.0).max(0.0);
-    let y = at.y.min(size.height - HEIGHT).max(0.0);
-    let done = {
-        let close = close.clone();
-        let action = action.clone();
-        Callback::from(move |done: BarAction| {
-            action.emit(done);
-            close.emit(());
-        })
-    };
-    let pressed = Callback::from(|event: PointerEvent| event.stop_propagation());
-    let key = Callback::from(move |event: KeyboardEvent| {
-        if event.key() == "Escape" {
-            close.emit(());
+        let target = event.target_dyn_into::<Element>();
+        if let Some(selection) = target.and_then(|target| selection_under(&target, &scene.links)) {
+            event.prevent_default();
+            select.emit(Some(selection));
         }
-    });
-    html! {
-        <svg class="hits">
-            <foreignObject x={px(x)} y={px(y)} width={px(WIDTH)} height={px(HEIGHT)}>
-                <div xmlns={XHTML_NAMESPACE} class="context-menu" role="group" aria-label={phrase!("bar.actions").text()} onpointerdown={pressed} onkeydown={key}>
-                    { buttons(&done) }
-                </div>
-            </foreignObject>
-        </svg>
-    }
+    })
 }

@@ -21,6 +21,7 @@ use crate::ui::state::stage::{self, queue, repair};
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::stage::StageMsg;
 use crate::ui::view::button::{button, icon_button, send_on_click};
+use crate::ui::view::diagram::forward;
 use crate::ui::view::stage::{find_all, log_editor, network, use_measure};
 use crate::words::language::phrase;
 
@@ -72,9 +73,16 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
             }
             if model.stage.shows_network { { network::dialog(model, send) } }
             if let Some(editor) = &model.stage.log_editor { { log_editor::dialog(editor, model, send) } }
-            if let Some(menu) = menu::open(model) { <PressMenu {menu} {servers} send={send.clone()} /> }
+            if let Some(menu) = menu::open(model) { <PressMenu {menu} {servers} is_expanded={model.screen.expanded_menu.is_some()} send={send.clone()} /> }
         </>
     }
+}
+
+/// Returns the handler that expands the menu after a right click has selected something in the ring or the History.
+pub(crate) fn expand_on_right_click(send: &Callback<Msg>) -> Callback<MouseEvent> {
+    forward(send, |event: MouseEvent| {
+        event.default_prevented().then_some(Msg::Stage(StageMsg::ExpandMenu(true)))
+    })
 }
 
 #[derive(Properties, PartialEq)]
@@ -82,15 +90,15 @@ struct Props {
     menu: Menu,
     /// The number of servers, with which their places change.
     servers: usize,
+    is_expanded: bool,
     send: Callback<Msg>,
 }
 
 /// Draws the menu beside what was pressed.
 #[component]
-fn PressMenu(Props { menu, servers, send }: &Props) -> Html {
+fn PressMenu(Props { menu, servers, is_expanded, send }: &Props) -> Html {
     let ((area, size), node) = (use_measure(), use_node_ref());
-    let expanded = use_state(Vec::new);
-    let is_expanded = *expanded == menu.servers;
+    let is_expanded = *is_expanded;
     // The menu isn't moved when only the server's state changes, because the user may be moving the pointer to an item.
     let (placed, shape) = ((area.clone(), node.clone()), (*servers, size, is_expanded, menu.items.len()));
     use_effect_with((menu.servers.clone(), shape), move |(pressed, _)| {
@@ -98,8 +106,8 @@ fn PressMenu(Props { menu, servers, send }: &Props) -> Html {
         || mark_buttons(false)
     });
     use_effect_with((node.clone(), menu.servers.clone()), |(node, _)| borrow_focus(node));
-    let toggled = if is_expanded { Vec::new() } else { menu.servers.clone() };
-    let toggle = move |_| expanded.set(toggled.clone());
+    use_effect_with(is_expanded, |_| focus_revealed_action());
+    let toggle = send_on_click(Msg::Stage(StageMsg::ExpandMenu(!is_expanded)), send);
     let (main, more): (Vec<&MenuItem>, Vec<_>) = menu.items.iter().partition(|item| item.is_main);
     let has_more = !more.is_empty();
     let item = |MenuItem { symbol, label, action, .. }: &MenuItem| {
@@ -172,6 +180,18 @@ fn borrow_focus(menu: &NodeRef) -> impl FnOnce() + use<> {
         let is_lost =
             document().active_element().is_none_or(|it| it.matches("body, .press-menu *").unwrap_or(false));
         opener.filter(|_| is_lost).into_iter().for_each(focus);
+    }
+}
+
+/// Moves the focus from *More* to the first action that it has revealed. Tab would skip those actions, because they come
+/// before the button.
+fn focus_revealed_action() {
+    let is_on_more = document()
+        .active_element()
+        .is_some_and(|it| it.matches(".press-menu [aria-expanded]").unwrap_or(false));
+    if is_on_more && let Some(first) = find_all(".menu-items + .menu-items button").first() {
+        // Focusing a button can't fail.
+        let _ = first.unchecked_ref::<HtmlElement>().focus();
     }
 }
 
