@@ -1,6 +1,8 @@
 //! Rules for the stylesheets.
 
+use std::collections::BTreeSet;
 use std::fs;
+use std::path::Path;
 
 /// When anything is added below an element with `:has`, Chromium restyles all that ends any such selector. If that names
 /// no class, tag or attribute, it is the whole page, which doubles a frame's cost.
@@ -30,6 +32,38 @@ fn has_does_not_watch_what_changes_in_every_frame() {
             assert!(!line[at..].contains("[style]"), "{line}");
         }
     }
+}
+
+#[test]
+fn the_legacy_history_has_its_rules_in_a_sheet_that_the_page_does_not_load() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let read = |name: &str| fs::read_to_string(root.join(name)).unwrap();
+    assert!(!read("index.html").contains("legacy.css"));
+    let sheets = read("styles/legacy.css") + &read("styles/base.css");
+    let ends_name = |letter: char| !letter.is_alphanumeric() && letter != '-';
+    let styled: BTreeSet<&str> = sheets.split('.').filter_map(|rest| rest.split(ends_name).next()).collect();
+    let mut classes = literal_classes(&root.join("src/ui/legacy/history"));
+    assert!(classes.contains("reel") && classes.contains("lane-known"), "{classes:?}");
+    classes.retain(|class| !styled.contains(class.as_str()));
+    assert_eq!(classes, BTreeSet::new());
+}
+
+/// Returns the classes that the views in a file or folder spell out.
+fn literal_classes(path: &Path) -> BTreeSet<String> {
+    if path.is_dir() {
+        return fs::read_dir(path)
+            .unwrap()
+            .flat_map(|entry| literal_classes(&entry.unwrap().path()))
+            .collect();
+    }
+    let code = fs::read_to_string(path).unwrap();
+    let mut classes = BTreeSet::new();
+    for opening in ["class=\"", "classes!(\"", "then_some(\""] {
+        for rest in code.split(opening).skip(1) {
+            classes.extend(rest.split('"').next().unwrap().split(' ').map(String::from));
+        }
+    }
+    classes
 }
 
 fn all_styles() -> String {

@@ -85,6 +85,7 @@ pub fn view(model: &Model, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// Draws the history. It needs the stylesheet `styles/legacy.css`, which our page doesn't load.
 #[component]
 pub fn History(props: &Props) -> Html {
     let measured = props.send.reform(|(width, height)| Msg::Measured { width, height });
@@ -124,7 +125,7 @@ pub fn History(props: &Props) -> Html {
     let highlights = highlights::view(&props.linked);
     let (pinned, scrolling) = cuts::brackets(&picture.0, shift - left, playhead - left);
     html! {
-        <div class={classes!("history", props.linked.words.is_some().then_some("tells"))} ref={node} onpointerdown={on_pointer_down(props, &press)} onpointermove={on_pointer_move(props, &press)} onpointerup={on_pointer_up(props, &press)} onpointercancel={on_pointer_up(props, &press)} ontouchmove={on_touch_move(props)} onwheel={on_wheel(props)}>
+        <div class={classes!("history", "linear", props.linked.words.is_some().then_some("tells"))} ref={node} onpointerdown={on_pointer_down(props, &press)} onpointermove={on_pointer_move(props, &press)} onpointerup={on_pointer_up(props, &press)} onpointercancel={on_pointer_up(props, &press)} ontouchmove={on_touch_move(props)} onwheel={on_wheel(props)}>
             <svg class="reel" aria-hidden="true">
                 <LaneLabels picture={picture.clone()} />
                 <text class="ahead-hint" x={right.to_string()} y="12" text-anchor="end">

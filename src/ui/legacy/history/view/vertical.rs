@@ -44,7 +44,7 @@ pub struct Props {
     pub send: Callback<Msg>,
 }
 
-/// The panel that holds the vertical history.
+/// The panel that holds the vertical history. It needs the stylesheet `styles/legacy.css`, which our page doesn't load.
 #[component]
 pub fn VerticalHistoryPanel(props: &Props) -> Html {
     let follow = use_auto_scroll(props.rows.clone());
