@@ -288,9 +288,12 @@ pub fn listen(send: &Callback<Msg>, on_close: Callback<()>) -> Vec<EventListener
         // Windows reports AltGr as Ctrl and Alt.
         let (command, letters) = (control && !alt || event.meta_key(), are_letter_shortcuts_on());
         let press = KeyPress { key, shift: event.shift_key(), command, on: focus_of(event), letters };
-        let msg = match keys::may_be_text(&press) {
+        let shortcut = keys::message_for(&press);
+        // What Escape closes depends on the focus. A key that is held down must not close one thing after another.
+        let is_escape = matches!(shortcut, Some(Msg::Escape)) && !event.repeat();
+        let msg = match is_escape || keys::may_be_text(&press) {
             true => Some(Msg::Key { press, at: event.time_stamp() }),
-            false => keys::message_for(&press),
+            false => shortcut,
         };
         if let Some(msg) = msg {
             event.prevent_default();

@@ -35,11 +35,11 @@ impl Page {
         let handle = yew::Renderer::<App>::with_root(root.clone().into()).render();
         let page = Page { root, handle };
         page.wait_for_render().await;
+        page.press("Escape").await;
         for button in page.all(".dock [aria-pressed=false]") {
             button.unchecked_ref::<HtmlElement>().click();
             page.wait_for_render().await;
         }
-        page.press("Escape").await;
         if page.text(".transport .play").contains("Pause") {
             page.press(" ").await;
             page.type_in("run until leader").await;

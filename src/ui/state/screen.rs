@@ -5,10 +5,11 @@ use crate::ui::base::selection::Selection;
 use crate::ui::state::lesson;
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::SideEffect;
+use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::run::runs::autosave;
 use crate::ui::state::types::panes::{Pane, Panes};
 use crate::words::language::current;
+use crate::ui::state::types::press::Focus;
 
 pub use crate::ui::state::types::screen::{Dialog, Panel, Preferences, Rail, Screen, Theme};
 
@@ -185,6 +186,37 @@ pub(crate) fn toggle_paper_words(model: &mut Model) {
 pub(crate) fn change_theme(model: &mut Model) {
     let theme = if model.screen.is_dark() { Theme::Light } else { Theme::Dark };
     apply_preferences(model, Preferences { theme, ..model.screen.look });
+}
+
+/// Returns what a press of Escape does. Each press closes one thing: first a dialog, a field or a selection, then a pane,
+/// and last the presenter view.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn message_for_escape(model: &Model, focus: Focus) -> Msg {
+    let screen = &model.screen;
+    let is_typing = focus == Focus::Text || model.stage.help.is_some() || model.stage.mistake.is_some();
+    let has_selection = model.selection.is_some() || model.asked.is_some() || screen.parting;
+    if screen.dialog.is_some() || is_typing || has_selection || screen.embedded {
+        return Msg::Escape;
+    }
+    message_to_close_pane(model).unwrap_or(if screen.present { Msg::Present } else { Msg::Escape })
+}
+
+/// Returns the message that closes one pane; `None` if Escape may close none. The History is a view, like the ring, and
+/// closing a lesson or a class's results would lose work.
+fn message_to_close_pane(model: &Model) -> Option<Msg> {
+    if model.shows_puzzles() {
+        return None;
+    }
+    let panes = model.panes();
+    let pane = [Pane::Legend, Pane::Inspector, Pane::Console].into_iter().find(|pane| panes.has(*pane))?;
+    let learning = &model.learning;
+    if pane != Pane::Console || learning.link.is_none() && learning.results.is_none() {
+        Some(Msg::Close(pane))
+    } else if model.screen.rail != Rail::Learn {
+        Some(Msg::Rail(Rail::Learn))
+    } else {
+        learning.aside.is_some().then_some(Msg::Learn(LessonMsg::CloseAside))
+    }
 }
 
 /// Closes the dialog, or ends grouping, or else clears the selection.

@@ -69,6 +69,10 @@ fn change(model: &mut Model, msg: Msg) -> bool {
     if let (Msg::Live(LiveMsg::More(text)), Some(live)) = (&msg, &mut model.live) {
         return live.receive(text);
     }
+    let msg = match msg {
+        Msg::Key { press, .. } if press.key == "Escape" => screen::message_for_escape(model, press.on),
+        msg => msg,
+    };
     if assignment::forbids(model, &msg) {
         return true;
     }

@@ -4,6 +4,7 @@ pub(crate) mod actions;
 pub(crate) mod answers;
 mod classroom;
 mod dead_ends;
+mod leaving;
 pub(crate) mod navigation;
 mod picture;
 mod results;
