@@ -1,5 +1,6 @@
 //! The browser layer: runs the model's side effects and turns global DOM events into messages.
 
+mod address;
 mod announcer;
 pub(crate) mod article;
 pub(crate) mod clipboard;
@@ -131,16 +132,6 @@ fn current_fragment() -> String {
     window().location().hash().unwrap_or_default()
 }
 
-/// Adds an entry to the browser's history, unless the address has this fragment already.
-fn push_address(fragment: &str) {
-    if current_fragment() != fragment {
-        // A sandboxed iframe may refuse, which is harmless.
-        let _ = window()
-            .history()
-            .and_then(|history| history.push_state_with_url(&JsValue::NULL, "", Some(fragment)));
-    }
-}
-
 fn matches_media(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }
@@ -183,7 +174,11 @@ pub fn run(effect: SideEffect, model: &Model, send: &Callback<Msg>) {
             if model.screen.embedded => {}
         SideEffect::KeepPanes => save_setting(PANES_KEY, &model.screen.panes_to_save().write()),
         SideEffect::OpenNoRun => run_storage::clear_last_open(),
-        SideEffect::PushAddress(fragment) => push_address(&fragment),
+        // An embed shares the browser's history with the article around it.
+        SideEffect::PushAddress(fragment) if model.screen.embedded => {
+            lessons::run(LessonEffect::Address(fragment), send)
+        }
+        SideEffect::PushAddress(fragment) => address::push(&fragment),
         SideEffect::DropAddress(fragment) => {
             if current_fragment().starts_with(&fragment) {
                 lessons::run(LessonEffect::Address(String::new()), send);
@@ -303,6 +298,7 @@ pub fn listen(send: &Callback<Msg>, on_close: Callback<()>) -> Vec<EventListener
     let mut listeners = vec![
         double_press,
         on_window("keydown", pressed),
+        on_window("click", address::on_click),
         on_window("mousedown", blur_after_click),
         on_window("whole", |_| announcer::start().unwrap_or_default()),
         on_window("pagehide", move |_| on_close.emit(())),

@@ -17,6 +17,7 @@
 //! | `find` | Handles the selection, *Why?*, the list of events and the command palette |
 //! | `console` | Runs typed lines and scripts |
 //! | `run/runs`, `run/scenario`, `run/sharing` | Opens saved runs, files, scenarios and links. A link may hold a script or lead to a lesson |
+//! | `navigation` | Handles the browser's Back and Forward buttons |
 //! | `find/search` | Looks for a run that fails without a rule, and opens that run |
 //! | `guide` | Handles the three buttons, and the prompts for a new visitor |
 //! | `stage`, `article` | Handles the first screen's command field and menus, and the requests of an article that embeds the page |
@@ -46,6 +47,7 @@ pub mod lesson;
 pub(crate) mod live;
 pub mod model;
 pub mod msg;
+mod navigation;
 pub mod notice;
 mod pace;
 pub mod picture;

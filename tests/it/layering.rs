@@ -70,6 +70,7 @@ const FEATURES: &[&[&str]] = &[
     &["find"],
     &["console"],
     &["run::runs", "run::scenario", "run::sharing"],
+    &["navigation"],
     &["find::search"],
     &["guide"],
     &["stage", "article"],

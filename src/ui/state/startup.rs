@@ -26,10 +26,10 @@ use crate::ui::state::types::lesson::LessonState;
 use crate::ui::state::types::live::Tracking;
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::runs::Runs;
-use crate::ui::state::types::screen::{Panel, Screen};
+use crate::ui::state::types::screen::{Dialog, Panel, Screen};
 use crate::ui::state::types::sharing::Sharing;
 use crate::ui::state::types::stage::Stage;
-use crate::ui::state::{guide, history, lesson};
+use crate::ui::state::{guide, history, lesson, navigation};
 
 impl Model {
     /// Creates the model. It opens the run in the URL or the last saved one, or else a new cluster of five
@@ -97,6 +97,7 @@ impl Model {
             false if remembered.fragment.is_empty() => {}
             false => sharing::open(&mut model, &remembered.fragment),
         }
+        navigation::remember_address(&mut model, &remembered.fragment);
         model.branches.clear_undo_stack();
         // If the URL asks for the History, act as if the lesson had already chosen the ring. The History then stays
         // open until the lesson chooses a different view.
@@ -128,6 +129,8 @@ impl Model {
         bound.into_iter().for_each(|bound| self.player.set_memory_limit(bound));
         lesson::on_run_replaced(self);
         guide::reset(self);
+        // The answer was about the previous run.
+        self.screen.dialog.take_if(|dialog| *dialog == Dialog::Why);
         self.stage = Stage::default();
         self.branches.begin();
         self.stepping = None;

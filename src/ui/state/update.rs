@@ -31,7 +31,7 @@ use crate::ui::state::time::seek::{self, continue_seek, sync_with_player};
 use crate::ui::state::types::explain::ExplainMsg;
 use crate::ui::state::types::live::LiveMsg;
 use crate::ui::state::types::panes::Pane;
-use crate::ui::state::{article, guide, history, puzzles, stage, typing};
+use crate::ui::state::{article, guide, history, navigation, puzzles, stage, typing};
 use crate::why::Subject;
 
 /// Applies a message and returns whether to re-render. If only time has passed, animations move without a
@@ -130,6 +130,9 @@ impl PartialEq for RenderKey {
 }
 
 fn apply_message(model: &mut Model, msg: Msg) {
+    if is_from_visitor(&msg) {
+        navigation::before_message(model, &msg);
+    }
     if model.puzzles.is_some() && puzzles::intercept(model, &msg) {
         return sync_views(model, None);
     }
@@ -208,11 +211,7 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::Fork(fork) => branches::change(model, fork),
         Msg::Beside(request) => compare_runs::update(model, request),
         Msg::Share(share) => sharing::update(model, share),
-        Msg::Linked(fragment) if fragment.is_empty() => {
-            lesson::update(model, LessonMsg::Leave);
-            scenario::leave(model);
-        }
-        Msg::Linked(fragment) => sharing::open(model, &fragment),
+        Msg::Linked(fragment) => navigation::open_address(model, &fragment),
         Msg::Learn(learn) => update_course(model, |model| lesson::update(model, learn)),
         Msg::Page(direction) => on_page_key(model, direction),
         Msg::Lines(lines) => script_runner::update(model, lines),

@@ -8,6 +8,9 @@ use crate::ui::state::msg::SideEffect;
 
 pub use crate::ui::state::types::lesson::LessonMsg;
 
+/// The fragment of today's challenge.
+pub(crate) const DAILY_FRAGMENT: &str = "#daily";
+
 /// Handles a message.
 pub fn update(model: &mut Model, learn: LessonMsg) {
     match learn {
@@ -60,7 +63,7 @@ impl LessonMsg {
     pub(crate) fn from_fragment(fragment: &str) -> Option<LessonMsg> {
         let first = fragment.split('&').next()?;
         match first.split_once('=').map_or((first, None), |(name, value)| (name, Some(value))) {
-            ("#daily", None) => Some(LessonMsg::OpenDaily),
+            (DAILY_FRAGMENT, None) => Some(LessonMsg::OpenDaily),
             (results::VERIFY_FRAGMENT, code) => Some(LessonMsg::ShowResults(code.map(String::from))),
             _ => None,
         }

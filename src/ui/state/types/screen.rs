@@ -38,8 +38,23 @@ pub struct Screen {
     pub(crate) wants_paper_words: bool,
     /// Whether the visitor has switched them off in a lesson that chose them.
     pub(crate) overrules_lessons: bool,
+    /// The fragment of the last address that was no lesson, scenario or puzzle.
+    pub(crate) home_fragment: String,
+    /// `None` if the visit began in the open lesson or scenario.
+    pub(crate) home: Option<Home>,
     /// The site's languages; empty until the palette has been opened.
     pub(crate) languages: Vec<LanguageChoice>,
+}
+
+/// What the page showed before the visitor opened a lesson or a scenario.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Home {
+    pub rail: Rail,
+    pub panel: Panel,
+    pub has_rail: bool,
+    pub is_presenting: bool,
+    /// Whether the run had changes that are worth saving.
+    pub has_own_run: bool,
 }
 
 /// A language of the site.
@@ -159,6 +174,8 @@ impl Screen {
             has_strip: false,
             wants_paper_words: false,
             overrules_lessons: false,
+            home_fragment: String::new(),
+            home: None,
             languages: Vec::new(),
         }
     }

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::ui::state::keys::{Focus, KeyPress};
+use crate::ui::state::run::sharing::ShareMsg;
 use crate::ui::state::types::panes::Pane;
 
 fn press_escape(model: &mut Model, on: Focus) {
@@ -38,4 +39,67 @@ fn escape_never_leaves_a_lesson() {
         assert_eq!((model.screen.rail, model.screen.present), (Rail::Learn, is_presenting));
         assert!(model.learning.is_staged());
     }
+}
+
+fn go_to_address(model: &mut Model, fragment: &str) {
+    update(model, Msg::Linked(fragment.into()));
+    serve_requested_files(model);
+}
+
+#[test]
+fn back_returns_to_the_rail_from_before_and_forward_opens_the_address_again() {
+    for rail in [None, Some(Rail::Learn), Some(Rail::Settings)] {
+        for (msg, address) in [
+            (Msg::Learn(LessonMsg::Open(Link::challenge("elect-s3"))), "#challenge=elect-s3"),
+            (Msg::Learn(LessonMsg::ShowResults(None)), "#verify"),
+            (Msg::Runs(RunsMsg::Scenario("crash")), "#scenario=crash"),
+        ] {
+            let mut model = new_model();
+            if let Some(rail) = rail {
+                update(&mut model, Msg::Rail(rail));
+            }
+            update(&mut model, msg);
+            assert!(model.errands.contains(&SideEffect::PushAddress(address.into())), "{address}");
+            serve_requested_files(&mut model);
+            let name = model.runs.name.clone();
+            go_to_address(&mut model, "");
+            assert_eq!(model.panes().has(Pane::Console).then_some(model.screen.rail), rail, "{address}");
+            go_to_address(&mut model, address);
+            assert_eq!(model.runs.name, name);
+        }
+    }
+}
+
+#[test]
+fn back_returns_to_a_shared_run_with_the_visitors_changes() {
+    let mut sender = new_model();
+    enter_line(&mut sender, "kill S1");
+    update(&mut sender, Msg::Share(ShareMsg::Show));
+    let link = sender.sharing.fragment;
+    let mut model = Model::new(StartupInput { fragment: link.clone(), ..StartupInput::default() });
+    enter_line(&mut model, "kill S2");
+    for address in ["#challenge=elect-s3", "#scenario=crash", "#challenge=elect-s3"] {
+        go_to_address(&mut model, address);
+    }
+    update(&mut model, Msg::Linked(link));
+    assert_eq!(statements(&model), ["kill S1", "kill S2"]);
+    assert_eq!(model.learning.link, None);
+    assert!(!model.errands.contains(&SideEffect::Learn(LessonEffect::Address(String::new()))));
+}
+
+#[test]
+fn back_ends_a_lecture_plan_and_shows_the_list() {
+    let mut model = new_model();
+    for address in ["#lessons", "#plan=45", "#lessons"] {
+        go_to_address(&mut model, address);
+    }
+    assert_eq!((&model.learning.link, model.screen.present, model.screen.rail), (&None, false, Rail::Learn));
+}
+
+#[test]
+fn an_address_closes_the_answer_to_why() {
+    let mut model = new_model();
+    update(&mut model, Msg::Explain);
+    go_to_address(&mut model, "#lesson=02-leader-election");
+    assert_eq!((model.screen.dialog, model.playback.held), (None, false));
 }
