@@ -12,6 +12,7 @@ pub mod clients;
 pub mod compare_runs;
 pub mod console;
 pub(crate) mod diagram;
+mod dialog_content;
 pub mod dialogs;
 pub mod dials;
 pub(crate) mod dock;

@@ -16,6 +16,7 @@ use crate::ui::state::run::runs::Runs;
 use crate::ui::state::run::sharing::Sharing;
 use crate::ui::state::screen::{Dialog, Preferences};
 use crate::ui::view::console::sentence;
+use crate::ui::view::dialog_content::DialogContent;
 use crate::ui::view::new_run::NewRun;
 use crate::ui::view::palette::PaletteList;
 use crate::ui::view::{
@@ -67,6 +68,10 @@ pub fn Dialogs(props: &Props) -> Html {
                 }
                 None if dialog.open() => dialog.close(),
                 None => {}
+            }
+            // All dialogs share this element, which keeps its scroll position.
+            if open.is_some() {
+                dialog.set_scroll_top(0);
             }
         }
     });
@@ -122,11 +127,11 @@ fn content(props: &Props, open: Dialog) -> Html {
         _ => (Html::default(), phrase!("dialog.close").text()),
     };
     html! {
-        <div key={title}>
+        <DialogContent key={title}>
             <h2 id="dialog-title">{ title }</h2>
             { body }
             <div class="row last"><p role="status">{ said }</p>{ close_button(props, way_out) }</div>
-        </div>
+        </DialogContent>
     }
 }
 
@@ -137,7 +142,7 @@ fn close_button(props: &Props, word: &'static str) -> Html {
 
 fn shortcut_list(props: &Props) -> Html {
     html! {
-        <div key="keys">
+        <DialogContent key="keys">
             // Focus the heading. Otherwise the Close button would get the focus and scroll to the end.
             <h2 id="dialog-title" tabindex="-1" autofocus=true>{ phrase!("dialog.all_keys").text() }</h2>
             <div class="all-keys">{ for Group::ALL.into_iter().map(shortcut_group) }</div>
@@ -145,7 +150,7 @@ fn shortcut_list(props: &Props) -> Html {
                 <p>{ phrase!("dialog.help_console").text() }</p>
                 { close_button(props, phrase!("dialog.close").text()) }
             </div>
-        </div>
+        </DialogContent>
     }
 }
 

@@ -6,6 +6,7 @@ use yew::prelude::*;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::types::stage::StageMsg;
 use crate::ui::view::button::button;
+use crate::ui::view::dialog_content::DialogContent;
 use crate::words::language::phrase;
 
 #[derive(Properties, PartialEq)]
@@ -31,9 +32,11 @@ pub(super) fn Modal(Props { title, class, children, buttons, send }: &Props) -> 
     let oncancel = send.reform(|_: Event| Msg::Stage(StageMsg::CloseDialog));
     html! {
         <dialog ref={node} class={*class} closedby="any" {oncancel} aria-label={*title}>
-            <h2 tabindex="-1" autofocus=true>{ *title }</h2>
-            { children.clone() }
-            <div class="row last">{ buttons.clone() }{ button("btn", phrase!("dialog.close").text(), close, send) }</div>
+            <DialogContent>
+                <h2 tabindex="-1" autofocus=true>{ *title }</h2>
+                { children.clone() }
+                <div class="row last">{ buttons.clone() }{ button("btn", phrase!("dialog.close").text(), close, send) }</div>
+            </DialogContent>
         </dialog>
     }
 }
