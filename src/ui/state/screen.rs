@@ -167,6 +167,18 @@ pub(crate) fn on_dialog_closed(model: &mut Model, dialog: Dialog) {
     model.screen.dialog = model.screen.dialog.filter(|open| *open != dialog);
 }
 
+/// Shows why a picture wasn't saved: in the dialog that asked for the picture, or else in the headline.
+pub(crate) fn report_unsaved_picture(model: &mut Model, why: &str) {
+    let text = format!("The picture cannot be saved: {why}.");
+    if model.screen.dialog == Some(Dialog::Picture) {
+        model.runs.said = text;
+    } else if model.screen.dialog == Some(Dialog::Share) {
+        model.sharing.said = text;
+    } else {
+        model.telling.refuse(model.now, &text);
+    }
+}
+
 /// Begins or ends the presentation.
 pub(crate) fn toggle_presenting(model: &mut Model) {
     model.screen.set_presenting(!model.screen.present);

@@ -206,8 +206,11 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::Visit(_) => {}
         Msg::Search(step) => search::update(model, step),
         Msg::SaveFigures => save_figures(model),
-        Msg::SavePicture(view, format) => model.errands.push(SideEffect::SavePicture(view, format)),
-        Msg::Unsaved(why) => model.telling.refuse(model.now, &format!("The picture cannot be saved: {why}.")),
+        Msg::SavePicture(view, format) => {
+            model.runs.said.clear();
+            model.errands.push(SideEffect::SavePicture(view, format));
+        }
+        Msg::Unsaved(why) => screen::report_unsaved_picture(model, &why),
         Msg::Fork(fork) => branches::change(model, fork),
         Msg::Beside(request) => compare_runs::update(model, request),
         Msg::Share(share) => sharing::update(model, share),

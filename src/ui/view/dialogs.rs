@@ -123,6 +123,7 @@ fn content(props: &Props, open: Dialog) -> Html {
     };
     let (said, way_out) = match open {
         Dialog::NewRun => (sentence(&props.runs.said), phrase!("dialog.cancel").text()),
+        Dialog::Picture => (sentence(&props.runs.said), phrase!("dialog.close").text()),
         Dialog::Branches => (sentence(&props.said), phrase!("dialog.close").text()),
         _ => (Html::default(), phrase!("dialog.close").text()),
     };
