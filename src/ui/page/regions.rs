@@ -229,6 +229,7 @@ impl App {
         let (moment, selection, plain) = (self.moment(), model.selection, !has_paper_words());
         let logs = logs::Props { moment, selection, fresh: false, plain, quiz, send: send.clone() };
         html! {
+            <>
             <div class={classes!("store", model.has_stage_field().then_some("has-field"))} onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
                 { field::view(model, send) }
                 if !model.shows_history() {
@@ -237,6 +238,8 @@ impl App {
                         is_brief={!subject.has_data} />
                 }
             </div>
+            if model.shows_history() { { view::diagram::holdings::view(&model.frame, quiz) } }
+            </>
         }
     }
 

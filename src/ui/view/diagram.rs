@@ -7,6 +7,7 @@
 
 mod ends;
 pub(crate) mod highlights;
+pub(crate) mod holdings;
 mod pointer;
 mod tools;
 

@@ -203,7 +203,7 @@ fn entry(
 }
 
 /// Describes an entry for a screen reader: `index 4, term 3, z = 9, copied, not saved`.
-fn describe_entry(cell: &LogCell, column: Column, conflicts: bool) -> String {
+pub(crate) fn describe_entry(cell: &LogCell, column: Column, conflicts: bool) -> String {
     let LogCell::Entry { term, label, status, is_unsynced, .. } = cell else { return String::new() };
     let what = match label {
         Label::Blank => phrase!("count.entries", n = column.count).to_string(),
