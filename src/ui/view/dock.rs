@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::ui::base::direction::Direction;
+use crate::ui::browser::document;
 use crate::ui::draw::icons::{self, OutlineIcon};
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::msg::Msg;
@@ -30,6 +31,9 @@ pub(crate) fn Dock(props: &Props) -> Html {
     let home = if props.in_lesson { Msg::Learn(LessonMsg::Show) } else { Msg::Panel(Panel::Logs) };
     let choose = |label, panel: Panel| {
         let is_open = props.panel == panel;
+        if is_open && panel == Panel::Logs && !props.in_lesson {
+            return tab(label, true, home.clone(), &send.reform(reveal_data));
+        }
         tab(
             label,
             is_open,
@@ -47,6 +51,14 @@ pub(crate) fn Dock(props: &Props) -> Html {
             </div>
         </>
     }
+}
+
+/// Scrolls to the data, which may be below a phone's screen, and passes the message on.
+fn reveal_data(msg: Msg) -> Msg {
+    if let Ok(Some(data)) = document().query_selector(".data") {
+        data.scroll_into_view_with_bool(false);
+    }
+    msg
 }
 
 fn label(pane: Pane) -> (OutlineIcon, &'static str) {

@@ -55,13 +55,21 @@ pub(super) fn use_handlers(props: &Props) -> Handlers {
         let [one, other] = [one, other].map(|it| locate(&event, (it.client_x(), it.client_y()), is_upright));
         Some(Msg::Pinch { apart: (other.0 - one.0).hypot(other.1 - one.1), x: one.0.midpoint(other.0) })
     });
-    // In an embed, the wheel scrolls the article unless Ctrl is held.
+    // In an embed, the wheel scrolls the article unless Ctrl is held. Likewise, it scrolls rows that don't all fit.
     let wheel = forward(send, move |event: WheelEvent| {
-        let message =
-            (!is_embedded || event.ctrl_key()).then(|| read_wheel(&event, point(&event).0, is_upright));
+        let scrolls = is_embedded || !is_upright && scrolls_rows(&event);
+        let message = (!scrolls || event.ctrl_key()).then(|| read_wheel(&event, point(&event).0, is_upright));
         message.inspect(|_| event.prevent_default())
     });
     Handlers { down, moved, up, left: send.reform(|_| Msg::PointAt(None)), touch, wheel }
+}
+
+/// Returns whether the wheel moves up or down over a History that is too low for its rows.
+fn scrolls_rows(event: &WheelEvent) -> bool {
+    let Some(picture) = find_picture(event) else { return false };
+    let Ok(Some(history)) = picture.closest(".history") else { return false };
+    let overflows = picture.get_bounding_client_rect().height() > f64::from(history.client_height() + 1);
+    overflows && !event.shift_key() && event.delta_y().abs() > event.delta_x().abs()
 }
 
 /// Returns a message that scrolls if the wheel moves along the time axis or Shift is held. Otherwise, and whenever Ctrl
