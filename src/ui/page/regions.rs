@@ -58,6 +58,7 @@ impl App {
         let is_pinned = screen.open.has(Pane::Inspector) && !screen.folded && model.is_workbench();
         let is_empty = |machine| cells::log(machine).last_index().0 == 0;
         let subject = lesson::subject::of(model);
+        let narrates = model.guide.unmodified_scenario().is_some() || model.guide.shows_notes;
         let classes = [
             ("app", true),
             ("has-console", panes.has(Pane::Console)),
@@ -68,7 +69,8 @@ impl App {
             ("stacked", model.is_workbench()),
             ("has-field", model.has_stage_field()),
             ("has-script", model.stepping.is_some()),
-            ("narrates", model.guide.unmodified_scenario().is_some() || model.guide.shows_notes),
+            ("narrates", narrates),
+            ("shows-note", narrates && model.guide.situation.is_none() && !model.guide.shows_events),
             ("has-menu", model.has_menu()),
             ("pinned", is_pinned),
             ("embedded", screen.embedded),

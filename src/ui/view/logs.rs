@@ -12,6 +12,7 @@ use crate::facts::Status;
 use crate::raft::{Index, ServerId};
 use crate::sim::cluster::Cluster;
 use crate::story::log::{Column, LogCell, LogGroup, LogLine, LogTable, Room};
+use crate::story::sides::is_gone;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::icons::OutlineIcon;
@@ -28,6 +29,8 @@ const DEFAULT_LETTER_WIDTH: f64 = 8.0;
 const MAX_STRETCH: f64 = 1.6;
 /// The free width, in characters, that is needed after a row to show its nextIndex and matchIndex as numbers.
 const MIN_LETTERS_FOR_NUMBERS: usize = 9;
+/// Up to this number of servers, equal logs never share a row. The stylesheet makes room for all rows instead.
+const MAX_SERVERS_WITH_OWN_ROWS: usize = 7;
 
 /// What the logs show.
 #[derive(Properties, PartialEq)]
@@ -69,6 +72,9 @@ fn use_logs(props: &Props, has_terms: bool) -> Html {
     let until = use_state_eq(|| None::<Index>);
     let (letters, rows) =
         (count_fitting(room.0, letter.0, DEFAULT_LETTERS), count_fitting(room.1, letter.1, 12));
+    let servers = moment.cluster.machines.keys().filter(|id| !is_gone(&moment.cluster, **id)).count();
+    let has_own_rows = servers <= MAX_SERVERS_WITH_OWN_ROWS;
+    let rows = if has_own_rows { usize::MAX } else { rows };
     let room = Room { letters, rows, until: *until, is_quiz: *quiz, has_paper_words: !plain, has_terms };
     let table = LogTable::of(&moment.cluster, room);
     let node = use_node_ref();
@@ -79,7 +85,7 @@ fn use_logs(props: &Props, has_terms: bool) -> Html {
     let turn = Callback::from(move |to| until.set(to));
     let letter = if letter.0 > 0.0 { letter.0 } else { DEFAULT_LETTER_WIDTH };
     html! {
-        <section class="log" ref={node}>
+        <section class={classes!("log", has_own_rows.then_some("own-rows"))} ref={node}>
             <i class="room-probe" ref={room_probe}></i><i class="letter-probe" ref={letter_probe}></i>
             { header(&table, *plain, &turn) }
             <div class="log-rows" tabindex="0" onclick={on_click(send, &turn)} onwheel={on_wheel(&table, &turn)}>
