@@ -270,6 +270,12 @@ impl Page {
         self.wait_for(text, async |page| page.text().await.contains(text).then_some(())).await;
     }
 
+    /// Waits until a JavaScript expression is true.
+    pub async fn wait_until(&self, condition: &str) {
+        let script = format!("return Boolean({condition})");
+        self.wait_for(condition, async |page| page.eval::<bool>(&script, vec![]).await.then_some(())).await;
+    }
+
     /// Enters a command in the console, opening the console first if necessary.
     pub async fn run_command(&self, line: &str) {
         let open = "if (document.querySelector('.rail #command')) return true;

@@ -87,7 +87,9 @@ impl Page {
             open.contains(&name).then_some(())
         })
         .await;
-        self.send_shortcut("Escape").await;
+        if self.count("dialog[open]").await > 0 {
+            self.send_shortcut("Escape").await;
+        }
         if screen.presenter_view {
             self.send_shortcut("p").await;
         }

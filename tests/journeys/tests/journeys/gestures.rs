@@ -1,6 +1,7 @@
 //! Gestures on the stage by mouse and touch, and the same actions by keyboard.
 
 use journeys::{Page, journey};
+use serde_json::json;
 
 #[test]
 fn mouse_gestures_become_statements() {
@@ -67,6 +68,61 @@ fn mouse_strokes_cut_all_their_links_at_once() {
         })
         .await;
     });
+}
+
+#[test]
+fn mouse_right_click_opens_one_menu_and_ctrl_k_spares_a_message() {
+    journey("a right click", async |page: Page| {
+        pause_with_messages_halfway(&page).await;
+        let [x, y] = page.centre_of("document.querySelector('.hit[data-server=S4]')").await;
+        for what in ["mousePressed", "mouseReleased"] {
+            let event = json!({ "type": what, "x": x, "y": y, "button": "right", "clickCount": 1 });
+            page.devtools("Input.dispatchMouseEvent", event).await;
+        }
+        page.wait_until("document.querySelector('.press-menu [aria-expanded=true]')").await;
+        assert_eq!(page.count(".context-menu").await, 0);
+        page.press_key("Escape").await;
+        page.select("S4").await;
+        page.wait_until("document.querySelector('.press-menu [aria-expanded=false]')").await;
+
+        page.eval::<()>("document.querySelector('.field [data-message]').focus()", vec![]).await;
+        page.press_key("Ctrl+k").await;
+        page.wait_until("document.querySelector('dialog[open]')").await;
+    });
+}
+
+#[test]
+fn touch_that_scrolls_or_has_a_second_finger_cuts_nothing() {
+    journey("imprecise fingers", async |page: Page| {
+        page.wait_for_text("Healthy.").await;
+        page.press_key("Space").await;
+        page.emulate_phone().await;
+        page.wait_until_idle().await;
+        let [x, y] = page.centre_of("document.querySelector('.field')").await;
+        let server = page.centre_of("document.querySelector('.hit[data-server=S3]')").await;
+        let first = json!({ "id": 0, "x": server[0], "y": server[1] });
+        for (what, points) in [
+            ("touchStart", json!([first])),
+            ("touchStart", json!([first, { "id": 1, "x": x, "y": y }])),
+            ("touchMove", json!([first, { "id": 1, "x": x + 2.0, "y": y }])),
+            ("touchEnd", json!([])),
+        ] {
+            page.devtools("Input.dispatchTouchEvent", json!({ "type": what, "touchPoints": points })).await;
+        }
+        swipe(&page, server, [server[0], y - 110.0]).await;
+        swipe(&page, [x + 10.0, y + 105.0], [x + 50.0, y - 110.0]).await;
+        assert!(page.text().await.contains("Split the network"));
+        swipe(&page, [10.0, y + 20.0], [380.0, y + 20.0]).await;
+        page.wait_for_text("Heal the network").await;
+    });
+}
+
+async fn swipe(page: &Page, from: [f64; 2], to: [f64; 2]) {
+    page.send_touch_event("touchStart", from).await;
+    for share in [0.25, 0.5, 0.75, 1.0] {
+        page.send_touch_event("touchMove", interpolate(from, to, share)).await;
+    }
+    page.send_touch_event("touchEnd", to).await;
 }
 
 /// Returns the number of messages that the browser animates.

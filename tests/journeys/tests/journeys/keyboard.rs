@@ -18,6 +18,25 @@ fn a_long_session_by_keyboard_alone() {
     });
 }
 
+#[test]
+fn more_focuses_its_actions_and_escape_closes_one_thing_at_a_time() {
+    journey("More and Escape", async |page: Page| {
+        page.wait_for_text("Healthy.").await;
+        page.click_button("Present").await;
+        page.select("S2").await;
+        page.wait_for_text("Details").await;
+        page.eval::<()>("document.querySelector('.press-menu [aria-expanded]').focus()", vec![]).await;
+        page.press_key("Enter").await;
+        page.wait_until("document.activeElement.matches('.menu-items + .menu-items > :first-child')").await;
+        page.press_key("Ctrl+k").await;
+        for open in ["dialog[open]", ".press-menu", "[data-mode=present]"] {
+            page.wait_until(&format!("document.querySelector('{open}')")).await;
+            page.press_key("Escape").await;
+            page.wait_until(&format!("!document.querySelector('{open}')")).await;
+        }
+    });
+}
+
 /// Checks that Tab reaches every focusable element and that nothing traps the focus.
 async fn every_control_is_reached_with_tab(page: &Page) {
     page.press_key("Space").await;
@@ -110,6 +129,7 @@ async fn a_command_is_completed_and_answered(page: &Page) {
 }
 
 async fn the_palette_finds_actions(page: &Page) {
+    page.open_panes(&["Console"]).await;
     let do_it = async |words: &str| {
         page.run_palette_command(words).await;
         page.wait_for("the palette closed", async |page| {

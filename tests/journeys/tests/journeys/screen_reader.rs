@@ -32,6 +32,7 @@ fn results_are_announced_and_tab_skips_flying_messages() {
         );
         let all = wait_for_announcement(&page, "x = 1 is saved.").await;
         assert!(!all.contains("not saved yet") && !all.contains("All scenarios"), "{all}");
+        assert!(!all.contains("First the log, then the data"), "{all}");
         page.click_button("Present").await;
         page.click_button("Crash the leader").await;
         wait_for_announcement(&page, "Servers that hear it").await;
@@ -57,5 +58,29 @@ fn hints_and_feedback_are_announced_in_order() {
             wait_for_announcement(&page, "Yes! That's what happened. The answer: Silence. A dead machine")
                 .await;
         assert!(!all.contains("Skip to the end") && !all.contains("Try it again"), "{all}");
+    });
+}
+
+#[test]
+fn the_history_has_logs_and_data_in_words_and_a_dialog_shows_its_refusal() {
+    journey("the History in words", async |page: Page| {
+        page.wait_for_text("Healthy.").await;
+        for line in ["SET x 1", "run 200ms"] {
+            page.enter_line(line).await;
+        }
+        page.open_panes(&["History"]).await;
+        for text in ["index 2, term 1, x = 1", "held by S1, S2, S3, S4, S5"] {
+            page.wait_until(&format!(
+                "document.querySelector('.history-holdings').textContent.includes('{text}')"
+            ))
+            .await;
+        }
+        for name in ["Share", "Other pictures", "SVG"] {
+            page.click_button(name).await;
+        }
+        page.wait_until(
+            "document.querySelector('dialog [role=status]').innerText.includes('not on the screen')",
+        )
+        .await;
     });
 }

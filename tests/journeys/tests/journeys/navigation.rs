@@ -1,0 +1,46 @@
+//! The browser's Back and Forward buttons.
+
+use journeys::{Page, journey};
+
+/// Opens the last step of the lesson with its link.
+async fn open_last_step(page: &Page) {
+    let link = "[...document.querySelectorAll('.rail a[aria-label][href*=step]')].at(-1)";
+    page.wait_until(link).await;
+    page.eval::<()>(&format!("{link}.click()"), vec![]).await;
+    page.wait_until(&format!("{link}.getAttribute('aria-current')")).await;
+}
+
+#[test]
+fn back_leaves_a_lesson_and_forward_returns_to_its_step() {
+    journey("Back and Forward", async |page: Page| {
+        page.wait_for_text("Healthy.").await;
+        page.click_button("Crash the leader").await;
+        page.run_palette_command("Today's challenge").await;
+        page.wait_until("location.hash.startsWith('#challenge=')").await;
+        page.eval::<()>("history.back()", vec![]).await;
+        page.wait_for_text("Start S1 again").await;
+        assert_eq!(page.count(".rail").await, 0);
+
+        page.click_button("Learn").await;
+        page.click_link("#lesson=01-one-server").await;
+        open_last_step(&page).await;
+        let step = page.address().await;
+        page.eval::<()>("history.back()", vec![]).await;
+        page.wait_until("document.querySelector('.lesson-list')").await;
+        page.eval::<()>("history.forward()", vec![]).await;
+        page.wait_until("document.querySelector('.rail [aria-current=step]')").await;
+        assert_eq!(page.address().await, step);
+    });
+}
+
+#[test]
+fn an_embed_adds_no_entry_to_the_history() {
+    journey("the history of an embed", async |page: Page| {
+        page.navigate(&format!("{}?embed#lesson=01-one-server", page.address().await)).await;
+        let length: u32 = page.eval("return history.length", vec![]).await;
+        open_last_step(&page).await;
+        page.run_palette_command("Two leaders, one truth").await;
+        page.wait_until("location.hash === '#scenario=split-brain'").await;
+        assert_eq!(page.eval::<u32>("return history.length", vec![]).await, length);
+    });
+}
