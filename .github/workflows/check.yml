@@ -1,11 +1,9 @@
-# Runs all checks in the container that .ci/run expects: Debian, as root. Once a week, and before a release, it also tests
-# the installations. The weekly run also tries the native tests on Windows and macOS.
+# Runs all checks in the container that .ci/run expects: Debian, as root. The workflows weekly and release call it with
+# `installations`, which also tests the ways of installing.
 name: check
 
 on:
   pull_request:
-  schedule:
-    - cron: "17 4 * * 1"
   workflow_call:
     inputs:
       installations:
@@ -15,8 +13,9 @@ on:
 permissions:
   contents: read
 
+# In a called workflow, `github.workflow` is the caller's name. So two callers don't cancel each other's checks.
 concurrency:
-  group: check-${{ github.event_name }}-${{ github.ref }}
+  group: check-${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
@@ -46,22 +45,7 @@ jobs:
             target
           key: check-${{ hashFiles('Cargo.lock', 'Trunk.toml', 'rust-toolchain.toml') }}
           restore-keys: check-
-      - run: .ci/run ${{ (inputs.installations || github.event_name == 'schedule') && '--all' || '' }}
-
-  other-systems:
-    if: github.event_name == 'schedule'
-    strategy:
-      fail-fast: false
-      matrix:
-        system: [windows-2025, macos-15]
-    runs-on: ${{ matrix.system }}
-    timeout-minutes: 60
-    steps:
-      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
-        with:
-          persist-credentials: false
-      - run: rustup toolchain install
-      - run: cargo xtask test
+      - run: .ci/run ${{ inputs.installations && '--all' || '' }}
 
   # Checks licences, and security advisories from a downloaded database.
   dependencies:

@@ -175,6 +175,18 @@ mod tests {
         assert!(check_tag("0.2.0", "0.2.0").is_err());
     }
 
+    /// GitHub disables all triggers of a scheduled workflow in a quiet repository.
+    #[test]
+    fn no_check_of_a_change_shares_its_workflow_with_a_schedule() {
+        for file in fs::read_dir(root().join(".github/workflows")).unwrap() {
+            let path = file.unwrap().path();
+            let workflow = fs::read_to_string(&path).unwrap();
+            let has = |trigger| workflow.contains(&format!("\n  {trigger}:"));
+            let checks_changes = has("pull_request") || has("push") || has("workflow_call");
+            assert!(!(has("schedule") && checks_changes), "{}", path.display());
+        }
+    }
+
     #[test]
     fn the_workflows_that_publish_only_call_xtask() {
         for (name, calls) in [("release", 3), ("pages", 2)] {
