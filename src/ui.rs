@@ -21,8 +21,8 @@
 //! `page` explains how a frame is drawn, and `state` lists the features.
 //!
 //! The folder `legacy` has the code that only programs written for earlier releases use, such as the public paths of
-//! release 0.1.0 and the earlier History, which was a strip with a linear time axis. The page uses none of
-//! that code.
+//! release 0.1.0 and the earlier History, which was a strip with a linear time axis. The page draws none of those
+//! views. `Model` still has public fields of their types, such as `window` and `upright`, which get only default values.
 
 pub mod base;
 pub mod browser;

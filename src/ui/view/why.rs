@@ -1,4 +1,4 @@
-//! The answer to phrase!("stage.why").text() at the top of the inspector: a summary, the events that caused it, and the rule that
+//! The answer to *Why?* at the top of the inspector: a summary, the events that caused it, and the rule that
 //! decided it.
 
 use yew::prelude::*;
