@@ -47,6 +47,9 @@ pub struct Props {
     /// The short answer to *Why?*; `None` in other dialogs.
     #[prop_or_default]
     pub reason: Option<Reason>,
+    /// Whether the menu leaves out the log editor, as it does in a lesson but not in a scenario.
+    #[prop_or_default]
+    pub hides_log_editor: bool,
     pub send: Callback<Msg>,
 }
 
@@ -110,7 +113,7 @@ fn content(props: &Props, open: Dialog) -> Html {
                 .map(|reason| why::short_answer(reason, props.moment.as_ref().map(|it| &it.cluster), send))
                 .collect(),
         ),
-        Dialog::Menu => (phrase!("dialog.menu").text(), header::menu(send)),
+        Dialog::Menu => (phrase!("dialog.menu").text(), header::menu(props.hides_log_editor, send)),
         Dialog::Runs => (phrase!("dialog.runs").text(), runs::view(&props.runs, send)),
         Dialog::NewRun => (phrase!("dialog.new_run").text(), html! { <NewRun send={send.clone()} /> }),
         Dialog::Picture => (phrase!("dialog.save_picture").text(), save_picture::view(send)),

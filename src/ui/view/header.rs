@@ -66,8 +66,8 @@ pub fn Header(props: &Props) -> Html {
 }
 
 /// Draws the content of the menu.
-pub(crate) fn menu(send: &Callback<Msg>) -> Html {
-    let items = [
+pub(crate) fn menu(hides_log_editor: bool, send: &Callback<Msg>) -> Html {
+    let mut items = vec![
         (phrase!("top.scenarios").text(), Msg::Show(Dialog::Scenarios)),
         (phrase!("top.share").text(), Msg::Share(ShareMsg::Show)),
         (phrase!("top.search").text(), Msg::Show(Dialog::Palette)),
@@ -79,6 +79,9 @@ pub(crate) fn menu(send: &Callback<Msg>) -> Html {
         (phrase!("top.appearance_shortcuts").text(), Msg::Show(Dialog::Look)),
         (phrase!("top.about_raftarium").text(), Msg::Show(Dialog::About)),
     ];
+    if hides_log_editor {
+        items.retain(|(_, msg)| !matches!(msg, Msg::Stage(StageMsg::EditLogs)));
+    }
     html! { <div class="main-menu">{ for items.into_iter().map(|(text, msg)| button("btn", text, msg, send)) }{ words_switch("btn", send) }<languages::Languages /></div> }
 }
 
