@@ -8,8 +8,8 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::run::runs::autosave;
 use crate::ui::state::types::panes::{Pane, Panes};
-use crate::words::language::current;
 use crate::ui::state::types::press::Focus;
+use crate::words::language::current;
 
 pub use crate::ui::state::types::screen::{Dialog, Panel, Preferences, Rail, Screen, Theme};
 

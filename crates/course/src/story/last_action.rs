@@ -3,7 +3,6 @@
 use super::news::late_arrival;
 use super::writes::recent_calls;
 use crate::facts::{ChangeRequest, Standing, has_failed_to_join, recent_changes, running_servers, standing};
-use crate::raft::note::Note;
 use crate::raft::{ServerId, Time};
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;

@@ -8,7 +8,6 @@ use crate::raft::ServerId;
 use crate::raft::quorum::majority;
 use crate::raft::server::Server;
 use crate::sim::cluster::Cluster;
-use crate::words;
 use crate::words::language::{Phrase, Slot, phrase};
 
 /// Maximum number of servers that a sentence names. More are counted.

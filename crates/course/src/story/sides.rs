@@ -1,11 +1,8 @@
 //! The sides of a network partition, and which of them can commit.
 
-use std::collections::BTreeSet;
-
 use super::scene::Scene;
 use crate::facts::{Majority, Turnout, VoterSet, leadership, newest_log, prospects};
 use crate::raft::ServerId;
-use crate::raft::quorum::majority;
 use crate::sim::cluster::Cluster;
 use crate::words;
 use crate::words::language::{Phrase, phrase};

@@ -1,17 +1,14 @@
 //! Explains an election that a candidate didn't win.
 
 use crate::facts::{Election, NextElection, running_server};
+use crate::raft::ServerId;
 use crate::raft::message::Message;
 use crate::raft::note::{Denial, Note};
-use crate::raft::server::{Role, Server};
-use crate::raft::{ServerId, Term};
+use crate::raft::server::Role;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, Trigger};
-use crate::sim::machine::InboxItem;
-use crate::sim::packet::Packet;
 use crate::sim::statement::Party;
 use crate::words::language::{Phrase, Slot, phrase};
-use crate::words::{self, Sentence, join_sentences};
 
 /// Returns the server that received a reply to RequestVote or PreVote in this event; `None` for any other event.
 pub(crate) fn answered_in(event: &Event) -> Option<ServerId> {

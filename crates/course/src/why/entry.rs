@@ -1,14 +1,12 @@
 //! The replication status of an entry: which servers have it, and why it is committed or not.
 
 use crate::facts::{Receipts, Replication, SavedEntries, running_server};
-use crate::raft::log::{Entry, Log};
+use crate::raft::log::Entry;
 use crate::raft::quorum::majority;
 use crate::raft::rules::Rule;
-use crate::raft::server::Role;
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
-use crate::words;
 
 /// The status of one entry across the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]

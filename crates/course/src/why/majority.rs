@@ -1,8 +1,5 @@
 //! Explains why a server has no majority: cut links, crashes, pauses or stuck disks.
 
-use std::collections::BTreeSet;
-use std::iter::once;
-
 use super::explanation::{Explanation, RootCause, Sentences};
 use crate::facts::{
     Connection, DiskState, Majority, NextElection, ProcessState, Turnout, VoterSet, is_removed, may_lead,
@@ -12,7 +9,6 @@ use crate::raft::ServerId;
 use crate::raft::quorum::majority;
 use crate::raft::rules::Rule;
 use crate::sim::cluster::Cluster;
-use crate::sim::machine::Machine;
 use crate::sim::statement::{DiskFault, Statement};
 use crate::words;
 use crate::words::language::{Phrase, Slot, phrase};

@@ -3,12 +3,11 @@
 use super::Subject;
 use super::entry::{self, EntryStatus, Verdict};
 use crate::facts::{Connection, Freshness, Majority, Reply, Trace, WriteState};
-use crate::raft::quorum::majority;
 use crate::raft::server::{Role, Server};
 use crate::raft::{Index, ServerId};
 use crate::sim::client::Client;
 use crate::sim::cluster::Cluster;
-use crate::sim::event::{Event, EventDetail, Outcome, Trigger};
+use crate::sim::event::{Event, EventDetail, Trigger};
 use crate::sim::machine::Machine;
 use crate::sim::statement::Party;
 use crate::words;

@@ -5,13 +5,11 @@ use crate::facts::{
     self, ChangeGoal, ChangeRequest, ChangeState, Election, Standing, leadership, running_server,
 };
 use crate::raft::ServerId;
-use crate::raft::membership::{CatchUp, Change};
+use crate::raft::membership::Change;
 use crate::raft::quorum::majority;
-use crate::raft::server::Role;
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::story::answers::describe_failure;
-use crate::why::defeats;
 use crate::words::language::{Phrase, phrase};
 
 /// Builds the card for `add`.

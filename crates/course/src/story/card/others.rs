@@ -9,7 +9,7 @@ use crate::sim::statement::{Party, Statement};
 use crate::store::text;
 use crate::story::writes::latest_write;
 use crate::words::language::{Phrase, phrase};
-use crate::words::{self, Sentence};
+use crate::words::{self};
 
 /// Maximum number of characters of a statement in a title.
 const MAX_STATEMENT_CHARS: usize = 32;

@@ -4,7 +4,6 @@ use super::{Card, Milestone, MilestoneState, Situation};
 use crate::facts::{Reply, Trace, WriteState, leadership, running_server};
 use crate::raft::ServerId;
 use crate::sim::client::Call;
-use crate::sim::event::Outcome;
 use crate::sim::settings::Reads;
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
 use crate::store::Command;

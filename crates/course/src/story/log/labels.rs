@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::facts::{self, log_of as log};
+use crate::facts;
+use crate::facts::log_of as log;
 use crate::raft::configuration::Configuration;
 use crate::raft::log::{Entry, Log, Payload};
 use crate::raft::message::Message;
@@ -56,7 +57,7 @@ pub(crate) fn label(cluster: &Cluster, own: &Log, index: Index, has_paper_words:
     let words = match &entry.payload {
         Payload::Noop => return Label::Crown,
         Payload::Command(_) => match command(&entry.payload) {
-            Some(command) => Some(trace::label(&command)),
+            Some(command) => Some(facts::label(&command)),
             None => words::system_label(&entry.payload),
         },
         Payload::Configuration(new) if has_paper_words && new.is_joint() => Some("C_old,new".into()),
@@ -79,7 +80,7 @@ pub(crate) fn label(cluster: &Cluster, own: &Log, index: Index, has_paper_words:
 
 /// Returns the words of the client's command at an index; `None` for any other entry.
 pub(in crate::story) fn command_label(own: &Log, index: Index) -> Option<String> {
-    command(&own.get(index)?.payload).map(|command| trace::label(&command))
+    command(&own.get(index)?.payload).map(|command| facts::label(&command))
 }
 
 /// Returns each configuration entry that these messages carry, with the label that the log table gives that entry.
