@@ -122,9 +122,11 @@ fn a_lesson_in_a_link_opens() {
 
 #[test]
 fn an_old_translation_opens_with_all_its_phrases() {
-    let phrases = fs::read_to_string(folder().join("phrases.txt")).expect("a specimen");
-    let language = Language::translation(&phrases).expect("a translation");
-    assert_eq!(language.names().count(), phrases.lines().count());
+    for file in ["phrases.txt", "phrases-4f07cb25.txt"] {
+        let phrases = fs::read_to_string(folder().join(file)).expect("a specimen");
+        let language = Language::translation(&phrases).unwrap_or_else(|why| panic!("{file}: {why}"));
+        assert_eq!(language.names().count(), phrases.lines().count(), "{file}");
+    }
 }
 
 #[test]
