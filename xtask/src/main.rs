@@ -51,7 +51,7 @@ cargo xtask package                                 pack the command line with t
 cargo xtask npm                                     pack the library for JavaScript into target/npm/
 cargo xtask npm --test                              also lint it, install it elsewhere, and test it in Node and Chromium
 cargo xtask installed                               install the library and the command line in the ways that people do
-cargo xtask released                                type-check the integration tests of earlier releases
+cargo xtask released                                type-check the integration tests and `ui` paths of earlier releases
 cargo xtask upgrade [library]                       upgrade a running cluster of the latest release: servers, or the npm package
 cargo xtask release pack [TAG]                      check the tag, try an upgrade, and pack crate, page and npm package into target/release-files/
 cargo xtask release program SYSTEM TARGET           add one system's download, unpack it, and try it

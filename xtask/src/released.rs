@@ -7,11 +7,12 @@ use crate::command::{cargo, executable_name, root, run};
 use crate::{Outcome, npm, sources};
 
 /// The commits whose programs must keep working, oldest first. CONTRIBUTING.md states the promise.
-const RELEASES: [&str; 4] = [
+const RELEASES: [&str; 5] = [
     "567b522948d2405c8bcac2afd0afd87d4ac91ed8",
     "8ce973d1d81ac1f26096b7efbc73c2343cd3aec6",
     "85a0f56616a4255085e1bed309e2d0a39489bf84",
     "d6ee057d0a3281baa6294eb2adbd34b1458c10f7",
+    "4f07cb25901103159b87b79d8cebbed81dbbdc45",
 ];
 
 /// A release's integration tests, as git's pathspecs.
@@ -25,7 +26,8 @@ const LATER_INCLUDES: &[&str] = &["index.html", "public/language.js"];
 /// the checkout for one package.
 const FOLDER: &str = "target/released";
 
-/// Type-checks the native integration tests of each release in a copy of today's workspace.
+/// Type-checks the native integration tests of each release, and an import of each of its public `ui` paths, in a copy of
+/// today's workspace.
 pub(crate) fn check_tests() -> Outcome {
     let copy = root().join(FOLDER).join("today");
     for (nth, commit) in list_available()?.into_iter().enumerate() {
@@ -36,9 +38,19 @@ pub(crate) fn check_tests() -> Outcome {
         }
         let included = if RELEASES[..3].contains(&commit) { EARLY_INCLUDES } else { LATER_INCLUDES };
         sources::extract(commit, &[&TESTS, included].concat(), &copy)?;
-        run(cargo(&["check", "--locked", "--test", "*", "--target-dir", "../checked"]).current_dir(&copy))?;
+        write_ui_imports(commit, &copy.join("tests/ui_paths.rs"))?;
+        // Only the imports need the feature `app`. The tests get it too, so that the library is checked only once.
+        let mut check = cargo(&["check", "--locked", "--features", "app", "--test", "*"]);
+        run(check.args(["--target-dir", "../checked"]).current_dir(&copy))?;
     }
     Ok(())
+}
+
+/// Writes a Rust file that imports every public `ui` path of a release. `xtask/paths` finds them in its sources.
+fn write_ui_imports(commit: &str, file: &Path) -> Outcome {
+    let old = root().join(FOLDER).join(commit);
+    sources::extract(commit, &["src/ui.rs", "src/ui"], &old)?;
+    run(cargo(&["run", "--locked", "--quiet", "--package", "paths", "--"]).arg(old.join("src")).arg(file))
 }
 
 /// Returns the releases whose commits are in this clone, and prints a line for each missing one.
