@@ -8,7 +8,7 @@ use crate::lesson::parcel;
 use crate::raft::Time;
 use crate::recording::link::{Link, has_link, is_link};
 use crate::recording::{Origin, Player, Recording};
-use crate::script::decode::{Decoded, decode, decode_or_guess};
+use crate::script::decode::{Decoded, decode_or_guess, decode_table};
 use crate::script::error::escaped;
 
 /// Maximum number of events that are replayed to compute or verify a recording's digests.
@@ -97,19 +97,29 @@ pub fn replay_warning(recording: &Recording, end: Time, origin: &Origin) -> Opti
 /// # Errors
 /// If the file cannot be read, is larger than `max_bytes` or is not text.
 pub fn read_text(path: &Path, max_bytes: usize) -> Result<String, String> {
-    let Decoded { text, notice } = decode_or_guess(read_bytes(path, max_bytes)?)?;
+    Ok(print_notice(path, decode_or_guess(read_bytes(path, max_bytes)?)?))
+}
+
+/// Prints the notice about a guessed encoding, if there is one, and returns the text.
+fn print_notice(path: &Path, Decoded { text, notice }: Decoded) -> String {
     if let Some(notice) = notice {
         eprintln!("{}: {notice}", escaped(&path.display().to_string()));
     }
-    Ok(text)
+    text
 }
 
 /// Reads a file like [`read_text`], but accepts any 8-bit encoding, such as that of Excel's CSV. Only its ASCII is reliable.
-pub fn read_text_lossy(path: &Path, max_bytes: usize) -> Result<String, String> {
+/// A spreadsheet's quotes and empty cells are kept.
+pub fn read_table(path: &Path, max_bytes: usize) -> Result<String, String> {
     let bytes = read_bytes(path, max_bytes)?;
-    decode_or_guess(bytes.clone())
-        .map(|decoded| decoded.text)
-        .or_else(|_| decode(String::from_utf8_lossy(&bytes).into_owned().into_bytes()))
+    let decoded = match decode_table(bytes.clone()) {
+        Ok(decoded) => decoded,
+        Err(why) => {
+            let text = decode_table(String::from_utf8_lossy(&bytes).into_owned().into_bytes())?.text;
+            Decoded { text, notice: Some(format!("{why}. It was read anyway, so some letters may be wrong")) }
+        }
+    };
+    Ok(print_notice(path, decoded))
 }
 
 /// Reads a file; `-` is the standard input.

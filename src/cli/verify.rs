@@ -75,7 +75,7 @@ pub fn verify(arguments: &Verify) -> ExitCode {
 fn codes_in(argument: &str) -> Result<Vec<Submission>, String> {
     let path = Path::new(argument);
     let text = match argument == "-" || path.is_file() {
-        true => file::read_text_lossy(path, MAX_BYTES)?,
+        true => file::read_table(path, MAX_BYTES)?,
         false => argument.to_owned(),
     };
     let codes = submissions(&text);

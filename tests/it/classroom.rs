@@ -38,3 +38,40 @@ fn a_verdict_ends_with_the_students_name() {
     let text = String::from_utf8(output.stdout).unwrap();
     assert!(text.starts_with("refused: ") && text.ends_with(" [Ana María]\n"), "{text}");
 }
+
+const CODE: &str = "elect-s3.AWXFPk5xAlTrNDA0MDQ0LzEgdGltZW91dCBTMwoyOTEyNi8x";
+
+#[test]
+fn a_row_with_a_short_or_missing_code_is_refused() {
+    let output = raftarium(&["verify", "-"], format!("team,code\nRed,{CODE}\nGrey,{}\nBlue\n", &CODE[..20]));
+    let text = String::from_utf8(output.stdout).unwrap();
+    let refusals = [
+        "refused: the code was altered or is incomplete: its checksum does not fit [Grey]",
+        "refused: this is no result code: expected the name of a challenge, a dot, and letters after it [Blue]",
+    ];
+    assert_eq!(text.lines().skip(1).collect::<Vec<_>>(), refusals);
+    assert_eq!(output.status.code(), Some(1));
+}
+
+#[test]
+fn verify_warns_if_it_guesses_the_encoding_of_names() {
+    let warning = |name: &[u8]| {
+        let output = raftarium(&["verify", "-"], [name, b",", CODE.as_bytes()].concat());
+        assert!(output.status.success());
+        String::from_utf8(output.stderr).unwrap()
+    };
+    assert_eq!(warning("王芳".as_bytes()), "");
+    assert!(warning(b"\xcd\xf5\xb7\xbc").contains("was read as Windows-1252"), "GBK");
+    assert!(warning(b"\x8d\xb2\x93\xa1").contains("some letters may be wrong"), "Shift JIS");
+}
+
+#[test]
+fn a_name_in_a_verdict_cannot_become_a_formula_in_a_spreadsheet() {
+    let output = raftarium(&["verify", "-"], format!("=1+1,{CODE}\n\"a,+1;-1\t@b\",{CODE}\n+1,\n"));
+    let text = String::from_utf8(output.stdout).unwrap();
+    assert_eq!(text.lines().count(), 3, "{text}");
+    assert!(
+        !text.split([',', ';', '\t', '\n']).any(|cell| cell.trim().starts_with(['=', '+', '-', '@'])),
+        "{text}"
+    );
+}

@@ -19,12 +19,24 @@ pub struct Decoded {
 /// # Errors
 /// If the bytes are binary data or damaged Unicode.
 pub fn decode_or_guess(bytes: Vec<u8>) -> Result<Decoded, String> {
-    let Some(text) = windows_1252(&bytes) else { return Ok(Decoded { text: decode(bytes)?, notice: None }) };
+    let Decoded { text, notice } = decode_table(bytes)?;
+    Ok(Decoded { text: unquote_spreadsheet(&text).unwrap_or(text), notice })
+}
+
+/// Works like [`decode_or_guess`], but keeps a spreadsheet's quotes and empty cells.
+///
+/// # Errors
+/// If the bytes are binary data or damaged Unicode.
+#[doc(hidden)] // internal
+pub fn decode_table(bytes: Vec<u8>) -> Result<Decoded, String> {
+    let Some(text) = windows_1252(&bytes) else {
+        return Ok(Decoded { text: decode_lines(bytes)?, notice: None });
+    };
     let example = text.chars().find(|c| !c.is_ascii()).unwrap_or_default();
     let notice = format!(
         "is not UTF-8 text and was read as Windows-1252, with characters such as \"{example}\". If that is wrong, save it as UTF-8"
     );
-    Ok(Decoded { text: decode(text.into_bytes())?, notice: Some(notice) })
+    Ok(Decoded { text: decode_lines(text.into_bytes())?, notice: Some(notice) })
 }
 
 /// Decodes Windows-1252. Returns `None` if the bytes are Unicode, even damaged, or are not text.
@@ -51,14 +63,19 @@ pub fn windows_1252(bytes: &[u8]) -> Option<String> {
 /// # Errors
 /// If the bytes are not text in one of these encodings.
 pub fn decode(bytes: Vec<u8>) -> Result<String, String> {
+    let text = decode_lines(bytes)?;
+    Ok(unquote_spreadsheet(&text).unwrap_or(text))
+}
+
+/// Decodes UTF-8 or UTF-16, and normalizes line ends.
+fn decode_lines(bytes: Vec<u8>) -> Result<String, String> {
     let text = decode_unicode(bytes)?;
     let text = if text.contains('\r') { text.replace("\r\n", "\n").replace('\r', "\n") } else { text };
     // Word processors end lines with these characters. If the text has ordinary line ends, they are kept as data.
     let text =
         if text.trim_end().contains('\n') { text } else { text.replace(['\u{2028}', '\u{2029}'], "\n") };
     // `copy` on Windows ends a file with Ctrl-Z.
-    let text = text.strip_suffix('\u{1a}').map(String::from).unwrap_or(text);
-    Ok(unquote_spreadsheet(&text).unwrap_or(text))
+    Ok(text.strip_suffix('\u{1a}').map(String::from).unwrap_or(text))
 }
 
 /// Decodes UTF-8 or UTF-16, with or without a byte order mark.
