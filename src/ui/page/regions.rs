@@ -132,8 +132,8 @@ impl App {
                 <Dialogs {open} runs={model.runs.clone()} palette={model.palette.clone()} look={model.screen.look}
                     branches={model.branches.clone()} beside={model.beside.clone()} said={model.said_beside.clone()}
                     sharing={model.sharing.clone()} in_lesson={model.learning.link.is_some() || model.guide.unmodified_scenario().is_some()}
-                    moment={matches!(open, Some(Dialog::Health | Dialog::Why)).then(|| self.moment())} reason={model.guide.reason.clone()} send={send.clone()} />
                     hides_log_editor={!stage::network::is_offered(model)}
+                    moment={matches!(open, Some(Dialog::Health | Dialog::Why)).then(|| self.moment())} reason={model.guide.reason.clone()} send={send.clone()} />
                 { notice::view(model.notice.as_ref(), model.stepping.as_deref(), send) }
             </>
         }

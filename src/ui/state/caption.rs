@@ -8,12 +8,11 @@ use std::rc::Rc;
 
 use crate::check::Violation;
 use crate::raft::Time;
-use crate::raft::note::{CommittedBy, Note};
+use crate::raft::note::Note;
 use crate::recording::Frame;
 use crate::sim::event::{Event, EventId, Trigger};
 use crate::story::caption::describe_event;
 use crate::ui::state::announcements::to_sentence;
-use crate::words::language::current::has_paper_words;
 use crate::words::language::{phrase, translate};
 use crate::words::{self, Sentence, Weight};
 

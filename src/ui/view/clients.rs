@@ -7,16 +7,13 @@ use yew::prelude::*;
 
 use crate::sim::client::{Call, Client};
 use crate::sim::cluster::Cluster;
-use crate::sim::event::Outcome;
 use crate::sim::watch::WatchEvent;
-use crate::store::Response;
 use crate::story::clients::RealOutcome;
 use crate::ui::base::clock;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
 use crate::ui::state::console::answer;
-use crate::ui::state::find::fate::{Fate, Fates};
-use crate::ui::state::find::operation_log::{self, OperationEvent, OperationLog, SharedOperationLog};
+use crate::ui::state::find::operation_log::{self, OperationEvent, SharedOperationLog};
 use crate::ui::state::find::reads::Comparison;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::runs::RunsMsg;

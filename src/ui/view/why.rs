@@ -5,7 +5,6 @@ use yew::prelude::*;
 
 use crate::check::invariants::Invariant;
 use crate::raft::rules::Rule;
-use crate::script::{Line, parse_line};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
@@ -231,16 +230,5 @@ fn what_if_button(rule: Rule, is_decisive: bool, cluster: &Cluster, send: &Callb
 pub fn help_button(subject: Subject, what: &str, send: &Callback<Msg>) -> Html {
     html! {
         <button class="why-small" aria-label={phrase!("why.value", what = what).to_string()} title={phrase!("stage.why").text()} onclick={on_click(send, ExplainMsg::Of(subject))}>{ "?" }</button>
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_quoted_settings_become_buttons() {
-        let found = quoted_settings("set reads=log, or `kill S1`, or `set prevote=on`.");
-        assert_eq!(Vec::from_iter(found.map(|it| it.to_string())), ["set prevote=on"]);
     }
 }

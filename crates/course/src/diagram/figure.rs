@@ -230,6 +230,11 @@ pub(super) struct Area {
 }
 
 impl Figure {
+    /// Returns the captions that have found room, in the order in which they were placed.
+    pub fn captions(&self) -> impl Iterator<Item = &Caption> {
+        self.labels.iter().map(|label| &label.caption)
+    }
+
     /// Returns the `y` of a server's or a client's row. All clients share one row.
     pub fn y(&self, party: Party) -> i32 {
         let Party::Server(id) = party else { return self.style.clients_at };

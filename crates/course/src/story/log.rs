@@ -43,8 +43,8 @@ pub struct LogTable {
     /// Whether entries show their term beside their command.
     pub has_terms: bool,
     pub groups: Vec<LogGroup>,
-    /// The width of a name with its role, in characters.
-    role_letters: usize,
+    /// Whether the roles need room for the word "pre-candidate".
+    pub has_precandidates: bool,
 }
 
 /// The logs on one side of a wall.
@@ -144,8 +144,8 @@ impl LogTable {
         let shares_rows = count + 2 * sides.len() - 1 > room.rows || count >= MIN_GROUPED_SERVERS;
 
         let fit = |head: usize| builder.fit_columns(room.letters.saturating_sub(head + RECEIPT_LETTERS));
-        let role_letters = role_letters(room.has_paper_words && cluster.settings.server.prevote);
-        let (with_roles, is_whole) = fit(role_letters);
+        let has_precandidates = room.has_paper_words && cluster.settings.server.prevote;
+        let (with_roles, is_whole) = fit(role_letters(has_precandidates));
         let has_roles = is_whole || room.letters >= MIN_LETTERS_WITH_ROLES || count >= MIN_GROUPED_SERVERS;
         let columns = if has_roles { with_roles } else { fit(NAME_LETTERS).0 };
 
@@ -155,7 +155,7 @@ impl LogTable {
         }
         let ends = columns.first().zip(columns.last());
         let hidden = ends.map_or((0, 0), |(first, last)| (first.first().0 - 1, builder.end.0 - last.index.0));
-        LogTable { columns, hidden, has_roles, has_terms: room.shows_terms(), groups, role_letters }
+        LogTable { columns, hidden, has_roles, has_terms: room.shows_terms(), groups, has_precandidates }
     }
 
     /// Returns the number of rows, braces and walls.
@@ -170,7 +170,7 @@ impl LogTable {
 
     /// Returns the width of the servers' names and roles, in characters.
     pub fn head_letters(&self) -> usize {
-        if self.has_roles { self.role_letters } else { NAME_LETTERS }
+        if self.has_roles { role_letters(self.has_precandidates) } else { NAME_LETTERS }
     }
 }
 

@@ -1,15 +1,12 @@
 //! The status of a client's request as the console shows it: `OK index 3 · 3 of 5 · 38 ms`.
 
 use crate::facts::{self, Replication, Reply, Trace, WriteState};
-use crate::raft::log::{Entry, Payload};
-use crate::raft::server::Server;
-use crate::raft::{Index, ServerId, Time, quorum};
+use crate::raft::{ServerId, Time};
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
-use crate::sim::event::{EventId, Outcome};
-use crate::sim::fate::Fate;
+use crate::sim::event::EventId;
 use crate::sim::statement::ClientId;
-use crate::store::{self, Command, Response};
+use crate::store::{Command, Response};
 use crate::story::answers::{Answer, describe_missing_result, describe_peculiarity};
 use crate::words;
 use crate::words::language::{Phrase, phrase, translate};

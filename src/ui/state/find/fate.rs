@@ -3,15 +3,10 @@
 use std::sync::Arc;
 
 use crate::facts::{Location, Trace};
-use crate::raft::log::{Entry, Log, Payload};
-use crate::raft::message::Message;
-use crate::raft::{Index, ServerId, Term, quorum};
+use crate::raft::{Index, ServerId};
 use crate::sim::cluster::Cluster;
-use crate::sim::packet::Body;
 use crate::sim::statement::ClientId;
 use crate::story::clients::{describe_location, name_location};
-use crate::words::language::phrase;
-use crate::{store, words};
 
 /// A client and a sequence number.
 pub type Operation = (ClientId, u64);

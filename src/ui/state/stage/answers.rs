@@ -1,14 +1,12 @@
 //! The answers under the stage's field: what became of the latest commands, as of the playhead.
 
-use crate::facts::{self, ChangeGoal, ChangeState, SavedEntries};
-use crate::raft::ServerId;
+use crate::facts::{self, ChangeGoal, ChangeState};
 use crate::script::{self, Line};
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
-use crate::sim::event::{EventId, Outcome};
-use crate::sim::fate::Fate;
+use crate::sim::event::EventId;
 use crate::sim::statement::{ClientId, Operation, Party, ReadMode, Statement};
-use crate::store::{Command, Kind, Response, text};
+use crate::store::{Command, Kind};
 use crate::story::Scene;
 use crate::story::answers::{self, AnswerState};
 use crate::story::sides::is_gone;

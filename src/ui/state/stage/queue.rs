@@ -2,9 +2,8 @@
 //!
 //! The queue is the page's own: a statement is recorded only when it is run, so runs replay without it.
 
-use crate::facts::{self, ChangeRequest, SavedEntries, prospects};
-use crate::raft::log::Log;
-use crate::raft::server::{Role, Server};
+use crate::facts::{self, ChangeRequest, prospects};
+use crate::raft::server::Server;
 use crate::raft::{ServerId, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::packet::Body;
@@ -14,7 +13,6 @@ use crate::story::{self, Scene};
 use crate::ui::state::guide;
 use crate::ui::state::model::Model;
 use crate::ui::state::statements::apply_from_ui;
-use crate::words;
 
 /// The number of servers from which adding one has to be typed.
 const MAX_SEATED_SERVERS: usize = 9;

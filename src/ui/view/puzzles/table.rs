@@ -53,7 +53,14 @@ fn lay_out(table: &Table) -> LogTable {
     let group =
         LogGroup { rows: table.logs.iter().zip(1..).map(line).collect(), saved: 0, waiting: String::new() };
     let columns = (1..=table.width() as u64).map(column).collect();
-    LogTable { columns, hidden: (0, 0), has_roles: true, has_terms: true, groups: vec![group] }
+    LogTable {
+        columns,
+        hidden: (0, 0),
+        has_roles: true,
+        has_terms: true,
+        groups: vec![group],
+        has_precandidates: false,
+    }
 }
 
 /// Returns the classes of the entry with which `entry` ends, and its words for a screen reader.

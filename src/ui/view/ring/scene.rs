@@ -2,23 +2,18 @@
 //!
 //! Most events change little. Unchanged parts keep their `Rc`, so their components are skipped.
 
-use std::cell::LazyCell;
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
 use std::rc::Rc;
 use std::sync::Arc;
 
 use crate::facts::{Majority, Reply, Trace, is_slow_link};
-use crate::raft::quorum::majority;
 use crate::raft::server::{Effect, Role, Server};
 use crate::raft::{Micros, ServerId, Time};
 use crate::sim::client::{Call, Client};
 use crate::sim::cluster::Cluster;
-use crate::sim::event::Outcome;
 use crate::sim::machine::Machine;
-use crate::sim::network::{Flight, Network};
+use crate::sim::network::Flight;
 use crate::sim::packet::{MessageId, Packet};
-use crate::sim::settings::LinkSettings;
 use crate::sim::statement::{ClientId, Party};
 use crate::store::text;
 use crate::story::clients::name_location;
@@ -27,7 +22,6 @@ use crate::ui::draw::glyph::client::ClientMark;
 use crate::ui::draw::glyph::link::LinkMark;
 use crate::ui::draw::glyph::server::{RoleMark, ServerMark, StateMark};
 use crate::ui::draw::glyph::votes::Votes;
-use crate::ui::state::find::fate::Fates;
 use crate::ui::state::lesson::requests::UpcomingRequest;
 use crate::ui::view::ring::wording::{Wording, describe_call};
 use crate::words;

@@ -5,7 +5,6 @@ use crate::raft::ServerId;
 use crate::raft::log::Payload;
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
-use crate::sim::event::Outcome;
 use crate::store::{Command, Response, text};
 use crate::story::outsider_label;
 use crate::ui::base::label::command_label;

@@ -148,7 +148,7 @@ fn logs(model: &Model) -> Vec<String> {
 fn history(model: &Model) -> String {
     let Some(event) = &model.frame.event else { return String::new() };
     let sheet = Sheet::open(&model.player, Style::default(), event.id, 0);
-    let labels = Vec::from_iter(sheet.figure().labels.iter().map(|label| &label.caption));
+    let labels = Vec::from_iter(sheet.figure().captions());
     join(labels[labels.len().saturating_sub(MAX_LABELS)..].iter().map(|it| it.lines.join(", ")), " | ")
 }
 
