@@ -50,7 +50,8 @@ fn play(model: &mut Model, span: Micros) {
     }
     for _ in 0..MAX_FRAMES {
         if model.now >= end {
-            return drop(update(model, Msg::PlayOrPause));
+            update(model, Msg::PlayOrPause);
+            return;
         }
         update(model, Msg::Tick(FRAME));
     }
@@ -82,10 +83,10 @@ fn use_menu(model: &mut Model, words: &str) -> Option<String> {
 /// Carries out a step, and returns the view that it adds, if any.
 fn run_step(model: &mut Model, step: &str) -> Option<String> {
     match step.split_once(' ').unwrap_or((step, "")) {
-        (">", line) => drop(update(model, Msg::Stage(StageMsg::Run(line.into())))),
+        (">", line) => _ = update(model, Msg::Stage(StageMsg::Run(line.into()))),
         ("press", button) => press(model, button),
         ("play", span) => play(model, parse_span(span)),
-        ("back", span) => drop(update(model, Msg::Seek(Time(model.now.0 - parse_span(span).0)))),
+        ("back", span) => _ = update(model, Msg::Seek(Time(model.now.0 - parse_span(span).0))),
         ("reload", _) => {
             let left_open = Some(("Run".into(), saved_run::write(model)));
             *model = Model::new(StartupInput { left_open, returns: true, ..StartupInput::default() });

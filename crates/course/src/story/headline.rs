@@ -34,10 +34,14 @@ pub(super) fn headline(cluster: &Cluster, scene: &Scene) -> Phrase {
         (Some(leader), _) => leader_headline(cluster, scene, leader),
         (None, true) if scene.is_split() => describe_defeat(cluster)
             .filter(|_| !has_minority_lost(cluster, scene))
-            .unwrap_or(phrase!("story.split.elects")),
+            .unwrap_or(match scene.has_one_majority() {
+                true => phrase!("story.split.elects"),
+                false => phrase!("story.split.elects.one"),
+            }),
         (None, true) => election_headline(cluster, scene),
         (None, false) if !scene.is_stuck(cluster) => match scene.leader {
             Some(leader) => phrase!("story.leads.stuck", s = leader),
+            None if scene.is_joint() => phrase!("story.too_few.joint"),
             None => phrase!("story.unable"),
         },
         (None, false) if scene.is_split() => phrase!("story.split.none"),

@@ -23,7 +23,7 @@ pub(super) fn describe_old_leader(cluster: &Cluster, leader: &Server) -> Option<
     let writes = recent_writes(cluster);
     let s = match old_leader {
         OldLeader::AboutToStepDown(server) => server,
-        OldLeader::SteppedDown { server, at, event } => {
+        OldLeader::SteppedDown { server, at, event, .. } => {
             let is_recent =
                 cluster.now < at + Micros(NEWS_IN_HEARTBEATS * cluster.settings.server.heartbeat.0);
             let has_newer_request = writes.first().is_some_and(|(_, call)| call.invoked_in > event)
@@ -39,6 +39,7 @@ pub(super) fn describe_old_leader(cluster: &Cluster, leader: &Server) -> Option<
         OldLeader::SteppedDown { .. } => phrase!("story.gave_way", s = s),
     };
     Some(match &discarded[..] {
+        [] if matches!(old_leader, OldLeader::SteppedDown { has_overlapped: false, .. }) => return None,
         [] => phrase!("story.discards.nothing", role = role, s = leader.id),
         [write] => phrase!("story.discards", role = role, what = write.label()),
         [write, ..] => phrase!("story.discards.several", role = role, what = write.label()),

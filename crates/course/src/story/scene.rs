@@ -95,6 +95,11 @@ impl Scene {
         !self.old_voters.is_empty()
     }
 
+    /// Returns whether all servers need the same majority. Otherwise the smaller side of a split may be the one that elects.
+    pub(super) fn has_one_majority(&self) -> bool {
+        !self.is_joint() && self.disagreement.is_none()
+    }
+
     /// Returns the voters, with the old ones of a joint change.
     pub(super) fn all_voters(&self) -> BTreeSet<ServerId> {
         self.voters.iter().chain(&self.old_voters).copied().collect()

@@ -264,7 +264,7 @@ fn a_joint_change_is_split_in_two_and_needs_both_majorities() {
     let headline = |sides: &str| narrate(&cluster(&format!("{JOINT}\npartition {sides}"))).headline;
     assert_eq!(headline("S1 S2 | S3 S4 S5"), "The network is split, and no side can save.");
     // S2 and S3 don't know of the change, so they can still elect a leader as a majority of the old voters.
-    assert_eq!(headline("S1 S4 S5 | S2 S3"), "S1 leads, but too few servers can answer it.");
+    assert_eq!(headline("S1 S4 S5 | S2 S3"), "The network is split. One side can choose a leader.");
     assert_eq!(headline("S1 S3 S4 | S2 S5"), "The network is split. Only the side with S1 can save.");
 }
 
@@ -607,7 +607,7 @@ fn a_leader_that_removes_itself_is_not_counted_and_the_page_says_so() {
     ["kill S2", "kill S5", "remove S1"].into_iter().for_each(|line| visit.enter(line));
     visit.run(Micros::millis(50));
     let data = data::Data::of(visit.cluster(), false, &data::Sight::default());
-    assert_eq!(data.verdict, "The two members that are up agree");
+    assert_eq!(data.verdict, "All three running servers agree", "S1 is listed until its removal is saved");
     let why = reason(visit.cluster(), &[], &visit.events).consequence;
     assert!(why.contains("S1 doesn’t count itself"), "{why}");
 }

@@ -74,7 +74,10 @@ pub(super) fn explain(cluster: &Cluster, events: &[Event]) -> Option<Explanation
 
 /// Like [`explain`], but only if the elections do harm: a leader had to step down, or there is none.
 pub(super) fn explain_instability(cluster: &Cluster, events: &[Event]) -> Option<Explanation> {
-    let does_harm = || cluster.leader().is_none() || was_leader_deposed(recent_events(cluster, events));
+    let does_harm = || {
+        cluster.leader().is_none()
+            || reasons_for_stepping_down(recent_events(cluster, events)).next().is_some()
+    };
     explain(cluster, events).filter(|_| does_harm())
 }
 
@@ -127,8 +130,15 @@ fn recent_events<'a>(cluster: &Cluster, events: &'a [Event]) -> &'a [Event] {
 }
 
 fn was_leader_deposed(events: &[Event]) -> bool {
-    let deposed = |note: &Note| matches!(note, Note::SteppedDown { was: "leader", .. });
-    events.iter().any(|event| event.notes().any(|(_, note)| deposed(note)))
+    reasons_for_stepping_down(events).any(|why| why == SteppedDown::HigherTerm)
+}
+
+/// Returns the reason for each time that a leader stepped down.
+fn reasons_for_stepping_down(events: &[Event]) -> impl Iterator<Item = SteppedDown> {
+    events.iter().flat_map(Event::notes).filter_map(|(_, note)| match note {
+        Note::SteppedDown { was: "leader", why, .. } => Some(*why),
+        _ => None,
+    })
 }
 
 /// Returns the server whose timer started an election or pre-vote in this event.

@@ -395,9 +395,15 @@ fn total_loss_is_named_at_once() {
 #[test]
 fn a_leader_that_cannot_hear_is_cured_by_checkquorum_too() {
     let deaf = format!("{ELECT_S1}cut S2 -> S1\ncut S3 -> S1\nrun 1s\n");
-    assert!(Run::from_script(&deaf).trouble().unwrap().advice.contains("`set checkquorum=on prevote=on`"));
+    assert!(
+        Run::from_script(&deaf)
+            .trouble()
+            .unwrap()
+            .advice
+            .contains("`set prevote=on stickiness=on checkquorum=on`")
+    );
     let cured = Run::from_script(&format!(
-        "{deaf}set checkquorum=on prevote=on\nrun 1s\nSET x 1\nrun 2s\nexpect S2 holds x=1"
+        "{deaf}set prevote=on stickiness=on checkquorum=on\nrun 1s\nSET x 1\nrun 2s\nexpect S2 holds x=1"
     ));
     assert_ne!(cured.checked().cluster.leader(), Some(ServerId(1)));
 }

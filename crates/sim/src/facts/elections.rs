@@ -39,10 +39,13 @@ pub enum NextElection {
 pub enum OldLeader {
     /// It still believes that it leads, but the current leader's messages reach it.
     AboutToStepDown(ServerId),
+    /// It has stepped down. `at` and `event` are those of that step or of the next leader's election, whichever came last.
     SteppedDown {
         server: ServerId,
         at: Time,
         event: EventId,
+        /// Whether it still believed that it led when the next leader was elected.
+        has_overlapped: bool,
     },
 }
 
@@ -148,10 +151,13 @@ impl OldLeader {
         if let Some(old) = running_servers(cluster).find(is_reached) {
             return Some(OldLeader::AboutToStepDown(old.id));
         }
-        let earlier = cluster.elected_leaders().iter().filter_map(|old| Some((old.gave_way?, old.server)));
-        let ((at, event), server) = earlier.max()?;
+        let earlier = cluster.elected_leaders().windows(2).filter_map(|pair| {
+            let (stepped_down, succeeded) = (pair[0].stepped_down?, pair[1].elected);
+            Some((stepped_down.max(succeeded), stepped_down > succeeded, pair[0].server))
+        });
+        let ((at, event), has_overlapped, server) = earlier.max()?;
         running_server(cluster, server).filter(|old| !old.is_leader())?;
-        Some(OldLeader::SteppedDown { server, at, event })
+        Some(OldLeader::SteppedDown { server, at, event, has_overlapped })
     }
 }
 

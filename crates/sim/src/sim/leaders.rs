@@ -16,8 +16,9 @@ const MAX_LEADERS: usize = 16;
 pub struct ElectedLeader {
     pub server: ServerId,
     pub term: Term,
-    /// When it stepped down; `None` if it hasn't, or if no later leader had been elected by then.
-    pub gave_way: Option<(Time, EventId)>,
+    pub elected: (Time, EventId),
+    /// `None` if it still leads, or crashed as the leader.
+    pub stepped_down: Option<(Time, EventId)>,
 }
 
 impl Cluster {
@@ -40,13 +41,16 @@ impl Cluster {
         if leaders.len() == MAX_LEADERS {
             leaders.remove(0);
         }
-        leaders.push(ElectedLeader { server, term, gave_way: None });
+        leaders.push(ElectedLeader {
+            server,
+            term,
+            elected: (self.now, self.current.id),
+            stepped_down: None,
+        });
     }
 
     fn record_step_down(&mut self, server: ServerId) {
         let Some(own) = self.leaders.iter().rposition(|leader| leader.server == server) else { return };
-        if self.leaders.iter().any(|other| other.term > self.leaders[own].term) {
-            Arc::make_mut(&mut self.leaders)[own].gave_way = Some((self.now, self.current.id));
-        }
+        Arc::make_mut(&mut self.leaders)[own].stepped_down = Some((self.now, self.current.id));
     }
 }

@@ -177,7 +177,7 @@ fn replication_notes_are_described() {
     );
     check(
         Note::SnapshotInstalled { index, kept: 2, dropped: 0 },
-        "S1 installs the leader's snapshot up to index 5 and keeps 2 entries after it. (Figure 13)",
+        "S1 installs a snapshot up to index 5 and keeps 2 entries after it. (Figure 13)",
     );
 }
 
@@ -257,7 +257,7 @@ fn message_disk_and_client_events_are_described() {
     );
     check(
         EventDetail::Closed { client: C1, sequence: 1, asked: S1, outcome: Outcome::Unknown },
-        "c1 gets no answer: its command may or may not take effect. (§8)",
+        "c1 gets no result. If its request was a write, that may or may not take effect. (§8)",
     );
 }
 

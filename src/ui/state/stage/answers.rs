@@ -136,6 +136,11 @@ fn answer(model: &Model, lines: &[line::Line]) -> Option<Answer> {
         }
         // Scripts pass time with these, and the clock shows the result.
         Ok(Some(Line::At { line: None, .. } | Line::Run(_))) => return None,
+        Ok(Some(Line::RunUntil { .. } | Line::Step(_)))
+            if later.first().is_none_or(|next| command_in(next).is_some()) =>
+        {
+            return None;
+        }
         _ => None,
     };
     let command = statement.as_ref().map_or_else(|| typed.into(), without_client);

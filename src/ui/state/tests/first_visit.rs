@@ -135,7 +135,8 @@ fn a_write_does_not_wait_for_a_dead_server() {
     update(&mut model, Msg::Act(Action::Crash));
     update(&mut model, Msg::Act(Action::Write));
     watch(&mut model, 20);
-    assert!(statements(&model).contains(&"timeout c1".into()), "{:?}", statements(&model));
+    let leader = model.frame.cluster.leader().unwrap();
+    assert_eq!(statements(&model), ["kill S1".into(), format!("SET x 1 @{leader}")]);
     assert_eq!(story::narrate(&model.frame.cluster).write.as_deref(), Some("x = 1 is saved."));
 }
 

@@ -60,7 +60,7 @@ fn a_write_whose_client_has_given_up_does_not_promise_an_answer() {
     let mut model = settled();
     (2..=5).for_each(|id| enter(&mut model, &format!("cut S{id} -> S1")));
     enter(&mut model, "SET x 1");
-    await_reply(&mut model, "SET x 1 → No answer. It may still be saved.");
+    await_reply(&mut model, "SET x 1 → The client stopped waiting. It may yet be saved.");
 }
 
 #[test]

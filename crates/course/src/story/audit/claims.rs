@@ -230,12 +230,14 @@ fn about_faults(facts: &Facts, slots: &Slots) -> Option<bool> {
             ["voters", "needed", "own"].map(|slot| slots.number(slot))
                 == [counts(other), counts(other) / 2 + 1, counts(s)]
         }
-        "story.too_few.joint" => !facts.old_voters.is_empty() && !facts.anyone_can_win(),
+        "story.too_few.joint" => !facts.old_voters.is_empty() && !facts.anyone_can_save(),
         "story.unsafe" => facts.cluster.settings.reads == Reads::Local || !facts.cluster.settings.sessions,
         "story.unsafe.reads" => facts.cluster.settings.reads == Reads::Local,
         "story.unsafe.sessions" => !facts.cluster.settings.sessions,
         "story.split.one" => facts.is_split() && facts.can_save(s),
-        "story.split.elects" => facts.is_split() && !facts.anyone_can_save() && facts.anyone_can_win(),
+        "story.split.elects" | "story.split.elects.one" => {
+            facts.is_split() && !facts.anyone_can_save() && facts.anyone_can_win()
+        }
         "story.split.none" => facts.is_split() && !facts.anyone_can_save() && !facts.anyone_can_win(),
         "idea.stuck" => !facts.anyone_can_win(),
         "idea.split" => facts.is_split() && facts.anyone_can_win(),
@@ -465,7 +467,8 @@ impl Slots<'_> {
                 Some(digit) => digit.parse().unwrap_or(usize::MAX),
                 None => Slots(inner).number("n"),
             },
-            Some(Slot::Word(_) | Slot::Rule(_)) | None => usize::MAX,
+            Some(Slot::Word(word)) => word.parse().unwrap_or(usize::MAX),
+            Some(Slot::Rule(_)) | None => usize::MAX,
         }
     }
 

@@ -20,6 +20,7 @@ pub(super) const VERSIONS: &[&str] = &[
     "plain.committed.leader",
     "plain.committed.majority",
     "plain.committed.snapshot",
+    "plain.election.held_back",
     "plain.fate.cannot",
     "plain.no_majority",
     "plain.own_entries.kept",
