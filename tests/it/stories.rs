@@ -81,6 +81,8 @@ fn audit_visits(seeds: Range<u64>) {
         "card.add.done",
         "card.heal.elected",
         "idea.split.two",
+        "story.deadlock",
+        "story.discards",
         "story.gone",
         "story.held",
         "story.joint",

@@ -207,14 +207,15 @@ impl CaptionState {
     }
 }
 
-/// Returns the most important of these events; of equally important ones, the latest. A server's refusal of entries is
-/// left out if that server has accepted entries since, because the picture no longer shows the refusal.
+/// Returns the most important of these events; of equally important ones, the latest. That a server refused or lacked
+/// entries is left out if it has accepted entries since, because the picture no longer shows that.
 fn most_important(events: &[Event]) -> Option<&Event> {
     let mut repaired = Vec::new();
     let mut best: Option<(Weight, &Event)> = None;
     for event in events.iter().rev() {
-        let is_outdated =
-            event.notes().any(|(id, note)| matches!(note, Note::Refused { .. }) && repaired.contains(&id));
+        let is_outdated = event.notes().any(|(id, note)| {
+            matches!(note, Note::Refused { .. } | Note::CommitCapped { .. }) && repaired.contains(&id)
+        });
         for (id, note) in event.notes() {
             if matches!(note, Note::Accepted { .. } | Note::SnapshotInstalled { .. })
                 && !repaired.contains(&id)

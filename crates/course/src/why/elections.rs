@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::explanation::{Explanation, RootCause, Sentences};
 use super::stalls;
+use crate::facts::is_removed;
 use crate::raft::message::Message;
 use crate::raft::note::{Note, SteppedDown};
 use crate::raft::{Micros, ServerId, Term};
@@ -253,6 +254,7 @@ impl MissedLeader {
     fn is_over(self, cluster: &Cluster) -> bool {
         let (from, to, leader) = (self.leader.into(), self.server.into(), cluster.machines.get(&self.leader));
         match self.silence {
+            SilenceCause::MessagesLost if is_removed(cluster, self.leader) => true,
             SilenceCause::LinkCut => !cluster.network.is_cut(from, to),
             SilenceCause::MessagesLost => {
                 cluster.network.link_settings(from, to).unwrap_or(&cluster.settings.link).loss.0 == 0

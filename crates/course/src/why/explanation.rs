@@ -5,8 +5,8 @@
 
 use super::{Subject, clients, elections, find, majority, stalls, violation};
 use crate::check::Violation;
-use crate::facts::Reply;
 use crate::facts::prospects::{self, Doubt};
+use crate::facts::{Reply, has_sure_winner};
 use crate::raft::ServerId;
 use crate::raft::rules::Rule;
 use crate::sim::cluster::Cluster;
@@ -112,7 +112,7 @@ pub fn other_remedy(cluster: &Cluster, remedy: &[Statement]) -> Option<Statement
         && Doubt::of(cluster).is_none()
         && !prospects::are_cuts_clean(cluster)
         && !prospects::has_open_change(cluster)
-        && prospects::can_elect(cluster, &|_| true);
+        && has_sure_winner(cluster);
     would_help.then(|| {
         Statement::Set(vec![Setting::Prevote(true), Setting::Stickiness(true), Setting::Checkquorum(true)])
     })

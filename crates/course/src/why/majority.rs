@@ -281,8 +281,11 @@ pub(super) fn explain_cluster(cluster: &Cluster) -> Option<Explanation> {
         }
     }
     let leader = cluster.leader();
-    let best =
-        minorities.into_iter().max_by_key(|reach| (reach.available.len(), Some(reach.server) == leader))?;
+    let best = minorities.into_iter().max_by_key(|reach| {
+        let leads = Some(reach.server) == leader;
+        // A count of one group of a joint change can't be compared with the other counts.
+        (leads && reach.group != VoterSet::All, reach.available.len(), leads)
+    })?;
     if let Some(explanation) =
         leader.filter(|id| *id == best.server).and_then(|id| explain_leader(cluster, id))
     {

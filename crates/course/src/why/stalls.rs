@@ -45,6 +45,7 @@ pub(super) fn explain_missing_entry(cluster: &Cluster) -> Option<Explanation> {
     let is_full = Doubt::of(cluster) == Some(Doubt::FullLog);
     let room =
         is_full.then(|| Statement::Set(vec![Setting::MaxUncommitted(leader.log.last_index().0 + 1_000)]));
+    let is_holding = cluster.network.holds_any();
     let command = Command::Incr { key: b"writes".to_vec(), by: 1 };
     let operation = Operation { command, at: Some(leader.id), how: ReadMode::AsSet, revision: None };
     let client = ClientId(cluster.clients.keys().last().map_or(1, |last| last.0.saturating_add(1)));
@@ -54,10 +55,15 @@ pub(super) fn explain_missing_entry(cluster: &Cluster) -> Option<Explanation> {
         advice: is_full
             .then(|| phrase!("helps.room"))
             .into_iter()
+            .chain(is_holding.then(|| phrase!("helps.release")))
             .chain([phrase!("helps.no_entry")])
             .collect(),
     };
-    let remedy = room.into_iter().chain([Statement::Ask { client, operation }]).collect();
+    let remedy = room
+        .into_iter()
+        .chain(is_holding.then_some(Statement::Release(None)))
+        .chain([Statement::Ask { client, operation }])
+        .collect();
     Some(sentences.explain(RootCause::Rules(vec![Rule::NoOpFirst]), remedy))
 }
 

@@ -166,6 +166,16 @@ pub fn would_win(cluster: &Cluster, candidate: &Server) -> bool {
     are_majority(candidate.configuration(), |id| would_vote(cluster, id, candidate))
 }
 
+/// Returns whether some voter would win even if the present leaders got more writes, and so refused their votes.
+pub fn has_sure_winner(cluster: &Cluster) -> bool {
+    let leads = |id| running_server(cluster, id).is_some_and(Server::is_leader);
+    running_servers(cluster).filter(|it| it.configuration().is_voter(it.id)).any(|candidate| {
+        are_majority(candidate.configuration(), |id| {
+            (id == candidate.id || !leads(id)) && would_vote(cluster, id, candidate)
+        })
+    })
+}
+
 fn would_vote(cluster: &Cluster, voter: ServerId, candidate: &Server) -> bool {
     let freshness = |log: &Log| (log.last_term(), log.last_index());
     cluster.can_talk(candidate.id, voter)

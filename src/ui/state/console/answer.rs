@@ -1,6 +1,6 @@
 //! The status of a client's request as the console shows it: `OK index 3 · 3 of 5 · 38 ms`.
 
-use crate::facts::{self, Replication, Reply, Trace, WriteState};
+use crate::facts::{self, Location, Replication, Reply, Trace, WriteState};
 use crate::raft::{ServerId, Time};
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
@@ -71,6 +71,9 @@ impl RequestStatus {
                     ]),
                 )
             }
+            Some(call) if call.end.is_none() && is_overruled(cluster, client, call) => {
+                ("…".into(), phrase!("reply.overruled").to_string())
+            }
             Some(call) => describe_call(call, replication.as_ref()),
             None => ("…".into(), phrase!("reply.after_previous").text().into()),
         };
@@ -125,6 +128,12 @@ pub fn describe_call(call: &Call, replication: Option<&ReplicationState>) -> (St
             (phrase!("tag.unknown").to_string(), describe_missing_result(call).to_string())
         }
     }
+}
+
+/// Returns whether a write is only in entries that can never be saved.
+fn is_overruled(cluster: &Cluster, client: ClientId, call: &Call) -> bool {
+    !call.operation.command.reads_only()
+        && matches!(Trace::of(cluster, client, call).location(cluster), Location::Overruled { .. })
 }
 
 /// Says what became of a write whose client doesn't know.

@@ -14,8 +14,8 @@ const INSPECT_FIELDS: &str = concat!(
     const hidden = all('.figure-2 dt, .paired dt, .progress tr').filter(it => isHidden(it.getBoundingClientRect()));
     return [...findFaults(), ...hidden.map(it => `${it.textContent} is out of sight`)];"
 );
-const SCENARIOS: [&str; 6] =
-    ["crash", "split-brain", "six-hour-outage", "stale-read", "slow-disk", "figure-8"];
+const SCENARIOS: [&str; 7] =
+    ["crash", "split-brain", "six-hour-outage", "stale-read", "slow-disk", "regions", "figure-8"];
 
 /// Returns the position in the plan, and what can't be read from the back of the room.
 const INSPECT: &str = "const body = document.querySelector('.lesson-body'), faults = [];

@@ -197,7 +197,7 @@ fn about_faults(facts: &Facts, slots: &Slots) -> Option<bool> {
                 && running == facts.voters.len()
                 && !has_cuts()
                 && !facts.has_disturber()
-                && facts.members().filter(|id| facts.leadership(*id).is_some()).count() <= 1
+                && facts.running.iter().filter(|it| it.is_leader() && facts.is_member(it.id)).count() <= 1
         }
         "story.spare.none" => running <= needed,
         "story.spare.pair" | "card.removed.pair" => facts.voters.len() == 2,
@@ -317,6 +317,7 @@ fn about_members(facts: &Facts, slots: &Slots) -> Option<bool> {
     let has_saved_vote = || {
         facts.record.configuration.as_ref().map_or(facts.voters.contains(&s), |members| members.is_voter(s))
     };
+    let is_between_steps = || facts.record.configuration.as_ref().is_some_and(|members| members.is_joint());
     let (voters, needed) = (facts.voters.len(), facts.needed());
     Some(match slots.0.name {
         "story.catches_up" | "story.catches_up.snapshot" => {
@@ -350,7 +351,7 @@ fn about_members(facts: &Facts, slots: &Slots) -> Option<bool> {
         }
         "card.add.joins" => facts.is_member(s),
         "card.add.copying" => facts.learners.contains(&s) && is_joining(s),
-        "card.add.saving" => facts.voters.contains(&s) && !has_saved_vote(),
+        "card.add.saving" => facts.voters.contains(&s) && (!has_saved_vote() || is_between_steps()),
         "card.add.done" => facts.voters.contains(&s) && has_saved_vote(),
         "card.leaving" | "card.leaving.status" => {
             is_leaving(s) || change().is_some_and(|change| !change.voters.contains(&s))

@@ -490,8 +490,10 @@ impl<'a> Facts<'a> {
     pub fn disturbs(&self, id: ServerId) -> bool {
         let Some(server) = self.server(id).filter(|_| self.is_out(id)) else { return false };
         let own = server.configuration();
-        let is_unsure =
-            !own.voters.is_empty() && !own.contains(id) && server.configuration_index() > server.commit_index;
+        let is_unsure = !own.voters.is_empty()
+            && server.configuration_index() > server.commit_index
+            && (!own.contains(id)
+                || server.log.configuration_at(server.configuration_index().previous()).1.is_voter(id));
         let is_heard =
             own.voters.iter().any(|to| self.is_member(*to) && self.runs(*to) && !self.is_cut(id, *to));
         (own.is_voter(id) || is_unsure)

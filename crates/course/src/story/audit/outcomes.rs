@@ -71,7 +71,12 @@ fn is_state_true(facts: &Facts, change: &AskedChange, state: AnswerState) -> boo
     match (state, &change.statement) {
         (AnswerState::Pending, _) => !has_idle_leader(facts),
         (AnswerState::Finished, Statement::Transfer { to, .. }) => {
-            record.winners.values().any(|(id, event)| id == to && *event > change.event)
+            let led_already = record
+                .winners
+                .values()
+                .rfind(|(_, event)| *event <= change.event)
+                .is_some_and(|(id, _)| id == to);
+            led_already || record.winners.values().any(|(id, event)| id == to && *event > change.event)
         }
         (AnswerState::Finished, statement) => since.iter().any(|members| grants(members, statement)),
         // A later request may have succeeded, and the members may have been as wanted all along.
