@@ -121,6 +121,9 @@ function holdApp() {
   const isElecting = () => isFirstVisit && !document.querySelector('[data-server][data-role=leader]');
   window.requestAnimationFrame = (callback) =>
     frames.length === 0 && isElecting() ? requestFrame(callback) : -frames.push(callback);
+  // A held frame has a negative id. The app frees the callback of a frame that it cancels.
+  const cancelFrame = cancelAnimationFrame;
+  window.cancelAnimationFrame = (id) => (id < 0 ? (frames[-id - 1] = null) : cancelFrame(id));
   const hold = (event) => {
     if (event.target.closest?.('#first-picture, .told-instead')) return;
     event.stopImmediatePropagation();
@@ -134,7 +137,7 @@ function holdApp() {
   addEventListener('whole', async () => {
     released.abort();
     window.requestAnimationFrame = requestFrame;
-    frames.forEach((callback) => requestFrame(callback));
+    frames.forEach((_, nth) => requestFrame((time) => frames[nth]?.(time)));
     for (const [target, event] of events)
       await new Promise((done) => setTimeout(() => done(target.dispatchEvent(event))));
   });

@@ -86,6 +86,24 @@ fn while_the_last_part_is_missing_the_page_says_so_and_keeps_a_press() {
 }
 
 #[test]
+fn a_frame_that_is_cancelled_while_the_last_part_is_missing_never_runs() {
+    const REQUEST_FRAMES: &str = "window.ran = [];
+        cancelAnimationFrame(requestAnimationFrame(() => ran.push('cancelled')));
+        requestAnimationFrame(() => ran.push('kept'));";
+    journey_allowing_errors("a held frame", async |page: Page| {
+        let site = visit_with(&page, "_rest.wasm", Mishap::KeepsFailing, "").await;
+        page.wait_for_text("Waiting for the network").await;
+        page.wait_for("a leader", async |page| page.leader().await).await;
+        page.eval::<()>(REQUEST_FRAMES, vec![]).await;
+        site.end_mishap();
+        let first = page
+            .wait_for("a frame", async |page| page.eval::<Option<String>>("return ran[0]", vec![]).await)
+            .await;
+        assert_eq!(first, "kept");
+    });
+}
+
+#[test]
 fn the_first_election_needs_no_last_part_on_any_screen() {
     journey_allowing_errors("without the last part", async |page: Page| {
         for screen in &SCREENS {
