@@ -58,6 +58,11 @@ impl Answer {
             ChangeState::Preparing | ChangeState::Saving if facts::best_minority(cluster).is_some() => {
                 pending(phrase!("result.waits.majority"))
             }
+            ChangeState::Preparing
+                if matches!(request.goal, ChangeGoal::Members(Change::Remove(_) | Change::Demote(_))) =>
+            {
+                pending(phrase!("result.waits.voters"))
+            }
             ChangeState::Preparing | ChangeState::Saving => pending(under_way),
             ChangeState::Undoing => pending(phrase!("result.undoing")),
             ChangeState::Done => {
@@ -96,6 +101,7 @@ pub(super) fn describe_failure(why: ChangeFailure) -> Phrase {
 /// Says what a client has heard, if it has no result.
 pub fn describe_missing_result(call: &Call) -> Phrase {
     match Reply::of(call) {
+        Reply::Awaited if call.attempts > 1 => phrase!("result.retries"),
         Reply::Awaited => phrase!("result.none"),
         Reply::NotLeader => phrase!("result.turned_away", s = call.asked),
         Reply::Busy => phrase!("result.busy", s = call.asked),
@@ -118,7 +124,7 @@ pub fn describe_peculiarity(call: &Call) -> Option<Phrase> {
 
 fn of_read(call: &Call) -> Answer {
     match Reply::of(call) {
-        Reply::Awaited => pending(phrase!("result.none")),
+        Reply::Awaited => pending(describe_missing_result(call)),
         Reply::Answered(response, _) => of_response(call, response),
         Reply::NotLeader | Reply::Busy | Reply::TimedOut(_) | Reply::ServerUnsure => {
             failed(phrase!("result.not_read"), describe_missing_result(call))
@@ -130,7 +136,7 @@ fn of_read(call: &Call) -> Answer {
 fn of_write(cluster: &Cluster, write: &Trace) -> Answer {
     let call = write.call;
     match (write.state, Reply::of(call)) {
-        (WriteState::Pending, Reply::Awaited) => pending(phrase!("result.none")),
+        (WriteState::Pending, Reply::Awaited) => pending(describe_missing_result(call)),
         (WriteState::Pending, Reply::TimedOut(_)) => pending(phrase!("result.timed_out.open")),
         (WriteState::Pending, _) => pending(phrase!("result.unknown")),
         (WriteState::Saved, _) if write.is_erased(cluster) => finished(phrase!("result.erased"), None),

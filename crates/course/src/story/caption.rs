@@ -4,6 +4,8 @@ use super::sides::sides;
 use super::voters::describe_joint_event;
 use crate::facts::{self, Majority, Reply};
 use crate::raft::message::Message;
+use crate::raft::note::Note;
+use crate::raft::rules::Rule;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, Trigger};
 use crate::sim::statement::{Party, Statement};
@@ -58,8 +60,12 @@ fn describe_confirmation(cluster: &Cluster, event: &Event) -> Option<Phrase> {
     let Trigger::Arrival(packet) = &event.trigger else { return None };
     let (Party::Server(from), Party::Server(s)) = (packet.from, packet.to) else { return None };
     let leader = facts::running_server(cluster, s)?;
+    // The leader reports every answer to an earlier round, even if a read of that round still waits.
+    let is_about_round = |news: &EventDetail| {
+        matches!(news, EventDetail::Server(_, Note::AnswerIgnored { why: Rule::ReadAcksTheirOwnRound, .. }))
+    };
     let counts = matches!(packet.message()?, Message::AppendEntriesReply(_))
-        && event.news.is_empty()
+        && event.news.iter().all(is_about_round)
         && leader.configuration().is_voter(from)
         && leader.has_confirmed_read(from)?;
     let missing = Majority::of_read(leader)?.missing();

@@ -3,7 +3,7 @@
 use super::explanation::{Explanation, RootCause, Sentences};
 use crate::facts::{
     Connection, DiskState, Majority, NextElection, ProcessState, Turnout, VoterSet, is_removed, may_lead,
-    prospects, reaches_majority, running_servers, would_win,
+    prospects, reaches_majority, running_server, running_servers, would_win,
 };
 use crate::raft::ServerId;
 use crate::raft::quorum::majority;
@@ -211,6 +211,15 @@ pub(super) fn explain_leader(cluster: &Cluster, id: ServerId) -> Option<Explanat
     let is_leaving = !server.configuration().contains(id);
     follows.extend(is_leaving.then(|| phrase!("follows.leader.leaving", s = id)));
     follows.extend(newer.map(|leader| phrase!("follows.leader.other", leader = leader)));
+    let has_other_voters = |other: &ServerId| {
+        running_server(cluster, *other)
+            .is_some_and(|it| it.configuration().voters != server.configuration().voters)
+    };
+    follows.extend(
+        newer
+            .filter(has_other_voters)
+            .map(|leader| phrase!("follows.leader.voters", s = id, leader = leader)),
+    );
     let is_deaf = !reach.cannot_reply.is_empty() && reach.blocks_election();
     if is_deaf && prospects::blocks_elections(cluster, id) {
         follows.push(phrase!("follows.leader.heard", s = id));

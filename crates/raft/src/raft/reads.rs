@@ -141,9 +141,7 @@ impl Server {
         let Role::Leader(leader) = &mut self.role else { return };
         let round = if own_round { round.min(leader.round) } else { leader.round };
         let reads_wait = leader.confirmed_round < leader.round && !leader.reads.is_empty();
-        // The answer still counts for a read that waits for this round or an earlier one.
-        let oldest_awaited = leader.reads.first().and_then(|read| read.round).unwrap_or(leader.round);
-        if round < oldest_awaited && reads_wait {
+        if round < leader.round && reads_wait {
             context.note(Note::AnswerIgnored { from, why: Rule::ReadAcksTheirOwnRound });
         }
         if let Some(progress) = leader.progress.get_mut(&from) {

@@ -78,7 +78,7 @@ fn classify_defeat(cluster: &Cluster, loser: &Server) -> Election {
 
 /// Returns the server that won a term, even if it has crashed since; `None` if nobody is known to have won.
 fn winner_of(cluster: &Cluster, term: Term) -> Option<ServerId> {
-    let recorded = cluster.elected_leaders().iter().find(|leader| leader.term == term);
+    let recorded = cluster.leaders.iter().find(|leader| leader.term == term);
     // A run of real servers can begin with a leader, whose election isn't in the record.
     let known_to_servers =
         || running_servers(cluster).filter(|server| server.current_term == term).find_map(Server::leader);
@@ -151,13 +151,13 @@ impl OldLeader {
         if let Some(old) = running_servers(cluster).find(is_reached) {
             return Some(OldLeader::AboutToStepDown(old.id));
         }
-        let earlier = cluster.elected_leaders().windows(2).filter_map(|pair| {
+        let earlier = cluster.leaders.windows(2).filter_map(|pair| {
             let (stepped_down, succeeded) = (pair[0].stepped_down?, pair[1].elected);
             Some((stepped_down.max(succeeded), stepped_down > succeeded, pair[0].server))
         });
         let ((at, event), has_overlapped, server) = earlier.max()?;
         running_server(cluster, server).filter(|old| !old.is_leader())?;
-        Some(OldLeader::SteppedDown { server, at, event, has_overlapped })
+        Some(OldLeader::SteppedDown { server, at, event: EventId(event), has_overlapped })
     }
 }
 

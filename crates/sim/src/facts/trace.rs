@@ -107,7 +107,7 @@ impl<'a> Trace<'a> {
     /// Returns whether `leader` appended the write the last time that it led, and that entry can't be committed any more.
     /// The client may not know that yet, and may send the write again.
     pub fn is_discarded_from(&self, cluster: &Cluster, leader: ServerId) -> bool {
-        let last_term = cluster.elected_leaders().iter().rfind(|it| it.server == leader).map(|it| it.term);
+        let last_term = cluster.leaders.iter().rfind(|it| it.server == leader).map(|it| it.term);
         last_term == Some(self.call.observed.appended_in)
             && self.state != WriteState::Saved
             && !cluster.can_commit_request(self.client, self.call.sequence)

@@ -208,7 +208,7 @@ impl ChangeRequest {
     }
 
     fn judge_handover(&self, cluster: &Cluster, to: ServerId, event: &Event) -> ChangeState {
-        let successor = cluster.elected_leaders().iter().find(|leader| leader.term > self.term);
+        let successor = cluster.leaders.iter().find(|leader| leader.term > self.term);
         let is_abandoned = |leader: &Leader| leader.transfer.is_none_or(|transfer| transfer.to != to);
         ChangeState::NotDone(match successor {
             Some(successor) if successor.server == to => return ChangeState::Done,

@@ -12,7 +12,7 @@ use super::client::Client;
 use super::committed::Committed;
 use super::event::{Event, EventDetail, EventId, Loss, Trigger};
 use super::fate::is_session_expired;
-use super::leaders::ElectedLeader;
+use super::leaders::{self, ElectedLeader};
 use super::load::Generator;
 use super::machine::{InboxItem, Machine, Timer};
 use super::network::{Flight, Network};
@@ -62,7 +62,7 @@ pub struct Cluster {
     /// The highest index that any server has applied.
     pub(super) highest_applied: Index,
     pub(super) committed: Committed,
-    pub(super) leaders: Arc<Vec<ElectedLeader>>,
+    pub(crate) leaders: Arc<Vec<ElectedLeader>>,
     pub(super) changes: Arc<Vec<ChangeRequest>>,
     /// The digest of the store after each entry applied in the latest event, or `None` if digests are off.
     pub(crate) store_digests: Option<Vec<(ServerId, Index, u64)>>,
@@ -383,7 +383,7 @@ impl Cluster {
                     self.emit(EventDetail::Expired { server: id, index, keys })
                 }
                 Action::Note(note) => {
-                    self.observe_leader(id, &note);
+                    leaders::observe(&mut self.leaders, id, &note, (self.now, self.current.id.0));
                     self.emit(EventDetail::Server(id, note));
                 }
             }

@@ -244,6 +244,7 @@ fn describe_combined(event: &Event, news: &EventDetail) -> Option<CitedPhrase> {
             let phrase = note::describe_rejected_append(*server, *leader, true, *prev, *prev_term, *why);
             Some(phrase.citing(if *why == Refusal::StaleTerm { "§5.1" } else { "§5.3" }))
         }
+        EventDetail::Server(_, Note::AnswerIgnored { .. }) => describe_confirmed_read(event),
         EventDetail::WriteEnded { server } => Some(describe_finished_write(event, *server)),
         EventDetail::Sent(packet) => {
             describe_confirmed_read(event).or_else(|| describe_heartbeats(event, packet))

@@ -104,7 +104,7 @@ pub(super) fn is_letter(word: &str) -> bool {
     word.len() == 1 && word.starts_with(char::is_alphabetic)
 }
 
-/// Returns whether a text stands in for a term, like `X`, `[x]` or `N/A`.
+/// Returns whether a text is a placeholder for a term, like `X`, `[x]` or `N/A`.
 pub(super) fn is_placeholder(text: &str) -> bool {
     let word = text.trim_start_matches(OPENING).trim_end_matches(CLOSING).trim();
     is_letter(word) || is_among(word, PLACEHOLDER_WORDS)

@@ -125,7 +125,7 @@ pub(super) fn about_answer(facts: &Facts, request: &Request, slots: &Slots) -> O
     Some(match slots.0.name {
         "result.ok" | "result.refused" | "result.no_key" | "result.fields" | "result.members"
         | "result.deleted" | "answer.done" => is_answered,
-        "result.none" => outcome.is_none(),
+        "result.none" | "result.retries" => outcome.is_none(),
         "result.saved" | "result.unheard" | "fate.applied" => is_saved,
         "result.saved.unanswered" => is_saved && outcome.is_none(),
         "result.not_saved" | "result.gone" => facts.is_hopeless(request),

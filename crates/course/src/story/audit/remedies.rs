@@ -139,7 +139,11 @@ fn check_tense(facts: &Facts, answer: &Reason, violations: &[Violation]) -> Resu
         (" is cut", facts.cluster.network.any_cut()),
         (" has crashed", machines().any(|machine| machine.host.is_none())),
         (" is paused", machines().any(|machine| machine.paused)),
-        (" are lost", facts.is_left_to_chance()),
+        (
+            " are lost",
+            facts.is_left_to_chance()
+                || facts.cluster.network.own_settings().any(|(_, link)| link.loss.0 > 0),
+        ),
         (" won the vote, so it leads", facts.leader().is_some() && !facts.loses_everything()),
     ];
     for (words, is_true) in claims {

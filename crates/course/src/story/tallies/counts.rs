@@ -10,6 +10,7 @@ use crate::raft::quorum::majority;
 use crate::raft::server::{Role, Server};
 use crate::raft::{Index, Micros, ServerId, Term};
 use crate::sim::cluster::Cluster;
+use crate::sim::committed::Commitment;
 use crate::sim::event::{Event, EventDetail};
 use crate::sim::machine::Machine;
 use crate::story::log::{command_label, name_servers};
@@ -35,6 +36,8 @@ pub struct Count {
     pub rows: Vec<CountRow>,
     /// Whether the election has just been won, or the entry has just been committed.
     pub is_reached: bool,
+    /// Whether it counts receipts for an entry that can no longer be saved.
+    pub is_overruled: bool,
     /// Whether the count is for an entry that has just been committed, or has waited for less than `MIN_STALL`. The
     /// page hides such counts at real-time speed.
     pub is_fleeting: bool,
@@ -143,7 +146,7 @@ pub(super) fn list(cluster: &Cluster, events: &[Event]) -> Vec<Count> {
             {
                 None
             }
-            Role::Leader(_) => count_for_leader(machine, server, events),
+            Role::Leader(_) => count_for_leader(cluster, machine, server, events),
         }
     };
     // "A majority has it" is no longer true once one of that majority has lost its disk.
@@ -169,6 +172,7 @@ fn new_count(server: &Server, subject: Subject, rows: Vec<CountRow>) -> Count {
         subject,
         rows,
         is_reached: false,
+        is_overruled: false,
         is_fleeting: false,
     }
 }
@@ -193,7 +197,12 @@ fn latest(events: &[Event], span: Micros) -> &[Event] {
 /// of the leader's oldest uncommitted entry of its own term, or `OlderEntries` if only earlier terms have uncommitted
 /// entries.
 #[inline(never)] // Keeps it out of the code that a first visit loads first.
-fn count_for_leader(machine: &Machine, server: &Server, events: &[Event]) -> Option<Count> {
+fn count_for_leader(
+    cluster: &Cluster,
+    machine: &Machine,
+    server: &Server,
+    events: &[Event],
+) -> Option<Count> {
     let mut uncommitted = (server.commit_index.0 + 1..=server.log.last_index().0).map(Index);
     let waiting = uncommitted.find(|index| server.log.term(*index) == Some(server.current_term));
     let receipts = |index, configuration, late: &[ServerId]| {
@@ -201,7 +210,11 @@ fn count_for_leader(machine: &Machine, server: &Server, events: &[Event]) -> Opt
             list_receipts(machine, server, index).into_iter().partition(|id| late.contains(id));
         got.append(&mut later);
         let command = command_label(&server.log, index);
-        new_count(server, Subject::Receipts { index, command }, CountRow::list(configuration, &got))
+        let commitment = server.log.term(index).map(|term| cluster.committed().commitment(index, term));
+        Count {
+            is_overruled: commitment == Some(Commitment::Overruled),
+            ..new_count(server, Subject::Receipts { index, command }, CountRow::list(configuration, &got))
+        }
     };
     match (find_majority(server, waiting, events), waiting) {
         (Some(Success::Elected), _) => Some(Count {

@@ -163,6 +163,7 @@ pub(super) fn subject(count: &Count, is_plain: bool) -> Vec<Line> {
     let what = command.unwrap_or_else(|| phrase!("tally.entry", index = *index).to_string());
     vec![match count.is_reached {
         true => Line::Strong(phrase!("tally.saved", what = what).to_string()),
+        false if count.is_overruled => Line::Faint(phrase!("tally.overruled", what = what).to_string()),
         false => Line::Faint(phrase!("tally.saving", what = what).to_string()),
     }]
 }
