@@ -48,11 +48,10 @@ pub(super) fn removed(now: &Situation, id: ServerId) -> Card {
     let text = phrase!("card.leaving.text");
     match facts::standing(now.cluster, id) {
         standing @ (Standing::Member | Standing::Leaving) => match facts::latest_removal(now.cluster, id) {
-            Some(request) if !matches!(request.state, ChangeState::Preparing | ChangeState::Saving) => {
-                card_with_outcome(phrase!("card.stays", s = id), text, now, request)
-            }
-            // The entry may still be saved, but the newest leader still counts the server.
-            Some(request) if request.state == ChangeState::Saving && standing == Standing::Member => {
+            Some(request)
+                if standing == Standing::Member
+                    || !matches!(request.state, ChangeState::Preparing | ChangeState::Saving) =>
+            {
                 card_with_outcome(phrase!("card.stays", s = id), text, now, request)
             }
             Some(_) | None => {
