@@ -41,7 +41,9 @@ use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::run::sharing::ShareMsg;
 use crate::ui::state::run::{embed, saved_run};
 use crate::ui::state::screen::{Preferences, Screen, Theme};
+use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::panes::{Pane, Panes};
+use crate::ui::state::types::stage::StageMsg;
 use crate::words::language::current::has_paper_words;
 
 const THEME_KEY: &str = "theme";
@@ -152,7 +154,7 @@ pub fn run(effect: SideEffect, model: &Model, send: &Callback<Msg>) {
                 Ok(())
             });
         }
-        SideEffect::FocusCommand => with_element(COMMAND_LINE_ID, HtmlElement::focus),
+        SideEffect::FocusCommand => focus_command(model, send),
         SideEffect::FocusNote => with_element(NOTE_FIELD_ID, HtmlElement::focus),
         SideEffect::FocusRail => with_element(OPEN_TAB_ID, HtmlElement::focus),
         SideEffect::Paint => apply_preferences(&model.screen),
@@ -488,5 +490,16 @@ fn focus_of_input(input: &HtmlInputElement) -> Focus {
         "range" => Focus::Slider,
         "radio" | "checkbox" => Focus::Choice,
         _ => Focus::Text,
+    }
+}
+
+/// Focuses the command field. Where the frame has no room for the field, opens the tool that brings it along.
+fn focus_command(model: &Model, send: &Callback<Msg>) {
+    let is_visible =
+        document().get_element_by_id(COMMAND_LINE_ID).is_some_and(|field| field.client_width() > 0);
+    if is_visible {
+        with_element(COMMAND_LINE_ID, HtmlElement::focus);
+    } else if model.screen.tool() != Some(Tool::Commands) {
+        send.emit(Msg::Stage(StageMsg::OpenTool(Tool::Commands)));
     }
 }

@@ -1,8 +1,8 @@
 //! The root component. It owns the [`Model`], passes messages to it, and handles animation frames and side
 //! effects.
 //!
-//! `page/regions.rs` draws only the panes that are open. It also sets the classes on the page's root from which
-//! `styles/layout.css` chooses a layout. The stylesheets must not use `:has()` on the root instead, because that is
+//! `page/regions.rs` draws the regions of the model's layout. It also sets the classes on the page's root from which
+//! `styles/frame.css` places the regions. The stylesheets must not use `:has()` on the root instead, because that is
 //! slow; `tests/it/styles.rs` enforces this.
 //!
 //! # How a frame is drawn
@@ -33,6 +33,7 @@ use yew::prelude::*;
 
 use crate::recording::Bound;
 use crate::sim::statement::Statement;
+use crate::ui::base::direction::Direction;
 use crate::ui::base::selection::Selection;
 use crate::ui::browser::live::Subscription;
 use crate::ui::browser::notes::NotesSender;
@@ -54,6 +55,7 @@ use crate::ui::state::time::ring_frame::RingFrame;
 use crate::ui::state::types::live::{LiveMsg, Tracking};
 use crate::ui::state::update::update;
 use crate::ui::view;
+use crate::ui::view::guide::narration;
 use crate::words::language::current::{has_paper_words, select_paper_words};
 
 pub struct App {
@@ -105,13 +107,15 @@ struct OuterRegions {
     /// The frame timestamp at which each [`RegionGroup`] was rendered.
     drawn_at: [f64; 3],
     story: Story,
-    /// `None` if the page has nothing to do with real servers.
-    live_bar: Option<Html>,
-    before: Html,
+    /// What the page shows of real servers; `None` if it has nothing to do with them.
+    live_state: Option<&'static str>,
+    header: Html,
+    picture_controls: Html,
+    logs: Html,
+    command_and_data: Html,
+    tool: Html,
     time: Html,
-    store: Html,
-    members: Html,
-    after: Html,
+    dialog: Html,
 }
 
 /// A group of views that is rendered together.
@@ -121,7 +125,7 @@ enum RegionGroup {
     Logs,
     /// The playback controls, and the strip that shows the whole run.
     Timeline,
-    /// Header, health line, buttons, rail, inspector and dialogs.
+    /// Header, health line, buttons, guide, tool and dialog.
     Panels,
 }
 
@@ -214,6 +218,11 @@ impl Component for App {
                 self.model.reading.edition += 1;
                 return self.draw_outer_regions(false);
             }
+            AppMsg::Send(Msg::Page(Direction::Onward) | Msg::Notes(presenter::PresenterMsg::Next))
+                if narration::read_on() =>
+            {
+                return false;
+            }
             AppMsg::Send(msg) => {
                 let passed = self.frames.catch_up();
                 changed = passed.is_some_and(|wall| update(&mut self.model, Msg::Tick(wall)));
@@ -255,7 +264,7 @@ impl Component for App {
 
     fn view(&self, _ctx: &Context<App>) -> Html {
         let mut class = self.layout_classes();
-        class.push(self.outer_regions.live_bar.as_ref().map(|_| "has-live-bar"));
+
         class.push(
             self.model.live.as_ref().filter(|live| live.tracking == Tracking::Soon).map(|_| "awaits-live"),
         );
@@ -264,14 +273,13 @@ impl Component for App {
         html! {
             <ContextProvider<Motion> context={self.motion.clone()}>
             // Components keep their texts until their properties change, so other words need new components.
-            <><div key={words} {class} data-panel={self.model.screen.panel.name()} data-words={words} data-view={view}>
+            <><div key={words} {class} data-panel={self.model.screen.panel.name()} data-words={words} data-view={view} data-live={self.outer_regions.live_state}>
                 { definitions() }
-                { self.outer_regions.before.clone() }
-                { self.outer_regions.live_bar.clone().unwrap_or_default() }
-                { self.stage() }
-                { self.outer_regions.after.clone() }
-                { self.outer_regions.time.clone() }
-            </div></>
+                { self.outer_regions.header.clone() }
+                    { self.stage() }
+                    { self.outer_regions.time.clone() }
+                    { self.outer_regions.dialog.clone() }
+                </div></>
             </ContextProvider<Motion>>
         }
     }
@@ -398,15 +406,21 @@ impl App {
         });
         for part in &due {
             match part {
-                RegionGroup::Logs => self.outer_regions.store = self.store(),
-                RegionGroup::Timeline => self.outer_regions.time = self.time(),
+                RegionGroup::Logs => {
+                    self.outer_regions.logs = self.logs();
+                    self.outer_regions.command_and_data = self.command_and_data();
+                }
+                RegionGroup::Timeline => {
+                    self.outer_regions.time = view::time_bar::view(&self.model, &self.send);
+                    self.outer_regions.live_state =
+                        Banner::of(&self.model).map(|banner| banner.showing.name());
+                }
                 RegionGroup::Panels => {
+                    self.outer_regions.header = self.header();
                     self.outer_regions.story = self.story();
-                    self.outer_regions.members = view::stage::members::view(&self.model, &self.send);
-                    self.outer_regions.live_bar =
-                        Banner::of(&self.model).map(|banner| view::live::view(&banner, &self.send));
-                    (self.outer_regions.before, self.outer_regions.after) =
-                        (self.header_and_rail(), self.inspector_and_overlays())
+                    self.outer_regions.picture_controls = self.picture_controls();
+                    self.outer_regions.tool = self.tool();
+                    self.outer_regions.dialog = view::dialogs::view(&self.model, &self.send);
                 }
             }
             self.outer_regions.revisions[*part as usize] = edition;

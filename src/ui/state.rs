@@ -8,7 +8,7 @@
 //! | `time` | Plays and seeks, and keeps the History's scroll position and level of detail |
 //! | `run`, with `run/runs/autosave.rs` | Changes the run: statements, notes, branches, undo and saving |
 //! | `lesson` | Plays lessons, challenges and lecture plans. `lesson/preview.rs` opens other people's lessons, which are untrusted |
-//! | `screen` | Opens and closes panes and dialogs, and switches the theme |
+//! | `screen` | Derives the layout, opens and closes tools and dialogs, and switches the theme |
 //! | `puzzles` | Shows the log puzzles, and opens their runs as generated lessons |
 //! | `live` | Watches a real cluster |
 //! | `statements` | Passes each statement to `live` or `run`, and reports what changed to the guide, the autosave, the console's transcript and the lesson |
@@ -20,6 +20,7 @@
 //! | `navigation` | Handles the browser's Back and Forward buttons |
 //! | `find/search` | Looks for a run that fails without a rule, and opens that run |
 //! | `guide` | Handles the three buttons, and the prompts for a new visitor |
+//! | `stops` | Lists the stops of whatever the guide narrates, with the messages of its controls |
 //! | `stage`, `article` | Handles the first screen's command field and menus, and the requests of an article that embeds the page |
 //! | `pace`, `startup`, `typing` | Does what concerns all features: asks for frames, creates a fresh model or run, and handles keys that are typed outside a field |
 //! | `update` | Calls the handler of each message |
@@ -57,6 +58,7 @@ pub mod screen;
 pub(crate) mod stage;
 pub(crate) mod startup;
 pub(crate) mod statements;
+pub(crate) mod stops;
 #[cfg(test)]
 mod tests;
 pub mod time;

@@ -15,7 +15,6 @@ pub(crate) mod diagram;
 mod dialog_content;
 pub mod dialogs;
 pub mod dials;
-pub(crate) mod dock;
 pub mod embed;
 pub mod events;
 pub mod faults;
@@ -26,8 +25,10 @@ pub(crate) mod health;
 pub mod inspector;
 pub mod legend;
 pub mod lesson;
+mod library;
 pub(crate) mod live;
 pub mod logs;
+pub(crate) mod main_menu;
 pub mod marks;
 #[doc(hidden)]
 pub mod message_log;
@@ -38,7 +39,6 @@ pub mod overview;
 pub mod palette;
 pub mod preferences;
 pub(crate) mod puzzles;
-pub mod rail;
 pub mod reads;
 pub mod ring;
 pub mod rules;
@@ -48,6 +48,8 @@ pub(crate) mod scenarios;
 pub mod script_runner;
 pub mod share;
 pub(crate) mod stage;
+pub(crate) mod time_bar;
+pub(crate) mod tool;
 #[cfg(test)]
 mod transcript_tests;
 pub mod transport;
@@ -55,3 +57,6 @@ pub mod why;
 
 #[doc(hidden)]
 pub use crate::ui::legacy::history::view as history;
+
+#[doc(hidden)]
+pub use crate::ui::legacy::rail;

@@ -73,6 +73,7 @@ const FEATURES: &[&[&str]] = &[
     &["navigation"],
     &["find::search"],
     &["guide"],
+    &["stops"],
     &["stage", "article"],
     &["pace", "startup", "typing"],
     &["update"],

@@ -15,9 +15,9 @@ const ENGLISH: &str = include_str!("../../crates/sim/src/words/languages/english
 const STAGE: &str = "story ui/base ui/draw/glyph ui/page/regions ui/state/announcements ui/state/caption ui/state/guide
     ui/state/stage ui/state/run/actions ui/state/run/scenario ui/state/run/zone ui/view/action_buttons ui/view/caption
     ui/view/guide ui/view/health ui/view/notice ui/view/ring ui/view/scenarios ui/view/stage ui/view/why
-    lesson/describe lesson/too_late ui/state/live/banner ui/view/about ui/view/dialogs ui/view/dock ui/view/header
+    lesson/describe lesson/too_late ui/state/live/banner ui/view/about ui/view/dialogs ui/view/time_bar ui/view/tool ui/view/library ui/view/main_menu ui/view/header
     ui/view/legend ui/view/live ui/view/preferences ui/view/transport ui/view/lesson/aside ui/view/lesson/ask
-    ui/view/lesson/bar ui/view/lesson/list ui/view/lesson/review ui/view/diagram/tools ui/view/lesson/task
+    ui/state/stops ui/view/lesson/list ui/view/lesson/review ui/view/diagram/tools ui/view/lesson/task
     ui/view/notes ui/view/script_runner ui/view/inspector/entry ui/view/inspector/packet ui/view/lesson/results
     ui/state/lesson/presenter";
 

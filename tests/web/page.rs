@@ -36,8 +36,9 @@ impl Page {
         let page = Page { root, handle };
         page.wait_for_render().await;
         page.press("Escape").await;
-        for button in page.all(".dock [aria-pressed=false]") {
-            button.unchecked_ref::<HtmlElement>().click();
+        // Opens *Commands*, and lets the field run each line exactly as it is written.
+        for selector in [".dock > :nth-child(2)[aria-pressed=false]", ".exactly input"] {
+            page.all(selector).iter().for_each(|it| it.unchecked_ref::<HtmlElement>().click());
             page.wait_for_render().await;
         }
         if page.text(".transport .play").contains("Pause") {
@@ -141,14 +142,14 @@ async fn a_syntax_error_is_underlined_and_changes_nothing() {
 async fn a_server_a_link_and_a_message_are_reached_by_key() {
     let page = Page::new().await;
     page.press("2").await;
-    assert!(page.text(".inspector h2").starts_with("S2 "), "{}", page.text(".inspector h2"));
+    assert!(page.text(".menu-head").starts_with("S2 "), "{}", page.text(".menu-head"));
     page.press("l").await;
     page.press("c").await;
     page.press("c").await;
     assert_eq!(page.clicked_statements(), ["cut S2 -> S1", "cut S1 -> S2"]);
     page.type_in("run 3ms").await;
     page.press("m").await;
-    let message = page.text(".inspector h2 span");
+    let message = page.one(".message.selected").get_attribute("data-message").expect("its id");
     page.press("k").await;
     page.press("Delete").await;
     assert_eq!(page.clicked_statements()[2..], [format!("hold {message}"), format!("drop {message}")]);
@@ -161,7 +162,7 @@ async fn typed_letters_are_not_shortcuts() {
     let field = page.one("#command");
     page.press_on(&field, "x").await;
     page.press_on(&field, "2").await;
-    assert_eq!(page.text(".inspector h2"), "Nothing selected");
+    assert!(page.all(".press-menu").is_empty());
     page.unmount();
 }
 

@@ -34,7 +34,7 @@ pub(super) fn listen(send: Callback<Msg>) -> EventListener {
 /// double press was meant to.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn redirect(first: &MouseEvent, second: &MouseEvent, send: &Callback<Msg>) {
-    const OPENED: &str = ".press-menu, .stage-bar, .side";
+    const OPENED: &str = ".press-menu, .tool";
     let distance =
         (first.client_x() - second.client_x()).abs().max((first.client_y() - second.client_y()).abs());
     let is_soon = second.time_stamp() - first.time_stamp() <= MAX_INTERVAL;

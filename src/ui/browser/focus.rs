@@ -31,7 +31,7 @@ struct Focused {
 #[derive(Default)]
 struct FocusState {
     focused: Option<Focused>,
-    /// The element that was focused before a dialog, the command line or the note field.
+    /// The element that was focused before a dialog, a tool, the command line or the note field.
     return_to: Option<Focused>,
     /// Whether `focusout` has fired, because the user left the element or it was removed.
     lost_focus: bool,
@@ -124,7 +124,8 @@ impl Focused {
         while let Some(ancestor) =
             next.filter(|ancestor| !ancestor.class_list().contains("app") && ancestor.tag_name() != "BODY")
         {
-            next = ancestor.parent_element();
+            // When a tool closes, the focus returns to what opened the tool.
+            next = ancestor.parent_element().filter(|_| !is_tool(&ancestor));
             ancestors.push(ancestor);
         }
         Focused { name: label_of(&element), element, ancestors }
@@ -133,7 +134,7 @@ impl Focused {
     /// Returns whether the focus should go back afterwards, as from a dialog or the command line.
     fn is_temporary(&self) -> bool {
         is_command_or_note_input(&self.element)
-            || self.ancestors.iter().any(|ancestor| ancestor.tag_name() == "DIALOG")
+            || self.ancestors.iter().any(|ancestor| ancestor.tag_name() == "DIALOG" || is_tool(ancestor))
     }
 
     fn itself_or_successor(self) -> Option<HtmlElement> {
@@ -152,6 +153,10 @@ impl Focused {
             })
             .next()
     }
+}
+
+fn is_tool(element: &Element) -> bool {
+    element.has_attribute("data-tool")
 }
 
 fn is_command_or_note_input(element: &Element) -> bool {

@@ -124,6 +124,8 @@ impl Anchor {
 const BASE_RADIUS: f64 = 31.0;
 /// Narrow boxes below this height show clients without text.
 const MIN_HEIGHT_FOR_TEXT: f64 = 230.0;
+/// A narrow ring that is lower than this reserves no room for labels above and below its servers.
+const MIN_ROOMY_HEIGHT: f64 = 200.0;
 /// A narrower ring is on a phone.
 pub(crate) const MIN_LAPTOP_WIDTH: f64 = 500.0;
 /// The radius of the timer ring, relative to the disc's.
@@ -229,14 +231,6 @@ impl Plan {
         Plan { size, scale, servers, clients, worded, bows }
     }
 
-    /// Moves each client's tag to the next place, which frees the upper left corner for the seat that adds a server.
-    fn leave_corner_to_seat(&mut self) {
-        for (nth, at) in self.clients.values_mut().enumerate() {
-            *at = client_position(self.size, self.scale, self.worded, nth + 1);
-        }
-        self.bows = curve::link_curves(&self.servers, &self.clients, self.scale, self.size);
-    }
-
     /// Returns the box around the client's tag at `at`, including the room for the client's command and answer.
     fn tag_box(&self, at: Point) -> Rect {
         let (Scale { font, k, beside, .. }, is_below) = (self.scale, at.y > self.size.height / 2.0);
@@ -303,6 +297,14 @@ fn client_position(size: Size, scale: Scale, worded: bool, number: usize) -> Poi
     let words = if worded && !scale.beside && !below { 4.0 } else { words };
     let y = words + TAG_SIZE.height * k * 0.5 + row * down;
     Point { x: if right { size.width - x } else { x }, y: if below { size.height - y } else { y } }
+}
+
+impl Size {
+    /// Returns whether a ring of this size is as small as on a phone, above the logs. Its servers then take all the
+    /// room, so that messages can be seen between them, and labels and signs get what is left.
+    fn is_cramped(self) -> bool {
+        self.width < MIN_LAPTOP_WIDTH && self.height < MIN_ROOMY_HEIGHT
+    }
 }
 
 impl Point {

@@ -70,7 +70,6 @@ impl OutlineIcon {
     pub const INSPECTOR: OutlineIcon = OutlineIcon("M3 4h18v16H3zM14.5 4v16M17 8h1.5M17 11h1.5");
     pub const LEGEND: OutlineIcon = OutlineIcon("M3 5h4v4H3zM3 15h4v4H3zM11 7h10M11 17h10");
     pub const LOGS: OutlineIcon = OutlineIcon("M3 5h18v14H3zM3 12h18M9 5v14M15 5v14");
-    pub const BOOK: OutlineIcon = OutlineIcon("M12 6v14M12 6L3 4v14l9 2 9-2V4z");
     pub const PAUSE: OutlineIcon = OutlineIcon("M9 5v14M15 5v14");
     pub const SCISSORS: OutlineIcon = OutlineIcon(
         "M3 6a3 3 0 1 0 6 0a3 3 0 1 0-6 0M3 18a3 3 0 1 0 6 0a3 3 0 1 0-6 0M8.5 8L21 19M8.5 16L21 5",

@@ -1,38 +1,27 @@
-//! Which component fills which region of the page. A pane that is closed isn't drawn at all.
+//! Which component fills which region of the frame. A region that the layout lacks isn't drawn at all.
 
 use yew::prelude::*;
 
-use crate::story;
+use crate::story::{self, Action};
 use crate::ui::base::moment::Moment;
-use crate::ui::base::selection::Selection;
 use crate::ui::page::App;
 use crate::ui::state::lesson::{LessonMsg, answers, requests};
 use crate::ui::state::msg::Msg;
-use crate::ui::state::picture::cells;
 use crate::ui::state::run::set_button::NextSetCommand;
-use crate::ui::state::screen::{Dialog, Rail};
-use crate::ui::state::time::notes;
-use crate::ui::state::types::panes::Pane;
+use crate::ui::state::types::layout::{Host, Narrator, Picture, Tool};
 use crate::ui::state::{guide, lesson, live, stage};
 use crate::ui::view::action_buttons::{self, ActionButtons};
 use crate::ui::view::caption::Caption;
-use crate::ui::view::dialogs::Dialogs;
-use crate::ui::view::dock::{self, Dock};
 use crate::ui::view::header::{Header, is_modified};
-use crate::ui::view::inspector::Inspector;
-use crate::ui::view::legend::Legend;
 use crate::ui::view::logs::{self, Logs, LogsWithTerms};
-use crate::ui::view::rail::Rail as LeftRail;
 use crate::ui::view::ring::{FreePlay, Ring};
-use crate::ui::view::stage::data::DataSheet;
-use crate::ui::view::stage::{field, mark_pointed_key, network};
-use crate::ui::view::transport::{PlaybackButtons, branch_button, clock_and_slowdown};
-use crate::ui::view::{self, embed, health, notice};
+use crate::ui::view::stage::{corner, data, field, mark_pointed_key, menu, status};
+use crate::ui::view::{self, health, notice};
 use crate::words::language::current::has_paper_words;
 use crate::words::language::phrase;
 
-/// The number of servers above which ring and logs need more height.
-const MAX_FEW_SERVERS: usize = 5;
+/// The classes that say how many log rows the frame reserves, from three to seven. Further rows are shared or scroll.
+const ROW_CLASSES: [&str; 5] = ["rows-3", "rows-4", "rows-5", "rows-6", "rows-7"];
 
 /// The parts of the stage that describe the whole cluster, as they were drawn last.
 #[derive(Default)]
@@ -41,7 +30,7 @@ pub(super) struct Story {
     is_troubled: bool,
     is_your_turn: bool,
     health: Html,
-    faults: Html,
+    status: Html,
     action_buttons: Html,
     guide: Html,
 }
@@ -51,90 +40,77 @@ impl App {
         Moment(self.model.frame.clone())
     }
 
-    /// Returns the classes from which the stylesheets choose a layout. `:has()` would restyle the page for every new element.
+    /// Returns the classes that `styles/frame.css` reads, and those that only paint. `:has()` would restyle the page for
+    /// every new element.
     pub(super) fn layout_classes(&self) -> Classes {
         let model = &self.model;
-        let (screen, panes, in_lesson) = (&model.screen, model.panes(), model.learning.link.is_some());
-        let is_pinned = screen.open.has(Pane::Inspector) && !screen.folded && model.is_workbench();
-        let is_empty = |machine| cells::log(machine).last_index().0 == 0;
-        let subject = lesson::subject::of(model);
-        let narrates = model.guide.unmodified_scenario().is_some() || model.guide.shows_notes;
+        let layout = model.layout();
+        let cluster = &model.frame.cluster;
+        let narrator = match layout.narrator {
+            None => "tells-nothing",
+            Some(Narrator::Card) => "tells-card",
+            Some(Narrator::Notes | Narrator::Script) => "tells-notes",
+            Some(Narrator::Lesson) => "tells-lesson",
+            Some(Narrator::Puzzle) => "tells-puzzle",
+        };
+        let servers = cluster.machines.len();
+        let is_lesson = layout.narrator == Some(Narrator::Lesson);
+        let told = &model.reading.told;
+        let is_refusal = told.at.is_some() && told.event.is_none();
         let classes = [
             ("app", true),
-            ("has-console", panes.has(Pane::Console)),
-            ("has-history", model.shows_history()),
-            ("has-inspector", panes.has(Pane::Inspector)),
-            ("has-legend", panes.has(Pane::Legend)),
-            ("bench", model.is_workbench()),
-            ("stacked", model.is_workbench()),
-            ("has-field", model.has_stage_field()),
-            ("has-script", model.stepping.is_some()),
-            ("narrates", narrates),
-            ("shows-note", narrates && model.guide.situation.is_none() && !model.guide.shows_events),
-            ("has-menu", model.has_menu()),
-            ("pinned", is_pinned),
-            ("embedded", screen.embedded),
-            ("asks", model.asked.is_some()),
-            ("is-modified", is_modified(&model.frame.cluster)),
-            ("teaches", in_lesson),
-            ("has-puzzles", model.shows_puzzles()),
-            ("no-entries", in_lesson && model.frame.cluster.machines.values().all(is_empty)),
-            ("has-many-lanes", model.frame.cluster.machines.len() > MAX_FEW_SERVERS),
-            ("about-logs", subject.has_logs),
-            ("without-data", !subject.has_data),
-            ("has-task", model.learning.task().is_some()),
+            ("frame", true),
+            (narrator, true),
+            (ROW_CLASSES[servers.clamp(3, 7) - 3], true),
+            ("has-history", layout.picture == Picture::History),
+            ("prefers-logs", layout.picture == Picture::Logs),
+            ("has-tool", layout.tool.is_some()),
+            ("has-commands", layout.tool == Some(Tool::Commands)),
+            ("is-bare", layout.host != Host::Page),
+            ("embedded", layout.host == Host::Embedded),
+            ("about-data", is_lesson && lesson::subject::of(model).has_data),
+            ("needs-headline", is_refusal || !model.frame.violations.is_empty() || model.learning.at.away),
+            ("has-notice", model.notice.is_some()),
+            ("is-modified", is_modified(cluster)),
             ("quiz", model.learning.is_asking()),
-            ("hectic", model.min_visible_flight().0 > 0 && !model.frame.cluster.loads.is_empty()),
+            ("answers-in-ring", model.learning.asks_for_servers()),
+            ("hectic", model.min_visible_flight().0 > 0 && !cluster.loads.is_empty()),
             ("paused", !model.playback.playing),
-            ("awaits-play", guide::awaits_play(model)),
         ];
         classes.into_iter().filter(|(_, applies)| *applies).map(|(class, _)| class).collect()
     }
 
-    /// Draws the header and the left rail.
-    pub(super) fn header_and_rail(&self) -> Html {
-        let (model, send) = (&self.model, &self.send);
+    pub(super) fn header(&self) -> Html {
+        let model = &self.model;
         let has_other_runs = model.runs.kept.iter().any(|run| run.name != model.runs.name);
-        let plain = model.learning.link.is_some() || !(has_other_runs || model.is_workbench());
+        let plain = model.learning.link.is_some() || model.shows_puzzles() || !has_other_runs;
+        html! {
+            <Header moment={self.moment()} assigned={!model.locks.is_empty()} run={model.runs.name.clone()} {plain}
+                kept={model.runs.trouble.is_none()} send={self.send.clone()} />
+        }
+    }
+
+    /// Draws the open tool and the notice.
+    pub(super) fn tool(&self) -> Html {
+        let model = &self.model;
         html! {
             <>
-                <Header moment={self.moment()} assigned={!model.locks.is_empty()} run={model.runs.name.clone()} {plain}
-                    kept={model.runs.trouble.is_none()} send={send.clone()} />
-                if model.panes().has(Pane::Console) {
-                    <LeftRail tab={model.screen.rail} locks={model.locks} moment={self.moment()} learning={model.learning.clone()}
-                        drafts={model.drafts.clone()} showing={lesson::show::is_under_way(model)} talk={model.talk.clone()}
-                        trails={model.trails.clone()} comparison={model.comparison.clone()} searching={model.searching.clone()}
-                        listing={model.listing.clone()} send={send.clone()} />
-                }
-                if let Some(puzzles) = &model.puzzles { { view::puzzles::view(puzzles, model, send) } }
+                if let Some(tool) = model.layout().tool { { view::tool::view(tool, model, &self.send) } }
+                { notice::view(model.notice.as_ref(), None, &self.send) }
             </>
         }
     }
 
-    /// Draws the inspector, the legend, dialogs and notices.
-    pub(super) fn inspector_and_overlays(&self) -> Html {
-        let (model, send, panes) = (&self.model, &self.send, self.model.panes());
-        let open = model.screen.dialog;
-        let server = model.selected_server().filter(|id| model.selection == Some(Selection::Server(*id)));
-        let portrait = server
-            .filter(|_| panes.has(Pane::Inspector) && !model.has_paper_words() && !model.is_workbench())
-            .map(|id| story::portrait(&model.frame.cluster, model.player.events(), id));
+    /// Draws the controls that belong to the picture.
+    pub(super) fn picture_controls(&self) -> Html {
+        let model = &self.model;
         html! {
             <>
-                <div class="right">
-                    if panes.has(Pane::Inspector) {
-                        <Inspector moment={self.moment()} trails={model.trails.clone()} selection={model.selection}
-                            asked={model.asked.clone()} {portrait} send={send.clone()} />
-                    }
-                    if panes.has(Pane::Legend) && model.shows_history() { { view::legend::of_history(&model.frame.cluster) } }
-                    else if panes.has(Pane::Legend) { <Legend moment={self.moment()} plain={!has_paper_words()} /> }
+                if model.has_menu() && !model.shows_puzzles() { { menu::view(model, &self.send) } }
+                <div class="picture-controls">
+                    { corner::view(model, &self.send) }
+                    if model.shows_history() { { view::diagram::tools::view(model.viewport.level, &self.send) } }
                 </div>
-                <Dialogs {open} runs={model.runs.clone()} palette={model.palette.clone()} look={model.screen.look}
-                    branches={model.branches.clone()} beside={model.beside.clone()} said={model.said_beside.clone()}
-                    sharing={model.sharing.clone()} in_lesson={model.learning.link.is_some() || model.guide.unmodified_scenario().is_some()}
-                    hides_log_editor={!stage::network::is_offered(model)}
-                    moment={matches!(open, Some(Dialog::Health | Dialog::Why)).then(|| self.moment())} reason={model.guide.reason.clone()} send={send.clone()} />
-                { notice::view(model.notice.as_ref(), model.stepping.as_deref(), send) }
             </>
         }
     }
@@ -143,11 +119,8 @@ impl App {
     pub(super) fn story(&self) -> Story {
         let (model, send, frame) = (&self.model, &self.send, &self.model.frame);
         let telling = story::narrate_run(&frame.cluster, &frame.violations, model.player.events());
-        let is_on_stage = !(model.is_workbench() || model.screen.present || model.screen.embedded);
-        let is_guided = is_on_stage
-            && !is_modified(&frame.cluster)
-            && model.guide.unmodified_scenario().is_none()
-            && model.stepping.is_none();
+        let narrator = model.layout().narrator;
+        let is_guided = narrator == Some(Narrator::Card) && !is_modified(&frame.cluster);
         let next =
             is_guided.then(|| live::adapt_suggestion(model, story::next(&frame.cluster, &model.guide.tried)));
         let card = next.as_ref().and_then(|next| guide::card(model, next));
@@ -157,6 +130,11 @@ impl App {
         let offers = story::offers(&frame.cluster).map(|offer| guide::adapt_offer(model, offer));
         let side =
             story::describe_side(&frame.cluster, &offers[0]).map(|side| AttrValue::from(side.to_string()));
+        let has_own_buttons = matches!(narrator, Some(Narrator::Lesson | Narrator::Puzzle));
+        let crash = (offers[1].action == Action::Start && !has_own_buttons)
+            .then(|| story::offer(&frame.cluster, Action::Crash))
+            .filter(|crash| story::describe_revival(crash).is_none());
+        let action_buttons = html! { <ActionButtons {offers} {crash} {side} {next} send={send.clone()} /> };
         Story {
             health: health::line(
                 (!model.learning.is_asking()).then_some(&telling),
@@ -164,9 +142,9 @@ impl App {
                 model.learning.is_for_beginners(),
                 send,
             ),
-            faults: network::fault_buttons(model, send),
-            action_buttons: html! { <ActionButtons {offers} {side} {next} send={send.clone()} /> },
-            guide: view::guide::view(model, is_guided, card.as_ref(), send),
+            status: status::view(model, send),
+            guide: view::guide::view(model, card.as_ref(), &action_buttons, send),
+            action_buttons: if has_own_buttons { Html::default() } else { action_buttons },
             is_your_turn: card.as_ref().is_some_and(|card| card.is_your_turn),
             is_troubled: !telling.is_healthy,
             headline: if model.learning.is_asking() {
@@ -180,8 +158,23 @@ impl App {
         }
     }
 
-    /// Draws the caption and the ring, together with the cached views around them.
+    /// Draws the regions between the two bars. All but the headline and the picture are cached.
     pub(super) fn stage(&self) -> Html {
+        let regions = &self.outer_regions;
+        html! {
+            <main class="stage">
+                if let Some(puzzles) = &self.model.puzzles { { view::puzzles::view(puzzles, &self.model, &self.send) } }
+                if !self.model.shows_puzzles() { { self.headline_and_picture() } }
+                { regions.picture_controls.clone() }
+                { regions.story.action_buttons.clone() }
+                { regions.story.guide.clone() }
+                { regions.logs.clone() }
+                <div class="sidebar">{ regions.command_and_data.clone() }{ regions.tool.clone() }</div>
+            </main>
+        }
+    }
+
+    fn headline_and_picture(&self) -> Html {
         let (model, send, story) = (&self.model, &self.send, &self.outer_regions.story);
         let quiet = model.learning.is_asking()
             || model.guide.unmodified_scenario().is_some() && model.playback.playing;
@@ -195,82 +188,62 @@ impl App {
             filling: stage::filling_servers(model),
         };
         html! {
-            <main class="stage">
-                <section class="now" aria-label={phrase!("stage.now").text()}>
-                    if self.second_part_listener.is_none() {
-                        <Caption told={model.reading.told.clone()} headline={guide::shows_headline(model).then(|| story.headline.clone())}
-                            troubled={story.is_troubled} {quiet} playing={model.playback.playing} send={send.clone()} />
-                    }
-                    { story.health.clone() }
-                    { story.faults.clone() }
-                </section>
-                <div class="cluster" oncontextmenu={view::stage::members::expand_on_right_click(send)}>
-                    if model.viewport.scene.is_some() { { view::diagram::view(model, send) } } else {
-                    <ContextProvider<FreePlay> context={play}>
-                    <Ring frame={self.ring.frame.clone()} now={self.ring.now} selection={model.selection} select={self.select.clone()}
-                        say={self.on_statement.clone()} still={model.playback.still} blink={model.min_visible_flight()} present={model.screen.present}
-                        lost={self.ring.lost.clone()} parting={model.screen.parting} part={self.on_partition_edit.clone()} grasp={self.on_message_drag.clone()}
-                        plain={!has_paper_words()} quiz={model.learning.is_asking()} {suggestion}
-                        playing={model.playback.playing} upcoming={requests::upcoming(&model.learning, &model.frame.cluster)}
-                        picked={answers::picked_servers(model)} pick={send.reform(|id| Msg::Learn(LessonMsg::Sweep(id)))}
-                        next_set={NextSetCommand::of(model)} deed={self.on_action.clone()} tallies={self.ring.tallies.clone()} />
-                    </ContextProvider<FreePlay>>
-                    }
-                </div>
-                { self.outer_regions.members.clone() }
-                { story.action_buttons.clone() }
-                { story.guide.clone() }
-                { self.outer_regions.store.clone() }
-            </main>
+                    <>
+                        <section class="now" aria-label={phrase!("stage.now").text()}>
+                            if self.second_part_listener.is_none() {
+                                <Caption told={model.reading.told.clone()} headline={guide::shows_headline(model).then(|| story.headline.clone())}
+                                    troubled={story.is_troubled} {quiet} playing={model.playback.playing} send={send.clone()} />
+                            }
+                            <div class="status">{ story.health.clone() }{ story.status.clone() }</div>
+                        </section>
+                        <div class="cluster" oncontextmenu={menu::expand_on_right_click(send)}>
+                            if model.viewport.scene.is_some() { { view::diagram::view(model, send) } } else {
+                            <ContextProvider<FreePlay> context={play}>
+                            <Ring frame={self.ring.frame.clone()} now={self.ring.now} selection={model.selection} select={self.select.clone()}
+                                say={self.on_statement.clone()} still={model.playback.still} blink={model.min_visible_flight()} present={model.screen.present}
+                                lost={self.ring.lost.clone()} parting={model.screen.parting} part={self.on_partition_edit.clone()} grasp={self.on_message_drag.clone()}
+                                plain={!has_paper_words()} quiz={model.learning.is_asking()} {suggestion}
+                                playing={model.playback.playing} upcoming={requests::upcoming(&model.learning, &model.frame.cluster)}
+                                picked={answers::picked_servers(model)} pick={send.reform(|id| Msg::Learn(LessonMsg::Sweep(id)))}
+                                next_set={NextSetCommand::of(model)} deed={self.on_action.clone()} tallies={self.ring.tallies.clone()} />
+                            </ContextProvider<FreePlay>>
+                            }
+                        </div>
+                        </>
         }
     }
 
-    /// Draws the store: command, log and data. The History draws logs and data by itself.
-    pub(super) fn store(&self) -> Html {
-        let (model, send, quiz) = (&self.model, &self.send, self.model.learning.is_asking());
-        let subject = lesson::subject::of(model);
-        let (moment, selection, plain) = (self.moment(), model.selection, !has_paper_words());
-        let logs = logs::Props { moment, selection, fresh: false, plain, quiz, send: send.clone() };
-        html! {
-            <>
-            <div class={classes!("store", model.has_stage_field().then_some("has-field"))} onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
-                { field::view(model, send) }
-                if !model.shows_history() {
-                    if subject.has_terms { <LogsWithTerms ..logs /> } else { <Logs ..logs /> }
-                    <DataSheet moment={self.moment()} {quiz} has_example={guide::begins_with_idle_write(model)}
-                        is_brief={!subject.has_data} />
-                }
-            </div>
-            if model.shows_history() { { view::diagram::holdings::view(&model.frame, quiz) } }
-            </>
+    /// Draws the logs. The History has its own, and gets only their text for screen readers here.
+    pub(super) fn logs(&self) -> Html {
+        let model = &self.model;
+        let quiz = model.learning.is_asking();
+        let logs = logs::Props {
+            moment: self.moment(),
+            selection: model.selection,
+            fresh: false,
+            plain: !has_paper_words(),
+            quiz,
+            send: self.send.clone(),
+        };
+        match model.layout().picture {
+            Picture::Puzzle => Html::default(),
+            Picture::History => view::diagram::holdings::view(&model.frame, quiz),
+            Picture::Ring | Picture::Logs => html! {
+                <div class="logs" onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
+                    if lesson::subject::of(model).has_terms { <LogsWithTerms ..logs /> } else { <Logs ..logs /> }
+                </div>
+            },
         }
     }
 
-    /// Draws the bottom bar, and the strip of the whole run.
-    pub(super) fn time(&self) -> Html {
-        let (model, send, screen) = (&self.model, &self.send, &self.model.screen);
-        let mut panes = model.panes();
-        panes.set(Pane::Console, panes.has(Pane::Console) && screen.rail != Rail::Learn);
-        let has_history = panes.has(Pane::History);
+    pub(super) fn command_and_data(&self) -> Html {
+        let layout = self.model.layout();
+        let has_commands = layout.tool == Some(Tool::Commands);
         html! {
-            <section class="time" aria-label={phrase!("stage.time").text()}>
-                <div class="transport">
-                    <PlaybackButtons playing={model.playback.playing} send={send.clone()} />
-                    if guide::awaits_play(model) { <p class="play-hint" data-announce="">{ phrase!("time.awaits_play").text() }</p> }
-                    { clock_and_slowdown(model.now, model.pace(), (model.playback.stop, model.playback.slowdown()), send) }
-                    if screen.embedded {
-                        { dock::view_switch(has_history, send) }{ embed::full_page_link() }
-                    } else {
-                        if screen.present {
-                            { dock::presenter(&notes::slide(model), has_history, send) }
-                        } else if has_history && model.learning.link.is_none() {
-                            { branch_button(model.branches.name(), send) }
-                        }
-                        <Dock {panes} panel={screen.panel} in_lesson={model.learning.link.is_some()} send={send.clone()} />
-                    }
-                </div>
-                if has_history || screen.has_strip { { view::overview::view(model, send) } }
-            </section>
+            if layout.picture != Picture::Puzzle {
+                if has_commands || layout.host != Host::Embedded { { field::view(&self.model, &self.send) } }
+                if has_commands || layout.tool.is_none() && layout.picture != Picture::History { { data::view(&self.model, &self.send) } }
+            }
         }
     }
 }

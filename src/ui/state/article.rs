@@ -59,7 +59,7 @@ pub(crate) fn pass_page_key(model: &mut Model, direction: Direction) -> bool {
 /// Passes Escape on to the article if it has nothing to close.
 pub(crate) fn pass_escape(model: &mut Model) {
     let has_selection = model.selection.is_some() || model.asked.is_some();
-    if model.screen.embedded && !has_selection && model.screen.dialog.is_none() {
+    if model.screen.embedded && !has_selection && model.screen.sheet().is_none() {
         post(model, "key", json!({ "key": "Escape" }));
     }
 }

@@ -8,6 +8,7 @@ use crate::sim::statement::{Setup, Statement};
 use crate::story::card::Card;
 use crate::story::last_action::{LastAction, MAX_STATEMENTS};
 use crate::story::{self, Action, Offer, Scene, Suggestion, TriedActions};
+use crate::ui::state::lesson;
 use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::lesson::requests::fit_to_task;
 use crate::ui::state::model::Model;
@@ -15,10 +16,10 @@ use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::runs::{self, RunsMsg};
 use crate::ui::state::run::situation;
-use crate::ui::state::screen::{self, Dialog, Rail};
+use crate::ui::state::screen::{self};
 use crate::ui::state::statements::apply_from_ui;
 use crate::ui::state::types::guide::Guide;
-use crate::ui::state::types::panes::Pane;
+use crate::ui::state::types::layout::{Sheet, Tool};
 use crate::words::language::phrase;
 
 /// Idle microseconds after which a client writes.
@@ -50,10 +51,8 @@ pub(crate) fn resume(model: &mut Model) {
     // A lesson controls playback itself, and counts every statement as an action.
     if model.learning.link.is_none() {
         model.playback.resume();
-        // The inspector may be covering the logs.
-        if !model.screen.open.has(Pane::Inspector) {
-            (model.selection, model.asked) = (None, None);
-        }
+        model.screen.close_if_open(Tool::Why);
+        screen::close_menu(model);
     }
 }
 
@@ -85,13 +84,12 @@ pub(crate) fn start_over(model: &mut Model, servers: Option<u16>) {
         model.notice = Some(Notice::new(model.runs.said.clone(), phrase!("notice.discard").text(), discard));
         return;
     }
-    if model.screen.rail == Rail::Learn || model.learning.link.is_some() {
-        screen::close(model, Pane::Console);
-    }
+    lesson::opening::leave(model);
     let (run, usual) = (model.player.recording(), Model::first_setup());
     let is_own = model.guide.scenario.is_none() && model.guide.situation.is_none() && !run.is_real();
     let servers = servers.unwrap_or(if is_own { run.setup.servers } else { usual.servers });
     runs::start_new_run(model, Setup { servers, ..usual });
+    model.screen.close_if_open(Tool::Settings);
     Rc::make_mut(&mut model.talk).take_input();
     model.errands.push(SideEffect::FillLine);
     model.guide.tried.actions.clear();
@@ -99,16 +97,19 @@ pub(crate) fn start_over(model: &mut Model, servers: Option<u16>) {
     model.errands.extend([SideEffect::Learn(LessonEffect::Address(String::new())), SideEffect::OpenNoRun]);
 }
 
-/// Shows the short answer to *Why?*. Time waits meanwhile, so that the answer stays true.
+/// Shows the short answer to *Why?*. A simulated run waits meanwhile, so that the answer can be read.
 pub(crate) fn explain(model: &mut Model) {
-    let frame = &model.frame;
-    model.guide.reason = Some(story::reason(&frame.cluster, &frame.violations, model.player.events()));
-    (model.screen.dialog, model.playback.held) = (Some(Dialog::Why), true);
+    model.asked = None;
+    model.screen.open_tool(Tool::Why);
+    if !model.is_live() {
+        model.is_paused_by_explanation |= std::mem::take(&mut model.playback.playing);
+    }
 }
 
 /// Runs the statements that fix the cluster's problem, and resumes playback.
 pub(crate) fn apply_remedy(model: &mut Model, statements: Vec<Statement>) {
-    (model.screen.dialog, model.asked) = (None, None);
+    model.screen.dialog = None;
+    model.screen.close_if_open(Tool::Why);
     statements.into_iter().for_each(|statement| apply_from_ui(model, statement));
     model.playback.resume();
 }
@@ -197,10 +198,7 @@ pub(crate) fn sync(model: &mut Model) {
     // Real servers don't pause. With them, a pause never counts as chosen, so that the next action resumes playback.
     let is_real = model.live.is_some() && model.player.recording().is_real();
     let Model { guide, playback, screen, .. } = model;
-    if screen.dialog != Some(Dialog::Why) && guide.reason.take().is_some() {
-        playback.held = false;
-    }
-    if screen.dialog != Some(Dialog::Share) {
+    if screen.sheet() != Some(Sheet::Share) {
         playback.playing |= std::mem::take(&mut guide.resumes_after_sharing);
     }
     playback.is_pause_chosen &= !playback.playing && !is_real;

@@ -10,7 +10,6 @@ use crate::ui::state::picture::Drawing;
 use crate::ui::state::time::room::{Needs, Room};
 use crate::ui::state::time::viewport::Present;
 use crate::ui::state::types::panes::Pane;
-use crate::ui::state::types::screen::Panel;
 use crate::words::format_time;
 use crate::words::language::phrase;
 
@@ -36,11 +35,7 @@ pub(crate) fn sync(model: &mut Model, wall: Option<f64>) {
     if model.learning.link.is_some() || model.screen.lesson_view.is_some() {
         follow_lesson(model);
     }
-    let is_shown = model.shows_history();
-    if matches!(model.screen.panel, Panel::Logs | Panel::History) {
-        model.screen.panel = if is_shown { Panel::History } else { Panel::Logs };
-    }
-    match is_shown {
+    match model.shows_history() {
         true => update(model, wall),
         false if model.viewport.scene.is_some() => model.viewport.clear(),
         false => {}

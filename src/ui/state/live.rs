@@ -21,8 +21,8 @@ use crate::ui::state::lesson::preview;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
-use crate::ui::state::screen::Dialog;
 use crate::ui::state::types::branches::BranchMsg;
+use crate::ui::state::types::layout::Sheet;
 use crate::ui::state::types::live::{Connection, Live, LiveMsg, Tracking};
 use crate::words::language::phrase;
 
@@ -90,7 +90,7 @@ pub(crate) fn intercept(model: &mut Model, msg: &Msg) -> bool {
     let wants_present = matches!(msg, Msg::Latest) || matches!(msg, Msg::PlayOrPause) && is_only_paused;
     let is_live = model.is_live();
     let Some(live) = &mut model.live else { return false };
-    let is_sharing = model.screen.dialog == Some(Dialog::Share);
+    let is_sharing = model.screen.sheet() == Some(Sheet::Share);
     if !is_sharing {
         live.was_live_before_sharing = is_live;
     }

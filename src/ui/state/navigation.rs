@@ -13,7 +13,6 @@ use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::run::runs::{self, RunsMsg};
 use crate::ui::state::run::{assignment, scenario, sharing};
 use crate::ui::state::screen;
-use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::screen::Home;
 use crate::ui::state::types::stage::StageMsg;
 
@@ -29,9 +28,8 @@ pub(crate) fn before_message(model: &mut Model, msg: &Msg) {
     if may_depart && !is_away(model) {
         let screen = &model.screen;
         model.screen.home = Some(Home {
-            rail: screen.rail,
-            panel: screen.panel,
-            has_rail: screen.open.has(Pane::Console),
+            tool: screen.tool(),
+            shelf: screen.shelf(),
             is_presenting: screen.present,
             has_own_run: runs::needs_saving(model),
         });
@@ -101,7 +99,7 @@ pub(crate) fn remember_address(model: &mut Model, fragment: &str) {
     }
 }
 
-/// Leaves the lesson or scenario, and brings back the run and the left rail from before.
+/// Leaves the lesson or scenario, and brings back the run, the tool and the library from before.
 fn return_home(model: &mut Model) {
     let home = model.screen.home.take();
     // A lecture plan starts the presenter view by itself.
@@ -111,8 +109,12 @@ fn return_home(model: &mut Model) {
     opening::leave(model);
     scenario::leave(model);
     if let Some(home) = home.filter(|home| home.is_presenting == model.screen.present) {
-        model.screen.rail = home.rail;
-        model.screen.panel = home.panel;
-        model.screen.open.set(Pane::Console, home.has_rail);
+        match home.tool {
+            Some(tool) => model.screen.open_tool(tool),
+            None => model.screen.close_tool(),
+        }
+        if let Some(shelf) = home.shelf {
+            model.screen.open_library(shelf);
+        }
     }
 }

@@ -1,4 +1,4 @@
-//! Log puzzles in the page: a screen that covers the stage, with two addresses. A run is watched as a generated lesson.
+//! Log puzzles in the page: a table in place of the run, with two addresses. A run is watched as a generated lesson.
 
 use std::pin::pin;
 use std::rc::Rc;
@@ -17,6 +17,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::assignment;
+use crate::ui::state::screen::Dialog;
 use crate::ui::state::types::puzzles::{
     Disclosure, LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, PuzzleMsg, Puzzles,
 };
@@ -75,6 +76,7 @@ fn show(model: &mut Model, mode: Mode) {
         model.puzzles = Some(Rc::new(new));
     }
     lesson::update(model, LessonMsg::Leave);
+    model.screen.close_tool();
     (model.playback.playing, model.screen.dialog) = (false, None);
 }
 
@@ -200,7 +202,9 @@ pub(crate) fn intercept(model: &mut Model, msg: &Msg) -> bool {
         Msg::Linked(fragment) if fragment == "#play" => return false,
         Msg::Linked(_) => close(model),
         Msg::StartOver
-        | Msg::Learn(LessonMsg::Open(_) | LessonMsg::OpenDaily | LessonMsg::ShowResults(_))
+        | Msg::Learn(
+            LessonMsg::Open(_) | LessonMsg::OpenDaily | LessonMsg::OpenReview | LessonMsg::ShowResults(_),
+        )
         | Msg::Runs(
             RunsMsg::New
             | RunsMsg::Begin { .. }
@@ -211,13 +215,14 @@ pub(crate) fn intercept(model: &mut Model, msg: &Msg) -> bool {
             close(model);
         }
         _ if !is_shown => return false,
-        Msg::Learn(LessonMsg::Show)
+        Msg::Show(Dialog::NewRun | Dialog::Branches | Dialog::Health)
+        | Msg::Explain
         | Msg::Rail(_)
         | Msg::Toggle(_)
         | Msg::Say(_)
         | Msg::Do(_)
         | Msg::Remedy(_)
-        | Msg::Stage(StageMsg::ShowNetwork | StageMsg::EditLogs)
+        | Msg::Stage(StageMsg::ShowNetwork | StageMsg::EditLogs | StageMsg::OpenTool(_))
         | Msg::Try(_) => close(model),
         Msg::Page(Direction::Onward) | Msg::Learn(LessonMsg::Next) | Msg::Notes(PresenterMsg::Next) => {
             advance(model)
@@ -243,7 +248,7 @@ pub(crate) fn intercept(model: &mut Model, msg: &Msg) -> bool {
     model.puzzles.is_some()
 }
 
-fn close(model: &mut Model) {
+pub(crate) fn close(model: &mut Model) {
     let effects = model.errands.len();
     lesson::update(model, LessonMsg::Leave);
     // The browser may have gone to another address already.

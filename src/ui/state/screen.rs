@@ -1,56 +1,59 @@
-//! Opens and closes panes, tabs and dialogs, and switches the theme.
+//! Opens and closes tools and dialogs, and switches the theme.
 
-use crate::sim::statement::{Ends, Party};
+pub(crate) mod panes;
+
 use crate::ui::base::selection::Selection;
 use crate::ui::state::lesson;
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::run::runs::autosave;
-use crate::ui::state::types::panes::{Pane, Panes};
+use crate::ui::state::time::notes;
+use crate::ui::state::types::layout::{Host, Layout, Narrator, Picture, Section, Sheet, Shelf, Tool};
 use crate::ui::state::types::press::Focus;
+use crate::ui::state::types::puzzles::Mode;
+use crate::ui::state::types::stage::StageMsg;
 use crate::words::language::current;
 
 pub use crate::ui::state::types::screen::{Dialog, Panel, Preferences, Rail, Screen, Theme};
 
 impl Model {
-    /// Returns the panes on the screen: those that were opened, and those that a selection or a lesson needs.
-    pub(crate) fn panes(&self) -> Panes {
+    pub(crate) fn layout(&self) -> Layout {
         let screen = &self.screen;
-        let mut panes = screen.open;
-        let inspects = self.asked.is_some()
-            || match self.selection {
-                Some(Selection::Message(_)) => true,
-                Some(Selection::Server(_)) if self.has_paper_words() => true,
-                selection => selection.is_some() && !screen.present && !self.has_menu(),
-            };
-        panes.set(
-            Pane::Inspector,
-            (panes.has(Pane::Inspector) || inspects) && !screen.folded && !screen.embedded,
-        );
-        panes.set(Pane::Console, panes.has(Pane::Console) && !screen.folded);
-        panes
+        let host = match (screen.embedded, screen.present) {
+            (true, _) => Host::Embedded,
+            (false, true) => Host::Presenting,
+            (false, false) => Host::Page,
+        };
+        let sheet = screen.sheet();
+        if let Some(puzzles) = self.puzzles.as_ref().filter(|_| self.shows_puzzles()) {
+            let tool = (matches!(puzzles.mode, Mode::Own { .. }) && !screen.present).then_some(Tool::Editor);
+            return Layout { host, picture: Picture::Puzzle, narrator: Some(Narrator::Puzzle), tool, sheet };
+        }
+        let picture = match (self.shows_history(), screen.prefers_logs && !screen.parting) {
+            (true, _) => Picture::History,
+            (false, true) => Picture::Logs,
+            (false, false) => Picture::Ring,
+        };
+        Layout { host, picture, narrator: self.narrator(host, picture), tool: screen.tool(), sheet }
     }
 
-    /// Returns whether the selected server or link has its menu open. In the dense layout, or with the inspector open,
-    /// it is inspected instead.
+    fn narrator(&self, host: Host, picture: Picture) -> Option<Narrator> {
+        if self.learning.link.is_some() {
+            Some(Narrator::Lesson)
+        } else if self.stepping.is_some() {
+            Some(Narrator::Script)
+        } else if notes::are_told(self) {
+            Some(Narrator::Notes)
+        } else {
+            (host == Host::Page && picture != Picture::History).then_some(Narrator::Card)
+        }
+    }
+
+    /// Returns whether the selected server, link, message or client has its menu open.
     pub(crate) fn has_menu(&self) -> bool {
-        let is_pressable = matches!(
-            self.selection,
-            Some(
-                Selection::Server(_)
-                    | Selection::Link(Ends { from: Party::Server(_), to: Party::Server(_), .. })
-            )
-        );
-        let is_inspected =
-            self.asked.is_some() || self.screen.open.has(Pane::Inspector) && !self.screen.folded;
-        is_pressable && !is_inspected && !self.is_workbench() && !self.screen.embedded && !self.screen.parting
-    }
-
-    /// Returns whether the command line is on the stage. There is only one, and the console or a lesson may have it.
-    pub(crate) fn has_stage_field(&self) -> bool {
-        let has_console = self.panes().has(Pane::Console) && self.screen.rail == Rail::Console;
-        !has_console && self.learning.link.is_none() && !self.screen.embedded
+        let is_pressable = !matches!(self.selection, None | Some(Selection::Entry(..) | Selection::Event(_)));
+        is_pressable && !self.screen.hides_menu && !self.screen.parting
     }
 
     /// Returns whether the page uses the paper's words: by the switch, or in a lesson or challenge that isn't for
@@ -75,90 +78,67 @@ impl Model {
             self.reading.told = self.telling.told.clone();
         }
     }
+}
 
-    /// Returns whether to use the dense layout, with smaller type: in a lesson, or with two or
-    /// more panes open.
-    pub(crate) fn is_workbench(&self) -> bool {
-        self.learning.link.is_some()
-            || (self.screen.open.iter().filter(|pane| *pane != Pane::History).count() > 1
-                && !self.screen.present
-                && !self.screen.embedded)
+/// Closes the tool. Closing *Inside* or *Why?* also ends the selection that it was about.
+pub(crate) fn close_tool(model: &mut Model) {
+    if matches!(model.screen.tool(), Some(Tool::Inside | Tool::Why)) {
+        model.selection = None;
+    }
+    model.screen.close_tool();
+}
+
+/// Drops the state of a tool or menu that is no longer open. A run that *Why?* has paused goes on.
+pub(crate) fn sync(model: &mut Model) {
+    if model.screen.tool() != Some(Tool::Why) {
+        model.asked = None;
+        model.selection.take_if(|it| matches!(it, Selection::Event(_)));
+        model.playback.playing |= std::mem::take(&mut model.is_paused_by_explanation);
+    }
+    if model.stage.log_editor.is_none() {
+        model.screen.close_if_open(Tool::Editor);
+    }
+    if model.screen.expanded_menu != model.selection {
+        model.screen.expanded_menu = None;
     }
 }
 
-/// Opens a pane, or closes it if it is open.
-pub(crate) fn toggle(model: &mut Model, pane: Pane) {
-    let opens = !model.panes().has(pane);
-    match pane {
-        Pane::Console if opens || model.screen.rail == Rail::Learn => {
-            return model.screen.show_rail(Rail::Console);
-        }
-        Pane::Console if model.learning.link.is_some() => return model.screen.show_rail(Rail::Learn),
-        Pane::History if opens && model.learning.link.is_none() => model.screen.panel = Panel::History,
-        Pane::Inspector if opens => (model.screen.folded, model.screen.panel) = (false, Panel::Server),
-        Pane::Console | Pane::History | Pane::Inspector | Pane::Legend => {}
-    }
-    match opens {
-        true => model.screen.open.set(pane, true),
-        false => close(model, pane),
+/// Closes the selection's menu. *Inside* goes on showing the selection.
+pub(crate) fn close_menu(model: &mut Model) {
+    model.screen.hides_menu = true;
+    if model.screen.tool() != Some(Tool::Inside) {
+        model.selection = None;
     }
 }
 
-/// Closes a pane. Closing the inspector ends the selection, and closing the rail ends the lesson.
-pub(crate) fn close(model: &mut Model, pane: Pane) {
-    match pane {
-        Pane::Inspector => (model.selection, model.asked) = (None, None),
-        Pane::Console => {
-            lesson::update(model, LessonMsg::Leave);
-            model.screen.rail = Rail::Console;
-        }
-        Pane::History | Pane::Legend => {}
-    }
-    model.screen.open.set(pane, false);
+/// Opens a tab of the library.
+pub(crate) fn open_library(model: &mut Model, shelf: Shelf) {
+    open_dialog(model, Dialog::Runs);
+    model.screen.open_library(shelf);
+    lesson::opening::request_index(model);
 }
 
-/// Shows the logs or the lesson on a phone once the pane that was in their place is gone.
-pub(crate) fn sync_panel(model: &mut Model) {
-    let panes = model.panes();
-    if model.screen.panel.pane().is_some_and(|pane| pane != Pane::History && !panes.has(pane)) {
-        let is_learning = model.screen.rail == Rail::Learn && panes.has(Pane::Console);
-        model.screen.panel = if is_learning { Panel::Learn } else { Panel::Logs };
-    }
-}
-
-/// Shows all actions of the selection, or only the main ones. If neither a menu nor the bar under the ring has the
-/// actions, the inspector has them, so it must not stay hidden.
-pub(crate) fn expand_menu(model: &mut Model, expands: bool) {
-    model.screen.expanded_menu = model.selection.filter(|_| expands);
-    model.screen.folded &= model.has_menu() || model.screen.present || model.screen.embedded;
-}
-
-/// Opens a tab of the left rail.
-pub(crate) fn open_rail(model: &mut Model, rail: Rail) {
-    model.screen.dialog.take_if(|dialog| *dialog == Dialog::Menu);
-    match rail {
-        Rail::Learn => lesson::update(model, LessonMsg::Show),
-        rail => model.screen.show_rail(rail),
-    }
-}
-
-/// Shows another panel on a phone.
-pub(crate) fn open_panel(model: &mut Model, panel: Panel) {
-    let screen = &mut model.screen;
-    let has_history = screen.open.has(Pane::History) && panel != Panel::Logs;
-    (screen.panel, screen.open, screen.folded) = (panel, Panes::default(), false);
-    screen.open.set(Pane::History, has_history);
-    panel.pane().into_iter().for_each(|pane| screen.open.set(pane, true));
-    if panel == Panel::Rail && screen.rail == Rail::Learn {
-        screen.rail = Rail::Console;
-    }
-}
-
-/// Opens a dialog. The palette has its own `open`, which also fills it.
+/// Opens a dialog, or the tool that has its content. The palette has its own `open`, which also fills it.
 pub(crate) fn open_dialog(model: &mut Model, dialog: Dialog) {
     // Clear the old status message, which would be misleading in a new dialog.
     model.runs.said.clear();
     model.runs.is_too_large = !autosave::is_storable(model);
+    match dialog {
+        Dialog::NewRun => model.screen.open_section(Section::NewRun),
+        Dialog::Health => model.screen.open_section(Section::Health),
+        Dialog::Branches => model.screen.open_tool(Tool::Branches),
+        Dialog::Why => model.screen.open_tool(Tool::Why),
+        Dialog::Scenarios => model.screen.open_library(Shelf::Scenarios),
+        Dialog::Keys
+        | Dialog::Look
+        | Dialog::Runs
+        | Dialog::Palette
+        | Dialog::Picture
+        | Dialog::About
+        | Dialog::Beside
+        | Dialog::Share
+        | Dialog::Menu => {}
+    }
     model.screen.dialog = Some(dialog);
 }
 
@@ -170,10 +150,8 @@ pub(crate) fn on_dialog_closed(model: &mut Model, dialog: Dialog) {
 /// Shows why a picture wasn't saved: in the dialog that asked for the picture, or else in the headline.
 pub(crate) fn report_unsaved_picture(model: &mut Model, why: &str) {
     let text = format!("The picture cannot be saved: {why}.");
-    if model.screen.dialog == Some(Dialog::Picture) {
+    if model.screen.sheet() == Some(Sheet::Share) {
         model.runs.said = text;
-    } else if model.screen.dialog == Some(Dialog::Share) {
-        model.sharing.said = text;
     } else {
         model.telling.refuse(model.now, &text);
     }
@@ -181,6 +159,7 @@ pub(crate) fn report_unsaved_picture(model: &mut Model, why: &str) {
 
 /// Begins or ends the presentation.
 pub(crate) fn toggle_presenting(model: &mut Model) {
+    model.screen.dialog = None;
     model.screen.set_presenting(!model.screen.present);
     model.errands.push(SideEffect::Paint);
 }
@@ -200,47 +179,35 @@ pub(crate) fn change_theme(model: &mut Model) {
     apply_preferences(model, Preferences { theme, ..model.screen.look });
 }
 
-/// Returns what a press of Escape does. Each press closes one thing: first a dialog, a field or a selection, then a pane,
-/// and last the presenter view.
+/// Returns what a press of Escape does. Each press closes one thing: first a dialog, a field or a menu, then the tool,
+/// and last the presenter view. Escape never leaves a lesson, because that would lose work.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn message_for_escape(model: &Model, focus: Focus) -> Msg {
     let screen = &model.screen;
-    let is_typing = focus == Focus::Text || model.stage.help.is_some() || model.stage.mistake.is_some();
-    let has_selection = model.selection.is_some() || model.asked.is_some() || screen.parting;
-    if screen.dialog.is_some() || is_typing || has_selection || screen.embedded {
-        return Msg::Escape;
-    }
-    message_to_close_pane(model).unwrap_or(if screen.present { Msg::Present } else { Msg::Escape })
-}
-
-/// Returns the message that closes one pane; `None` if Escape may close none. The History is a view, like the ring, and
-/// closing a lesson or a class's results would lose work.
-fn message_to_close_pane(model: &Model) -> Option<Msg> {
-    if model.shows_puzzles() {
-        return None;
-    }
-    let panes = model.panes();
-    let pane = [Pane::Legend, Pane::Inspector, Pane::Console].into_iter().find(|pane| panes.has(*pane))?;
-    let learning = &model.learning;
-    if pane != Pane::Console || learning.link.is_none() && learning.results.is_none() {
-        Some(Msg::Close(pane))
-    } else if model.screen.rail != Rail::Learn {
-        Some(Msg::Rail(Rail::Learn))
+    let is_typing = focus == Focus::Text || model.stage.mistake.is_some();
+    if screen.sheet().is_some() || is_typing || model.has_menu() || screen.parting {
+        Msg::Escape
+    } else if screen.tool().is_some() && !model.shows_puzzles() {
+        Msg::Stage(StageMsg::CloseDialog)
+    } else if model.learning.aside.is_some() && model.learning.link.is_some() {
+        Msg::Learn(LessonMsg::CloseAside)
+    } else if screen.present && !screen.embedded && model.selection.is_none() {
+        Msg::Present
     } else {
-        learning.aside.is_some().then_some(Msg::Learn(LessonMsg::CloseAside))
+        Msg::Escape
     }
 }
 
 /// Closes the dialog, or ends grouping, or else clears the selection.
 pub(crate) fn escape(model: &mut Model) {
     let screen = &mut model.screen;
-    if screen.dialog.is_some() {
+    if screen.sheet().is_some() {
         screen.dialog = None;
     } else if screen.parting {
         screen.parting = false;
     } else {
-        model.selection = None;
-        model.asked = None;
+        screen.close_if_open(Tool::Why);
+        close_menu(model);
         model.errands.push(SideEffect::LeaveLine);
     }
 }
@@ -251,23 +218,15 @@ pub(crate) fn apply_preferences(model: &mut Model, look: Preferences) {
     model.errands.extend([SideEffect::Paint, SideEffect::KeepLook]);
 }
 
-/// Focuses the command line, on the stage if it is there.
+/// Focuses the command field. If the window has no room for the field, the browser layer opens *Commands*.
 pub(crate) fn go_to_command(model: &mut Model) {
-    if !model.has_stage_field() {
-        return go_to_console(model);
+    if !model.screen.embedded || model.learning.link.is_some() {
+        model.errands.push(SideEffect::FocusCommand);
     }
-    model.screen.panel = Panel::Logs;
-    model.errands.push(SideEffect::FocusCommand);
 }
 
-/// Opens the console, and focuses its command line.
+/// Opens the tool *Commands*, and focuses the command field.
 pub(crate) fn go_to_console(model: &mut Model) {
-    if model.screen.embedded {
-        return;
-    }
-    // A lesson's task has its own command line, so stay in the lesson.
-    let is_here =
-        model.screen.rail == Rail::Learn && model.learning.task().is_some() && model.learning.is_staged();
-    model.screen.show_rail(if is_here { Rail::Learn } else { Rail::Console });
-    model.errands.push(SideEffect::FocusCommand);
+    model.screen.open_tool(Tool::Commands);
+    go_to_command(model);
 }

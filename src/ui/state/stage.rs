@@ -1,6 +1,6 @@
 //! The stage's controls: the command field with its answers, the seat and the menus.
 //!
-//! Every button here is a command. Unlike the console, the stage takes care of it: it chooses a free client and a leader,
+//! Every button here is a command. Outside lessons, the stage takes care of it: it chooses a free client and a leader,
 //! lets a command wait for its turn, and switches a removed server off.
 
 pub(crate) mod answers;
@@ -27,7 +27,6 @@ use crate::ui::state::console::command::{self, page_commands};
 use crate::ui::state::console::editing::{self, Edit};
 use crate::ui::state::console::mistakes;
 use crate::ui::state::find::palette;
-use crate::ui::state::guide;
 use crate::ui::state::lesson::requests::names_client;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
@@ -35,7 +34,9 @@ use crate::ui::state::notice::Notice;
 use crate::ui::state::run::{scenario, situation};
 use crate::ui::state::screen;
 use crate::ui::state::time::notes;
+use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::stage::{Help, Mistake, StageMsg};
+use crate::ui::state::{guide, lesson, puzzles, statements};
 use crate::words;
 use crate::words::language::phrase;
 
@@ -60,9 +61,9 @@ pub(crate) fn filling_servers(model: &Model) -> Vec<(ServerId, u64)> {
     words::configuration(cluster).into_iter().flat_map(|it| &it.learners).filter_map(percent).collect()
 }
 
-/// Returns whether the stage shows the user's own run, outside lessons, scenarios and the workbench.
+/// Returns whether the stage shows the user's own run, outside lessons, scenarios and embeds.
 pub(crate) fn is_free_play(model: &Model) -> bool {
-    model.has_stage_field() && !model.is_workbench() && model.guide.unmodified_scenario().is_none()
+    network::is_offered(model) && model.guide.unmodified_scenario().is_none()
 }
 
 /// Returns the button for a user's own run in which nothing new would happen: it is in the past, or its timers are off.
@@ -70,7 +71,7 @@ pub(crate) fn is_free_play(model: &Model) -> bool {
 pub(crate) fn way_on(model: &Model) -> Option<(&'static str, Msg)> {
     let (learning, cluster) = (&model.learning, &model.frame.cluster);
     let has_lines_left = model.stepping.as_ref().is_some_and(|script| script.next().is_some());
-    let is_led = model.guide.unmodified_scenario().is_some() || model.guide.shows_notes || has_lines_left;
+    let is_led = notes::are_told(model) || has_lines_left;
     if is_led || model.screen.embedded || model.live.is_some() {
         None
     } else if model.now < model.latest && learning.link.is_none() {
@@ -97,13 +98,7 @@ fn needs_timers(cluster: &Cluster) -> bool {
 pub(crate) fn update(model: &mut Model, msg: StageMsg) {
     match msg {
         StageMsg::Submit => submit(model),
-        StageMsg::Run(lines) => {
-            if model.stage.mistake.is_some() {
-                Rc::make_mut(&mut model.talk).take_input();
-            }
-            model.selection = model.selection.filter(|_| !model.has_menu());
-            lines.lines().for_each(|line| run_line(model, line));
-        }
+        StageMsg::Run(lines) => run_button(model, &lines),
         StageMsg::AddServer => {
             let seat = queue::next_server(model);
             seat.into_iter().for_each(|server| run_line(model, &format!("add {server}")));
@@ -119,9 +114,21 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
         }
         StageMsg::Target(leader) => model.stage.target = Some(leader),
         StageMsg::SwitchWords => screen::toggle_paper_words(model),
-        StageMsg::ExpandMenu(expands) => screen::expand_menu(model, expands),
-        StageMsg::ShowNetwork => (model.stage.shows_network, model.screen.dialog) = (true, None),
-        StageMsg::CloseDialog => (model.stage.shows_network, model.stage.log_editor) = (false, None),
+        StageMsg::ExpandMenu(expands) => model.screen.expanded_menu = model.selection.filter(|_| expands),
+        StageMsg::ShowNetwork => open_tool(model, Tool::Settings),
+        StageMsg::OpenTool(tool) => open_tool(model, tool),
+        StageMsg::OpenSection(section) => {
+            model.runs.said.clear();
+            model.screen.open_section(section);
+        }
+        StageMsg::CloseDialog => screen::close_tool(model),
+        StageMsg::OpenLibrary(shelf) => screen::open_library(model, shelf),
+        StageMsg::SwapPicture => model.screen.prefers_logs ^= true,
+        StageMsg::SwitchExactness => model.screen.runs_lines_exactly ^= true,
+        StageMsg::GoToStop(number) if model.guide.situation.is_some() => situation::go_to_step(model, number),
+        StageMsg::GoToStop(number) => notes::go_to_number(model, number),
+        StageMsg::LeaveCourse if model.shows_puzzles() => puzzles::close(model),
+        StageMsg::LeaveCourse => lesson::opening::leave(model),
         StageMsg::FreshCluster(servers) => guide::start_over(model, Some(servers)),
         StageMsg::EditLogs => log_editor::open(model),
         StageMsg::LogEditor(msg) => log_editor::update(model, msg),
@@ -151,18 +158,61 @@ pub(crate) fn press_button(model: &mut Model, action: Action) {
     }
 }
 
-/// Closes the dialog *Network and size*, closes the help and clears the command field's mistake, each only if `msg` is
-/// a message that dismisses it.
+fn open_tool(model: &mut Model, tool: Tool) {
+    if tool == Tool::Commands {
+        screen::go_to_console(model);
+        return;
+    }
+    if model.screen.tool() != Some(tool) {
+        model.errands.push(SideEffect::FocusRail);
+    }
+    if tool == Tool::Editor {
+        log_editor::open(model);
+    } else if tool == Tool::Why && model.screen.tool() != Some(tool) {
+        guide::explain(model);
+    } else {
+        model.screen.open_tool(tool);
+    }
+}
+
+/// Runs the commands of a button, one on each line.
+fn run_button(model: &mut Model, lines: &str) {
+    if model.stage.mistake.take().is_some() {
+        Rc::make_mut(&mut model.talk).take_input();
+    }
+    screen::close_menu(model);
+    for line in lines.lines() {
+        let parsed = script::parse_line(line);
+        // A wall needs the ring's full size, and the next press is usually *Write*.
+        if matches!(parsed, Ok(Some(Line::Act(Statement::Partition(_))))) {
+            model.screen.close_if_open(Tool::Settings);
+        }
+        match parsed {
+            Ok(Some(Line::Act(statement))) if model.learning.link.is_some() => {
+                statements::apply_from_ui(model, statement)
+            }
+            _ => run_line(model, line),
+        }
+    }
+}
+
+/// Closes the help and clears the command field's mistake, if `msg` dismisses them.
 pub(crate) fn before_message(model: &mut Model, msg: &Msg) {
-    model.stage.shows_network &= !matches!(msg, Msg::Stage(_) | Msg::Rail(_) | Msg::Show(_));
     if matches!(msg, Msg::Edit(_) | Msg::Escape | Msg::Act(_) | Msg::Key { .. }) {
-        (model.stage.help, model.stage.mistake) = (None, None);
+        model.stage.mistake = None;
+    }
+    if matches!(msg, Msg::Edit(Edit::Hear(_) | Edit::Paste(_) | Edit::Enter) | Msg::Escape)
+        || model.screen.tool() != Some(Tool::Commands)
+    {
+        model.stage.help = None;
     }
 }
 
 /// Runs the line in the field. A mistake stays there, so that it can be corrected.
 fn submit(model: &mut Model) {
-    if model.talk.input.trim().contains('\n') {
+    let prints_transcript = model.screen.runs_lines_exactly && model.screen.tool() == Some(Tool::Commands);
+    if model.talk.input.trim().contains('\n') || prints_transcript {
+        model.stage.help = None;
         return editing::edit(model, Edit::Enter);
     }
     let console = Rc::make_mut(&mut model.talk);
@@ -190,9 +240,10 @@ fn run_line(model: &mut Model, text: &str) {
         Ok(lines) => lines,
         Err(error) => return model.stage.mistake = Some(mistakes::of_syntax(cluster, text, &error)),
     };
+    let is_exact = model.screen.runs_lines_exactly || model.learning.link.is_some();
     match &lines[..] {
         [Line::Help(topic)] => open_help(model, topic.as_deref()),
-        [Line::Act(statement)] => match mistakes::of_type(cluster, statement) {
+        [Line::Act(statement)] if !is_exact => match mistakes::of_type(cluster, statement) {
             Some(mistake) => model.stage.mistake = Some(mistake),
             None => queue::enter(model, statement.clone(), names_client(text, statement)),
         },
@@ -201,6 +252,7 @@ fn run_line(model: &mut Model, text: &str) {
 }
 
 fn open_help(model: &mut Model, topic: Option<&str>) {
+    model.screen.open_tool(Tool::Commands);
     let text = match topic {
         None => return model.stage.help = Some(Help::Overview),
         Some(topic) if page_commands::is_page_topic(topic) => Ok(page_commands::PAGE_HELP.into()),

@@ -13,6 +13,7 @@ use crate::ui::state::find::operation_log;
 use crate::ui::state::find::reads::Comparison;
 use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::run::{runs, sharing};
+use crate::ui::state::screen::panes;
 use crate::ui::state::time::playback::Playback;
 use crate::ui::state::time::throttled_frame::ThrottledFrame;
 use crate::ui::state::time::vertical::VerticalHistory;
@@ -22,11 +23,12 @@ use crate::ui::state::types::article::Article;
 use crate::ui::state::types::branches::Branches;
 use crate::ui::state::types::guide::Guide;
 use crate::ui::state::types::last_statement::LastStatement;
+use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::lesson::LessonState;
 use crate::ui::state::types::live::Tracking;
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::runs::Runs;
-use crate::ui::state::types::screen::{Dialog, Panel, Screen};
+use crate::ui::state::types::screen::Screen;
 use crate::ui::state::types::sharing::Sharing;
 use crate::ui::state::types::stage::Stage;
 use crate::ui::state::{guide, history, lesson, navigation};
@@ -89,7 +91,7 @@ impl Model {
         };
         model.screen.embedded = remembered.embedded;
         model.screen.open = remembered.panes;
-        model.screen.panel = remembered.panes.iter().next().map_or(Panel::Logs, Panel::of);
+        panes::read_fields(&mut model);
         model.telling.update(&model.frame, &[], true);
         runs::resume(&mut model, remembered.runs, remembered.left_open);
         match remembered.returns {
@@ -105,6 +107,7 @@ impl Model {
             model.screen.lesson_view = Some(View::Ring);
         }
         history::sync(&mut model, None);
+        panes::write_fields(&mut model);
         model
     }
 
@@ -130,7 +133,8 @@ impl Model {
         lesson::on_run_replaced(self);
         guide::reset(self);
         // The answer was about the previous run.
-        self.screen.dialog.take_if(|dialog| *dialog == Dialog::Why);
+        self.screen.close_if_open(Tool::Why);
+        self.is_paused_by_explanation = false;
         self.stage = Stage::default();
         self.branches.begin();
         self.stepping = None;

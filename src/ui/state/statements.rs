@@ -15,7 +15,7 @@ use crate::ui::state::notice::Notice;
 use crate::ui::state::run::apply::{self, Fork, RunChange, refuse};
 use crate::ui::state::run::runs::autosave;
 use crate::ui::state::run::{actions, assignment, branches};
-use crate::ui::state::screen::{Dialog, Panel, Rail};
+use crate::ui::state::screen::Dialog;
 use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::types::branches::BranchMsg;
 use crate::ui::state::types::last_statement::{LastStatement, last_event_id};
@@ -99,12 +99,6 @@ fn offer_to_break_rule(model: &mut Model, statement: Statement) {
 fn record_statement(model: &mut Model, statement: &Statement) {
     model.guide.tried.record(statement);
     (model.guide.shows_notes, model.guide.situation) = (false, None);
-    // On a phone the inspector would hide the lesson's feedback.
-    if model.learning.link.is_some()
-        && (model.screen.panel, model.screen.rail) == (Panel::Server, Rail::Learn)
-    {
-        model.screen.show_rail(Rail::Learn);
-    }
     (model.guide.shortens_waits, model.guide.has_only_auto_write) = (false, false);
     model.guide.statement_event = model.player.events().last().map(|event| event.id);
     if let Some(open) = &mut model.guide.scenario {

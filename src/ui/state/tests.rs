@@ -10,6 +10,7 @@ pub(crate) mod explain;
 mod first_visit;
 pub(crate) mod highlight;
 mod history;
+mod layout;
 pub(crate) mod lesson;
 mod live;
 pub(crate) mod newcomers;

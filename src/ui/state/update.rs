@@ -21,14 +21,13 @@ use crate::ui::state::live::{self, Handover, orders, tracking};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
-use crate::ui::state::run::scenario;
 use crate::ui::state::run::{assignment, branches, compare_runs, origins, runs, sharing};
-use crate::ui::state::screen::{self, Dialog};
+use crate::ui::state::run::{scenario, situation};
+use crate::ui::state::screen::{self, Dialog, panes};
 use crate::ui::state::statements::{self, apply_from_ui, perform};
 use crate::ui::state::time::notes;
 use crate::ui::state::time::scrubbing;
 use crate::ui::state::time::seek::{self, continue_seek, sync_with_player};
-use crate::ui::state::types::explain::ExplainMsg;
 use crate::ui::state::types::live::LiveMsg;
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::{article, guide, history, navigation, puzzles, stage, typing};
@@ -38,15 +37,17 @@ use crate::why::Subject;
 /// render.
 pub fn update(model: &mut Model, msg: Msg) -> bool {
     let (frame, told) = (model.frame.clone(), model.reading.told.clone());
-    let (panes, scene) = (model.screen.panes_to_save(), model.viewport.scene.clone());
+    let (saved_panes, scene) = (model.screen.panes_to_save(), model.viewport.scene.clone());
     let effects = model.errands.len();
+    panes::read_fields(model);
     let mut needs_full_render = change(model, msg);
+    panes::write_fields(model);
     if model.live.is_some() {
         orders::send_next(model);
         // Side effects run after a render.
         needs_full_render |= model.errands.len() > effects;
     }
-    if model.screen.panes_to_save() != panes && !model.screen.embedded {
+    if model.screen.panes_to_save() != saved_panes && !model.screen.embedded {
         model.errands.push(SideEffect::KeepPanes);
     }
     article::report_changes(model);
@@ -154,17 +155,15 @@ fn apply_message(model: &mut Model, msg: Msg) {
         history::sync(model, None);
     }
     stage::before_message(model, &msg);
-    model.is_paused_by_explanation &= !(is_seek(&msg) || matches!(msg, Msg::PlayOrPause));
-    let may_resume = model.asked.is_some() && closes_explanation(&msg);
+    model.is_paused_by_explanation &= !(is_seek(&msg) || matches!(msg, Msg::PlayOrPause | Msg::Page(_)));
+
     if !(model.live.is_some() && live::intercept(model, &msg)) {
         match wall {
             Some(wall) => tick(model, wall),
             None => dispatch(model, msg),
         }
     }
-    if may_resume {
-        explain::resume_if_closed(model);
-    }
+
     stage::queue::run_due(model);
     if model.live.is_some() {
         tracking::sync(model);
@@ -215,6 +214,7 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::Beside(request) => compare_runs::update(model, request),
         Msg::Share(share) => sharing::update(model, share),
         Msg::Linked(fragment) => navigation::open_address(model, &fragment),
+        Msg::Learn(LessonMsg::Leave) => lesson::opening::return_to_list(model),
         Msg::Learn(learn) => update_course(model, |model| lesson::update(model, learn)),
         Msg::Page(direction) => on_page_key(model, direction),
         Msg::Lines(lines) => script_runner::update(model, lines),
@@ -246,10 +246,14 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::Pinch { apart, x } => scrubbing::pinch(model, apart, x),
         Msg::LookAt(part) => scrubbing::center_on(model, part),
         Msg::Whole => scrubbing::toggle_whole_run(model),
-        Msg::Rail(rail) => screen::open_rail(model, rail),
-        Msg::Panel(panel) => screen::open_panel(model, panel),
+        Msg::Rail(rail) => panes::open_rail(model, rail),
+        Msg::Panel(panel) => panes::open_panel(model, panel),
         Msg::Fold => model.screen.folded = !model.screen.folded,
         Msg::Show(Dialog::Palette) => palette::open(model),
+        Msg::Show(Dialog::Picture) => {
+            sharing::update(model, sharing::ShareMsg::Show);
+            screen::open_dialog(model, Dialog::Picture);
+        }
         Msg::Show(dialog) => screen::open_dialog(model, dialog),
         Msg::CloseDialog => model.screen.dialog = None,
         Msg::Closed(dialog) => screen::on_dialog_closed(model, dialog),
@@ -268,8 +272,8 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::SkipToNote => notes::skip(model),
         Msg::Explain => guide::explain(model),
         Msg::Remedy(statements) => guide::apply_remedy(model, statements),
-        Msg::Toggle(pane) => screen::toggle(model, pane),
-        Msg::Close(pane) => screen::close(model, pane),
+        Msg::Toggle(pane) => panes::toggle(model, pane),
+        Msg::Close(pane) => panes::close(model, pane),
         Msg::Live(msg) => update_live(model, msg),
         Msg::Stage(msg) => stage::update(model, msg),
         Msg::Puzzle(msg) => puzzles::update(model, msg),
@@ -315,10 +319,7 @@ fn apply_palette_input(model: &mut Model, change: palette::PaletteMsg) {
 fn sync_views(model: &mut Model, wall: Option<f64>) {
     lesson::sync::sync_step(model);
     guide::sync(model);
-    screen::sync_panel(model);
-    if model.screen.expanded_menu != model.selection {
-        model.screen.expanded_menu = None;
-    }
+    screen::sync(model);
     let is_real_time = model.min_visible_flight().0 > 0;
     let is_dragged = model.viewport.is_scrubbing();
     if let Some(wall) = wall.filter(|_| is_real_time && !is_dragged) {
@@ -365,17 +366,6 @@ fn is_seek(msg: &Msg) -> bool {
             | Msg::Seek(_)
             | Msg::GoTo(_)
             | Msg::BeforeViolation
-    )
-}
-
-/// Returns whether the message is one of the ways to close the answer to *Why?* and do nothing else.
-fn closes_explanation(msg: &Msg) -> bool {
-    matches!(
-        msg,
-        Msg::Ask(ExplainMsg::Close | ExplainMsg::Selected)
-            | Msg::Escape
-            | Msg::Close(Pane::Inspector)
-            | Msg::Toggle(Pane::Inspector)
     )
 }
 
@@ -428,6 +418,7 @@ fn on_page_key(model: &mut Model, direction: Direction) {
         (false, Direction::Onward) if has_line && model.now >= model.latest => {
             script_runner::update(model, script_runner::ScriptMsg::Next);
         }
+        (false, _) if model.guide.situation.is_some() => situation::step(model, direction),
         (false, _) => notes::turn_page(model, direction),
     }
 }

@@ -13,6 +13,7 @@ pub fn view() -> Html {
     };
     html! {
         <div class="about">
+            <p>{ phrase!("about.raft").text() }</p>
             <p>{ phrase!("about.real_raft").text() }</p>
             <dl>
                 <dt>{ phrase!("about.version").text() }</dt><dd>{ version::VERSION }</dd>

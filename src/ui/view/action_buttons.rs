@@ -14,6 +14,8 @@ use crate::words::with_gap;
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub offers: [Offer; 3],
+    /// *Crash the leader*, while the second button starts a server. The two then share that button's place.
+    pub crash: Option<Offer>,
     /// The side of a split network that gets the write, such as `to S5`. It is shown where the hints have no room.
     pub side: Option<AttrValue>,
     /// The best next step, whose button is black; `None` if nothing is suggested.
@@ -42,7 +44,14 @@ pub(crate) fn ActionButtons(props: &Props) -> Html {
         }
     };
     let name = phrase!("story.buttons").to_string();
-    html! { <div class="acts" role="group" aria-label={name}>{ for props.offers.iter().map(act) }</div> }
+    let [first, second, third] = &props.offers;
+    html! {
+        <div class="acts" role="group" aria-label={name}>
+            { act(first) }
+            <div class={props.crash.is_some().then_some("pair")}>{ act(second) }if let Some(crash) = &props.crash { { act(crash) } }</div>
+            { act(third) }
+        </div>
+    }
 }
 
 fn icon(action: Action) -> OutlineIcon {

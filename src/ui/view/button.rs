@@ -55,3 +55,11 @@ pub(crate) fn words_switch(class: &'static str, send: &Callback<Msg>) -> Html {
         </button>
     }
 }
+
+/// Draws a row of tabs. Each has its label, whether it is the open tab, and the message that opens it.
+pub(crate) fn tabs(tabs: Vec<(&'static str, bool, Msg)>, send: &Callback<Msg>) -> Html {
+    let tab = |(label, is_open, msg): (&'static str, bool, Msg)| {
+        html! { <button aria-pressed={is_open.to_string()} autofocus={is_open} onclick={send_on_click(msg, send)}>{ label }</button> }
+    };
+    html! { <div class="tabs">{ for tabs.into_iter().map(tab) }</div> }
+}

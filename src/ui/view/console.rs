@@ -1,4 +1,4 @@
-//! The console: the transcript and the command line.
+//! The transcript of commands, in the tool *Commands*.
 //!
 //! Every click that changes the cluster prints its statement here, so anything clicked can also be typed.
 
@@ -15,8 +15,10 @@ use crate::ui::state::console::state::ConsoleState;
 use crate::ui::state::console::state::line::{ErrorSpan, Line, LineContent};
 use crate::ui::state::msg::Msg;
 use crate::ui::view::button::button;
-use crate::ui::view::console::line::CommandLine;
 use crate::words::language::{phrase, translate};
+
+#[doc(hidden)]
+pub use crate::ui::legacy::wrappers::Console;
 
 #[derive(Properties)]
 pub struct Props {
@@ -32,7 +34,7 @@ impl PartialEq for Props {
 }
 
 #[component]
-pub fn Console(props: &Props) -> Html {
+pub(crate) fn Transcript(props: &Props) -> Html {
     let Props { talk, send } = props;
     let follow = use_auto_scroll((talk.gone, talk.lines.clone()));
     let return_to_end = follow.return_to_end;
@@ -43,14 +45,13 @@ pub fn Console(props: &Props) -> Html {
     html! {
         <div class="console">
             { toolbar(talk, send) }
-            <div class="output" role="group" aria-label={phrase!("dock.console").text()} tabindex="0" ref={follow.node} onscroll={follow.onscroll}>
+            <div class="output" role="group" aria-label={phrase!("rail.commands").text()} tabindex="0" ref={follow.node} onscroll={follow.onscroll}>
                 if talk.lines.is_empty() { { welcome(send) } }
                 <div role="log">{ for talk.lines.iter().enumerate().map(draw_line) }</div>
             </div>
-            { line::suggestion_list(talk, send) }
+
             <p class="usage" id="usage">{ line::usage(talk) }</p>
-            <CommandLine input={talk.input.clone()} offered={talk.offers.are_open()} chosen={talk.offers.chosen} send={send.clone()} />
-        </div>
+            </div>
     }
 }
 
@@ -67,7 +68,7 @@ fn toolbar(talk: &ConsoleState, send: &Callback<Msg>) -> Html {
         html! { <button {title} {disabled} onclick={press}>{ word }</button> }
     };
     html! {
-        <div class="tools" role="group" aria-label={phrase!("dock.console").text()}>
+        <div class="tools" role="group" aria-label={phrase!("rail.commands").text()}>
             { tool(phrase!("help.title").text(), phrase!("console.help").text(), Edit::Hear("help".into()), false) }
             { tool(phrase!("line.history").text(), phrase!("console.history").text(), Edit::Search, talk.history.is_empty()) }
             { tool(if talk.copied { phrase!("console.copied").text() } else { phrase!("console.copy").text() }, phrase!("console.copy.hint").text(), Edit::Copy, talk.lines.is_empty()) }
@@ -94,7 +95,7 @@ fn transcript_line(number: usize, line: &Line, is_last: bool) -> Html {
         LineContent::Typed { text, fault } => html! {
             <p key={number} class={classes!("typed", undone)} data-later={later} data-said={line.event.0.to_string()}>{ typed_line(text, *fault) }</p>
         },
-        LineContent::Asked(text) => html! { <p key={number} class="typed">{ text }</p> },
+        LineContent::Asked(text) => html! { <p key={number} class="typed" lang="en">{ text }</p> },
         LineContent::Clicked(text) => html! {
             <p key={number} class={classes!("clicked", undone)} data-later={later} data-said={line.event.0.to_string()}>
                 { phrase!("reply.at", time = clock::milliseconds(line.at)).to_string() }{ " " }<b>{ text }</b>

@@ -9,7 +9,7 @@ mod ends;
 pub(crate) mod highlights;
 pub(crate) mod holdings;
 mod pointer;
-mod tools;
+pub(crate) mod tools;
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -38,8 +38,7 @@ struct Props {
     scene: SharedScene,
     /// The moment whose logs and data are shown at the ends of the rows. It may lag behind `scene`.
     reading: Moment,
-    /// The visible range of the figure's time axis, whose events are listed in words. It is `None` while the run plays,
-    /// because the list would change too fast to read.
+    /// The visible range of the figure's time axis; `None` while the run plays.
     visible: Option<(i32, i32)>,
     /// If the playhead is scrolled out of view: the direction in which it lies, and its time as a fraction of the run.
     /// `None` while the playhead is visible.
@@ -107,29 +106,26 @@ fn Diagram(props: &Props) -> Html {
     let key = (room.has_key && words.is_none()).then(|| svg::draw_key(&scene.figure, &paint, room.width));
     let foreground = layers.foreground_from(props.visible.map(|(from, _)| from));
     let handlers = pointer::use_handlers(props);
-    let (ends, bar) = ends::use_ends(props, &paint);
-    let (tools, list) = tools::use_tools(props);
+    let ends = ends::use_ends(props, &paint);
+
     html! {
-        <>
-            <section class={classes!("history", room.style.is_upright().then_some("is-upright"))} ref={node} aria-label={phrase!("history.history").text()}>
-                <div class="history-page">
-                    { raw_svg("history-fixed", &(paint.definitions() + &names + &key.unwrap_or_default())) }
-                    <div class="history-past" onpointerdown={handlers.down} onpointermove={handlers.moved} onpointerup={handlers.up.clone()}
-                        onpointercancel={handlers.up} onpointerleave={handlers.left} ontouchmove={handlers.touch} onwheel={handlers.wheel}>
-                        <div class="history-scroll" ref={moving.scroll}>
-                            <div>{ raw_svg("history-layer", &layers.background(scene.range.0.max(scene.figure.begin), scene.range.1)) }</div>
-                            <i class="history-veil" ref={moving.veil}></i><i class="history-unknown" ref={moving.unknown}></i>
-                            <svg class="history-layer" aria-hidden="true" ref={moving.live}></svg>
-                            <div>{ raw_svg("history-layer", &(foreground + &layers.highlights(lines, points))) }</div>
-                        </div>
+        <section class={classes!("history", room.style.is_upright().then_some("is-upright"))} ref={node} aria-label={phrase!("history.history").text()}>
+            <div class="history-page">
+                { raw_svg("history-fixed", &(paint.definitions() + &names + &key.unwrap_or_default())) }
+                <div class="history-past" onpointerdown={handlers.down} onpointermove={handlers.moved} onpointerup={handlers.up.clone()}
+                    onpointercancel={handlers.up} onpointerleave={handlers.left} ontouchmove={handlers.touch} onwheel={handlers.wheel}>
+                    <div class="history-scroll" ref={moving.scroll}>
+                        <div>{ raw_svg("history-layer", &layers.background(scene.range.0.max(scene.figure.begin), scene.range.1)) }</div>
+                        <i class="history-veil" ref={moving.veil}></i><i class="history-unknown" ref={moving.unknown}></i>
+                        <svg class="history-layer" aria-hidden="true" ref={moving.live}></svg>
+                        <div>{ raw_svg("history-layer", &(foreground + &layers.highlights(lines, points))) }</div>
                     </div>
-                    { ends }
-                    <p class="history-words">{ for words.clone().filter(|_| room.has_key) }</p>
-                    <span>{ for props.away.map(|away| tools::show_playhead_button(away, &props.send)) }</span>
                 </div>
-            </section>
-            { tools }{ list }{ bar }
-        </>
+                { ends }
+                <p class="history-words">{ for words.clone().filter(|_| room.has_key) }</p>
+                <span>{ for props.away.map(|away| tools::show_playhead_button(away, &props.send)) }</span>
+            </div>
+        </section>
     }
 }
 

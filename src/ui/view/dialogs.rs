@@ -5,57 +5,49 @@ use std::rc::Rc;
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
-use crate::story::Reason;
-use crate::ui::base::moment::Moment;
 use crate::ui::state::find::palette::Palette;
 use crate::ui::state::keys::{ACTIONS, Group, SELECT_SERVER_HELP, label};
+use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::run::branches::Branches;
-use crate::ui::state::run::compare_runs::RunComparison;
-use crate::ui::state::run::runs::Runs;
-use crate::ui::state::run::sharing::Sharing;
-use crate::ui::state::screen::{Dialog, Preferences};
+use crate::ui::state::screen::Dialog;
+use crate::ui::state::stage::network;
+use crate::ui::state::types::layout::Sheet;
+use crate::ui::view::button::button;
 use crate::ui::view::console::sentence;
 use crate::ui::view::dialog_content::DialogContent;
-use crate::ui::view::new_run::NewRun;
 use crate::ui::view::palette::PaletteList;
-use crate::ui::view::{
-    about, branches, compare_runs, header, health, preferences, runs, save_picture, scenarios, share, why,
-};
+use crate::ui::view::{compare_runs, library, main_menu, share};
 use crate::words::language::{phrase, translate};
 
+#[doc(hidden)]
+pub use crate::ui::legacy::wrappers::{Dialogs, DialogsProps as Props};
+
+/// Draws the open dialog, if there is one.
+pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
+    let sheet = model.layout().sheet;
+    let class = sheet.map(|sheet| match sheet {
+        Sheet::Library(_) => "library",
+        Sheet::Share => "sharing",
+        Sheet::Search => "search",
+        Sheet::Menu => "menu",
+        Sheet::Comparison => "comparison",
+    });
+    let open = sheet.and(model.screen.dialog);
+    let content = sheet.zip(open).map(|(sheet, dialog)| content(sheet, dialog, model, send));
+    html! { <Modal {open} {class} send={send.clone()}>{ content.unwrap_or_default() }</Modal> }
+}
+
 #[derive(Properties, PartialEq)]
-pub struct Props {
+pub(crate) struct ModalProps {
     pub open: Option<Dialog>,
-    /// The saved runs.
-    pub runs: Runs,
-    pub palette: Rc<Palette>,
-    /// The user's preferences.
-    pub look: Preferences,
-    pub branches: Branches,
-    /// Two runs that are compared.
-    pub beside: Option<Rc<RunComparison>>,
-    /// Why two runs could not be compared.
-    pub said: String,
-    /// The state of the Share dialog.
-    pub sharing: Sharing,
-    /// Whether a lesson, a challenge or a scenario is open.
-    pub in_lesson: bool,
-    /// The moment whose health is shown or explained; `None` in other dialogs.
     #[prop_or_default]
-    pub moment: Option<Moment>,
-    /// The short answer to *Why?*; `None` in other dialogs.
-    #[prop_or_default]
-    pub reason: Option<Reason>,
-    /// Whether the menu leaves out the log editor, as it does in a lesson but not in a scenario.
-    #[prop_or_default]
-    pub hides_log_editor: bool,
+    pub class: Option<&'static str>,
+    pub children: Html,
     pub send: Callback<Msg>,
 }
 
-/// Shows the open dialog, if there is one.
 #[component]
-pub fn Dialogs(props: &Props) -> Html {
+pub(crate) fn Modal(props: &ModalProps) -> Html {
     let node = use_node_ref();
     let shown = use_mut_ref(|| None);
     let (dialog, shows) = (node.clone(), shown.clone());
@@ -86,75 +78,64 @@ pub fn Dialogs(props: &Props) -> Html {
         }
     });
     html! {
-        <dialog ref={node} closedby="any" onclose={closed} class={matches!(props.open, Some(Dialog::Palette)).then_some("top-dialog")} aria-labelledby="dialog-title">{ props.open.map_or_else(|| html! { <div></div> }, |open| content(props, open)) }</dialog>
+        <dialog ref={node} closedby="any" onclose={closed} class={props.class} aria-labelledby="dialog-title">{ props.children.clone() }</dialog>
     }
 }
 
-/// Renders the open dialog's title, body and close button.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn content(props: &Props, open: Dialog) -> Html {
-    let send = &props.send;
-    let (title, body) = match open {
-        Dialog::Keys => return shortcut_list(props),
-        Dialog::Palette => {
-            return html! { <PaletteList palette={props.palette.clone()} send={send.clone()} /> };
-        }
-        Dialog::Look => (phrase!("dialog.appearance_shortcuts").text(), preferences::view(props.look, send)),
-        Dialog::Scenarios => (phrase!("dialog.scenarios").text(), scenarios::cards(|_| true, send)),
-        Dialog::Health => (
-            phrase!("dialog.health_cluster").text(),
-            props.moment.iter().map(|frame| health::details(frame, send)).collect(),
+fn content(sheet: Sheet, dialog: Dialog, model: &Model, send: &Callback<Msg>) -> Html {
+    let (title, body) = match sheet {
+        Sheet::Search => return search(dialog, &model.palette, send),
+        Sheet::Library(shelf) => (phrase!("library.title"), library::view(shelf, model, send)),
+        Sheet::Menu => (
+            phrase!("top.menu"),
+            main_menu::view(dialog, model.screen.look, network::is_offered(model), send),
         ),
-        Dialog::Why => (
-            phrase!("dialog.why").text(),
-            props
-                .reason
-                .iter()
-                .map(|reason| why::short_answer(reason, props.moment.as_ref().map(|it| &it.cluster), send))
-                .collect(),
-        ),
-        Dialog::Menu => (phrase!("dialog.menu").text(), header::menu(props.hides_log_editor, send)),
-        Dialog::Runs => (phrase!("dialog.runs").text(), runs::view(&props.runs, send)),
-        Dialog::NewRun => (phrase!("dialog.new_run").text(), html! { <NewRun send={send.clone()} /> }),
-        Dialog::Picture => (phrase!("dialog.save_picture").text(), save_picture::view(send)),
-        Dialog::About => (phrase!("dialog.about_raftarium").text(), about::view()),
-        Dialog::Branches => (phrase!("dialog.branches").text(), branches::view(&props.branches, send)),
-        Dialog::Beside => {
-            (phrase!("dialog.two_runs").text(), compare_runs::view(props.beside.as_deref(), send))
+        Sheet::Comparison => (phrase!("dialog.two_runs"), compare_runs::view(model.beside.as_deref(), send)),
+        Sheet::Share => {
+            let has_own_link = model.learning.link.is_some() || model.guide.unmodified_scenario().is_some();
+            let exports = share::exports(dialog == Dialog::Picture, send);
+            (
+                phrase!("top.share"),
+                html! { <>{ share::view(&model.sharing, has_own_link, send) }{ exports }</> },
+            )
         }
-        Dialog::Share => (phrase!("dialog.share").text(), share::view(&props.sharing, props.in_lesson, send)),
     };
-    let (said, way_out) = match open {
-        Dialog::NewRun => (sentence(&props.runs.said), phrase!("dialog.cancel").text()),
-        Dialog::Picture => (sentence(&props.runs.said), phrase!("dialog.close").text()),
-        Dialog::Branches => (sentence(&props.said), phrase!("dialog.close").text()),
-        _ => (Html::default(), phrase!("dialog.close").text()),
-    };
+    titled(title.text(), body, if sheet == Sheet::Share { &model.runs.said } else { "" }, send)
+}
+
+/// Draws a dialog's title and body, and under them its status and the button that closes it.
+pub(crate) fn titled(title: &'static str, body: Html, status: &str, send: &Callback<Msg>) -> Html {
     html! {
         <DialogContent key={title}>
             <h2 id="dialog-title">{ title }</h2>
             { body }
-            <div class="row last"><p role="status">{ said }</p>{ close_button(props, way_out) }</div>
+            <div class="row last"><p role="status">{ sentence(status) }</p>{ button("btn", phrase!("dialog.close").text(), Msg::CloseDialog, send) }</div>
         </DialogContent>
     }
 }
 
-fn close_button(props: &Props, word: &'static str) -> Html {
-    let close = props.send.reform(|_: MouseEvent| Msg::CloseDialog);
-    html! { <button class="btn" onclick={close}>{ word }</button> }
-}
-
-fn shortcut_list(props: &Props) -> Html {
+/// Draws the search for actions, or the list of their keys.
+pub(crate) fn search(dialog: Dialog, palette: &Rc<Palette>, send: &Callback<Msg>) -> Html {
+    let all_keys = phrase!("dialog.all_keys").text();
+    if dialog == Dialog::Keys {
+        let search = button("btn", phrase!("top.search").text(), Msg::Show(Dialog::Palette), send);
+        let groups = Group::ALL.into_iter().map(shortcut_group);
+        return titled(
+            all_keys,
+            html! { <>{ search }<div class="all-keys">{ for groups }</div></> },
+            "",
+            send,
+        );
+    }
     html! {
-        <DialogContent key="keys">
-            // Focus the heading. Otherwise the Close button would get the focus and scroll to the end.
-            <h2 id="dialog-title" tabindex="-1" autofocus=true>{ phrase!("dialog.all_keys").text() }</h2>
-            <div class="all-keys">{ for Group::ALL.into_iter().map(shortcut_group) }</div>
+        <div>
+            <PaletteList palette={palette.clone()} send={send.clone()} />
             <div class="row last">
-                <p>{ phrase!("dialog.help_console").text() }</p>
-                { close_button(props, phrase!("dialog.close").text()) }
+                { button("btn plain", all_keys, Msg::Show(Dialog::Keys), send) }
+                { button("btn", phrase!("dialog.close").text(), Msg::CloseDialog, send) }
             </div>
-        </DialogContent>
+        </div>
     }
 }
 

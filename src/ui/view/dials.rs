@@ -35,14 +35,15 @@ pub fn SettingsPanel(props: &Props) -> Html {
     };
     html! {
         <div class="panel">
-            <Concerns moment={props.moment.clone()} />
+
             <fieldset class="presets">
                 <legend>{ "Presets" }</legend>
                 { for PRESETS.iter().map(|preset| preset_button(settings, preset, send)) }
             </fieldset>
             <div class="dials">{ for SLIDERS.iter().map(slider) }</div>
             <div class="dials">{ for CHOICES.iter().map(choice) }</div>
-            <p>{ "Changes apply from now on, to every link. To change one link, open Faults. Type help settings for the full list." }</p>
+            <p>{ "Changes apply from now on, to every link. To change one link, unfold “Every link and machine”. Type help settings for the full list." }</p>
+            <Concerns moment={props.moment.clone()} />
         </div>
     }
 }

@@ -1,9 +1,8 @@
-//! The Faults panel: a matrix for cutting and healing links, one link's settings, a partition editor, and
+//! The Faults panel: a matrix for cutting and healing links, one link's settings, and
 //! each machine's process, clock and disk.
 
 pub(crate) mod link;
 pub mod machine;
-pub(crate) mod partition;
 
 use std::iter::once;
 
@@ -16,7 +15,6 @@ use crate::ui::base::moment::Moment;
 use crate::ui::draw::icons;
 use crate::ui::state::msg::Msg;
 use crate::ui::view::faults::link::LinkEditor;
-use crate::ui::view::faults::partition::PartitionEditor;
 use crate::words;
 
 #[derive(Properties, PartialEq)]
@@ -41,12 +39,12 @@ pub fn Faults(props: &Props) -> Html {
                 </thead>
                 <tbody>{ for ids.iter().map(|from| matrix_row(props, cluster, *from, &ids)) }</tbody>
             </table>
-            <p><button class="btn" onclick={heal}>{ "Heal everything" }</button></p>
+            <p class="row">
+                <button class="btn" onclick={heal}>{ "Heal everything" }</button>
+                <button class="btn" onclick={props.send.reform(|_| Msg::Part(true))}>{ "Split into several groups" }</button>
+            </p>
             <h3>{ "One link" }</h3>
             <LinkEditor moment={props.moment.clone()} send={props.send.clone()} />
-            <h3>{ "Groups" }</h3>
-            <p>{ "Press servers to put them into groups. In the ring, drag a server away from the others, or onto one to join it." }</p>
-            <PartitionEditor key={format!("{ids:?}")} ids={ids.clone()} send={props.send.clone()} />
             <h3>{ "Machines" }</h3>
             <div>{ for cluster.machines.iter().map(|(id, machine)| machine::row(*id, words::role_in(cluster, *id), machine, &props.send)) }</div>
         </div>

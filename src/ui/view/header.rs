@@ -1,18 +1,15 @@
 //! The header: the tagline, the run's name, and buttons for scenarios, lessons and sharing.
 
-mod languages;
-
 use yew::prelude::*;
 
 use crate::sim::cluster::Cluster;
 use crate::ui::base::moment::Moment;
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::lesson::update::LessonMsg;
-use crate::ui::state::msg::{Msg, UserAction};
+use crate::ui::state::msg::Msg;
 use crate::ui::state::run::sharing::ShareMsg;
-use crate::ui::state::screen::{Dialog, Rail};
-use crate::ui::state::types::stage::StageMsg;
-use crate::ui::view::button::{button, icon_button, send_on_click, words_switch};
+use crate::ui::state::screen::Dialog;
+use crate::ui::view::button::{button, icon_button, send_on_click};
 use crate::words;
 use crate::words::language::{phrase, translate};
 
@@ -55,34 +52,13 @@ pub fn Header(props: &Props) -> Html {
             </button>
             if props.assigned { { button("btn assigned", phrase!("top.assignment").text(), Msg::Assignment, send) } }
             { button("btn plain", phrase!("top.start_over").text(), Msg::StartOver, send) }
-            { button("btn plain wide-only", phrase!("top.scenarios").text(), Msg::Show(Dialog::Scenarios), send) }
+            { button("btn plain", phrase!("top.scenarios").text(), Msg::Show(Dialog::Scenarios), send) }
             { button("btn plain", phrase!("top.learn").text(), Msg::Learn(LessonMsg::Show), send) }
-            { button("btn plain wide-only", phrase!("top.present").text(), Msg::Present, send) }
-            { button("btn plain wide-only", phrase!("top.share").text(), Msg::Share(ShareMsg::Show), send) }
-            { icon_button("btn plain wide-only", OutlineIcon::SEARCH.view(), phrase!("top.search").text(), Msg::Show(Dialog::Palette), send) }
-            { icon_button("btn plain", OutlineIcon::MENU.view(), phrase!("top.menu").text(), Msg::Show(Dialog::Menu), send) }
+            { button("btn plain spare", phrase!("top.present").text(), Msg::Present, send) }
+            { button("btn plain spare", phrase!("top.share").text(), Msg::Share(ShareMsg::Show), send) }
+            { icon_button("btn plain spare", OutlineIcon::SEARCH.view(), phrase!("top.search").text(), Msg::Show(Dialog::Palette), send) }
         </header>
     }
-}
-
-/// Draws the content of the menu.
-pub(crate) fn menu(hides_log_editor: bool, send: &Callback<Msg>) -> Html {
-    let mut items = vec![
-        (phrase!("top.scenarios").text(), Msg::Show(Dialog::Scenarios)),
-        (phrase!("top.share").text(), Msg::Share(ShareMsg::Show)),
-        (phrase!("top.search").text(), Msg::Show(Dialog::Palette)),
-        (phrase!("top.add_server").text(), Msg::Do(UserAction::AddServer)),
-        (phrase!("editor.title").text(), Msg::Stage(StageMsg::EditLogs)),
-        (phrase!("network.all_settings").text(), Msg::Rail(Rail::Settings)),
-        (phrase!("top.saved_runs").text(), Msg::Show(Dialog::Runs)),
-        (phrase!("top.new_run").text(), Msg::Show(Dialog::NewRun)),
-        (phrase!("top.appearance_shortcuts").text(), Msg::Show(Dialog::Look)),
-        (phrase!("top.about_raftarium").text(), Msg::Show(Dialog::About)),
-    ];
-    if hides_log_editor {
-        items.retain(|(_, msg)| !matches!(msg, Msg::Stage(StageMsg::EditLogs)));
-    }
-    html! { <div class="main-menu">{ for items.into_iter().map(|(text, msg)| button("btn", text, msg, send)) }{ words_switch("btn", send) }<languages::Languages /></div> }
 }
 
 /// Returns whether a rule of the protocol is off.

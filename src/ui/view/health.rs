@@ -50,7 +50,7 @@ pub(crate) fn line(
             <button class={classes!("health", alarm.map(|_| "broken"))} data-verdict={broken.map_or("safe", Invariant::id)}
                 title={phrase!("health.show").to_string()} disabled={narration.is_none()} onclick={send_on_click(Msg::Show(Dialog::Health), send)}>
                 { icon.view() }
-                <span>{ tag }<b>{ &verdict }</b>{ gap_after(&verdict) }{ sentence(&meaning) }</span>
+                <span>{ tag }<b>{ &verdict }</b>{ gap_after(&verdict) }<span>{ sentence(&meaning) }</span></span>
             </button>
             <span class="out-of-sight" role="alert">{ alarm.map_or("", |_| verdict.as_str()) }</span>
         </>
@@ -79,7 +79,7 @@ pub(crate) fn details(frame: &Frame, send: &Callback<Msg>) -> Html {
         words::concerns(cluster).into_iter().filter(|concern| concern.grave).map(|concern| concern.text);
     html! {
         <div class="health-details">
-            <dl tabindex="-1" autofocus=true>{ for facts.into_iter().map(|(name, value)| html! { <><dt>{ name.to_string() }</dt><dd>{ value }</dd></> }) }</dl>
+            <dl>{ for facts.into_iter().map(|(name, value)| html! { <><dt>{ name.to_string() }</dt><dd>{ value }</dd></> }) }</dl>
             { for words::no_majority(cluster).into_iter().chain(concerns).map(|text| html! { <p>{ sentence(&text) }</p> }) }
             <h3>{ phrase!("health.guarantees").to_string() }</h3>
             <ul>{ for Invariant::ALL.into_iter().map(|invariant| guarantee(invariant, frame, send)) }</ul>
@@ -92,8 +92,7 @@ fn guarantee(invariant: Invariant, frame: &Frame, send: &Callback<Msg>) -> Html 
         let state = describe_unbroken(invariant, frame.linearizable).to_string();
         return html! { <li><b>{ state }</b><p>{ sentence(invariant.text()) }</p></li> };
     };
-    let (at, send) = (violation.at, send.clone());
-    let go = move |_| [Msg::CloseDialog, Msg::Seek(at)].into_iter().for_each(|msg| send.emit(msg));
+    let go = send_on_click(Msg::Seek(violation.at), send);
     html! {
         <li class="broken">
             <b>{ phrase!("health.broken", name = translate(invariant.name())).to_string() }</b><p>{ translate(&violation.text) }</p>

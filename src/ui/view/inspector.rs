@@ -15,16 +15,17 @@ use yew::prelude::*;
 use crate::story::ServerDescription;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
-use crate::ui::draw::icons;
 use crate::ui::state::find::explain::OpenExplanation;
 use crate::ui::state::find::operation_log;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::types::panes::Pane;
 use crate::ui::view::clients::inspector_view;
 use crate::ui::view::why;
 use crate::words::language::phrase;
 
-#[derive(Properties, PartialEq)]
+#[doc(hidden)]
+pub use crate::ui::legacy::wrappers::Inspector;
+
+#[derive(Properties, Clone, PartialEq)]
 pub struct Props {
     pub moment: Moment,
     /// The steps of each client operation.
@@ -40,8 +41,7 @@ pub struct Props {
 }
 
 #[component]
-pub fn Inspector(props: &Props) -> Html {
-    let close = props.send.reform(|_: MouseEvent| Msg::Close(Pane::Inspector));
+pub(crate) fn Details(props: &Props) -> Html {
     let node = use_node_ref();
     // Scroll to the top when the selection changes.
     let scrolled = node.clone();
@@ -50,19 +50,16 @@ pub fn Inspector(props: &Props) -> Html {
     });
     let portrait = props.portrait.as_ref().filter(|_| props.asked.is_none());
     html! {
-        <aside class="side" aria-label={phrase!("inspector.inspector").text()}>
-            <div ref={node} class="why-scroll" tabindex="0" role="region" aria-label={phrase!("inspector.selected_why").text()}>
-                if let Some(portrait) = portrait {
-                    <div class="brief">
-                        <p>{ &portrait.text }</p>
-                        { for portrait.commit_problem.iter().map(|trouble| why::reason_view(trouble, Some(&props.moment.cluster), &props.send)) }
-                    </div>
-                }
-                { why::view(props.asked.as_deref(), props.selection.is_some(), &props.moment.cluster, &props.send) }
-                { selection_view(props) }
-            </div>
-            <button class="btn plain square side-close" aria-label={phrase!("inspector.close").text()} onclick={close}>{ icons::close() }</button>
-        </aside>
+        <div ref={node} class="why-scroll" tabindex="0" role="region" aria-label={phrase!("inspector.selected_why").text()}>
+            if let Some(portrait) = portrait {
+                <div class="brief">
+                    <p>{ &portrait.text }</p>
+                    { for portrait.commit_problem.iter().map(|trouble| why::reason_view(trouble, Some(&props.moment.cluster), &props.send)) }
+                </div>
+            }
+            { why::view(props.asked.as_deref(), props.selection.is_some(), &props.moment.cluster, &props.send) }
+            { selection_view(props) }
+        </div>
     }
 }
 

@@ -66,7 +66,7 @@ pub fn Legend(Props { moment, plain }: &Props) -> Html {
         items.map(|(sample, name)| html! { <li key={name}><span class="sample" aria-hidden="true">{ sample }</span>{ name }</li> }).collect::<Html>()
     });
     html! {
-        <section class={classes!("legend", hue(term))} aria-label={phrase!("legend.legend").text()}>
+        <section class={classes!("legend", hue(term))}>
             <header><h2>{ phrase!("legend.legend").text() }</h2><a href="#marks" target="_blank" rel="noopener">{ phrase!("legend.all_marks").text() }</a></header>
             <ul>{ (*list).clone() }</ul>
             <p>{ phrase!("legend.term", term = term).to_string() }</p>
@@ -84,7 +84,7 @@ pub(crate) fn of_history(cluster: &Cluster) -> Html {
         html! { <li><span class="sample">{ sample }</span>{ name }</li> }
     };
     html! {
-        <section class="legend" aria-label={phrase!("legend.legend").text()} tabindex="0">
+        <section class="legend">
             <header><h2>{ phrase!("legend.legend").text() }</h2></header>
             <ul>{ for list_key(&Paint::page("history-"), term).into_iter().map(item) }</ul>
             <p>{ phrase!("diagram.key.steps").text() }</p>

@@ -1,43 +1,47 @@
-//! The Learn panel: the open lesson or challenge, the list of all, or the table of result codes.
+//! A lesson or challenge in the guide. A step has three slots: what is told, the exercise, and the feedback.
 //!
 //! The texts are HTML rendered from Markdown, in which raw HTML is a fault.
 
 pub(crate) mod aside;
 pub(crate) mod ask;
-pub(crate) mod bar;
 mod dial;
 pub(crate) mod drafts;
-mod fit;
 pub(crate) mod links;
 pub(crate) mod list;
-mod results;
+pub(crate) mod results;
 pub mod review;
 pub(crate) mod task;
 
 use std::rc::Rc;
 
 use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, HtmlInputElement};
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use crate::lesson::Goal;
-use crate::recording::link::locks::{Lock, Locks};
+use crate::recording::link::locks::Locks;
 use crate::script::{Line, parse_line};
-use crate::ui::draw::auto_scroll::scroll_into_view;
+use crate::ui::browser::document;
 use crate::ui::state::console::state::ConsoleState;
 use crate::ui::state::lesson::data::Part;
 use crate::ui::state::lesson::place::AnswerState;
 use crate::ui::state::lesson::preview::LessonPreview;
 use crate::ui::state::lesson::update::LessonMsg;
-use crate::ui::state::lesson::{LessonState, LoadState, loading, steps};
+use crate::ui::state::lesson::{LessonState, loading, show, steps};
+use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
+use crate::ui::state::stops;
+use crate::ui::state::types::stops::Control;
+use crate::ui::view::guide::narrate;
 use crate::ui::view::puzzles;
 use crate::words::language::{phrase, scenario_text, translate};
+
+#[doc(hidden)]
+pub use crate::ui::legacy::wrappers::Panel;
 
 /// The DOM id of the feedback on an answer or task.
 const VERDICT_ID: &str = "verdict";
 
-#[derive(Properties)]
+#[derive(Properties, Clone)]
 pub struct Props {
     /// The open lesson and the learner's progress.
     pub learning: Rc<LessonState>,
@@ -61,52 +65,159 @@ impl PartialEq for Props {
     }
 }
 
-/// Draws the panel.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn view(model: &Model, action_buttons: &Html, send: &Callback<Msg>) -> Html {
+    let lesson = Props {
+        learning: model.learning.clone(),
+        drafts: model.drafts.clone(),
+        showing: show::is_under_way(model),
+        locks: model.locks,
+        talk: model.talk.clone(),
+        send: send.clone(),
+    };
+    html! { <OpenLesson {lesson} action_buttons={action_buttons.clone()} is_presented={model.screen.present} /> }
+}
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct OpenLessonProps {
+    pub lesson: Props,
+    /// The three buttons, for a task or an experiment.
+    pub action_buttons: Html,
+    pub is_presented: bool,
+}
+
 #[component]
-pub fn Panel(props: &Props) -> Html {
-    let learning = &*props.learning;
-    let send = props.send.clone();
-    let panel = fit::use_fitted_text();
-    let is_told = matches!(learning.at.answer, AnswerState::Told(..)) || learning.at.reached.is_some();
-    let has_feedback = is_told || learning.at.outlook.dead_end.is_some();
-    use_effect_with((learning.at.step, has_feedback), |(_, has_feedback)| {
-        if *has_feedback {
-            scroll_into_view(VERDICT_ID);
-        }
-    });
-    use_effect_with((learning.at.hints, learning.at.solution), |help| {
-        if *help != Default::default() {
-            scroll_into_view(VERDICT_ID);
-        }
-    });
-    use_effect_with(
-        learning.is_generated() || learning.step().is_some_and(|step| is_about_data(&step.part)),
-        |is_about_data| {
-            show_data(*is_about_data);
-        },
-    );
-    let is_listing = learning.link.is_none() && matches!(learning.index, LoadState::Here(_));
-    use_effect_with((learning.link.clone(), learning.is_staged(), is_listing), |_| {
+pub(crate) fn OpenLesson(
+    OpenLessonProps { lesson: props, action_buttons, is_presented }: &OpenLessonProps,
+) -> Html {
+    let Props { learning, send, .. } = props;
+    let at = &learning.at;
+    let is_told = !at.away
+        && (matches!(at.answer, AnswerState::Told(..))
+            || at.reached.is_some()
+            || at.outlook.dead_end.is_some());
+    use_effect_with((learning.link.clone(), learning.is_staged()), |_| {
         focus_heading(".lesson h2[tabindex]");
     });
-    let pressed = Callback::from(move |event: MouseEvent| links::handle_click(&event, &send));
-    let inside = match (&learning.link, &learning.trouble) {
-        (None, _) => match &learning.results {
-            Some(results) => results::view(learning, results, &props.send),
-            None => list::view(learning, &props.send),
-        },
-        (Some(_), Some(why)) => {
-            html! { <>{ bar::top_bar(learning, &props.send) }{ error_view(props, why) }</> }
+    use_effect_with((is_told, at.hints, at.solution, learning.aside.clone()), |news| {
+        if *news != Default::default() {
+            reveal_feedback();
         }
-        (Some(_), None) if learning.lesson.is_none() && learning.sheet.is_none() => {
-            html! { <>{ bar::top_bar(learning, &props.send) }<p class="lesson-text loading">{ phrase!("lesson.loading_lesson").text() }</p></> }
+    });
+    let text = match &learning.trouble {
+        Some(why) => error_view(props, why),
+        None if learning.lesson.is_none() && learning.sheet.is_none() => {
+            html! { <p class="lesson-text loading">{ phrase!("lesson.loading_lesson").text() }</p> }
         }
-        (Some(_), None) => open_lesson_view(props),
+        None => slots(props, action_buttons, is_told),
     };
-    let drafts = props.drafts.as_ref().map(|is| drafts::view(is, &props.send));
-    let above = drafts.unwrap_or_else(|| drafts::own_course_line(learning));
-    let class = classes!("lesson", is_told.then_some("is-told"));
-    html! { <div {class} ref={panel} onclick={pressed}><review::DateReporter send={props.send.clone()} />{ above }{ inside }</div> }
+    let mut stops = stops::lesson::of(learning, props.showing);
+    // While presenting, Next shows the answer instead of skipping the step.
+    if *is_presented && stops.is_unfinished {
+        stops.next = Control::new(phrase!("dock.next").text(), Msg::Learn(LessonMsg::Next));
+    }
+    let sender = send.clone();
+    html! {
+        <div class="lesson" onclick={move |event| links::handle_click(&event, &sender)}>
+            { origin(learning, props.drafts.as_deref(), send) }
+            { narrate(stops, text, send) }
+        </div>
+    }
+}
+
+/// Draws the line that says that the lessons aren't Raftarium's own, if they aren't. Also reports today's date.
+pub(crate) fn origin(learning: &LessonState, drafts: Option<&LessonPreview>, send: &Callback<Msg>) -> Html {
+    let line = drafts.map_or_else(|| drafts::own_course_line(learning), |it| drafts::view(it, send));
+    html! { <><review::DateReporter send={send.clone()} />{ line }</> }
+}
+
+/// Draws the open step. With `is_told`, the exercise is over, and a wide guide shows the feedback in place of the text.
+fn slots(props: &Props, action_buttons: &Html, is_told: bool) -> Html {
+    let Props { learning, send, .. } = props;
+    let at = &learning.at;
+    let (exercise, feedback) = match (learning.step().map(|step| &step.part), learning.task()) {
+        _ if at.away => (Some(experiment(props, action_buttons)), Html::default()),
+        (_, Some(task)) => (Some(task::view(task, props, action_buttons)), task::feedback(task, props)),
+        (Some(Part::Ask(asked)), _) => {
+            (Some(ask::view(asked, at, send)), ask::feedback(asked, at, props.showing, send))
+        }
+        (Some(Part::Challenge(_)), _) => (
+            Some(html! { <p class="loading">{ phrase!("lesson.loading_challenge").text() }</p> }),
+            Html::default(),
+        ),
+        (Some(Part::Read | Part::Do(_)) | None, _) => (None, Html::default()),
+    };
+    let key = learning.link.as_ref().map(|link| link.fragment()).unwrap_or_default();
+    let class = classes!("slots", exercise.is_some().then_some("has-exercise"), is_told.then_some("is-told"));
+    html! {
+        <><div {key} {class} data-playing={props.showing.then_some("")}>
+            <div class="lesson-text">{ text_of_step(learning) }{ text_of_challenge(learning) }</div>
+            if let Some(exercise) = exercise { <div class="exercise">{ exercise }</div> }
+            <div class="feedback" id={VERDICT_ID}>
+                { aside::view(learning, send) }
+                if let Some(remark) = at.remark.as_ref().filter(|_| !at.away && !is_told) { <p class="remark">{ scenario_text(remark) }</p> }
+                { feedback }
+                if learning.has_ended_plan() { { plan_summary() } }
+                if learning.lesson.is_some() { { puzzles::invitation(learning) } }
+            </div>
+        </div></>
+    }
+}
+
+fn text_of_step(learning: &LessonState) -> Html {
+    let (Some(lesson), Some(step)) = (&learning.lesson, learning.step()) else { return Html::default() };
+    html! {
+        <>
+            if learning.at.step == 0 && !learning.is_review && learning.plan.is_none() {
+                <p class="question">{ &lesson.question }</p>
+                { prose(&lesson.intro) }
+                if lesson.for_builders && lesson.intro.is_empty() { <p class="over">{ phrase!("lesson.lesson_people").text() }</p> }
+            }
+            <h2 tabindex="-1">{ &step.title }</h2>
+            { prose(&step.html) }
+        </>
+    }
+}
+
+fn text_of_challenge(learning: &LessonState) -> Html {
+    html! {
+        if let Some(sheet) = &learning.sheet {
+            if learning.lesson.is_some() { <h3>{ &sheet.challenge.title }</h3> } else { <h2 tabindex="-1">{ &sheet.challenge.title }</h2> }
+            { prose(&sheet.html) }
+        }
+    }
+}
+
+/// Draws the buttons for a step whose run the learner has taken over.
+fn experiment(props: &Props, action_buttons: &Html) -> Html {
+    html! {
+        <>
+            <p><b>{ phrase!("lesson.youre_experimenting").text() }</b></p>
+            { action_buttons.clone() }
+            <p class="row">{ button(&props.send, "primary", phrase!("lesson.come_back").text(), LessonMsg::ComeBack) }</p>
+            <p class="facts">{ phrase!("lesson.run_yours").text() }</p>
+        </>
+    }
+}
+
+/// Draws what the class takes home from a plan.
+fn plan_summary() -> Html {
+    let points =
+        [phrase!("plan.summary.leader"), phrase!("plan.summary.majority"), phrase!("plan.summary.split")];
+    html! {
+        <div class="plan-summary">
+            <h3>{ phrase!("plan.summary").text() }</h3>
+            <ul>{ for points.iter().map(|point| html! { <li>{ point.text() }</li> }) }</ul>
+            <p>{ phrase!("plan.assignment").text() }</p>
+        </div>
+    }
+}
+
+/// Scrolls the guide to the beginning of the feedback. Returns `None` if no step is open.
+fn reveal_feedback() -> Option<()> {
+    let feedback: HtmlElement = document().get_element_by_id(VERDICT_ID)?.dyn_into().ok()?;
+    feedback.offset_parent()?.set_scroll_top(feedback.offset_top());
+    Some(())
 }
 
 /// Moves the focus to a new step's heading, so that screen readers and the Tab key start there. Returns `None`, and
@@ -114,27 +225,12 @@ pub fn Panel(props: &Props) -> Html {
 pub(super) fn focus_heading(selector: &str) -> Option<()> {
     let document = web_sys::window()?.document().filter(|document| document.has_focus() == Ok(true))?;
     // The body has the focus if the focused element went away with the previous step.
-    document.active_element().filter(|focused| focused.matches("body, .top *, .lesson *") == Ok(true))?;
-    document.query_selector(selector).ok()??.dyn_into::<HtmlElement>().ok()?.focus().ok()
-}
-
-/// Returns whether a step asks what is in the logs or the data, or has the learner wait and watch that.
-fn is_about_data(part: &Part) -> bool {
-    let names_data =
-        |goal: &Goal| [" holds ", " last=", " log="].iter().any(|word| goal.said.text.contains(word));
-    match part {
-        Part::Ask(ask) => ask.choices.iter().flat_map(|choice| &choice.when).any(names_data),
-        Part::Do(task) => {
-            task.goals.iter().any(names_data) && task.solution.lines().all(|line| line.starts_with("run "))
-        }
-        Part::Read | Part::Challenge(_) => false,
-    }
-}
-
-/// Ticks or clears *Log and data*, which a phone shows in place of the ring. Returns `None` if there is no such box.
-fn show_data(is_shown: bool) -> Option<()> {
-    let tick = web_sys::window()?.document()?.query_selector(".show-logs input").ok()??;
-    tick.dyn_into::<HtmlInputElement>().ok()?.set_checked(is_shown);
+    document
+        .active_element()
+        .filter(|focused| focused.matches("body, .top *, .time *, .guide *") == Ok(true))?;
+    document.query_selector(selector).ok()??.dyn_into::<HtmlElement>().ok()?.focus().ok()?;
+    // Focusing may have scrolled past the lesson's introduction.
+    document.query_selector(".guide-text").ok()??.set_scroll_top(0);
     Some(())
 }
 
@@ -181,113 +277,6 @@ fn error_view(props: &Props, why: &str) -> Html {
             <p>{ phrase!("lesson.why", why = translate(why)).to_string() }</p>
             <p>{ phrase!("lesson.opening_lesson").text() }</p>
             <p class="row">{ button(&props.send, "primary", phrase!("lesson.try_again").text(), LessonMsg::Retry) }</p>
-        </div>
-    }
-}
-
-fn open_lesson_view(props: &Props) -> Html {
-    let learning = &*props.learning;
-    let key = learning.link.as_ref().map(|link| link.fragment()).unwrap_or_default();
-    html! {
-        <>
-            { bar::top_bar(learning, &props.send) }
-            <div class="lesson-body" role="group" aria-label={phrase!("lesson.lesson").text()} data-announce="" {key} tabindex="0">
-                { if learning.lesson.is_some() { step(props) } else { challenge(props) } }
-            </div>
-            { aside::view(learning, &props.send) }
-            { bar::view(learning, &props.send) }
-        </>
-    }
-}
-
-fn step(props: &Props) -> Html {
-    let learning = &*props.learning;
-    let (Some(lesson), Some(step)) = (&learning.lesson, learning.step()) else { return html! {} };
-    let first = learning.at.step == 0 && !learning.is_review && learning.plan.is_none();
-    html! {
-        <div class="lesson-text">
-            if first {
-                <p class="question">{ &lesson.question }</p>
-                { prose(&lesson.intro) }
-                if lesson.for_builders && lesson.intro.is_empty() { <p class="over">{ phrase!("lesson.lesson_people").text() }</p> }
-            }
-            <h2 tabindex="-1">{ &step.title }</h2>
-            { prose(&step.html) }
-            if learning.at.away {
-                { return_prompt(props) }
-            } else {
-                { exercise_view(props) }
-            }
-            if learning.at.is_improvised && !props.locks.has(Lock::Console) {
-                { task::command_line(props) }
-            }
-            { puzzles::invitation(learning) }
-            { playback_controls(props) }
-        </div>
-    }
-}
-
-/// Draws the step's question, task or challenge.
-fn exercise_view(props: &Props) -> Html {
-    let learning = &*props.learning;
-    match learning.step().map(|step| &step.part) {
-        Some(Part::Ask(asked)) => ask::view(asked, &learning.at, props.showing, &props.send),
-        Some(Part::Do(todo)) => task::view(todo, None, props),
-        Some(Part::Challenge(_)) => challenge(props),
-        Some(Part::Read) | None => html! {},
-    }
-}
-
-/// Draws the open challenge, alone or within a step.
-fn challenge(props: &Props) -> Html {
-    let learning = &*props.learning;
-    let Some(sheet) = &learning.sheet else {
-        return html! { <p class="loading">{ phrase!("lesson.loading_challenge").text() }</p> };
-    };
-    let task = task::view(&sheet.task, Some(&sheet.challenge), props);
-    let is_step = learning.lesson.is_some();
-    html! {
-        <div class={(!is_step).then_some("lesson-text")}>
-            if is_step {
-                <h3>{ &sheet.challenge.title }</h3>
-            } else {
-                <h2 tabindex="-1">{ &sheet.challenge.title }</h2>
-            }
-            if learning.has_ended_plan() { { bar::plan_summary() } } else { { prose(&sheet.html) } }
-            if learning.at.away && !is_step { { return_prompt(props) } } else { { task } }
-            if !is_step { { playback_controls(props) } }
-        </div>
-    }
-}
-
-/// Draws the playback buttons and the current note. They appear and disappear, so they go last, where they shift no
-/// other control.
-fn playback_controls(props: &Props) -> Html {
-    let at = &props.learning.at;
-    if at.away {
-        return html! {};
-    }
-    let play = props.send.reform(|_: MouseEvent| Msg::PlayOrPause);
-    html! {
-        <div class="shown">
-            <div class="controls">
-                if props.showing {
-                    <button class="btn" onclick={play}>{ phrase!("lesson.play_pause").text() }</button>
-                    { button(&props.send, "", phrase!("lesson.skip_end").text(), LessonMsg::Skip) }
-                }
-            </div>
-            if let Some(remark) = &at.remark { <p class="remark">{ scenario_text(remark) }</p> }
-        </div>
-    }
-}
-
-/// Draws the prompt to return to the step after the learner has taken over its run.
-fn return_prompt(props: &Props) -> Html {
-    html! {
-        <div class="card">
-            <p><b>{ phrase!("lesson.youre_experimenting").text() }</b></p>
-            <p>{ phrase!("lesson.run_yours").text() }</p>
-            <p class="row">{ button(&props.send, "primary", phrase!("lesson.come_back").text(), LessonMsg::ComeBack) }</p>
         </div>
     }
 }

@@ -1,4 +1,4 @@
-//! The bar above a page that has to do with real servers.
+//! The upper row of the time bar, on a page that has to do with real servers.
 
 use yew::prelude::*;
 
@@ -21,7 +21,7 @@ pub(crate) fn view(banner: &Banner, send: &Callback<Msg>) -> Html {
             </p>
             <div class="live-buttons">
                 if let Some(highlight) = highlight {
-                    { button("btn wide-only", explanation_label(highlight.kind), Msg::Live(LiveMsg::ExplainHighlight), send) }
+                    { button("btn spare", explanation_label(highlight.kind), Msg::Live(LiveMsg::ExplainHighlight), send) }
                     { button("btn replay", phrase!("live.replay_slowly").text(), Msg::Live(LiveMsg::ReplayHighlight), send) }
                 }
                 if *can_return { { button("btn primary", phrase!("live.back_live").text(), Msg::Live(LiveMsg::Return), send) } }

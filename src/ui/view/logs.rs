@@ -29,8 +29,13 @@ const DEFAULT_LETTER_WIDTH: f64 = 8.0;
 const MAX_STRETCH: f64 = 1.6;
 /// The free width, in characters, that is needed after a row to show its nextIndex and matchIndex as numbers.
 const MIN_LETTERS_FOR_NUMBERS: usize = 9;
+/// The width of a table, in characters, from which entries get narrower to make room for those numbers.
+const MIN_LETTERS_TO_SPARE: usize = 40;
 /// Up to this number of servers, equal logs never share a row. The stylesheet makes room for all rows instead.
 const MAX_SERVERS_WITH_OWN_ROWS: usize = 7;
+/// The heights of a brace and of a wall, in hundredths of a row. `styles/logs.css` has the same values.
+const BRACE_HEIGHT: usize = 75;
+const WALL_HEIGHT: usize = 40;
 
 /// What the logs show.
 #[derive(Properties, PartialEq)]
@@ -74,18 +79,42 @@ fn use_logs(props: &Props, has_terms: bool) -> Html {
         (count_fitting(room.0, letter.0, DEFAULT_LETTERS), count_fitting(room.1, letter.1, 12));
     let servers = moment.cluster.machines.keys().filter(|id| !is_gone(&moment.cluster, **id)).count();
     let has_own_rows = servers <= MAX_SERVERS_WITH_OWN_ROWS;
+    let free_height = count_fitting(100.0 * room.1, letter.1, usize::MAX);
     let rows = if has_own_rows { usize::MAX } else { rows };
     let room = Room { letters, rows, until: *until, is_quiz: *quiz, has_paper_words: !plain, has_terms };
-    let table = LogTable::of(&moment.cluster, room);
+    let mut table = LogTable::of(&moment.cluster, room);
+    // Make room for nextIndex and matchIndex, as long as that hides and folds no entry.
+    if !plain && table.letters() + MIN_LETTERS_FOR_NUMBERS > letters && table.hidden == (0, 0) {
+        let narrower = LogTable::of(
+            &moment.cluster,
+            Room { letters: letters.saturating_sub(MIN_LETTERS_FOR_NUMBERS), ..room },
+        );
+        let has_labels = |it: &LogTable| it.columns.iter().any(|column| column.has_label);
+        if narrower.columns.len() == table.columns.len()
+            && (has_labels(&narrower) || !has_labels(&table))
+            && letters >= MIN_LETTERS_TO_SPARE
+        {
+            table = narrower;
+        }
+    }
     let node = use_node_ref();
-    use_effect_with((node.clone(), table.height()), |(node, rows)| {
-        let app = node.cast::<Element>().and_then(|log| log.closest(".app").ok()?.or(log.parent_element()));
-        app.into_iter().for_each(|app| AnimatedStyle::new(app, "--rows").set(rows.to_string()));
-    });
+    // Where the height is short, the braces go before the rows get too thin.
+    let sides = table.groups.len();
+    let bare = table.groups.iter().map(|it| 100 * it.rows.len()).sum::<usize>()
+        + WALL_HEIGHT * sides.saturating_sub(1);
+    let has_braces = bare + BRACE_HEIGHT * sides <= free_height;
+    use_effect_with(
+        (node.clone(), bare + if has_braces { BRACE_HEIGHT * sides } else { 0 }),
+        |(node, height)| {
+            AnimatedStyle::of(node, "--rows")
+                .into_iter()
+                .for_each(|style| style.set(format!("calc({height} / 100)")));
+        },
+    );
     let turn = Callback::from(move |to| until.set(to));
     let letter = if letter.0 > 0.0 { letter.0 } else { DEFAULT_LETTER_WIDTH };
     html! {
-        <section class={classes!("log", has_own_rows.then_some("own-rows"))} ref={node}>
+        <section class={classes!("log", has_own_rows.then_some("own-rows"), (!has_braces).then_some("no-braces"))} ref={node}>
             <i class="room-probe" ref={room_probe}></i><i class="letter-probe" ref={letter_probe}></i>
             { header(&table, *plain, &turn) }
             <div class="log-rows" tabindex="0" onclick={on_click(send, &turn)} onwheel={on_wheel(&table, &turn)}>
@@ -135,7 +164,12 @@ pub(crate) fn draw_table(
     notes: &[row::RowNotes],
 ) -> Html {
     let squares = table.columns.iter().filter(|column| !column.has_label).count();
-    let stretch = (letters.saturating_sub(table.letters()) as f64 / squares.max(1) as f64).min(MAX_STRETCH);
+    let rest = letters.saturating_sub(table.letters());
+    let has_pointers = table.groups.iter().flat_map(|it| &it.rows).any(|row| row.pointers.next.is_some());
+    // The numbers matter more than wide squares.
+    let has_numbers = has_pointers && rest >= MIN_LETTERS_FOR_NUMBERS;
+    let spare = rest - if has_numbers { MIN_LETTERS_FOR_NUMBERS } else { 0 };
+    let stretch = (spare as f64 / squares.max(1) as f64).min(MAX_STRETCH);
     let head = (table.head_letters() as f64 * letter) as usize;
     let width =
         |it: &Column| ((it.letters as f64 + if it.has_label { 0.0 } else { stretch }) * letter) as usize;
@@ -145,13 +179,7 @@ pub(crate) fn draw_table(
     };
     let group = |(nth, it): (usize, &LogGroup)| {
         let braced = table.columns[..it.saved].iter().map(width).sum();
-        let rest = letters.saturating_sub(table.letters());
-        let widths = Widths {
-            head,
-            braced,
-            letter,
-            has_numbers: rest >= MIN_LETTERS_FOR_NUMBERS + (stretch * squares as f64) as usize,
-        };
+        let widths = Widths { head, braced, letter, has_numbers };
         group(it, nth > 0, table, selection, widths, notes)
     };
     let is_empty = table

@@ -1,4 +1,4 @@
-//! The message log of another Raft, over the whole page: ring, logs, history and *Why?*.
+//! The message log of another Raft, in a frame like the page's: ring, logs, history and *Why?*.
 //!
 //! It is a root of its own beside the simulator, which stays as it is. It draws a [`Scene`], not a cluster, because a
 //! cluster has no room for what isn't known.
@@ -7,6 +7,7 @@ mod history;
 mod logs;
 mod ring;
 mod steps;
+mod stops;
 mod why;
 
 use std::cell::RefCell;
@@ -24,10 +25,13 @@ use crate::foreign::palette::Palette;
 use crate::foreign::scene::Scene;
 use crate::foreign::{Corrections, MAX_PAGE_BYTES, Run, seconds};
 use crate::ui::base::term::HUES;
-use crate::ui::draw::icons;
+use crate::ui::draw::icons::{self, OutlineIcon};
+use crate::ui::view::guide::narration::Narration;
 
 /// The time between steps while playing, in milliseconds.
 const STEP_MS: u32 = 350;
+/// The width of the window, in pixels, from which a log opens with *Why?*.
+const MIN_WIDTH_FOR_WHY: f64 = 928.0;
 
 thread_local! {
     static OPEN_VIEWER: RefCell<Option<(AppHandle<Viewer>, Element)>> = const { RefCell::new(None) };
@@ -80,12 +84,15 @@ impl PartialEq for Props {
     }
 }
 
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq)]
 enum ViewerMsg {
     /// The stylesheet has loaded, or failed to.
     Show,
-    /// Scrolls to *Why?*, which is below the picture on a small screen.
-    ShowWhy,
+    Close,
+    ToggleWhy,
+    ToggleHistory,
+    /// Switches between the ring and the logs, where *Why?* leaves room for only one.
+    SwapPicture,
     Seek(StepId),
     Step(isize),
     PlayOrPause,
@@ -101,8 +108,9 @@ struct Viewer {
     /// The timer of the next step; `None` while paused.
     timer: Option<Timeout>,
     dialog: NodeRef,
-    /// The part that scrolls on a small screen.
-    body: NodeRef,
+    shows_why: bool,
+    shows_history: bool,
+    prefers_logs: bool,
     /// The verdict's part that doesn't depend on the step.
     verdict: Html,
     palette: Rc<Palette>,
@@ -124,9 +132,24 @@ impl Component for Viewer {
             message_for_key(event.unchecked_ref()).into_iter().for_each(|msg| link.send_message(msg))
         };
         let _keys = web_sys::window().map(|window| EventListener::new(&window, "keydown", pressed));
-        let (dialog, body) = Default::default();
+        // On a small screen, *Why?* would take the place of the logs.
+        let shows_why = web_sys::window()
+            .and_then(|it| it.inner_width().ok()?.as_f64())
+            .is_some_and(|width| width >= MIN_WIDTH_FOR_WHY);
         let (palette, opening) = (Rc::new(Palette::of(run)), run.opening_step());
-        Viewer { now: opening, pages: 0, timer: None, dialog, body, verdict, palette, opening, _keys }
+        Viewer {
+            now: opening,
+            pages: 0,
+            timer: None,
+            dialog: NodeRef::default(),
+            shows_why,
+            shows_history: false,
+            prefers_logs: false,
+            verdict,
+            palette,
+            opening,
+            _keys,
+        }
     }
 
     fn update(&mut self, ctx: &Context<Viewer>, msg: ViewerMsg) -> bool {
@@ -139,15 +162,23 @@ impl Component for Viewer {
                     .for_each(|dialog| _ = dialog.show_modal());
                 (self.now, was_playing)
             }
-            ViewerMsg::ShowWhy => {
-                let why = self.body.cast::<Element>().and_then(|body| body.last_element_child());
-                why.iter().for_each(Element::scroll_into_view);
-                (self.now, false)
+            ViewerMsg::Close => {
+                self.dialog.cast::<HtmlDialogElement>().iter().for_each(HtmlDialogElement::close);
+                return false;
             }
-            ViewerMsg::Seek(step) => {
-                self.body.cast::<Element>().iter().for_each(|body| body.set_scroll_top(0));
-                (step, false)
+            ViewerMsg::ToggleWhy => {
+                self.shows_why ^= true;
+                (self.now, was_playing)
             }
+            ViewerMsg::ToggleHistory => {
+                self.shows_history ^= true;
+                (self.now, was_playing)
+            }
+            ViewerMsg::SwapPicture => {
+                self.prefers_logs ^= true;
+                (self.now, was_playing)
+            }
+            ViewerMsg::Seek(step) => (step, false),
             ViewerMsg::Step(steps) => (self.now.saturating_add_signed(steps), false),
             ViewerMsg::PlayOrPause => (self.now, !was_playing),
             ViewerMsg::Tick => {
@@ -167,34 +198,34 @@ impl Component for Viewer {
 
     fn view(&self, ctx: &Context<Viewer>) -> Html {
         let (Props { name, run }, link, now) = (ctx.props(), ctx.link(), self.now);
-        let (scene, dialog) = (run.scene(now, self.pages), self.dialog.clone());
-        let leave = move |_| dialog.cast::<HtmlDialogElement>().iter().for_each(HtmlDialogElement::close);
+        let scene = run.scene(now, self.pages);
+        let class = classes!(
+            "frame",
+            "is-bare",
+            "tells-notes",
+            self.shows_why.then_some("has-tool"),
+            self.prefers_logs.then_some("prefers-logs")
+        );
         html! {
             <>
                 <link rel="stylesheet" href="./message-log.css" onload={link.callback(|_| ViewerMsg::Show)} onerror={link.callback(|_| ViewerMsg::Show)} />
                 <dialog ref={self.dialog.clone()} class="message-log" aria-labelledby="log-title" onclose={|_| close()}
                     data-line={run.log.steps[now].line.to_string()}>
-                    <header>
-                        <h2 id="log-title" tabindex="-1" autofocus=true>{ name }</h2>
-                        <p>{ &run.log.name }</p>
-                        <p>{ "This log stays in your browser." }</p>
-                        <button class="btn" onclick={leave}>{ "Close" }</button>
-                    </header>
-                    <div class="log-body" ref={self.body.clone()}>
-                        <button class="log-verdict" onclick={link.callback(|_| ViewerMsg::ShowWhy)}>{ why::summary(run) }<u>{ "Why?" }</u></button>
-                        <div class="log-stage">
-                            { caption(run, now, self.opening, &link.callback(ViewerMsg::Seek)) }
-                            { ring::view(run, &scene, &self.palette, now) }
-                            { logs::view(&run.log, &scene, &self.palette, &link.callback(ViewerMsg::Turn)) }
+                    <div class={classes!(class, "needs-headline", self.shows_history.then_some("has-history"), format!("rows-{}", scene.servers.len().clamp(3, 7)))}>
+                        <div class="now">
+                            <div class="caption">
+                                <p class="told">{ why::summary(run) }</p>
+                                <button class="btn why-button" aria-pressed={self.shows_why.to_string()} onclick={link.callback(|_| ViewerMsg::ToggleWhy)}>{ "Why?" }</button>
+                            </div>
+                            <div class="status"><h2 id="log-title" tabindex="-1" autofocus=true>{ name }</h2><p>{ "This log stays in your browser." }</p></div>
                         </div>
-                        { self.verdict.clone() }
+                        { self.picture(ctx, &scene) }
+                        <div class="guide">
+                            <Narration<ViewerMsg> stops={stops::of(run, now, self.opening)} read_on="Read on" send={link.callback(|msg| msg)}>{ caption(run, now) }</Narration<ViewerMsg>>
+                        </div>
+                        <div class="sidebar">if self.shows_why { { self.tool(ctx) } }</div>
+                        <div class="time">{ self.transport(ctx) }</div>
                     </div>
-                    <footer>
-                        { self.transport(ctx) }
-                        <history::History run={run.clone()} palette={self.palette.clone()} {now} seek={link.callback(ViewerMsg::Seek)}
-                            servers={scene.servers.iter().map(|server| server.id).collect::<Vec<_>>()} />
-                        <p class="log-legend">{ history::LEGEND }</p>
-                    </footer>
                 </dialog>
             </>
         }
@@ -202,35 +233,62 @@ impl Component for Viewer {
 }
 
 impl Viewer {
-    fn transport(&self, ctx: &Context<Viewer>) -> Html {
-        let (run, link) = (&ctx.props().run, ctx.link());
-        let (step, opening) = (run.log.steps[self.now], run.fault.as_ref().map(|fault| fault.step));
-        let button = |name: &'static str, icon, msg: ViewerMsg| {
-            html! { <button class="btn square" aria-label={name} title={name} onclick={link.callback(move |_| msg)}>{ icon }</button> }
-        };
-        let (play, icon) =
-            if self.timer.is_some() { ("Pause", icons::pause()) } else { ("Play", icons::play()) };
-        let oninput = link.batch_callback(|event: InputEvent| {
-            event.target_unchecked_into::<HtmlInputElement>().value().parse().ok().map(ViewerMsg::Seek)
-        });
-        let place = format!("line {}, {}", step.line, seconds(step.at));
+    /// Draws the ring and the logs, or the History.
+    fn picture(&self, ctx: &Context<Viewer>, scene: &Scene) -> Html {
+        let run = &ctx.props().run;
         html! {
-            <div class="log-transport">
-                { button("Previous line", icons::previous(), ViewerMsg::Step(-1)) }
-                { button(play, icon, ViewerMsg::PlayOrPause) }
-                { button("Next line", icons::next(), ViewerMsg::Step(1)) }
-                <input type="range" aria-label="Line of the log" aria-valuetext={place.clone()} min="0"
-                    max={(run.log.steps.len() - 1).to_string()} value={self.now.to_string()} {oninput} />
-                <span>{ place }</span>
-                if let Some(fault) = opening {
-                    <button class="btn" onclick={link.callback(move |_| ViewerMsg::Seek(fault))}>{ "Go to the fault" }</button>
-                }
-                if let Some(hint) = run.hints.first().map(|hint| hint.step) {
-                    <button class="btn" onclick={link.callback(move |_| ViewerMsg::Seek(hint))}>{ "Go to the hint" }</button>
-                }
+            if self.shows_history {
+                <div class="cluster">
+                    <history::History run={run.clone()} palette={self.palette.clone()} now={self.now} seek={ctx.link().callback(ViewerMsg::Seek)}
+                        servers={scene.servers.iter().map(|server| server.id).collect::<Vec<_>>()} />
+                    <p class="log-legend">{ history::LEGEND }</p>
+                </div>
+            } else {
+                <div class="cluster">{ ring::view(run, scene, &self.palette, self.now) }</div>
+                <div class="logs">{ logs::view(&run.log, scene, &self.palette, &ctx.link().callback(ViewerMsg::Turn)) }</div>
+            }
+        }
+    }
+
+    fn tool(&self, ctx: &Context<Viewer>) -> Html {
+        html! {
+            <div class="tool" data-tool="why">
+                <div class="tool-head">
+                    <b>{ "Why?" }</b>
+                    <button class="link-button swap" hidden={self.shows_history} onclick={ctx.link().callback(|_| ViewerMsg::SwapPicture)}>{ if self.prefers_logs { "Show the ring" } else { "Show the logs" } }</button>
+                    { icon_button(ctx, "Close the tool", icons::close(), ViewerMsg::ToggleWhy) }
+                </div>
+                { self.verdict.clone() }
             </div>
         }
     }
+
+    fn transport(&self, ctx: &Context<Viewer>) -> Html {
+        let steps = &ctx.props().run.log.steps;
+        let (play, icon) =
+            if self.timer.is_some() { ("Pause", icons::pause()) } else { ("Play", icons::play()) };
+        let oninput = ctx.link().batch_callback(|event: InputEvent| {
+            event.target_unchecked_into::<HtmlInputElement>().value().parse().ok().map(ViewerMsg::Seek)
+        });
+        let place = format!("line {}, {}", steps[self.now].line, seconds(steps[self.now].at));
+        html! {
+            <div class="transport log-transport">
+                { icon_button(ctx, play, icon, ViewerMsg::PlayOrPause) }
+                { icon_button(ctx, "Previous line", icons::previous(), ViewerMsg::Step(-1)) }
+                { icon_button(ctx, "Next line", icons::next(), ViewerMsg::Step(1)) }
+                <span>{ &place }</span>
+                <input type="range" aria-label="Line of the log" aria-valuetext={place} min="0"
+                    max={(steps.len() - 1).to_string()} value={self.now.to_string()} {oninput} />
+                <button class="btn plain" aria-pressed={self.shows_history.to_string()} onclick={ctx.link().callback(|_| ViewerMsg::ToggleHistory)}>
+                    { OutlineIcon::HISTORY.view() }{ "History" }
+                </button>
+            </div>
+        }
+    }
+}
+
+fn icon_button(ctx: &Context<Viewer>, name: &'static str, icon: Html, msg: ViewerMsg) -> Html {
+    html! { <button class="btn plain" aria-label={name} title={name} onclick={ctx.link().callback(move |_| msg)}>{ icon }</button> }
 }
 
 fn message_for_key(event: &KeyboardEvent) -> Option<ViewerMsg> {
@@ -244,10 +302,8 @@ fn message_for_key(event: &KeyboardEvent) -> Option<ViewerMsg> {
 }
 
 /// Says what the latest step did, and what it shows of the fault or a hint.
-fn caption(run: &Run, now: StepId, opening: StepId, seek: &Callback<StepId>) -> Html {
+fn caption(run: &Run, now: StepId) -> Html {
     let (told, fault) = (run.log.describe(now), run.fault.as_ref());
-    let ahead =
-        fault.map(|fault| fault.step).filter(|step| *step == now + 1 || now == opening && now < *step);
     html! {
         <div class="log-caption">
             <p role="status">
@@ -263,10 +319,7 @@ fn caption(run: &Run, now: StepId, opening: StepId, seek: &Callback<StepId>) -> 
                     <span>{ "A rule is broken already, so the logs may differ from what is drawn." }</span>
                 }
             </p>
-            if let Some(step) = ahead {
-                <button class="btn primary" onclick={seek.reform(move |_| step)}>{ "Show the fault" }</button>
-            }
-        </div>
+            </div>
     }
 }
 

@@ -1,12 +1,11 @@
-//! The New run dialog: a custom cluster or a prepared situation.
+//! The form that begins a run with any number of servers, automatic clients and a seed.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::examples::{EXAMPLES, Example};
 use crate::sim::setup::MAX_SERVERS;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::run::plan::{CLUSTER_SIZES, Plan};
+use crate::ui::state::run::plan::Plan;
 use crate::ui::state::run::presets::PRESETS;
 use crate::ui::state::run::runs::RunsMsg;
 use crate::words::language::{phrase, translate};
@@ -18,7 +17,7 @@ pub struct Props {
     pub send: Callback<Msg>,
 }
 
-/// The dialog's content.
+/// Draws the form.
 #[component]
 pub fn NewRun(props: &Props) -> Html {
     let plan = use_state(Plan::default);
@@ -41,15 +40,12 @@ pub fn NewRun(props: &Props) -> Html {
         PRESETS.iter().enumerate().map(|(n, preset)| (n as u64, translate(preset.name))).collect();
     html! {
         <div class="new-run">
-            { choice_field(phrase!("new_run.servers").text(), &numbers(&CLUSTER_SIZES), plan.servers.into(), on_change(|plan, n| plan.servers = n as u16)) }
-            { number_field(phrase!("new_run.any_number").text(), plan.servers.into(), MAX_SERVERS.into(), on_change(|plan, n| plan.servers = n as u16)) }
+            { number_field(phrase!("new_run.servers").text(), plan.servers.into(), MAX_SERVERS.into(), on_change(|plan, n| plan.servers = n as u16)) }
             { choice_field(phrase!("new_run.automatic_clients").text(), &numbers(&CLIENT_COUNTS), plan.clients.into(), on_change(|plan, n| plan.clients = n as u16)) }
             { choice_field(phrase!("new_run.network_disks").text(), &presets, plan.preset as u64, on_change(|plan, n| plan.preset = n as usize)) }
             { number_field(phrase!("new_run.random_seed").text(), plan.seed, u32::MAX.into(), on_change(|plan, n| plan.seed = n)) }
             <div class="row"><button class="btn primary" onclick={begin}>{ phrase!("new_run.begin", n = u32::from(plan.servers)).to_string() }</button></div>
-            <h3>{ phrase!("new_run.start_from").text() }</h3>
-            <ul class="examples">{ for EXAMPLES.iter().map(|example| situation(example, &props.send)) }</ul>
-        </div>
+            </div>
     }
 }
 
@@ -74,20 +70,5 @@ fn number_field(label: &'static str, now: u64, limit: u64, on_change: Callback<u
     });
     html! {
         <label class="number">{ label }<input type="number" min="1" max={limit.to_string()} step="1" value={now.to_string()} onchange={typed} /></label>
-    }
-}
-
-fn situation(example: &'static Example, send: &Callback<Msg>) -> Html {
-    let begin = send.reform(move |_: MouseEvent| {
-        Msg::Runs(RunsMsg::Begin {
-            name: Some(translate(example.title)),
-            script: example.script.into(),
-            play: false,
-        })
-    });
-    html! {
-        <li key={example.title}>
-            <button onclick={begin}><b>{ translate(example.title) }</b><span>{ translate(example.text) }</span></button>
-        </li>
     }
 }

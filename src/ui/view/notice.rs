@@ -1,4 +1,4 @@
-//! The banner for notices. It is below the stage and disappears with the next action.
+//! The banner for notices. It disappears with the next action.
 
 use yew::prelude::*;
 
@@ -21,8 +21,8 @@ pub fn view(notice: Option<&Notice>, script: Option<&ScriptRunner>, send: &Callb
     };
     let close = send.reform(|_: MouseEvent| Msg::Dismiss);
     html! {
-        <div class={classes!("notices", script.is_some().then_some("stepped"))} role="status">
-            { script_runner::view(script, send) }
+        <div class="notices" role="status">
+            if script.is_some() { { script_runner::view(script, send) } }
             if let Some(notice) = notice {
                 <div class="notice">
                     <span>{ sentence(&notice.text) }</span>

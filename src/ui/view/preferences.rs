@@ -3,13 +3,12 @@
 use yew::prelude::*;
 
 use crate::ui::state::msg::Msg;
-use crate::ui::state::screen::{Dialog, Preferences, Theme};
+use crate::ui::state::screen::{Preferences, Theme};
 use crate::words::language::phrase;
 
 /// Renders the preferences.
 pub fn view(look: Preferences, send: &Callback<Msg>) -> Html {
     let letters = send.reform(move |_: Event| Msg::Look(Preferences { letters: !look.letters, ..look }));
-    let to = |msg: Msg| send.reform(move |_: MouseEvent| msg.clone());
     let themes = [
         (Theme::System, phrase!("look.system_default").text()),
         (Theme::Light, phrase!("look.light").text()),
@@ -23,13 +22,7 @@ pub fn view(look: Preferences, send: &Callback<Msg>) -> Html {
             </fieldset>
             <label><input type="checkbox" checked={look.letters} onchange={letters} />{ phrase!("look.single_letter").text() }</label>
             <p>{ phrase!("look.when_off").text() }</p>
-            <div class="row">
-                <button class="btn" onclick={to(Msg::Show(Dialog::Keys))}>{ phrase!("look.all_keys").text() }</button>
-                <button class="btn" onclick={to(Msg::Show(Dialog::About))}>{ phrase!("look.about").text() }</button>
-                <a class="btn" href="#marks" target="_blank" rel="noopener">{ phrase!("look.all_marks").text() }</a>
-                <button class="btn wide-only" onclick={to(Msg::Present)}>{ phrase!("look.presenter_view").text() }</button>
             </div>
-        </div>
     }
 }
 

@@ -1,4 +1,4 @@
-//! The screen of the log puzzles: the table on the left, and the question or the answers on the right.
+//! The log puzzles in the frame: the question as the headline, the table as the picture, and the answers in the guide.
 
 mod cards;
 mod table;
@@ -6,7 +6,6 @@ mod table;
 use std::rc::Rc;
 
 use gloo_timers::callback::Interval;
-use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::puzzle::{Answer, Question, Solution, Table, run_slice};
@@ -16,25 +15,16 @@ use crate::ui::state::lesson::LessonState;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::assignment::append_locks;
+use crate::ui::state::stops;
 use crate::ui::state::types::puzzles::{
     Disclosure, LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, PuzzleMsg, Puzzles,
 };
-use crate::ui::view::button::button;
+use crate::ui::view::guide::narrate;
 use crate::ui::view::lesson::{aside, focus_heading};
 use crate::words::language::phrase;
 
 /// The storage key of the last puzzle's number.
 const NUMBER_KEY: &str = "puzzle";
-
-/// The paper's figures that are tables of logs. Figure 8 is shown at (c).
-const FIGURES: [(usize, &str); 2] = [
-    (
-        7,
-        "leader:1,1,1,4,4,5,5,6,6,6/a:1,1,1,4,4,5,5,6,6/b:1,1,1,4/c:1,1,1,4,4,5,5,6,6,6,6/d:1,1,1,4,4,5,5,6,6,6,7,7/\
-         e:1,1,1,4,4,4,4/f:1,1,1,2,2,2,3,3,3,3,3",
-    ),
-    (8, "1,2,4/1,2/1,2/1/1,3"),
-];
 
 /// The lessons whose last step leads to the puzzles.
 const PREPARING_LESSONS: [&str; 3] = ["08-repairing-logs", "09-election-restriction", "10-figure-8"];
@@ -46,13 +36,50 @@ struct Props {
     is_shown: bool,
     is_presented: bool,
     locks: Locks,
-    /// The misconception behind a wrong guess.
-    misconception: Html,
     send: Callback<Msg>,
 }
 
+impl Props {
+    fn of(puzzles: &Rc<Puzzles>, model: &Model, send: &Callback<Msg>) -> Props {
+        Props {
+            puzzles: puzzles.clone(),
+            is_shown: model.shows_puzzles(),
+            is_presented: model.screen.present,
+            locks: model.locks,
+            send: send.clone(),
+        }
+    }
+
+    /// Returns all answers, if they are shown at once: for a typed table, unless it is presented or locked.
+    fn all_answers(&self) -> Option<&[Answer]> {
+        let Mode::Own { answers, .. } = &self.puzzles.mode else { return None };
+        (!self.is_presented && !self.locks.has(Lock::Solutions)).then_some(answers)
+    }
+
+    /// Returns the answer to the current question; `None` while it is hidden.
+    fn revealed_answer(&self) -> Option<&Answer> {
+        self.puzzles
+            .answer()
+            .filter(|_| self.puzzles.progress != Disclosure::Hidden && !self.locks.has(Lock::Solutions))
+    }
+
+    /// Returns why the typed table can't be read. The stored answers then belong to an earlier table, and would mislead.
+    fn error(&self) -> Option<&str> {
+        if let Mode::Own { error, .. } = &self.puzzles.mode { error.as_deref() } else { None }
+    }
+}
+
+/// Draws the headline and the picture.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(puzzles: &Rc<Puzzles>, model: &Model, send: &Callback<Msg>) -> Html {
+    html! { <PuzzleScreen ..Props::of(puzzles, model, send) /> }
+}
+
+/// Draws the guide's content.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn narration(model: &Model, send: &Callback<Msg>) -> Html {
+    let Some(puzzles) = &model.puzzles else { return Html::default() };
+    let props = Props::of(puzzles, model, send);
     // Watching a run closes a lesson's aside, but the misconception stays with its guess.
     let feedback =
         if let Mode::Practice { feedback, .. } = &puzzles.mode { feedback.as_deref() } else { None };
@@ -61,29 +88,39 @@ pub(crate) fn view(puzzles: &Rc<Puzzles>, model: &Model, send: &Callback<Msg>) -
         misconceptions: model.learning.misconceptions.clone(),
         ..LessonState::default()
     };
-    html! {
-        <PuzzleScreen puzzles={puzzles.clone()} is_shown={model.shows_puzzles()} is_presented={model.screen.present}
-            locks={model.locks} misconception={aside::view(&learning, send)} send={send.clone()} />
-    }
+    let cards = match (props.error(), props.all_answers()) {
+        (Some(why), _) => html! { <p data-quiet="">{ why }</p> },
+        (None, Some(answers)) => cards::all_answers(&puzzles.solution().table, answers, send),
+        (None, None) => cards::one_question(&props, props.revealed_answer(), &aside::view(&learning, send)),
+    };
+    let class = classes!("puzzles", "puzzle-cards", puzzles.unsolved.is_some().then_some("searching"));
+    let text = html! { <div {class}>{ cards }<p class="quiet" data-quiet="">{ phrase!("puzzle.assumptions").text() }</p></div> };
+    narrate(stops::of_puzzles(puzzles, props.all_answers().is_some()), text, send)
 }
 
-/// Draws the links to the puzzles for the list of lessons, or for the end of a lesson that prepares for them.
+/// Draws the links to the puzzles at the end of a lesson that prepares for them.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn invitation(learning: &LessonState) -> Html {
-    let is_due = learning.lesson.as_ref().is_none_or(|lesson| {
+    let is_due = learning.lesson.as_ref().is_some_and(|lesson| {
         PREPARING_LESSONS.contains(&lesson.id.as_str())
             && learning.at.step + 1 == lesson.steps.len()
             && learning.plan.is_none()
     });
     html! {
         if is_due {
-            if learning.lesson.is_some() { <p>{ phrase!("puzzle.invitation").text() }</p> }
-            <p class="row">
-                if learning.lesson.is_none() { <b>{ phrase!("puzzle.title").text() }</b> }
-                <a class="btn" href={last_puzzle()}>{ phrase!("puzzle.practise").text() }</a>
-                <a class="btn" href={LOGS_FRAGMENT}>{ phrase!("puzzle.own").text() }</a>
-            </p>
+            <p>{ phrase!("puzzle.invitation").text() }</p>
+            <p class="row">{ links() }</p>
         }
+    }
+}
+
+/// Draws the links to the next puzzle and to a table of one's own.
+pub(crate) fn links() -> Html {
+    html! {
+        <>
+            <a class="btn" href={last_puzzle()}>{ phrase!("puzzle.practise").text() }</a>
+            <a class="btn" href={LOGS_FRAGMENT}>{ phrase!("puzzle.own").text() }</a>
+        </>
     }
 }
 
@@ -141,100 +178,47 @@ fn solve_in_slices(table: Table, send: Callback<Msg>) -> Interval {
 }
 
 fn screen(props: &Props, number: Option<u32>, own: &str) -> Html {
-    let Props { puzzles, is_presented, locks, send, .. } = props;
-    let (solution, is_locked) = (puzzles.solution(), locks.has(Lock::Solutions));
-    let question = match &puzzles.mode {
-        Mode::Own { .. } => Question::ALL[puzzles.question],
-        Mode::Practice { puzzle, .. } => puzzle.question,
-    };
-    let answer = puzzles.answer().filter(|_| puzzles.progress != Disclosure::Hidden && !is_locked);
-    let (heading, drawing, cards) = match &puzzles.mode {
-        Mode::Own { answers, .. } if !is_presented && !is_locked => {
-            // The table shows all answers at once: the entry to blame, the votes, and what is safe.
-            let marks = Answer {
-                remarks: answers.get(1).map(|it| it.remarks.clone()).unwrap_or_default(),
-                ..answers[0].clone()
-            };
-            (
-                answers[0].verdict.as_str(),
-                table::view(&solution.table, Some(&marks), solution.safety.as_ref()),
-                cards::all_answers(&solution.table, answers, send),
-            )
-        }
-        Mode::Own { .. } | Mode::Practice { .. } => {
-            let safety = solution.safety.as_ref().filter(|_| answer.is_some() && question == Question::Safe);
-            (
-                question.text(),
-                table::view(&solution.table, answer, safety),
-                cards::one_question(props, answer),
-            )
-        }
-    };
+    let Props { puzzles, locks, .. } = props;
     let is_searching = puzzles.unsolved.is_some();
-    let error = if let Mode::Own { error, .. } = &puzzles.mode { error.as_deref() } else { None };
-    // While the text has an error, the stored answers belong to the last valid table. They would mislead, so hide them.
-    let (heading, drawing, cards) = match error {
-        Some(why) if *is_presented => (why, None, Html::default()),
-        Some(_) => (phrase!("puzzle.unread").text(), None, Html::default()),
-        None if is_searching => (phrase!("puzzle.searching").text(), Some(drawing), cards),
-        None => (heading, Some(drawing), cards),
+    let (heading, table) = match (props.error(), marked_table(props)) {
+        (Some(_), _) => (phrase!("puzzle.unread").text(), Html::default()),
+        (None, (_, table)) if is_searching => (phrase!("puzzle.searching").text(), table),
+        (None, both) => both,
     };
-    let tab = |text: &'static str, fragment: &str, is_here: bool| {
-        html! { <a href={append_locks(fragment, *locks)} aria-current={is_here.then_some("page")}>{ text }</a> }
+    let (other, fragment) = match number {
+        Some(_) => (phrase!("puzzle.own"), own.into()),
+        None => (phrase!("puzzle.practise"), last_puzzle()),
     };
     html! {
-        <main class={classes!("puzzles", is_searching.then_some("searching"))} aria-label={phrase!("puzzle.title").text()}>
-            <div class="puzzle-table">
-                if !is_presented {
-                    <nav aria-label={phrase!("puzzle.title").text()}>
-                        { tab(phrase!("puzzle.practise").text(), &number.map_or_else(last_puzzle, |_| puzzles.fragment()), number.is_some()) }
-                        { tab(phrase!("puzzle.own").text(), own, number.is_none()) }
-                    </nav>
-                    if let Mode::Own { text, .. } = &puzzles.mode { { editor(text, error, &solution.table.notes, props) } }
-                }
-                <div data-announce=""><h2 tabindex="-1">{ heading }</h2></div>
-                if let Some(drawing) = drawing {
-                    <p class="quiet">{ phrase!("puzzle.boxes").text() }</p>
-                    { drawing }
-                    <p class="quiet">{ phrase!("puzzle.assumptions").text() }</p>
-                }
+        <>
+            <div class="now puzzles">
+                <div class="caption" data-announce="">
+                    <h2 class="told" tabindex="-1">{ heading }</h2>
+                    <a class="btn" href={append_locks(&fragment, *locks)}>{ other.text() }</a>
+                </div>
             </div>
-            <div class="puzzle-cards" data-announce="">
-                { cards }
-                if *is_presented { <p class="row">{ button("btn plain", phrase!("puzzle.stop_presenting").text(), Msg::Present, send) }</p> }
+            <div class={classes!("cluster", "puzzles", "puzzle-table", is_searching.then_some("searching"))}>
+                { table }
+                <p class="quiet">{ phrase!("puzzle.boxes").text() }</p>
             </div>
-        </main>
+        </>
     }
 }
 
-fn editor(text: &str, error: Option<&str>, notes: &[String], Props { locks, send, .. }: &Props) -> Html {
-    let oninput = send.reform(|event: InputEvent| {
-        Msg::Puzzle(PuzzleMsg::Type(event.target_unchecked_into::<HtmlTextAreaElement>().value()))
-    });
-    let figure = |(n, logs): &(usize, &str)| {
-        html! { <a href={append_locks(&format!("{LOGS_FRAGMENT}={logs}"), *locks)}>{ phrase!("puzzle.figure", n = *n).to_string() }</a> }
-    };
-    let sign = |sign: &'static str, meaning: &'static str| html! { <><code>{ sign }</code>{ " " }{ meaning }{ " " }</> };
-    html! {
-        <div class="puzzle-editor">
-            <textarea id="puzzle-logs" rows={text.split('\n').count().clamp(5, 8).to_string()} value={text.to_string()} {oninput} wrap="off"
-                spellcheck="false" autocapitalize="off" aria-invalid={error.is_some().to_string()} aria-describedby="puzzle-notes" />
-            <div>
-                <label for="puzzle-logs">{ phrase!("puzzle.field").text() }</label>
-                <p>
-                    { sign("-", phrase!("puzzle.field.empty").text()) }
-                    { sign("?", phrase!("puzzle.field.unknown").text()) }
-                    { sign("down", phrase!("puzzle.field.down").text()) }
-                </p>
-                <p class="row">{ for FIGURES.iter().map(figure) }</p>
-            </div>
-            <div id="puzzle-notes" data-announce="">
-                if let Some(error) = error {
-                    <p class="unread">{ error }</p>
-                } else {
-                    { for notes.iter().map(|note| html! { <p>{ note }</p> }) }
-                }
-            </div>
-        </div>
+/// Returns the question or the verdict, and the table with the marks of the answers that are shown.
+fn marked_table(props: &Props) -> (&str, Html) {
+    let solution = props.puzzles.solution();
+    if let Some(answers) = props.all_answers() {
+        // The table shows all answers at once: the entry to blame, the votes, and what is safe.
+        let remarks = answers.get(1).map(|it| it.remarks.clone()).unwrap_or_default();
+        let marks = Answer { remarks, ..answers[0].clone() };
+        return (&answers[0].verdict, table::view(&solution.table, Some(&marks), solution.safety.as_ref()));
     }
+    let question = match &props.puzzles.mode {
+        Mode::Own { .. } => Question::ALL[props.puzzles.question],
+        Mode::Practice { puzzle, .. } => puzzle.question,
+    };
+    let answer = props.revealed_answer();
+    let safety = solution.safety.as_ref().filter(|_| answer.is_some() && question == Question::Safe);
+    (question.text(), table::view(&solution.table, answer, safety))
 }

@@ -235,7 +235,7 @@ pub fn Ring(props: &Props) -> Html {
                 { if size.width > 0.0 { picture } else { html! { <div></div> } } }
                 <div>{ for bubble }</div>
             </div>
-            if groups.is_some() || props.selection.is_some() { { bar(&scene, props, groups.as_ref(), &bar_action(props)) } }
+            if groups.is_some() { { bar(&scene, props, groups.as_ref(), &bar_action(props)) } }
         </div>
     }
 }

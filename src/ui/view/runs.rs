@@ -1,47 +1,35 @@
-//! The Runs dialog: saved runs, import and export.
+//! The library's tab of saved runs, and the buttons that save a run as a file.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::export::Form;
 use crate::ui::browser::picker;
 use crate::ui::browser::run_storage::import;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::runs::{Runs, RunsMsg, SavedRunInfo};
-use crate::ui::state::screen::Dialog;
 use crate::words::language::{phrase, translate};
 
 /// Renders the dialog's content.
 pub fn view(runs: &Runs, send: &Callback<Msg>) -> Html {
     let change = |change: RunsMsg| send.reform(move |_: MouseEvent| Msg::Runs(change.clone()));
-    let show = |dialog: Dialog| send.reform(move |_: MouseEvent| Msg::Show(dialog));
+
     let rename = send.reform(|event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
         Msg::Runs(RunsMsg::Name(field.value()))
     });
     let is_saved = runs.kept.iter().any(|kept| kept.name == runs.name);
     html! {
-        // Focus the container first, because focusing the name field would open a phone's keyboard.
-        <div class="runs" tabindex="-1" autofocus=true>
+        <div class="runs">
             <label for="run-name">{ phrase!("runs.current_run").text() }</label>
             <input id="run-name" type="text" value={runs.name.clone()} onchange={rename} maxlength="60" autocomplete="off" />
             <p role="status">{ save_status(runs, is_saved) }</p>
             <ul>{ for runs.kept.iter().map(|run| saved_run_row(run, runs, send)) }</ul>
             <div class="row">
-                <button class="btn" onclick={change(RunsMsg::New)}>{ phrase!("runs.new_run").text() }</button>
-                <button class="btn" onclick={show(Dialog::NewRun)}>{ phrase!("runs.new_run_with").text() }</button>
+                { import_button(send) }
                 <button class="btn" onclick={change(RunsMsg::Export)}>{ phrase!("runs.export_raft").text() }</button>
-                <button class="btn" onclick={show(Dialog::Picture)}>{ phrase!("runs.save_picture").text() }</button>
                 if picker::is_supported() {
                     <button class="btn" onclick={change(RunsMsg::SaveAs)}>{ phrase!("runs.save").text() }</button>
                 }
-                { import_button(send) }
-            </div>
-            <div class="row" role="group" aria-label={phrase!("runs.other_programs").text()}>
-                <span>{ phrase!("runs.other_programs").text() }</span>
-                <button class="btn" onclick={change(RunsMsg::Tell(Form::JsonLines))}>{ phrase!("runs.events_json").text() }</button>
-                <button class="btn" onclick={change(RunsMsg::Tell(Form::ShiViz))}>{ phrase!("runs.shiviz_log").text() }</button>
-                <button class="btn" onclick={change(RunsMsg::Tell(Form::Tla))}>{ phrase!("runs.tla_trace").text() }</button>
             </div>
             <p role="status">{ translate(&runs.said) }</p>
         </div>

@@ -1,4 +1,4 @@
-//! The dialog that saves a view as a picture.
+//! The buttons that save each view as a picture.
 
 use yew::prelude::*;
 

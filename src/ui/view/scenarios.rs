@@ -3,12 +3,13 @@
 use yew::prelude::*;
 
 use crate::examples::scenarios::{SCENARIOS, Scenario};
+use crate::examples::{EXAMPLES, Example};
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::runs::RunsMsg;
 use crate::ui::state::screen::Dialog;
+use crate::ui::state::stops::{describe_scenario, open_situation};
 use crate::ui::view::button::{button, send_on_click};
-use crate::words::language::{phrase, scenario_text};
-use crate::words::with_gap;
+use crate::words::language::{phrase, scenario_text, translate};
 
 /// The scenarios on the first screen. They show what the Write, Crash and Split buttons can't.
 const FEATURED: [&str; 3] = ["six-hour-outage", "stale-read", "slow-disk"];
@@ -47,6 +48,7 @@ pub(crate) struct Props {
 pub(crate) fn Featured(props: &Props) -> Html {
     html! {
         <>
+            <p class="purpose">{ phrase!("stage.purpose").text() }</p>
             <div class="guide-head">
                 <h2>{ phrase!("scenarios.featured").text() }</h2>
                 { button("link-button", phrase!("scenarios.all").text(), Msg::Show(Dialog::Scenarios), &props.send) }
@@ -56,23 +58,36 @@ pub(crate) fn Featured(props: &Props) -> Html {
     }
 }
 
+/// Draws all scenarios, and after them the situations, which open paused.
+pub(crate) fn all(send: &Callback<Msg>) -> Html {
+    let situation = |example: &Example| {
+        html! {
+            <button class="scenario-card" onclick={send_on_click(open_situation(example), send)}>
+                <span><b>{ translate(example.title) }</b><small>{ translate(example.text) }</small></span>
+            </button>
+        }
+    };
+    html! {
+        <>
+            { cards(|_| true, send) }
+            <h3>{ phrase!("new_run.start_from").text() }</h3>
+            <div class="scenario-cards">{ for EXAMPLES.iter().map(situation) }</div>
+        </>
+    }
+}
+
 /// Draws a card for each wanted scenario.
-pub(crate) fn cards(is_wanted: fn(&Scenario) -> bool, send: &Callback<Msg>) -> Html {
+fn cards(is_wanted: fn(&Scenario) -> bool, send: &Callback<Msg>) -> Html {
     let card = |(scenario, (lines, discs)): (&'static Scenario, (&'static str, &[Disc]))| {
         html! {
             <button class="scenario-card" onclick={send_on_click(Msg::Runs(RunsMsg::Scenario(scenario.id)), send)}>
                 <svg viewBox="0 0 92 66" aria-hidden="true"><path d={lines} />{ for discs.iter().map(disc) }</svg>
-                <span><b>{ scenario_text(scenario.title) }</b><small>{ describe(scenario) }</small></span>
+                <span><b>{ scenario_text(scenario.title) }</b><small>{ describe_scenario(scenario) }</small></span>
             </button>
         }
     };
     let wanted = SCENARIOS.iter().zip(PICTURES).filter(|(scenario, _)| is_wanted(scenario));
     html! { <div class="scenario-cards">{ for wanted.map(card) }</div> }
-}
-
-/// Says what happens in a scenario, and what to look for.
-pub(crate) fn describe(scenario: &Scenario) -> String {
-    with_gap(scenario_text(scenario.text)) + scenario_text(scenario.what_to_watch)
 }
 
 fn disc(&(x, y, hue, leads): &Disc) -> Html {

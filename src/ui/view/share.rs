@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::export::Form;
 use crate::lesson::parcel;
 use crate::recording::link::MAX_LINK_LENGTH;
 use crate::recording::link::locks::Lock;
@@ -11,11 +12,11 @@ use crate::ui::state::picture::{Format, View, WHOLE_HISTORY};
 use crate::ui::state::run::embed;
 use crate::ui::state::run::runs::RunsMsg;
 use crate::ui::state::run::sharing::{LinkOption, ShareMsg, Sharing, describe_copy};
-use crate::ui::state::screen::Dialog;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::header::modified_tag;
+use crate::ui::view::save_picture;
 use crate::words;
-use crate::words::language::{phrase, translate};
+use crate::words::language::{Phrase, phrase, translate};
 use crate::words::with_gap;
 
 /// Renders the dialog's content.
@@ -77,10 +78,10 @@ fn Share(props: &Props) -> Html {
                 { copy_button(phrase!("share.copy_link").text(), ShareMsg::Copy, !long) }
             </div>
             if embed::requests_history(page) {
-                { picture_row(phrase!("picture.visible_history").text(), View::History, false, send) }
-                { picture_row(phrase!("picture.whole_history").text(), WHOLE_HISTORY, true, send) }
+                { picture_row(phrase!("picture.visible_history").text(), View::History, send) }
+                { picture_row(phrase!("picture.whole_history").text(), WHOLE_HISTORY, send) }
             } else {
-                { picture_row(phrase!("share.ring_log").text(), View::Stage, true, send) }
+                { picture_row(phrase!("share.ring_log").text(), View::Stage, send) }
             }
             <details>
                 <summary>{ phrase!("share.how_opens").text() }</summary>
@@ -105,15 +106,13 @@ fn Share(props: &Props) -> Html {
     }
 }
 
-/// Renders a row of buttons that save `view` as PNG or SVG. The last row also has a button that opens the dialog with
-/// other pictures.
-fn picture_row(name: &'static str, view: View, is_last: bool, send: &Callback<Msg>) -> Html {
+/// Renders a row of buttons that save `view` as PNG or SVG.
+fn picture_row(name: &'static str, view: View, send: &Callback<Msg>) -> Html {
     html! {
         <div class="row" role="group" aria-label={name}>
             <span class="for-slides">{ name }</span>
             { button("btn", "PNG", Msg::SavePicture(view, Format::Png), send) }
             { button("btn", "SVG", Msg::SavePicture(view, Format::Svg), send) }
-            if is_last { { button("btn plain", phrase!("share.other_pictures").text(), Msg::Show(Dialog::Picture), send) } }
         </div>
     }
 }
@@ -215,5 +214,23 @@ fn switch((choice, word, on): (LinkOption, &'static str, bool), send: &Callback<
     let switch = send.reform(move |_: Event| Msg::Share(ShareMsg::Switch(choice)));
     html! {
         <label key={word} class="choice"><input type="checkbox" checked={on} onchange={switch} />{ " " }{ word }</label>
+    }
+}
+
+/// Draws the exports that aren't links: all pictures, and the files for other programs.
+pub(crate) fn exports(shows_pictures: bool, send: &Callback<Msg>) -> Html {
+    let export = |label: Phrase, form| button("btn", label.text(), Msg::Runs(RunsMsg::Tell(form)), send);
+    html! {
+        <div class="share">
+            <details open={shows_pictures}><summary>{ phrase!("share.other_pictures").text() }</summary>{ save_picture::view(send) }</details>
+            <details>
+                <summary>{ phrase!("runs.other_programs").text() }</summary>
+                <div class="row">
+                    { export(phrase!("runs.events_json"), Form::JsonLines) }
+                    { export(phrase!("runs.shiviz_log"), Form::ShiViz) }
+                    { export(phrase!("runs.tla_trace"), Form::Tla) }
+                </div>
+            </details>
+        </div>
     }
 }

@@ -1,11 +1,10 @@
-//! The parts of the stage around the ring: the command field, the data, the seat and the menus.
+//! The parts of the stage around the ring: the command field, the data, the status line, the seat and the menus.
 
+pub(crate) mod corner;
 pub(crate) mod data;
 pub(crate) mod field;
-mod log_editor;
-pub(crate) mod members;
-mod modal;
-pub(crate) mod network;
+pub(crate) mod menu;
+pub(crate) mod status;
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};

@@ -2,7 +2,7 @@
 
 pub mod reels;
 
-use web_sys::HtmlInputElement;
+use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use crate::raft::Time;
@@ -73,6 +73,16 @@ fn speed(stop: usize, slowdown: u32, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// Draws the speeds as a list, for a bar that has no room for the slider.
+fn speed_list(stop: usize, send: &Callback<Msg>) -> Html {
+    let onchange = send.reform(|event: Event| {
+        Msg::Speed(event.target_unchecked_into::<HtmlSelectElement>().selected_index().max(0) as usize)
+    });
+    // The key replaces an option whose state has changed, because a used option ignores the attribute `selected`.
+    let option = |(nth, times): (usize, &u32)| html! { <option key={2 * nth + usize::from(nth == stop)} selected={nth == stop}>{ speed_label(*times) }</option> };
+    html! { <select aria-label={phrase!("time.speed").text()} {onchange}>{ for SPEEDS.iter().enumerate().map(option) }</select> }
+}
+
 fn speed_label(times: u32) -> String {
     match times {
         1 => phrase!("time.real").to_string(),
@@ -93,11 +103,12 @@ pub(crate) fn clock_and_slowdown(
     send: &Callback<Msg>,
 ) -> Html {
     html! {
-        <>
+        <div class="tempo">
             <Clock {now} />
-            { speed(stop, slowdown, send) }
             <span class="pace">{ describe_pace(pace, slowdown) }</span>
-        </>
+            { speed(stop, slowdown, send) }
+            { speed_list(stop, send) }
+        </div>
     }
 }
 
@@ -127,7 +138,7 @@ pub fn Actions(props: &ActionProps) -> Html {
 }
 
 /// Draws the button that names the open branch and opens the list of branches.
-pub(crate) fn branch_button(branch: &str, send: &Callback<Msg>) -> Html {
+fn branch_button(branch: &str, send: &Callback<Msg>) -> Html {
     button(
         "btn plain branch",
         &phrase!("time.branch", name = translate(branch)).to_string(),

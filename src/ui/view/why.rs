@@ -1,4 +1,4 @@
-//! The answer to *Why?* at the top of the inspector: a summary, the events that caused it, and the rule that
+//! The answer to *Why?*: a summary, the events that caused it, and the rule that
 //! decided it.
 
 use yew::prelude::*;
@@ -10,7 +10,6 @@ use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
 use crate::story::Reason;
 use crate::ui::base::clock;
-use crate::ui::draw::icons;
 use crate::ui::state::find::explain::{ExplainMsg, OpenExplanation};
 use crate::ui::state::msg::Msg;
 use crate::ui::view::button::button;
@@ -41,21 +40,12 @@ fn on_click(send: &Callback<Msg>, msg: ExplainMsg) -> Callback<MouseEvent> {
 }
 
 fn answer(OpenExplanation { why, news }: &OpenExplanation, cluster: &Cluster, send: &Callback<Msg>) -> Html {
-    let close = if matches!(why.subject, Subject::Event(_)) {
-        phrase!("why.close.escape").text()
-    } else {
-        phrase!("why.close.key").text()
-    };
     let begun = why.event.is_none().then_some(match cluster.is_replay() {
         true => phrase!("why.older").text(),
         false => phrase!("why.always").text(),
     });
     html! {
-        <section class="why" aria-label={phrase!("stage.why").text()}>
-            <header>
-                <h2>{ phrase!("stage.why").text() }</h2>
-                <button class="btn plain square" aria-label={phrase!("why.close").text()} title={close} onclick={on_click(send, ExplainMsg::Close)}>{ icons::close() }</button>
-            </header>
+        <section class="why">
             { for why.explanation.clone().map(|explanation| reason_view(&explanation.into(), Some(cluster), send)) }
             <p class="asked" role="status">{ &why.sentence }</p>
             { event_list(phrase!("why.steps").text(), &why.steps, why.earlier, why.event, send) }
@@ -71,8 +61,8 @@ fn answer(OpenExplanation { why, news }: &OpenExplanation, cluster: &Cluster, se
 /// Draws the short explanation of the cluster's state, with a button for the detailed one.
 pub(crate) fn short_answer(reason: &Reason, cluster: Option<&Cluster>, send: &Callback<Msg>) -> Html {
     html! {
-        <div class="short-answer" tabindex="-1" autofocus=true role="group" aria-labelledby="short-cause">
-            <div id="short-cause">{ reason_view(reason, cluster, send) }</div>
+        <div class="short-answer" data-announce="">
+            { reason_view(reason, cluster, send) }
             { button("link-button", phrase!("why.latest").text(), Msg::Ask(ExplainMsg::Told), send) }
         </div>
     }

@@ -133,7 +133,7 @@ impl Page {
                 return seen;
             }
             assert!(
-                start.elapsed() < WAIT_TIMEOUT,
+                start.elapsed() < WAIT_TIMEOUT / 3,
                 "{what}: not seen in {WAIT_TIMEOUT:?}; {}",
                 self.summary().await
             );
@@ -252,17 +252,27 @@ impl Page {
         }
     }
 
-    /// Opens panes by the names on their buttons, unless they are open.
-    pub async fn open_panes(&self, names: &[&str]) {
-        let open = "const button = [...document.querySelectorAll('.dock button')].find(e => e.textContent === arguments[0]);
-            if (button?.ariaPressed === 'false') button.click();
-            return Boolean(button)";
-        for name in names {
-            self.wait_for(name, async |page| page.eval::<bool>(open, vec![json!(name)]).await.then_some(()))
-                .await;
-            let is_open = format!(".has-{}", name.to_lowercase());
-            self.wait_for(&is_open, async |page| (page.count(&is_open).await == 1).then_some(())).await;
-        }
+    /// Switches to the History, unless it is shown.
+    pub async fn open_history(&self) {
+        self.wait_until("'whole' in document.documentElement.dataset").await;
+        self.wait_until("document.querySelector('.has-history') ?? document.querySelector('.dock [aria-pressed]')?.click()").await;
+    }
+
+    /// Opens a tool through the menu, by its English name, unless it is open.
+    pub async fn open_tool(&self, name: &str) {
+        let find = "const name = arguments[0];
+        const button = (within, text) => [...document.querySelectorAll(`${within} button`)].find(it => it.textContent === text);
+        if (document.querySelector(`.tool[aria-label='${name}']`)) return true;
+        (button('.main-menu', name) ?? button('.dock', name) ?? button('.dock', 'Menu'))?.click();
+        return false";
+        self.wait_until("'whole' in document.documentElement.dataset").await;
+        self.wait_for(name, async |page| page.eval::<bool>(find, vec![json!(name)]).await.then_some(()))
+            .await;
+    }
+
+    /// Opens the guide's list of stops.
+    pub async fn open_stops(&self) {
+        self.click(Locator::Css(".place > [aria-expanded=false]")).await;
     }
 
     /// Waits until the page shows this text.
@@ -276,12 +286,10 @@ impl Page {
         self.wait_for(condition, async |page| page.eval::<bool>(&script, vec![]).await.then_some(())).await;
     }
 
-    /// Enters a command in the console, opening the console first if necessary.
+    /// Opens *Commands*, and runs a line exactly as it is written.
     pub async fn run_command(&self, line: &str) {
-        let open = "if (document.querySelector('.rail #command')) return true;
-            [...document.querySelectorAll('.dock button')].find(e => e.textContent === 'Console')?.click();
-            return false";
-        self.wait_for("the console", async |page| page.eval::<bool>(open, vec![]).await.then_some(())).await;
+        self.open_tool("Commands").await;
+        self.eval::<()>("document.querySelector('.exactly input:not(:checked)')?.click()", vec![]).await;
         self.enter_line(line).await;
     }
 

@@ -20,7 +20,7 @@ pub struct Screen {
 }
 
 pub const SCREENS: [Screen; 3] = [
-    Screen { name: "workbench", size: (1440, 900), phone: false, presenter_view: false },
+    Screen { name: "desk", size: (1440, 900), phone: false, presenter_view: false },
     Screen { name: "projector", size: (1280, 720), phone: false, presenter_view: true },
     Screen { name: "phone", size: (390, 844), phone: true, presenter_view: false },
 ];
@@ -69,7 +69,7 @@ impl Page {
     /// Opens the recorded run, and waits until nothing moves any more.
     pub async fn open_run(&self, screen: &Screen) {
         if !screen.phone {
-            self.open_panes(&["Console", "Inspector", "Legend"]).await;
+            self.open_tool("Commands").await;
         }
         self.open_file(&sample_run_path(), screen).await;
     }

@@ -24,7 +24,7 @@ struct Ring {
 pub fn server_positions(size: Size, scale: Scale, servers: usize) -> Vec<ServerPosition> {
     let shares: Vec<f64> = (0..servers).map(|i| i as f64 / servers as f64).collect();
     let mut places = positions_on_rim(size, scale, &shares);
-    // In a low, narrow box the seat and a client take the upper corners. Five servers leave room below the outer two.
+    // In a low, narrow box clients take the upper corners. Five servers leave room below the outer two.
     if let [_, right, _, _, left] = &mut places[..] {
         let is_in_a_corner = right.at.y + right.label.at.y < 4.0 * scale.font;
         if scale.roles && !scale.beside && is_in_a_corner {
@@ -49,6 +49,11 @@ pub(super) fn positions_on_rim(size: Size, scale: Scale, shares: &[f64]) -> Vec<
         let (at, out) = (ring.point(angle), ring.outward_normal(angle));
         let mut label = label(scale, angle, out);
         label.at.x += label_shift(size, scale, at, label, out);
+        if size.is_cramped() && !(scale.font..size.height - scale.font / 2.0).contains(&(at.y + label.at.y)) {
+            // There is no room above or below the disc.
+            let side = if out.x < -0.05 { -1.0 } else { 1.0 };
+            label = short_label(scale.radius * TIMER_RADIUS, scale.font, Point { x: side, y: 0.0 });
+        }
         ServerPosition { at, label }
     };
     ring.angles.iter().map(place).collect()
@@ -100,8 +105,9 @@ fn largest_ellipse(size: Size, scale: Scale, angles: Vec<f64>) -> Ring {
     let outer = scale.radius * TIMER_RADIUS + 3.0;
     let name = scale.font + 13.0;
     let lowest = angles.iter().map(|angle| angle.sin()).fold(-1.0, f64::max);
-    let named_below = angles.iter().any(|&angle| !scale.has_side_label(angle) && angle.sin() > 0.1);
-    let above = outer + name;
+    let named_below =
+        !size.is_cramped() && angles.iter().any(|&angle| !scale.has_side_label(angle) && angle.sin() > 0.1);
+    let above = outer + if size.is_cramped() { 4.0 } else { name };
     // A label beside a disc has two more lines, for a candidate's votes.
     let votes = if scale.has_side_label(0.0) { 2.76 * scale.font + 11.0 } else { 0.0 };
     let below = (outer + if named_below { name } else { 8.0 * scale.k }).max(votes);

@@ -11,8 +11,7 @@ use crate::ui::draw::geometry::placement::Obstacles;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::wall::{self, Split, Wall};
 use crate::ui::draw::geometry::{
-    Lane, MAX_SERVERS_WITH_ROLES, MIN_LAPTOP_WIDTH, MIN_RADIUS, MIN_TOUCH_SIZE, PRESENTED_FONT, Plan, Point,
-    Scale, Size, TIMER_RADIUS, curve,
+    Lane, MAX_SERVERS_WITH_ROLES, MIN_LAPTOP_WIDTH, MIN_RADIUS, Plan, Point, Scale, Size, TIMER_RADIUS, curve,
 };
 
 /// Maximum number of partition groups that get a sign. With more, only shading shows the majority.
@@ -66,9 +65,7 @@ impl Layout {
             let mut plan = Plan::new(*size, *presenting, servers, clients);
             let cards =
                 if *client_cards && !clients.is_empty() { place_cards(&mut plan) } else { Vec::new() };
-            if *client_cards && cards.is_empty() && plan.scale.beside {
-                plan.leave_corner_to_seat();
-            }
+
             let (walls, floors, verdict_boxes) = Default::default();
             return Layout { plan: Rc::new(plan), cards, walls, floors, verdict_boxes };
         }
@@ -82,20 +79,30 @@ impl Layout {
         let attempt = |inset| Layout::with_signs(input, if has_cards { &[] } else { clients }, inset);
         let add_cards = |mut layout: Layout| {
             let cards = clients.iter().zip(client_groups).filter(|_| has_cards);
-            let misfits = cards.filter(|(client, group)| !layout.add_client(**client, **group)).count();
+            let misfits =
+                cards.filter(|(client, group)| !layout.add_client(**client, **group, false)).count();
             (layout, misfits == 0)
         };
         let has_all_signs = |layout: &Layout| layout.verdict_boxes.iter().all(|sign| sign.size.width > 0.0);
         // Large discs matter more than room for signs and cards. So reject a narrower ring if it shrinks the discs
         // below `MIN_RADIUS`, or shrinks them further when they are already smaller.
         let min_radius = MIN_RADIUS.min(attempt(0.0).plan.scale.radius);
-        let attempts = RING_INSETS.into_iter().map(attempt).filter(|it| it.plan.scale.radius >= min_radius);
+        let insets = if input.size.is_cramped() { &RING_INSETS[..2] } else { &RING_INSETS };
+        let attempts = insets.iter().copied().map(attempt).filter(|it| it.plan.scale.radius >= min_radius);
         let attempts = attempts.filter(has_all_signs).map(add_cards);
         let mut fitting = attempts.filter(|(_, fits)| *fits).map(|(layout, _)| layout);
         // A narrower ring is better than small type.
         let mut layout = match fitting.next() {
             Some(first) if first.has_small_type() => fitting.find(|it| !it.has_small_type()).unwrap_or(first),
             Some(first) => first,
+            None if has_cards && input.size.width < MIN_LAPTOP_WIDTH => {
+                let with_signs = insets
+                    .iter()
+                    .copied()
+                    .map(attempt)
+                    .find(|it| it.plan.scale.radius >= min_radius && has_all_signs(it));
+                return with_signs.unwrap_or_else(|| attempt(0.0)).with_tags(input);
+            }
             None => add_cards(attempt(0.0)).0,
         };
         layout.move_signs_off_cards();
@@ -118,6 +125,18 @@ impl Layout {
             layout.verdict_boxes.push(sign);
         }
         layout
+    }
+
+    /// Adds each client as a small tag on its own side of the wall. Where cards have no room, they would hide messages.
+    fn with_tags(mut self, input: &LayoutInput) -> Layout {
+        for (client, group) in input.clients.iter().zip(&input.client_groups) {
+            self.add_client(*client, *group, true);
+        }
+        self.move_signs_off_cards();
+        self.cards.clear();
+        Rc::make_mut(&mut self.plan).worded = false;
+        self.route_links();
+        self
     }
 
     /// Returns whether a verdict or a card had to shrink by more than a tenth.
@@ -154,8 +173,7 @@ impl Layout {
     pub(crate) fn obstacles(&self) -> Obstacles<'_> {
         let plan = &self.plan;
         let tags = plan.clients.values().filter(|_| self.cards.is_empty()).map(|at| plan.tag_box(*at));
-        let boxes =
-            self.cards.iter().chain(&self.verdict_boxes).copied().chain(tags).chain([self.seat()]).collect();
+        let boxes = self.cards.iter().chain(&self.verdict_boxes).copied().chain(tags).collect();
         Obstacles {
             layout: self,
             boxes,
@@ -163,12 +181,11 @@ impl Layout {
         }
     }
 
-    /// Returns SVG path data for a client's line. The path has gaps where it would cross a group's verdict, the seat
-    /// (the control that adds a server), or one of the `labels`.
+    /// Returns SVG path data for a client's line. The path has gaps where it would cross a group's verdict
+    /// or one of the `labels`.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn path_around_texts(&self, line: &Lane, labels: &[Rect]) -> String {
-        let texts: Vec<Rect> =
-            labels.iter().chain(&self.verdict_boxes).copied().chain([self.seat()]).collect();
+        let texts: Vec<Rect> = labels.iter().chain(&self.verdict_boxes).copied().collect();
         let share = |step: u8| f64::from(step) / 48.0;
         let steps: Vec<(u8, bool)> = (0..48)
             .map(|step| (step, [(line.at(share(step)), line.at(share(step + 1)))]))
@@ -177,36 +194,6 @@ impl Layout {
         let stretches = steps.chunk_by(|one, next| one.1 == next.1).filter(|stretch| !stretch[0].1);
         stretches.map(|it| line.path(share(it[0].0), share(it[it.len() - 1].0 + 1))).collect()
     }
-
-    /// Returns the box of the seat. During a split on a phone it has no label.
-    fn seat(&self) -> Rect {
-        let side = MIN_TOUCH_SIZE + self.plan.scale.font;
-        let bare = Rect {
-            center: Point { x: side / 2.0, y: MIN_TOUCH_SIZE / 2.0 },
-            size: Size { width: side, height: MIN_TOUCH_SIZE },
-        };
-        if self.walls.is_empty() || self.plan.size.width >= MIN_LAPTOP_WIDTH {
-            seat_box(self.plan.scale)
-        } else {
-            bare
-        }
-    }
-}
-
-/// Returns the box around the seat (the control that adds a server) and the network's control. The stylesheet puts both
-/// into the upper left corner.
-fn seat_box(scale: Scale) -> Rect {
-    // A large font in a narrow ring occurs only in the presenter view. There the seat has no text, so its box is
-    // narrower.
-    let width = if scale.beside {
-        20.0
-    } else if scale.font < PRESENTED_FONT {
-        8.6
-    } else {
-        6.8
-    };
-    let size = Size { width: scale.font * width, height: 3.5 * scale.font };
-    Rect { center: Point { x: size.width / 2.0, y: size.height / 2.0 }, size }
 }
 
 /// Returns the size of a verdict that has room.
@@ -234,11 +221,7 @@ fn place_cards(plan: &mut Plan) -> Vec<Rect> {
     let corners =
         rows.into_iter().flat_map(|(y, inset)| [field.width - inset, inset].map(|x| Point { x, y }));
     let is_free = |card: &Rect| {
-        card.overlap(seat_box(scale)) == 0.0
-            && plan
-                .servers
-                .values()
-                .all(|place| card.circle_overlap(place.at, scale.radius * TIMER_RADIUS) == 0.0)
+        plan.servers.values().all(|place| card.circle_overlap(place.at, scale.radius * TIMER_RADIUS) == 0.0)
     };
     let mut cards: Vec<Rect> =
         corners.map(|at| Rect { center: at, size }.clamped_to(field)).filter(is_free).collect();

@@ -8,7 +8,7 @@ use crate::raft::Time;
 const DESKTOP: Size = Size { width: 808.0, height: 360.0 };
 const PHONE: Size = Size { width: 390.0, height: 300.0 };
 /// A phone with the browser's toolbars shown.
-const LOW_PHONE: Size = Size { width: 390.0, height: 180.0 };
+const LOW_PHONE: Size = Size { width: 390.0, height: 200.0 };
 const PROJECTOR: Size = Size { width: 560.0, height: 420.0 };
 
 fn plan(size: Size, present: bool, servers: u16) -> Plan {

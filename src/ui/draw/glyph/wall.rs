@@ -48,7 +48,12 @@ pub fn floor(corners: &[Point], scale: Scale, shaded: bool) -> Html {
 /// reason loses its last word.
 pub fn sign(rect: Rect, scale: Scale, is_good: bool, verdict: &'static str, reason: &str) -> Html {
     let is_narrow = rect.size.width < 2.0 * rect.size.height;
-    let font = if is_narrow { scale.font } else { scale.font * rect.size.width / sign_size(scale).width };
+    let is_one_line = rect.size.width > 4.0 * rect.size.height;
+    let font = if is_narrow || is_one_line {
+        scale.font
+    } else {
+        scale.font * rect.size.width / sign_size(scale).width
+    };
     let large = font * if scale.beside { 1.28 } else { 1.08 };
     let (small, x) = ((font * 0.94).max(12.0), large * 1.4);
     let (first, second) =
@@ -63,7 +68,7 @@ pub fn sign(rect: Rect, scale: Scale, is_good: bool, verdict: &'static str, reas
             </g>
             <text class="id" x={px(x)} y={px(large)} font-size={px(large)}>{ first }</text>
             if is_narrow { <text class="id" x={px(left)} y={px(last)} font-size={px(large)}>{ second }</text> }
-            <text class="word" x={px(left)} y={px(last + small * 1.3)} font-size={px(small)}>{ reason }</text>
+            if !is_one_line { <text class="word" x={px(left)} y={px(last + small * 1.3)} font-size={px(small)}>{ reason }</text> }
         </g>
     }
 }

@@ -20,9 +20,9 @@ use crate::ui::state::lesson;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::{assignment, branches, starting_logs};
-use crate::ui::state::screen::Rail;
 use crate::ui::state::statements::apply_statement;
 use crate::ui::state::time::seek::{pause_to_look, seek_towards, sync_with_player};
+use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::stage::{Mistake, StageMsg};
 use crate::words::language::phrase;
 
@@ -77,7 +77,7 @@ fn report_mistake(model: &mut Model, text: &str, error: LineError) {
     let is_unknown = error.cause == Cause::Unknown { what: Vocabulary::Statement, meant: None };
     let similar = (is_unknown && correction.is_none()).then(|| palette::best_match(model, text)).flatten();
     let message = correction.unwrap_or(error.message);
-    if model.screen.rail != Rail::Console {
+    if model.screen.tool() != Some(Tool::Commands) {
         model.telling.refuse(model.now, &message);
     }
     print_line(model, LineContent::Error(message));

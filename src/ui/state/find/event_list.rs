@@ -17,10 +17,9 @@ use crate::ui::state::find::explain::{self, ExplainMsg};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::notes;
-use crate::ui::state::screen::Rail;
 use crate::ui::state::statements::apply_from_ui;
 use crate::ui::state::time::seek;
-use crate::why::Subject;
+use crate::ui::state::types::layout::Tool;
 
 pub use crate::ui::state::types::event_list::{EventList, EventListMsg, ListedRow, RowPosition, ScanStatus};
 
@@ -35,12 +34,13 @@ pub fn update(model: &mut Model, browse: EventListMsg) {
         EventListMsg::Later => model.found.page(1),
         EventListMsg::Choose(event) => {
             explain::update(model, ExplainMsg::Go(event));
-            explain::update(model, ExplainMsg::Of(Subject::Event(event)));
+            // The list stays open. The headline describes the event, and its *Why?* explains it.
+            model.guide.shows_events = true;
         }
         EventListMsg::Note(text) => pause_and_add(model, text.trim()),
         EventListMsg::Forget(event) => notes::delete(model, event),
         EventListMsg::Write => {
-            model.screen.show_rail(Rail::Events);
+            model.screen.open_tool(Tool::Events);
             model.errands.push(SideEffect::FocusNote);
         }
     }
@@ -54,7 +54,7 @@ fn pause_and_add(model: &mut Model, text: &str) {
 
 /// Updates the event list for the current time, if its panel is open.
 pub fn sync(model: &mut Model) {
-    if model.screen.rail != Rail::Events {
+    if model.screen.tool() != Some(Tool::Events) {
         return;
     }
     let is_paused = !model.playback.is_advancing() && model.goal.is_none() && !model.viewport.is_scrubbing();
@@ -65,5 +65,5 @@ pub fn sync(model: &mut Model) {
 
 /// Returns whether the list is still scanning the run and needs more animation frames.
 pub fn is_scanning(model: &Model) -> bool {
-    model.screen.rail == Rail::Events && model.listing.farther == ScanStatus::Looks
+    model.screen.tool() == Some(Tool::Events) && model.listing.farther == ScanStatus::Looks
 }

@@ -11,9 +11,9 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::branches;
 use crate::ui::state::run::runs::autosave;
-use crate::ui::state::screen::{Dialog, Panel};
 use crate::ui::state::statements;
 use crate::ui::state::time::seek::sync_with_player;
+use crate::ui::state::types::layout::Tool;
 use crate::why::{self, Subject};
 use crate::words;
 use crate::words::language::{Slot, phrase};
@@ -72,29 +72,20 @@ fn show_explanation(model: &mut Model, subject: Subject) {
     let event = why.event.and_then(|id| why::find(events, id));
     let news = event
         .map_or_else(Vec::new, |event| event.news.iter().map(|news| words::sentence(news).text).collect());
-    model.is_paused_by_explanation =
-        model.playback.playing || (model.asked.is_some() && model.is_paused_by_explanation);
+    model.is_paused_by_explanation |= model.playback.playing;
     model.asked = Some(Rc::new(OpenExplanation { why, news }));
     if let Subject::Event(id) = subject {
         model.selection = Some(Selection::Event(id));
     }
     model.playback.playing = false;
-    model.screen.folded = false;
-    model.screen.dialog.take_if(|dialog| *dialog == Dialog::Why);
-    model.screen.panel = Panel::Server;
+    model.screen.open_tool(Tool::Why);
 }
 
 fn close(model: &mut Model) {
+    model.screen.close_if_open(Tool::Why);
     model.asked = None;
     if matches!(model.selection, Some(Selection::Event(_))) {
         model.selection = None;
-    }
-}
-
-/// Lets the run go on if the answer that paused it is no longer open.
-pub(crate) fn resume_if_closed(model: &mut Model) {
-    if model.asked.is_none() {
-        model.playback.playing |= std::mem::take(&mut model.is_paused_by_explanation);
     }
 }
 
@@ -114,6 +105,8 @@ fn replay_without_rule(model: &mut Model, rule: Rule) {
     if rule.info().breaks.is_none() {
         return model.telling.refuse(model.now, &format!("{} cannot be switched off.", rule.id()));
     }
+    model.is_paused_by_explanation = false;
+    model.screen.close_tool();
     if model.player.recording().is_real() {
         model.playback.playing = false;
         model.player.seek_event(EventId(event.0.saturating_sub(1)));

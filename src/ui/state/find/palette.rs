@@ -14,7 +14,6 @@ pub use crate::ui::state::find::palette::items::Item;
 
 use crate::ui::base::direction::Direction;
 use crate::ui::state::lesson;
-use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::screen::{self, Dialog, Rail};
@@ -101,7 +100,9 @@ pub(crate) fn apply_input(model: &mut Model, change: PaletteMsg) -> Option<Chose
             // Move the focus into a panel that was opened from the keyboard.
             let focus = match item.does {
                 Msg::Rail(Rail::Console) => Some(SideEffect::FocusCommand),
-                Msg::Rail(_) | Msg::Learn(LessonMsg::Show) => Some(SideEffect::FocusRail),
+                Msg::Rail(_) | Msg::Show(Dialog::Branches | Dialog::NewRun | Dialog::Health) => {
+                    Some(SideEffect::FocusRail)
+                }
                 _ => None,
             };
             return Some(ChosenAction { msg: item.does, focus });

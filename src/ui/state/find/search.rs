@@ -9,8 +9,8 @@ use crate::ui::state::find::worker::{SearchRequest, WorkerReport};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::runs::{self, RunsMsg};
-use crate::ui::state::screen::Rail;
 use crate::ui::state::time::seek;
+use crate::ui::state::types::layout::Tool;
 
 pub use crate::ui::state::types::search::{
     CLUSTER_SIZES, EVENT_LIMITS, RUN_LIMITS, SearchMsg, SearchState, SearchStatus, with_separators,
@@ -49,7 +49,7 @@ fn start_search(model: &mut Model, rule: Rule) {
         seed: searching.searches,
     };
     model.errands.push(SideEffect::Search(order));
-    model.screen.show_rail(Rail::Rules);
+    model.screen.open_tool(Tool::Rules);
 }
 
 fn on_worker_message(model: &mut Model, message: Option<WorkerReport>) {

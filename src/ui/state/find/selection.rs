@@ -7,8 +7,8 @@ use crate::ui::state::find::highlight;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SelectableKind;
 use crate::ui::state::run::actions;
-use crate::ui::state::screen::Panel;
 use crate::ui::state::time::seek;
+use crate::ui::state::types::layout::Tool;
 use crate::why::Subject;
 
 /// Sets the hovered item from a DOM attribute such as `data-server`. Returns whether to re-render.
@@ -39,6 +39,7 @@ fn set_hovered(model: &mut Model, item: Option<Selection>) -> bool {
 /// Selects an item. Selecting a message pauses the run, because the message would soon be gone.
 pub(crate) fn select(model: &mut Model, selection: Option<Selection>) {
     if matches!(selection, Some(Selection::Message(_))) {
+        model.is_paused_by_explanation = false;
         seek::pause_to_look(model);
     }
     if let Some(Selection::Event(id)) = selection {
@@ -48,10 +49,11 @@ pub(crate) fn select(model: &mut Model, selection: Option<Selection>) {
         model.asked = None;
     }
     model.selection = selection;
-    model.screen.panel = match selection {
-        Some(_) => Panel::Server,
-        None => model.screen.panel,
-    };
+    model.screen.hides_menu = false;
+    // An entry has no actions, and so no menu.
+    if matches!(selection, Some(Selection::Entry(..))) && !model.screen.present && !model.screen.embedded {
+        model.screen.open_tool(Tool::Inside);
+    }
 }
 
 /// Selects the next link or message, if there is one.
@@ -65,8 +67,6 @@ pub(crate) fn select_next(model: &mut Model, kind: SelectableKind) {
 
 pub(crate) fn select_nth(model: &mut Model, index: usize) {
     if let Some(id) = model.frame.cluster.machines.keys().nth(index) {
-        let id = *id;
-        model.asked = None;
-        model.selection = Some(Selection::Server(id));
+        select(model, Some(Selection::Server(*id)));
     }
 }

@@ -10,16 +10,27 @@ use crate::ui::state::msg::SideEffect;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::assignment;
 use crate::ui::state::run::runs::autosave;
-use crate::ui::state::types::screen::Rail;
+use crate::ui::state::types::layout::Shelf;
 use crate::words::language::phrase;
 
 /// The fragment of the list of lessons.
 pub(crate) const LESSONS_FRAGMENT: &str = "#lessons";
 
-/// Shows the panel, and loads the list if it is not there.
-pub(crate) fn show_panel(model: &mut Model) {
-    model.screen.show_rail(Rail::Learn);
+/// Opens the library at the lessons, and loads their list if it is not there.
+pub(crate) fn show_list(model: &mut Model) {
+    model.screen.open_library(Shelf::Lessons);
     request_index(model);
+}
+
+/// Leaves the lesson or challenge for the list that it is in. A puzzle's run returns to its puzzle.
+pub(crate) fn return_to_list(model: &mut Model) {
+    let shelf = match &model.learning.link {
+        Some(link) if link.to_challenge().is_some() => Some(Shelf::Challenges),
+        Some(_) if model.puzzles.is_none() && !model.screen.present => Some(Shelf::Lessons),
+        Some(_) | None => None,
+    };
+    leave(model);
+    shelf.into_iter().for_each(|shelf| model.screen.open_library(shelf));
 }
 
 /// Loads the list if needed. The panel and the palette both use it.
@@ -38,7 +49,8 @@ pub(crate) fn reload_course(model: &mut Model) {
 
 /// Opens what a link leads to. The run that is open now is kept, to come back to.
 pub fn open(model: &mut Model, link: Link) {
-    show_panel(model);
+    request_index(model);
+    model.screen.dialog = None;
     let here =
         !model.learning.is_review && model.learning.link.as_ref().is_some_and(|open| open.file == link.file);
     if let (true, Some(lesson)) = (here, &model.learning.lesson) {
@@ -58,6 +70,7 @@ pub(crate) fn set_own_run_aside(model: &mut Model) -> bool {
         return false;
     }
     save_own_run(model);
+    model.screen.make_room_for_text();
     model.stretch = None;
     let learning = state_mut(model);
     (learning.lesson, learning.sheet, learning.trouble, learning.aside) = (None, None, None, None);
@@ -75,7 +88,7 @@ fn save_own_run(model: &mut Model) {
     state_mut(model).own_run = Some(before);
 }
 
-/// Returns to the list, and restores the learner's own run.
+/// Closes the lesson, and restores the learner's own run.
 pub(crate) fn leave(model: &mut Model) {
     if model.learning.link.is_none() && model.learning.results.is_none() {
         return;

@@ -26,7 +26,10 @@ pub fn update(model: &mut Model, draft: PreviewMsg) {
     match draft {
         PreviewMsg::Read(report) => on_folder_read(model, &report),
         PreviewMsg::Judged(report) => show_preview(model, report.as_deref()),
-        PreviewMsg::Leave => close(model),
+        PreviewMsg::Leave => {
+            close(model);
+            lesson::opening::show_list(model);
+        }
     }
 }
 
@@ -90,7 +93,10 @@ fn on_folder_read(model: &mut Model, report: &str) {
         drafts.texts = texts;
         model.errands.push(SideEffect::Judge(json!([value["texts"], value["lent"]]).to_string()));
     }
-    lesson::update(model, LessonMsg::Show);
+    // An author who saves a file stays at the open step.
+    if model.learning.link.is_none() {
+        lesson::update(model, LessonMsg::Show);
+    }
 }
 
 fn show_preview(model: &mut Model, report: Option<&str>) {

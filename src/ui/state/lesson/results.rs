@@ -10,6 +10,7 @@ use crate::ui::state::lesson::loading::{LoadState, fetch};
 use crate::ui::state::lesson::{opening, state_mut};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
+use crate::ui::state::types::layout::Shelf;
 use crate::ui::state::types::lesson::Results;
 
 pub(crate) const VERIFY_FRAGMENT: &str = "#verify";
@@ -22,7 +23,8 @@ pub(crate) fn show(model: &mut Model, text: Option<String>) {
         opening::leave(model);
         model.errands.push(SideEffect::Learn(LessonEffect::Address(VERIFY_FRAGMENT.into())));
     }
-    opening::show_panel(model);
+    opening::request_index(model);
+    model.screen.open_library(Shelf::Teaching);
     let text = text.unwrap_or_default();
     let mut submissions = submissions(&text);
     // As on the command line, a text without a code counts as one, so that it is refused with a reason.

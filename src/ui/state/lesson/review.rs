@@ -57,7 +57,7 @@ pub(crate) fn open_review(model: &mut Model) {
 
 pub(crate) fn open_daily(model: &mut Model) {
     state_mut(model).review_state.wants_daily = true;
-    opening::show_panel(model);
+    opening::show_list(model);
     open_daily_if_wanted(model);
 }
 

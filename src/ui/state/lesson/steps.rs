@@ -10,7 +10,7 @@ use crate::ui::state::lesson::data::{self, Lesson, Part, Sheet};
 use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::lesson::link::Link;
 use crate::ui::state::lesson::loading::{LoadState, fetch};
-use crate::ui::state::lesson::opening::{adopt_run, leave, open, show_panel};
+use crate::ui::state::lesson::opening::{adopt_run, leave, open, show_list};
 use crate::ui::state::lesson::place::{AnswerState, SolutionState, StepState};
 use crate::ui::state::lesson::progress::StepOutcome;
 use crate::ui::state::lesson::progress_file::save;
@@ -27,7 +27,7 @@ use crate::ui::state::time::seek;
 /// Handles a message for the open lesson or challenge.
 pub fn step(model: &mut Model, learn: LessonMsg) {
     match learn {
-        _ if model.learning.lesson.is_none() && model.learning.sheet.is_none() => show_panel(model),
+        _ if model.learning.lesson.is_none() && model.learning.sheet.is_none() => show_list(model),
         LessonMsg::Next
             if (model.screen.present || model.learning.plan.is_some()) && advance_within_step(model) => {}
         LessonMsg::Next if let Some(plan) = model.learning.plan => {
@@ -189,7 +189,6 @@ pub fn open_step(model: &mut Model, step: usize) {
         // The other steps need the servers' original names.
         return open(model, Link::lesson(&lesson.id, Some(&lesson.steps[step].id)));
     }
-    show_panel(model);
     let learning = state_mut(model);
     (learning.at, learning.sheet) = (StepState { step, ..StepState::default() }, None);
     (learning.trouble, learning.aside, learning.listed) = (None, None, false);

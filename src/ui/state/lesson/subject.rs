@@ -5,26 +5,23 @@ use crate::lesson::Goal;
 use crate::ui::state::lesson::data::{Part, Step, Task};
 use crate::ui::state::model::Model;
 
-/// What scripts and conditions contain if they are about the logs, or about the data.
-const LOG_WORDS: [&str; 7] = ["log=", "last=", "last>", "commit", "next(", "snapshot", "AppendEntries"];
+/// What scripts and conditions contain if they are about the data.
 const DATA_WORDS: [&str; 6] = ["holds ", "lacks ", "GET ", "INCR ", "agree", "applied"];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Subject {
-    /// Whether the logs matter more than the ring.
-    pub has_logs: bool,
     pub has_data: bool,
     /// Whether a scenario speaks of terms. A lesson chooses its words itself.
     pub has_terms: bool,
 }
 
-/// Returns the subject of what is open. Free play has the data, and favours the ring.
+/// Returns the subject of what is open.
 pub(crate) fn of(model: &Model) -> Subject {
     let is_free = model.learning.link.is_none() && model.guide.scenario.is_none();
     if is_free { FREE_PLAY } else { find(model) }
 }
 
-const FREE_PLAY: Subject = Subject { has_logs: false, has_data: true, has_terms: false };
+const FREE_PLAY: Subject = Subject { has_data: true, has_terms: false };
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn find(model: &Model) -> Subject {
@@ -41,16 +38,12 @@ fn find(model: &Model) -> Subject {
             let has =
                 |word| scenario.script.lines().any(|line| line.contains("note ") && line.contains(word));
             let has_data = has(" data ") || model.guide.unmodified_scenario().is_none();
-            return Subject { has_logs: false, has_data, has_terms: has(" term") };
+            return Subject { has_data, has_terms: has(" term") };
         }
         _ => return FREE_PLAY,
     };
     let has = |words: &[&str]| texts.iter().any(|text| words.iter().any(|word| text.contains(word)));
-    Subject {
-        has_logs: has(&LOG_WORDS),
-        has_data: has(&DATA_WORDS) || learning.is_for_beginners(),
-        has_terms: false,
-    }
+    Subject { has_data: has(&DATA_WORDS) || learning.is_for_beginners(), has_terms: false }
 }
 
 fn texts_of_step(step: &Step) -> Vec<&str> {

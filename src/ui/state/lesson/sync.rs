@@ -14,7 +14,6 @@ use crate::ui::state::lesson::progress::StepOutcome;
 use crate::ui::state::lesson::progress_file::save;
 use crate::ui::state::lesson::{LessonState, answers, consequence, outlook, state_mut};
 use crate::ui::state::model::Model;
-use crate::ui::state::types::screen::{Panel, Rail};
 
 /// Updates the step's state from the run.
 pub fn sync_step(model: &mut Model) {
@@ -111,7 +110,8 @@ fn check_goal(model: &mut Model) {
 }
 
 fn record_success(model: &mut Model) {
-    uncover_task(model);
+    // On a phone, a tool leaves the feedback only three lines.
+    model.screen.close_tool();
     let graded = grade(model);
     model.playback.playing = false;
     let edition = model.player.edition();
@@ -194,15 +194,6 @@ pub(crate) fn check_allowed(model: &Model, statement: &Statement) -> Result<(), 
 pub fn after_action(model: &mut Model, statement: &Statement, before: EventId) {
     if model.learning.task().is_none() {
         adopt_run(model);
-    } else if model.learning.is_staged() && model.screen.panel == Panel::Server {
-        uncover_task(model);
     }
     consequence::show_effect(model, statement, before);
-}
-
-/// Brings the task back on a phone, where the inspector or the logs take its place.
-fn uncover_task(model: &mut Model) {
-    if model.screen.rail == Rail::Learn {
-        model.screen.panel = Panel::Learn;
-    }
 }

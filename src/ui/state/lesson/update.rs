@@ -14,7 +14,7 @@ pub(crate) const DAILY_FRAGMENT: &str = "#daily";
 /// Handles a message.
 pub fn update(model: &mut Model, learn: LessonMsg) {
     match learn {
-        LessonMsg::Show => opening::show_panel(model),
+        LessonMsg::Show => opening::show_list(model),
         LessonMsg::Open(link) => opening::open(model, link),
         LessonMsg::Loaded { file, text } => loading::on_fetched(model, &file, text),
         LessonMsg::Retry => loading::retry(model),

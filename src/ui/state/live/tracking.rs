@@ -6,6 +6,7 @@ use std::rc::Rc;
 use crate::raft::{Micros, Time};
 use crate::recording::{Feed, Player};
 use crate::sim::real::RealEvent;
+use crate::ui::state::lesson;
 use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::live::{FRAGMENT, highlight, report_difference, warn};
 use crate::ui::state::model::Model;
@@ -13,12 +14,10 @@ use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::branches::{self, BranchMsg};
 use crate::ui::state::run::runs::autosave;
-use crate::ui::state::screen::{self, Rail};
 use crate::ui::state::time::playback::REAL_TIME;
 use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::types::branches::UndoStep;
 use crate::ui::state::types::live::{Connection, Live, Loading, Tracking};
-use crate::ui::state::types::panes::Pane;
 use crate::words::language::phrase;
 
 /// The milliseconds of a frame that go into playing, on screen and off screen.
@@ -114,9 +113,7 @@ pub(super) fn start(model: &mut Model) {
     if !autosave::may_leave(model) {
         return warn(model, model.runs.said.clone());
     }
-    if model.screen.rail == Rail::Learn || model.learning.link.is_some() {
-        screen::close(model, Pane::Console);
-    }
+    lesson::opening::leave(model);
     if let Some(root) = model.branches.all.first().filter(|_| is_of_this_cluster(model)) {
         branches::change(model, BranchMsg::Open(root.id));
     }

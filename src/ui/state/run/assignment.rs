@@ -8,7 +8,9 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::types::editing::Edit;
+use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::lesson::LessonMsg;
+use crate::ui::state::types::log_editor::LogEditorMsg;
 use crate::ui::state::types::runs::RunsMsg;
 use crate::ui::state::types::stage::StageMsg;
 use crate::words::language::{Slot, phrase, translate};
@@ -71,7 +73,16 @@ pub fn forbids(model: &mut Model, msg: &Msg) -> bool {
 
 /// Returns the assignment's lock that forbids `msg`; `None` if `msg` is allowed.
 pub(crate) fn lock_against(model: &Model, msg: &Msg) -> Option<Lock> {
-    let changes_logs = matches!(msg, Msg::Stage(StageMsg::EditLogs | StageMsg::LogEditor(_)));
+    // A puzzle's table isn't the run, until a run starts from it.
+    if model.shows_puzzles()
+        && matches!(msg, Msg::Stage(StageMsg::LogEditor(edit)) if *edit != LogEditorMsg::Start)
+    {
+        return None;
+    }
+    let changes_logs = matches!(
+        msg,
+        Msg::Stage(StageMsg::EditLogs | StageMsg::OpenTool(Tool::Editor) | StageMsg::LogEditor(_))
+    );
     forbidding_lock(msg)
         .into_iter()
         .chain(changes_logs.then_some(Lock::Faults))
@@ -95,6 +106,7 @@ fn forbidding_lock(msg: &Msg) -> Option<Lock> {
             | StageMsg::OpenEnding(_)
             | StageMsg::BackToScenario
             | StageMsg::EditLogs
+            | StageMsg::OpenTool(Tool::Editor)
             | StageMsg::LogEditor(_)
             | StageMsg::RepairByEntry,
         ) => Some(Lock::Settings),

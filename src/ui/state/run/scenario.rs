@@ -7,17 +7,17 @@ use crate::recording::{Player, Recording};
 use crate::sim::statement::Statement;
 use crate::store::text;
 use crate::ui::state::lesson::effects::LessonEffect;
+use crate::ui::state::lesson::opening;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::assignment;
 use crate::ui::state::run::runs::{self, RunsMsg, autosave};
-use crate::ui::state::screen::{self, Dialog, Rail};
+use crate::ui::state::screen::Dialog;
 use crate::ui::state::time::notes;
 use crate::ui::state::time::playback::SPEEDS;
 use crate::ui::state::time::seek::{BEGINNING, restore_playhead, sync_with_player};
 use crate::ui::state::types::guide::OpenScenario;
-use crate::ui::state::types::panes::Pane;
 use crate::words::language::{phrase, scenario_text};
 
 /// The number of notes up to the picture (c) of Figure 8.
@@ -52,8 +52,8 @@ pub(crate) fn open(model: &mut Model, id: &str) {
     if assignment::forbids(model, &Msg::Runs(RunsMsg::Scenario(scenario.id))) {
         return;
     }
-    if model.screen.rail == Rail::Learn || model.learning.link.is_some() {
-        screen::close(model, Pane::Console);
+    if model.learning.link.is_some() || model.learning.results.is_some() {
+        opening::leave(model);
         // The lesson's address stays in the browser's history.
         model.errands.retain(|effect| !matches!(effect, SideEffect::Learn(LessonEffect::Address(_))));
     }
@@ -68,7 +68,7 @@ pub(crate) fn open(model: &mut Model, id: &str) {
     model.playback.playing = true;
     model.playback.stop = SPEEDS.iter().position(|stop| *stop == scenario.slowdown).unwrap_or(speed_before);
     model.runs.name = model.runs.unique_name(scenario_text(scenario.title));
-    model.screen.dialog = None;
+
     model.screen.make_room_for_text();
     model.guide.tried.scenarios.insert(id.into());
     model.guide.scenario = Some(OpenScenario { scenario, changed_after: None, run_before, speed_before });
@@ -105,7 +105,7 @@ pub(crate) fn leave(model: &mut Model) {
     match model.guide.scenario.as_mut().map(|open| open.run_before.take()) {
         Some(Some((name, text))) => {
             autosave::restore(model, name, &text);
-            model.playback.playing = !model.is_workbench() && !model.playback.is_pause_chosen;
+            model.playback.playing = !model.playback.is_pause_chosen;
         }
         Some(None) => runs::change(model, RunsMsg::New),
         None => {}

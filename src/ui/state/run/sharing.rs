@@ -86,6 +86,7 @@ fn show_dialog(model: &mut Model, locks: Locks) {
         ..Sharing::default()
     };
     model.screen.dialog = Some(Dialog::Share);
+    model.runs.said.clear();
     update_link(model);
 }
 

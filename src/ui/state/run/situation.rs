@@ -44,10 +44,12 @@ pub(crate) fn progress(model: &Model) -> (usize, usize) {
 /// Goes to the next or previous step.
 pub(crate) fn step(model: &mut Model, direction: Direction) {
     let (done, _) = progress(model);
-    let moment = match direction {
-        Direction::Onward => steps(model).get(done).copied(),
-        Direction::Back => Some(done.checked_sub(2).map_or(BEGINNING, |nth| steps(model)[nth])),
-    };
+    go_to_step(model, if direction == Direction::Onward { done + 1 } else { done.saturating_sub(1) });
+}
+
+/// Goes to the step of this number, counted from 1, or to the beginning for 0.
+pub(crate) fn go_to_step(model: &mut Model, number: usize) {
+    let moment = number.checked_sub(1).map_or(Some(BEGINNING), |nth| steps(model).get(nth).copied());
     moment.into_iter().for_each(|moment| seek::go_to_event(model, moment));
     model.guide.shows_events = true;
 }

@@ -44,7 +44,7 @@ fn find(model: &Model) -> Vec<Choice> {
     model.guide.scenario.is_some().then(way_back).into_iter().chain(faults).collect()
 }
 
-/// Returns the changed settings as faults: one fault for each setting that the dialog *Network and size* offers, and
+/// Returns the changed settings as faults: one fault for each setting that *Network and size* offers, and
 /// one more for all other changed settings together.
 fn settings(cluster: &Cluster) -> Vec<Fault> {
     let defaults = all(&Settings::default(), Rules::default());
@@ -65,7 +65,7 @@ fn settings(cluster: &Cluster) -> Vec<Fault> {
     faults
 }
 
-/// Describes a setting that the dialog *Network and size* offers; `None` for any other setting.
+/// Describes a setting that *Network and size* offers; `None` for any other setting.
 fn describe(setting: Setting) -> Option<Phrase> {
     let (name, value) = name_and_value(setting);
     let value =

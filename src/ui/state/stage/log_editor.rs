@@ -1,13 +1,16 @@
-//! The dialog *Edit the logs*: changes a copy of the present logs, and starts a run from it.
+//! The tool *Edit the logs*: changes a copy of the present logs or a log puzzle's table, and starts a run from it.
 
 use std::rc::Rc;
 
 use crate::puzzle::{Table, name};
 use crate::ui::state::model::Model;
 use crate::ui::state::notice::Notice;
+use crate::ui::state::puzzles;
 use crate::ui::state::run::starting_logs;
 use crate::ui::state::stage::network;
+use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::log_editor::{LogEditor, LogEditorMsg};
+use crate::ui::state::types::puzzles::{Mode, PuzzleMsg};
 use crate::words::language::{Phrase, phrase};
 
 /// Opens the editor with the present logs, unless a lesson's run is open.
@@ -19,11 +22,33 @@ pub(super) fn open(model: &mut Model) {
     }
     let logs = starting_logs::read(&model.frame.cluster);
     model.stage.log_editor = Some(Rc::new(LogEditor { text: print(&logs.table), logs, error: None }));
+    model.screen.open_tool(Tool::Editor);
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn update(model: &mut Model, msg: LogEditorMsg) {
-    let Some(editor) = model.stage.log_editor.as_mut().map(Rc::make_mut) else { return };
+    let Some(mut editor) = current(model) else { return };
+    if msg == LogEditorMsg::Start {
+        return start(model, &editor);
+    }
+    edit(Rc::make_mut(&mut editor), msg);
+    match model.shows_puzzles() {
+        true => puzzles::update(model, PuzzleMsg::Type(editor.text.clone())),
+        false => model.stage.log_editor = Some(editor),
+    }
+}
+
+/// Returns what the editor shows: the typed table of the open log puzzle, or else its own copy of the run's logs.
+pub(crate) fn current(model: &Model) -> Option<Rc<LogEditor>> {
+    let Some(Mode::Own { text, .. }) = model.puzzles.as_ref().map(|open| &open.mode) else {
+        return model.stage.log_editor.clone();
+    };
+    let mut editor = LogEditor::default();
+    retype(&mut editor, text.clone());
+    Some(Rc::new(editor))
+}
+
+fn edit(editor: &mut LogEditor, msg: LogEditorMsg) {
     let Table { logs, down, .. } = &mut editor.logs.table;
     match msg {
         LogEditorMsg::SetTerm { server, index, term } => {
@@ -37,7 +62,7 @@ pub(super) fn update(model: &mut Model, msg: LogEditorMsg) {
         LogEditorMsg::ToggleDown(server) if down.contains(&server) => down.retain(|other| *other != server),
         LogEditorMsg::ToggleDown(server) => down.push(server),
         LogEditorMsg::Type(text) => return retype(editor, text),
-        LogEditorMsg::Start => return start(model),
+        LogEditorMsg::Start => return,
     }
     // The clash and the notes describe the text that was typed, which the edit replaces.
     editor.logs.table.clash = None;
@@ -62,12 +87,18 @@ fn retype(editor: &mut LogEditor, text: String) {
     editor.text = text;
 }
 
-fn start(model: &mut Model) {
-    let Some(editor) = model.stage.log_editor.clone().filter(|editor| editor.error.is_none()) else { return };
+fn start(model: &mut Model, editor: &LogEditor) {
+    if editor.error.is_some() {
+        return;
+    }
+    if model.puzzles.is_some() {
+        puzzles::close(model);
+    }
     let setup = starting_logs::setup(model, &editor.logs, None);
     if let Err(why) = starting_logs::start(model, setup, &editor.logs.table.down) {
         let error = Some(phrase!("open.cannot_begin", why = why).to_string());
-        model.stage.log_editor = Some(Rc::new(LogEditor { error, ..(*editor).clone() }));
+        model.stage.log_editor = Some(Rc::new(LogEditor { error, ..editor.clone() }));
+        model.screen.open_tool(Tool::Editor);
     }
 }
 

@@ -1,24 +1,26 @@
-//! The menu that a press on a server or a link opens.
+//! The menu that a press on a server, link, message or client opens.
 
 use crate::facts::{Connection, is_slow_link};
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
-use crate::sim::statement::{Ends, Party};
+use crate::sim::network::Flight;
+use crate::sim::statement::{ClientId, Ends, Party, Statement};
 use crate::story::describe_outsider;
 use crate::ui::base::selection::Selection;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::action_list::{self, ListedAction, Symbol};
+use crate::ui::state::run::set_button::NextSetCommand;
 use crate::ui::state::stage::network::{self, Choice};
 use crate::ui::state::types::stage::StageMsg;
 use crate::words;
+use crate::words::language::current::has_paper_words;
 use crate::words::language::{Phrase, phrase};
 
-/// The actions of a server or a link.
+/// The actions of what was pressed.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Menu {
-    /// The server, or both ends of the link.
-    pub servers: Vec<ServerId>,
+    pub subject: Selection,
     pub title: String,
     /// Its state in a few words.
     pub state: String,
@@ -40,14 +42,10 @@ pub(crate) fn open(model: &Model) -> Option<Menu> {
     let cluster = &model.frame.cluster;
     match model.selection.filter(|_| model.has_menu())? {
         Selection::Server(id) => of_server(model, id),
-        Selection::Link(Ends { from: Party::Server(one), to: Party::Server(other), .. }) => {
-            Some(of_link(cluster, one.min(other), one.max(other)))
-        }
-        Selection::Link(_)
-        | Selection::Message(_)
-        | Selection::Entry(..)
-        | Selection::Client(_)
-        | Selection::Event(_) => None,
+        Selection::Link(Ends { from, to, .. }) => Some(of_link(cluster, from.min(to), from.max(to))),
+        Selection::Message(id) => cluster.network.in_flight.get(&id).map(of_message),
+        Selection::Client(id) => of_client(model, id),
+        Selection::Entry(..) | Selection::Event(_) => None,
     }
 }
 
@@ -68,7 +66,9 @@ fn of_server(model: &Model, id: ServerId) -> Option<Menu> {
         let (label, action) = (phrase!("menu.clear").to_string(), StageMsg::ClearAway(id));
         items.push(MenuItem { symbol: Symbol::Remove, label, action, is_main: true });
     }
-    if let Choice { label, msg: Some(Msg::Stage(action)), .. } = network::edit_logs(model) {
+    if let Choice { label, msg: Some(Msg::Stage(action)), .. } = network::edit_logs(model)
+        && network::is_offered(model)
+    {
         items.push(MenuItem { symbol: Symbol::Log, label, action, is_main: false });
     }
     let state = match machine.host.as_ref().map(|host| &host.server) {
@@ -80,14 +80,14 @@ fn of_server(model: &Model, id: ServerId) -> Option<Menu> {
             server.leader().map_or(phrase!("menu.no_leader"), |it| phrase!("menu.follows", s = it))
         }
     };
-    Some(Menu { servers: vec![id], title: id.to_string(), state: state.to_string(), items })
+    Some(Menu { subject: Selection::Server(id), title: id.to_string(), state: state.to_string(), items })
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn of_link(cluster: &Cluster, low: ServerId, high: ServerId) -> Menu {
-    let ends = Ends { from: low.into(), to: high.into(), both: true };
+fn of_link(cluster: &Cluster, low: Party, high: Party) -> Menu {
+    let ends = Ends { from: low, to: high, both: true };
     Menu {
-        servers: vec![low, high],
+        subject: Selection::Link(ends),
         title: phrase!("menu.link", one = low, other = high).to_string(),
         state: describe_link(cluster, ends).to_string(),
         items: items(action_list::of_link(cluster, ends)),
@@ -102,4 +102,31 @@ fn describe_link(cluster: &Cluster, Ends { from, to, .. }: Ends) -> Phrase {
         Connection::Open if is_slow_link(cluster, from, to) => phrase!("menu.is_slow"),
         Connection::Open => phrase!("menu.works"),
     }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn of_message(flight: &Flight) -> Menu {
+    let packet = &flight.packet;
+    Menu {
+        subject: Selection::Message(packet.id),
+        title: format!("{} → {}", packet.from, packet.to),
+        state: if has_paper_words() { packet.kind().into() } else { String::new() },
+        items: items(action_list::of_message(flight)),
+    }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn of_client(model: &Model, id: ClientId) -> Option<Menu> {
+    let item = |symbol, label: String, statement: Statement| MenuItem {
+        symbol,
+        label,
+        action: StageMsg::Run(statement.to_string()),
+        is_main: true,
+    };
+    let write = NextSetCommand::of(model).statement();
+    let mut items = vec![item(Symbol::Log, write.to_string(), write)];
+    if model.frame.cluster.clients.get(&id)?.open.is_some() {
+        items.push(item(Symbol::Slow, phrase!("bar.ask_next").to_string(), Statement::Timeout(id.into())));
+    }
+    Some(Menu { subject: Selection::Client(id), title: id.to_string(), state: String::new(), items })
 }

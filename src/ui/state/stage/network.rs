@@ -1,4 +1,4 @@
-//! The choices of the dialog *Network and size*.
+//! The choices of *Network and size*.
 
 use crate::raft::options::BackUp;
 use crate::raft::{Micros, ServerId};
@@ -51,13 +51,13 @@ impl Choice {
     }
 }
 
-/// Returns whether the stage offers the dialog *Network and size*. An embedded page doesn't, and neither does a lesson,
+/// Returns whether the stage offers *Network and size*. An embedded page doesn't, and neither does a lesson,
 /// where the task decides what may be changed.
 pub(crate) fn is_offered(model: &Model) -> bool {
     model.learning.link.is_none() && !model.screen.embedded
 }
 
-/// Returns the dialog's rows of buttons, which come below the part where the user chooses servers to split off.
+/// Returns the rows of buttons, which come below the part where the user chooses servers to split off.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn rows(model: &Model) -> Vec<Row> {
     let cluster = &model.frame.cluster;
@@ -81,6 +81,7 @@ pub(crate) fn rows(model: &Model) -> Vec<Row> {
     let size = |servers: u16| Choice::of_message(model, servers.to_string(), StageMsg::FreshCluster(servers));
     let row = |title: &'static str, choices: &[Choice]| Row { title, choices: choices.to_vec() };
     vec![
+        row(phrase!("network.size").text(), &SIZES.map(size)),
         row(phrase!("network.loss").text(), &LOSS_PERCENTS.map(|percent| share(percent, Setting::Loss))),
         row(
             phrase!("network.duplicates").text(),
@@ -91,7 +92,6 @@ pub(crate) fn rows(model: &Model) -> Vec<Row> {
             phrase!("network.repair").text(),
             &repairs.map(|(label, it)| setting(label.to_string(), Setting::BackUp(it))),
         ),
-        row(phrase!("network.size").text(), &SIZES.map(size)),
     ]
 }
 

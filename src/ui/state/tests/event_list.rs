@@ -55,14 +55,13 @@ fn the_list_is_filtered_by_words_server_kind_term_and_rule() {
 }
 
 #[test]
-fn choosing_an_event_seeks_to_it_and_selects_it() {
+fn choosing_an_event_seeks_to_it_and_describes_it() {
     let mut model = with_event_list();
     filter(&mut model, Filter { text: "leads term 1".into(), ..Filter::default() });
     let row = model.listing.rows[0].clone();
     update(&mut model, Msg::List(EventListMsg::Choose(row.event)));
     assert_eq!(model.frame.event.as_ref().map(|event| event.id), Some(row.event));
-    assert_eq!(model.selection, Some(Selection::Event(row.event)));
-    assert!(model.asked.is_some());
+    assert_eq!(model.telling.event(), Some(row.event));
     assert_eq!(current_row(&model).event, row.event);
     filter(&mut model, Filter::default());
     assert!(

@@ -6,7 +6,6 @@ use crate::ui::state::guide;
 use crate::ui::state::run::plan::Plan;
 use crate::ui::state::run::runs::{self, RunsMsg};
 use crate::ui::state::run::sharing::ShareMsg;
-use crate::ui::state::types::panes::{Pane, Panes};
 
 fn run_lines(model: &mut Model, lines: &[&str]) {
     for line in lines {
@@ -21,34 +20,6 @@ fn health(model: &Model) -> String {
 
 fn card(model: &Model) -> Option<story::card::Card> {
     guide::card(model, &story::next(&model.frame.cluster, &model.guide.tried))
-}
-
-#[test]
-fn panes_open_when_needed_and_stay_open_for_the_next_visit() {
-    let (mut model, _) = with_a_leader();
-    assert!(model.has_menu() && model.panes() == Panes::default(), "a server is selected");
-    update(&mut model, Msg::Escape);
-    assert_eq!((model.panes(), model.screen.panel), (Panes::default(), Panel::Logs));
-    update(&mut model, Msg::Step(Direction::Back));
-    assert_eq!(model.panes(), Panes::default(), "going back opens nothing");
-    update(&mut model, Msg::Toggle(Pane::History));
-    update(&mut model, Msg::Toggle(Pane::Inspector));
-    assert!(!model.is_workbench() && model.errands.contains(&SideEffect::KeepPanes));
-    update(&mut model, Msg::Toggle(Pane::Legend));
-    let panes = Panes::read(&model.screen.panes_to_save().write());
-    let next_visit = Model::new(StartupInput { panes, ..StartupInput::default() });
-    assert_eq!((next_visit.panes().write().as_str(), next_visit.is_workbench()), ("inspector legend", true));
-}
-
-#[test]
-fn presenting_puts_the_panes_away_and_brings_them_back() {
-    let mut model =
-        Model::new(StartupInput { panes: Panes::read("console legend"), ..StartupInput::default() });
-    update(&mut model, Msg::Present);
-    update(&mut model, Msg::Toggle(Pane::History));
-    assert_eq!(model.panes().write(), "history");
-    update(&mut model, Msg::Present);
-    assert_eq!(model.panes().write(), "console history legend", "the view stays");
 }
 
 #[test]
@@ -165,7 +136,7 @@ fn why_explains_a_partition_pauses_and_offers_to_heal() {
     update(&mut model, Msg::Act(Action::Split));
     watch(&mut model, 20);
     update(&mut model, Msg::Explain);
-    let reason = model.guide.reason.clone().unwrap();
+    let reason = story::reason(&model.frame.cluster, &[], model.player.events());
     assert!(
         reason.cause.starts_with("S1 is cut off from S3, S4 and S5") && !model.playback.is_advancing(),
         "{reason:?}"

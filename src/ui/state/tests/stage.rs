@@ -80,7 +80,7 @@ fn each_type_is_written_and_offers_its_read() {
     }
     enter(&mut model, "GET nothing");
     await_reply(&mut model, "GET nothing → No such key.");
-    assert!(model.panes().iter().next().is_none(), "no pane has opened");
+    assert!(model.screen.open.iter().next().is_none(), "no pane has opened");
 }
 
 #[test]
@@ -227,12 +227,10 @@ fn a_name_that_the_card_asks_for_needs_no_quotes() {
 }
 
 #[test]
-fn in_the_console_remove_does_only_what_it_says() {
+fn run_exactly_remove_does_only_what_it_says() {
     let mut model = settled();
-    update(&mut model, Msg::Toggle(Pane::Console));
-    assert!(!model.has_stage_field());
-    update(&mut model, Msg::Edit(Edit::Type("remove S3".into())));
-    update(&mut model, Msg::Edit(Edit::Enter));
+    update(&mut model, Msg::Stage(StageMsg::SwitchExactness));
+    enter(&mut model, "remove S3");
     watch(&mut model, 30);
     assert_eq!(statements(&model), ["remove S3"]);
 }
@@ -256,7 +254,7 @@ fn details_opens_the_inspector_in_the_place_of_the_menu() {
     };
     assert_eq!(labels(&model).unwrap(), ["Crash", "Pause", "Cut off", "Remove"]);
     update(&mut model, Msg::Toggle(Pane::Inspector));
-    assert_eq!((labels(&model), model.panes().write()), (None, "inspector".into()));
+    assert_eq!((labels(&model), model.screen.open.write()), (None, "inspector".into()));
 }
 
 #[test]

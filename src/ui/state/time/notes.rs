@@ -53,8 +53,8 @@ pub(crate) fn find(model: &Model, direction: Direction) -> Option<Moment> {
 /// Goes to the next or previous note; if there is none, to the next or previous turning point.
 pub(crate) fn turn_page(model: &mut Model, direction: Direction) {
     let note = find(model, direction);
-    let is_under_ring = model.guide.shows_notes || model.guide.unmodified_scenario().is_some();
-    model.guide.shows_events = note.is_none() || !is_under_ring;
+
+    model.guide.shows_events = note.is_none() || !are_told(model);
     match note {
         Some(note) => seek::go_to_event(model, note),
         None => seek::go_to_turning_point(model, direction),
@@ -75,4 +75,19 @@ pub(crate) fn skip(model: &mut Model) {
     model.playback.is_pause_chosen = is_pause_chosen;
     model.playback.resume();
     model.playback.wait_at_note(&model.player);
+}
+
+/// Returns whether the guide tells the run's notes. While presenting, it does so for any run that has notes.
+pub(crate) fn are_told(model: &Model) -> bool {
+    let guide = &model.guide;
+    let is_presented =
+        model.screen.present && guide.scenario.is_none() && !model.player.recording().is_real();
+    guide.shows_notes
+        || guide.unmodified_scenario().is_some()
+        || is_presented && notes(model).next().is_some()
+}
+
+/// Returns the text of each note, in the page's language.
+pub(crate) fn texts(model: &Model) -> Vec<String> {
+    notes(model).map(|(_, text)| scenario_text(text).into()).collect()
 }

@@ -4,7 +4,7 @@ use crate::examples::Example;
 use crate::examples::scenarios::Scenario;
 use crate::raft::Time;
 use crate::sim::event::EventId;
-use crate::story::{Reason, TriedActions};
+use crate::story::TriedActions;
 
 /// The state behind the three buttons, the scenarios and the suggestions.
 #[derive(Clone, Debug, Default)]
@@ -26,8 +26,6 @@ pub(crate) struct Guide {
     pub scenario: Option<OpenScenario>,
     /// The prepared situation whose text is shown under the ring instead of notes. It is cleared when the user acts.
     pub situation: Option<OpenSituation>,
-    /// The short answer to *Why?*, while it is shown.
-    pub reason: Option<Reason>,
     /// Whether *Share* has paused a simulation, which goes on when that dialog closes.
     pub resumes_after_sharing: bool,
 }

@@ -30,7 +30,7 @@ pub struct LessonState {
     pub at: StepState,
     /// The open explanation: `glossary` or `misconceptions`, and the entry's name.
     pub aside: Option<(&'static str, String)>,
-    /// Whether all steps are listed by their titles.
+    /// Has no effect, because the list of stops keeps its own state. Programs of earlier releases may read it.
     pub listed: bool,
     pub progress: Progress,
     /// The outcome of the last import of progress.
@@ -156,6 +156,12 @@ impl LessonState {
     pub fn is_asking(&self) -> bool {
         let has_question = matches!(self.step().map(|step| &step.part), Some(Part::Ask(_)));
         has_question && self.is_staged() && self.at.answer == AnswerState::Open
+    }
+
+    /// Returns whether the open question is answered by pressing servers.
+    pub(crate) fn asks_for_servers(&self) -> bool {
+        let Some(Part::Ask(ask)) = self.step().map(|step| &step.part) else { return false };
+        self.is_asking() && matches!(ask.by, data::AnswerMethod::Server | data::AnswerMethod::Servers)
     }
 
     /// Returns whether the open lesson is the run of a log puzzle. Such a lesson has no name, no address and no progress.

@@ -1,4 +1,4 @@
-//! The state of the dialog *Edit the logs*.
+//! The state of the tool *Edit the logs*.
 
 use std::collections::BTreeMap;
 

@@ -1,9 +1,11 @@
 //! The panes around the stage, and which of them are open.
 
+use crate::ui::state::types::layout::Tool;
+
 /// A part of the page that can be opened and closed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pane {
-    /// The left rail: lessons, console, faults, settings and figures.
+    /// The tool *Commands*.
     Console,
     /// The run as a diagram, in the ring's place.
     History,
@@ -17,7 +19,17 @@ impl Pane {
     /// All panes, in the order of their buttons.
     pub const ALL: [Pane; 4] = [Pane::Console, Pane::History, Pane::Inspector, Pane::Legend];
 
-    /// Returns its name in storage and in stylesheets.
+    /// Returns the tool that this pane opens; `None` for the History.
+    pub(crate) fn tool(self) -> Option<Tool> {
+        match self {
+            Pane::Console => Some(Tool::Commands),
+            Pane::History => None,
+            Pane::Inspector => Some(Tool::Inside),
+            Pane::Legend => Some(Tool::Legend),
+        }
+    }
+
+    /// Returns its name in storage.
     pub fn id(self) -> &'static str {
         match self {
             Pane::Console => "console",

@@ -2,9 +2,13 @@
 
 use crate::lesson::view::View;
 use crate::ui::base::selection::Selection;
+use crate::ui::state::types::layout::{Section, Sheet, Shelf, Tool};
 use crate::ui::state::types::panes::{Pane, Panes};
 
-/// Which panes and dialogs are open, and how the page looks.
+/// Which tool and dialog are open, and how the page looks.
+///
+/// `rail`, `panel` and the side panes in `open` describe the open tool in the terms of earlier releases. A program may
+/// read and change them; `update` keeps them in step with the tool.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Screen {
     /// The user's preferences.
@@ -13,7 +17,7 @@ pub struct Screen {
     pub dark_system: bool,
     /// The left rail's tab.
     pub rail: Rail,
-    /// Whether both side panes are hidden.
+    /// Whether the open tool is hidden.
     pub folded: bool,
     /// Whether the presenter view is on.
     pub present: bool,
@@ -26,8 +30,21 @@ pub struct Screen {
     pub parting: bool,
     /// The panes that the visitor opened.
     pub open: Panes,
-    /// While presenting, the panes that come back afterwards.
-    pub(crate) open_before_presenting: Panes,
+    tool: Option<Tool>,
+    /// The part of the tool that was asked for; `None` for its main part.
+    section: Option<Section>,
+    /// The library's tab while `dialog` is `Dialog::Scenarios`.
+    shelf: Shelf,
+    /// While presenting, the tool that comes back afterwards.
+    tool_before_presenting: Option<Tool>,
+    /// The values that `update` last gave to `rail` and `open`.
+    pub(crate) mirrored: (Rail, Panes),
+    /// Whether a small screen shows the logs beside a tool, rather than the ring.
+    pub(crate) prefers_logs: bool,
+    /// Whether the command field runs each line exactly as it is written.
+    pub(crate) runs_lines_exactly: bool,
+    /// Whether the selection's menu has given way to a tool.
+    pub(crate) hides_menu: bool,
     /// The server or link whose menu shows all its actions; `None` if no menu does.
     pub(crate) expanded_menu: Option<Selection>,
     /// The view that the open lesson chose last; `None` outside lessons.
@@ -49,9 +66,9 @@ pub struct Screen {
 /// What the page showed before the visitor opened a lesson or a scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Home {
-    pub rail: Rail,
-    pub panel: Panel,
-    pub has_rail: bool,
+    pub tool: Option<Tool>,
+    /// The library's open tab; `None` if the library was closed.
+    pub shelf: Option<Shelf>,
     pub is_presenting: bool,
     /// Whether the run had changes that are worth saving.
     pub has_own_run: bool,
@@ -168,7 +185,14 @@ impl Screen {
             dialog: None,
             parting: false,
             open: Panes::default(),
-            open_before_presenting: Panes::default(),
+            tool: None,
+            section: None,
+            shelf: Shelf::Scenarios,
+            tool_before_presenting: None,
+            mirrored: (Rail::Console, Panes::default()),
+            prefers_logs: false,
+            runs_lines_exactly: false,
+            hides_menu: false,
             expanded_menu: None,
             lesson_view: None,
             has_strip: false,
@@ -180,45 +204,88 @@ impl Screen {
         }
     }
 
-    /// Opens the left rail at a tab.
-    pub(crate) fn show_rail(&mut self, tab: Rail) {
-        self.panel = if tab == Rail::Learn { Panel::Learn } else { Panel::Rail };
-        (self.rail, self.folded) = (tab, false);
-        self.open.set(Pane::Console, true);
+    pub(crate) fn tool(&self) -> Option<Tool> {
+        self.tool.filter(|_| !self.folded)
     }
 
-    /// Closes the inspector, so that the text under the ring is visible when a scenario or a situation opens. The
-    /// inspector has nothing to show for the new run yet.
+    pub(crate) fn section(&self) -> Option<Section> {
+        self.section
+    }
+
+    /// Opens a tool in place of any other tool or dialog.
+    pub(crate) fn open_tool(&mut self, tool: Tool) {
+        self.tool = Some(tool);
+        self.section = None;
+        self.folded = false;
+        self.dialog = None;
+        self.hides_menu = true;
+    }
+
+    pub(crate) fn open_section(&mut self, section: Section) {
+        self.open_tool(section.tool());
+        self.section = Some(section);
+    }
+
+    pub(crate) fn close_tool(&mut self) {
+        self.tool = None;
+        self.section = None;
+        self.dialog = self.sheet().and(self.dialog);
+    }
+
+    /// Closes the open tool only if it is this one.
+    pub(crate) fn close_if_open(&mut self, tool: Tool) {
+        if self.tool == Some(tool) {
+            self.close_tool();
+        }
+    }
+
+    /// Returns the open dialog. Some values of `dialog` name a tool instead.
+    pub(crate) fn sheet(&self) -> Option<Sheet> {
+        match self.dialog? {
+            Dialog::Scenarios => Some(Sheet::Library(self.shelf)),
+            Dialog::Runs => Some(Sheet::Library(Shelf::Runs)),
+            Dialog::Share | Dialog::Picture => Some(Sheet::Share),
+            Dialog::Palette | Dialog::Keys => Some(Sheet::Search),
+            Dialog::Menu | Dialog::Look | Dialog::About => Some(Sheet::Menu),
+            Dialog::Beside => Some(Sheet::Comparison),
+            Dialog::NewRun | Dialog::Branches | Dialog::Health | Dialog::Why => None,
+        }
+    }
+
+    /// Returns the library's open tab; `None` if the library is closed.
+    pub(crate) fn shelf(&self) -> Option<Shelf> {
+        if let Some(Sheet::Library(shelf)) = self.sheet() { Some(shelf) } else { None }
+    }
+
+    pub(crate) fn open_library(&mut self, shelf: Shelf) {
+        self.shelf = shelf;
+        self.dialog = Some(if shelf == Shelf::Runs { Dialog::Runs } else { Dialog::Scenarios });
+    }
+
+    /// Closes the tool and the dialog, so that a new lesson, scenario or situation begins in full sight.
     pub(crate) fn make_room_for_text(&mut self) {
-        if self.panel != Panel::History {
-            self.panel = Panel::Logs;
-        }
-        self.open.set(Pane::Inspector, false);
+        self.close_tool();
+        self.dialog = None;
     }
 
-    /// Starts or ends the presenter view. Starting it closes all panes except that of an open lesson, and ending it
-    /// restores them. An open History stays open, because it is a view of the run, like the ring.
+    /// Starts or ends the presenter view. Starting it closes the tool, and ending it restores that tool.
     pub(crate) fn set_presenting(&mut self, present: bool) {
-        let is_learning = self.rail == Rail::Learn && self.open.has(Pane::Console);
-        let has_history = self.open.has(Pane::History);
-        match (self.present, present) {
-            (false, true) => self.open_before_presenting = std::mem::take(&mut self.open),
-            (true, false) => self.open = self.open_before_presenting,
-            (false, false) | (true, true) => return,
+        if self.present == present {
+            return;
         }
-        self.open.set(Pane::History, has_history);
-        (self.present, self.panel) = (present, Panel::Logs);
-        if is_learning {
-            self.show_rail(Rail::Learn);
-        }
+        let before = std::mem::replace(&mut self.tool_before_presenting, self.tool.filter(|_| present));
+        self.close_tool();
+        self.tool = before;
+        self.present = present;
     }
 
-    /// Returns the panes to reopen at the next visit. A lesson's pane is left out, because its URL opens it, and
-    /// so is the History, because a visit begins with the ring.
+    /// Returns the tool to reopen at the next visit, as a set of panes. Only the tools of the time bar are remembered.
     pub(crate) fn panes_to_save(&self) -> Panes {
-        let mut panes = if self.present { self.open_before_presenting } else { self.open };
-        panes.set(Pane::Console, panes.has(Pane::Console) && self.rail != Rail::Learn);
-        panes.set(Pane::History, false);
+        let tool = if self.present { self.tool_before_presenting } else { self.tool };
+        let mut panes = Panes::default();
+        for pane in Pane::ALL {
+            panes.set(pane, tool.is_some() && pane.tool() == tool);
+        }
         panes
     }
 
@@ -258,17 +325,6 @@ impl Panel {
             Panel::Rail => "rail",
             Panel::Learn => "learn",
             Panel::Legend => "legend",
-        }
-    }
-
-    /// Returns the pane that shows the same on a large screen; `None` for the logs, which are always there.
-    pub(crate) fn pane(self) -> Option<Pane> {
-        match self {
-            Panel::Logs => None,
-            Panel::History => Some(Pane::History),
-            Panel::Server => Some(Pane::Inspector),
-            Panel::Rail | Panel::Learn => Some(Pane::Console),
-            Panel::Legend => Some(Pane::Legend),
         }
     }
 

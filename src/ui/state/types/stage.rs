@@ -5,6 +5,7 @@ use std::rc::Rc;
 use crate::raft::{ServerId, Time};
 use crate::sim::statement::Statement;
 use crate::ui::base::direction::Direction;
+use crate::ui::state::types::layout::{Section, Shelf, Tool};
 use crate::ui::state::types::log_editor::{LogEditor, LogEditorMsg};
 use crate::ui::state::types::screen::LanguageChoice;
 
@@ -28,9 +29,7 @@ pub(crate) struct Stage {
     pub help: Option<Help>,
     /// The leader that was chosen while there are two; `None` for the one that can save.
     pub target: Option<ServerId>,
-    /// Whether the dialog *Network and size* is open.
-    pub shows_network: bool,
-    /// The dialog *Edit the logs*; `None` while it is closed.
+    /// The state of the tool *Edit the logs*; `None` until it is opened.
     pub log_editor: Option<Rc<LogEditor>>,
 }
 
@@ -74,9 +73,9 @@ pub enum StageMsg {
     /// Shows all actions of the selection, or only the main ones.
     #[doc(hidden)] // internal
     ExpandMenu(bool),
-    /// Opens the dialog *Network and size*.
+    /// Opens the tool *Settings*.
     ShowNetwork,
-    /// Closes the dialog *Network and size* or the log editor.
+    /// Closes the open tool.
     CloseDialog,
     /// Starts over with this number of servers.
     FreshCluster(u16),
@@ -103,4 +102,22 @@ pub enum StageMsg {
     /// reloads the page.
     #[doc(hidden)] // internal
     ChooseLanguage(String),
+    #[doc(hidden)] // internal
+    OpenTool(Tool),
+    #[doc(hidden)] // internal
+    OpenSection(Section),
+    #[doc(hidden)] // internal
+    OpenLibrary(Shelf),
+    /// Switches between the ring and the logs, where a tool leaves room for only one.
+    #[doc(hidden)] // internal
+    SwapPicture,
+    /// Switches whether the field runs each line exactly as it is written.
+    #[doc(hidden)] // internal
+    SwitchExactness,
+    /// Goes to the stop of a scenario, a situation or a run with notes. The beginning is stop 0.
+    #[doc(hidden)] // internal
+    GoToStop(usize),
+    /// Leaves the lesson or the puzzles for the user's own run.
+    #[doc(hidden)] // internal
+    LeaveCourse,
 }

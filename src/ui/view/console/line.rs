@@ -5,7 +5,6 @@ use web_sys::{ClipboardEvent, HtmlTextAreaElement};
 use yew::prelude::*;
 
 use crate::script;
-use crate::sim::statement::ClientId;
 use crate::ui::base::direction::Direction;
 use crate::ui::base::ids::COMMAND_LINE_ID;
 use crate::ui::browser::is_for_input_method;
@@ -15,6 +14,9 @@ use crate::ui::state::console::editing::Edit;
 use crate::ui::state::console::state::ConsoleState;
 use crate::ui::state::msg::Msg;
 use crate::words::language::phrase;
+
+#[doc(hidden)]
+pub use crate::ui::legacy::wrappers::CommandLine;
 
 /// Maximum height of the input, in lines.
 const MAX_ROWS: usize = 6;
@@ -50,7 +52,7 @@ pub fn usage(console: &ConsoleState) -> Html {
     match script::usage(&console.input).or_else(|| page_commands::usage(&console.input).map(String::from)) {
         Some(usage) => html! { <>{ usage }</> },
         None if console.input.trim().is_empty() => {
-            html! { <span class="wide-only">{ phrase!("line.tab_completes").text() }</span> }
+            html! { <span class="for-keyboards">{ phrase!("line.tab_completes").text() }</span> }
         }
         None => html! { <></> },
     }
@@ -64,20 +66,6 @@ pub struct Props {
     /// Index of the selected suggestion.
     pub chosen: Option<usize>,
     pub send: Callback<Msg>,
-}
-
-#[component]
-pub fn CommandLine(props: &Props) -> Html {
-    let client = use_context::<ClientId>().unwrap_or(ClientId(1));
-    let input =
-        use_input(props, phrase!("line.command").text().into(), phrase!("line.set_x").text().into(), true);
-    html! {
-        <div class="ask">
-            <span aria-hidden="true">{ format!("{client}›") }</span>
-            { input }
-            <kbd aria-hidden="true">{ "/" }</kbd>
-        </div>
-    }
 }
 
 /// Draws the text field of the command line. `has_usage` says whether the usage hint is on the page.

@@ -21,17 +21,15 @@ use crate::ui::draw::glyph::{px, timer};
 use crate::ui::draw::motion::{AnimatedStyles, DisplayTime, children, use_motion};
 use crate::ui::state::msg::Msg;
 use crate::ui::state::time::room::Room;
-use crate::ui::view::ring::bar::{BarAction, selection_buttons};
 use crate::ui::view::ring::scene::{Scene, TimerMark};
 use crate::ui::view::ring::wording::Wording;
 use crate::words::language::phrase;
 
 const XHTML_NAMESPACE: &str = "http://www.w3.org/1999/xhtml";
 
-/// Returns two drawings. The first has the servers' discs, logs and data. The second is the bar of actions for the
-/// selected item, which only an embedded page shows, because such a page has no menus.
+/// Draws the servers' discs, logs and data.
 #[hook]
-pub(super) fn use_ends(props: &Props, paint: &Paint) -> (Html, Html) {
+pub(super) fn use_ends(props: &Props, paint: &Paint) -> Html {
     let (scene, send) = (&props.scene.0, &props.send);
     let (room, figure) = (scene.room, &scene.figure);
     let wording = Wording { plain: !room.style.has_paper_words, quiz: props.is_quiz };
@@ -60,24 +58,14 @@ pub(super) fn use_ends(props: &Props, paint: &Paint) -> (Html, Html) {
     let side = f64::from(room.style.row_distance.min(room.discs));
     let buttons =
         marks.servers.iter().map(|mark| button(mark, place(mark.id), side, is_chosen(mark.id), send));
-    let ends = html! {
+    html! {
         <>
             <div onclick={forward(send, select_entry)}>{ raw_svg("history-fixed", &holdings) }</div>
             <svg class="ring history-fixed" aria-hidden="true">{ timers }<g>{ for discs }</g></svg>
             <svg class="hits" role="none"><g role="group" aria-label={phrase!("ring.servers").text()}>{ for buttons }</g></svg>
             <p class="out-of-sight">{ &marks.summary }</p>
         </>
-    };
-    let act = send.reform(|action| match action {
-        BarAction::Say(statement) => Msg::Say(statement),
-        BarAction::Select(selection) => Msg::Select(Some(selection)),
-        BarAction::Part(is_on) => Msg::Part(is_on),
-    });
-    let bar = props.selection.filter(|it| props.is_embedded && !matches!(it, Selection::Event(_)));
-    (
-        ends,
-        html! { if bar.is_some() { <div class="stage-bar">{ selection_buttons(&marks, bar, &act) }</div> } },
-    )
+    }
 }
 
 fn draw_holdings(frame: &Frame, figure: &Figure, room: Room, paint: &Paint) -> String {

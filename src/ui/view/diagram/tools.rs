@@ -3,51 +3,53 @@
 
 use yew::prelude::*;
 
-use super::Props;
 use crate::diagram::{Entry, Level};
 use crate::ui::base::clock;
 use crate::ui::base::direction::Direction;
+use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::time::scrubbing::open_target;
+use crate::ui::state::types::layout::Section;
 use crate::ui::state::types::place::SeekTarget;
-use crate::ui::view::button::send_on_click;
+use crate::ui::state::types::stage::StageMsg;
+use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::stage::{move_focus_with_arrows, tab_index};
 use crate::words::language::phrase;
 
 /// The maximum number of lines in the list of events. If there are more, the earliest are left out.
 const MAX_LINES: usize = 200;
 
-/// Returns the controls, and the list. While the list is closed, keyboards and screen readers still reach it.
-#[hook]
-pub(super) fn use_tools(props: &Props) -> (Html, Html) {
-    let is_open = use_state(|| false);
-    let (scene, send) = (&props.scene.0, &props.send);
-    let level = scene.room.style.level;
+/// Draws the buttons under the History.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn view(level: Level, send: &Callback<Msg>) -> Html {
     let zoom = |factor: f64, name: &'static str, sign: char, limit: Level| {
         let onclick = send_on_click(Msg::Zoom { factor, x: None }, send);
         html! { <button class="btn plain square" aria-label={name} title={name} aria-disabled={(level == limit).then_some("true")} {onclick}>{ sign }</button> }
     };
-    let (opens, setter) = (!*is_open, is_open.setter());
-    let tools = html! {
+    html! {
         <div class="history-tools">
-            <button class="btn plain" aria-pressed={is_open.to_string()} onclick={move |_| setter.set(opens)}>{ phrase!("history.list").text() }</button>
+            { button("btn plain", phrase!("history.list").text(), Msg::Stage(StageMsg::OpenSection(Section::InSight)), send) }
             { zoom(2.0, phrase!("history.less").text(), '−', Level::Terms) }
             <output>{ name_level(level) }</output>
             { zoom(0.5, phrase!("history.more").text(), '+', Level::Messages) }
         </div>
-    };
-    let visible = props.visible.or(is_open.then_some(scene.range));
-    let mut entries = visible.map_or_else(Vec::new, |(from, to)| scene.figure.entries(from, to));
-    entries.retain(|entry| !(props.is_quiz && entry.is_verdict));
+    }
+}
+
+/// Lists the events that the History has in sight.
+pub(crate) fn events_in_sight(model: &Model, send: &Callback<Msg>) -> Html {
+    let Some(scene) = &model.viewport.scene else { return Html::default() };
+    let (from, to) = model.viewport.visible();
+    let mut entries = scene.figure.entries(from, to);
+    entries.retain(|entry| !(model.learning.is_asking() && entry.is_verdict));
     entries.drain(..entries.len().saturating_sub(MAX_LINES));
-    let list = html! {
-        <div class={classes!("history-list", is_open.then_some("is-open"))}>
+    html! {
+        <div class="history-list">
             <ol aria-label={phrase!("history.what_happened").text()} onkeydown={move_focus_with_arrows(".history-list button")}>
                 { for entries.into_iter().enumerate().map(|(nth, entry)| line(nth, entry, send)) }
             </ol>
         </div>
-    };
-    (tools, list)
+    }
 }
 
 fn line(nth: usize, Entry { at, words, target, .. }: Entry, send: &Callback<Msg>) -> Html {

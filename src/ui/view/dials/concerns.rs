@@ -1,5 +1,5 @@
-//! Shows why the cluster is unstable or slow, one reason at a time. The box has a fixed height, so that sliders do not
-//! shift during a drag.
+//! Shows why the cluster is unstable or slow, one reason at a time. The box sticks to the bottom of the tool, so
+//! that its text shifts no slider.
 
 use yew::prelude::*;
 

@@ -38,7 +38,7 @@ pub fn view(flight: &Flight, send: &Callback<Msg>) -> Html {
 }
 
 /// Names the first entries of an AppendEntries, and counts the others. Other messages have none.
-fn name_entries(packet: &Packet) -> Vec<String> {
+pub(crate) fn name_entries(packet: &Packet) -> Vec<String> {
     let Some(Message::AppendEntries(message)) = packet.message() else { return Vec::new() };
     let others = message.entries.len().checked_sub(MAX_NAMED_ENTRIES).filter(|others| *others > 0);
     let others = others.map(|n| phrase!("inspector.more_entries", n = n).to_string());

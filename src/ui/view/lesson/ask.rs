@@ -9,11 +9,11 @@ use crate::ui::state::lesson::data::{AnswerMethod, Ask, Choice};
 use crate::ui::state::lesson::place::{AnswerState, StepState};
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::msg::Msg;
-use crate::ui::view::lesson::{VERDICT_ID, button, prose};
+use crate::ui::view::lesson::{button, prose};
 use crate::words::language::phrase;
 
-/// Draws the question's card.
-pub fn view(ask: &Ask, at: &StepState, showing: bool, send: &Callback<Msg>) -> Html {
+/// Draws the question and the ways to answer it.
+pub fn view(ask: &Ask, at: &StepState, send: &Callback<Msg>) -> Html {
     let choices =
         ask.choices.iter().enumerate().map(|(index, choice)| choice_button(choice, index, at, send));
     let answers = match ask.by {
@@ -25,15 +25,16 @@ pub fn view(ask: &Ask, at: &StepState, showing: bool, send: &Callback<Msg>) -> H
             <div class={classes!("answers", (ask.by == AnswerMethod::Server).then_some("short"))} role="group" aria-label={phrase!("ask.prediction").text()}>{ for choices }</div>
         },
     };
-    let in_ring =
-        at.answer == AnswerState::Open && matches!(ask.by, AnswerMethod::Server | AnswerMethod::Servers);
     html! {
-        <div class={classes!("card", "ask-card", in_ring.then_some("in-ring"))}>
-            <p class="your-turn">{ phrase!("ask.turn").text() }</p>
+        <div class="ask-card">
+
             <div class="asked">{ prose(&ask.html) }</div>
             if ask.by == AnswerMethod::Server { <p class="how">{ phrase!("ask.press_server").text() }</p> }
             { answers }
-            <div class="verdict-of" id={VERDICT_ID}>{ verdict(ask, at, showing, send) }</div>
+            if at.answer == AnswerState::Open {
+                { button(send, "quiet", phrase!("ask.just_show").text(), LessonMsg::Answer(None)) }
+                if at.typed.is_some() { <p>{ phrase!("ask.type_whole").text() }</p> }
+            }
         </div>
     }
 }
@@ -54,10 +55,10 @@ fn picker(at: &StepState, send: &Callback<Msg>) -> Html {
     html! {
         <>
             <p class="how">{ phrase!("ask.press_each").text() }</p>
-            <div class="answers short" role="group" aria-label={phrase!("ask.servers").text()}>{ for toggles }</div>
-            <p class="row">
+            <div class="answers short" role="group" aria-label={phrase!("ask.servers").text()}>
+                <>{ for toggles }</>
                 <button class="btn" aria-disabled={is_closed.to_string()} onclick={answer}>{ if picked.is_empty() && !is_closed { phrase!("ask.answer_none").text() } else { phrase!("ask.answer").text() } }</button>
-            </p>
+            </div>
         </>
     }
 }
@@ -121,17 +122,11 @@ fn choice_button(choice: &Choice, index: usize, at: &StepState, send: &Callback<
     }
 }
 
-/// Draws the feedback below the answers.
-fn verdict(ask: &Ask, at: &StepState, showing: bool, send: &Callback<Msg>) -> Html {
+/// Draws the feedback on the answer.
+pub(super) fn feedback(ask: &Ask, at: &StepState, showing: bool, send: &Callback<Msg>) -> Html {
     match &at.answer {
-        AnswerState::Open => html! {
-            <>
-                <p class="row">{ button(send, "quiet", phrase!("ask.just_show").text(), LessonMsg::Answer(None)) }</p>
-                if at.typed.is_some() { <p>{ phrase!("ask.type_whole").text() }</p> }
-            </>
-        },
         AnswerState::Given(_) if showing => html! { <p>{ phrase!("ask.lets_see").text() }</p> },
-        AnswerState::Given(_) => html! {},
+        AnswerState::Open | AnswerState::Given(_) => html! {},
         AnswerState::Told(chosen, happened) => html! {
             <>
                 { guess_feedback(ask, at, *chosen, happened, send) }

@@ -16,10 +16,14 @@ use crate::ui::view::lesson::{button, drafts, review};
 use crate::ui::view::puzzles;
 use crate::words::language::{phrase, translate};
 
-/// Draws the list.
-pub fn view(learning: &LessonState, send: &Callback<Msg>) -> Html {
+/// Draws one of the library's tabs from the course's index, once that index has loaded.
+pub(crate) fn view(
+    draw: fn(&Index, &LessonState, &Callback<Msg>) -> Html,
+    learning: &LessonState,
+    send: &Callback<Msg>,
+) -> Html {
     match &learning.index {
-        LoadState::Here(index) => course_list(index, learning, send),
+        LoadState::Here(index) => html! { <div class="lesson-list">{ draw(index, learning, send) }</div> },
         LoadState::Failed(why) => html! {
             <div class="lesson-text" role="alert">
                 <h2>{ phrase!("course.lessons_didnt").text() }</h2>
@@ -33,21 +37,32 @@ pub fn view(learning: &LessonState, send: &Callback<Msg>) -> Html {
     }
 }
 
-fn course_list(index: &Index, learning: &LessonState, send: &Callback<Msg>) -> Html {
+pub(crate) fn lessons(index: &Index, learning: &LessonState, send: &Callback<Msg>) -> Html {
+    html! {
+        <>
+            { review::offers(learning, send) }
+            <p>{ phrase!("course.each_lesson").text() }</p>
+            <ol>{ for index.lessons.iter().enumerate().map(|(position, listed)| lesson(position, listed, &learning.progress)) }</ol>
+            { progress_section(learning, send) }
+        </>
+    }
+}
+
+pub(crate) fn challenges(index: &Index, learning: &LessonState, _: &Callback<Msg>) -> Html {
     let progress = &learning.progress;
     let solved = index.challenges.iter().filter(|listed| progress.solution(&listed.id).is_some()).count();
     html! {
-        <div class="lesson-body lesson-list" key="list" tabindex="0">
-            <h2 tabindex="-1">{ phrase!("course.lessons").text() }</h2>
-            <p>{ phrase!("course.each_lesson").text() }</p>
-            { puzzles::invitation(learning) }
-            { review::offers(learning, send) }
-            <ol>{ for index.lessons.iter().enumerate().map(|(position, listed)| lesson(position, listed, progress)) }</ol>
-            <h2>{ phrase!("course.challenges").text() }</h2>
+        <>
+            <p class="row"><b>{ phrase!("puzzle.title").text() }</b>{ puzzles::links() }</p>
             <p>{ phrase!("course.solved", n = solved, all = index.challenges.len()).to_string() }</p>
             <ol>{ for index.challenges.iter().map(|listed| challenge(listed, progress)) }</ol>
-            { progress_section(learning, send) }
-            <h2>{ phrase!("course.lecturers").text() }</h2>
+        </>
+    }
+}
+
+pub(crate) fn teaching(index: &Index, _: &LessonState, send: &Callback<Msg>) -> Html {
+    html! {
+        <>
             <p class="row">
                 { button(send, "", phrase!("course.check_result").text(), LessonMsg::ShowResults(None)) }
                 if index.lessons.iter().any(|listed| listed.id == FIRST_LESSON) {
@@ -56,7 +71,7 @@ fn course_list(index: &Index, learning: &LessonState, send: &Callback<Msg>) -> H
                 }
             </p>
             { drafts::open_folder_section() }
-        </div>
+        </>
     }
 }
 

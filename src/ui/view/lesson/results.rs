@@ -14,10 +14,10 @@ use crate::ui::state::lesson::link::Link;
 use crate::ui::state::lesson::{LessonMsg, LessonState, LoadState};
 use crate::ui::state::msg::Msg;
 use crate::ui::state::types::lesson::Results;
-use crate::ui::view::lesson::{bar, button};
+use crate::ui::view::lesson::button;
 use crate::words::language::{phrase, translate};
 
-pub(super) fn view(learning: &LessonState, results: &Rc<Results>, send: &Callback<Msg>) -> Html {
+pub(crate) fn view(learning: &LessonState, results: &Rc<Results>, send: &Callback<Msg>) -> Html {
     let paste = send.reform(|event: InputEvent| {
         let field: HtmlTextAreaElement = event.target_unchecked_into();
         Msg::Learn(LessonMsg::ShowResults(Some(field.value())))
@@ -35,8 +35,8 @@ pub(super) fn view(learning: &LessonState, results: &Rc<Results>, send: &Callbac
     };
     html! {
         <>
-            { bar::top_bar(learning, send) }
-            <div class="lesson-body lesson-text class-results">
+            { button(send, "", phrase!("dock.back").text(), LessonMsg::Leave) }
+            <div class="lesson-text class-results">
                 <h2>{ phrase!("codes.title").text() }</h2>
                 <p>{ phrase!("codes.text").text() }</p>
                 <label class="code-of">{ phrase!("codes.field").text() }

@@ -8,49 +8,72 @@ use crate::lesson::describe::describe;
 use crate::lesson::{Challenge, Grade};
 use crate::recording::link::locks::Lock;
 use crate::script::{Line, parse_line, print_span};
-use crate::sim::statement::ClientId;
 use crate::ui::state::lesson::data::Task;
 use crate::ui::state::lesson::link::Link;
 use crate::ui::state::lesson::place::{SolutionState, StepState};
 use crate::ui::state::lesson::requests::delivery_statements;
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::msg::Msg;
-use crate::ui::view::console::line::{self, CommandLine};
 use crate::ui::view::lesson::dial::Slider;
-use crate::ui::view::lesson::{Props, VERDICT_ID, button, prose};
+use crate::ui::view::lesson::{Props, button, prose};
 use crate::words::language::{phrase, translate};
 
-/// Draws the task's card.
-pub fn view(task: &Task, challenge: Option<&Challenge>, props: &Props) -> Html {
-    let (at, send) = (&props.learning.at, &props.send);
-    let hints = task.hints.iter().take(at.hints).map(|hint| prose(&format!("<li>{hint}</li>")));
+/// Draws the goal, and under it the controls that the learner needs.
+pub(super) fn view(task: &Task, props: &Props, action_buttons: &Html) -> Html {
+    let Props { learning, send, .. } = props;
+    let at = &learning.at;
+    let challenge = learning.sheet.as_ref().map(|sheet| &sheet.challenge);
     html! {
-        <div class="card">
-            <p class="your-turn">{ if challenge.is_some() { phrase!("task.goal").text() } else { phrase!("task.turn").text() } }</p>
+        <>
             <div class="asked">{ prose(&task.html) }</div>
+            if let Some(dial) = &task.dial {
+                <Slider dial={dial.clone()} is_reset={at.actions == 0} send={send.clone()} />
+            } else {
+                { action_buttons.clone() }
+            }
+            <p class="row">
+                { time_buttons(task, challenge, send) }
+                if !props.locks.has(Lock::Console) {
+                    <button class="btn" onclick={send.reform(|_| Msg::GoToCommand)}>{ phrase!("task.type").text() }</button>
+                }
+                { help_buttons(task, at, props) }
+            </p>
             if let Some(challenge) = challenge { <p class="facts">{ describe_limits(challenge, at.actions) }</p> }
             if at.outlook.is_clock_off { <p class="facts">{ phrase!("task.clock_off").text() }</p> }
-            if let Some(dial) = &task.dial { <Slider dial={dial.clone()} is_reset={at.actions == 0} send={send.clone()} /> }
-            <p class="row">{ time_buttons(task, challenge, send) }</p>
-            if !props.locks.has(Lock::Console) { { command_line(props) } }
-            <p class="row">{ help_buttons(task, at, props) }</p>
-            if at.hints > 0 { <ol class="hints">{ for hints }</ol> }
-            if at.solution != SolutionState::Closed { <pre>{ task.solution.trim_end() }</pre> }
-            <div class="verdict-of" id={VERDICT_ID}>{ verdict(task, at, challenge, send) }{ next_challenge(props) }</div>
-        </div>
+        </>
     }
 }
 
-/// Draws the way to the next challenge. In a lesson it appears once the challenge is solved.
+/// Draws the solution and the hints that were asked for, newest first, and how far the learner has come.
+pub(super) fn feedback(task: &Task, props: &Props) -> Html {
+    let at = &props.learning.at;
+    let challenge = props.learning.sheet.as_ref().map(|sheet| &sheet.challenge);
+    let hints = task.hints.iter().take(at.hints).rev().map(|hint| prose(&format!("<li>{hint}</li>")));
+    let verdict = html! { <>{ verdict(task, at, challenge, &props.send) }{ next_challenge(props) }</> };
+    let help = html! {
+        <>
+            if at.solution != SolutionState::Closed { <pre>{ task.solution.trim_end() }</pre> }
+            if at.hints > 0 && at.reached.is_none() { <ol class="hints" reversed=true>{ for hints }</ol> }
+        </>
+    };
+    match at.reached.is_some() || at.outlook.dead_end.is_some() {
+        true => html! { <>{ verdict }{ help }</> },
+        false => html! { <>{ help }{ verdict }</> },
+    }
+}
+
+/// Draws the way to another challenge, once a lesson's challenge is solved.
 fn next_challenge(props: &Props) -> Html {
     let learning = &props.learning;
     let is_solved = matches!(learning.at.reached, Some(Ok(_)));
-    let Some(next) = learning.next_challenge().filter(|_| is_solved || learning.lesson.is_none()) else {
+    let Some(next) = learning
+        .next_challenge()
+        .filter(|_| is_solved && learning.lesson.is_some() && learning.plan.is_none())
+    else {
         return html! {};
     };
     let word = phrase!("task.next", title = &next.title, n = next.weight).to_string();
-    let class = if is_solved && learning.lesson.is_none() { "primary wraps" } else { "quiet wraps" };
-    html! { <p class="row">{ button(&props.send, class, word, LessonMsg::Open(Link::challenge(&next.id))) }</p> }
+    html! { <p class="row">{ button(&props.send, "quiet", word, LessonMsg::Open(Link::challenge(&next.id))) }</p> }
 }
 
 /// Draws why the learner should start again, and the button for it.
@@ -98,25 +121,6 @@ fn unmet_goals(task: &Task, at: &StepState) -> Html {
         }
     }
 }
-
-/// Draws the command line and its latest output, so that typing doesn't need the console.
-pub(super) fn command_line(props: &Props) -> Html {
-    let (talk, send) = (&props.talk, &props.send);
-    let last = talk.lines.iter().skip(talk.lines.len().saturating_sub(MAX_OUTPUT_LINES));
-    html! {
-        <div class="task-line">
-            { line::suggestion_list(talk, send) }
-            <ContextProvider<ClientId> context={props.learning.at.outlook.client.unwrap_or(ClientId(1))}>
-                <CommandLine input={talk.input.clone()} offered={talk.offers.are_open()} chosen={talk.offers.chosen} send={send.clone()} />
-            </ContextProvider<ClientId>>
-            <p class="usage" id="usage" data-quiet="">{ line::usage(talk) }</p>
-            <div class="said">{ for last.enumerate().map(|(nth, line)| html! { <p data-quiet={(nth == 0).then_some("")}>{ line.to_string() }</p> }) }</div>
-        </div>
-    }
-}
-
-/// The number of console lines shown in a task.
-const MAX_OUTPUT_LINES: usize = 2;
 
 /// Describes a challenge's limits and the actions used so far.
 fn describe_limits(challenge: &Challenge, actions: usize) -> String {

@@ -48,7 +48,7 @@ fn row(log: &Log, scene: &Scene, palette: &Palette, server: &ServerScene) -> Htm
     html! {
         <tr>
             <th scope="row">
-                { &log.servers[server.id] }
+                <b data-of={log.servers[server.id].clone()}>{ &log.servers[server.id] }</b>
                 <span class="out-of-sight">{ format!(", {}, {term},", describe_role(scene, server)) }</span>
                 <small>{ detail.unwrap_or_default() }</small>
             </th>

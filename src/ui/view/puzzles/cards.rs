@@ -37,8 +37,8 @@ pub(super) fn all_answers(table: &Table, answers: &[Answer], send: &Callback<Msg
 }
 
 /// Draws the card of a puzzle, or of one question about a typed table. `answer` is `None` while it is hidden.
-pub(super) fn one_question(props: &Props, answer: Option<&Answer>) -> Html {
-    let Props { puzzles, locks, misconception, send, .. } = props;
+pub(super) fn one_question(props: &Props, answer: Option<&Answer>, misconception: &Html) -> Html {
+    let Props { puzzles, locks, send, .. } = props;
     let link = |class: &'static str, text: &'static str, href: String| html! { <a {class} href={append_locks(&href, *locks)}>{ text }</a> };
     let later = |number: u32, by: usize| format!("{PUZZLE_FRAGMENT}={}", number.saturating_add(by as u32));
     let reveal = button("btn", phrase!("puzzle.reveal").text(), Msg::Puzzle(PuzzleMsg::Answer(None)), send);
@@ -50,16 +50,13 @@ pub(super) fn one_question(props: &Props, answer: Option<&Answer>) -> Html {
             </>
         },
         (Mode::Own { .. }, None) => html! { <p class="row">{ reveal }</p> },
-        (Mode::Own { answers, .. }, Some(answer)) => html! {
+        (Mode::Own { .. }, Some(answer)) => html! {
             <>
                 <h3>{ &answer.verdict }</h3>
                 { reasons(answer) }
                 <p class="row">
                     { runs(&puzzles.solution().table, answer, true, send) }
-                    if puzzles.question + 1 < answers.len() {
-                        { button("btn", phrase!("puzzle.onward").text(), Msg::Puzzle(PuzzleMsg::Onward), send) }
-                    }
-                </p>
+                    </p>
             </>
         },
         (Mode::Practice { puzzle, picked, .. }, None) => {
@@ -89,10 +86,7 @@ pub(super) fn one_question(props: &Props, answer: Option<&Answer>) -> Html {
         }
     };
     html! {
-        <section>
-            if let Mode::Practice { number, .. } = puzzles.mode { <p class="quiet">{ phrase!("puzzle.number", n = number).to_string() }</p> }
-            { inside }
-        </section>
+        <section>{ inside }</section>
     }
 }
 

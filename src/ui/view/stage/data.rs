@@ -9,7 +9,15 @@ use crate::story::data::{Agreement, Data, DataLine, Sight};
 use crate::story::log::key_name;
 use crate::ui::base::moment::Moment;
 use crate::ui::draw::icons::OutlineIcon;
-use crate::ui::view::stage::{count_fitting, move_focus_with_arrows, tab_index, use_measure};
+use crate::ui::state::guide;
+use crate::ui::state::model::Model;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::types::layout::Tool;
+use crate::ui::state::types::stage::StageMsg;
+use crate::ui::view::button::send_on_click;
+use crate::ui::view::stage::{
+    count_fitting, mark_pointed_key, move_focus_with_arrows, tab_index, use_measure,
+};
 use crate::words::language::phrase;
 
 /// The number of columns of dots that the width of the verdict and the values takes.
@@ -24,6 +32,12 @@ const MAX_KEY_LETTERS: usize = 14;
 const FURTHER_LINES: usize = 8;
 /// The number of values in the brief form.
 const MAX_BRIEF_VALUES: usize = 3;
+/// The height below which the table becomes one line, in pixels.
+const MIN_TABLE_HEIGHT: f64 = 60.0;
+
+pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
+    html! { <DataSheet moment={Moment(model.frame.clone())} quiz={model.learning.is_asking()} has_example={guide::begins_with_idle_write(model)} send={send.clone()} /> }
+}
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
@@ -32,17 +46,18 @@ pub(crate) struct Props {
     pub quiz: bool,
     /// Whether the page made the first write by itself.
     pub has_example: bool,
-    /// Whether it takes only one line.
-    pub is_brief: bool,
+    pub send: Callback<Msg>,
 }
 
 /// Draws the data. The stylesheet sizes two probes: the room for the lines, and one dot's cell.
 #[component]
-pub(crate) fn DataSheet(Props { moment, quiz, has_example, is_brief }: &Props) -> Html {
+pub(crate) fn DataSheet(Props { moment, quiz, has_example, send }: &Props) -> Html {
+    let (node, (_, height)) = use_measure();
+    let is_brief = height > 0.0 && height < MIN_TABLE_HEIGHT;
     let ((room_probe, room), (dot_probe, dot)) = (use_measure(), use_measure());
     let (prefix, opened) = (use_state_eq(String::new), use_state_eq(|| None::<Bytes>));
     let further = use_state_eq(|| FURTHER_LINES);
-    let lines = if *is_brief { MAX_BRIEF_VALUES } else { count_fitting(room.1, dot.1, 4).max(1) };
+    let lines = if is_brief { MAX_BRIEF_VALUES } else { count_fitting(room.1, dot.1, 4).max(1) };
     let sight = Sight {
         lines,
         further_lines: *further,
@@ -51,9 +66,6 @@ pub(crate) fn DataSheet(Props { moment, quiz, has_example, is_brief }: &Props) -
         is_quiz: *quiz,
     };
     let mut data = Data::of(&moment.cluster, !moment.violations.is_empty(), &sight);
-    if *is_brief {
-        return one_line(&data, *quiz);
-    }
     if *has_example {
         data.mark_example();
     }
@@ -68,25 +80,29 @@ pub(crate) fn DataSheet(Props { moment, quiz, has_example, is_brief }: &Props) -
     };
     let title = phrase!("data.title").to_string();
     html! {
-        <section class="data">
-            <header>
-                <h2>{ &title }</h2>
-                if data.has_more || !prefix.is_empty() {
-                    { finder(&prefix, data.key_count) }
-                } else {
-                    <span>{ phrase!("data.subtitle").to_string() }</span>
-                }
-            </header>
+        <section class="data" ref={node} onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
             <i class="room-probe" ref={room_probe}></i><i class="dot-probe" ref={dot_probe}></i>
-            <div class="sheet" onscroll={extend_at_end(further, data.lines.len() > lines)}>
-                <table aria-label={title}>
-                    <thead><tr>{ verdict(&data, *quiz) }{ heads(&data, has_dots) }</tr></thead>
-                    <tbody onkeydown={move_focus_with_arrows(".sheet tbody button")}>{ for data.lines.iter().enumerate().map(line) }</tbody>
-                </table>
-                if data.lines.is_empty() {
-                    <p>{ describe_emptiness(&data, &prefix) }</p>
-                }
-            </div>
+            if is_brief {
+                { one_line(&data, *quiz, send) }
+            } else {
+                <header>
+                    <h2>{ &title }</h2>
+                    if data.has_more || !prefix.is_empty() {
+                        { finder(&prefix, data.key_count) }
+                    } else {
+                        <span>{ phrase!("data.subtitle").to_string() }</span>
+                    }
+                </header>
+                <div class="sheet" onscroll={extend_at_end(further, data.lines.len() > lines)}>
+                    <table aria-label={title}>
+                        <thead><tr>{ verdict(&data, *quiz) }{ heads(&data, has_dots) }</tr></thead>
+                        <tbody onkeydown={move_focus_with_arrows(".sheet tbody button")}>{ for data.lines.iter().enumerate().map(line) }</tbody>
+                    </table>
+                    if data.lines.is_empty() {
+                        <p>{ describe_emptiness(&data, &prefix) }</p>
+                    }
+                </div>
+            }
         </section>
     }
 }
@@ -101,9 +117,8 @@ fn extend_at_end(further: UseStateHandle<usize>, has_more: bool) -> impl Fn(Even
     }
 }
 
-/// Draws the newest values and the verdict in one line. Without a key there is nothing to agree on.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-fn one_line(data: &Data, quiz: bool) -> Html {
+/// Draws the newest values and the verdict as a button that opens the table. Without a key there is nothing to agree on.
+fn one_line(data: &Data, quiz: bool, send: &Callback<Msg>) -> Html {
     let newest = data.lines.iter().filter(|line| !line.is_old && !line.holders.is_empty());
     let value = |line: &DataLine| {
         let (key, value) = (text::escaped(&line.key), line.value.as_ref()?);
@@ -117,9 +132,10 @@ fn one_line(data: &Data, quiz: bool) -> Html {
     };
     let agreement = if quiz { "hidden" } else { name_agreement(data.agreement) };
     html! {
-        <section class="data brief-data">
-            <header><h2>{ phrase!("data.title").text() }</h2>{ for values }<p data-agreement={agreement}>{ verdict }</p></header>
-        </section>
+        <button class="brief-data" onclick={send_on_click(Msg::Stage(StageMsg::OpenTool(Tool::Data)), send)}>
+            <b>{ phrase!("data.title").text() }</b><>{ for values }</>
+            <span class="agreement" data-agreement={agreement}>{ verdict }</span>{ OutlineIcon::CHEVRON.view() }
+        </button>
     }
 }
 

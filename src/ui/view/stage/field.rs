@@ -7,6 +7,7 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::raft::ServerId;
+use crate::sim::statement::ClientId;
 use crate::ui::base::ids::COMMAND_LINE_ID;
 use crate::ui::browser::document;
 use crate::ui::state::console::editing::Edit;
@@ -16,6 +17,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::screen::Rail;
 use crate::ui::state::stage::answers::{self, Answer};
 use crate::ui::state::stage::queue;
+use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::stage::{Help, Mistake, StageMsg};
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::{help_line, line, sentence};
@@ -34,16 +36,17 @@ const EXAMPLES: [(&str, &str); 4] = [
 /// An answer with more characters than this may not fit, and offers the console.
 const MAX_ANSWER_LETTERS: usize = 50;
 
-/// Draws the field with all that belongs to it; nothing while the console or a lesson has the command line.
+/// Draws the field with its examples and answers.
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
-    if !model.has_stage_field() {
-        return Html::default();
-    }
-    let targets = queue::target(model).zip(queue::other_target(model));
+    let has_tool = model.screen.tool() == Some(Tool::Commands);
+    let client = model.learning.task().map(|_| model.learning.at.outlook.client.unwrap_or(ClientId(1)));
+    let targets = queue::target(model)
+        .zip(queue::other_target(model))
+        .filter(|_| model.learning.link.is_none() && !model.screen.runs_lines_exactly);
     let example = |(nth, (label, command)): (usize, &(&str, &'static str))| {
         example(label, command, tab_index(nth), send)
     };
-    // A phone shows the examples only while the field has the focus, so a press on one must not take it.
+    // A press on an example must not take the focus, or a phone's keyboard would close.
     let keep_focus = |event: MouseEvent| event.prevent_default();
     let below = match &model.stage.mistake {
         Some(it) => mistake(it, send),
@@ -60,11 +63,9 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
                 { for EXAMPLES.iter().enumerate().map(example) }
                 <button tabindex="-1" onclick={send_on_click(Msg::Stage(StageMsg::Run("help".into())), send)}>{ "help" }</button>
             </div>
-            <Field talk={model.talk.clone()} {targets} send={send.clone()} />
+            <Field talk={model.talk.clone()} {targets} {has_tool} {client} send={send.clone()} />
             <div class="replies" data-announce="">{ below }</div>
-            // A `for` would change the number of children, and Yew would replace the field, which loses its focus.
-            if let Some(open) = &model.stage.help { { help(open, model, send) } }
-        </div>
+            </div>
     }
 }
 
@@ -73,6 +74,10 @@ struct Props {
     talk: Rc<ConsoleState>,
     /// The leader that commands go to, and the other one; `None` unless there are two.
     targets: Option<(ServerId, ServerId)>,
+    /// Whether the tool *Commands* is open.
+    has_tool: bool,
+    /// The client through which a lesson's task sends commands; `None` outside tasks.
+    client: Option<ClientId>,
     send: Callback<Msg>,
 }
 
@@ -80,14 +85,15 @@ impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         (&self.talk.input, &self.talk.offers, self.targets)
             == (&other.talk.input, &other.talk.offers, other.targets)
+            && (self.has_tool, self.client) == (other.has_tool, other.client)
     }
 }
 
-/// Draws the field. Completions appear only after Tab, so that they don't cover the answers.
+/// Draws the field. Completions appear after Tab, and while *Commands* is open.
 #[component]
-fn Field(Props { talk, targets, send }: &Props) -> Html {
+fn Field(Props { talk, targets, has_tool, client, send }: &Props) -> Html {
     let chosen = talk.offers.chosen;
-    let is_listing = chosen.is_some() || talk.offers.of_history;
+    let is_listing = chosen.is_some() || talk.offers.of_history || *has_tool && talk.offers.are_open();
     let edit = send.reform(move |msg| match msg {
         Msg::Edit(Edit::Enter) if chosen.is_none() => Msg::Stage(StageMsg::Submit),
         other => other,
@@ -103,7 +109,7 @@ fn Field(Props { talk, targets, send }: &Props) -> Html {
     let no_list = ConsoleState::default();
     html! {
         <div class="ask">
-            <span aria-hidden="true">{ "›" }</span>
+            <span aria-hidden="true">{ client.map(|it| it.to_string()).unwrap_or_default() }{ "›" }</span>
             { input }
             { target.unwrap_or_default() }
             if !talk.input.trim().is_empty() {
@@ -169,13 +175,13 @@ fn mistake(Mistake { offer, reason }: &Mistake, send: &Callback<Msg>) -> Html {
     }
 }
 
-fn help(help: &Help, model: &Model, send: &Callback<Msg>) -> Html {
+pub(crate) fn help(help: &Help, model: &Model, send: &Callback<Msg>) -> Html {
     let content = match help {
         Help::Overview => overview(model, send),
         Help::Topic(text) => text.lines().enumerate().map(help_line).collect(),
     };
     let title = phrase!("help.title").to_string();
-    html! { <div class="help-sheet" role="group" aria-label={title} tabindex="0" data-announce="">{ content }</div> }
+    html! { <div class="help-sheet" role="group" aria-label={title} data-announce="">{ content }</div> }
 }
 
 fn overview(model: &Model, send: &Callback<Msg>) -> Html {

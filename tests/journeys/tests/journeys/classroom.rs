@@ -8,9 +8,8 @@ const VISIT_STEP: &str = concat!(include_str!("classroom/faults.js"), include_st
 /// Returns what can't be read in the logs, and the fields of Figure 2 that the inspector doesn't show whole.
 const INSPECT_FIELDS: &str = concat!(
     include_str!("classroom/faults.js"),
-    "const room = document.querySelector('.inspector').getBoundingClientRect();
-    const covers = all('.stepping').map(it => it.getBoundingClientRect());
-    const isHidden = box => box.bottom > room.bottom || covers.some(it => touch(it, box));
+    "const room = document.querySelector('.tool-body').getBoundingClientRect();
+    const isHidden = box => box.bottom > room.bottom;
     const hidden = all('.figure-2 dt, .paired dt, .progress tr').filter(it => isHidden(it.getBoundingClientRect()));
     return [...findFaults(), ...hidden.map(it => `${it.textContent} is out of sight`)];"
 );
@@ -18,18 +17,19 @@ const SCENARIOS: [&str; 7] =
     ["crash", "split-brain", "six-hour-outage", "stale-read", "slow-disk", "regions", "figure-8"];
 
 /// Returns the position in the plan, and what can't be read from the back of the room.
-const INSPECT: &str = "const body = document.querySelector('.lesson-body'), faults = [];
+const INSPECT: &str = "const body = document.querySelector('.slots')?.closest('.guide-text'), faults = [];
     if (!body) return null;
     const size = element => parseFloat(getComputedStyle(element).fontSize);
-    if (body.scrollHeight > body.clientHeight || body.scrollTop > 0) faults.push('the text needs scrolling');
-    if (size(body) < 16) faults.push('the text is small');
-    const data = document.querySelector('table[aria-label=Data], .brief-data header');
-    if (data.getBoundingClientRect().bottom > innerHeight || size(data) < 15) faults.push('the data is hard to see');
-    return [document.querySelector('.lesson-name').textContent, faults]";
+    const isUnread = body.scrollHeight - body.clientHeight - body.scrollTop > 8;
+    if (isUnread && document.querySelector('.onward').textContent !== 'Read on') faults.push('a part of the text is skipped');
+    if (size(body) < innerWidth / 72) faults.push('the text is small');
+    const data = document.querySelector('table[aria-label=Data]');
+    if (data.getBoundingClientRect().bottom > innerHeight || size(data) < innerWidth / 72) faults.push('the data is hard to see');
+    return [document.querySelector('.place span').textContent, faults]";
 
 /// Whether the open step has shown all that it has.
 const IS_FINISHED: &str =
-    "return !!document.querySelector('.is-told') && !document.querySelector('.shown .btn')";
+    "return !!document.querySelector('.is-told') && !document.querySelector('[data-playing]')";
 
 const NEXT_FRAME: &str = "requestAnimationFrame(() => setTimeout(() => arguments[0](null)))";
 const MAX_FRAMES: usize = 10;
@@ -57,7 +57,7 @@ fn play_plan(minutes: u8, size: (u32, u32), stops: usize) {
             page.eval::<bool>(script, vec![]).await.then_some(())
         })
         .await;
-        page.eval::<()>("document.querySelector('.task-line textarea').focus()", vec![]).await;
+        page.eval::<()>("document.querySelector('#command').focus()", vec![]).await;
         let (mut seen, mut faults) = (Vec::new(), Vec::new());
         for _ in 0..8 * stops {
             page.press_key("PageDown").await;
@@ -138,8 +138,8 @@ fn the_inspector_leaves_all_of_figure_7_in_sight() {
         page.emulate_screen(&projector, THEMES[0]).await;
         page.wait_for_text("Healthy.").await;
         page.run_palette_command("Situation: Figure 7").await;
-        for step in ["Step 2 of 3", "Step 3 of 3"] {
-            page.click_button("Next step").await;
+        for step in ["2 / 3", "3 / 3"] {
+            page.click_button("Next").await;
             page.wait_for_text(step).await;
         }
         for name in ["Present", "Paper’s words"] {
@@ -154,20 +154,23 @@ fn the_inspector_leaves_all_of_figure_7_in_sight() {
         };
         for (server, text) in [("S7", "votedFor"), ("S1", "matchIndex[]")] {
             page.select(server).await;
+            page.click_button("Details").await;
             inspect(text).await;
             page.press_key("Escape").await;
         }
-        page.press_key("PageDown").await;
+        page.press_key("Shift+ArrowRight").await;
         page.wait_for_text("S7 rejects").await;
         let middle = page.centre_of("[...document.querySelectorAll('[data-message]')].at(-1)").await;
         for what in ["mousePressed", "mouseReleased"] {
             page.send_mouse_event(what, middle).await;
         }
+        page.click_button("Details").await;
         inspect("prevLogIndex").await;
         page.press_key("Escape").await;
         page.send_shortcut("p").await;
         page.wait_for_text("Scenarios").await;
         page.select("S1").await;
+        page.click_button("Details").await;
         page.wait_for_text("matchIndex[]").await;
         let is_hidden = |fault: &String| fault.contains("out of sight");
         page.wait_for("all logs outside the presenter view", async |page| {

@@ -19,8 +19,8 @@ async fn wait_until_in_sight(page: &Page, selector: &str) {
 fn help_opens_at_its_beginning_and_enter_scrolls_to_the_answer() {
     journey("scrolling in the console", async |page: Page| {
         page.wait_for("a leader", async |page| page.leader().await).await;
-        page.open_panes(&["Console"]).await;
-        page.run_command("help").await;
+        page.open_tool("Commands").await;
+        page.click_button("Help").await;
         wait_until_in_sight(&page, ".output .help > :first-child").await;
         page.run_command("expect leader").await;
         wait_until_in_sight(&page, ".output .remark").await;

@@ -38,7 +38,7 @@ fn runs_of_an_earlier_release_open_and_stay_unchanged() {
         page.eval_async::<bool>(INSTALL_OLD_STORAGE, vec![items.clone()]).await;
 
         page.navigate(&here).await;
-        page.open_panes(&["Console"]).await;
+        page.open_tool("Commands").await;
         page.wait_for("the run that was left open", async |page| {
             page.console_text().await.contains("start S2").then_some(())
         })

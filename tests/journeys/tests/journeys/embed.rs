@@ -140,6 +140,6 @@ fn the_element_fits_a_narrow_column_takes_on_its_colours_and_loads_when_seen() {
         wait_inside(&page, "near", "[data-theme=dark]").await;
         assert_eq!(page.eval::<String>(&format!("return {}.src", frame("far")), vec![]).await, "");
         page.eval::<()>("document.getElementById('far').scrollIntoView()", vec![]).await;
-        wait_inside(&page, "far", "[data-theme=dark] .narration").await;
+        wait_inside(&page, "far", "[data-theme=dark] .note").await;
     });
 }

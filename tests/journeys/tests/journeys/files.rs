@@ -85,7 +85,7 @@ fn invalid_files_get_a_notice_and_the_run_stays_open() {
 
 /// Returns the number of lines that ran, and of all lines.
 const SCRIPT_PROGRESS: &str =
-    "const said = document.querySelector('.stepping .fact')?.innerText.replaceAll(',', '').match(/\\d+/g) ?? [0, 1];
+    "const said = document.querySelector('.place b')?.innerText.replaceAll(',', '').match(/\\d+/g) ?? [0, 1];
     return said.map(Number)";
 
 /// Returns whether the script was stopped.

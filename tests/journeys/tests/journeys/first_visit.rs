@@ -9,7 +9,7 @@ fn the_three_action_buttons_work_without_moving_the_ring() {
     journey("three buttons", async |page: Page| {
         page.wait_for_text("Healthy.").await;
         page.send_shortcut("]").await;
-        assert_eq!(page.count(".rail, .side, .history, .legend").await, 0);
+        assert_eq!(page.count(".tool, .history").await, 0);
         assert_eq!(page.count(".scenario-card").await, 3);
         let ring: String = page.eval(RING_BOUNDS, vec![]).await;
         for (button, result) in [
@@ -47,7 +47,7 @@ fn the_back_button_leads_out_of_a_scenario() {
         page.click_button("Crash the leader").await;
         page.click_button("Scenarios").await;
         page.click_button("An answer from the past").await;
-        page.wait_for_text("Step 1 of 5").await;
+        page.wait_for_text("1 / 5").await;
         assert!(page.address().await.ends_with("#scenario=stale-read"));
         for _ in 0..4 {
             page.send_shortcut("PageDown").await;
@@ -78,7 +78,7 @@ fn a_word_typed_anywhere_goes_to_the_field_and_the_run_is_kept() {
         page.press_key("Enter").await;
         // What the headline says depends on whether a leader was elected before the split, so look for the button.
         page.wait_for_text("Heal the network").await;
-        assert_eq!(page.count("[data-mode=present], .rail").await, 0);
+        assert_eq!(page.count("[data-mode=present], .tool").await, 0);
         let address = page.address().await;
         page.navigate("about:blank").await;
         page.navigate(&address).await;
@@ -89,6 +89,7 @@ fn a_word_typed_anywhere_goes_to_the_field_and_the_run_is_kept() {
 #[test]
 fn a_presenter_and_an_embedded_page_can_always_split_and_heal() {
     journey("split and heal", async |page: Page| {
+        page.set_viewport(1280, 720).await;
         page.click_button("Present").await;
         split_and_heal_with_a_selection(&page).await;
         let size = "return parseFloat(getComputedStyle(document.querySelector('.health')).fontSize)";
@@ -105,38 +106,11 @@ fn a_presenter_and_an_embedded_page_can_always_split_and_heal() {
 }
 
 #[test]
-fn a_presented_scenario_shows_every_log() {
-    journey("presented logs", async |page: Page| {
-        page.set_viewport(1280, 720).await;
-        page.navigate(&format!("{}#scenario=split-brain", page.address().await)).await;
-        page.click_button("Present").await;
-        page.press_key("Home").await;
-        for _ in 0..3 {
-            page.click_button("Next").await;
-        }
-        let fits = "const rows = document.querySelector('.log-rows:has(.bricks)');
-            return !!rows && rows.scrollHeight - rows.clientHeight < 10";
-        page.wait_for("both sides' logs", async |page| page.eval::<bool>(fits, vec![]).await.then_some(()))
-            .await;
-        // A press gives the focus first. If that moved the log, the click would miss its entry.
-        let shift = "const log = document.querySelector('.log'), top = log.offsetTop;
-            log.querySelector('.log-rows').focus();
-            return [log.matches(':focus-within'), log.offsetTop - top]";
-        assert_eq!(page.eval::<(bool, i32)>(shift, vec![]).await, (true, 0));
-    });
-}
-
-#[test]
-fn buttons_fit_beside_the_lessons_and_in_a_long_notice() {
+fn buttons_fit_in_a_long_notice() {
     journey("room for buttons", async |page: Page| {
         let address = page.address().await;
         page.set_viewport(1280, 720).await;
         page.wait_for_text("Healthy.").await;
-        page.click_button("Learn").await;
-        page.wait_for_text("Start here").await;
-        let cramped = "return [...document.querySelectorAll('.act :is(b, small)')]
-            .filter(e => e.scrollWidth > e.clientWidth || e.offsetHeight > 24).map(e => e.innerText).join()";
-        assert_eq!(page.eval::<String>(cramped, vec![]).await, "");
         page.navigate(&format!("{address}#scenario={}", "W".repeat(500))).await;
         page.wait_for_text("There is no scenario").await;
         let fits = "const notice = document.querySelector('.notice'); return notice.scrollWidth <= notice.clientWidth";
@@ -148,7 +122,7 @@ async fn split_and_heal_with_a_selection(page: &Page) {
     page.wait_for_text("Healthy.").await;
     for (server, button) in [("S2", "Split the network"), ("S3", "Heal the network")] {
         page.select(server).await;
-        page.wait_for("its actions", async |page| (page.count(".stage-bar").await == 1).then_some(())).await;
+        page.wait_for("its actions", async |page| (page.count(".press-menu").await == 1).then_some(())).await;
         page.click_button(button).await;
     }
     page.wait_for_text("Split the network").await;

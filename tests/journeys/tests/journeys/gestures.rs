@@ -17,6 +17,7 @@ fn mouse_gestures_become_statements() {
 fn touch_gestures_become_statements() {
     journey("a finger does the same", async |page: Page| {
         pause_with_messages_halfway(&page).await;
+        page.click_button("Close the tool").await;
         page.emulate_phone().await;
         page.tap("document.querySelector('.field')").await;
         let (message, sender) = message_and_sender(&page).await;
@@ -39,12 +40,10 @@ fn actions_keep_the_focus() {
         for (key, words) in [
             ("m", &["Hold", "Release", "Delay", "Copy", "Deliver"][..]),
             ("m", &["Drop"]),
-            ("1", &["Why?", "Crash", "Start", "Cut off"]),
+            ("1", &["Crash", "Start", "Cut off", "Why?"]),
         ] {
             page.press_key(key).await;
-            if key == "1" {
-                page.click_button("Details").await;
-            }
+            page.click_button("Details").await;
             for word in words {
                 press_in_the_inspector(&page, word).await;
             }
@@ -112,7 +111,7 @@ fn touch_that_scrolls_or_has_a_second_finger_cuts_nothing() {
         swipe(&page, server, [server[0], y - 110.0]).await;
         swipe(&page, [x + 10.0, y + 105.0], [x + 50.0, y - 110.0]).await;
         assert!(page.text().await.contains("Split the network"));
-        swipe(&page, [10.0, y + 20.0], [380.0, y + 20.0]).await;
+        swipe(&page, [64.0, y + 20.0], [380.0, y + 20.0]).await;
         page.wait_for_text("Heal the network").await;
     });
 }
@@ -221,7 +220,7 @@ async fn drag(page: &Page, from: [f64; 2], to: [f64; 2]) {
 /// Presses a button of the inspector by key, and checks that the focus isn't lost.
 async fn press_in_the_inspector(page: &Page, word: &str) {
     let script =
-        "const b = [...document.querySelectorAll('.side button')].find(e => e.innerText === arguments[0]);
+        "const b = [...document.querySelectorAll('.tool button')].find(e => e.innerText === arguments[0]);
         if (b) b.focus(); return !!b";
     page.wait_for(&format!("{word} in the inspector"), async |page| {
         page.eval::<bool>(script, vec![word.into()]).await.then_some(())

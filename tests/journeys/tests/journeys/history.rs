@@ -28,6 +28,8 @@ async fn open_split_vote(page: &Page, query: &str) {
     .await;
     page.wait_for("all arrows", async |page| (page.count("[data-fate=arrived]").await == 12).then_some(()))
         .await;
+    page.wait_until("document.querySelector('#fonts').media === 'all' && document.fonts.status === 'loaded'")
+        .await;
 }
 
 #[test]
@@ -47,8 +49,7 @@ fn what_is_drawn_stays_while_people_work_in_the_history() {
         for what in ["mousePressed", "mouseReleased"] {
             page.send_mouse_event(what, arrow).await;
         }
-        page.wait_for("the message", async |page| (page.count(".has-inspector").await == 1).then_some(()))
-            .await;
+        page.wait_for("the message", async |page| (page.count(".press-menu").await == 1).then_some(())).await;
         let after: Vec<Label> = page.eval(LABELS, vec![]).await;
         assert!(before.iter().all(|label| after.contains(label)), "{before:?} became {after:?}");
 

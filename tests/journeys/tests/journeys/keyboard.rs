@@ -90,8 +90,7 @@ async fn a_server_is_crashed_and_started(page: &Page, id: &str) {
 }
 
 async fn a_command_is_completed_and_answered(page: &Page) {
-    page.open_panes(&["Console"]).await;
-    page.press_key("/").await;
+    page.open_tool("Commands").await;
     page.wait_for("the command line with the focus", async |page| {
         (page.focused_label().await == "Command").then_some(())
     })
@@ -129,7 +128,7 @@ async fn a_command_is_completed_and_answered(page: &Page) {
 }
 
 async fn the_palette_finds_actions(page: &Page) {
-    page.open_panes(&["Console"]).await;
+    page.open_tool("Commands").await;
     let do_it = async |words: &str| {
         page.run_palette_command(words).await;
         page.wait_for("the palette closed", async |page| {

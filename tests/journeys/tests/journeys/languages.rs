@@ -44,7 +44,7 @@ async fn press(page: &Page, selector: &str) {
     page.eval_async::<()>(script, vec![json!(selector)]).await;
 }
 
-const MENU_BUTTON: &str = ".top > button:last-child";
+const MENU_BUTTON: &str = ".dock > button:last-child";
 
 /// Collects the English that a page shows.
 struct Reader {
@@ -111,7 +111,7 @@ fn no_english_is_left_in_free_play_and_the_dialogs() {
         reader.look().await;
         assert!(reader.found.remove("Forgotten"), "English must be noticed");
         page.eval::<()>("document.querySelector('.purpose').lastChild.remove()", vec![]).await;
-        reader.press(".dock button:last-child").await;
+        reader.press(".dock button:nth-last-child(2)").await;
         for line in [
             "pause",
             "run 1s",
@@ -141,15 +141,16 @@ fn no_english_is_left_in_free_play_and_the_dialogs() {
                 reader.enter(wait).await;
             }
         }
-        let mut dialogs = vec![".health".to_owned(), ".why-button".into()];
-        // The third item opens the search, which is for experts. The next three add a server, edit the logs
-        // and open a pane.
-        dialogs.extend([1, 2, 7, 8, 9, 10].map(|nth| format!(".main-menu > button:nth-child({nth})")));
-        for dialog in dialogs {
-            if dialog.contains("main-menu") {
-                reader.press(MENU_BUTTON).await;
+        for opener in [".health", ".why-button", ".network-control", ".fold:last-of-type button"] {
+            reader.press(opener).await;
+        }
+        // The scenarios, Share, and the saved runs.
+        for nth in [2, 5, 7] {
+            reader.press(MENU_BUTTON).await;
+            for fold in ["first", "last"] {
+                reader.press(&format!(".main-menu details:{fold}-of-type summary")).await;
             }
-            reader.press(&dialog).await;
+            reader.press(&format!(".menu-grid > :nth-child({nth})")).await;
             reader.press("dialog .last button").await;
         }
         page.select("S2").await;
@@ -163,7 +164,7 @@ fn no_english_is_left_in_the_scenarios_and_the_plan() {
     journey("Chinese lessons", async |page: Page| {
         let here = format!("{}?lang=zh", page.address().await);
         page.navigate(&format!("{here}#scenario=stale-read")).await;
-        wait_for(&page, "html[lang=zh] .replay").await;
+        wait_for(&page, "html[lang=zh] .note").await;
         let mut reader = Reader::new(&page).await;
         for _ in 0..5 {
             page.press_key("PageDown").await;
@@ -178,10 +179,10 @@ fn no_english_is_left_in_the_scenarios_and_the_plan() {
             (
                 "02-leader-election",
                 "make-one-lead",
-                &[".card .quiet", ".card .quiet:last-child", ".card .quiet:last-child"],
+                &[".exercise .quiet", ".exercise .quiet:last-child", ".exercise .quiet:last-child"],
             ),
             ("06-committed", "two-of-five", &[".ask-card .quiet"]),
-            ("challenge-two-leaders", "", &[".card .quiet"]),
+            ("challenge-two-leaders", "", &[".exercise .quiet"]),
         ] {
             // `lesson check` lists a lesson's own English. Here only what surrounds it counts.
             let own = fetch(&page, &format!("zh/{lesson}.json")).await;

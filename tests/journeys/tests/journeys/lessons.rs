@@ -43,6 +43,7 @@ fn a_lesson_can_be_completed_by_keyboard() {
         page.send_shortcut("4").await;
         page.send_shortcut("t").await;
         page.wait_for("the goal", async |page| page.text().await.contains("You did it").then_some(())).await;
+        page.open_stops().await;
         page.click_button("All lessons").await;
         page.wait_for("progress", async |page| page.text().await.contains("4 of 8 steps").then_some(()))
             .await;
@@ -80,7 +81,7 @@ fn the_first_task_is_visible_and_can_be_done_without_pressing_play() {
         page.wait_for("the list", async |page| (page.count(".lesson-list").await == 1).then_some(())).await;
         page.click_link("#lesson=01-one-server").await;
         wait_for_heading(&page, "Sell a seat").await;
-        let script = "const field = document.querySelector('.task-line textarea'), box = field.getBoundingClientRect();
+        let script = "const field = document.querySelector('#command'), box = field.getBoundingClientRect();
             const seen = document.elementFromPoint(box.x + 5, box.bottom - 2) === field; field.focus(); return seen";
         assert!(page.eval::<bool>(script, vec![]).await, "the command line is below the fold");
         page.type_text("SET x 1").await;
@@ -105,7 +106,10 @@ fn a_dead_end_is_named_and_can_be_left() {
 /// Skips the step's animation, unless it has ended already.
 async fn skip_to_the_end(page: &Page) {
     page.wait_for("the end of what is shown", async |page| {
-        let script = "const skip = [...document.querySelectorAll('.shown button')].at(-1); skip?.click(); return !skip";
+        let script = "const skip = [...document.querySelectorAll('.stop-list button')].find(it => it.textContent === 'Skip to the end');
+            const isPlaying = document.querySelector('[data-playing]');
+            if (skip || isPlaying) (skip && isPlaying ? skip : document.querySelector('.place button')).click();
+            return !skip && !isPlaying";
         page.eval::<bool>(script, vec![]).await.then_some(())
     })
     .await;

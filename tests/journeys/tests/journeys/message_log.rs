@@ -60,6 +60,7 @@ fn a_dropped_log_opens_just_before_its_fault() {
         wait_for_line(&page, 13).await;
         assert_eq!(page.count("[data-log-server='<b>'] .blamed").await, 1);
         assert_eq!(page.count("tbody tr:nth-child(2) td:nth-child(2) .held.disputed").await, 1);
+        page.eval::<()>("document.querySelector('.log-transport [aria-pressed]').click()", vec![]).await;
         assert_eq!(page.count(".log-history [data-fate=arrived]").await, 3);
         assert_eq!(page.count(".log-history .violated, .log-history [data-of='<b>']").await, 2);
         page.press_key("ArrowLeft").await;
@@ -73,7 +74,7 @@ fn a_dropped_log_opens_just_before_its_fault() {
         drop_file(&page, "clean.jsonl", CLEAN, 1).await;
         page.wait_for_text("No leader announced a commit.").await;
         assert_eq!(page.count(".message-log").await, 1);
-        page.eval::<()>("document.querySelector('.message-log header button').click()", vec![]).await;
+        page.eval::<()>("document.querySelector('.message-log .leave').click()", vec![]).await;
         page.wait_for("the simulator", async |page| (page.count(".message-log").await == 0).then_some(()))
             .await;
 

@@ -2,12 +2,12 @@
 
 use journeys::{Page, journey};
 
-/// Opens the last step of the lesson with its link.
+/// Opens the last step of the first lesson from the list of stops.
 async fn open_last_step(page: &Page) {
-    let link = "[...document.querySelectorAll('.rail a[aria-label][href*=step]')].at(-1)";
-    page.wait_until(link).await;
-    page.eval::<()>(&format!("{link}.click()"), vec![]).await;
-    page.wait_until(&format!("{link}.getAttribute('aria-current')")).await;
+    page.wait_for_text("1 / 9").await;
+    page.open_stops().await;
+    page.eval::<()>("document.querySelector('.stop-list li:last-child button').click()", vec![]).await;
+    page.wait_for_text("9 / 9").await;
 }
 
 #[test]
@@ -19,7 +19,7 @@ fn back_leaves_a_lesson_and_forward_returns_to_its_step() {
         page.wait_until("location.hash.startsWith('#challenge=')").await;
         page.eval::<()>("history.back()", vec![]).await;
         page.wait_for_text("Start S1 again").await;
-        assert_eq!(page.count(".rail").await, 0);
+        assert_eq!(page.count(".lesson, dialog[open]").await, 0);
 
         page.click_button("Learn").await;
         page.click_link("#lesson=01-one-server").await;
@@ -28,7 +28,7 @@ fn back_leaves_a_lesson_and_forward_returns_to_its_step() {
         page.eval::<()>("history.back()", vec![]).await;
         page.wait_until("document.querySelector('.lesson-list')").await;
         page.eval::<()>("history.forward()", vec![]).await;
-        page.wait_until("document.querySelector('.rail [aria-current=step]')").await;
+        page.wait_for_text("9 / 9").await;
         assert_eq!(page.address().await, step);
     });
 }

@@ -26,6 +26,7 @@ fn the_notes_stay_in_step_with_the_lesson() {
         let home = page.address().await;
         page.navigate(&format!("{home}?x#lesson=02-leader-election")).await;
         wait_for_step(&page, "Nobody leads yet").await;
+        page.open_stops().await;
         page.click_button("Notes").await;
         page.switch_to_window(1).await;
         wait_for_title(&page, "Nobody leads yet").await;

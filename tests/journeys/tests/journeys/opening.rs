@@ -42,7 +42,7 @@ fn a_run_resumes_where_it_was_left() {
         page.navigate("about:blank").await;
         page.navigate(&address).await;
         page.wait_for("the same moment", has_advanced).await;
-        page.open_panes(&["History"]).await;
+        page.open_history().await;
         page.wait_for("lanes that end at the playhead", async |page| {
             page.eval::<bool>(MEETS_AT_PLAYHEAD, vec![]).await.then_some(())
         })

@@ -12,7 +12,7 @@ fn typed_logs_are_answered_and_played() {
         page.type_text(" 4").await;
         page.wait_for_text("These logs can't happen.").await;
         page.click_button("Watch it fail").await;
-        page.wait_for_text("Back to the puzzle").await;
+        page.wait_until("document.querySelector('[aria-label=\"Back to the puzzle\"]')").await;
         page.eval::<()>("history.back()", vec![]).await;
         page.wait_for_text("These logs can't happen.").await;
     });

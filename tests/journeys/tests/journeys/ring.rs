@@ -1,4 +1,4 @@
-//! Tests what the ring shows of elections and commits, and that the servers have enough room whichever panes are open.
+//! Tests what the ring shows of elections and commits, and that the servers have enough room beside a tool.
 
 use journeys::{Page, Screen, THEMES, journey};
 use serde_json::json;
@@ -103,7 +103,7 @@ fn no_texts_overlap_in_contested_elections() {
 }
 
 #[test]
-fn nine_servers_keep_their_room_whatever_panes_are_open() {
+fn nine_servers_keep_their_room_beside_a_tool() {
     journey("room for the ring", async |page: Page| {
         let writes = "cluster 9; timeout S1; run 80ms; SET x 1; run 80ms";
         for script in [
@@ -113,15 +113,11 @@ fn nine_servers_keep_their_room_whatever_panes_are_open() {
             open(&page, &SCREENS[1], "en", &script).await;
             page.send_shortcut("ArrowLeft").await;
             assert_eq!(page.count(".has-history").await, 0, "going back opens no pane");
-            // Each press changes one pane, and together they visit every combination.
-            for pane in ["Console", "Inspector", "Console", "Legend", "Console", "Inspector", "Console"] {
-                let press = "[...document.querySelectorAll('.dock button')].find(it => it.textContent === arguments[0]).click()";
-                page.eval::<()>(press, vec![json!(pane)]).await;
+            for tool in ["Commands", "Inside"] {
+                page.open_tool(tool).await;
                 page.wait_until_idle().await;
                 let [size, gap]: [f64; 2] = page.eval(DISCS, vec![]).await;
-                let panes: String =
-                    page.eval("return document.querySelector('.app').className", vec![]).await;
-                assert!(size >= 40.0 && gap > 2.0, "{panes}: discs of {size} pixels, {gap} apart");
+                assert!(size >= 40.0 && gap > 2.0, "{tool}: discs of {size} pixels, {gap} apart");
             }
         }
     });

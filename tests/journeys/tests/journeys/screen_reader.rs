@@ -45,7 +45,7 @@ fn hints_and_feedback_are_announced_in_order() {
         record_announcements(&page).await;
         page.navigate(&format!("{}#lesson=01-one-server", page.address().await)).await;
         page.wait_for_text("Sell a seat").await;
-        page.eval::<()>("document.querySelector('.card .quiet').focus()", vec![]).await;
+        page.eval::<()>("document.querySelector('.exercise .quiet').focus()", vec![]).await;
         for hint in ["Type it in the field", "Time runs by itself"] {
             page.press_key("Enter").await;
             wait_for_announcement(&page, hint).await;
@@ -68,18 +68,18 @@ fn the_history_has_logs_and_data_in_words_and_a_dialog_shows_its_refusal() {
         for line in ["SET x 1", "run 200ms"] {
             page.enter_line(line).await;
         }
-        page.open_panes(&["History"]).await;
+        page.open_history().await;
         for text in ["index 2, term 1, x = 1", "held by S1, S2, S3, S4, S5"] {
             page.wait_until(&format!(
                 "document.querySelector('.history-holdings').textContent.includes('{text}')"
             ))
             .await;
         }
-        for name in ["Share", "Other pictures", "SVG"] {
-            page.click_button(name).await;
-        }
+        page.click_button("Share").await;
+        page.tap("document.querySelector('.pictures')?.previousElementSibling").await;
+        page.tap("document.querySelector('[open] > .pictures button')").await;
         page.wait_until(
-            "document.querySelector('dialog [role=status]').innerText.includes('not on the screen')",
+            "document.querySelector('dialog .last [role=status]').innerText.includes('not on the screen')",
         )
         .await;
     });

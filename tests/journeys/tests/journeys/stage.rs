@@ -37,7 +37,7 @@ fn a_name_is_stored_and_read_back() {
         page.wait_for_text("→ Sam Lee").await;
         wait_for_data(&page, "All five agree").await;
         assert_eq!(page.count(".data .dot:not(.lacking)").await, 5);
-        assert_eq!(page.count(".rail, .side").await, 0, "no pane has opened");
+        assert_eq!(page.count(".tool").await, 0, "no pane has opened");
     });
 }
 
@@ -129,10 +129,8 @@ fn a_crowded_ring_on_a_phone_can_be_read() {
             "{words}"
         );
         assert_eq!(page.count(".hit[data-member=false]").await, 1);
-        for line in ["kill S3", "help"] {
+        for (line, text) in [("kill S3", "Start S3, then split"), ("help", "add S8")] {
             enter(line).await;
-        }
-        for text in ["Start S3, then split", "add S8"] {
             page.wait_for_text(text).await;
         }
     });

@@ -26,7 +26,7 @@ fn a_session_by_touch_on_a_phone() {
         })
         .await;
 
-        page.tap_button("Console").await;
+        page.tap_button("Commands").await;
         a_command_is_built_from_completions(&page).await;
         a_rule_is_switched_off(&page).await;
         the_palette_finds_actions(&page).await;
@@ -35,18 +35,21 @@ fn a_session_by_touch_on_a_phone() {
 }
 
 #[test]
-fn an_example_can_be_tapped_after_an_answer_and_the_card_opens() {
+fn one_press_reaches_the_field_and_its_answer_and_the_data_stay_above_the_keyboard() {
     journey("an example by touch", async |page: Page| {
         page.emulate_phone().await;
         page.wait_for_text("Healthy.").await;
         page.tap_button("Write x = 1").await;
         page.wait_for_text("x = 1 is saved.").await;
-        page.tap("document.querySelector('.explain')").await;
+
         page.wait_for_text("First the log, then the data").await;
-        page.tap("document.querySelector('#command')").await;
+        page.tap_button("Commands").await;
         page.tap_button("SET name Ada").await;
         page.tap_button("Send").await;
-        page.wait_for_text("name = Ada is saved.").await;
+        page.wait_for_text("OK. Saved.").await;
+        // A keyboard leaves about this much of the window.
+        page.wait_until("document.querySelector('[data-key=name]')?.getBoundingClientRect().bottom < 300")
+            .await;
     });
 }
 
@@ -83,7 +86,7 @@ async fn a_command_is_built_from_completions(page: &Page) {
 /// Checks that the Modified Raft label appears without shifting the ring.
 async fn a_rule_is_switched_off(page: &Page) {
     const SERVER_TOP: &str = "return document.querySelector('[data-server]').getBoundingClientRect().top";
-    page.tap_button("Change").await;
+    page.tap_button("Menu").await;
     page.tap_button("Rules").await;
     let before: f64 = page.eval(SERVER_TOP, vec![]).await;
     page.tap("document.querySelector('#rule-one-vote-a-term')").await;
@@ -149,9 +152,9 @@ fn servers_are_picked_by_dragging_across_them() {
 #[test]
 fn a_slow_phone_keeps_the_newest_events_in_view_in_real_time() {
     journey("the newest events", async |page: Page| {
-        page.emulate_phone().await;
         page.switch_to_real_time().await;
         page.enter_line("load c1 rate=50/s").await;
+        page.emulate_phone().await;
         page.tap_button("History").await;
         page.wait_for("the diagram", async |page| {
             (page.count(".history.is-upright").await == 1).then_some(())

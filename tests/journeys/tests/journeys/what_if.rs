@@ -26,7 +26,7 @@ impl Visitor {
             self.presses.fetch_add(1, Ordering::Relaxed);
             let is_server = name.len() == 2 && name.starts_with('S');
             let id = serde_json::json!(name);
-            match is_server && self.page.count("dialog[open]").await == 0 {
+            match is_server && self.page.count(".tool").await == 0 {
                 true => self.page.select(name).await,
                 false => self.click(&format!("{FIND_BUTTON}({id})")).await,
             }
@@ -48,12 +48,17 @@ impl Visitor {
             .await;
         self.click(&message).await;
         self.page
-            .wait_for("its details", async |page| (page.count(".actions.five").await == 1).then_some(()))
+            .wait_for("its menu", async |page| (page.count(".press-menu").await == 1).then_some(()))
             .await;
     }
 
     async fn click(&self, element: &str) {
-        let at = self.page.centre_of(element).await;
+        let at = self
+            .page
+            .centre_of(&format!(
+                "(it => (it?.closest('.tool') && it.scrollIntoView({{ block: 'nearest' }}), it))({element})"
+            ))
+            .await;
         self.page.send_mouse_event("mousePressed", at).await;
         self.page.send_mouse_event("mouseReleased", at).await;
     }
@@ -77,8 +82,8 @@ impl Visitor {
     }
 }
 
-/// A JavaScript function that finds a visible button by its name. It looks in open menus and dialogs first.
-const FIND_BUTTON: &str = "(name => [...document.querySelectorAll('dialog[open] button, .press-menu button, .actions button'),
+/// A JavaScript function that finds a visible button by its name. It looks in open tools and menus first.
+const FIND_BUTTON: &str = "(name => [...document.querySelectorAll('.tool button, .press-menu button'),
     ...document.querySelectorAll('button')].find(e => e.checkVisibility({ visibilityProperty: true }) && !e.disabled
         && [e.ariaLabel, e.innerText.trim(), e.querySelector('b')?.innerText.trim()].includes(name)))";
 
@@ -174,7 +179,7 @@ fn on_a_phone_the_network_the_size_and_the_logs_are_a_few_presses_away() {
             .page
             .wait_for("no fault", async |page| (page.count(".not-normal").await == 0).then_some(()))
             .await;
-        visitor.press(&["Network and size", "3"]).await;
+        visitor.press(&["3"]).await;
         visitor
             .page
             .wait_for("three servers", async |page| (page.servers().await.len() == 3).then_some(()))

@@ -8,7 +8,7 @@ use crate::sim::statement::ClientId;
 use crate::ui::draw::geometry::label::label_box;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::wall::{self, THICKNESS, Wall};
-use crate::ui::draw::geometry::{Lane, Plan, Point, Scale, Size, TIMER_RADIUS};
+use crate::ui::draw::geometry::{Lane, Plan, Point, Scale, Size, TAG_SIZE, TIMER_RADIUS};
 
 /// The factors by which a verdict or a card shrinks until it has room, and the smallest type that it may have then.
 const SHRINK_FACTORS: [f64; 4] = [1.0, 0.92, 0.8, 0.65];
@@ -17,9 +17,9 @@ const MIN_FONT: f64 = 12.0;
 const COLLISION_COST: f64 = 100_000.0;
 
 impl Layout {
-    /// Puts a client's card on the side of the group it talks to, so that its messages don't cross a wall. Returns
+    /// Puts a client's card or tag on the side of the group it talks to, so that its messages don't cross a wall. Returns
     /// whether it found a free place.
-    pub(super) fn add_client(&mut self, client: ClientId, group: usize) -> bool {
+    pub(super) fn add_client(&mut self, client: ClientId, group: usize, is_tag: bool) -> bool {
         let (Plan { size: field, scale, servers, .. }, floor) = (&*self.plan, &self.floors[group]);
         let centre = wall::centre(floor);
         let middle = Point { x: field.width / 2.0, y: field.height / 2.0 };
@@ -66,11 +66,14 @@ impl Layout {
                 + start.distance(centre)
         };
         let best = |size| cheapest(self.boxes_everywhere(size), cost);
-        let places = || shrinking(card_size(*scale), *scale).map(best);
+        let places =
+            || shrinking(card_size(*scale), *scale).map(|size| best(if is_tag { TAG_SIZE } else { size }));
         let free = places().find(|card| cost(*card) < COLLISION_COST);
         let card = free.unwrap_or_else(|| cheapest(places(), cost));
         self.cards.push(card);
-        Rc::make_mut(&mut self.plan).clients.insert(client, card.nearest(centre));
+        Rc::make_mut(&mut self.plan)
+            .clients
+            .insert(client, if is_tag { card.center } else { card.nearest(centre) });
         free.is_some()
     }
 
@@ -94,7 +97,10 @@ impl Layout {
     pub(super) fn place_sign(&self, floor: &[Point]) -> Rect {
         let scale = self.plan.scale;
         let upright = Size { width: 4.8 * scale.font, height: 3.7 * scale.font };
-        let mut sizes = shrinking(sign_size(scale), scale).chain((!scale.beside).then_some(upright));
+        let one_line = Size { width: 7.2 * scale.font, height: 1.4 * scale.font };
+        let mut sizes = shrinking(sign_size(scale), scale)
+            .chain((!scale.beside).then_some(upright))
+            .chain(self.plan.size.is_cramped().then_some(one_line));
         self.place_beside(floor, &mut sizes).unwrap_or_default()
     }
 
@@ -157,12 +163,11 @@ impl Layout {
         links.flat_map(pieces).collect()
     }
 
-    /// Returns whether a box touches a server, a label, a wall, a card, a verdict or the seat.
+    /// Returns whether a box touches a server, a label, a wall, a card or a verdict.
     fn is_taken(&self, rect: Rect) -> bool {
         let Plan { scale, servers, .. } = &*self.plan;
         let labels = servers.values().map(|place| label_box(place, *scale, servers.len()));
-        let mut boxes =
-            labels.chain(self.cards.iter().chain(&self.verdict_boxes).copied()).chain([self.seat()]);
+        let mut boxes = labels.chain(self.cards.iter().chain(&self.verdict_boxes).copied());
         boxes.any(|other| rect.overlap(other) > 0.0)
             || servers
                 .values()
@@ -196,13 +201,8 @@ impl Layout {
         let tags = self.plan.clients.values().filter(|_| self.cards.is_empty());
         let tags =
             tags.map(|at| rect.circle_overlap(*at, scale.font * if self.plan.worded { 5.0 } else { 2.0 }));
-        let seat = self.seat();
-        let boxes = self
-            .cards
-            .iter()
-            .chain(&self.verdict_boxes)
-            .chain([&seat])
-            .map(|other| 5.0 * rect.overlap(*other));
+
+        let boxes = self.cards.iter().chain(&self.verdict_boxes).map(|other| 5.0 * rect.overlap(*other));
         let walls =
             self.walls.iter().map(|wall| 2.0 * rect.line_overlap(wall.from, wall.to, THICKNESS * scale.k));
         servers.chain(tags).chain(boxes).chain(walls).sum()

@@ -3,7 +3,7 @@
 use super::*;
 use crate::long_runs::sized;
 use crate::ui::draw::geometry::wall::THICKNESS;
-use crate::ui::draw::geometry::{Anchor, ServerPosition};
+use crate::ui::draw::geometry::{Anchor, MIN_LAPTOP_WIDTH, ServerPosition};
 
 /// Lays out servers that are grouped by one letter each.
 fn split_layout((width, height): (f64, f64), letters: &str) -> Layout {
@@ -215,19 +215,6 @@ fn in_a_split_no_role_lies_on_another_server() {
 }
 
 #[test]
-fn clients_without_room_for_cards_keep_clear_of_the_seat() {
-    let Layout { plan, cards, .. } = Layout::new(&LayoutInput {
-        size: Size { width: 830.0, height: 240.0 },
-        client_cards: true,
-        servers: (1..=5).map(ServerId).collect(),
-        clients: (1..=7).map(ClientId).collect(),
-        ..LayoutInput::default()
-    });
-    assert!(cards.is_empty());
-    assert_eq!(plan.clients.values().find(|at| seat_box(plan.scale).circle_overlap(**at, 17.0) > 0.0), None);
-}
-
-#[test]
 fn two_cards_in_a_presented_lesson_cover_no_label() {
     let Layout { plan, cards, .. } = Layout::new(&LayoutInput {
         size: Size { width: 731.0, height: 275.0 },
@@ -275,6 +262,26 @@ fn discs_keep_their_size_in_every_split_on_a_laptop() {
                 LayoutInput { size, presenting, client_cards: true, servers, clients, groups, client_groups };
             let radius = Layout::new(&input).plan.scale.radius;
             assert!(radius >= 20.0, "{sizes:?} in {size:?}: {radius}");
+        }
+    }
+}
+
+#[test]
+fn above_a_phones_logs_messages_have_room_between_the_servers_and_clients_cover_none() {
+    for letters in ["aabbb", "abbba", "abbaa", "aaabb", "abbbb"] {
+        let Layout { plan, walls, floors, cards, .. } = split_layout((322.0, 175.0), letters);
+        assert!(plan.scale.radius >= 18.0, "{letters}: {}", plan.scale.radius);
+        for pair in floors.iter().flat_map(|floor| floor.windows(2)) {
+            let gap = pair[0].distance(pair[1]) - 2.0 * plan.scale.radius;
+            assert!(gap >= 28.0, "{letters}: {gap}");
+        }
+        for (nth, (at, floor)) in plan.clients.values().zip(&floors).enumerate() {
+            let client = cards.get(nth).copied().unwrap_or_else(|| plan.tag_box(*at));
+            assert_eq!(walls[0].crossing(*at, wall::centre(floor)), None, "{letters}");
+            assert!(
+                floors.concat().iter().all(|disc| client.circle_overlap(*disc, plan.scale.radius) == 0.0),
+                "{letters}"
+            );
         }
     }
 }

@@ -59,7 +59,7 @@ pub(crate) fn start_from_script(model: &mut Model, name: Option<String>, script:
             // script that was made from them.
             model.stepping.take_if(|script| is_new_run && script.next().is_none());
             model.playback.playing = play && !model.playback.is_pause_chosen;
-            model.screen.dialog = None;
+            model.screen.make_room_for_text();
             schedule_save(model);
         }
         Err(why) => {

@@ -25,7 +25,7 @@ fn escape_closes_the_dialog_then_the_pane_then_the_presentation() {
     ] {
         press_escape(&mut model, focus);
         assert_eq!(model.screen.dialog, None);
-        assert_eq!((model.panes().has(Pane::Console), model.screen.present), expected);
+        assert_eq!((model.screen.open.has(Pane::Console), model.screen.present), expected);
     }
 }
 
@@ -63,7 +63,7 @@ fn back_returns_to_the_rail_from_before_and_forward_opens_the_address_again() {
             serve_requested_files(&mut model);
             let name = model.runs.name.clone();
             go_to_address(&mut model, "");
-            assert_eq!(model.panes().has(Pane::Console).then_some(model.screen.rail), rail, "{address}");
+            assert_eq!(model.screen.open.has(Pane::Console).then_some(model.screen.rail), rail, "{address}");
             go_to_address(&mut model, address);
             assert_eq!(model.runs.name, name);
         }
@@ -101,5 +101,5 @@ fn an_address_closes_the_answer_to_why() {
     let mut model = new_model();
     update(&mut model, Msg::Explain);
     go_to_address(&mut model, "#lesson=02-leader-election");
-    assert_eq!((model.screen.dialog, model.playback.held), (None, false));
+    assert_eq!(model.screen.tool(), None);
 }

@@ -38,9 +38,8 @@ pub const HEADING: &str = "\
 | what | CPU | script ms | task ms | layouts | styles | frames/s | over budget | drawn/s | messages |
 |---|--:|--:|--:|--:|--:|--:|--:|--:|--:|";
 
-/// Opens all panels, so that loaded clusters are measured in the most expensive layout.
-const OPEN_WORKBENCH: &str = "for (const button of document.querySelectorAll('.dock [aria-pressed=false]'))
-    if (button.checkVisibility() && button.textContent !== 'History') button.click()";
+/// The tool that costs the most in each frame. Loaded clusters are measured with this tool open.
+const COSTLIEST_TOOL: &str = "Events";
 
 /// Records the time of each frame.
 const RECORD_FRAME_TIMES: &str = "const at = window.framesAt = []; let last = 0;
@@ -53,6 +52,7 @@ pub fn measure(row: &'static Row, throttle: u32) {
         page.wait_for("a leader", async |page| page.leader().await).await;
         prepare(&page, row).await;
         print_frames(&page, row.title, throttle).await;
+        assert_eq!(page.count(".tool").await, usize::from(!row.setup.is_empty()), "the tool stays open");
     });
 }
 
@@ -90,10 +90,10 @@ async fn prepare(page: &Page, row: &Row) {
         // Reach the steady number of messages in flight.
         page.run_command("run 300ms").await;
         page.wait_for("a leader", async |page| page.leader().await).await;
-        let _: Value = page.eval(OPEN_WORKBENCH, vec![]).await;
+        page.open_tool(&std::env::var("TOOL").unwrap_or(COSTLIEST_TOOL.into())).await;
     }
     if row.title.ends_with("History") {
-        page.open_panes(&["History"]).await;
+        page.open_history().await;
     }
     choose_speed(page, row.speed).await;
 }

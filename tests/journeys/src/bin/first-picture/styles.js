@@ -23,7 +23,7 @@ function applies(selector) {
 }
 
 const keep = text => [...rules(text)].map(([head, body]) => {
-  if (/^@(media|container|supports)/.test(head)) body = keep(body);
+  if (/^@(media|container|supports|layer)/.test(head)) body = keep(body);
   else if (!head.startsWith('@') && !applies(head)) return '';
   return body && `${head}{${body.trim()}}`;
 }).join('');

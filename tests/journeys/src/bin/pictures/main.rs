@@ -20,20 +20,17 @@ const ANIMATION_SCREEN: Screen =
     Screen { name: "stage", size: (1200, 720), phone: false, presenter_view: false };
 const SCALE: f64 = 0.7;
 
-/// Closes the script bar, which would only clutter the picture.
+/// Closes the script, which would only clutter the picture.
 const CLOSE_SCRIPT: &str = "document.querySelector('[aria-label=\"Close the script\"]')?.click()";
 
-/// Seeks with the History's slider. The History is opened for that and closed again, so that the picture shows a large
-/// ring.
+/// Seeks with the slider of the whole run.
 const SEEK: &str = "const [moment, done] = arguments;
     const painted = () => new Promise(then => requestAnimationFrame(() => requestAnimationFrame(then)));
-    const toggle = () => [...document.querySelectorAll('.dock button')].find(it => it.textContent === 'History').click();
-    toggle();
     painted().then(() => {
         const slider = document.querySelector('input[aria-label=Moment]');
         slider.value = moment;
         slider.dispatchEvent(new Event('input', { bubbles: true }));
-    }).then(painted).then(toggle).then(painted).then(painted).then(() => done(null))";
+    }).then(painted).then(painted).then(() => done(null))";
 
 /// The screen for Figure 7.
 const LECTURE_SCREEN: Screen =
@@ -80,13 +77,13 @@ async fn open_fresh_page(page: &Page, screen: &Screen) {
     let forget_lesson = "history.replaceState(null, '', location.pathname); sessionStorage.clear()";
     let _: Value = page.eval(forget_lesson, vec![]).await;
     page.reload_on_screen(screen, "light").await;
-    assert_eq!(page.count(".teaches, .has-puzzles").await, 0, "a lesson or a puzzle is still open");
+    assert_eq!(page.count(".tells-lesson, .tells-puzzle").await, 0, "a lesson or a puzzle is still open");
 }
 
 /// Shows the whole scenario of Figure 8 in the History.
 async fn show_figure_8(page: &Page) {
     let _: Value = page.eval("location.hash = '#scenario=figure-8'", vec![]).await;
-    page.open_panes(&["History"]).await;
+    page.open_history().await;
     page.wait_for("the diagram", async |page| (page.count(".history-scroll").await == 1).then_some(())).await;
     page.send_shortcut("End").await;
     page.send_shortcut("0").await;

@@ -27,7 +27,7 @@ function findFaults() {
     const indexOf = entry => Number(entry.dataset.entry.split(':')[1]);
     if (entries.length > 0 && entries.every(entry => indexOf(entry) <= MAX_WHOLE_LOG)) {
         const room = document.querySelector('.log-rows, .history').getBoundingClientRect();
-        const covers = all('.side, .stepping, .press-menu').map(it => it.getBoundingClientRect());
+        const covers = all('.tool, .press-menu').map(it => it.getBoundingClientRect());
         for (const entry of entries) {
             const box = entry.firstElementChild.getBoundingClientRect(), { left, right, top, bottom, width } = box;
             const isInside = left >= room.left && right <= room.right && top >= room.top && bottom <= Math.min(room.bottom, innerHeight);

@@ -26,17 +26,18 @@ async function pressWhile(goesOn) {
 }
 
 async function visit() {
-    const before = document.querySelector('.narration')?.textContent;
+    const before = document.querySelector('.place')?.textContent;
     location.hash = place;
     const isOpen = () => title ? document.querySelector('.lesson-text h2')?.textContent === title && !has('.loading')
-        : has('.narrates') && document.querySelector('.narration').textContent !== before;
+        : has('.tells-notes') && document.querySelector('.place').textContent !== before;
     do await nextFrame(); while (!isOpen());
     await look();
-    const hasMoreNotes = () => new Set(document.querySelector('.narration small').textContent.match(/\d+/g)).size > 1;
+    const hasMoreNotes = () => new Set(document.querySelector('.place b').textContent.match(/\d+/g)).size > 1;
     if (!title) return pressWhile(hasMoreNotes);
-    await pressWhile(() => has('.shown .btn'));
-    if (has('.quiz, .has-task')) await pressAndLook();
-    await pressWhile(() => has('.shown .btn'));
+    await pressWhile(() => has('[data-playing]'));
+    await pressWhile(() => document.querySelector('.onward').textContent === 'Read on');
+    if (has('.exercise')) await pressAndLook();
+    await pressWhile(() => has('[data-playing]'));
 }
 
 visit().catch(error => found.add(String(error))).then(() => done([looks, [...found]]));

@@ -2,7 +2,7 @@
 // messages that cover each other, and removed servers without a word.
 
 // Moving messages pass over lines, and the link that skips ahead is off the screen.
-const SKIPPED = '.skip, .message, .lost, .hits, .reels, noscript';
+const SKIPPED = '.skip, select, .message, .lost, .hits, .reels, noscript';
 // These lie on an opaque shape, under which the lines end.
 const ON_A_SHAPE = '.disc-name, .term, .on-badge, .client *, .notice *, .plated *';
 const LINES = '.call-line, .link .line, .walls path, .walls line';
@@ -24,11 +24,11 @@ while (walker.nextNode()) {
 
 const faults = [];
 for (const it of texts) {
-    if (it.element.closest('.scenario-cards')) it.box = null; // these scroll sideways
+    if (it.element.closest('.guide-text, .not-normal, .place, .pace, .brief-data')) it.box = null; // these scroll, or end in an ellipsis because a press shows the rest
     const sheet = it.element.closest('.sheet tbody')?.closest('.sheet'); // further lines are reached by scrolling
     if (it.box && sheet && it.box.bottom > sheet.getBoundingClientRect().bottom) it.box = null;
-    const bar = document.querySelector('.transport'); // so is what lies under a phone's bar
-    if (it.box && it.element.closest('.data') && it.box.bottom > bar.getBoundingClientRect().top && document.body.scrollHeight > innerHeight) it.box = null;
+    const isBelowTitle = it.element.matches('.log thead th:first-child *') && !document.querySelector('.log header').offsetHeight;
+    if (isBelowTitle) it.box = null;
     for (let outer = it.element; it.box && outer; outer = outer.parentElement) {
         const style = getComputedStyle(outer), edge = outer.getBoundingClientRect(), box = it.box;
         if (style.clipPath !== 'none') it.box = null; // only for screen readers

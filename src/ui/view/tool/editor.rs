@@ -1,4 +1,4 @@
-//! The dialog *Edit the logs*. It shows a table of entries that the user can press, the same table as text, and the
+//! The tool *Edit the logs*. It shows a table of entries that the user can press, the same table as text, and the
 //! puzzle solver's verdict on whether these logs can happen.
 
 use std::ops::RangeInclusive;
@@ -14,10 +14,11 @@ use crate::recording::link::locks::Lock;
 use crate::ui::base::term::hue;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::stage::log_editor::puzzle_table;
+use crate::ui::state::run::assignment::append_locks;
+use crate::ui::state::stage::log_editor;
 use crate::ui::state::types::log_editor::{LogEditor, LogEditorMsg};
+use crate::ui::state::types::puzzles::{LOGS_FRAGMENT, Mode};
 use crate::ui::state::types::stage::StageMsg;
-use crate::ui::view::stage::modal::Modal;
 use crate::words::language::phrase;
 
 /// The limits on how many columns and terms the editor offers. If the logs need more than the maximum, only the highest
@@ -27,37 +28,80 @@ const MAX_COLUMNS: usize = 17;
 const MIN_TERMS: usize = 5;
 const MAX_TERMS: usize = 20;
 
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn dialog(editor: &Rc<LogEditor>, model: &Model, send: &Callback<Msg>) -> Html {
+/// The paper's figures that are tables of logs. Figure 8 is shown at (c).
+const FIGURES: [(usize, &str); 2] = [
+    (
+        7,
+        "leader:1,1,1,4,4,5,5,6,6,6/a:1,1,1,4,4,5,5,6,6/b:1,1,1,4/c:1,1,1,4,4,5,5,6,6,6,6/d:1,1,1,4,4,5,5,6,6,6,7,7/\
+         e:1,1,1,4,4,4,4/f:1,1,1,2,2,2,3,3,3,3,3",
+    ),
+    (8, "1,2,4/1,2/1,2/1/1,3"),
+];
+
+pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
+    let Some(editor) = log_editor::current(model) else { return Html::default() };
     let edit = send.reform(|msg| Msg::Stage(StageMsg::LogEditor(msg)));
-    let oninput = edit.reform(|event: InputEvent| {
-        LogEditorMsg::Type(event.target_unchecked_into::<HtmlTextAreaElement>().value())
-    });
-    let (table, start) = (puzzle_table(editor), edit.reform(|_| LogEditorMsg::Start));
-    let buttons = html! { <button class="btn primary" disabled={editor.error.is_some()} onclick={start}>{ phrase!("editor.start").text() }</button> };
-    let verdict = match (&editor.error, &table) {
+    let table = log_editor::puzzle_table(&editor);
+    // A puzzle may have gaps and unknown logs, from which no run can start.
+    let puzzle = model.puzzles.as_deref().map(|open| &open.mode);
+    let (error, notes) = match puzzle {
+        Some(Mode::Own { error, solution, .. }) => (error, &solution.table.notes),
+        Some(Mode::Practice { .. }) | None => (&editor.error, &editor.logs.table.notes),
+    };
+    let verdict = match (error, &table) {
         (Some(error), _) => html! { <p class="unread">{ error }</p> },
+        (None, _) if puzzle.is_some() || model.locks.has(Lock::Solutions) => Html::default(),
         (None, Err(why)) => {
             html! { <><h3>{ phrase!("editor.unjudged").text() }</h3><p>{ why.to_string() }</p></> }
         }
-        (None, Ok(_)) if model.locks.has(Lock::Solutions) => Html::default(),
-        (None, Ok(table)) => html! { <Verdict table={table.clone()} /> },
+        (None, Ok(table)) => html! {
+            <><Verdict table={table.clone()} /><a href={link_to(&editor.logs.table.to_link(), model)}>{ phrase!("editor.all_answers").text() }</a></>
+        },
     };
+    let grid = html! { <Grid editor={editor.clone()} edit={edit.clone()} /> };
+    let text = text_field(&editor.text, error.is_some(), &edit);
+    let figure = |(n, logs): &(usize, &str)| html! { <a href={link_to(logs, model)}>{ phrase!("puzzle.figure", n = *n).to_string() }</a> };
     html! {
-        <Modal key="logs" title={phrase!("editor.title").text()} class="log-editor" {buttons} send={send.clone()}>
-            <Grid editor={editor.clone()} {edit} />
-            <div class="editor-notes">
-                <div data-announce="">{ verdict }{ for editor.logs.table.notes.iter().map(|note| html! { <p>{ note }</p> }) }</div>
-                if table.is_ok() {
-                    <label>
-                        { phrase!("editor.type").text() }
-                        <textarea rows="5" value={editor.text.clone()} {oninput} wrap="off" spellcheck="false" autocapitalize="off" />
-                    </label>
-                }
-            </div>
+        <div class="panel log-editor">
+            if puzzle.is_some() { { text.clone() }{ signs() } } else { { grid.clone() } }
+            <p class="row">
+                <button class="btn primary" disabled={editor.error.is_some()} title={editor.error.clone()} onclick={edit.reform(|_| LogEditorMsg::Start)}>{ phrase!("editor.start").text() }</button>
+                { for FIGURES.iter().map(figure) }
+            </p>
+            if puzzle.is_none() && table.is_ok() { { text } }
+            <div id="puzzle-notes" data-announce="">{ verdict }{ for notes.iter().filter(|_| error.is_none()).map(|note| html! { <p>{ note }</p> }) }</div>
+            if puzzle.is_some() && editor.error.is_none() { { grid } }
             <p>{ phrase!("editor.beginning").text() }</p>
-        </Modal>
+        </div>
     }
+}
+
+/// Returns the address of a log puzzle about these logs.
+fn link_to(logs: &str, model: &Model) -> String {
+    append_locks(&format!("{LOGS_FRAGMENT}={logs}"), model.locks)
+}
+
+fn text_field(text: &str, is_invalid: bool, edit: &Callback<LogEditorMsg>) -> Html {
+    let oninput = edit.reform(|event: InputEvent| {
+        LogEditorMsg::Type(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+    });
+    html! {
+        <label>
+            { phrase!("puzzle.field").text() }
+            <textarea id="puzzle-logs" rows={text.split('\n').count().clamp(5, 8).to_string()} value={text.to_string()} {oninput} wrap="off"
+                spellcheck="false" autocapitalize="off" aria-invalid={is_invalid.to_string()} aria-describedby="puzzle-notes" />
+        </label>
+    }
+}
+
+/// Explains what a typed table may contain besides terms.
+fn signs() -> Html {
+    let signs = [
+        ("-", phrase!("puzzle.field.empty")),
+        ("?", phrase!("puzzle.field.unknown")),
+        ("down", phrase!("puzzle.field.down")),
+    ];
+    html! { <p>{ for signs.iter().map(|(sign, meaning)| html! { <><code>{ *sign }</code>{ " " }{ meaning.text() }{ " " }</> }) }</p> }
 }
 
 #[derive(Properties, PartialEq)]

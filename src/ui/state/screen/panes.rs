@@ -1,0 +1,110 @@
+//! Translates between tools and the panes, tabs and panels that public messages, fields and stored settings name.
+
+use crate::ui::state::lesson::{self, LessonMsg};
+use crate::ui::state::model::Model;
+use crate::ui::state::screen::{self, Panel, Rail};
+use crate::ui::state::types::layout::{Section, Shelf, Tool};
+use crate::ui::state::types::panes::{Pane, Panes};
+
+pub(crate) fn toggle(model: &mut Model, pane: Pane) {
+    match pane.tool() {
+        None => model.screen.open.set(pane, !model.screen.open.has(pane)),
+        Some(tool) if model.screen.tool() == Some(tool) => screen::close_tool(model),
+        Some(tool) => model.screen.open_tool(tool),
+    }
+}
+
+/// Closes a pane. The console's pane includes the lesson.
+pub(crate) fn close(model: &mut Model, pane: Pane) {
+    if pane == Pane::Console {
+        lesson::update(model, LessonMsg::Leave);
+        model.screen.dialog = None;
+    }
+    if pane == Pane::History {
+        model.screen.open.set(pane, false);
+    } else if open_pane(model).is_some_and(|(open, _)| open == pane) {
+        screen::close_tool(model);
+    }
+}
+
+pub(crate) fn open_rail(model: &mut Model, rail: Rail) {
+    let screen = &mut model.screen;
+    match rail {
+        Rail::Learn if model.learning.link.is_some() => screen.close_tool(),
+        Rail::Learn => lesson::update(model, LessonMsg::Show),
+        Rail::Console => screen.open_tool(Tool::Commands),
+        Rail::Events => screen.open_tool(Tool::Events),
+        Rail::Faults => screen.open_section(Section::Faults),
+        Rail::Settings => screen.open_section(Section::AllSettings),
+        Rail::Figures => screen.open_tool(Tool::Figures),
+        Rail::Rules => screen.open_tool(Tool::Rules),
+        Rail::Clients => screen.open_section(Section::Clients),
+    }
+}
+
+pub(crate) fn open_panel(model: &mut Model, panel: Panel) {
+    match panel {
+        Panel::Logs | Panel::History => {
+            model.screen.close_tool();
+            model.screen.open.set(Pane::History, panel == Panel::History);
+        }
+        Panel::Server => model.screen.open_tool(Tool::Inside),
+        Panel::Legend => model.screen.open_tool(Tool::Legend),
+        Panel::Rail if model.screen.rail == Rail::Learn => open_rail(model, Rail::Console),
+        Panel::Rail => open_rail(model, model.screen.rail),
+        Panel::Learn => open_rail(model, Rail::Learn),
+    }
+}
+
+/// Opens the tool that the public fields ask for, if they have changed since [`write_fields`]. Of several panes, the
+/// first one opens.
+pub(crate) fn read_fields(model: &mut Model) {
+    let (rail, before) = model.screen.mirrored;
+    let open = model.screen.open;
+    let is_new = |pane: &Pane| !before.has(*pane) || *pane == Pane::Console && rail != model.screen.rail;
+    match open.iter().filter(is_new).find_map(Pane::tool) {
+        Some(Tool::Commands) => open_rail(model, model.screen.rail),
+        Some(tool) => model.screen.open_tool(tool),
+        None if before.iter().any(|pane| pane != Pane::History && !open.has(pane)) => {
+            model.screen.close_tool()
+        }
+        None => {}
+    }
+}
+
+/// Describes the open tool in the public fields.
+pub(crate) fn write_fields(model: &mut Model) {
+    let mut open = Panes::default();
+    open.set(Pane::History, model.screen.open.has(Pane::History));
+    model.screen.panel = if model.shows_history() { Panel::History } else { Panel::Logs };
+    if let Some((pane, rail)) = open_pane(model) {
+        open.set(pane, true);
+        model.screen.rail = rail.unwrap_or(model.screen.rail);
+        model.screen.panel = if rail == Some(Rail::Learn) { Panel::Learn } else { Panel::of(pane) };
+    }
+    model.screen.open = open;
+    model.screen.mirrored = (model.screen.rail, open);
+}
+
+/// Returns the pane that corresponds to the open tool or lesson, and the pane's tab if it has tabs.
+fn open_pane(model: &Model) -> Option<(Pane, Option<Rail>)> {
+    let screen = &model.screen;
+    let rail = match screen.tool() {
+        _ if matches!(screen.shelf(), Some(Shelf::Lessons | Shelf::Challenges | Shelf::Teaching)) => {
+            Rail::Learn
+        }
+        Some(Tool::Inside | Tool::Why) => return Some((Pane::Inspector, None)),
+        Some(Tool::Legend) => return Some((Pane::Legend, None)),
+        Some(Tool::Commands) => Rail::Console,
+        Some(Tool::Events) if screen.section() == Some(Section::Clients) => Rail::Clients,
+        Some(Tool::Events) => Rail::Events,
+        Some(Tool::Settings) if screen.section() == Some(Section::Faults) => Rail::Faults,
+        Some(Tool::Settings) => Rail::Settings,
+        Some(Tool::Rules) => Rail::Rules,
+        Some(Tool::Figures) => Rail::Figures,
+        Some(Tool::Branches | Tool::Editor | Tool::Data) | None => {
+            model.learning.link.as_ref().and(Some(Rail::Learn))?
+        }
+    };
+    Some((Pane::Console, Some(rail)))
+}

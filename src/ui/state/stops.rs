@@ -1,0 +1,168 @@
+//! Lists the stops of whatever the guide narrates.
+
+pub(crate) mod lesson;
+
+use crate::examples::Example;
+use crate::examples::scenarios::{FIGURE_8_ENDINGS, SCENARIOS, Scenario};
+use crate::ui::base::direction::Direction;
+use crate::ui::state::model::Model;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::run::situation;
+use crate::ui::state::time::notes;
+use crate::ui::state::types::lesson::LessonMsg;
+use crate::ui::state::types::puzzles::{Disclosure, Mode, Puzzles};
+use crate::ui::state::types::runs::RunsMsg;
+use crate::ui::state::types::script_runner::{ScriptMsg, ScriptRunner};
+use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::types::stops::{Control, Stop, Stops};
+use crate::words::language::{phrase, scenario_text, translate};
+use crate::words::with_gap;
+
+/// Returns an empty list, with controls that do what a clicker does.
+fn untitled(leave: Msg) -> Stops<Msg> {
+    Stops {
+        title: String::new(),
+        summary: String::new(),
+        position: None,
+        list: Vec::new(),
+        extras: Vec::new(),
+        leave: Control::new(phrase!("scenarios.leave").text(), leave),
+        back: Control::new(phrase!("dock.back").text(), Msg::Page(Direction::Back)),
+        next: Control::new(phrase!("dock.next").text(), Msg::Page(Direction::Onward)),
+        is_unfinished: false,
+    }
+}
+
+/// Returns the stops of a run: its beginning, and then one for each title. `current` is 0 at the beginning.
+fn along_run(titles: Vec<String>, current: usize) -> Stops<Msg> {
+    let mut stops = untitled(Msg::LeaveScenario);
+    stops.position = Some((current + 1, titles.len() + 1));
+    stops.back.msg = current.checked_sub(1).map(|number| Msg::Stage(StageMsg::GoToStop(number)));
+    stops.next = stops.next.only_if(current < titles.len());
+    for (number, title) in [phrase!("stops.beginning").to_string()].into_iter().chain(titles).enumerate() {
+        let open = Msg::Stage(StageMsg::GoToStop(number));
+        stops.list.push(Stop { title, result: ("", ""), is_current: number == current, open });
+    }
+    stops
+}
+
+/// Returns the stops of a scenario, a situation or a run with notes, and the sentence of the current stop.
+pub(crate) fn of_notes(model: &Model) -> (Stops<Msg>, String) {
+    if let Some(open) = model.guide.situation {
+        return (of_situation(model, open.example), translate(open.example.text));
+    }
+    let slide = notes::slide(model);
+    let mut stops = along_run(notes::texts(model), slide.number);
+    let Some(scenario) = model.guide.unmodified_scenario() else {
+        stops.title = phrase!("notes.title", n = slide.count).to_string();
+        stops.leave =
+            Control::new(phrase!("notes.hide").text(), Msg::LeaveScenario).only_if(!model.screen.present);
+        return (stops, slide.text.unwrap_or_else(|| phrase!("notes.keys").to_string()));
+    };
+    stops.title = scenario_text(scenario.title).into();
+    stops.summary = describe_scenario(scenario);
+    let replay = Control::new(phrase!("scenarios.replay").text(), Msg::Runs(RunsMsg::Scenario(scenario.id)));
+    stops.extras.push(replay.clone());
+    if FIGURE_8_ENDINGS.contains(scenario) {
+        stops.extras.extend(figure_8_endings());
+    }
+    if slide.number == slide.count {
+        stops.next = if model.screen.embedded { replay } else { after_scenario(scenario) };
+    } else if !model.screen.present {
+        stops.next.msg = Some(Msg::SkipToNote);
+    }
+    let sentence = slide.text.unwrap_or_else(|| stops.summary.clone());
+    (stops, sentence)
+}
+
+/// Says what happens in a scenario, and what to look for.
+pub(crate) fn describe_scenario(scenario: &Scenario) -> String {
+    with_gap(scenario_text(scenario.text)) + scenario_text(scenario.what_to_watch)
+}
+
+fn after_scenario(scenario: &Scenario) -> Control<Msg> {
+    match SCENARIOS.iter().skip_while(|other| other.id != scenario.id).nth(1) {
+        _ if *scenario == FIGURE_8_ENDINGS[0] => figure_8_endings()[1].clone(),
+        Some(next) => Control::new(phrase!("scenarios.next").text(), Msg::Runs(RunsMsg::Scenario(next.id))),
+        None => Control::new(phrase!("scenarios.learn").text(), Msg::Learn(LessonMsg::Show)),
+    }
+}
+
+fn figure_8_endings() -> [Control<Msg>; 2] {
+    let open = |nth: usize| Msg::Stage(StageMsg::OpenEnding(FIGURE_8_ENDINGS[nth].id));
+    [
+        Control::new(phrase!("scenarios.ending.lost").text(), open(0)),
+        Control::new(phrase!("scenarios.ending.kept").text(), open(1)),
+    ]
+}
+
+fn of_situation(model: &Model, example: &Example) -> Stops<Msg> {
+    let (done, count) = situation::progress(model);
+    let mut titles: Vec<String> =
+        model.player.recording().acts.iter().map(|act| act.statement.to_string()).collect();
+    titles.resize(count, phrase!("script.end").to_string());
+    let mut stops = along_run(titles, done);
+    stops.title = translate(example.title);
+    stops.summary = phrase!("scenarios.interfere").to_string();
+    stops.extras.push(Control::new(phrase!("scenarios.again").text(), open_situation(example)));
+    if example.title.ends_with(" 8") {
+        stops.extras.extend(figure_8_endings());
+    }
+    stops
+}
+
+/// Returns the message that opens a situation at its beginning.
+pub(crate) fn open_situation(example: &Example) -> Msg {
+    Msg::Runs(RunsMsg::Begin {
+        name: Some(translate(example.title)),
+        script: example.script.into(),
+        play: false,
+    })
+}
+
+/// Returns the stops of a script. Its lines are counted, and the list has the file's runs.
+pub(crate) fn of_script(script: &ScriptRunner) -> Stops<Msg> {
+    let mut stops = untitled(Msg::Lines(ScriptMsg::Close));
+    stops.title = phrase!("script.title").to_string();
+    stops.position = Some((script.said, script.lines.len()));
+    stops.leave.label = phrase!("script.close").text();
+    stops.back = stops.back.only_if(script.said > 0);
+    stops.extras.push(Control::new(phrase!("script.again").text(), Msg::Lines(ScriptMsg::Again)));
+    stops.next = Control::new(phrase!("script.next").text(), Msg::Lines(ScriptMsg::Next))
+        .only_if(script.next().is_some() && !script.goes);
+    if let Some((cases, current)) = &script.cases {
+        stops.title = phrase!(
+            "script.case.name",
+            n = current + 1,
+            all = cases.names.len(),
+            name = &cases.names[*current]
+        )
+        .to_string();
+        for (nth, name) in cases.names.iter().enumerate() {
+            let open = Msg::Lines(ScriptMsg::Case(nth));
+            stops.list.push(Stop {
+                title: name.clone(),
+                result: ("", ""),
+                is_current: nth == *current,
+                open,
+            });
+        }
+    }
+    stops
+}
+
+/// Returns the controls of the log puzzles. With `shows_all_answers`, there are no questions to go through.
+pub(crate) fn of_puzzles(puzzles: &Puzzles, shows_all_answers: bool) -> Stops<Msg> {
+    let mut stops = untitled(Msg::Stage(StageMsg::LeaveCourse));
+    stops.is_unfinished = puzzles.progress == Disclosure::Hidden;
+    match &puzzles.mode {
+        Mode::Practice { number, .. } => stops.title = phrase!("puzzle.number", n = *number).to_string(),
+        Mode::Own { answers, .. } => {
+            stops.title = phrase!("puzzle.own").to_string();
+            stops.position = (!shows_all_answers).then_some((puzzles.question + 1, answers.len()));
+            stops.back = stops.back.only_if(!shows_all_answers);
+            stops.next = stops.next.only_if(!shows_all_answers);
+        }
+    }
+    stops
+}

@@ -1,0 +1,146 @@
+//! The one value that describes the page's layout, and the names of its tools and dialogs.
+
+/// What the frame shows. The page's regions and the classes that `styles/frame.css` reads both follow from this value.
+///
+/// It never depends on the length of a text, so no text can move a control.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Layout {
+    pub host: Host,
+    pub picture: Picture,
+    /// Who speaks in the guide; `None` if there is no guide.
+    pub narrator: Option<Narrator>,
+    pub tool: Option<Tool>,
+    pub sheet: Option<Sheet>,
+}
+
+/// Where the frame is shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Host {
+    Page,
+    Presenting,
+    Embedded,
+}
+
+/// What the picture shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Picture {
+    /// The ring and the logs. A small screen with an open tool shows only the ring.
+    Ring,
+    /// The same, but that small screen shows only the logs.
+    Logs,
+    History,
+    /// The table of a log puzzle.
+    Puzzle,
+}
+
+/// The kind of narration in the guide.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Narrator {
+    /// The card about the last action in free play.
+    Card,
+    /// A scenario, a situation or a run with notes.
+    Notes,
+    Script,
+    /// A lesson or a challenge.
+    Lesson,
+    Puzzle,
+}
+
+/// A tool at the side of the picture. At most one is open.
+#[doc(hidden)] // internal
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Tool {
+    Commands,
+    Inside,
+    Why,
+    Events,
+    Settings,
+    Rules,
+    Figures,
+    Branches,
+    Editor,
+    Data,
+    Legend,
+}
+
+impl Tool {
+    /// All tools, in the order in which they are offered.
+    pub(crate) const ALL: [Tool; 11] = [
+        Tool::Commands,
+        Tool::Inside,
+        Tool::Why,
+        Tool::Events,
+        Tool::Settings,
+        Tool::Rules,
+        Tool::Figures,
+        Tool::Branches,
+        Tool::Editor,
+        Tool::Data,
+        Tool::Legend,
+    ];
+
+    /// Returns the value of the attribute `data-tool`.
+    pub(crate) fn id(self) -> &'static str {
+        match self {
+            Tool::Commands => "commands",
+            Tool::Inside => "inside",
+            Tool::Why => "why",
+            Tool::Events => "events",
+            Tool::Settings => "settings",
+            Tool::Rules => "rules",
+            Tool::Figures => "figures",
+            Tool::Branches => "branches",
+            Tool::Editor => "editor",
+            Tool::Data => "data",
+            Tool::Legend => "legend",
+        }
+    }
+}
+
+/// A part of a tool that is drawn only on request.
+#[doc(hidden)] // internal
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Section {
+    Health,
+    Clients,
+    /// The events that the History has in sight.
+    InSight,
+    Faults,
+    AllSettings,
+    NewRun,
+}
+
+impl Section {
+    pub(crate) fn tool(self) -> Tool {
+        match self {
+            Section::Health => Tool::Why,
+            Section::Clients | Section::InSight => Tool::Events,
+            Section::Faults | Section::AllSettings | Section::NewRun => Tool::Settings,
+        }
+    }
+}
+
+/// A modal dialog. At most one is open.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Sheet {
+    Library(Shelf),
+    Share,
+    Search,
+    Menu,
+    /// Two branches, one above the other. They need more width than a tool has.
+    Comparison,
+}
+
+/// A tab of the library.
+#[doc(hidden)] // internal
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Shelf {
+    Scenarios,
+    Lessons,
+    Challenges,
+    Runs,
+    Teaching,
+}

@@ -1,0 +1,40 @@
+//! The library: everything that can be opened, in five tabs.
+
+use yew::prelude::*;
+
+use crate::ui::state::model::Model;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::types::layout::Shelf;
+use crate::ui::state::types::stage::StageMsg;
+use crate::ui::view::button::tabs;
+use crate::ui::view::lesson::{self, list, results};
+use crate::ui::view::{runs, scenarios};
+use crate::words::language::phrase;
+
+pub(super) fn view(shelf: Shelf, model: &Model, send: &Callback<Msg>) -> Html {
+    let shelves = [
+        (Shelf::Scenarios, phrase!("top.scenarios")),
+        (Shelf::Lessons, phrase!("course.lessons")),
+        (Shelf::Challenges, phrase!("course.challenges")),
+        (Shelf::Runs, phrase!("library.runs")),
+        (Shelf::Teaching, phrase!("library.teaching")),
+    ];
+    let shelves =
+        shelves.map(|(it, label)| (label.text(), it == shelf, Msg::Stage(StageMsg::OpenLibrary(it))));
+    let learning = &model.learning;
+    let content = match (shelf, &learning.results) {
+        (Shelf::Scenarios, _) => scenarios::all(send),
+        (Shelf::Lessons, _) => list::view(list::lessons, learning, send),
+        (Shelf::Challenges, _) => list::view(list::challenges, learning, send),
+        (Shelf::Runs, _) => runs::view(&model.runs, send),
+        (Shelf::Teaching, Some(results)) => results::view(learning, results, send),
+        (Shelf::Teaching, None) => list::view(list::teaching, learning, send),
+    };
+    html! {
+        <>
+            { tabs(shelves.into(), send) }
+            if !matches!(shelf, Shelf::Scenarios | Shelf::Runs) { { lesson::origin(learning, model.drafts.as_deref(), send) } }
+            <div class="shelf">{ content }</div>
+        </>
+    }
+}

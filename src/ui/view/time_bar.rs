@@ -1,0 +1,83 @@
+//! The bar at the bottom: playback, the whole run, the most used tools and the menu.
+//!
+//! Every mode has this bar, so it also says whether the servers are real.
+
+use yew::prelude::*;
+
+use crate::ui::draw::icons::{self, OutlineIcon};
+use crate::ui::state::guide;
+use crate::ui::state::live::banner::Banner;
+use crate::ui::state::model::Model;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::screen::Dialog;
+use crate::ui::state::types::layout::{Host, Layout, Picture, Tool};
+use crate::ui::state::types::panes::Pane;
+use crate::ui::state::types::stage::StageMsg;
+use crate::ui::view::button::{icon_button, send_on_click, words_switch};
+use crate::ui::view::transport::{PlaybackButtons, clock_and_slowdown};
+use crate::ui::view::{embed, live, overview, tool};
+use crate::words::language::phrase;
+
+pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
+    let layout = model.layout();
+    let playback = &model.playback;
+    let has_run = layout.picture != Picture::Puzzle;
+    let shows_whole_run = !playback.playing || layout.picture == Picture::History || model.screen.has_strip;
+    html! {
+        <section class="time" aria-label={phrase!("stage.time").text()}>
+            if let Some(banner) = Banner::of(model) { { live::view(&banner, send) } }
+            <div class="transport">
+                if has_run {
+                    <PlaybackButtons playing={playback.playing} send={send.clone()} />
+                    { clock_and_slowdown(model.now, model.pace(), (playback.stop, playback.slowdown()), send) }
+                }
+                if has_run && shows_whole_run { { overview::view(model, send) } }
+                if has_run && guide::awaits_play(model) { <div class="play-hint" data-announce=""><p>{ phrase!("time.awaits_play").text() }</p></div> }
+                <Dock {layout} send={send.clone()} />
+                if layout.host == Host::Embedded { { embed::full_page_link() } }
+            </div>
+        </section>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct Props {
+    layout: Layout,
+    send: Callback<Msg>,
+}
+
+/// Draws the buttons at the bar's right end.
+#[component]
+fn Dock(Props { layout, send }: &Props) -> Html {
+    let item = |class: &'static str, icon: OutlineIcon, name: &'static str, is_open: Option<bool>, msg| {
+        html! {
+            <button {class} aria-pressed={is_open.map(|it| it.to_string())} onclick={send_on_click(msg, send)}>{ icon.view() }<span>{ name }</span></button>
+        }
+    };
+    let toggle = |class, icon, it: Tool| {
+        let is_open = layout.tool == Some(it);
+        let msg = if is_open { StageMsg::CloseDialog } else { StageMsg::OpenTool(it) };
+        item(class, icon, tool::name(it), Some(is_open), Msg::Stage(msg))
+    };
+    let has_run = layout.picture != Picture::Puzzle;
+    html! {
+        <div class="dock">
+            if has_run {
+                { item("btn plain", OutlineIcon::HISTORY, phrase!("dock.history").text(), Some(layout.picture == Picture::History), Msg::Toggle(Pane::History)) }
+            }
+            if has_run && layout.host == Host::Page {
+                { toggle("btn plain", OutlineIcon::CONSOLE, Tool::Commands) }
+                { toggle("btn plain spare", OutlineIcon::INSPECTOR, Tool::Inside) }
+                { toggle("btn plain spare", OutlineIcon::LEGEND, Tool::Legend) }
+            }
+            if layout.host == Host::Presenting { { words_switch("btn plain spare", send) } }
+            if layout.host != Host::Embedded {
+                { item("btn plain", OutlineIcon::MENU, phrase!("top.menu").text(), None, Msg::Show(Dialog::Menu)) }
+            }
+            if layout.host == Host::Presenting {
+                <div class="out-of-sight" data-announce=""><p>{ phrase!("dock.presenting").text() }</p></div>
+                { icon_button("btn plain", icons::close(), phrase!("dock.end_presenting").text(), Msg::Present, send) }
+            }
+        </div>
+    }
+}

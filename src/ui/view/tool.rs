@@ -1,0 +1,233 @@
+//! The one open tool: a head that chooses or closes it, and its content.
+
+pub(crate) mod editor;
+mod settings;
+
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlElement, HtmlSelectElement};
+use yew::prelude::*;
+
+use crate::recording::link::locks::{Lock, Locks};
+use crate::story;
+use crate::ui::base::ids::OPEN_TAB_ID;
+use crate::ui::base::moment::Moment;
+use crate::ui::base::selection::Selection;
+use crate::ui::browser::document;
+use crate::ui::draw::icons::{self, OutlineIcon};
+use crate::ui::state::model::Model;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::stage::network;
+use crate::ui::state::types::layout::{Picture, Section, Tool};
+use crate::ui::state::types::stage::StageMsg;
+use crate::ui::view::button::{button, icon_button, send_on_click, tabs};
+use crate::ui::view::clients::Clients;
+use crate::ui::view::console::{Transcript, sentence};
+use crate::ui::view::events::Events;
+use crate::ui::view::figures::Figures;
+use crate::ui::view::rules::Rules;
+use crate::ui::view::stage::{data, field};
+use crate::ui::view::{branches, diagram, health, inspector, legend, why};
+use crate::words::language::{phrase, translate};
+
+const OPEN_FOLD_ID: &str = "open-fold";
+
+pub(crate) fn name(tool: Tool) -> &'static str {
+    match tool {
+        Tool::Commands => phrase!("rail.commands"),
+        Tool::Inside => phrase!("tool.inside"),
+        Tool::Why => phrase!("stage.why"),
+        Tool::Events => phrase!("rail.events"),
+        Tool::Settings => phrase!("rail.settings"),
+        Tool::Rules => phrase!("rail.rules"),
+        Tool::Figures => phrase!("rail.figures"),
+        Tool::Branches => phrase!("dialog.branches"),
+        Tool::Editor => phrase!("editor.title"),
+        Tool::Data => phrase!("data.title"),
+        Tool::Legend => phrase!("dock.legend"),
+    }
+    .text()
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn view(tool: Tool, model: &Model, send: &Callback<Msg>) -> Html {
+    html! {
+        <section class="tool" aria-label={name(tool)} data-tool={tool.id()}>
+            <h2 class="out-of-sight">{ name(tool) }</h2>
+            if !model.shows_puzzles() {
+                <Head {tool} picture={model.layout().picture} can_edit_logs={network::is_offered(model)} send={send.clone()} />
+            }
+            <><div key={tool.id()} class="tool-body" tabindex="0" role="group" aria-label={name(tool)}>{ content(tool, model, send) }</div></>
+        </section>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct HeadProps {
+    tool: Tool,
+    picture: Picture,
+    can_edit_logs: bool,
+    send: Callback<Msg>,
+}
+
+#[component]
+fn Head(HeadProps { tool, picture, can_edit_logs, send }: &HeadProps) -> Html {
+    let node = use_node_ref();
+    // Once the user has chosen an option, the attribute `selected` no longer has an effect.
+    use_effect_with((node.clone(), *tool), |(node, tool)| {
+        node.cast::<HtmlSelectElement>().iter().for_each(|list| list.set_value(tool.id()));
+    });
+    let onchange = send.reform(|event: Event| {
+        let nth = event.target_unchecked_into::<HtmlSelectElement>().selected_index();
+        Msg::Stage(StageMsg::OpenTool(Tool::ALL[nth.max(0) as usize]))
+    });
+    let option = |it: Tool| html! { <option value={it.id()} disabled={it == Tool::Editor && !can_edit_logs}>{ name(it) }</option> };
+    let other_picture = match picture {
+        Picture::Ring => Some(phrase!("tool.show_logs")),
+        Picture::Logs => Some(phrase!("tool.show_ring")),
+        Picture::History | Picture::Puzzle => None,
+    };
+    html! {
+        <div class="tool-head">
+            <select id={OPEN_TAB_ID} ref={node} aria-label={phrase!("tool.all").text()} {onchange}>{ for Tool::ALL.map(option) }</select>
+            if let Some(label) = other_picture { { button("link-button swap", label.text(), Msg::Stage(StageMsg::SwapPicture), send) } }
+            { icon_button("btn plain", icons::close(), phrase!("tool.close").text(), Msg::Stage(StageMsg::CloseDialog), send) }
+        </div>
+    }
+}
+
+fn content(tool: Tool, model: &Model, send: &Callback<Msg>) -> Html {
+    let moment = Moment(model.frame.clone());
+    match tool {
+        Tool::Commands => unless_locked(Lock::Console, model.locks, commands(model, send)),
+        Tool::Inside => inside(model, send),
+        Tool::Why => explanation(model, send),
+        Tool::Events => events(model, send),
+        Tool::Settings => settings::view(model, send),
+        Tool::Rules => {
+            let rules = html! { <Rules rules={moment.cluster.rules} searching={model.searching.clone()} send={send.clone()} /> };
+            unless_locked(Lock::Settings, model.locks, rules)
+        }
+        Tool::Figures => html! { <Figures {moment} send={send.clone()} /> },
+        Tool::Branches => html! {
+            <div class="panel">{ branches::view(&model.branches, send) }<p role="status">{ sentence(&model.said_beside) }</p></div>
+        },
+        Tool::Editor => editor::view(model, send),
+        Tool::Data => data::view(model, send),
+        Tool::Legend if model.shows_history() => legend::of_history(&moment.cluster),
+        Tool::Legend => html! { <legend::Legend {moment} plain={!model.has_paper_words()} /> },
+    }
+}
+
+fn commands(model: &Model, send: &Callback<Msg>) -> Html {
+    if let Some(help) = &model.stage.help {
+        return field::help(help, model, send);
+    }
+    let onchange = send.reform(|_| Msg::Stage(StageMsg::SwitchExactness));
+    html! {
+        <>
+            <Transcript talk={model.talk.clone()} send={send.clone()} />
+            if network::is_offered(model) {
+                <label class="exactly"><input type="checkbox" checked={model.screen.runs_lines_exactly} {onchange} />{ phrase!("tool.exactly").text() }</label>
+            }
+        </>
+    }
+}
+
+fn inside(model: &Model, send: &Callback<Msg>) -> Html {
+    let server = model.selected_server().filter(|id| model.selection == Some(Selection::Server(*id)));
+    let portrait = server
+        .filter(|_| !model.has_paper_words() && !model.learning.is_asking())
+        .map(|id| story::portrait(&model.frame.cluster, model.player.events(), id));
+    html! {
+        <inspector::Details moment={Moment(model.frame.clone())} trails={model.trails.clone()} selection={model.selection} {portrait} send={send.clone()} />
+    }
+}
+
+/// Draws the answer to *Why?*, and under it the cluster's health.
+fn explanation(model: &Model, send: &Callback<Msg>) -> Html {
+    let frame = &model.frame;
+    let answer = match model.asked.as_deref() {
+        Some(asked) => why::view(Some(asked), false, &frame.cluster, send),
+        None if model.learning.is_asking() => {
+            return html! { <p class="panel">{ phrase!("story.question.means").text() }</p> };
+        }
+        None => why::short_answer(
+            &story::reason(&frame.cluster, &frame.violations, model.player.events()),
+            Some(&frame.cluster),
+            send,
+        ),
+    };
+    let health = fold(Section::Health, phrase!("dialog.health_cluster").text(), model, send, || {
+        health::details(frame, send)
+    });
+    html! { <>{ answer }{ health }</> }
+}
+
+fn events(model: &Model, send: &Callback<Msg>) -> Html {
+    let section = model.screen.section().filter(|it| *it != Section::InSight || model.shows_history());
+    let tab = |label: &'static str, it| (label, section == Some(it), Msg::Stage(StageMsg::OpenSection(it)));
+    let mut filters = vec![(
+        phrase!("tool.all_events").text(),
+        section.is_none(),
+        Msg::Stage(StageMsg::OpenTool(Tool::Events)),
+    )];
+    filters.extend(model.shows_history().then(|| tab(phrase!("tool.in_sight").text(), Section::InSight)));
+    filters.push(tab(phrase!("rail.clients").text(), Section::Clients));
+    let moment = Moment(model.frame.clone());
+    html! {
+        <>
+            { tabs(filters, send) }
+            if section == Some(Section::Clients) {
+                <Clients comparison={model.comparison.clone()} {moment} trails={model.trails.clone()} send={send.clone()} />
+            } else if section == Some(Section::InSight) {
+                { diagram::tools::events_in_sight(model, send) }
+            } else {
+                <Events listing={model.listing.clone()} {moment} send={send.clone()} />
+            }
+        </>
+    }
+}
+
+/// Draws a heading that unfolds a section. The content is drawn only while it is unfolded.
+fn fold(
+    section: Section,
+    title: &'static str,
+    model: &Model,
+    send: &Callback<Msg>,
+    content: impl FnOnce() -> Html,
+) -> Html {
+    let is_open = model.screen.section() == Some(section);
+    let msg = if is_open { StageMsg::OpenTool(section.tool()) } else { StageMsg::OpenSection(section) };
+    html! {
+        <div class="fold" id={is_open.then_some(OPEN_FOLD_ID)}>
+            <h3><button aria-expanded={is_open.to_string()} onclick={send_on_click(Msg::Stage(msg), send)}>{ OutlineIcon::CHEVRON.view() }{ title }</button></h3>
+            if is_open { { content() }<ScrollToOpenFold /> }
+        </div>
+    }
+}
+
+/// Scrolls the tool to the unfolded section when it is mounted, and draws nothing.
+#[component]
+fn ScrollToOpenFold() -> Html {
+    use_effect_with((), |()| {
+        if let Some(fold) = document().get_element_by_id(OPEN_FOLD_ID)
+            && let Some(body) = fold.parent_element()
+        {
+            body.set_scroll_top(fold.unchecked_ref::<HtmlElement>().offset_top());
+        }
+    });
+    Html::default()
+}
+
+/// Disables controls that an assignment locks, and says why.
+pub(crate) fn unless_locked(lock: Lock, locks: Locks, controls: Html) -> Html {
+    if !locks.has(lock) {
+        return controls;
+    }
+    html! {
+        <>
+            <p class="locked">{ phrase!("rail.locked", why = translate(lock.sentence())).to_string() }</p>
+            <fieldset class="locked-panel" disabled=true>{ controls }</fieldset>
+        </>
+    }
+}

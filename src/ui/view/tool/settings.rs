@@ -1,0 +1,82 @@
+//! The tool *Settings*: the common changes to network and size, and under them every link, machine and setting.
+
+use yew::prelude::*;
+
+use crate::raft::ServerId;
+use crate::recording::link::locks::Lock;
+use crate::ui::base::moment::Moment;
+use crate::ui::state::model::Model;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::stage::network::{self, Choice, Row};
+use crate::ui::state::types::layout::Section;
+use crate::ui::view::button::send_on_click;
+use crate::ui::view::console::sentence;
+use crate::ui::view::dials::SettingsPanel;
+use crate::ui::view::faults::Faults;
+use crate::ui::view::new_run::NewRun;
+use crate::ui::view::tool::{fold, unless_locked};
+use crate::words::language::phrase;
+
+pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
+    let row = |Row { title, choices }: &Row| {
+        html! { <fieldset><legend>{ *title }</legend>{ for choices.iter().map(|it| choice(it, send)) }</fieldset> }
+    };
+    let moment = || Moment(model.frame.clone());
+    let faults = || {
+        unless_locked(Lock::Faults, model.locks, html! { <Faults moment={moment()} send={send.clone()} /> })
+    };
+    let settings = || {
+        unless_locked(
+            Lock::Settings,
+            model.locks,
+            html! { <SettingsPanel moment={moment()} send={send.clone()} /> },
+        )
+    };
+    let new_run = || html! { <div class="panel"><NewRun send={send.clone()} /><p role="status">{ sentence(&model.runs.said) }</p></div> };
+    html! {
+        <>
+            <div class="panel network-choices">
+                <SplitChoice servers={network::separable_servers(model)} send={send.clone()} />
+                <>{ for network::rows(model).iter().map(row) }</>
+            </div>
+            { fold(Section::Faults, phrase!("tool.links_machines").text(), model, send, faults) }
+            { fold(Section::AllSettings, phrase!("network.all_settings").text(), model, send, settings) }
+            { fold(Section::NewRun, phrase!("top.new_run").text(), model, send, new_run) }
+            if network::is_offered(model) { <p class="panel">{ choice(&network::edit_logs(model), send) }</p> }
+        </>
+    }
+}
+
+fn choice(Choice { label, msg, is_current }: &Choice, send: &Callback<Msg>) -> Html {
+    // Applying the current value again would change nothing, but would start a new branch if the user views the past.
+    let onclick = msg.clone().filter(|_| *is_current != Some(true)).map(|msg| send_on_click(msg, send));
+    html! { <button class="btn" aria-pressed={is_current.map(|it| it.to_string())} disabled={msg.is_none()} {onclick}>{ label }</button> }
+}
+
+#[derive(Properties, PartialEq)]
+struct Props {
+    servers: Vec<ServerId>,
+    send: Callback<Msg>,
+}
+
+/// Draws a toggle for each server, and the button that splits the chosen ones off.
+#[component]
+fn SplitChoice(Props { servers, send }: &Props) -> Html {
+    let chosen = use_state(Vec::<ServerId>::new);
+    let toggle = |id: &ServerId| {
+        let (is_chosen, setter) = (chosen.contains(id), chosen.setter());
+        let next: Vec<_> =
+            servers.iter().copied().filter(|other| chosen.contains(other) != (other == id)).collect();
+        html! { <button class="btn" aria-pressed={is_chosen.to_string()} onclick={move |_| setter.set(next.clone())}>{ id.to_string() }</button> }
+    };
+    let split = Choice {
+        label: phrase!("network.split").to_string(),
+        msg: network::split(servers, &chosen),
+        is_current: None,
+    };
+    html! {
+        <fieldset class="split-choice">
+            <legend>{ phrase!("network.split.choose").text() }</legend>{ for servers.iter().map(toggle) }{ choice(&split, send) }
+        </fieldset>
+    }
+}

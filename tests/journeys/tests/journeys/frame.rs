@@ -1,0 +1,95 @@
+//! Ring, logs and explanation are in sight together in every mode, in the windows that browsers really have.
+
+use journeys::{Page, Screen, THEMES, journey, long_journey};
+use serde_json::json;
+
+const TOUR: &str = concat!(include_str!("frame/faults.js"), include_str!("frame/tour.js"));
+
+const fn window(size: (u32, u32), phone: bool) -> Screen {
+    Screen { name: "window", size, phone, presenter_view: false }
+}
+
+const ZOOMED: Screen = window((683, 325), false);
+/// The parts of `frame/tour.js`, each with the number of layouts that it must look at.
+const EVERYTHING: &[(&str, usize)] =
+    &[("play", 6), ("tools", 22), ("scenarios", 40), ("lessons", 12), ("puzzles", 3)];
+const FOR_ZOOM: &[(&str, usize)] = &[("play", 6), ("lessons", 12)];
+const FOR_EMBEDS: &[(&str, usize)] = &[("embed", 5)];
+
+/// Returns the faults of the layouts in these parts of the tour.
+async fn tour(page: &Page, address: &str, screen: &Screen, parts: &[(&str, usize)]) -> Vec<String> {
+    page.eval::<()>("history.replaceState(null, '', arguments[0])", vec![json!(address)]).await;
+    page.reload_on_screen(screen, THEMES[0]).await;
+    page.wait_for_text("S1 leads").await;
+    page.send_shortcut(" ").await;
+    page.wait_until_idle().await;
+    if screen.presenter_view {
+        page.send_shortcut("p").await;
+    }
+    let mut faults = Vec::new();
+    for (part, min_looks) in parts {
+        let (looks, found): (usize, Vec<String>) =
+            page.eval_async(TOUR, vec![json!(part), json!(parts == FOR_ZOOM)]).await;
+        assert!(looks >= *min_looks, "{:?}, {part}: only {looks} layouts; {found:?}", screen.size);
+        faults.extend(found.iter().map(|fault| format!("{:?}, {fault}", screen.size)));
+    }
+    faults
+}
+
+#[test]
+fn nothing_is_clipped_covered_or_out_of_sight_in_any_mode_or_window() {
+    long_journey("the frame", async |page: Page| {
+        let address = page.address().await;
+        let projector = Screen { presenter_view: true, ..window((1280, 720), false) };
+        let touched = [(820, 1100), (390, 664), (750, 342)].map(|size| window(size, true));
+        let mut faults = Vec::new();
+        for screen in
+            [window((1366, 650), false), window((1920, 950), false), projector].iter().chain(&touched)
+        {
+            faults.extend(tour(&page, &address, screen, EVERYTHING).await);
+        }
+        // A laptop at 200 % and at 400 %.
+        for screen in [ZOOMED, window((341, 162), false)] {
+            faults.extend(tour(&page, &address, &screen, FOR_ZOOM).await);
+        }
+        for size in [(480, 360), (350, 560), (700, 460)] {
+            faults.extend(tour(&page, &format!("{address}?embed"), &window(size, false), FOR_EMBEDS).await);
+        }
+        assert!(faults.is_empty(), "{} faults:\n{}", faults.len(), faults.join("\n"));
+    });
+}
+
+#[test]
+fn a_clicker_reads_on_before_it_leaves_a_step() {
+    journey("Read on", async |page: Page| {
+        page.emulate_screen(&ZOOMED, THEMES[0]).await;
+        page.navigate(&format!("{}#lesson=01-one-server", page.address().await)).await;
+        page.wait_for_text("Read on").await;
+        page.press_key("PageDown").await;
+        page.wait_for_text("Skip this step").await;
+        assert!(page.text().await.contains("1 / 9"));
+        page.press_key("PageDown").await;
+        page.wait_for_text("2 / 9").await;
+    });
+}
+
+#[test]
+fn a_zoomed_page_reaches_the_data_the_menu_and_the_end_of_a_dialog() {
+    journey("200 % zoom", async |page: Page| {
+        page.emulate_screen(&ZOOMED, THEMES[0]).await;
+        page.wait_for_text("Healthy.").await;
+        page.click_button("Write x = 1").await;
+        page.click_button("Data").await;
+        page.wait_until("document.querySelector('.tool [data-key=x]')").await;
+        page.click_button("Menu").await;
+        page.wait_until("document.querySelector('.continues .languages')").await;
+        page.wait_until(
+            "(document.querySelector('dialog').scrollTop = 9999, !document.querySelector('.continues'))",
+        )
+        .await;
+        page.press_key("Escape").await;
+        page.run_palette_command("all scenarios").await;
+        page.wait_until("document.querySelector('.continues .shelf')").await;
+        assert_eq!(page.eval::<u32>("return document.querySelector('dialog').scrollTop", vec![]).await, 0);
+    });
+}

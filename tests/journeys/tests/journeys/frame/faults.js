@@ -1,0 +1,102 @@
+// Defines `findFrameFaults`, which returns what is clipped, covered or out of sight in the frame.
+const REGIONS =
+  '.top, .now, .cluster, .picture-controls, .stage > .acts, .guide, .logs, .command, .sidebar > .data, .tool, .notice, .time';
+// These texts may end in an ellipsis, because a press shows all of them.
+const ABRIDGED =
+  '.health, .place, .brief-data, .replies, .act small, .run-name, .pace, .live-bar, .logs header, .data header, .sheet, .holdings, #log-title';
+// These are drawn by other means, or only for screen readers.
+const NOT_TEXT = '.out-of-sight, .skip, .reels, .play, .has-milestones, .history, .ring, svg, select, textarea';
+const MIN_ROW_HEIGHT = 16,
+  MIN_DISC_WIDTH = 24;
+
+const boxOf = (it) => it.getBoundingClientRect();
+const nameOf = (it) => it.classList[0] ?? it.localName;
+const isShown = (it) => boxOf(it).width > 2 && boxOf(it).height > 2 && getComputedStyle(it).visibility === 'visible';
+const shown = (selector, within) => [...within.querySelectorAll(selector)].filter(isShown);
+const overlap = (a, b) =>
+  Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
+  Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
+const fitsAcross = (a, b) => a.left >= b.left - 1.5 && a.right <= b.right + 1.5;
+const fitsDown = (a, b, slack = 1.5) => a.top >= b.top - slack && a.bottom <= b.bottom + slack;
+const fits = (a, b) => fitsAcross(a, b) && fitsDown(a, b);
+
+function* overlapsAmong(elements) {
+  for (const [nth, one] of elements.entries()) {
+    const other = elements.slice(nth + 1).find((it) => overlap(boxOf(one), boxOf(it)));
+    if (other) yield `${nameOf(one)} overlaps ${nameOf(other)}`;
+  }
+}
+
+// Returns whether a text leaves its button, its region, or a box that cuts it off. Scrolling to it is allowed.
+function isClipped(box, element, region) {
+  let scrollsAcross = false,
+    scrollsDown = false;
+  for (let outer = element; region.contains(outer); outer = outer.parentElement) {
+    const { overflowX, overflowY } = getComputedStyle(outer);
+    scrollsAcross ||= overflowX === 'auto';
+    scrollsDown ||= overflowY === 'auto';
+    if (outer !== region && outer.localName !== 'button' && overflowX === 'visible') continue;
+    // Letters don't fill their line.
+    const isTooHigh = !scrollsDown && !fitsDown(box, boxOf(outer), 3.5);
+    if (isTooHigh || (!scrollsAcross && !fitsAcross(box, boxOf(outer)))) return true;
+  }
+  return false;
+}
+
+function* textFaults(region, minSize) {
+  const texts = document.createTreeWalker(region, NodeFilter.SHOW_TEXT);
+  const range = new Range();
+  while (texts.nextNode()) {
+    const { parentElement: element, data } = texts.currentNode;
+    if (!data.trim() || element.closest(NOT_TEXT) || !isShown(element)) continue;
+    range.selectNode(texts.currentNode);
+    const text = `"${data.slice(0, 30)}" in ${nameOf(region)}`;
+    if (parseFloat(getComputedStyle(element).fontSize) < minSize - 0.1) yield `${text} is too small`;
+    if (!element.closest(ABRIDGED) && isClipped(boxOf(range), element, region)) yield `${text} is clipped`;
+  }
+}
+
+function* pictureFaults(frame) {
+  const [picture] = shown('.cluster', frame),
+    [logs] = shown('.logs', frame);
+  const servers = [...frame.querySelectorAll('.hit[data-member=true]')].map((it) => it.dataset.server);
+  const hasLogs = logs || frame.matches('.has-history, .tells-puzzle');
+  if (!(picture && hasLogs) && !shown('.swap', frame).length) yield 'the ring or the logs are missing';
+  for (const server of logs ? servers : []) {
+    const row = logs.querySelector(`[data-of=${server}]`)?.closest('tr');
+    const isWhole = row && fits(boxOf(row), boxOf(logs.querySelector('.log-rows'))) && fits(boxOf(row), boxOf(logs));
+    if (!isWhole || boxOf(row).height < MIN_ROW_HEIGHT) yield `${server} has no whole row`;
+  }
+  for (const disc of picture ? shown('.field .server > .disc', picture).map(boxOf) : []) {
+    if (!fits(disc, boxOf(picture)) || disc.width < MIN_DISC_WIDTH) yield 'a server is cut off or too small';
+  }
+}
+
+function* guideFaults(frame) {
+  const [text] = shown('.guide-text', frame),
+    [note] = shown('.note', frame);
+  if (!text && !shown('.told, .replies, .ask', frame).length) yield 'no sentence is in sight';
+  if (!text || frame.matches('.has-tool, .has-history')) return;
+  if (note && !fits(boxOf(note), boxOf(text))) yield `"${note.textContent.slice(0, 30)}" needs scrolling`;
+  const [question, options] = shown('.ask-card > :is(.asked, .answers)', frame).map(boxOf);
+  if (options && options.bottom - question.top > text.clientHeight) yield 'the options are apart from their question';
+}
+
+// With `mayScroll`, the page may be higher than the window, and the guide may need more than one page.
+function findFrameFaults(mayScroll = false) {
+  const frame = [...document.querySelectorAll('.frame')].pop();
+  const regions = shown(REGIONS, frame);
+  const window = { left: 0, right: innerWidth, top: -scrollY, bottom: mayScroll ? Infinity : innerHeight };
+  const minSize = document.documentElement.dataset.mode === 'present' && innerWidth >= 1280 ? 18 : 12;
+  const faults = [...overlapsAmong(regions), ...pictureFaults(frame), ...(mayScroll ? [] : guideFaults(frame))];
+  for (const region of regions) {
+    if (!fits(boxOf(region), window)) faults.push(`${nameOf(region)} leaves the window`);
+    faults.push(...textFaults(region, minSize));
+  }
+  faults.push(
+    ...overlapsAmong(
+      shown(':is(.top, .time, .picture-controls, .guide-controls, .stage > .acts) button, .clock', frame),
+    ),
+  );
+  return [...new Set(faults)];
+}

@@ -1,0 +1,182 @@
+// Goes through one part of the page, which is open and paused. Answers with the number of layouts that it looked at, and
+// with their faults.
+const [part, mayScroll, done] = arguments;
+const SCENARIOS = [
+  'crash',
+  'split-brain',
+  'six-hour-outage',
+  'stale-read',
+  'slow-disk',
+  'regions',
+  'figure-8',
+  'figure-8-e',
+];
+const STEPS = {
+  'a task': 'lesson=01-one-server',
+  'a choice': 'lesson=01-one-server&step=it-crashes',
+  'a text': 'lesson=18-in-the-wild&step=you-use-it-every-day',
+  'one server': 'lesson=02-leader-election',
+  'several servers': 'lesson=02-leader-election&step=question-1',
+  'a number': 'lesson=08-repairing-logs&step=the-leader-dies',
+  'a slider': 'lesson=03-split-votes&step=turn-the-dial',
+  'a challenge': 'challenge=elect-s3',
+};
+const FIXED_CONTROLS = '.guide-controls > button, .dock button, .play';
+const MAX_FRAMES = 8;
+
+const find = (selector) => document.querySelector(selector);
+const nextFrame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+const faults = new Map(),
+  places = new Map();
+let looks = 0;
+
+async function until(isReady) {
+  const deadline = performance.now() + 30_000;
+  do await nextFrame();
+  while (!isReady() && performance.now() < deadline);
+  if (!isReady()) throw new Error(`never true at ${location.hash}: ${isReady}`);
+}
+
+async function press(selector, nth = 0) {
+  await until(() => document.querySelectorAll(selector)[nth]);
+  document.querySelectorAll(selector)[nth].click();
+  await nextFrame();
+}
+
+function pressKey(key, target = document.body) {
+  target.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
+  return nextFrame();
+}
+
+async function enter(...lines) {
+  for (const value of lines) {
+    Object.assign(find('#command'), { value }).dispatchEvent(new Event('input', { bubbles: true }));
+    await nextFrame();
+    await pressKey('Enter', find('#command'));
+  }
+}
+
+async function open(fragment, selector) {
+  location.hash = fragment;
+  await new Promise((resolve) => addEventListener('hashchange', resolve, { once: true }));
+  await until(() => find(selector) && !find('.guide .loading'));
+}
+
+// Beside the ring, the controls are on the same pixels in every narration and at every stop.
+function* movedControls() {
+  if (mayScroll || find('.has-history, .tells-puzzle')) return;
+  for (const [nth, control] of shown(FIXED_CONTROLS, document).reverse().entries()) {
+    const { x, y, width } = boxOf(control);
+    if (!places.has(nth)) places.set(nth, [x, y, width]);
+    if ([x, y, width].some((value, at) => Math.abs(value - places.get(nth)[at]) > 1))
+      yield `"${control.className}" has moved`;
+  }
+}
+
+// Tables are fitted some frames after they have changed.
+async function look(state) {
+  const findAll = () => [...findFrameFaults(mayScroll), ...movedControls()];
+  await nextFrame();
+  document
+    .getAnimations()
+    .filter((it) => it.animationName || it.transitionProperty)
+    .forEach((it) => it.finish());
+  let found = findAll();
+  for (let frame = 0; frame < MAX_FRAMES && found.length > 0; frame++) found = await nextFrame().then(findAll);
+  found.forEach((fault) => faults.set(fault, `${state}: ${fault}`));
+  looks++;
+}
+
+async function lookAtBothViews(state) {
+  await look(state);
+  await press('.dock button');
+  await look(`${state}, in the History`);
+  await press('.dock button');
+}
+
+async function openFromMenu(grid, nth) {
+  await press('.dock button:not([aria-pressed], [role], [title])');
+  await press(`.main-menu > .menu-grid:nth-of-type(${grid + 1}) button`, nth);
+}
+
+async function lookAtStops(state) {
+  for (;;) {
+    const [current, all] = find('.place b').textContent.match(/\d+/g);
+    await look(`${state}, stop ${current}`);
+    if (current === all) return;
+    await pressKey('PageDown');
+  }
+}
+
+const parts = {
+  async play() {
+    await lookAtBothViews('the first screen');
+    await enter('at 1s SET x 1', 'run 100ms', 'partition S1 S2 | S3 S4 S5', 'c2: SET x 2 @S1', 'run 900ms');
+    await look('a split');
+    const ring = JSON.stringify(boxOf(find('.field')));
+    await press('.hit[data-server=S3]');
+    if (!fits(boxOf(find('.press-menu')), boxOf(find('.frame')))) throw new Error('the menu is cut off');
+    if (JSON.stringify(boxOf(find('.field'))) !== ring) throw new Error('a menu has moved the ring');
+    await pressKey('Escape');
+    await enter('heal', 'run 1s', 'add S6', 'run 1s', 'add S7', 'run 1s', 'kill S2', 'set loss=10%');
+    await lookAtBothViews('seven servers');
+    await enter('partition S1 S2 | S3 S4 | S5 S6 S7', 'run 100ms');
+    await look('three sides');
+  },
+  async tools() {
+    for (const state of ['in free play', 'in a scenario']) {
+      for (let nth = 0; nth < 11; nth++) {
+        await openFromMenu(2, nth);
+        await (nth === 0 ? lookAtBothViews : look)(`${find('.tool').dataset.tool} ${state}`);
+      }
+      await press('.swap');
+      await look(`the other picture ${state}`);
+      await press('.tool-head .btn');
+      if (!find('.note')) await open('scenario=figure-8', '.note').then(() => pressKey('PageDown'));
+    }
+  },
+  async scenarios() {
+    for (const id of SCENARIOS) {
+      await open(`scenario=${id}`, '.note');
+      await pressKey('Home');
+      await lookAtStops(id);
+    }
+    await lookAtBothViews('Figure 8');
+    await openFromMenu(1, 1);
+    await press('.shelf h3 + .scenario-cards button', 1);
+    await lookAtStops('Figure 7');
+  },
+  async lessons() {
+    for (const [kind, fragment] of Object.entries(STEPS)) {
+      await open(fragment, '.slots');
+      await look(kind);
+      if (!find('.ask-card')) continue;
+      await press('.ask-card .quiet');
+      await until(() => find('.is-told') ?? find('.guide-controls .onward').click());
+      await look(`${kind}, answered`);
+    }
+    await lookAtBothViews('a challenge');
+    await openFromMenu(2, 0);
+    await lookAtBothViews('a challenge with Commands');
+  },
+  async puzzles() {
+    await open('puzzle=2', '.puzzle-table');
+    await look('a puzzle');
+    await press('.puzzle-cards button');
+    await look('an answered puzzle');
+    await open('logs', '.puzzle-table');
+    await look('a typed table');
+  },
+  async embed() {
+    await lookAtBothViews('an embed');
+    await open('scenario=split-brain', '.note');
+    await pressKey('Home');
+    await lookAtStops('an embedded scenario');
+    await open(STEPS['a choice'], '.slots');
+    await look('an embedded lesson');
+  },
+};
+
+parts[part]()
+  .catch((error) => faults.set(error, `${part}: ${error}`))
+  .then(() => done([looks, [...faults.values()]]));
