@@ -134,6 +134,12 @@ fn current_fragment() -> String {
     window().location().hash().unwrap_or_default()
 }
 
+/// Returns the fragment that a `hashchange` led to. The page may have rewritten its address since then.
+fn new_fragment(event: &Event) -> Option<String> {
+    let address = Reflect::get(event, &"newURL".into()).ok()?.as_string()?;
+    Some(address[address.find('#')?..].to_owned()).filter(|fragment| fragment != "#")
+}
+
 fn matches_media(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }
@@ -312,7 +318,7 @@ pub fn listen(send: &Callback<Msg>, on_close: Callback<()>) -> Vec<EventListener
     }
     let linked = {
         let send = keeper.clone();
-        move |_: &Event| send.emit(Msg::Linked(current_fragment()))
+        move |event: &Event| send.emit(Msg::Linked(new_fragment(event).unwrap_or_else(current_fragment)))
     };
     let folder = keeper.clone();
     listeners.push(on_window("folder", move |event| {

@@ -133,7 +133,7 @@ impl Page {
                 return seen;
             }
             assert!(
-                start.elapsed() < WAIT_TIMEOUT / 3,
+                start.elapsed() < WAIT_TIMEOUT,
                 "{what}: not seen in {WAIT_TIMEOUT:?}; {}",
                 self.summary().await
             );

@@ -1,5 +1,4 @@
-//! The action bar under the ring. It replaces the inspector in the presenter view and in embeds, and has the
-//! buttons for grouping servers.
+//! The buttons for grouping servers.
 
 use yew::prelude::*;
 
