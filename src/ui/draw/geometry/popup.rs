@@ -7,6 +7,8 @@ use crate::ui::draw::geometry::{Point, Size};
 const STEPS: u8 = 32;
 /// The cost of covering any of the buttons. It equals the cost of reaching 30 pixels into a server's disc.
 const BUTTONS_COST: f64 = 900.0;
+/// The distance from the press within which a menu counts as near, in pixels.
+const NEAR: f64 = 70.0;
 
 /// Returns the place for a box that is near the pressed servers and covers as few servers and buttons as possible. The
 /// pressed servers matter most, because a double press must still reach them.
@@ -19,7 +21,9 @@ pub(crate) fn place(size: Size, field: Size, pressed: &[Rect], servers: &[Rect],
         discs.iter().map(|disc| rect.circle_overlap(disc.center, disc.size.width / 2.0 + 4.0).powi(2)).sum()
     };
     let cost = |rect: &Rect| {
-        let distance = rect.nearest(anchor).distance(anchor) + rect.center.distance(middle) / 8.0;
+        // A menu that is far from the press is missed, however little it covers.
+        let gap = rect.nearest(anchor).distance(anchor);
+        let distance = gap + (gap - NEAR).max(0.0).powi(2) / 2.0 + rect.center.distance(middle) / 8.0;
         let hides_buttons = buttons.iter().any(|button| rect.overlap(*button) > 0.0);
         let lost_buttons = if hides_buttons { BUTTONS_COST } else { 0.0 };
         (2.0 * covered(*rect, pressed) + covered(*rect, servers) + lost_buttons + distance) as u64
@@ -39,8 +43,8 @@ mod tests {
     #[test]
     fn a_menu_keeps_off_the_buttons_if_there_is_room_elsewhere() {
         let rect = |x, y, width, height| Rect { center: Point { x, y }, size: Size { width, height } };
-        let (field, size) = (Size { width: 600.0, height: 500.0 }, Size { width: 590.0, height: 100.0 });
-        let discs = [rect(300.0, 330.0, 100.0, 100.0), rect(300.0, 130.0, 100.0, 100.0)];
+        let (field, size) = (Size { width: 600.0, height: 500.0 }, Size { width: 590.0, height: 90.0 });
+        let discs = [rect(300.0, 330.0, 100.0, 100.0), rect(300.0, 145.0, 100.0, 100.0)];
         let button = rect(300.0, 470.0, 200.0, 60.0);
         let overlap = |buttons: &[Rect]| place(size, field, &discs[..1], &discs, buttons).overlap(button);
         assert!(overlap(&[]) > 0.0 && overlap(&[button]) == 0.0);

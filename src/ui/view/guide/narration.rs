@@ -61,7 +61,7 @@ pub(crate) fn Narration<M: Clone + PartialEq + 'static>(props: &Props<M>) -> Htm
     let leave = on_press(&stops.leave, send);
     html! {
         <>
-            <div class="guide-text" ref={window} {onscroll} role="group" aria-label={stops.title.clone()} tabindex="0" data-announce="">
+            <div class={classes!("guide-text", is_unread.then_some("unread"))} ref={window} {onscroll} role="group" aria-label={stops.title.clone()} tabindex="0" data-announce="">
                 <div ref={text}>{ children.clone() }</div>
             </div>
             <div class="guide-controls">
@@ -132,7 +132,7 @@ fn use_list<M: Clone + 'static>(stops: &Stops<M>, send: &Callback<M>) -> Html {
                 <div class="stop-list" role="group" aria-label={stops.title.clone()}>
                     <p><b>{ &stops.title }</b>{ " " }{ &stops.summary }</p>
                     <ol>{ for stops.list.iter().map(|stop| draw_stop(stop, &choose)) }</ol>
-                    <div class="row">{ for stops.extras.iter().map(|extra| draw_control("btn", extra, &choose)) }</div>
+                    <div class="row">{ for stops.extras.iter().chain([&stops.leave]).map(|extra| draw_control("btn", extra, &choose)) }</div>
                 </div>
             }
         </div>
