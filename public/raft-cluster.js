@@ -25,7 +25,7 @@
   }
 
   class RaftCluster extends HTMLElement {
-    static observedAttributes = ['scenario', 'link', 'slowed', 'height', 'words', 'view'];
+    static observedAttributes = ['scenario', 'link', 'slowed', 'height', 'words', 'view', 'inside'];
 
     #frame;
     // The end of the frame's address: the words, the view, and the fragment.
@@ -106,7 +106,9 @@
     #render() {
       if (!this.isConnected || document.readyState === 'loading') return;
       const option = (name, value) => (this.getAttribute(name) === value ? `&${name}=${value}` : '');
-      const fragment = option('words', 'paper') + option('view', 'history') + this.#readFragment();
+      const server = this.getAttribute('inside');
+      const inside = server ? `&inside=${encodeURIComponent(server)}` : '';
+      const fragment = option('words', 'paper') + option('view', 'history') + inside + this.#readFragment();
       if (fragment !== this.#fragment) {
         if (this.#frame) this.#removeFrame();
         this.#fragment = fragment;

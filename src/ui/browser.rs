@@ -31,6 +31,7 @@ use web_sys::{
 };
 use yew::Callback;
 
+use crate::raft::ServerId;
 use crate::ui::base::ids::{COMMAND_LINE_ID, NOTE_FIELD_ID, OPEN_TAB_ID};
 use crate::ui::state::find::highlight::ATTRIBUTES;
 use crate::ui::state::keys::{self, Focus, KeyPress, PhysicalKey};
@@ -120,7 +121,19 @@ fn save_words(screen: &Screen) {
 /// Returns the page's address as it is shared, without a fragment.
 pub(crate) fn shared_url() -> String {
     let has_history = matches!(document().query_selector(".app[data-view=history]"), Ok(Some(_)));
-    embed::shared_url(&window().location().href().unwrap_or_default(), has_paper_words(), has_history)
+    let url =
+        embed::shared_url(&window().location().href().unwrap_or_default(), has_paper_words(), has_history);
+    let server = document()
+        .query_selector("[data-inside]")
+        .ok()
+        .flatten()
+        .and_then(|it| it.get_attribute("data-inside"));
+    server.map(|server| embed::with_close_up(&url, &server)).unwrap_or(url)
+}
+
+/// Returns the server whose close-up the address asks for.
+pub(crate) fn requested_close_up() -> Option<ServerId> {
+    embed::requested_close_up(&window().location().search().ok()?)
 }
 
 /// Returns whether an input method takes a key. Safari ends the composition before it reports Enter, and then only the
@@ -162,6 +175,8 @@ pub fn run(effect: SideEffect, model: &Model, send: &Callback<Msg>) {
         }
         SideEffect::FocusCommand => focus_command(model, send),
         SideEffect::FocusNote => with_element(NOTE_FIELD_ID, HtmlElement::focus),
+        // The list of tools keeps the focus while the arrow keys go through it.
+        SideEffect::FocusRail if matches!(document().query_selector(".tool-head :focus"), Ok(Some(_))) => {}
         SideEffect::FocusRail => with_element(OPEN_TAB_ID, HtmlElement::focus),
         SideEffect::Paint => apply_preferences(&model.screen),
         // If copying is forbidden, the user can still select the text.

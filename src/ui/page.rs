@@ -45,6 +45,7 @@ use crate::ui::page::frames::FrameScheduler;
 use crate::ui::page::regions::Story;
 use crate::ui::state::console::script_runner;
 use crate::ui::state::find::{highlight, search};
+use crate::ui::state::inside;
 use crate::ui::state::lesson::presenter;
 use crate::ui::state::live::banner::Banner;
 use crate::ui::state::model::Model;
@@ -155,6 +156,10 @@ impl Component for App {
         let mut model = Model::new(browser::startup_input());
         model.screen.wants_paper_words = browser::wants_paper_words();
         select_paper_words(model.screen.wants_paper_words);
+        if let Some(server) = browser::requested_close_up() {
+            inside::open(&mut model, server);
+            inside::sync(&mut model, None);
+        }
         model.stopwatch = browser::live::page_time_ms;
         model.set_memory_limit(Bound { taken: browser::wasm_memory_bytes, most: 62_000_000 });
         browser::apply_preferences(&model.screen);
@@ -219,7 +224,7 @@ impl Component for App {
                 return self.draw_outer_regions(false);
             }
             AppMsg::Send(Msg::Page(Direction::Onward) | Msg::Notes(presenter::PresenterMsg::Next))
-                if narration::read_on() =>
+                if self.model.inside.uncovered.is_none() && narration::read_on() =>
             {
                 return false;
             }

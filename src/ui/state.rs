@@ -42,6 +42,7 @@ pub mod console;
 pub mod find;
 pub(crate) mod guide;
 pub(crate) mod history;
+pub(crate) mod inside;
 pub(crate) mod items;
 pub mod keys;
 pub mod lesson;

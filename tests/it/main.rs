@@ -19,6 +19,7 @@ mod lessons;
 mod linearize;
 #[path = "../common/long_runs.rs"]
 mod long_runs;
+mod observation;
 mod palette;
 mod phrases;
 mod puzzles;

@@ -27,6 +27,8 @@ pub mod colours;
 pub mod data;
 mod headline;
 mod health;
+#[doc(hidden)] // internal
+pub mod inside;
 mod insight;
 #[doc(hidden)] // internal
 pub mod last_action;

@@ -83,6 +83,8 @@ pub mod server;
 #[doc(hidden)] // internal
 pub mod bulk_bytes;
 mod disk;
+#[doc(hidden)] // internal
+pub mod observation;
 mod step_context;
 
 mod election;

@@ -12,12 +12,14 @@
 //! | Can anybody win the next one? | [`NextElection`] |
 //! | Whose majority does this server need? | [`Majority`] |
 //! | What is wrong with this server or link? | [`ProcessState`], [`ClockState`], [`DiskState`], [`Connection`] |
+//! | What is this server in the middle of? | [`Activity`] |
 //! | Will a new write be saved? | [`prospects`] |
 //!
 //! Where the cluster's state doesn't hold the answer, the simulator keeps a record: see `committed.rs`, `changes.rs`,
 //! `leaders.rs` and `observed.rs` in `sim/`. The audit of the page's sentences doesn't use this module, so that a
 //! mistake here can't hide from it.
 
+mod activity;
 mod changes;
 mod elections;
 mod faults;
@@ -34,8 +36,8 @@ pub use crate::sim::changes::{ChangeFailure, ChangeGoal, ChangeRequest, ChangeSt
 pub use crate::sim::fate::request_in_entry;
 pub use crate::sim::observed::{Freshness, Repeat};
 pub use {
-    changes::*, elections::*, faults::*, majority::*, replication::*, reply::*, saved::*, servers::*,
-    standing::*, trace::*,
+    activity::*, changes::*, elections::*, faults::*, majority::*, replication::*, reply::*, saved::*,
+    servers::*, standing::*, trace::*,
 };
 
 #[cfg(test)]

@@ -19,6 +19,7 @@ use serde::{Deserialize, Serialize};
 use crate::raft::log::{Entry, Payload};
 use crate::raft::message::Message;
 use crate::raft::note::{Note, Rejection};
+use crate::raft::observation::{Check, Checked};
 use crate::raft::options::Options;
 use crate::raft::rules::{Rule, Rules};
 use crate::raft::server::{Durable, Effect, Input, RequestId, Server, Snapshot, Write, WriteId};
@@ -54,6 +55,9 @@ pub struct Host {
     /// The digest of the store after each applied entry, until the simulator collects them.
     #[serde(skip)]
     pub(crate) digests: Vec<(Index, u64)>,
+    /// The inputs so far with their checks, or `None` if nobody watches. Only copies of a run are watched.
+    #[serde(skip)]
+    pub(crate) observed: Option<Vec<(Input, Vec<Checked>)>>,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -150,6 +154,7 @@ impl Host {
             next_request: RequestId(1),
             record_sum: None,
             digests: Vec::new(),
+            observed: None,
         }
     }
 
@@ -172,7 +177,8 @@ impl Host {
     /// Gives the server an input and carries out its effects.
     pub fn input(&mut self, input: Input, call: &mut HostContext) {
         let mut effects = Vec::new();
-        self.server.step(call.now, call.chance, input, &mut effects);
+        let checks = self.observed.as_mut().and_then(|steps| begin_step(steps, &input));
+        self.server.step_observed(call.now, call.chance, input, &mut effects, checks);
         self.carry_out(effects, call);
     }
 
@@ -329,6 +335,12 @@ impl Host {
         }
         system_command(&entry.payload).into_iter().for_each(|command| self.store.serve_system(command));
         let asked = decoded.as_ref().map(|(request, _)| (request.client, request.sequence));
+        let watched = self
+            .observed
+            .as_ref()
+            .and(decoded.as_ref())
+            .filter(|(it, _)| !it.command.reads_only())
+            .map(|(_, guarantee)| *guarantee);
         let applied = decoded.map(|(request, guarantee)| {
             let serve = |store: &mut Store| store.serve(&request, guarantee);
             match &mut self.record_sum {
@@ -338,6 +350,9 @@ impl Host {
         });
         self.digests.extend(self.record_sum.map(|sum| (index, sum.digest(&self.store))));
         let repeated = applied.as_ref().is_some_and(|a| a.repeated);
+        if let Some((guarantee, asked)) = watched.zip(asked) {
+            self.observe_request(index, asked, guarantee, repeated);
+        }
         let response = applied.map(|a| a.response);
         let (term, payload) = (entry.term, entry.payload);
         call.actions.push(Action::Applied {
@@ -352,6 +367,32 @@ impl Host {
             self.answer(request, Answer::Done(response), call);
         }
         self.notify_watchers(call);
+    }
+
+    /// Records whether the store took an entry's request for a new one.
+    #[cold]
+    #[inline(never)]
+    fn observe_request(
+        &mut self,
+        index: Index,
+        (client, sequence): (u32, u64),
+        guarantee: Guarantee,
+        repeated: bool,
+    ) {
+        let Some(steps) = self.observed.as_mut().filter(|_| client != 0) else { return };
+        // Entries that have waited for the disk are applied before the server hears of the finished write.
+        if steps.is_empty() {
+            steps.push((Input::Synced(WriteId::default()), Vec::new()));
+        }
+        let checked = Checked {
+            check: Check::RequestIsNew,
+            holds: !repeated,
+            values: vec![index.0, client.into(), sequence],
+            skipped_by: (guarantee != Guarantee::ExactlyOnce).then_some(Rule::SessionOnce),
+        };
+        if let Some((_, checks)) = steps.last_mut() {
+            checks.push(checked);
+        }
     }
 
     fn answer_read(&mut self, request: RequestId, call: &mut HostContext) {
@@ -411,6 +452,14 @@ pub fn store_at(disk: &Durable, last: Index) -> Option<Store> {
     let entries = disk.log.iter().take_while(|(index, _)| *index <= last);
     entries.for_each(|(index, entry)| apply_to(entry, &mut store, index));
     Some(store)
+}
+
+/// Adds an input to the observed steps, and returns the list for its checks.
+#[cold]
+#[inline(never)]
+fn begin_step<'a>(steps: &'a mut Vec<(Input, Vec<Checked>)>, input: &Input) -> Option<&'a mut Vec<Checked>> {
+    steps.push((input.clone(), Vec::new()));
+    steps.last_mut().map(|(_, checks)| checks)
 }
 
 fn restore(snapshot: &Snapshot) -> Store {

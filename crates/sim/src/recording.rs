@@ -18,6 +18,8 @@ mod truncation;
 
 mod keyframes;
 mod notes;
+#[doc(hidden)] // internal
+pub mod observation;
 mod read;
 mod replay;
 mod rewind;

@@ -65,6 +65,7 @@ impl App {
             ("has-history", layout.picture == Picture::History),
             ("prefers-logs", layout.picture == Picture::Logs),
             ("has-tool", layout.tool.is_some()),
+            ("has-inside", layout.tool == Some(Tool::Inside)),
             ("has-commands", layout.tool == Some(Tool::Commands)),
             ("is-bare", layout.host != Host::Page),
             ("embedded", layout.host == Host::Embedded),

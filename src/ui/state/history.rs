@@ -4,12 +4,13 @@ use crate::diagram::svg::Paint;
 use crate::diagram::{self, Level};
 use crate::lesson::view::View;
 use crate::sim::event::EventId;
-use crate::ui::state::lesson;
 use crate::ui::state::model::Model;
 use crate::ui::state::picture::Drawing;
 use crate::ui::state::time::room::{Needs, Room};
 use crate::ui::state::time::viewport::Present;
+use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::panes::Pane;
+use crate::ui::state::{inside, lesson};
 use crate::words::format_time;
 use crate::words::language::phrase;
 
@@ -55,7 +56,13 @@ fn follow_lesson(model: &mut Model) {
         // The lesson is still loading.
         (Some(_), None, None) => return,
     };
-    if std::mem::replace(&mut model.screen.lesson_view, view) != view {
+    let before = std::mem::replace(&mut model.screen.lesson_view, view);
+    if before != view {
+        match (before, view) {
+            (_, Some(View::Inside(server))) => inside::open(model, server),
+            (Some(View::Inside(_)), _) => model.screen.close_if_open(Tool::Inside),
+            (None | Some(View::Ring | View::History), _) => {}
+        }
         model.screen.open.set(Pane::History, view == Some(View::History));
     }
 }

@@ -26,6 +26,7 @@ use crate::ui::state::types::compare_runs::RunComparison;
 use crate::ui::state::types::event_list::EventList;
 use crate::ui::state::types::explain::OpenExplanation;
 use crate::ui::state::types::guide::Guide;
+use crate::ui::state::types::inside::Inside;
 use crate::ui::state::types::last_statement::LastStatement;
 use crate::ui::state::types::lesson::LessonState;
 use crate::ui::state::types::lesson_preview::LessonPreview;
@@ -124,6 +125,7 @@ pub struct Model {
     pub errands: Vec<SideEffect>,
     pub(crate) guide: Guide,
     pub(crate) stage: Stage,
+    pub(crate) inside: Inside,
     pub(crate) article: Article,
     /// The log puzzles; `None` unless they are open.
     pub(crate) puzzles: Option<Rc<Puzzles>>,

@@ -32,11 +32,11 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::{scenario, situation};
-use crate::ui::state::screen;
 use crate::ui::state::time::notes;
 use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::stage::{Help, Mistake, StageMsg};
 use crate::ui::state::{guide, lesson, puzzles, statements};
+use crate::ui::state::{inside, screen};
 use crate::words;
 use crate::words::language::phrase;
 
@@ -123,6 +123,7 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
         }
         StageMsg::CloseDialog => screen::close_tool(model),
         StageMsg::OpenLibrary(shelf) => screen::open_library(model, shelf),
+        StageMsg::Inside(msg) => inside::update(model, msg),
         StageMsg::SwapPicture => model.screen.prefers_logs ^= true,
         StageMsg::SwitchExactness => model.screen.runs_lines_exactly ^= true,
         StageMsg::GoToStop(number) if model.guide.situation.is_some() => situation::go_to_step(model, number),

@@ -22,6 +22,7 @@ use crate::ui::state::time::window::Window;
 use crate::ui::state::types::article::Article;
 use crate::ui::state::types::branches::Branches;
 use crate::ui::state::types::guide::Guide;
+use crate::ui::state::types::inside::Inside;
 use crate::ui::state::types::last_statement::LastStatement;
 use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::lesson::LessonState;
@@ -31,7 +32,7 @@ use crate::ui::state::types::runs::Runs;
 use crate::ui::state::types::screen::Screen;
 use crate::ui::state::types::sharing::Sharing;
 use crate::ui::state::types::stage::Stage;
-use crate::ui::state::{guide, history, lesson, navigation};
+use crate::ui::state::{guide, history, inside, lesson, navigation};
 
 impl Model {
     /// Creates the model. It opens the run in the URL or the last saved one, or else a new cluster of five
@@ -78,6 +79,7 @@ impl Model {
             errands: Vec::new(),
             guide: Guide { idle_time: remembered.fragment.is_empty().then_some(0.0), ..Guide::default() },
             stage: Stage::default(),
+            inside: Inside::default(),
             article: Article::default(),
             puzzles: None,
             live: None,
@@ -107,6 +109,7 @@ impl Model {
             model.screen.lesson_view = Some(View::Ring);
         }
         history::sync(&mut model, None);
+        inside::sync(&mut model, None);
         panes::write_fields(&mut model);
         model
     }
@@ -136,6 +139,8 @@ impl Model {
         self.screen.close_if_open(Tool::Why);
         self.is_paused_by_explanation = false;
         self.stage = Stage::default();
+        self.inside.valid_at = None;
+        self.inside.shown = None;
         self.branches.begin();
         self.stepping = None;
         (self.beside, self.notice, self.goal, self.is_large) = (None, None, None, false);

@@ -7,7 +7,6 @@ use crate::facts::ChangeGoal;
 use crate::sim::statement::Statement;
 use crate::ui::state::console::answer::RequestStatus;
 use crate::ui::state::console::state::line::LineContent;
-use crate::ui::state::lesson;
 use crate::ui::state::live::orders;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, UserAction};
@@ -19,6 +18,7 @@ use crate::ui::state::screen::Dialog;
 use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::types::branches::BranchMsg;
 use crate::ui::state::types::last_statement::{LastStatement, last_event_id};
+use crate::ui::state::{inside, lesson};
 use crate::words::language::phrase;
 
 /// Applies the statements that a button or shortcut stands for, or says why there are none.
@@ -65,6 +65,7 @@ pub(crate) fn simulate(model: &mut Model, statement: Statement) {
         Ok(change) => change,
         Err(why) => {
             refuse(model, &why);
+            inside::show_refusal(model, &statement);
             return offer_to_break_rule(model, statement);
         }
     };

@@ -10,6 +10,7 @@ pub(crate) mod explain;
 mod first_visit;
 pub(crate) mod highlight;
 mod history;
+mod inside;
 mod layout;
 pub(crate) mod lesson;
 mod live;

@@ -7,6 +7,7 @@ pub mod editing;
 pub mod event_list;
 pub mod explain;
 pub mod guide;
+pub(crate) mod inside;
 pub mod last_statement;
 pub(crate) mod layout;
 pub mod lesson;

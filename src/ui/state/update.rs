@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use crate::figures;
 use crate::recording::Frame;
+use crate::sim::event::EventId;
 use crate::ui::base::clock;
 use crate::ui::base::direction::Direction;
 use crate::ui::base::selection::Selection;
@@ -28,9 +29,12 @@ use crate::ui::state::statements::{self, apply_from_ui, perform};
 use crate::ui::state::time::notes;
 use crate::ui::state::time::scrubbing;
 use crate::ui::state::time::seek::{self, continue_seek, sync_with_player};
+use crate::ui::state::types::inside::InsideMsg;
+use crate::ui::state::types::layout::Narrator;
 use crate::ui::state::types::live::LiveMsg;
 use crate::ui::state::types::panes::Pane;
-use crate::ui::state::{article, guide, history, navigation, puzzles, stage, typing};
+use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::{article, guide, history, inside, navigation, puzzles, stage, typing};
 use crate::why::Subject;
 
 /// Applies a message and returns whether to re-render. If only time has passed, animations move without a
@@ -39,6 +43,7 @@ pub fn update(model: &mut Model, msg: Msg) -> bool {
     let (frame, told) = (model.frame.clone(), model.reading.told.clone());
     let (saved_panes, scene) = (model.screen.panes_to_save(), model.viewport.scene.clone());
     let effects = model.errands.len();
+    let countdown = countdown_step(model);
     panes::read_fields(model);
     let mut needs_full_render = change(model, msg);
     panes::write_fields(model);
@@ -50,13 +55,26 @@ pub fn update(model: &mut Model, msg: Msg) -> bool {
     if model.screen.panes_to_save() != saved_panes && !model.screen.embedded {
         model.errands.push(SideEffect::KeepPanes);
     }
+
     article::report_changes(model);
     model.reading.edition += u32::from(needs_full_render);
     let has_new_scene = model.viewport.scene.as_ref().map(Rc::as_ptr) != scene.as_ref().map(Rc::as_ptr);
     needs_full_render
         || has_new_scene
+        || countdown != countdown_step(model)
         || !Rc::ptr_eq(&frame, &model.frame)
         || !Rc::ptr_eq(&told, &model.reading.told)
+}
+
+/// Returns a number that changes whenever the ring must redraw the time that is left of leases and stickiness.
+fn countdown_step(model: &Model) -> u64 {
+    const STEP_MICROS: u64 = 5_000;
+    let options = &model.frame.cluster.settings.server;
+    if (options.lease || options.stickiness) && model.min_visible_flight().0 == 0 {
+        model.now.0 / STEP_MICROS
+    } else {
+        0
+    }
 }
 
 /// Applies a message and returns whether more than the ring and the caption must be re-rendered.
@@ -101,6 +119,8 @@ struct RenderKey {
     banner: Option<Banner>,
     lesson: Rc<LessonState>,
     event_list: Rc<EventList>,
+    /// The event of the close-up, which may change some time after that event.
+    decision: Option<EventId>,
 }
 
 impl RenderKey {
@@ -114,6 +134,7 @@ impl RenderKey {
             banner: Banner::of(model),
             lesson: model.learning.clone(),
             event_list: model.listing.clone(),
+            decision: model.inside.shown.as_ref().and_then(|it| Some(it.event.as_ref()?.id)),
         }
     }
 }
@@ -123,6 +144,7 @@ impl PartialEq for RenderKey {
         Rc::ptr_eq(&self.frame, &other.frame)
             && self.shows_suggestion == other.shows_suggestion
             && self.banner == other.banner
+            && self.decision == other.decision
             && Rc::ptr_eq(&self.lesson, &other.lesson)
             && Rc::ptr_eq(&self.event_list, &other.event_list)
             && (self.playing, self.script_progress, self.digits)
@@ -330,6 +352,7 @@ fn sync_views(model: &mut Model, wall: Option<f64>) {
         model.reading.told = model.telling.told.clone();
     }
     history::sync(model, wall);
+    inside::sync(model, wall);
     if Rc::ptr_eq(&model.reading.frame, &model.frame) {
         event_list::sync(model);
     }
@@ -366,6 +389,7 @@ fn is_seek(msg: &Msg) -> bool {
             | Msg::Seek(_)
             | Msg::GoTo(_)
             | Msg::BeforeViolation
+            | Msg::Stage(StageMsg::Inside(InsideMsg::Step(_) | InsideMsg::Follow(_) | InsideMsg::Visit(..)))
     )
 }
 
@@ -406,6 +430,11 @@ fn tick(model: &mut Model, wall: f64) {
 
 /// Handles Page Up and Page Down: moves through the lesson's steps, or else through the run's notes, or a script's lines.
 fn on_page_key(model: &mut Model, direction: Direction) {
+    // A lesson or a story keeps the clicker, unless the class is guessing.
+    let is_told = !matches!(model.layout().narrator, None | Some(Narrator::Card)) || model.screen.embedded;
+    if inside::current(model).is_some() && (model.inside.guesses_first || !is_told) {
+        return inside::update(model, InsideMsg::Step(direction));
+    }
     if article::pass_page_key(model, direction) {
         return;
     }

@@ -141,7 +141,7 @@ fn items(topic: Topic, plain: bool) -> Vec<(Html, &'static str)> {
                 phrase!("legend.sends_data").text(),
             ),
             (message(Shape::Yes { is_pre: false }, ""), phrase!("legend.receipt").text()),
-            (message(Shape::No, ""), phrase!("legend.refusal").text()),
+            (message(Shape::Mismatch, ""), phrase!("legend.mismatch").text()),
             (drawing(lost(&Form::new(Shape::Heartbeat, ""), false)), phrase!("legend.lost").text()),
         ],
         Topic::Election => vec![
@@ -192,8 +192,16 @@ fn answer(is_yes: bool) -> Html {
 
 fn count() -> Html {
     let got = vec![String::new()];
-    let count =
-        CountMark { got, needed: 2, voters: 3, lead: "", group: None, is_pre: false, detail: Detail::Dots };
+    let count = CountMark {
+        got,
+        needed: 2,
+        voters: 3,
+        refused: 0,
+        lead: "",
+        group: None,
+        is_pre: false,
+        detail: Detail::Dots,
+    };
     drawing(html! { <g transform="translate(-24 0)">{ count.draw_sample(14.0) }</g> })
 }
 

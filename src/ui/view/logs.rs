@@ -116,7 +116,7 @@ fn use_logs(props: &Props, has_terms: bool) -> Html {
     html! {
         <section class={classes!("log", has_own_rows.then_some("own-rows"), (!has_braces).then_some("no-braces"))} ref={node}>
             <i class="room-probe" ref={room_probe}></i><i class="letter-probe" ref={letter_probe}></i>
-            { header(&table, *plain, &turn) }
+            { header(&table, *plain, *quiz, &turn) }
             <div class="log-rows" tabindex="0" onclick={on_click(send, &turn)} onwheel={on_wheel(&table, &turn)}>
                 { draw_table(&table, (letters, letter), *selection, &[]) }
             </div>
@@ -125,7 +125,7 @@ fn use_logs(props: &Props, has_terms: bool) -> Html {
 }
 
 /// Draws the title, what the marks mean, and the buttons that lead to hidden entries.
-fn header(table: &LogTable, is_plain: bool, turn: &Callback<Option<Index>>) -> Html {
+fn header(table: &LogTable, is_plain: bool, is_quiz: bool, turn: &Callback<Option<Index>>) -> Html {
     let link = |label: String, to: Option<Index>| {
         html! { <button class="link-button" onclick={turn.reform(move |_| to)}>{ label }</button> }
     };
@@ -134,6 +134,10 @@ fn header(table: &LogTable, is_plain: bool, turn: &Callback<Option<Index>>) -> H
         |line: &LogLine| line.cells.iter().any(|cell| matches!(cell, LogCell::Entry { key: Some(_), .. }));
     let has_key =
         table.hidden == (0, 0) && table.groups.iter().flat_map(|group| &group.rows).any(has_commands);
+    let shows_repeat = |line: &LogLine| {
+        table.columns.iter().zip(&line.cells).any(|(column, cell)| table.original_of(*column, cell).is_some())
+    };
+    let has_repeat = !is_quiz && table.groups.iter().flat_map(|group| &group.rows).any(shows_repeat);
     let subtitle = match table.columns.iter().filter(|column| !column.has_label).count() {
         0 if !table.has_terms => phrase!("log.subtitle"),
         squares if !table.has_terms && squares < table.columns.len() => phrase!("log.terms.some"),
@@ -142,10 +146,12 @@ fn header(table: &LogTable, is_plain: bool, turn: &Callback<Option<Index>>) -> H
     html! {
         <header>
             <h2>{ phrase!("log.title").text() }</h2>
-            if !is_plain {
+            if has_repeat {
+                <ul class="pointers"><li><i class="entry repeated"></i>{ phrase!("log.key.repeat").text() }</li></ul>
+            } else if !is_plain {
                 <ul class="pointers">{ legend_items() }</ul>
             } else if has_key && table.columns.iter().all(|column| column.has_label || column.count > 1) {
-                <ul class="pointers">{ state_items() }</ul>
+                <ul class="pointers">{ state_items() }<li class="crown-key">{ row::crown() }{ phrase!("log.key.crown").text() }</li></ul>
             } else {
                 <span>{ subtitle.text() }</span>
             }
@@ -175,7 +181,7 @@ pub(crate) fn draw_table(
         |it: &Column| ((it.letters as f64 + if it.has_label { 0.0 } else { stretch }) * letter) as usize;
     let heading = |column: &Column| {
         let fold = (column.count > 1).then(|| column.index.to_string());
-        html! { <th scope="col" width={width(column).to_string()} data-fold={fold}><small>{ column.heading() }</small></th> }
+        html! { <th scope="col" width={width(column).to_string()} data-fold={fold}><small>{ table.heading(*column) }</small></th> }
     };
     let group = |(nth, it): (usize, &LogGroup)| {
         let braced = table.columns[..it.saved].iter().map(width).sum();

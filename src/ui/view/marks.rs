@@ -132,8 +132,15 @@ fn discs(scene: &Scene, plan: &Plan) -> Html {
 }
 
 fn sample_labels(scene: &Scene, tallies: &Tallies, layout: &Layout) -> Html {
-    let facts =
-        Facts { scene, tallies, groups: &[], plan: &layout.plan, is_plain: false, is_real_time: true };
+    let facts = Facts {
+        activities: &[],
+        scene,
+        tallies,
+        groups: &[],
+        plan: &layout.plan,
+        is_plain: false,
+        is_real_time: true,
+    };
     labels::view(&labels::place(&facts.list_wishes(), layout, &[]), layout.plan.scale.font)
 }
 

@@ -24,6 +24,7 @@ pub mod menu;
 pub mod message_dots;
 pub(crate) mod message_drag;
 pub mod messages;
+mod outline;
 pub mod picture;
 pub mod scene;
 pub mod scenery;
@@ -41,6 +42,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::check::Invariant;
+use crate::facts::{Activity, list_activities};
 use crate::raft::note::{CommittedBy, Note};
 use crate::raft::{Micros, ServerId, Time};
 use crate::recording::Frame;
@@ -188,7 +190,10 @@ pub fn Ring(props: &Props) -> Html {
     let tallies = shown_tallies(props, !is_slow);
     let bubble_at = bubble.as_ref().and_then(|(server, _)| plan.at((*server).into()));
     let voters = voter_groups(&props.frame.cluster);
+    let mut activities = list_activities(&props.frame.cluster, props.now, !props.playing);
+    activities.retain(|(_, it)| !(props.quiz && matches!(it, Activity::AwaitsDisk { .. })));
     let facts = Facts {
+        activities: &activities,
         scene: &scene,
         tallies: &tallies,
         groups: &voters,

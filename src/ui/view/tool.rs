@@ -1,6 +1,7 @@
 //! The one open tool: a head that chooses or closes it, and its content.
 
 pub(crate) mod editor;
+mod inside;
 mod settings;
 
 use wasm_bindgen::JsCast;
@@ -11,7 +12,6 @@ use crate::recording::link::locks::{Lock, Locks};
 use crate::story;
 use crate::ui::base::ids::OPEN_TAB_ID;
 use crate::ui::base::moment::Moment;
-use crate::ui::base::selection::Selection;
 use crate::ui::browser::document;
 use crate::ui::draw::icons::{self, OutlineIcon};
 use crate::ui::state::model::Model;
@@ -26,7 +26,7 @@ use crate::ui::view::events::Events;
 use crate::ui::view::figures::Figures;
 use crate::ui::view::rules::Rules;
 use crate::ui::view::stage::{data, field};
-use crate::ui::view::{branches, diagram, health, inspector, legend, why};
+use crate::ui::view::{branches, diagram, health, legend, why};
 use crate::words::language::{phrase, translate};
 
 const OPEN_FOLD_ID: &str = "open-fold";
@@ -52,7 +52,7 @@ pub(crate) fn name(tool: Tool) -> &'static str {
 pub(crate) fn view(tool: Tool, model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <section class="tool" aria-label={name(tool)} data-tool={tool.id()}>
-            <h2 class="out-of-sight">{ name(tool) }</h2>
+            <h2 class="out-of-sight" id={OPEN_TAB_ID} tabindex="-1">{ name(tool) }</h2>
             if !model.shows_puzzles() {
                 <Head {tool} picture={model.layout().picture} can_edit_logs={network::is_offered(model)} send={send.clone()} />
             }
@@ -88,7 +88,7 @@ fn Head(HeadProps { tool, picture, can_edit_logs, send }: &HeadProps) -> Html {
     };
     html! {
         <div class="tool-head">
-            <select id={OPEN_TAB_ID} ref={node} aria-label={phrase!("tool.all").text()} {onchange}>{ for Tool::ALL.map(option) }</select>
+            <select ref={node} aria-label={phrase!("tool.all").text()} {onchange}>{ for Tool::ALL.map(option) }</select>
             if let Some(label) = other_picture { { button("link-button swap", label.text(), Msg::Stage(StageMsg::SwapPicture), send) } }
             { icon_button("btn plain", icons::close(), phrase!("tool.close").text(), Msg::Stage(StageMsg::CloseDialog), send) }
         </div>
@@ -99,7 +99,7 @@ fn content(tool: Tool, model: &Model, send: &Callback<Msg>) -> Html {
     let moment = Moment(model.frame.clone());
     match tool {
         Tool::Commands => unless_locked(Lock::Console, model.locks, commands(model, send)),
-        Tool::Inside => inside(model, send),
+        Tool::Inside => inside::view(model, send),
         Tool::Why => explanation(model, send),
         Tool::Events => events(model, send),
         Tool::Settings => settings::view(model, send),
@@ -130,16 +130,6 @@ fn commands(model: &Model, send: &Callback<Msg>) -> Html {
                 <label class="exactly"><input type="checkbox" checked={model.screen.runs_lines_exactly} {onchange} />{ phrase!("tool.exactly").text() }</label>
             }
         </>
-    }
-}
-
-fn inside(model: &Model, send: &Callback<Msg>) -> Html {
-    let server = model.selected_server().filter(|id| model.selection == Some(Selection::Server(*id)));
-    let portrait = server
-        .filter(|_| !model.has_paper_words() && !model.learning.is_asking())
-        .map(|id| story::portrait(&model.frame.cluster, model.player.events(), id));
-    html! {
-        <inspector::Details moment={Moment(model.frame.clone())} trails={model.trails.clone()} selection={model.selection} {portrait} send={send.clone()} />
     }
 }
 

@@ -10,6 +10,7 @@
 //! | `menu S1 Reconnect` | presses an item in a server's menu |
 //! | `play 100ms` | plays as the page does, so that waiting commands are sent |
 //! | `back 100ms` | goes back in time |
+//! | `inside S1`, `next decision` | opens the close-up, or steps in it, and adds it to the views |
 //! | `reload`, `share` | opens the saved run, or a link to the playhead, in a new page |
 //! | `why S1`, `why c1`, `menu S1`, `roles` | adds that explanation, that menu, or the roles in the paper's words to the views |
 
@@ -20,11 +21,14 @@ use std::path::Path;
 
 use crate::raft::{Micros, ServerId, Time};
 use crate::story::{self, Action};
+use crate::ui::base::direction::Direction;
 use crate::ui::state::console::command::run_command_line;
+use crate::ui::state::inside;
 use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::sharing::ShareMsg;
 use crate::ui::state::run::{action_list, saved_run};
+use crate::ui::state::types::inside::InsideMsg;
 use crate::ui::state::types::stage::StageMsg;
 use crate::ui::state::update::update;
 
@@ -100,6 +104,15 @@ fn run_step(model: &mut Model, step: &str) -> Option<String> {
         }
         ("menu", words) => return use_menu(model, words),
         ("why", party) => return Some(views::explain_party(model, party)),
+        ("inside", server) => {
+            inside::open(model, parse_server(server));
+            inside::sync(model, None);
+            return Some(views::close_up(model));
+        }
+        ("next", "decision") => {
+            inside::update(model, InsideMsg::Step(Direction::Onward));
+            return Some(views::close_up(model));
+        }
         ("roles", _) => return Some(views::roles_in_paper_words(model)),
         _ => assert!(run_command_line(model, step), "{step}: {:?}", model.talk.latest_error()),
     }

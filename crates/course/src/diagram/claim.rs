@@ -266,7 +266,17 @@ impl LeadershipClaim {
     fn describe(self, id: ServerId, style: Style) -> Wording {
         let plain = |words: Phrase| one_line(Tone::Plain, words);
         let ballot = |candidate, is_pre, denial| {
-            plain(Ballot { voter: id, candidate, is_pre, denial, delivery: Delivery::Arrived }.describe())
+            plain(
+                Ballot {
+                    voter: id,
+                    candidate,
+                    is_pre,
+                    denial,
+                    delivery: Delivery::Arrived,
+                    is_link_reused: false,
+                }
+                .describe(),
+            )
         };
         match self {
             Self::AsksForVotes { is_pre: false } => {

@@ -1,6 +1,7 @@
 //! Finds places for the captions of one step, above or below their rows, or in the margin if time runs down.
 //! An older label is never moved.
 
+use super::claim::{Claim, LeadershipClaim};
 use super::figure::{Area, Caption, Figure, Label, Line, Tone};
 use super::step::Step;
 use crate::sim::statement::Party;
@@ -182,7 +183,20 @@ impl Room<'_> {
         let lefts = if caption.tone == Tone::Lasting { [(0, x + 2); 5] } else { lefts };
         // When rows are close together, a label below its row seems to belong to the next row, so that side costs more.
         let below_cost = if self.figure.style.row_distance < 3 * LINE_HEIGHT { ARROW_COST / 2 } else { 1 };
-        let sides = [(0, above), (below_cost, other)].into_iter();
+        // On the far side of its row, "voted for S4" would lie on the arrow to a rival.
+        let (above_cost, below_cost) = match caption.claim {
+            Some(Claim::Leadership(_, LeadershipClaim::GrantsVote { candidate, .. }))
+                if caption.is_needed =>
+            {
+                if self.figure.y(candidate.into()) < y {
+                    (0, 4 * ARROW_COST)
+                } else {
+                    (4 * ARROW_COST, 0)
+                }
+            }
+            Some(_) | None => (0, below_cost),
+        };
+        let sides = [(above_cost, above), (below_cost, other)].into_iter();
         sides.filter(move |(_, top)| *top > RIBBON_HEIGHT && top + height <= bottom).flat_map(
             move |(side, top)| lefts.map(|(cost, left)| (side + cost, Area { left, top, width, height })),
         )

@@ -248,7 +248,9 @@ impl Reader<'_> {
     fn add_view(&mut self, show: Option<Passage>, blocks: &[Block]) -> Option<Passage> {
         let Some(Block { argument, body, .. }) = self.unique_block(blocks, VIEW) else { return show };
         let Some(view) = View::named(&format!("{argument} {}", body.text)) else {
-            self.faults.push(body.fault_above("expected `ring` or `history` in a `view` block"));
+            self.faults.push(body.fault_above(
+                "expected `ring` or `history` in a `view` block, or a close-up such as `inside S2`",
+            ));
             return show;
         };
         let show = show.unwrap_or_else(|| Passage { text: String::new(), ..body.clone() });

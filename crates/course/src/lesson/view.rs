@@ -1,7 +1,9 @@
-//! The view that a step chooses: the ring or the History.
+//! The view that a step chooses: the ring, the History, or the ring with the close-up of a server.
 //!
 //! An author chooses the view with a `view` block. The choice is stored as a comment at the end of the step's script,
 //! so that the format of rendered lessons needs no new field.
+
+use crate::raft::ServerId;
 
 const COMMENT: &str = "# view: ";
 
@@ -10,11 +12,10 @@ pub enum View {
     #[default]
     Ring,
     History,
+    Inside(ServerId),
 }
 
 impl View {
-    const NAMES: [(View, &str); 2] = [(View::Ring, "ring"), (View::History, "history")];
-
     /// Returns the view that a step's script chooses; `None` if the step keeps the previous step's view.
     pub fn of(script: &str) -> Option<View> {
         View::named(script.lines().next_back()?.strip_prefix(COMMENT)?)
@@ -26,13 +27,25 @@ impl View {
     }
 
     pub(super) fn named(name: &str) -> Option<View> {
-        View::NAMES.into_iter().find(|(_, own)| name.trim().eq_ignore_ascii_case(own)).map(|(view, _)| view)
+        match name.to_ascii_lowercase().split_whitespace().collect::<Vec<_>>()[..] {
+            ["ring"] => Some(View::Ring),
+            ["history"] => Some(View::History),
+            ["inside", server] => {
+                Some(View::Inside(ServerId(server.strip_prefix('s')?.parse().ok().filter(|n| *n > 0)?)))
+            }
+            _ => None,
+        }
     }
 
     /// Returns a script that also chooses this view.
     #[cfg(feature = "texts")]
     pub(super) fn add_to(self, script: &str) -> String {
         let end = if script.is_empty() || script.ends_with('\n') { "" } else { "\n" };
-        format!("{script}{end}{COMMENT}{}", View::NAMES[self as usize].1)
+        let name = match self {
+            View::Ring => "ring".into(),
+            View::History => "history".into(),
+            View::Inside(id) => format!("inside {id}"),
+        };
+        format!("{script}{end}{COMMENT}{name}")
     }
 }

@@ -13,6 +13,7 @@ use crate::host::apply_to;
 use crate::raft::log::{Log, Payload};
 use crate::raft::{Index, Micros, ServerId};
 use crate::sim::cluster::Cluster;
+use crate::sim::machine::Machine;
 use crate::store::{self, Bytes, Command, Contents, Store, StoredRecord, text};
 use crate::words;
 use crate::words::language::{Phrase, Slot, phrase};
@@ -344,6 +345,31 @@ fn time_left(cluster: &Cluster, record: &StoredRecord, store: &Store) -> Option<
         true => phrase!("data.overdue"),
         false => phrase!("data.left", time = words::span(Micros(deadline.saturating_sub(store.clock())))),
     })
+}
+
+/// Names the first values in a server's snapshot, or the size of a snapshot that is too large to decode for every picture.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn describe_snapshot(machine: &Machine) -> String {
+    const MAX_DECODED_BYTES: usize = 1_000;
+    const MAX_NAMED_KEYS: usize = 3;
+    const MAX_NAME_LETTERS: usize = 10;
+    let snapshot = machine.host.as_ref().map_or(&machine.disk.durable.snapshot, |host| &host.server.snapshot);
+    let Some(data) = snapshot.as_ref().map(|it| &it.data) else { return String::new() };
+    if data.len() > MAX_DECODED_BYTES {
+        return format!("{} kB", data.len() / 1_000);
+    }
+    let store = Store::from_snapshot(data).unwrap_or_default();
+    let mut records = store.all_stored();
+    let mut parts = Vec::new();
+    for (key, record) in records.by_ref().take(MAX_NAMED_KEYS) {
+        parts.push(format!(
+            "{} = {}",
+            text::cut(&text::escaped(key), MAX_NAME_LETTERS),
+            print(&record.value, MAX_NAME_LETTERS)
+        ));
+    }
+    parts.extend(records.next().map(|_| "…".into()));
+    parts.join(", ")
 }
 
 /// Prints the beginning of a value, without reading the rest.

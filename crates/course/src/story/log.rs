@@ -4,15 +4,20 @@
 mod columns;
 mod labels;
 
+use super::data::describe_snapshot;
 use super::outsiders::outsider_label;
 use super::sides::sides;
 use super::tallies::CountRow;
-use crate::facts::{SavedEntries, Status, highest_index, is_old_leader, list_receipts, log_of as log};
+use crate::facts::{
+    Repeat, RepeatedEntry, SavedEntries, Status, highest_index, is_old_leader, list_receipts, list_repeats,
+    log_of as log,
+};
 use crate::raft::log::Log;
 use crate::raft::server::Role;
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
+use crate::store::text;
 use crate::words;
 use crate::words::language::{Phrase, phrase};
 
@@ -29,6 +34,8 @@ const RECEIPT_LETTERS: usize = 2;
 const MIN_LETTERS_WITH_ROLES: usize = 58;
 /// From this number of servers on, equal logs always share a row.
 const MIN_GROUPED_SERVERS: usize = 10;
+/// The number of entries, back from the last one in sight, among which repeated requests are marked.
+const MAX_SEARCHED_REPEATS: u64 = 24;
 
 /// The visible part of all logs.
 #[derive(Clone, Debug, PartialEq)]
@@ -45,6 +52,8 @@ pub struct LogTable {
     pub groups: Vec<LogGroup>,
     /// Whether the roles need room for the word "pre-candidate".
     pub has_precandidates: bool,
+    /// The entries whose request is also in an earlier entry, oldest first.
+    pub repeats: Vec<RepeatedEntry>,
 }
 
 /// The logs on one side of a wall.
@@ -79,6 +88,8 @@ pub struct LogLine {
     pub pointers: Pointers,
     /// The term of the last entry in the server's snapshot; zero if the server has no snapshot.
     pub snapshot_term: Term,
+    /// The data in that snapshot, such as `p = 7, q = 2`; empty if the snapshot isn't in sight.
+    pub snapshot_data: String,
 }
 
 /// The indexes of Figure 2 that point into a log. All are `None` in everyday words.
@@ -147,7 +158,7 @@ impl LogTable {
         let has_precandidates = room.has_paper_words && cluster.settings.server.prevote;
         let (with_roles, is_whole) = fit(role_letters(has_precandidates));
         let has_roles = is_whole || room.letters >= MIN_LETTERS_WITH_ROLES || count >= MIN_GROUPED_SERVERS;
-        let columns = if has_roles { with_roles } else { fit(NAME_LETTERS).0 };
+        let mut columns = if has_roles { with_roles } else { fit(NAME_LETTERS).0 };
 
         let mut groups: Vec<LogGroup> = sides.iter().map(|side| builder.group(side, &columns)).collect();
         if shares_rows {
@@ -155,7 +166,36 @@ impl LogTable {
         }
         let ends = columns.first().zip(columns.last());
         let hidden = ends.map_or((0, 0), |(first, last)| (first.first().0 - 1, builder.end.0 - last.index.0));
-        LogTable { columns, hidden, has_roles, has_terms: room.shows_terms(), groups, has_precandidates }
+        let head = if has_roles { role_letters(has_precandidates) } else { NAME_LETTERS };
+        for row in groups.iter().flat_map(|group| &group.rows).filter(|row| !row.snapshot_data.is_empty()) {
+            columns::widen_snapshot(&mut columns, row, room.letters.saturating_sub(head + RECEIPT_LETTERS));
+        }
+        LogTable {
+            columns,
+            hidden,
+            has_roles,
+            has_terms: room.shows_terms(),
+            groups,
+            has_precandidates,
+            repeats: builder.repeats,
+        }
+    }
+
+    /// Returns what is written above a column: its indexes, and which entry it repeats.
+    pub fn heading(&self, column: Column) -> String {
+        match self.repeats.iter().find(|it| it.index == column.index && column.count == 1 && column.has_label)
+        {
+            Some(repeat) => name_repeat(repeat),
+            None => column.heading(),
+        }
+    }
+
+    /// Returns the index of the entry that a cell repeats without effect; `None` for any other cell.
+    pub fn original_of(&self, column: Column, cell: &LogCell) -> Option<Index> {
+        let LogCell::Entry { term, .. } = cell else { return None };
+        let is_here =
+            |it: &&RepeatedEntry| (it.index, it.term, it.effect) == (column.index, *term, Repeat::Recognised);
+        Some(self.repeats.iter().find(is_here).filter(|_| column.count == 1)?.original)
     }
 
     /// Returns the number of rows, braces and walls.
@@ -171,6 +211,29 @@ impl LogTable {
     /// Returns the width of the servers' names and roles, in characters.
     pub fn head_letters(&self) -> usize {
         if self.has_roles { role_letters(self.has_precandidates) } else { NAME_LETTERS }
+    }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn name_repeat(repeat: &RepeatedEntry) -> String {
+    phrase!("log.repeats", index = repeat.index, original = repeat.original).to_string()
+}
+
+impl LogLine {
+    /// Returns the words on the snapshot, in at most this many characters.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn snapshot_label(&self, letters: usize) -> String {
+        let name = phrase!("log.snapshot.short").text();
+        if letters >= words::count_letters(&format!("{name}: x = 1…")) && !self.snapshot_data.is_empty() {
+            // A wide character takes two places.
+            let whole = format!("{name}: {}", self.snapshot_data);
+            text::cut(
+                &whole,
+                letters.saturating_sub(words::count_letters(&whole).saturating_sub(whole.chars().count())),
+            )
+        } else {
+            name.into()
+        }
     }
 }
 
@@ -190,6 +253,7 @@ struct Builder<'a> {
     leader: Option<ServerId>,
     end: Index,
     has_crowns: bool,
+    repeats: Vec<RepeatedEntry>,
 }
 
 impl<'a> Builder<'a> {
@@ -200,7 +264,11 @@ impl<'a> Builder<'a> {
         let servers = cluster.machines.keys().copied().filter(is_shown).collect();
         let has_crowns = !cluster.machines.values().map(log).any(labels::has_placeholders);
         let (leader, end) = (cluster.leader(), highest_index(cluster));
-        Builder { cluster, room, saved, servers, leader, end, has_crowns }
+        let last = room.until.unwrap_or(end).0;
+        let newest = cluster.machines.values().map(log).max_by_key(|it| (it.last_term(), it.last_index()));
+        let range = last.saturating_sub(MAX_SEARCHED_REPEATS)..=last;
+        let repeats = newest.map(|log| list_repeats(cluster, log, range)).unwrap_or_default();
+        Builder { cluster, room, saved, servers, leader, end, has_crowns, repeats }
     }
 
     fn machines(&self) -> impl Iterator<Item = &'a Machine> {
@@ -303,6 +371,11 @@ impl<'a> Builder<'a> {
             conflict: columns.iter().map(|column| column.index).find(differs).filter(|_| !self.room.is_quiz),
             pointers: self.pointers(id),
             snapshot_term: own.prefix.term,
+            snapshot_data: if columns.first().is_some_and(|it| it.index <= own.prefix.index) {
+                describe_snapshot(machine)
+            } else {
+                String::new()
+            },
         }
     }
 

@@ -1,7 +1,9 @@
 //! The sides of a network partition, and which of them can commit.
 
 use super::scene::Scene;
-use crate::facts::{Majority, Turnout, VoterSet, leadership, newest_log, prospects};
+use crate::facts::{
+    Activity, Majority, Turnout, VoterSet, leadership, list_activities, newest_log, prospects,
+};
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::words;
@@ -106,7 +108,13 @@ fn judge_prospects(cluster: &Cluster, servers: &[ServerId], has_majority: bool) 
         (true, false)
             if !has_leader && scene.will_save(cluster) && prospects::can_elect(cluster, &is_here) =>
         {
-            phrase!("side.can_elect")
+            let refuses =
+                |(id, it): &(ServerId, Activity)| is_here(*id) && matches!(it, Activity::RefusesVotes(_));
+            if list_activities(cluster, cluster.now, true).iter().any(refuses) {
+                phrase!("side.can_elect.later")
+            } else {
+                phrase!("side.can_elect")
+            }
         }
         (true, _) => phrase!("side.majority"),
         (false, false) if prospects::is_hopeless(cluster, &is_here) => phrase!("side.cannot_save"),

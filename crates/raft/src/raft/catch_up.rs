@@ -13,6 +13,7 @@ use super::configuration::Configuration;
 use super::log::Payload;
 use super::membership::{Change, wanted_learners};
 use super::note::{GivenUp, Note};
+use super::observation::Check;
 use super::options::{Changes, Membership};
 use super::progress::Leader;
 use super::quorum::majority;
@@ -175,11 +176,13 @@ impl Server {
         if catch_up.ready {
             return self.finish_catch_up(context);
         }
-        if !catch_up
+        let are_ready = catch_up
             .servers
             .iter()
-            .all(|id| self.holds(*id, catch_up.target) && self.is_taken_as_up(*id, now))
-        {
+            .all(|id| self.holds(*id, catch_up.target) && self.is_taken_as_up(*id, now));
+        let lowest = catch_up.servers.iter().filter_map(|id| Some(self.progress(*id)?.match_index)).min();
+        context.check(Check::LearnerIsCaughtUp, are_ready, [lowest.unwrap_or_default().0, catch_up.target.0]);
+        if !are_ready {
             return;
         }
         let Role::Leader(leader) = &mut self.role else { return };
@@ -222,7 +225,12 @@ impl Server {
     /// Gives up a change that takes too long. One that is in the log already is taken back.
     pub(super) fn give_up_change(&mut self, context: &mut StepContext) {
         let Role::Leader(leader) = &self.role else { return };
-        if leader.catch_up.as_ref().is_some_and(|c| context.now >= self.catch_up_deadline(leader, c)) {
+        let deadline = leader.catch_up.as_ref().map(|c| self.catch_up_deadline(leader, c));
+        let is_late = deadline.is_some_and(|deadline| context.now >= deadline);
+        if let Some(deadline) = deadline {
+            context.check(Check::ChangeIsInTime, !is_late, [context.now.0, deadline.0]);
+        }
+        if is_late {
             self.give_up_catch_up(context);
         } else if leader
             .changed_at

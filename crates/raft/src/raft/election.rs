@@ -6,6 +6,7 @@
 
 use super::message::{Message, RequestVote, TimeoutNow, VoteReply};
 use super::note::{Denial, Ignored, Note, Withheld};
+use super::observation::{Check, number};
 use super::progress::Leader;
 use super::quorum::{self, Quorum};
 use super::rules::Rule;
@@ -19,7 +20,7 @@ impl Server {
         if self.is_leader() {
             return;
         }
-        if let Some(why) = self.reason_to_skip_election() {
+        if let Some(why) = self.check_candidacy(context) {
             context.note(Note::ElectionWithheld { why });
             self.reset_election_timer(context.now, context.rng);
         } else if self.options.prevote && self.rules.keep(Rule::PreVote) {
@@ -31,13 +32,19 @@ impl Server {
 
     /// A leader that hands over tells this server to begin an election at once (D 3.10).
     pub(super) fn on_timeout_now(&mut self, from: ServerId, order: TimeoutNow, context: &mut StepContext) {
-        if order.term < self.current_term {
+        if self.is_outdated(order.term, context) {
             context.note(Note::StaleIgnored { from, term: order.term });
-        } else if let Some(why) = self.reason_to_skip_election() {
+        } else if let Some(why) = self.check_candidacy(context) {
             context.note(Note::ElectionWithheld { why });
         } else if !self.is_leader() {
             self.start_election(true, context);
         }
+    }
+
+    fn check_candidacy(&self, context: &mut StepContext) -> Option<Withheld> {
+        let reason = self.reason_to_skip_election();
+        context.check(Check::MayStand, reason.is_none(), []);
+        reason
     }
 
     /// Returns why this server may not start an election: it is a learner, or it knows that its removal is committed.
@@ -114,7 +121,7 @@ impl Server {
             // Figure 2, all servers: adopt a higher term. That clears `votedFor`, so it comes before the decision.
             self.see_term(request.term, to, false, context);
         }
-        let denial = if near { Some(Denial::LeaderNear) } else { self.vote_denial(&request) };
+        let denial = if near { Some(Denial::LeaderNear) } else { self.vote_denial(&request, context) };
         match denial {
             Some(why) => {
                 context.note(Note::VoteDenied { to, term: request.term, pre: false, why });
@@ -136,7 +143,7 @@ impl Server {
     pub(super) fn on_pre_vote(&mut self, request: RequestVote, context: &mut StepContext) {
         let to = request.candidate_id;
         let near = self.leader_is_near(context);
-        let denial = if near { Some(Denial::LeaderNear) } else { self.vote_denial(&request) };
+        let denial = if near { Some(Denial::LeaderNear) } else { self.vote_denial(&request, context) };
         let note = match denial {
             Some(why) => Note::VoteDenied { to, term: request.term, pre: true, why },
             None => Note::VoteGranted { to, term: request.term, pre: true },
@@ -148,12 +155,15 @@ impl Server {
     }
 
     /// Whether this server believes that a leader is alive. If so, it grants no vote (D 4.2.3).
-    fn leader_is_near(&self, context: &StepContext) -> bool {
-        if !self.options.stickiness || !self.rules.keep(Rule::LeaderStickiness) {
+    fn leader_is_near(&self, context: &mut StepContext) -> bool {
+        if !self.options.stickiness {
             return false;
         }
         let shortest = self.options.election_timeout.0;
-        self.is_leader() || self.heard_leader_at.is_some_and(|heard| context.now < heard + shortest)
+        let is_near =
+            self.is_leader() || self.heard_leader_at.is_some_and(|heard| context.now < heard + shortest);
+        self.observe_stickiness(is_near, context);
+        is_near && self.rules.keep(Rule::LeaderStickiness)
     }
 
     /// Whether a leader's lease may rely on this server's election timer not firing yet (D 6.4.1).
@@ -166,17 +176,17 @@ impl Server {
     ///
     /// A server votes for one candidate in a term, and any two majorities share a server, so two candidates can't both
     /// win that term. The same candidate gets the vote again if it asks again, because the first reply may be lost.
-    fn vote_denial(&self, request: &RequestVote) -> Option<Denial> {
-        if self.is_stale(request.term) {
+    fn vote_denial(&self, request: &RequestVote, context: &mut StepContext) -> Option<Denial> {
+        if self.is_stale(request.term, context) {
             return Some(Denial::StaleTerm);
         }
         // The server hasn't voted in a later term yet, so its current vote doesn't block a PreVote for one.
         let voted_for = self.voted_for.filter(|_| request.term <= self.current_term);
-        match voted_for {
-            Some(other) if other != request.candidate_id && self.rules.keep(Rule::OneVoteATerm) => {
-                Some(Denial::AlreadyVoted(other))
-            }
-            _ => self.log_denial(request),
+        let rival = voted_for.filter(|other| *other != request.candidate_id);
+        context.check(Check::VoteIsFree, rival.is_none(), [number(voted_for)]);
+        match rival {
+            Some(other) if self.rules.keep(Rule::OneVoteATerm) => Some(Denial::AlreadyVoted(other)),
+            _ => self.log_denial(request, context),
         }
     }
 
@@ -185,29 +195,39 @@ impl Server {
     /// A committed entry is on a majority, and a winner needs the votes of a majority, so at least one of its voters
     /// has that entry. This check makes that voter refuse a candidate without the entry. So every leader begins its
     /// term with all committed entries.
-    fn log_denial(&self, request: &RequestVote) -> Option<Denial> {
-        if !self.rules.keep(Rule::VoteForFreshLog) {
-            return None;
-        }
+    fn log_denial(&self, request: &RequestVote, context: &mut StepContext) -> Option<Denial> {
+        let compares = self.rules.keep(Rule::VoteForFreshLog);
         let (own_term, own_index) = (self.log.last_term(), self.log.last_index());
         let (term, index) = (request.last_log_term, request.last_log_index);
         // The last term counts before the length: a deposed leader may have a long log of uncommitted entries.
         let by_term = self.rules.keep(Rule::FreshByTerm);
+        let is_older = term < own_term;
+        context.check(Check::LastTermIsFresh, !is_older, [term.0, own_term.0]);
         if by_term && term != own_term {
             let older = Denial::OlderLastTerm { own: own_term, theirs: term };
-            return (term < own_term).then_some(older);
+            return (compares && is_older).then_some(older);
         }
         let by_length = self.rules.keep(Rule::FreshByLength) || !by_term;
         let shorter = Denial::ShorterLog { own: own_index, theirs: index };
-        (by_length && index < own_index).then_some(shorter)
+        let is_shorter = index < own_index;
+        context.check(Check::LogIsLongEnough, !is_shorter, [index.0, own_index.0]);
+        (compares && by_length && is_shorter).then_some(shorter)
     }
 
     /// If votes received from majority of servers: become leader (Figure 2, candidates).
     pub(super) fn on_vote_reply(&mut self, from: ServerId, reply: VoteReply, context: &mut StepContext) {
-        if !reply.vote_granted || !matches!(self.role, Role::Candidate { .. }) {
+        let is_candidate = matches!(self.role, Role::Candidate { .. });
+        context.check(Check::IsCandidate, is_candidate, []);
+        if !is_candidate {
             return;
         }
-        if reply.term != self.current_term && self.rules.keep(Rule::CountOwnTermVotes) {
+        context.check(Check::VoteIsGranted, reply.vote_granted, []);
+        if !reply.vote_granted {
+            return;
+        }
+        let is_of_this_term = reply.term == self.current_term;
+        context.check(Check::VoteIsOfThisTerm, is_of_this_term, [reply.term.0, self.current_term.0]);
+        if !is_of_this_term && self.rules.keep(Rule::CountOwnTermVotes) {
             context.note(Note::VoteIgnored { from, why: Ignored::OlderTerm });
         } else {
             self.count_vote(from, context);
@@ -215,13 +235,22 @@ impl Server {
     }
 
     pub(super) fn on_pre_vote_reply(&mut self, from: ServerId, reply: VoteReply, context: &mut StepContext) {
-        if !reply.vote_granted || !matches!(self.role, Role::PreCandidate { .. }) {
+        let is_candidate = matches!(self.role, Role::PreCandidate { .. });
+        context.check(Check::IsCandidate, is_candidate, []);
+        if !is_candidate {
+            return;
+        }
+        context.check(Check::VoteIsGranted, reply.vote_granted, []);
+        if !reply.vote_granted {
             return;
         }
         // A granted reply echoes the proposed term. An injected reply has request number 0, which matches any round.
-        if reply.term != self.current_term.next() {
+        let is_of_next_term = reply.term == self.current_term.next();
+        let is_of_this_round = reply.number == self.pre_vote || reply.number == 0;
+        context.check(Check::PreVoteIsOfThisRound, is_of_next_term && is_of_this_round, []);
+        if !is_of_next_term {
             context.note(Note::VoteIgnored { from, why: Ignored::OlderTerm });
-        } else if reply.number != self.pre_vote && reply.number != 0 {
+        } else if !is_of_this_round {
             context.note(Note::VoteIgnored { from, why: Ignored::OlderQuestion });
         } else {
             self.count_vote(from, context);
@@ -235,7 +264,9 @@ impl Server {
             Role::PreCandidate { votes } => (votes, true),
             _ => return,
         };
-        if once && votes.contains(&from) {
+        let is_counted = votes.contains(&from);
+        context.check(Check::VoteIsNew, !is_counted, [from.0.into()]);
+        if once && is_counted {
             context.note(Note::VoteIgnored { from, why: Ignored::CountedAlready });
             return;
         }
@@ -243,7 +274,9 @@ impl Server {
         let votes = votes.clone();
         let (got, needed) = Quorum::new(self.configuration(), self.id, self.rules).votes(&votes);
         context.note(Note::VoteCounted { from, votes: got, needed, pre });
-        if got >= needed || !self.rules.keep(Rule::MajorityElects) {
+        let has_majority = got >= needed;
+        context.check(Check::HasMajorityOfVotes, has_majority, [got as u64, needed as u64]);
+        if has_majority || !self.rules.keep(Rule::MajorityElects) {
             return if pre { self.start_election(false, context) } else { self.become_leader(context) };
         }
         let configuration = self.configuration();

@@ -6,6 +6,7 @@
 use super::log::Entry;
 use super::message::{AppendEntries, AppendEntriesReply, Message};
 use super::note::{CommittedBy, Note, Refusal};
+use super::observation::{Check, NONE};
 use super::rules::Rule;
 use super::server::{Role, Server};
 use super::step_context::StepContext;
@@ -16,12 +17,12 @@ impl Server {
     pub(super) fn on_append_entries(&mut self, request: AppendEntries, context: &mut StepContext) {
         let leader = request.leader_id;
         let (prev, prev_term) = (request.prev_log_index, request.prev_log_term);
-        if self.is_stale(request.term) {
+        if self.is_stale(request.term, context) {
             context.note(Note::Refused { leader, prev, prev_term, why: Refusal::StaleTerm });
             self.refuse_term(leader, context);
             return;
         }
-        if !self.yields_to_leader() {
+        if !self.yields_to_leader(context) {
             return;
         }
         self.heard_leader(leader, context);
@@ -41,25 +42,36 @@ impl Server {
 
     /// Whether this server accepts another as leader of its term. A candidate does (Figure 2, candidates). A leader
     /// only meets a second leader of its term if a rule is off.
-    fn yields_to_leader(&self) -> bool {
-        match self.role {
-            Role::Follower { .. } => true,
+    fn yields_to_leader(&self, context: &mut StepContext) -> bool {
+        let yields = match self.role {
+            Role::Follower { .. } => return true,
             Role::Candidate { .. } | Role::PreCandidate { .. } => self.rules.keep(Rule::CandidateYields),
             Role::Leader(_) => false,
-        }
+        };
+        context.check(Check::YieldsToLeader, yields, []);
+        yields
     }
 
     /// Whether the log contains an entry at prevLogIndex whose term matches prevLogTerm.
     fn check_previous(&self, prev: Index, prev_term: Term, context: &mut StepContext) -> Result<(), Refusal> {
         if prev < self.log.prefix.index && self.rules.keep(Rule::SnapshotCoversItsPrefix) {
+            context.check(Check::PreviousIsInSnapshot, true, [prev.0, self.log.prefix.index.0]);
             context.note(Note::PrefixCovered { prev, index: self.log.prefix.index });
             return Ok(());
         }
-        match self.log.term(prev) {
+        let own = self.log.term(prev);
+        let last = self.log.last_index();
+        let result = match own {
             Some(own) if own == prev_term => Ok(()),
             Some(own) => Err(Refusal::Conflict { own }),
-            None => Err(Refusal::Missing { last: self.log.last_index() }),
-        }
+            None => Err(Refusal::Missing { last }),
+        };
+        context.check(
+            Check::PreviousMatches,
+            result.is_ok(),
+            [prev.0, prev_term.0, last.0, own.map_or(NONE, |it| it.0)],
+        );
+        result
     }
 
     /// Returns the term of the conflicting entry and the first index it stores for that term (§5.3).
@@ -110,6 +122,7 @@ impl Server {
         let AppendEntries { leader_id: leader, prev_log_index: prev, leader_commit, number, .. } = request;
         let checked = Index(prev.0 + request.entries.len() as u64);
         let stored = self.store(prev, request.entries, context);
+        context.check(Check::EntriesAreNew, stored > 0, [stored as u64, checked.0 - prev.0]);
         context.note(Note::Accepted { leader, prev, last: checked, stored, end: self.log.last_index() });
         let acknowledged =
             if self.rules.keep(Rule::AcknowledgeWhatWasChecked) { checked } else { self.log.last_index() };
@@ -144,6 +157,11 @@ impl Server {
         } else {
             last
         };
+        context.check(
+            Check::LeaderCommitIsHigher,
+            leader_commit > self.commit_index,
+            [leader_commit.0, self.commit_index.0],
+        );
         self.commit(leader_commit.min(limit), CommittedBy::Leader(leader), context);
     }
 
@@ -163,8 +181,11 @@ impl Server {
     /// If an existing entry conflicts with a new one (same index but different terms), delete the
     /// existing entry and all that follow it; append any new entries not already in the log.
     fn store_one(&mut self, index: Index, entry: Entry, context: &mut StepContext) -> bool {
-        match self.log.term(index) {
-            Some(term) if term == entry.term => return false,
+        let own = self.log.term(index);
+        let conflicts = own.is_some_and(|term| term != entry.term);
+        context.check(Check::NoConflict, !conflicts, [index.0, entry.term.0, own.map_or(NONE, |it| it.0)]);
+        match own {
+            Some(_) if !conflicts => return false,
             Some(_) if !self.rules.keep(Rule::DeleteConflicts) => return false,
             Some(_) if !self.rules.keep(Rule::DeleteTheWholeTail) => {
                 self.log.replace(index, entry);

@@ -2,6 +2,7 @@
 
 use super::configuration::Configuration;
 use super::note::SteppedDown;
+use super::observation::{Check, NONE};
 use super::progress::Leader;
 use super::quorum::{Quorum, majority};
 use super::rules::Rule;
@@ -22,9 +23,10 @@ impl Server {
         self.check_quorum(context);
         self.give_up_transfer(context);
         self.give_up_change(context);
-        if let Role::Leader(leader) = &self.role
-            && context.now >= leader.heartbeat_deadline
-        {
+        let Role::Leader(leader) = &self.role else { return };
+        let is_due = context.now >= leader.heartbeat_deadline;
+        context.check(Check::HeartbeatIsDue, is_due, []);
+        if is_due {
             self.send_heartbeats(context);
         }
     }
@@ -39,9 +41,13 @@ impl Server {
 
     /// A leader that hears no majority for an election timeout steps down (D 6.2).
     pub(super) fn check_quorum(&mut self, context: &mut StepContext) {
-        if let Role::Leader(leader) = &self.role
-            && self.quorum_deadline(leader).is_some_and(|deadline| context.now >= deadline)
-        {
+        let Role::Leader(leader) = &self.role else { return };
+        let deadline = self.quorum_deadline(leader);
+        let is_alone = deadline.is_some_and(|deadline| context.now >= deadline);
+        if self.options.checkquorum {
+            context.check(Check::HearsMajority, !is_alone, [context.now.0, deadline.map_or(NONE, |it| it.0)]);
+        }
+        if is_alone {
             // If an unfinished change cost the majority, stepping down would leave the cluster stuck, so revert the
             // change instead. A removed server gets no messages, so its silence doesn't mean that it is down.
             let may_answer = |id: &&ServerId| {

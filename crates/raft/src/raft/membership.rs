@@ -13,6 +13,7 @@ use serde::{Deserialize, Serialize};
 use super::configuration::Configuration;
 use super::log::Payload;
 use super::note::{ChangeRefusal, GivenUp, Note, SteppedDown};
+use super::observation::{Check, Observer, number};
 use super::options::Membership;
 use super::progress::Progress;
 use super::rules::Rule;
@@ -45,8 +46,9 @@ impl Server {
         if self.configuration_to_revert_to(change).is_some() {
             return Ok(());
         }
-        self.may_change(change)?;
-        self.wanted_voters(change, self.configuration()).map(drop)
+        let nobody = &mut Observer::default();
+        self.may_change(change, nobody)?;
+        self.wanted_voters(change, self.configuration(), nobody).map(drop)
     }
 
     /// Begins a change of membership, or notes why not.
@@ -58,12 +60,13 @@ impl Server {
 
     fn try_change(&mut self, change: Change, context: &mut StepContext) -> Result<(), ChangeRefusal> {
         if let Some(previous) = self.configuration_to_revert_to(&change) {
+            context.check(Check::UndoesChange, true, []);
             self.go_back_to(previous, context);
             return Ok(());
         }
-        self.may_change(&change)?;
+        self.may_change(&change, &mut context.observer)?;
         let old = self.configuration().clone();
-        let voters = self.wanted_voters(&change, &old)?;
+        let voters = self.wanted_voters(&change, &old, &mut context.observer)?;
         let learners = wanted_learners(&change, &old, &voters);
         self.end_catch_up(GivenUp::Replaced, context);
         if voters == old.voters {
@@ -83,15 +86,25 @@ impl Server {
         Ok(())
     }
 
-    fn may_change(&self, change: &Change) -> Result<(), ChangeRefusal> {
+    fn may_change(&self, change: &Change, observer: &mut Observer) -> Result<(), ChangeRefusal> {
+        observer.check(Check::IsLeader, self.is_leader(), [number(self.leader())]);
         let Role::Leader(leader) = &self.role else { return Err(ChangeRefusal::NotLeader) };
+        observer.check(Check::NoTransfer, leader.transfer.is_none(), []);
         if self.takes_nothing_new(leader) {
             return Err(ChangeRefusal::Transferring);
         }
         let ends_catch_up = |c: &CatchUp| matches!(change, Change::Remove(id) if c.servers.contains(id));
-        if self.is_changing(leader.catch_up.as_ref().is_some_and(|c| !ends_catch_up(c))) {
+        let is_changing = self.is_changing(leader.catch_up.as_ref().is_some_and(|c| !ends_catch_up(c)));
+        observer.check(Check::NoChangeUnderWay, !is_changing, []);
+        if is_changing {
             return Err(ChangeRefusal::ChangePending);
         }
+        let term = self.log.term(self.commit_index).unwrap_or_default();
+        observer.check(
+            Check::MayChangeInTerm,
+            !self.awaits_own_commit(),
+            [self.commit_index.0, term.0, self.current_term.0],
+        );
         if self.awaits_own_commit() {
             return Err(ChangeRefusal::NothingCommitted);
         }
@@ -115,13 +128,14 @@ impl Server {
         &self,
         change: &Change,
         old: &Configuration,
+        observer: &mut Observer,
     ) -> Result<BTreeSet<ServerId>, ChangeRefusal> {
         let mut voters = old.voters.clone();
         let changes = match change {
             Change::Add { server, learner: true } => !old.contains(*server),
             Change::Add { server, learner: false } => voters.insert(*server),
             Change::Promote(server) => {
-                self.may_promote(*server, old)?;
+                self.may_promote(*server, old, observer)?;
                 voters.insert(*server)
             }
             Change::Demote(server) => voters.remove(server),
@@ -131,14 +145,19 @@ impl Server {
                 *wanted != old.voters
             }
         };
+        observer.check(Check::ChangesSomething, changes, []);
         if !changes {
             return Err(ChangeRefusal::NothingChanges);
         }
+        observer.check(Check::LeavesAVoter, !voters.is_empty(), [voters.len() as u64]);
         if voters.is_empty() {
             return Err(ChangeRefusal::NoVoterLeft);
         }
         let changed = voters.symmetric_difference(&old.voters).count();
         let single = self.options.membership == Membership::Single;
+        if single {
+            observer.check(Check::ChangesOneVoter, changed <= 1, [changed as u64]);
+        }
         if changed > 1 && single && self.rules.keep(Rule::OneServerAtATime) {
             return Err(ChangeRefusal::MoreThanOne);
         }
@@ -151,14 +170,22 @@ impl Server {
     }
 
     /// A learner may be promoted once it holds all that is committed.
-    fn may_promote(&self, server: ServerId, old: &Configuration) -> Result<(), ChangeRefusal> {
+    fn may_promote(
+        &self,
+        server: ServerId,
+        old: &Configuration,
+        observer: &mut Observer,
+    ) -> Result<(), ChangeRefusal> {
+        observer.check(Check::IsLearner, old.learners.contains(&server), [server.0.into()]);
         if old.voters.contains(&server) {
             return Err(ChangeRefusal::NothingChanges);
         }
         if !old.learners.contains(&server) {
             return Err(ChangeRefusal::NoTarget { server });
         }
-        let holds = self.progress(server).is_some_and(|p| p.match_index >= self.commit_index);
+        let matched = self.progress(server).map(|p| p.match_index);
+        let holds = matched.is_some_and(|matched| matched >= self.commit_index);
+        observer.check(Check::LearnerIsCaughtUp, holds, [matched.unwrap_or_default().0, self.commit_index.0]);
         if holds || !self.catches_up_first() { Ok(()) } else { Err(ChangeRefusal::NotCaughtUp { server }) }
     }
 

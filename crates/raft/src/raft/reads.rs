@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use super::message::{Message, ReadIndex, ReadIndexReply};
 use super::note::{Note, Rejection};
+use super::observation::{Check, NONE, number};
 use super::options::Options;
 use super::quorum::Quorum;
 use super::rules::Rule;
@@ -48,6 +49,7 @@ impl PendingRead {
 impl Server {
     /// A client wants to read from the leader.
     pub(super) fn read(&mut self, request: RequestId, context: &mut StepContext) {
+        context.check(Check::IsLeader, self.is_leader(), [number(self.leader())]);
         if self.is_leader() {
             self.begin_read(Asker::Client(request), context);
         } else {
@@ -57,6 +59,7 @@ impl Server {
 
     /// A follower asks for the index at which it may read.
     pub(super) fn on_read_index(&mut self, from: ServerId, request: ReadIndex, context: &mut StepContext) {
+        context.check(Check::IsLeader, self.is_leader(), [number(self.leader())]);
         if self.is_leader() {
             self.begin_read(Asker::Follower(from, request.read), context);
         }
@@ -67,6 +70,7 @@ impl Server {
             && self.log.term(self.commit_index) == Some(self.current_term);
         let Role::Leader(leader) = &mut self.role else { return };
         if needs_round && leader.reads.first().is_some_and(|read| read.round > Some(leader.confirmed_round)) {
+            context.check(Check::NoRoundUnderWay, false, []);
             // It waits for the next round, so there is no need to go through all the other reads.
             leader.reads.push(PendingRead { asker, index: Some(self.commit_index), round: None });
         } else {
@@ -78,11 +82,17 @@ impl Server {
     /// Gives waiting reads their index and begins a round for them, unless one is under way.
     pub(super) fn process_reads(&mut self, context: &mut StepContext) {
         let commit = self.commit_index;
-        let own_commit = self.log.term(commit) == Some(self.current_term);
+        let term = self.log.term(commit);
+        let own_commit = term == Some(self.current_term);
         let Role::Leader(leader) = &mut self.role else { return };
         if leader.reads.is_empty() {
             return;
         }
+        context.check(
+            Check::MayReadInTerm,
+            own_commit,
+            [commit.0, term.unwrap_or_default().0, self.current_term.0],
+        );
         if !own_commit && self.rules.keep(Rule::ReadAfterOwnCommit) {
             context.note(Note::ReadWaits { why: Rule::ReadAfterOwnCommit, index: commit });
             return;
@@ -91,6 +101,10 @@ impl Server {
             read.index.get_or_insert(commit);
         }
         let under_way = leader.reads.iter().any(|r| r.round.is_some());
+        if self.options.lease {
+            let until = leader.lease_until.map_or(NONE, |it| it.0);
+            context.check(Check::LeaseIsValid, self.holds_lease(context.now), [context.now.0, until]);
+        }
         if !under_way && !self.reads_need_no_round(context.now) {
             context.note(Note::ReadWaits { why: self.rule_requiring_round(), index: commit });
             let round = self.begin_round(context.now);
@@ -141,6 +155,9 @@ impl Server {
         let Role::Leader(leader) = &mut self.role else { return };
         let round = if own_round { round.min(leader.round) } else { leader.round };
         let reads_wait = leader.confirmed_round < leader.round && !leader.reads.is_empty();
+        if let Some(awaited) = leader.reads.first().and_then(|read| read.round) {
+            context.check(Check::CountsForRead, round >= awaited, [round, awaited]);
+        }
         if round < leader.round && reads_wait {
             context.note(Note::AnswerIgnored { from, why: Rule::ReadAcksTheirOwnRound });
         }
@@ -159,6 +176,13 @@ impl Server {
         Some(id == self.id || leader.progress.get(&id).is_some_and(|it| it.round_acknowledged >= round))
     }
 
+    /// Returns the index that the leader's oldest read must see; `None` if no read waits, or if it has no index yet.
+    #[doc(hidden)] // internal
+    pub fn awaited_read_index(&self) -> Option<Index> {
+        let Role::Leader(leader) = &self.role else { return None };
+        leader.reads.first()?.index
+    }
+
     /// Serves the reads whose round a majority has answered.
     pub(super) fn confirm_reads(&mut self, context: &mut StepContext) {
         self.confirm_rounds();
@@ -171,8 +195,12 @@ impl Server {
         let waits = |r: &PendingRead| {
             r.index.is_none() || unconfirmed && r.round.is_none_or(|round| round > confirmed)
         };
+        let PendingRead { index, round, .. } = leader.reads[0];
         let ready: Vec<PendingRead> = leader.reads.extract_if(.., |r| !waits(r)).collect();
         let more = leader.reads.iter().any(|r| r.index.is_some());
+        if round.is_some() || index.is_some() && !self.holds_lease(context.now) {
+            self.observe_confirmation(round, round.is_some_and(|round| round <= confirmed), context);
+        }
         for read in &ready {
             self.serve(read, context);
         }
@@ -223,7 +251,8 @@ impl Server {
 
     /// Returns how long a lease lasts from the start of a round: the minimum election timeout, minus an allowance for
     /// clock drift (D 6.4.1).
-    fn lease_length(&self) -> Micros {
+    #[doc(hidden)] // internal
+    pub fn lease_length(&self) -> Micros {
         let drift = u64::from(self.options.clock_drift).min(1_000_000);
         Micros(self.options.election_timeout.0.0 * (1_000_000 - drift) / (1_000_000 + drift))
     }
@@ -244,7 +273,9 @@ impl Server {
         self.options = options;
     }
 
-    fn holds_lease(&self, now: Time) -> bool {
+    /// Whether this server leads, and may answer a read without asking anybody.
+    #[doc(hidden)] // internal
+    pub fn holds_lease(&self, now: Time) -> bool {
         let Role::Leader(leader) = &self.role else { return false };
         let endless = !self.rules.keep(Rule::LeaseWithinTimeout);
         self.options.lease && leader.lease_until.is_some_and(|until| endless || now < until)
@@ -255,6 +286,7 @@ impl Server {
 impl Server {
     /// A client wants to read from this follower: it asks the leader for the index.
     pub(super) fn read_as_follower(&mut self, request: RequestId, context: &mut StepContext) {
+        context.check(Check::KnowsLeader, self.leader().is_some(), [number(self.leader())]);
         let leader = match self.leader() {
             Some(leader) if leader == self.id => return self.read(request, context),
             Some(leader) => leader,
@@ -285,7 +317,9 @@ impl Server {
     }
 
     pub(super) fn on_read_index_reply(&mut self, reply: ReadIndexReply, context: &mut StepContext) {
-        if let Some(FollowerRead::Asked(request)) = self.follower_reads.get(&reply.read) {
+        let read = self.follower_reads.get(&reply.read);
+        context.check(Check::ReadIsOpen, matches!(read, Some(FollowerRead::Asked(_))), []);
+        if let Some(FollowerRead::Asked(request)) = read {
             let waits = FollowerRead::Waits(*request, reply.index);
             self.follower_reads.insert(reply.read, waits);
             if reply.index > self.last_applied {
@@ -298,12 +332,15 @@ impl Server {
     /// Serves the reads whose index is applied.
     pub(super) fn serve_follower_reads(&mut self, context: &mut StepContext) {
         let (applied, at_once) = (self.last_applied, self.reads_at_once());
-        self.follower_reads.retain(|_, read| match read {
-            FollowerRead::Waits(request, index) if at_once || *index <= applied => {
-                context.effects.push(Effect::Read { request: *request, at_once });
-                false
+        self.follower_reads.retain(|_, read| {
+            let FollowerRead::Waits(request, index) = read else { return true };
+            let is_applied = *index <= applied;
+            context.check(Check::ReadIndexIsApplied, is_applied, [index.0, applied.0]);
+            if !is_applied && !at_once {
+                return true;
             }
-            _ => true,
+            context.effects.push(Effect::Read { request: *request, at_once });
+            false
         });
     }
 }

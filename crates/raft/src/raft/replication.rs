@@ -10,6 +10,7 @@ use std::sync::Arc;
 use super::log::{Entry, Payload};
 use super::message::{AppendEntries, AppendEntriesReply, Message};
 use super::note::{CommittedBy, Note, Rejection};
+use super::observation::{Check, number};
 use super::options::BackUp;
 use super::progress::{Leader, Progress};
 use super::quorum::{self, Quorum};
@@ -21,7 +22,7 @@ use super::{Index, ServerId, Term, Time};
 impl Server {
     /// If command received from client: append entry to local log (Figure 2, leaders).
     pub(super) fn propose(&mut self, request: RequestId, command: Arc<[u8]>, context: &mut StepContext) {
-        if let Some(why) = self.rejection() {
+        if let Some(why) = self.rejection(context) {
             context.reject(request, why);
             return;
         }
@@ -32,17 +33,21 @@ impl Server {
         self.replicate_to_all(context);
     }
 
-    fn rejection(&self) -> Option<Rejection> {
+    fn rejection(&self, context: &mut StepContext) -> Option<Rejection> {
+        context.check(Check::IsLeader, self.is_leader(), [number(self.leader())]);
         let Role::Leader(leader) = &self.role else {
             return Some(Rejection::NotLeader { leader: self.leader() });
         };
+        context.check(Check::NoTransfer, leader.transfer.is_none(), []);
         if self.takes_nothing_new(leader) {
             return Some(Rejection::Transferring);
         }
         // Entries of earlier terms don't count towards the limit, because committing them needs a new entry (§5.4.2).
         let known = self.commit_index.max(leader.inherited);
         let uncommitted = self.log.last_index().0.saturating_sub(known.0);
-        (uncommitted >= self.options.max_uncommitted).then_some(Rejection::Busy)
+        let is_full = uncommitted >= self.options.max_uncommitted;
+        context.check(Check::HasRoom, !is_full, [uncommitted, self.options.max_uncommitted]);
+        is_full.then_some(Rejection::Busy)
     }
 
     /// Puts an entry at the end of the leader's log, stamped with its clock.
@@ -162,14 +167,16 @@ impl Server {
         reply: AppendEntriesReply,
         context: &mut StepContext,
     ) {
-        if reply.term < self.current_term {
+        if self.is_outdated(reply.term, context) {
             context.note(Note::StaleIgnored { from, term: reply.term });
             return;
         }
         if self.progress(from).is_none() {
+            context.check(Check::LeadsSender, false, []);
             return;
         }
         self.heard_follower(from, reply.round, context);
+        context.check(Check::EntriesAreAccepted, reply.success, []);
         if reply.success {
             self.on_success(from, reply, context);
         } else {
@@ -186,7 +193,9 @@ impl Server {
         let Some(progress) = self.progress_mut(from) else { return };
         progress.record_answer(reply.number, reply.prev_log_index, reply.match_index);
         progress.probing = false;
-        if index > progress.match_index || backwards {
+        let advances = index > progress.match_index;
+        context.check(Check::MatchAdvances, advances, [index.0, progress.match_index.0]);
+        if advances || backwards {
             progress.advance_to(index, context.now);
             context.note(Note::Matched { follower: from, index });
         } else if index < progress.match_index {
@@ -204,7 +213,9 @@ impl Server {
         let Some(progress) = self.progress(from) else { return };
         let (next, matched) = (progress.next_index, progress.match_index);
         let refused = reply.prev_log_index;
-        if refused <= matched || refused >= next {
+        let is_late = refused <= matched || refused >= next;
+        context.check(Check::RefusalIsCurrent, !is_late, [refused.0, matched.0, next.0]);
+        if is_late {
             context.note(Note::AnswerIgnored { from, why: Rule::MatchNeverGoesBack });
             return;
         }
@@ -252,10 +263,12 @@ impl Server {
         let index = if !self.rules.keep(Rule::MajorityCommits) {
             self.log.last_index()
         } else if is_alone_ahead && self.configuration().voters.len() > 1 {
+            self.observe_majority(self.commit_index, context);
             return;
         } else {
             self.held_by_majority(leader, self.rules)
         };
+        self.observe_majority(index, context);
         if index <= self.commit_index {
             self.note_commit_held_back(leader, context);
             return;
@@ -264,7 +277,9 @@ impl Server {
         // A majority doesn't make an entry of an earlier term safe: a server whose last entry has a later term can
         // still be elected and overwrite it (Figure 8). Once a majority has an entry of the current term, no such
         // server can win, so that entry commits all entries before it.
-        if term != self.current_term && self.rules.keep(Rule::CommitOwnTerm) {
+        let is_of_own_term = term == self.current_term;
+        context.check(Check::EntryIsOfOwnTerm, is_of_own_term, [index.0, term.0, self.current_term.0]);
+        if !is_of_own_term && self.rules.keep(Rule::CommitOwnTerm) {
             context.note(Note::CommitHeldBack { index, term, why: Rule::CommitOwnTerm });
             return;
         }
@@ -288,7 +303,7 @@ impl Server {
     }
 
     /// Returns the highest index that a server holds on its disk, as the leader knows it.
-    fn held_by(&self, leader: &Leader, id: ServerId) -> Index {
+    pub(super) fn held_by(&self, leader: &Leader, id: ServerId) -> Index {
         if id == self.id { self.stable } else { leader.progress.get(&id).map_or(Index(0), |p| p.match_index) }
     }
 

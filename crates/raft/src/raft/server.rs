@@ -11,6 +11,7 @@ pub use super::effect::{Durable, Effect, Input, RequestId, Snapshot, SnapshotWri
 use super::log::Log;
 use super::message::Message;
 use super::note::{CommittedBy, GivenUp, Note, Rejection, SteppedDown};
+use super::observation::{Check, Checked, Observer};
 use super::options::Options;
 use super::progress::Leader;
 use super::rules::{Rule, Rules};
@@ -148,7 +149,21 @@ impl Server {
         input: Input,
         effects: &mut Vec<Effect>,
     ) {
+        self.step_observed(now, chance, input, effects, None);
+    }
+
+    /// Like `step`, and appends the checks that the server makes to `checks`, if that is given.
+    #[doc(hidden)] // internal
+    pub fn step_observed(
+        &mut self,
+        now: Time,
+        chance: &mut dyn RandomSource,
+        input: Input,
+        effects: &mut Vec<Effect>,
+        checks: Option<&mut Vec<Checked>>,
+    ) {
         let mut context = StepContext::new(now, chance, effects);
+        context.observer = Observer(checks.map(|checks| (checks, self.rules)));
         match input {
             Input::Due => self.on_deadline(&mut context),
             Input::ElectionTimeout => self.on_election_timeout(&mut context),
@@ -271,8 +286,17 @@ impl Server {
     }
 
     /// Whether a request is of an older term: those are refused (Figure 2).
-    pub(super) fn is_stale(&self, term: Term) -> bool {
-        term < self.current_term && self.rules.keep(Rule::RefuseStaleTerm)
+    pub(super) fn is_stale(&self, term: Term, context: &mut StepContext) -> bool {
+        let is_older = term < self.current_term;
+        context.check(Check::TermIsCurrent, !is_older, [term.0, self.current_term.0]);
+        is_older && self.rules.keep(Rule::RefuseStaleTerm)
+    }
+
+    /// Whether a reply or an order is of an older term: those are ignored.
+    pub(super) fn is_outdated(&self, term: Term, context: &mut StepContext) -> bool {
+        let is_older = term < self.current_term;
+        context.check(Check::ReplyIsCurrent, !is_older, [term.0, self.current_term.0]);
+        is_older
     }
 
     /// If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower (Figure 2,
@@ -284,6 +308,7 @@ impl Server {
         if term <= self.current_term {
             return;
         }
+        context.check(Check::TermIsHigher, true, [term.0, self.current_term.0]);
         self.enter_term(term, None, context);
         context.note(Note::TermAdopted { term, from, refusal });
         if self.rules.keep(Rule::StepDown) {

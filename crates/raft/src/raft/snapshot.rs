@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 use super::log::{Log, Prefix};
 use super::message::{InstallSnapshot, InstallSnapshotReply, Message};
 use super::note::{ChangeRefusal, CommittedBy, Note};
+use super::observation::{Check, NONE};
 use super::rules::Rule;
 use super::server::{Effect, Role, Server, Snapshot, SnapshotWrite};
 use super::step_context::StepContext;
@@ -48,7 +49,9 @@ impl Server {
         context: &mut StepContext,
     ) {
         let label = if self.rules.keep(Rule::CompactAppliedOnly) { applied } else { self.log.last_index() };
-        let Some(term) = self.log.term(label).filter(|_| label > self.log.prefix.index) else {
+        let term = self.log.term(label).filter(|_| label > self.log.prefix.index);
+        context.check(Check::HasEntriesToCompact, term.is_some(), [label.0, self.log.prefix.index.0]);
+        let Some(term) = term else {
             context.note(Note::ChangeRefused { why: ChangeRefusal::NothingToCompact });
             return;
         };
@@ -176,11 +179,12 @@ impl Server {
         reply: InstallSnapshotReply,
         context: &mut StepContext,
     ) {
-        if reply.term < self.current_term {
+        if self.is_outdated(reply.term, context) {
             context.note(Note::StaleIgnored { from, term: reply.term });
             return;
         }
         self.heard_follower(from, reply.round, context);
+        context.check(Check::SnapshotIsInstalled, reply.installed, []);
         if reply.installed {
             self.on_snapshot_installed(from, reply.last_included_index, context);
         } else {
@@ -216,7 +220,9 @@ impl Server {
         if reply.last_included_index.is_some_and(|index| index != sent.last_included_index) {
             return;
         }
-        if reply.offset > sent.offset {
+        let advances = reply.offset > sent.offset;
+        context.check(Check::ChunkIsConfirmed, advances, [reply.offset, sent.offset]);
+        if advances {
             sent.offset = reply.offset;
             progress.advanced_at = context.now;
             progress.lower_offsets = 0;
@@ -238,23 +244,26 @@ impl Server {
     /// InstallSnapshot, receiver implementation (Figure 13).
     pub(super) fn on_install_snapshot(&mut self, request: InstallSnapshot, context: &mut StepContext) {
         let (leader, term) = (request.leader_id, request.term);
-        if self.is_stale(term) {
+        if self.is_stale(term, context) {
             context.note(Note::StaleIgnored { from: leader, term });
             self.refuse_snapshot(leader, context);
             return;
         }
         if self.is_leader() {
+            context.check(Check::YieldsToLeader, false, []);
             return;
         }
         self.heard_leader(leader, context);
         let index = request.last_included_index;
-        if index <= self.commit_index && self.rules.keep(Rule::IgnoreOldSnapshot) {
+        let is_old = index <= self.commit_index;
+        context.check(Check::SnapshotIsAhead, !is_old, [index.0, self.commit_index.0]);
+        if is_old && self.rules.keep(Rule::IgnoreOldSnapshot) {
             context.note(Note::SnapshotIgnored { index, commit: self.commit_index });
             let held = request.offset + request.data.len() as u64;
             self.acknowledge_chunk(&request, held, context);
             return;
         }
-        let held = self.take_chunk(&request);
+        let held = self.take_chunk(&request, context);
         if request.done && held == Some(request.offset + request.data.len() as u64) {
             let bytes = self.incoming.take().map(|i| i.bytes).unwrap_or_default();
             self.install(&request, bytes.into(), context);
@@ -264,11 +273,12 @@ impl Server {
 
     /// Stores a chunk and returns the number of bytes held, or `None` if a newer snapshot is arriving. Duplicates and
     /// gaps change nothing. A newer snapshot or a newer leader starts over.
-    fn take_chunk(&mut self, request: &InstallSnapshot) -> Option<u64> {
+    fn take_chunk(&mut self, request: &InstallSnapshot, context: &mut StepContext) -> Option<u64> {
         let InstallSnapshot { term, last_included_index, last_included_term, .. } = *request;
         let held = self.incoming.as_ref().map(|i| (i.term, i.last_included_index, i.last_included_term));
         let asked = (term, last_included_index, last_included_term);
         if held.is_some_and(|held| asked < held) {
+            context.check(Check::ChunkIsNext, false, []);
             return None;
         }
         if held != Some(asked) {
@@ -276,10 +286,21 @@ impl Server {
                 Some(Incoming { term, last_included_index, last_included_term, bytes: Vec::new() });
         }
         let incoming = self.incoming.as_mut()?;
-        if request.offset == incoming.bytes.len() as u64 {
+        let is_next = request.offset == incoming.bytes.len() as u64;
+        context.check(Check::ChunkIsNext, is_next, [request.offset, incoming.bytes.len() as u64]);
+        if is_next {
+            context.check(Check::ChunkIsLast, request.done, []);
             incoming.bytes.extend_from_slice(&request.data);
         }
         Some(incoming.bytes.len() as u64)
+    }
+
+    /// Returns the last index of the snapshot that is arriving, and the number of its bytes so far; `None` if none is.
+    #[doc(hidden)] // internal
+    pub fn incoming_snapshot(&self) -> Option<(Index, u64)> {
+        let it = self.incoming.as_ref()?;
+        let is_needed = it.term == self.current_term && it.last_included_index > self.commit_index;
+        is_needed.then_some((it.last_included_index, it.bytes.len() as u64))
     }
 
     fn acknowledge_chunk(&self, request: &InstallSnapshot, offset: u64, context: &mut StepContext) {
@@ -312,7 +333,13 @@ impl Server {
         let configuration = request.configuration.clone();
         let configuration = configuration.unwrap_or_else(|| self.log.prefix.configuration.clone());
         let before = self.log.last_index().0 - self.log.prefix.index.0;
-        let agrees = self.log.term(index) == Some(term);
+        let own = self.log.term(index);
+        let agrees = own == Some(term);
+        context.check(
+            Check::LogMatchesSnapshot,
+            agrees,
+            [index.0, term.0, self.log.last_index().0, own.map_or(NONE, |it| it.0)],
+        );
         let keeps_log = agrees && self.rules.keep(Rule::KeepLogBehindSnapshot);
         let stays_whole =
             !agrees && self.log.last_index() >= index && !self.rules.keep(Rule::DropLogAgainstSnapshot);

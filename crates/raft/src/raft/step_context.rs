@@ -2,6 +2,7 @@
 
 use super::message::Message;
 use super::note::{Note, Rejection};
+use super::observation::{Check, Observer};
 use super::server::{Effect, RequestId, SnapshotWrite};
 use super::{Index, RandomSource, ServerId, Time};
 
@@ -16,6 +17,7 @@ pub(super) struct StepContext<'a> {
     pub(super) vote_changed: bool,
     pub(super) changed_from: Option<Index>,
     pub(super) snapshot: Option<SnapshotWrite>,
+    pub(super) observer: Observer<'a>,
 }
 
 impl<'a> StepContext<'a> {
@@ -34,12 +36,19 @@ impl<'a> StepContext<'a> {
             vote_changed: false,
             changed_from: None,
             snapshot: None,
+            observer: Observer::default(),
         }
     }
 
     /// Whether the step left the persistent state unchanged.
     pub(super) fn changed_nothing(&self) -> bool {
         !self.term_changed && !self.vote_changed && self.changed_from.is_none() && self.snapshot.is_none()
+    }
+
+    /// Shows a condition and its values to whoever watches this step. It has no effect on the server.
+    #[inline(always)]
+    pub(super) fn check<const N: usize>(&mut self, check: Check, holds: bool, values: [u64; N]) {
+        self.observer.check(check, holds, values);
     }
 
     pub(super) fn note(&mut self, note: Note) {

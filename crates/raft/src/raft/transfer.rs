@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::message::{Message, TimeoutNow};
 use super::note::{ChangeRefusal, Note};
+use super::observation::{Check, number};
 use super::progress::Leader;
 use super::rules::Rule;
 use super::server::{Role, Server};
@@ -29,11 +30,14 @@ impl Server {
     pub(super) fn transfer(&mut self, to: ServerId, context: &mut StepContext) {
         let latest = context.now + self.options.election_timeout.1;
         let is_voter = self.configuration().is_voter(to);
+        context.check(Check::IsLeader, self.is_leader(), [number(self.leader())]);
         let Role::Leader(leader) = &mut self.role else {
             context.note(Note::ChangeRefused { why: ChangeRefusal::NotLeader });
             return;
         };
-        if !is_voter || to == self.id {
+        let is_target = is_voter && to != self.id;
+        context.check(Check::TargetIsVoter, is_target, [to.0.into()]);
+        if !is_target {
             context.note(Note::ChangeRefused { why: ChangeRefusal::NoTarget { server: to } });
             return;
         }
@@ -70,7 +74,9 @@ impl Server {
         let Some(transfer) = leader.transfer.as_mut().filter(|t| !t.ordered) else { return };
         let to = transfer.to;
         let match_index = leader.progress.get(&to).map_or(Index(0), |p| p.match_index);
-        if match_index < last && caught_up_first {
+        let lags = match_index < last;
+        context.check(Check::TargetIsCaughtUp, !lags, [match_index.0, last.0]);
+        if lags && caught_up_first {
             context.note(Note::TransferWaits { to, match_index });
             return;
         }
@@ -83,7 +89,11 @@ impl Server {
     /// Ends a transfer that takes longer than an election timeout. A change of membership that waited for it goes on.
     pub(super) fn give_up_transfer(&mut self, context: &mut StepContext) {
         let Role::Leader(leader) = &mut self.role else { return };
-        if let Some(transfer) = leader.transfer.take_if(|t| context.now >= t.deadline) {
+        let Some(transfer) = leader.transfer else { return };
+        let is_late = context.now >= transfer.deadline;
+        context.check(Check::TransferIsInTime, !is_late, [context.now.0, transfer.deadline.0]);
+        if is_late {
+            leader.transfer = None;
             context.note(Note::TransferGivenUp { to: transfer.to });
             self.configuration_committed(context);
         }

@@ -1,8 +1,10 @@
 //! Finds out how far one write has come: where it is copied, whether it is saved, and who has applied it.
 
+use std::ops::RangeInclusive;
+
 use super::elections::packets_under_way;
 use super::{Receipts, Repeat, Replication, SavedEntries, log_of};
-use crate::raft::log::Entry;
+use crate::raft::log::{Entry, Log, Payload};
 use crate::raft::quorum::majority;
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::client::Call;
@@ -13,7 +15,7 @@ use crate::sim::fate::{Fate, request_in_entry};
 use crate::sim::machine::Machine;
 use crate::sim::packet::Body;
 use crate::sim::statement::ClientId;
-use crate::store::{Command, Response, text};
+use crate::store::{Command, Guarantee, Response, decode_command, text};
 
 /// Maximum number of entries searched at the end of each log. It is above the default of `max-uncommitted`.
 const MAX_SEARCHED_ENTRIES: u64 = 1024;
@@ -213,6 +215,51 @@ pub fn is_repeat(cluster: &Cluster, index: Index, entry: &Entry) -> bool {
     let Some((client, call)) = call_in(cluster, entry) else { return false };
     let first = call.applied_at().or_else(|| Trace::of(cluster, client, call).committed_at);
     first.is_some_and(|first| first < index) && !call.operation.command.reads_only()
+}
+
+/// An entry whose request is also in an earlier entry.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RepeatedEntry {
+    pub index: Index,
+    pub term: Term,
+    pub original: Index,
+    /// What the stores do with the entry.
+    pub effect: Repeat,
+}
+
+/// Returns the repeats among the entries of a log in this range, whether they are committed or not.
+pub fn list_repeats(cluster: &Cluster, log: &Log, range: RangeInclusive<u64>) -> Vec<RepeatedEntry> {
+    let mut repeats = Vec::new();
+    for index in range.clone().map(Index) {
+        let Some(entry) = log.get(index) else { continue };
+        if let Some((_, call)) = call_in(cluster, entry)
+            && (call.attempts > 1 || call.was_duplicated || call.observed.repeat.is_some())
+        {
+            repeats.extend(find_original(log, Index(*range.start()), index, call));
+        }
+    }
+    repeats
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn find_original(log: &Log, first: Index, index: Index, call: &Call) -> Option<RepeatedEntry> {
+    let entry = log.get(index).filter(|_| !call.operation.command.reads_only())?;
+    let request = request_in_entry(entry);
+    let has_request = |earlier: &Index| log.get(*earlier).and_then(request_in_entry) == request;
+    let applied = call.applied_at().filter(|at| *at < index && (*at <= log.prefix.index || has_request(at)));
+    let original = applied.or_else(|| (first.0..index.0).map(Index).find(has_request))?;
+    let Payload::Command(bytes) = &entry.payload else { return None };
+    let expected = if decode_command(bytes).ok()?.1 == Guarantee::ExactlyOnce {
+        Repeat::Recognised
+    } else {
+        Repeat::CarriedOut
+    };
+    Some(RepeatedEntry {
+        index,
+        term: entry.term,
+        original,
+        effect: call.observed.repeat.unwrap_or(expected),
+    })
 }
 
 /// Returns whether a write whose client has given up can never be committed. A real client may send its request again at

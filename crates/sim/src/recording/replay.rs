@@ -11,7 +11,7 @@ use crate::sim::event::{Event, EventId};
 #[derive(Clone, Debug)]
 #[doc(hidden)] // internal
 pub struct Replay {
-    copy: Player,
+    pub(super) copy: Player,
 }
 
 impl Player {

@@ -66,7 +66,7 @@ pub struct Call {
     /// The `reads` setting when it began. Its guarantee holds even if the setting changes.
     pub read_mode: Reads,
     /// Whether the network made a copy of one of its requests.
-    pub(super) was_duplicated: bool,
+    pub(crate) was_duplicated: bool,
     /// How it ended, or `None` if it is open.
     pub end: Option<End>,
     /// The index at which it was applied, even if the client doesn't know.

@@ -123,6 +123,12 @@ impl Disk {
         }
     }
 
+    /// Returns what the disk would hold after a crash. That is less than `durable` if the disk forgets.
+    #[doc(hidden)] // internal
+    pub fn after_a_crash(&self) -> &Durable {
+        self.contents_before_fault.as_ref().unwrap_or(&self.durable)
+    }
+
     /// Drops what a crash loses, and returns the number of pending writes.
     pub(super) fn crash(&mut self) -> usize {
         if let Some(contents_before_fault) = &self.contents_before_fault {

@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
-use crate::ui::draw::geometry::Size;
 use crate::ui::draw::geometry::text::text_width;
-use crate::ui::draw::glyph::px;
+use crate::ui::draw::geometry::{Point, Size};
+use crate::ui::draw::glyph::{CROSS, px, svg_translate_and_scale};
 
 /// The count among one set of voters.
 #[derive(Clone, Debug, PartialEq)]
@@ -13,6 +13,8 @@ pub(crate) struct CountMark {
     pub got: Vec<String>,
     pub needed: usize,
     pub voters: usize,
+    /// The number of voters whose no has arrived. Their cells are crossed, from the right.
+    pub refused: usize,
     /// The word that is drawn before the count during joint consensus, such as `old`; otherwise empty.
     pub lead: &'static str,
     /// The value of `data-voters`, such as `Old: S1–3`; `None` while all servers count the same voters.
@@ -109,6 +111,10 @@ impl CountMark {
                     self.needed as f64 * cell + 1.5 + font * (BAR + DOT_CELL * (after as f64 + 0.5))
                 }
             };
+        if name.is_none() && nth + self.refused >= self.voters {
+            let place = svg_translate_and_scale(Point { x, y: 0.0 }, font / 16.0);
+            return html! { <path class="ink-line" d={CROSS} stroke-width="2" transform={place} /> };
+        }
         let class = if name.is_some() { "cell got" } else { "cell" };
         if self.detail != Detail::Names || nth >= self.needed {
             return html! { <circle {class} cx={px(x)} cy="0" r={px(font * 0.33)} /> };

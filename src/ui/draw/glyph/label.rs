@@ -2,9 +2,11 @@
 
 use yew::prelude::*;
 
+use crate::raft::ServerId;
 use crate::ui::draw::geometry::text::text_width;
 use crate::ui::draw::geometry::{Anchor, Point, Size};
 use crate::ui::draw::glyph::count::CountMark;
+use crate::ui::draw::glyph::message::Form;
 use crate::ui::draw::glyph::{CROWN, px, svg_translate, svg_translate_and_scale};
 
 /// The height of a line of text, and the width of the crown with its space, in em.
@@ -25,6 +27,59 @@ pub(crate) enum Line {
     Plain(String),
     Faint(String),
     Count(CountMark),
+    Gauge(Gauge),
+    /// A message that waits at its sender, and the words after it.
+    Parked(Form, String),
+}
+
+/// A bar that shows how much has arrived, or how much time is left.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Gauge {
+    pub percent: u64,
+    /// The server whose lease it shows, for `data-lease`.
+    pub lease: Option<ServerId>,
+}
+
+impl Gauge {
+    fn size(font: f64) -> Size {
+        Size { width: 4.0 * font, height: 0.75 * font }
+    }
+
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    fn draw(&self, left: Point, font: f64) -> Html {
+        let width = Gauge::size(font).width;
+        let bar = |class: &'static str, width: f64| html! { <rect {class} y={px(-0.22 * font)} width={px(width)} height={px(0.44 * font)} rx="1.5" /> };
+        html! {
+            <g class="count" transform={svg_translate(left)} data-lease={self.lease.map(|id| id.to_string())}>
+                { bar("cell", width) }{ bar("got", width * self.percent.min(100) as f64 / 100.0) }
+            </g>
+        }
+    }
+}
+
+/// The space around a parked message, in pixels.
+const PARKING_GAP: f64 = 4.0;
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn size_of_parked(form: &Form, words: &str, font: f64) -> Size {
+    let text = if words.is_empty() { 0.0 } else { text_width(words, font) + 2.0 * PARKING_GAP };
+    Size {
+        width: form.size().width + text + 2.0 * PARKING_GAP,
+        height: form.size().height.max(font) + 2.0 * PARKING_GAP,
+    }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn draw_parked(form: &Form, words: &str, left: Point, font: f64) -> Html {
+    let Size { width, height } = size_of_parked(form, words, font);
+    let own = form.size().width;
+    html! {
+        <g transform={svg_translate(left)} data-waiting="">
+            <rect class="parking" y={px(1.0 - height / 2.0)} width={px(width)} height={px(height - 2.0)} rx="9" />
+            <g transform={svg_translate(Point { x: PARKING_GAP + own / 2.0, y: 0.0 })}>{ form.draw() }</g>
+            <text class="plain" x={px(own + 2.0 * PARKING_GAP)} y={px(font * 0.35)} font-size={px(font)}>{ words.to_owned() }</text>
+        </g>
+    }
 }
 
 /// Returns the font size of a label's smaller lines, which are all lines except the role and the term.
@@ -42,6 +97,8 @@ impl Line {
             }
             Line::Strong(text) | Line::Plain(text) | Line::Faint(text) => of_text(text, small(font)),
             Line::Count(count) => count.size(small(font)),
+            Line::Gauge(_) => Gauge::size(small(font)),
+            Line::Parked(form, words) => size_of_parked(form, words, small(font)),
         }
     }
 
@@ -61,6 +118,8 @@ impl Line {
             Line::Count(count) => {
                 html! { <g transform={svg_translate(Point { x: left, y: at.y })}>{ count.draw(small(font)) }</g> }
             }
+            Line::Gauge(gauge) => gauge.draw(Point { x: left, y: at.y }, small(font)),
+            Line::Parked(form, words) => draw_parked(form, words, Point { x: left, y: at.y }, small(font)),
             Line::Crowned(words) => {
                 let crown = svg_translate_and_scale(
                     Point { x: left + font * 0.62, y: at.y + font * 0.36 },

@@ -3,9 +3,9 @@
 
 use yew::prelude::*;
 
-use crate::raft::Term;
 use crate::raft::log::{Entry, Payload};
 use crate::raft::message::Message;
+use crate::raft::{Index, Term};
 use crate::sim::packet::{Answer, Body, Packet};
 use crate::store::text::cut;
 use crate::ui::base::label::{command_label, compact, entry_label};
@@ -55,6 +55,8 @@ pub(crate) enum Shape {
         is_pre: bool,
     },
     No,
+    /// Refused entries. It is square like an entry, and a refused vote is round.
+    Mismatch,
     TakeOver,
     Read {
         is_reply: bool,
@@ -92,7 +94,7 @@ impl Form {
         }
     }
 
-    fn of_raft_message(message: &Message, labels: &[EntryLabel]) -> Form {
+    pub fn of_raft_message(message: &Message, labels: &[EntryLabel]) -> Form {
         let worded = |shape, words: Phrase| Form::new(shape, words.text());
         let answer = |is_granted, is_pre| match is_granted {
             true => worded(Shape::Yes { is_pre }, phrase!("pill.yes")),
@@ -104,7 +106,7 @@ impl Form {
             Message::RequestVoteReply(reply) => answer(reply.vote_granted, false),
             Message::PreVoteReply(reply) => answer(reply.vote_granted, true),
             Message::AppendEntries(request) => Form::of_entries(&request.entries, labels),
-            Message::AppendEntriesReply(reply) if !reply.success => answer(false, false),
+            Message::AppendEntriesReply(reply) if !reply.success => Form::of_refusal(reply.prev_log_index),
             // The answer to a heartbeat confirms no entry, so it has no tick.
             Message::AppendEntriesReply(reply) if reply.match_index == reply.prev_log_index => {
                 Form::new(Shape::HeartbeatReply, "")
@@ -117,6 +119,14 @@ impl Form {
             Message::ReadIndex(_) => worded(Shape::Read { is_reply: false }, phrase!("pill.read")),
             Message::ReadIndexReply(_) => worded(Shape::Read { is_reply: true }, phrase!("pill.read.reply")),
         }
+    }
+
+    /// Returns the form of a refused AppendEntries. `prev` is zero if the leader's term was refused.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    fn of_refusal(prev: Index) -> Form {
+        let words =
+            if prev == Index(0) { phrase!("pill.old_term") } else { phrase!("pill.mismatch", index = prev) };
+        Form { shape: Shape::Mismatch, words: words.to_string() }
     }
 
     fn of_entries(entries: &[Entry], labels: &[EntryLabel]) -> Form {
@@ -151,7 +161,7 @@ impl Form {
             | Shape::Snapshot
             | Shape::VoteRequest { .. }
             | Shape::TakeOver => true,
-            Shape::HeartbeatReply | Shape::Yes { .. } | Shape::No => false,
+            Shape::HeartbeatReply | Shape::Yes { .. } | Shape::No | Shape::Mismatch => false,
             Shape::Read { is_reply } | Shape::Client { is_reply } => !is_reply,
         }
     }
@@ -196,6 +206,7 @@ impl Form {
                 (round(if is_pre { "counts pre" } else { "counts" }), "paper", line("paper-line", CHECK))
             }
             Shape::No => (round("refuses"), "ink", line("ink-line", CROSS)),
+            Shape::Mismatch => (rounded_box("refuses", size, 1.0), "ink", text("≠", "ink")),
             Shape::TakeOver => (round("filled"), "on", crown("on")),
             Shape::Read { is_reply } => {
                 (round(if is_reply { "hollow" } else { "pale" }), "ink", text("R", "ink"))

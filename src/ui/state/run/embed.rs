@@ -1,5 +1,6 @@
 //! URLs and HTML for embedding the page in another page.
 
+use crate::raft::ServerId;
 use crate::recording::link::{Link, MARK};
 
 /// The sizes that are offered, in CSS pixels: a narrow column, a wider one, a slide.
@@ -30,6 +31,17 @@ pub(crate) fn requests_history(query: &str) -> bool {
     query.split(['?', '&']).any(|pair| pair == HISTORY_VIEW)
 }
 
+/// Returns the server whose close-up a URL's query asks for.
+pub(crate) fn requested_close_up(query: &str) -> Option<ServerId> {
+    let name = query.split(['?', '&']).find_map(|pair| pair.strip_prefix("inside="))?;
+    name.strip_prefix(['S', 's'])?.parse().ok().map(ServerId)
+}
+
+/// Adds the close-up of a server to a URL that has no fragment.
+pub(crate) fn with_close_up(url: &str, server: &str) -> String {
+    format!("{url}{}inside={server}", if url.contains('?') { '&' } else { '?' })
+}
+
 /// Returns the URL to share: `address` without its fragment and its query. A new query asks for the paper's words if
 /// `has_paper_words` is set, and for the History if `has_history` is set.
 pub(crate) fn shared_url(address: &str, has_paper_words: bool, has_history: bool) -> String {
@@ -46,9 +58,10 @@ pub(crate) fn element_snippet(page: &str, fragment: &str) -> String {
         None => format!("link=\"{}\"", fragment.replace('&', "&amp;")),
     };
     let words = if requests_paper_words(page) == Some(true) { " words=\"paper\"" } else { "" };
+    let inside = requested_close_up(page).map(|id| format!(" inside=\"{id}\"")).unwrap_or_default();
     let view = if requests_history(page) { " view=\"history\"" } else { "" };
     format!(
-        "<script src=\"{folder}raft-cluster.js\"></script>\n<raft-cluster {attribute}{words}{view}></raft-cluster>"
+        "<script src=\"{folder}raft-cluster.js\"></script>\n<raft-cluster {attribute}{words}{view}{inside}></raft-cluster>"
     )
 }
 

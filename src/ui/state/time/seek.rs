@@ -158,6 +158,14 @@ pub(crate) fn go_to_event(model: &mut Model, moment: Moment) {
     show_current_caption(model);
 }
 
+/// Goes to just after an event, and describes it.
+pub(crate) fn go_to_event_id(model: &mut Model, event: EventId) {
+    prepare_seek(model);
+    model.player.seek_event(event);
+    sync_with_player(model);
+    show_current_caption(model);
+}
+
 /// Goes to the moment before an invariant first broke.
 pub(crate) fn go_before_violation(model: &mut Model) {
     prepare_seek(model);

@@ -103,6 +103,8 @@ impl Tool {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Section {
+    /// All of a server's state, or all of a message's fields and bytes.
+    More,
     Health,
     Clients,
     /// The events that the History has in sight.
@@ -115,6 +117,7 @@ pub enum Section {
 impl Section {
     pub(crate) fn tool(self) -> Tool {
         match self {
+            Section::More => Tool::Inside,
             Section::Health => Tool::Why,
             Section::Clients | Section::InSight => Tool::Events,
             Section::Faults | Section::AllSettings | Section::NewRun => Tool::Settings,

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use crate::raft::{ServerId, Time};
 use crate::sim::statement::Statement;
 use crate::ui::base::direction::Direction;
+use crate::ui::state::types::inside::InsideMsg;
 use crate::ui::state::types::layout::{Section, Shelf, Tool};
 use crate::ui::state::types::log_editor::{LogEditor, LogEditorMsg};
 use crate::ui::state::types::screen::LanguageChoice;
@@ -120,4 +121,6 @@ pub enum StageMsg {
     /// Leaves the lesson or the puzzles for the user's own run.
     #[doc(hidden)] // internal
     LeaveCourse,
+    #[doc(hidden)] // internal
+    Inside(InsideMsg),
 }

@@ -1,4 +1,4 @@
-//! Inspects a server: its persistent and volatile state, pending writes, links, store and actions.
+//! Inspects a server: its persistent and volatile state, pending writes, links and store.
 
 use yew::prelude::*;
 
@@ -13,8 +13,6 @@ use crate::sim::statement::Ends;
 use crate::store::{self, Contents, Store, StoredRecord};
 use crate::ui::base::selection::Selection;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::run::action_list;
-use crate::ui::view::button::listed_buttons;
 use crate::ui::view::faults::machine::clock_and_disk;
 use crate::ui::view::why;
 use crate::why::Subject;
@@ -26,7 +24,7 @@ const MAX_LISTED_KEYS: usize = 50;
 /// The number of fields or members that are listed for one key.
 const MAX_LISTED_ITEMS: usize = 100;
 
-/// Renders a server's details and action buttons.
+/// Renders a server's details.
 pub fn view(cluster: &Cluster, id: ServerId, machine: &Machine, send: &Callback<Msg>) -> Html {
     let running = machine.host.as_ref();
     html! {
@@ -46,7 +44,6 @@ pub fn view(cluster: &Cluster, id: ServerId, machine: &Machine, send: &Callback<
                 <div>{ for running.map(|host| store_contents(&host.store)) }</div>
                 <p>{ if running.is_none() { describe_down(machine) } else { "" } }</p>
             </div>
-            <div class="actions nine">{ listed_buttons(action_list::of_server(cluster, id), &send.reform(Msg::Say)) }</div>
         </>
     }
 }

@@ -144,10 +144,13 @@ fn bar(end: Index, table: &LogTable) -> Html {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn snapshot(line: &LogLine, columns: &[Column]) -> Html {
     let (name, last) = (phrase!("log.snapshot").text(), columns[columns.len() - 1].index);
-    let has_word = columns.iter().map(|column| column.letters).sum::<usize>() >= SNAPSHOT_LETTERS;
+    let letters = columns.iter().map(|column| column.letters).sum::<usize>();
+    let label = if letters >= SNAPSHOT_LETTERS { line.snapshot_label(letters - 3) } else { "…".into() };
+    let name =
+        if line.snapshot_data.is_empty() { name.into() } else { format!("{name}: {}", line.snapshot_data) };
     html! {
-        <td colspan={columns.len().to_string()} aria-label={name} title={name} data-snapshot={format!("{}:{last}", line.servers[0])}>
-            <div class={classes!("entry", "compacted", hue(line.snapshot_term))}><span>{ if has_word { phrase!("log.snapshot.short").text() } else { "…" } }</span></div>
+        <td colspan={columns.len().to_string()} aria-label={name.clone()} title={name} data-snapshot={format!("{}:{last}", line.servers[0])}>
+            <div class={classes!("entry", "compacted", hue(line.snapshot_term))}><span>{ label }</span></div>
             { pointers(line.pointers, columns[0].first(), last, false) }
         </td>
     }
@@ -169,7 +172,11 @@ fn entry(
         Some(noted) => noted.clone(),
         None => (status.name().into(), describe_entry(&line.cells[at], column, conflicts)),
     };
-    let name = AttrValue::from(name);
+    let original = table.original_of(column, &line.cells[at]);
+    let name = AttrValue::from(match original {
+        Some(it) => phrase!("log.entry.repeats", entry = name, original = it).to_string(),
+        None => name,
+    });
     // A term's first entry always shows the term's number, because different terms can have the same colour.
     let has_term = table.has_terms || *label == Label::Crown;
     let label = match label {
@@ -185,13 +192,14 @@ fn entry(
         "entry",
         hue(*term),
         pattern,
+        original.map(|_| "repeated"),
         is_unsynced.then_some("unsynced"),
         (column.count > 1).then_some("folded"),
         (selection == Some(Selection::Entry(server, column.index))).then_some("chosen-entry"),
     );
     html! {
         <td key={column.index.0} data-entry={format!("{server}:{}", column.index)} data-term={term.to_string()}
-            data-status={if conflicts { "conflict" } else { status.name() }} data-about={key.clone()}
+            data-status={if conflicts { "conflict" } else { status.name() }} data-about={key.clone()} data-repeated={original.map(|it| it.to_string())}
             data-fold={(column.count > 1).then(|| column.index.to_string())} aria-label={name.clone()} title={name}>
             <div {class}><span>
                 if begins_conflict { <b class="differs" title={phrase!("log.differs").text()}>{ "≠" }</b> }

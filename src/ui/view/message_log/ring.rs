@@ -140,8 +140,16 @@ fn server(
 fn count(Votes { got, needed, voters, .. }: Votes, y: f64) -> Html {
     let (got, detail) =
         (vec![String::new(); got], if voters > MAX_LINKED_SERVERS { Detail::Digits } else { Detail::Dots });
-    let count =
-        CountMark { got, needed, voters: voters.max(needed), lead: "", group: None, is_pre: false, detail };
+    let count = CountMark {
+        got,
+        needed,
+        voters: voters.max(needed),
+        refused: 0,
+        lead: "",
+        group: None,
+        is_pre: false,
+        detail,
+    };
     html! { <g transform={svg_translate(Point { x: -count.size(SCALE.font).width / 2.0, y })}>{ count.draw(SCALE.font) }</g> }
 }
 

@@ -60,6 +60,7 @@ fn lay_out(table: &Table) -> LogTable {
         has_terms: true,
         groups: vec![group],
         has_precandidates: false,
+        repeats: Vec::new(),
     }
 }
 

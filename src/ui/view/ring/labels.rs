@@ -1,14 +1,16 @@
 //! Chooses the labels beside each server, places them and draws them. Each label has several versions, from long to
 //! short, so that a shorter one can be used where room is tight.
 
+pub(crate) mod activities;
 mod sentences;
 #[cfg(test)]
 pub(crate) mod tests;
 
 use yew::prelude::*;
 
+use crate::facts::Activity;
 use crate::raft::ServerId;
-use crate::story::tallies::{Count, Delivery, Subject, Tallies};
+use crate::story::tallies::{Ballot, Count, Delivery, Subject, Tallies};
 use crate::story::voters::VoterGroup;
 use crate::ui::draw::geometry::layout::Layout;
 use crate::ui::draw::geometry::placement::{Need, Place, Request};
@@ -34,6 +36,7 @@ const MAX_DOTS: usize = 13;
 pub(crate) struct Facts<'a> {
     pub scene: &'a Scene,
     pub tallies: &'a Tallies,
+    pub activities: &'a [(ServerId, Activity)],
     /// The groups of voters, while servers disagree about the members.
     pub groups: &'a [VoterGroup],
     pub plan: &'a Plan,
@@ -72,10 +75,21 @@ impl Facts<'_> {
         let has_traffic =
             !scene.flights.is_empty() || scene.links.iter().any(|link| link.cut.0 != link.cut.1);
         tallies.counts.is_empty()
+            && self.activities.is_empty()
             && groups.is_empty()
             && !has_traffic
             && has_room_for_term(plan.scale)
             && !scene.servers.iter().any(is_unusual)
+    }
+
+    /// Returns whether the old and the new voters each have a majority of their own: in a joint change, or if they differ by
+    /// more than one server.
+    pub fn has_two_majorities(&self) -> bool {
+        let [old, .., new] = self.groups else { return false };
+        let differences =
+            |one: &[ServerId], other: &[ServerId]| one.iter().filter(|id| !other.contains(id)).count();
+        self.tallies.counts.iter().any(|count| count.rows.len() > 1)
+            || differences(&old.servers, &new.servers) + differences(&new.servers, &old.servers) > 1
     }
 
     /// Returns the labels of all servers, the most important first.
@@ -109,8 +123,22 @@ impl Facts<'_> {
         let has_term = has_room_for_term(self.plan.scale);
         let term = wish(vec![vec![Line::Term(short_term(mark.term))]], Need::Always, false);
         let mut wishes: Vec<Wish> = (!has_term).then_some(term).into_iter().collect();
-        if is_follower && !remarks.is_empty() {
-            wishes.push(wish(remarks, Need::High, true));
+        let mut own: Vec<Wish> = Vec::new();
+        for (_, activity) in self.activities.iter().filter(|(id, _)| *id == mark.id) {
+            let is_common = matches!(activity, Activity::RefusesVotes(_));
+            if !is_common || self.scene.servers.len() <= MAX_WORDED_SERVERS {
+                let is_at_home = is_follower && own.is_empty() && (remarks.is_empty() || !is_common);
+                own.push(wish(
+                    activities::versions(mark.id, activity),
+                    if is_common { Need::Medium } else { Need::High },
+                    is_at_home,
+                ));
+            }
+        }
+        if is_follower && !(remarks.is_empty() && own.is_empty()) {
+            let is_first = !own.iter().any(|it| it.is_at_home);
+            wishes.append(&mut own);
+            wishes.push(wish(remarks, if is_first { Need::High } else { Need::Medium }, is_first));
             return wishes;
         }
         let count = self.tallies.counts.iter().find(|count| count.server == mark.id);
@@ -126,6 +154,7 @@ impl Facts<'_> {
             Some(counts) => wishes.extend([wish(roles, Need::High, true), wish(counts, Need::Always, false)]),
             None => wishes.push(wish(roles, if is_follower { Need::Low } else { Need::High }, true)),
         }
+        wishes.append(&mut own);
         // The remarks of a leader, or of a server whose vote is in flight, must not cover links (`Need::Modest`),
         // because the server's own messages would fly over the text.
         let is_answering =
@@ -154,6 +183,10 @@ impl Facts<'_> {
                 }
             }
             _ if !mark.member => vec![vec![Line::Faint(word)]],
+            // Beside a client's card, a bare "crashed" may seem to be about the client.
+            RoleMark::None if !self.scene.clients.is_empty() => {
+                vec![vec![Line::Title(format!("{} {word}", mark.id))], broken()]
+            }
             RoleMark::Follower | RoleMark::Learner | RoleMark::Candidate(_) | RoleMark::None => {
                 vec![vec![Line::Title(word)], broken()]
             }
@@ -180,7 +213,15 @@ impl Facts<'_> {
             }
             _ => total.to_vec(),
         };
+        // "2 votes, needs 3" can be read as three more.
+        let in_all = match &count.rows[..] {
+            [_] if !count.is_reached => {
+                [Line::Plain(phrase!("tally.in_all", count = count.describe()).to_string())]
+            }
+            _ => total.clone(),
+        };
         vec![
+            [&subject[..], &named, &in_all].concat(),
             [&subject[..], &named, &total].concat(),
             [&subject[..], &dots, &total].concat(),
             [&subject[..], &named, &broken].concat(),
@@ -208,9 +249,16 @@ impl Facts<'_> {
                 detail => detail,
             };
             let group = self.groups.iter().find(|group| group.servers.iter().eq(&row.voters));
+            let is_refusal = |it: &&Ballot| {
+                it.candidate == count.server
+                    && it.denial.is_some()
+                    && it.delivery == Delivery::Arrived
+                    && row.voters.contains(&it.voter)
+            };
             Line::Count(CountMark {
                 got: row.got.iter().map(ServerId::to_string).collect(),
                 needed: row.needed(),
+                refused: self.tallies.ballots.iter().filter(is_refusal).count(),
                 voters: row.voters.len().max(row.needed()),
                 lead,
                 group: group.map(|group| group.title.clone()),

@@ -9,9 +9,9 @@ use crate::story::voters::VoterGroup;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::{Plan, Point, TIMER_RADIUS};
 use crate::ui::draw::glyph::ballot::ballot;
-use crate::ui::view::ring::Props;
 use crate::ui::view::ring::labels::{self, Facts, PlacedLabel, Wish, describe_ballot};
 use crate::ui::view::ring::scenery::Scenery;
+use crate::ui::view::ring::{Props, outline};
 
 /// Returns the votes and counts that may be shown. While a lesson asks a question, all of them are hidden. At real-time
 /// speed, counts that would only flicker are hidden.
@@ -72,14 +72,18 @@ fn redraw(
         let mut taken = input.clocks.clone();
         taken.extend(bubble.map(|disc| scenery.layout.place_bubble(disc)));
         let labels = labels::place(&input.wishes, &scenery.layout, &taken);
-        let drawing = draw(&labels, &input.tallies, &input.groups, facts.plan);
+        let drawing = draw(&labels, facts, scenery.sides.is_empty());
         (input, drawing, Rc::new(labels.iter().map(|label| label.place.rect).collect()))
     }));
     (drawing.clone(), boxes.clone())
 }
 
-fn draw(labels: &[PlacedLabel], tallies: &Tallies, groups: &[VoterGroup], plan: &Plan) -> Html {
-    let description = describe(tallies, groups);
+fn draw(labels: &[PlacedLabel], facts: &Facts, is_one_ring: bool) -> Html {
+    let Facts { tallies, groups, plan, activities, .. } = *facts;
+    let mut description = describe(tallies, groups);
+    for (id, activity) in activities {
+        description += &format!("{id}, {}. ", labels::activities::describe(activity).0);
+    }
     // Programs that read the page find a group of voters by the `data-voters` attribute of its count. A group that has
     // no count at present gets an empty element with that attribute.
     let is_counted = |group: &VoterGroup| {
@@ -91,6 +95,7 @@ fn draw(labels: &[PlacedLabel], tallies: &Tallies, groups: &[VoterGroup], plan: 
         .map(|group| html! { <g data-voters={group.title.clone()} /> });
     html! {
         <svg class="air tallies" role="img" aria-hidden={description.is_empty().to_string()} aria-label={description}>
+            if is_one_ring && facts.has_two_majorities() { { outline::view(groups, plan) } }
             <g class="ballots">{ draw_ballots(&tallies.ballots, plan) }</g>
             { labels::view(labels, plan.scale.font) }
             <g>{ for uncounted }</g>
@@ -103,14 +108,18 @@ pub(crate) fn draw_ballots(answers: &[Ballot], plan: &Plan) -> Html {
     let is_mutual = |one: &Ballot| {
         answers.iter().any(|other| (other.voter, other.candidate) == (one.candidate, one.voter))
     };
-    answers.iter().filter_map(|answer| draw_ballot(answer, is_mutual(answer), plan)).collect()
+    answers
+        .iter()
+        .filter(|answer| !answer.is_link_reused)
+        .filter_map(|answer| draw_ballot(answer, is_mutual(answer), plan))
+        .collect()
 }
 
 /// Draws a server's answer to a candidate. If two candidates answer each other (`is_mutual`), both answers are on the
 /// same link, so each is shifted to its own right.
 #[inline(never)] // Keeps it out of the code that a first visit loads first.
 fn draw_ballot(answer: &Ballot, is_mutual: bool, plan: &Plan) -> Option<Html> {
-    let Ballot { voter, candidate, is_pre, denial, delivery } = *answer;
+    let Ballot { voter, candidate, is_pre, denial, delivery, .. } = *answer;
     let edge = plan.scale.radius * TIMER_RADIUS + 3.0 * plan.scale.k;
     let lane = plan.link(voter.into(), candidate.into())?.trimmed(edge, edge);
     let lane = lane.moved_right(if is_mutual { 7.0 * plan.scale.k.max(0.75) } else { 0.0 });

@@ -29,7 +29,7 @@ impl Wording {
             "leader" => self.leader(cluster, id),
             "follower" if self.plain => return "",
             // It votes as soon as the leader counts it, though it learns that later.
-            "learner" if self.plain && words::configuration(cluster).is_some_and(|it| it.is_voter(id)) => {
+            "learner" if words::configuration(cluster).is_some_and(|it| it.is_voter(id)) => {
                 return "";
             }
             "learner" if self.plain => phrase!("label.learner"),

@@ -6,6 +6,8 @@ use crate::facts::Status;
 use crate::sim::statement::ClientId;
 use crate::story::clients::RealOutcome;
 use crate::story::data::{Data, Sight};
+use crate::story::inside::messages::{self, Summary};
+use crate::story::inside::questions;
 use crate::story::log::{LogCell, LogTable, Room};
 use crate::story::sides::sides;
 use crate::story::{self, Reason};
@@ -107,7 +109,8 @@ fn ring(model: &Model) -> Vec<String> {
         | Line::Strong(text)
         | Line::Plain(text)
         | Line::Faint(text) => text.clone(),
-        Line::Term(_) | Line::Count(_) => String::new(),
+        Line::Parked(form, words) => format!("[{}] {words}", form.words),
+        Line::Term(_) | Line::Count(_) | Line::Gauge(_) => String::new(),
     };
     let mut lines = Vec::new();
     for id in model.frame.cluster.machines.keys() {
@@ -120,6 +123,28 @@ fn ring(model: &Model) -> Vec<String> {
         .map(|side| format!("side of {}: {}, {}", side.servers[0], side.verdict, side.reason));
     lines.push(join(signs, " | "));
     lines
+}
+
+/// Prints the close-up. The check that decided has a star.
+pub(super) fn close_up(model: &Model) -> String {
+    let shown = model.inside.shown.as_ref().expect("the tool is open");
+    let print = |Summary { name, fields }| join([name].into_iter().chain(fields), ", ");
+    let mut lines = vec![format!("{} in: {}", shown.server, print(messages::of_cause(&shown.cause)))];
+    for row in &shown.rows {
+        let values =
+            row.made.as_ref().and_then(questions::values).map(|it| format!(" ({it})")).unwrap_or_default();
+        lines.push(format!(
+            "{} {}{values} {}",
+            if row.decides { "*" } else { "-" },
+            questions::question(row.check),
+            questions::answer(row)
+        ));
+    }
+    lines.push(join(
+        shown.sent().into_iter().map(|(it, _)| format!("to {}: {}", it.to, messages::of_packet(it).name)),
+        " | ",
+    ));
+    section("inside", lines)
 }
 
 fn room() -> Room {
@@ -135,7 +160,16 @@ fn logs(model: &Model) -> Vec<String> {
         LogCell::Entry { term, .. } => term.to_string(),
     };
     let mut lines = Vec::new();
-    for group in LogTable::of(&model.frame.cluster, room()).groups {
+    let table = LogTable::of(&model.frame.cluster, room());
+    lines.extend(
+        table.repeats.iter().map(|it| format!("{} repeats {}: {:?}", it.index, it.original, it.effect)),
+    );
+    for group in table.groups {
+        let with_snapshot = group.rows.iter().filter(|row| !row.snapshot_data.is_empty());
+        lines.push(join(
+            with_snapshot.map(|row| format!("{} {}", row.servers[0], row.snapshot_label(usize::MAX))),
+            " | ",
+        ));
         let rows = group
             .rows
             .iter()

@@ -29,6 +29,15 @@ const SIMULATE_SPLIT_MODULE: &str =
 const WITHHOLD_SECOND_PART: &str =
     "addEventListener('more', event => event.stopImmediatePropagation(), true);";
 
+/// Lets the second part arrive after `delay` frames. Yew then has other numbers of components in its queues, and
+/// rebalances those trees in other ways.
+const DELAY_SECOND_PART: &str = "addEventListener('more', async event => {
+        event.stopImmediatePropagation();
+        for (let left = delay; left > 0; left--) await new Promise(then => requestAnimationFrame(then));
+        dispatchEvent(new Event('more'));
+    }, { capture: true, once: true });";
+const DELAYS_IN_FRAMES: [u32; 7] = [0, 60, 1, 200, 10, 3, 120];
+
 /// Approximate simulated frame intervals in milliseconds. Only a frame's last event gets a caption, so short
 /// frames cover more captions.
 const FRAME_INTERVALS_MS: [u32; 5] = [16, 60, 250, 4, 100];
@@ -131,8 +140,9 @@ async fn visit(page: &Page, startup_only: bool, number: usize) -> Vec<u32> {
         FRAME_INTERVALS_MS[number % FRAME_INTERVALS_MS.len()],
         OVERRUNS_IN_TEN[number % OVERRUNS_IN_TEN.len()],
     );
-    let held = if startup_only { WITHHOLD_SECOND_PART } else { "" };
-    let script = json!({ "source": format!("{{ const frame = {frame}, late = {late}; let seed = {number} + 1; {FAKE_TIMING} {IN_ENGLISH} {held} }}") });
+    let held = if startup_only { WITHHOLD_SECOND_PART } else { DELAY_SECOND_PART };
+    let delay = DELAYS_IN_FRAMES[number % DELAYS_IN_FRAMES.len()];
+    let script = json!({ "source": format!("{{ const frame = {frame}, late = {late}, delay = {delay}; let seed = {number} + 1; {FAKE_TIMING} {IN_ENGLISH} {held} }}") });
     let added = page.devtools("Page.addScriptToEvaluateOnNewDocument", script).await;
     page.emulate_screen(screen, theme).await;
     // An embed starts with the second part already loaded.

@@ -10,7 +10,7 @@ const INSPECT_FIELDS: &str = concat!(
     include_str!("classroom/faults.js"),
     "const room = document.querySelector('.tool-body').getBoundingClientRect();
     const isHidden = box => box.bottom > room.bottom;
-    const hidden = all('.figure-2 dt, .paired dt, .progress tr').filter(it => isHidden(it.getBoundingClientRect()));
+    const hidden = all('.traffic:first-child, .checks li, .server-box tr').filter(it => isHidden(it.getBoundingClientRect()));
     return [...findFaults(), ...hidden.map(it => `${it.textContent} is out of sight`)];"
 );
 const SCENARIOS: [&str; 7] =

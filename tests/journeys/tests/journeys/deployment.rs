@@ -31,7 +31,7 @@ async fn visit_with(page: &Page, file: &str, mishap: Mishap, link: &str) -> Site
 async fn crash_the_leader(page: &Page) {
     page.wait_for("the button", async |page| page.try_eval::<bool>(PRESS_CRASH).await?.then_some(())).await;
     page.wait_for_text("Start S1 again").await;
-    let is_styled = "return getComputedStyle(document.querySelector('.acts')).display === 'grid'";
+    let is_styled = "return getComputedStyle(document.querySelector('.acts')).display === 'flex'";
     page.wait_for("the styles", async |page| page.eval::<bool>(is_styled, vec![]).await.then_some(())).await;
 }
 
@@ -262,6 +262,7 @@ fn in_a_sandbox_an_own_lesson_opens_and_the_notes_connect() {
             page.enter_frame(0).await;
             page.wait_for_text(text).await;
         }
+        page.open_stops().await;
         page.click_button("Notes").await;
         page.switch_to_window(1).await;
         page.wait_for_text("Sell a seat").await;

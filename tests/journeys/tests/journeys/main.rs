@@ -15,6 +15,7 @@ mod free_play;
 mod gestures;
 mod history;
 mod hostile;
+mod inside;
 mod installed;
 mod keyboard;
 mod languages;

@@ -3,7 +3,7 @@
 use journeys::{File, Page, SCREENS, THEMES, files, journey, journey_with_gzip, journey_with_site};
 
 /// Maximum gzip bytes of a first visit: until the cluster moves, and until the first screen is complete.
-const GZIP_BYTE_BUDGETS: [usize; 2] = [290_000, 590_000];
+const GZIP_BYTE_BUDGETS: [usize; 2] = [295_800, 601_800];
 
 /// Returns the URLs that were fetched.
 const FETCHED_URLS: &str = "return performance.getEntriesByType('resource').map(entry => entry.name)";
@@ -27,6 +27,7 @@ fn a_first_visit_downloads_at_most_the_budgeted_bytes() {
         let stands: usize = seen.iter().map(|file| file.gzip_size()).sum();
         let next: usize = seen.iter().filter(|file| is_next(&file.name)).map(|file| file.gzip_size()).sum();
         for (bytes, budget) in [stands - next, stands].into_iter().zip(GZIP_BYTE_BUDGETS) {
+            println!("{bytes} of {budget} bytes");
             assert!(bytes <= budget, "{bytes} bytes, {budget} may be");
             assert!(bytes > budget / 2, "{bytes} bytes: the budget can be lowered, or not all is counted");
         }

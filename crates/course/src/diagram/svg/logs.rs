@@ -99,7 +99,7 @@ impl Holdings<'_> {
             drawn += &text(
                 x + width / 2 - 2,
                 top,
-                &column.heading(),
+                &table.heading(*column),
                 paint.grey,
                 r#"text-anchor="middle" font-size="12""#,
             );
@@ -115,7 +115,7 @@ impl Holdings<'_> {
                 let back = if is_in_snapshot(nth) { x - room.left } else { 0 };
                 let area = Area { left: x - back, width: area.width + back, ..area };
                 if !is_in_snapshot(nth + 1) {
-                    drawn += &self.draw_cell(id, log, nth, column, area);
+                    drawn += &self.draw_cell(id, (&table, log), nth, column, area);
                 }
             }
             x += width;
@@ -175,7 +175,7 @@ impl Holdings<'_> {
                 let (left, height) = (figure.y(id.into()) - distance / 2 + 1, UPRIGHT_LINE_HEIGHT - 3);
                 drawn += &self.draw_cell(
                     id,
-                    log,
+                    (&table, log),
                     nth,
                     &square,
                     Area { left, top: y, width: distance - 2, height },
@@ -186,7 +186,7 @@ impl Holdings<'_> {
                 _ => None,
             });
             let words = cells.next().filter(|first| cells.all(|other| other == *first));
-            let entry = format!("{} {}", phrase!("log.index"), column.heading());
+            let entry = format!("{} {}", phrase!("log.index"), table.heading(*column));
             drawn += &margin(y, &words.map_or(entry.clone(), |words| format!("{entry}: {words}")));
             y += UPRIGHT_LINE_HEIGHT;
         }
@@ -249,7 +249,14 @@ impl Holdings<'_> {
     }
 
     /// Draws an entry with its term, and with its command if the column has room for that.
-    fn draw_cell(&self, id: ServerId, log: &LogLine, nth: usize, column: &Column, area: Area) -> String {
+    fn draw_cell(
+        &self,
+        id: ServerId,
+        (table, log): (&LogTable, &LogLine),
+        nth: usize,
+        column: &Column,
+        area: Area,
+    ) -> String {
         let Paint { ink, grey, surface, .. } = *self.paint;
         let (middle, base) = (area.left + area.width / 2, area.top + area.height / 2 + 5);
         let (term, label, status) = match log.cells.get(nth) {
@@ -257,7 +264,7 @@ impl Holdings<'_> {
             Some(LogCell::InSnapshot) => {
                 let (half, inner) = (area.height / 2, area.width - 10);
                 let hexagon = format!("l5-{half}h{inner}l5 {half}l-5 {half}h-{inner}z");
-                let word = phrase!("log.snapshot.short").text();
+                let word = &*log.snapshot_label((inner / LETTER_WIDTHS[0]).max(0) as usize);
                 let (word, base) = if width_of(word) <= inner { (word, base) } else { ("…", base - 3) };
                 return path(area.left, area.top + half, &hexagon, &format!(r#"fill="{grey}""#))
                     + &text(middle, base, word, surface, CENTRED);
@@ -265,7 +272,12 @@ impl Holdings<'_> {
             Some(LogCell::Entry { term, label, status, .. }) => (*term, label, *status),
         };
         let (fill, on_fill) = self.paint.term(term);
+        let original = table.original_of(*column, &log.cells[nth]);
+        let repeated = original.map(|it| format!(r#" data-repeated="{it}""#)).unwrap_or_default();
         let (frame, letters) = match status {
+            Status::Committed | Status::Applied if original.is_some() => {
+                (format!(r#"fill="{surface}" stroke="{fill}" stroke-width="2""#), ink)
+            }
             Status::Stored => {
                 (format!(r#"fill="{fill}" fill-opacity="0.16" stroke="{ink}" stroke-dasharray="3 2""#), ink)
             }
@@ -295,7 +307,7 @@ impl Holdings<'_> {
             if status == Status::Applied { line(under, ink, r#"stroke-width="3""#) } else { String::new() };
         let (index, status) = (column.index, status.name());
         format!(
-            r#"<g data-entry="{id}:{index}" data-term="{term}" data-status="{status}">{}{under}{words}</g>"#,
+            r#"<g data-entry="{id}:{index}" data-term="{term}" data-status="{status}"{repeated}>{}{under}{words}</g>"#,
             rounded(area, &frame)
         )
     }

@@ -41,7 +41,13 @@ pub(super) fn list(moment: &Moment) -> Vec<(Forecast, String)> {
     let mut forecasts: Vec<(Forecast, String)> = moment.phrases().into_iter().filter_map(of_phrase).collect();
     for side in sides(moment.facts.cluster) {
         let sentence = format!("{side:?}");
-        if [phrase!("side.can_save").text(), phrase!("side.can_elect").text()].contains(&side.verdict) {
+        if [
+            phrase!("side.can_save").text(),
+            phrase!("side.can_elect").text(),
+            phrase!("side.can_elect.later").text(),
+        ]
+        .contains(&side.verdict)
+        {
             forecasts.push((Forecast::SavesAt(side.servers), sentence));
         } else if side.verdict == phrase!("side.cannot_save").text() {
             forecasts.push((Forecast::StallsAt(side.servers), sentence));

@@ -30,6 +30,11 @@ fn is_count_true(facts: &Facts, count: &Count) -> bool {
                 && (!count.is_reached || facts.record.elected_in.contains_key(&count.server))
         }
         Subject::PreVotes => !is_full,
+        // A server confirms a leader only in that leader's term.
+        Subject::Confirmations => got.all(|id| {
+            let disk = &facts.cluster.machines[id].disk;
+            disk.wiped || disk.durable.current_term >= count.term
+        }),
         Subject::Receipts { index, .. } => {
             let term = own.term(*index);
             let is_committed = term.is_none_or(|term| facts.record.committed_terms.get(index) == Some(&term));

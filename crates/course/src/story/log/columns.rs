@@ -4,7 +4,7 @@
 //! 2. Entries drop their commands, the oldest first, and become squares with their term.
 //! 3. The oldest columns are left out, and the reader turns back to them.
 
-use super::{Builder, Label, log};
+use super::{Builder, Label, LogCell, LogLine, log, name_repeat};
 use crate::raft::log::Payload;
 use crate::raft::{Index, ServerId};
 use crate::words::count_letters;
@@ -24,6 +24,8 @@ const MIN_FOLDED: u64 = 3;
 /// If the logs have more entries than this after their snapshot, room is reserved for the newest entry's command, even
 /// if more of the older entries must be folded as a result.
 const MAX_SHORT_LOG: u64 = 12;
+/// The number of newest entries among which one that was repeated isn't folded.
+const MAX_ORIGINAL_AGE: u64 = 8;
 
 /// One index, or several that look the same in every log.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -53,6 +55,17 @@ impl Column {
 
 pub(super) fn total_letters(columns: &[Column]) -> usize {
     columns.iter().map(|column| column.letters).sum()
+}
+
+/// Shares out the width that is left of `letters` among the columns of a row's snapshot, until its data fits.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn widen_snapshot(columns: &mut [Column], row: &LogLine, letters: usize) {
+    let count = row.cells.iter().filter(|cell| **cell == LogCell::InSnapshot).count();
+    let wanted = count_letters(&row.snapshot_label(usize::MAX)) + PADDING_LETTERS;
+    let missing = wanted.saturating_sub(total_letters(&columns[..count]));
+    for nth in (0..count).cycle().take(missing.min(letters.saturating_sub(total_letters(columns)))) {
+        columns[nth].letters += 1;
+    }
 }
 
 fn count_digits(number: u64) -> usize {
@@ -94,7 +107,7 @@ impl Builder<'_> {
     /// commands. Returns `None` if even the largest fold leaves too little room.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn fold_for_labels(&self, letters: usize) -> Option<Vec<Column>> {
-        let agreed = self.find_agreed().min(self.end.0.saturating_sub(MIN_UNFOLDED));
+        let agreed = self.find_foldable();
         let fold_up_to = |last: u64| {
             let columns = self.collect_back(self.end, letters, &|index| match index.0 > last {
                 true => self.with_label(self.column(index, Index(0))),
@@ -154,7 +167,7 @@ impl Builder<'_> {
         let is_long = self.end.0 - self.compacted().0 > MAX_SHORT_LOG;
         let reserved = if is_long { self.with_label(newest).letters - newest.letters } else { 0 };
         let letters = letters.saturating_sub(reserved);
-        let agreed = Index(self.find_agreed().min(self.end.0.saturating_sub(MIN_UNFOLDED)));
+        let agreed = Index(self.find_foldable());
         let mut columns = self.collect_back(self.end, letters, &|index| self.column(index, agreed));
         let is_foldable = |column: &Column| column.count > 1 && column.index > self.compacted();
         while let Some(at) = columns.iter().rposition(is_foldable).filter(|_| columns[0].first().0 == 1) {
@@ -170,21 +183,22 @@ impl Builder<'_> {
     }
 
     /// Gives columns their labels while there is room: first the last entry, which is what the user has just done, then
-    /// the configurations, then the other entries from newest to oldest. Returns whether there was room for every
-    /// label.
+    /// the configurations and repeated requests, then the other entries from newest to oldest. Returns whether there
+    /// was room for every label.
     fn add_labels(&self, columns: &mut [Column], letters: usize) -> bool {
-        let is_configuration = |index: Index| {
+        let is_notable = |index: Index| {
             let mut entries = self.machines().filter_map(|machine| log(machine).get(index));
             entries.any(|entry| matches!(entry.payload, Payload::Configuration(_)))
+                || self.repeats.iter().any(|it| it.index == index || it.original == index)
         };
         let mut has_all = true;
         if let Some((last, others)) = columns.split_last_mut() {
             let labelled = self.with_label(*last);
             *last = if total_letters(others) + labelled.letters <= letters { labelled } else { *last };
         }
-        for wants_configurations in [true, false] {
+        for wants_notable in [true, false] {
             for at in (0..columns.len()).rev() {
-                if is_configuration(columns[at].index) != wants_configurations {
+                if is_notable(columns[at].index) != wants_notable {
                     continue;
                 }
                 let labelled = self.with_label(columns[at]);
@@ -201,6 +215,15 @@ impl Builder<'_> {
     /// Returns the last index that every server has compacted.
     fn compacted(&self) -> Index {
         self.machines().map(|machine| log(machine).prefix.index).min().unwrap_or_default()
+    }
+
+    /// Returns the last index that may be folded. A recent entry that was repeated stays, so that both can be compared.
+    fn find_foldable(&self) -> u64 {
+        let originals =
+            self.repeats.iter().map(|it| it.original.0).filter(|it| it + MAX_ORIGINAL_AGE > self.end.0);
+        originals
+            .map(|it| it - 1)
+            .fold(self.find_agreed().min(self.end.0.saturating_sub(MIN_UNFOLDED)), u64::min)
     }
 
     /// Returns the last index up to which all logs agree. Equal entries have equal ones before them (§5.3).
@@ -255,6 +278,9 @@ impl Builder<'_> {
                 Label::Crown => count_digits(entry.term.0) + CROWN_LETTERS + PADDING_LETTERS - 1,
                 Label::Words(words) => term + count_letters(&words) + PADDING_LETTERS,
             });
+        }
+        if let Some(repeat) = self.repeats.iter().find(|it| it.index == column.index && widest > 0) {
+            widest = widest.max(count_letters(&name_repeat(repeat)));
         }
         Column { letters: widest.max(column.letters), has_label: widest > 0, ..column }
     }

@@ -1,13 +1,13 @@
 //! Finds each server's answer to each candidate.
 
 use super::counts::{Count, Subject};
-use crate::raft::ServerId;
 use crate::raft::message::Message;
 use crate::raft::note::{Denial, Note};
-use crate::raft::server::Effect;
+use crate::raft::{ServerId, Term};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail};
 use crate::sim::packet::{Body, Packet};
+use crate::sim::statement::Ends;
 use crate::words::language::{Phrase, phrase};
 
 /// One server's answer to a candidate.
@@ -21,16 +21,18 @@ pub struct Ballot {
     /// Why the vote was refused; `None` for a yes.
     pub denial: Option<Denial>,
     pub delivery: Delivery,
+    /// Whether the link carries something else by now. An arrow on the link would seem to belong to that.
+    pub is_link_reused: bool,
 }
 
 /// Whether an answer has reached the candidate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[doc(hidden)] // internal
 pub enum Delivery {
-    /// The answer waits for the voter's disk write, is in flight, or waits at a paused candidate.
+    /// The answer is in flight, or waits at a paused candidate.
     OnItsWay,
     Arrived,
-    /// The network lost the answer, or the voter crashed before sending it.
+    /// The network lost the answer.
     Lost,
 }
 
@@ -60,22 +62,28 @@ impl Ballot {
     }
 }
 
-/// Returns the answers in the elections of these counts, ordered by candidate and voter.
+/// Returns the answers in the elections of these counts, ordered by candidate and voter. An answer that hasn't left its
+/// voter isn't among them.
 #[inline(never)] // Keeps it out of the code that a first visit loads first.
 pub(super) fn list(cluster: &Cluster, events: &[Event], elections: &[&Count]) -> Vec<Ballot> {
-    let mut ballots = read_events(events, elections);
+    let (mut ballots, unread) = read_events(events, elections);
     for count in elections {
         // The election may have begun before the oldest of `events`. The servers' state still shows who voted yes.
         let has_voted = |id: &ServerId| {
             let server = cluster.machines[id].host.as_ref().map(|host| &host.server);
             let vote = server.map(|server| (server.current_term, server.voted_for));
             is_counted(count, *id)
-                || count.subject == Subject::Votes && vote == Some((count.term, Some(count.server)))
+                || unread.contains(&count.server)
+                    && cluster.machines[id].disk.pending.is_empty()
+                    && count.subject == Subject::Votes
+                    && vote == Some((count.term, Some(count.server)))
         };
         for voter in cluster.machines.keys().copied().filter(|id| *id != count.server && has_voted(id)) {
             add(&mut ballots, new_ballot(voter, count, None, Delivery::Arrived));
         }
         for ballot in ballots.iter_mut().filter(|ballot| ballot.candidate == count.server) {
+            ballot.is_link_reused |=
+                cluster.network.in_flight.values().any(|it| is_other_traffic(&it.packet, ballot));
             if is_counted(count, ballot.voter) {
                 ballot.delivery = Delivery::Arrived;
             } else if is_on_its_way(cluster, ballot) {
@@ -89,8 +97,11 @@ pub(super) fn list(cluster: &Cluster, events: &[Event], elections: &[&Count]) ->
     ballots
 }
 
-/// Reads the answers from the events, back to the start of each election.
-fn read_events(events: &[Event], elections: &[&Count]) -> Vec<Ballot> {
+/// Reads the answers from the events, back to the start of each election. Also returns the candidates whose elections
+/// began before the first of these events.
+fn read_events(events: &[Event], elections: &[&Count]) -> (Vec<Ballot>, Vec<ServerId>) {
+    // The messages that were sent after the detail that is being read, the newest first.
+    let mut later: Vec<&Packet> = Vec::new();
     let (mut ballots, mut lost, mut open) = (Vec::new(), Vec::new(), elections.to_vec());
     for detail in events.iter().rev().flat_map(|event| event.news.iter().rev()) {
         let (voter, to, term, is_pre, denial) = match detail {
@@ -107,6 +118,10 @@ fn read_events(events: &[Event], elections: &[&Count]) -> Vec<Ballot> {
                 lost.push((packet.from, packet.to));
                 continue;
             }
+            EventDetail::Sent(packet) => {
+                later.push(packet);
+                continue;
+            }
             _ => continue,
         };
         // A pre-vote asks about the next term.
@@ -117,14 +132,44 @@ fn read_events(events: &[Event], elections: &[&Count]) -> Vec<Ballot> {
         if let Some(count) = open.iter().find(|count| asked(count) == (to, term, is_pre)) {
             let delivery =
                 if lost.contains(&(voter.into(), to.into())) { Delivery::Lost } else { Delivery::Arrived };
-            add(&mut ballots, new_ballot(voter, count, denial, delivery));
+            let ballot = new_ballot(voter, count, denial, delivery);
+            if let Some(sent) = later.iter().rposition(|packet| carries(packet, &ballot, term)) {
+                let is_link_reused = later[..sent].iter().any(|packet| is_other_traffic(packet, &ballot));
+                add(&mut ballots, Ballot { is_link_reused, ..ballot });
+            }
         }
     }
-    ballots
+    (ballots, open.iter().map(|count| count.server).collect())
+}
+
+/// Returns whether a message is this answer to a request of this term.
+fn carries(packet: &Packet, ballot: &Ballot, term: Term) -> bool {
+    let Some(Message::RequestVoteReply(reply) | Message::PreVoteReply(reply)) = packet.message() else {
+        return false;
+    };
+    let agrees = if reply.vote_granted {
+        ballot.denial.is_none() && reply.term == term
+    } else {
+        ballot.denial.is_some()
+    };
+    agrees && (packet.from, packet.to) == (ballot.voter.into(), ballot.candidate.into())
+}
+
+/// Returns whether a message uses the link of a ballot, and belongs to no election.
+fn is_other_traffic(packet: &Packet, ballot: &Ballot) -> bool {
+    let link = Ends { from: ballot.voter.into(), to: ballot.candidate.into(), both: true };
+    link.cover(packet.from, packet.to) && !packet.kind().contains("Vote")
 }
 
 fn new_ballot(voter: ServerId, count: &Count, denial: Option<Denial>, delivery: Delivery) -> Ballot {
-    Ballot { voter, candidate: count.server, is_pre: count.subject == Subject::PreVotes, denial, delivery }
+    Ballot {
+        voter,
+        candidate: count.server,
+        is_pre: count.subject == Subject::PreVotes,
+        denial,
+        delivery,
+        is_link_reused: false,
+    }
 }
 
 /// Adds an answer, unless `ballots` already has this voter's answer to this candidate. A duplicated request is answered
@@ -154,8 +199,6 @@ fn is_answer(packet: &Packet) -> bool {
 
 fn is_on_its_way(cluster: &Cluster, Ballot { voter, candidate, .. }: &Ballot) -> bool {
     let mut packets = cluster.network.in_flight.values().map(|flight| &*flight.packet);
-    let mut held_back = cluster.machines[voter].host.iter().flat_map(|host| host.held_back());
     packets
         .any(|packet| is_answer(packet) && (packet.from, packet.to) == ((*voter).into(), (*candidate).into()))
-        || held_back.any(|effect| matches!(effect, Effect::Send { to, .. } if to == candidate))
 }

@@ -49,6 +49,8 @@ pub struct Count {
 pub enum Subject {
     Votes,
     PreVotes,
+    /// The answers that confirm a leader for a read that waits (D 6.4).
+    Confirmations,
     /// The receipts for an entry. `command` is `None` unless the entry holds a client's command.
     Receipts {
         index: Index,
@@ -118,6 +120,9 @@ impl Count {
             (Subject::Votes, _) if self.is_reached => phrase!("tally.elected"),
             (Subject::Votes, [row]) => phrase!("label.votes", n = row.got.len(), needed = row.needed()),
             (Subject::PreVotes, [row]) => phrase!("label.prevotes", n = row.got.len(), needed = row.needed()),
+            (Subject::Confirmations, [row]) => {
+                phrase!("tally.confirmations", n = row.got.len(), needed = row.needed())
+            }
             (Subject::Receipts { .. }, [_]) if self.is_reached => phrase!("tally.majority"),
             (Subject::Receipts { .. }, [row]) => {
                 phrase!("log.receipts", n = row.got.len(), needed = row.needed())
@@ -146,6 +151,9 @@ pub(super) fn list(cluster: &Cluster, events: &[Event]) -> Vec<Count> {
             {
                 None
             }
+            Role::Leader(_) if server.has_confirmed_read(server.id).is_some() => {
+                Some(count_confirmations(server, events))
+            }
             Role::Leader(_) => count_for_leader(cluster, machine, server, events),
         }
     };
@@ -163,6 +171,22 @@ fn count_votes(server: &Server, subject: Subject, votes: &[ServerId]) -> Count {
     let others = votes.iter().copied().filter(|id| *id != server.id);
     let got: Vec<ServerId> = [server.id].into_iter().chain(others).collect();
     new_count(server, subject, CountRow::list(server.configuration(), &got))
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn count_confirmations(leader: &Server, events: &[Event]) -> Count {
+    let others = leader.configuration().all_voters().into_iter().filter(|id| *id != leader.id);
+    let got: Vec<ServerId> = [leader.id]
+        .into_iter()
+        .chain(others)
+        .filter(|id| leader.has_confirmed_read(*id) == Some(true))
+        .collect();
+    let is_fleeting = notes_of(leader.id, latest(events, MIN_STALL))
+        .any(|(_, note)| matches!(note, Note::ReadWaits { .. }));
+    Count {
+        is_fleeting,
+        ..new_count(leader, Subject::Confirmations, CountRow::list(leader.configuration(), &got))
+    }
 }
 
 fn new_count(server: &Server, subject: Subject, rows: Vec<CountRow>) -> Count {
@@ -250,7 +274,7 @@ enum Success {
 
 /// Returns the majority that the leader has just got, if it should still be shown. A majority is shown for `HOLD` at
 /// most. That time never passes while the clock is stopped, so a majority also ends when a later event appends an entry
-/// or brings a receipt for `waiting`, the next entry to be committed.
+/// or brings a receipt for `waiting`, the next entry to be committed, or when the leader turns to something else.
 fn find_majority(leader: &Server, waiting: Option<Index>, events: &[Event]) -> Option<Success> {
     let (mut late, mut last_index, mut news) = (Vec::new(), leader.log.last_index(), None);
     let recent = latest(events, HOLD);
@@ -273,6 +297,10 @@ fn find_majority(leader: &Server, waiting: Option<Index>, events: &[Event]) -> O
                     late,
                 });
             }
+            Note::ReadWaits { .. }
+            | Note::TransferStarted { .. }
+            | Note::RequestRefused { .. }
+            | Note::Compacted { .. } => news = news.or(Some(event.id)),
             Note::Elected { .. } => return (!is_outdated && late.is_empty()).then_some(Success::Elected),
             _ => {}
         }

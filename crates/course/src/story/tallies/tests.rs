@@ -68,6 +68,17 @@ fn a_vote_counts_only_when_it_arrives() {
 }
 
 #[test]
+fn a_vote_has_no_ballot_until_it_is_sent() {
+    for (lines, ballots) in [("", 0), ("kill S2\nstart S2", 0), ("sync S2", 1)] {
+        assert_eq!(
+            tally(3, &format!("disk S2 1ms\ntimeout S1\ndeliver S1 -> S2\n{lines}")).0.len(),
+            ballots,
+            "{lines}"
+        );
+    }
+}
+
+#[test]
 fn a_short_log_is_refused_in_a_pre_vote_too() {
     let lines = format!(
         "{ELECTED}\nkill S3\nSET x 1\nsettle\nstart S3\nkill S1\nset prevote=on stickiness=off\ntimeout S3\nsettle"

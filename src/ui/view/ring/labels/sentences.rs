@@ -1,6 +1,7 @@
 //! The short sentences beside a server: how it voted, whom it can't hear, and what it is sending or counting.
 
 use super::{Facts, MAX_WORDED_SERVERS};
+use crate::facts::Activity;
 use crate::raft::ServerId;
 use crate::raft::message::Message;
 use crate::raft::note::Denial;
@@ -32,8 +33,11 @@ fn plain(text: &Phrase) -> Vec<Line> {
 /// Returns a server's remarks, such as how it voted or that its disk is slow, in three versions: all remarks in their
 /// long form, all in their short form, and only the first in its short form. Empty if there are no remarks.
 pub(super) fn remarks(facts: &Facts, mark: &ServerMark) -> Vec<Vec<Line>> {
-    let slow_disk =
-        mark.has_slow_disk.then(|| plain(&phrase!("label.slow_disk"))).map(|lines| (lines.clone(), lines));
+    let awaits_disk =
+        facts.activities.iter().any(|(id, it)| *id == mark.id && matches!(it, Activity::AwaitsDisk { .. }));
+    let slow_disk = (mark.has_slow_disk && !awaits_disk)
+        .then(|| plain(&phrase!("label.slow_disk")))
+        .map(|lines| (lines.clone(), lines));
     let mut all: Vec<Remark> = Vec::new();
     if facts.scene.servers.len() <= MAX_WORDED_SERVERS {
         all.extend(votes(facts, mark));
@@ -123,10 +127,7 @@ pub(crate) fn describe_ballot(ballot: &Ballot) -> String {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn membership(facts: &Facts, id: ServerId) -> Option<Remark> {
     let [old, .., new] = facts.groups else { return None };
-    let differences =
-        |one: &[ServerId], other: &[ServerId]| one.iter().filter(|id| !other.contains(id)).count();
-    let is_joint = facts.tallies.counts.iter().any(|count| count.rows.len() > 1);
-    if !is_joint && differences(&old.servers, &new.servers) + differences(&new.servers, &old.servers) < 2 {
+    if !facts.has_two_majorities() {
         return None;
     }
     let (long, short) = match (old.servers.contains(&id), new.servers.contains(&id)) {
@@ -157,6 +158,9 @@ fn deafness(links: &[LinkMark], id: ServerId) -> Option<Remark> {
 pub(super) fn subject(count: &Count, is_plain: bool) -> Vec<Line> {
     if is_plain && count.subject == Subject::PreVotes {
         return vec![Line::Faint(phrase!("tally.trial").to_string())];
+    }
+    if count.subject == Subject::Confirmations {
+        return vec![Line::Faint(phrase!("tally.read").to_string())];
     }
     let Subject::Receipts { index, command } = &count.subject else { return Vec::new() };
     let command = command.as_deref().filter(|_| is_plain).map(|command| cut(command, MAX_COMMAND_LETTERS));

@@ -5,11 +5,12 @@ use std::process::Command;
 
 use super::*;
 use crate::long_runs::sized;
+use crate::raft::message::Field;
 use crate::raft::note::Note;
 use crate::raft::server::Role;
 use crate::recording::Player;
 use crate::sim::cluster::Cluster;
-use crate::sim::event::Event;
+use crate::sim::event::EventDetail;
 use crate::story::sides::sides;
 use crate::story::voters::voter_groups;
 use crate::ui::draw::geometry::MIN_LAPTOP_WIDTH;
@@ -74,6 +75,7 @@ pub(crate) fn lay_out(
     });
     let (tallies, groups) = (Tallies::of(cluster, player.events()), voter_groups(cluster));
     let facts = Facts {
+        activities: &crate::facts::list_activities(cluster, cluster.now, true),
         scene: &scene,
         tallies: &tallies,
         groups: &groups,
@@ -148,7 +150,7 @@ fn the_same_holds_in_spanish_and_chinese() {
 }
 
 #[test]
-fn every_answer_in_a_current_election_has_a_ballot() {
+fn every_sent_answer_in_a_current_election_has_a_ballot() {
     let mut refusals = 0;
     visit_moments(|player, moment| {
         let cluster = &player.checked().cluster;
@@ -159,15 +161,29 @@ fn every_answer_in_a_current_election_has_a_ballot() {
             let asked =
                 (candidate, if is_pre { server.current_term.next() } else { server.current_term }, is_pre);
             let mut answered = BTreeSet::new();
-            for (id, note) in player.events().iter().flat_map(Event::notes) {
+            let mut decided = BTreeSet::new();
+            for detail in player.events().iter().flat_map(|event| &event.news) {
+                if let EventDetail::Sent(packet) = detail
+                    && packet.kind().ends_with("VoteReply")
+                    && packet.to == candidate.into()
+                {
+                    let is_this = |(id, is_yes): &&(ServerId, bool)| {
+                        packet.from == (*id).into()
+                            && packet.field("voteGranted") == Some(Field::Bool(*is_yes))
+                            && (!is_yes || packet.body.term() == Some(asked.1))
+                    };
+                    answered.extend(decided.iter().find(is_this).map(|(id, _)| *id));
+                }
+                let &EventDetail::Server(id, ref note) = detail else { continue };
                 match note {
                     Note::ElectionStarted { .. } | Note::PreVoteStarted { .. } if id == candidate => {
-                        answered.clear()
+                        answered.clear();
+                        decided.clear();
                     }
                     Note::VoteGranted { to, term, pre } | Note::VoteDenied { to, term, pre, .. }
                         if (*to, *term, *pre) == asked =>
                     {
-                        answered.insert(id);
+                        decided.insert((id, matches!(note, Note::VoteGranted { .. })));
                     }
                     _ => {}
                 }

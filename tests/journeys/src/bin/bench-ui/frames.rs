@@ -90,7 +90,7 @@ async fn prepare(page: &Page, row: &Row) {
         // Reach the steady number of messages in flight.
         page.run_command("run 300ms").await;
         page.wait_for("a leader", async |page| page.leader().await).await;
-        page.open_tool(&std::env::var("TOOL").unwrap_or(COSTLIEST_TOOL.into())).await;
+        page.open_tool(&std::env::var("RAFTARIUM_TOOL").unwrap_or(COSTLIEST_TOOL.into())).await;
     }
     if row.title.ends_with("History") {
         page.open_history().await;

@@ -63,6 +63,10 @@ fn main() {
         show_figure_8(&page).await;
         save_screenshot(&page, "history").await;
 
+        open_fresh_page(&page, &LECTURE_SCREEN).await;
+        show_refused_entries(&page).await;
+        save_screenshot(&page, "inside").await;
+
         open_fresh_page(&page, &ANIMATION_SCREEN).await;
         film_election(&page).await;
     });
@@ -87,6 +91,19 @@ async fn show_figure_8(page: &Page) {
     page.wait_for("the diagram", async |page| (page.count(".history-scroll").await == 1).then_some(())).await;
     page.send_shortcut("End").await;
     page.send_shortcut("0").await;
+}
+
+/// Shows a follower from the inside, while its refusal is on the way to a new leader.
+async fn show_refused_entries(page: &Page) {
+    const SCRIPT: &str = "cluster 3\ngiven S1 term=3 log=1,1,3 commit=2\ngiven S2 term=2 log=1,1,2,2 commit=2\n\
+        given S3 term=3 log=1,1,3 commit=2\ntimeout S3\nrun 50ms";
+    let _: Value =
+        page.eval("location.hash = '#script=' + encodeURIComponent(arguments[0])", vec![json!(SCRIPT)]).await;
+    page.wait_until("document.querySelectorAll('[data-server]').length === 3").await;
+    page.send_shortcut("End").await;
+    page.select("S2").await;
+    page.click_button("Details").await;
+    page.wait_for_text("no: refuse").await;
 }
 
 async fn save_screenshot(page: &Page, name: &str) {

@@ -1,0 +1,214 @@
+//! The words for a check: its question, the values that were compared, and what follows from the answer.
+
+use super::rows::{Outcome, Row};
+use crate::raft::observation::Check::{self, *};
+use crate::raft::observation::{Checked, NONE};
+use crate::raft::{Micros, ServerId};
+use crate::words::language::{Phrase, phrase};
+use crate::words::span;
+
+pub fn question(check: Check) -> Phrase {
+    match check {
+        TermIsHigher => phrase!("inside.ask.term_higher"),
+        TermIsCurrent | ReplyIsCurrent => phrase!("inside.ask.term_current"),
+        MayStand => phrase!("inside.ask.may_stand"),
+        NoLeaderNear => phrase!("inside.ask.no_leader"),
+        VoteIsFree => phrase!("inside.ask.vote_free"),
+        LastTermIsFresh => phrase!("inside.ask.last_term"),
+        LogIsLongEnough => phrase!("inside.ask.last_index"),
+        IsCandidate => phrase!("inside.ask.candidate"),
+        VoteIsGranted => phrase!("inside.ask.granted"),
+        VoteIsOfThisTerm | PreVoteIsOfThisRound => phrase!("inside.ask.this_election"),
+        VoteIsNew => phrase!("inside.ask.vote_new"),
+        HasMajorityOfVotes => phrase!("inside.ask.votes"),
+        YieldsToLeader => phrase!("inside.ask.yields"),
+        PreviousIsInSnapshot => phrase!("inside.ask.covered"),
+        PreviousMatches => phrase!("inside.ask.previous"),
+        NoConflict => phrase!("inside.ask.conflict"),
+        EntriesAreNew => phrase!("inside.ask.new"),
+        LeaderCommitIsHigher => phrase!("inside.ask.leader_commit"),
+        LeadsSender => phrase!("inside.ask.leads_sender"),
+        EntriesAreAccepted => phrase!("inside.ask.accepted"),
+        MatchAdvances => phrase!("inside.ask.advances"),
+        RefusalIsCurrent => phrase!("inside.ask.refusal"),
+        MajorityHolds => phrase!("inside.ask.majority"),
+        EntryIsOfOwnTerm => phrase!("inside.ask.own_term"),
+        IsLeader => phrase!("inside.ask.leader"),
+        NoTransfer => phrase!("inside.ask.stays"),
+        HasRoom => phrase!("inside.ask.room"),
+        RequestIsNew => phrase!("inside.ask.request_new"),
+        MayReadInTerm | MayChangeInTerm => phrase!("inside.ask.own_commit"),
+        NoRoundUnderWay => phrase!("inside.ask.round_free"),
+        LeaseIsValid => phrase!("inside.ask.lease"),
+        CountsForRead => phrase!("inside.ask.counts"),
+        LeadershipIsConfirmed => phrase!("inside.ask.confirmed"),
+        KnowsLeader => phrase!("inside.ask.knows_leader"),
+        ReadIsOpen => phrase!("inside.ask.read_open"),
+        ReadIndexIsApplied => phrase!("inside.ask.applied"),
+        HasEntriesToCompact => phrase!("inside.ask.compact"),
+        SnapshotIsAhead => phrase!("inside.ask.snapshot_ahead"),
+        ChunkIsNext => phrase!("inside.ask.next_piece"),
+        ChunkIsLast => phrase!("inside.ask.last_piece"),
+        LogMatchesSnapshot => phrase!("inside.ask.snapshot_matches"),
+        SnapshotIsInstalled => phrase!("inside.ask.installed"),
+        ChunkIsConfirmed => phrase!("inside.ask.piece_confirmed"),
+        HearsMajority => phrase!("inside.ask.hears"),
+        HeartbeatIsDue => phrase!("inside.ask.heartbeat"),
+        TargetIsVoter => phrase!("inside.ask.target"),
+        TargetIsCaughtUp => phrase!("inside.ask.target_ready"),
+        TransferIsInTime => phrase!("inside.ask.transfer_time"),
+        UndoesChange => phrase!("inside.ask.undoes"),
+        NoChangeUnderWay => phrase!("inside.ask.change_done"),
+        IsLearner => phrase!("inside.ask.learner"),
+        LearnerIsCaughtUp => phrase!("inside.ask.learner_ready"),
+        ChangesSomething => phrase!("inside.ask.changes"),
+        LeavesAVoter => phrase!("inside.ask.voter_left"),
+        ChangesOneVoter => phrase!("inside.ask.one_voter"),
+        ChangeIsInTime => phrase!("inside.ask.change_time"),
+    }
+}
+
+/// Returns a row's answer, such as `no: refuse`.
+pub fn answer(row: &Row) -> Phrase {
+    let (word, consequence) = match row.outcome() {
+        Outcome::Passed if row.decides && matches!(row.check, LastTermIsFresh | LogIsLongEnough) => {
+            (phrase!("pill.yes"), Some(phrase!("inside.then.grant")))
+        }
+        Outcome::Passed => (phrase!("pill.yes"), after_yes(row.check)),
+        Outcome::Failed => (phrase!("pill.no"), after_no(row.check)),
+        Outcome::Skipped => return phrase!("inside.skipped"),
+        Outcome::Unreached => return phrase!("inside.unreached"),
+    };
+    match consequence {
+        Some(then) => phrase!("inside.answer", word = word, then = then),
+        None => word,
+    }
+}
+
+fn after_yes(check: Check) -> Option<Phrase> {
+    Some(match check {
+        TermIsHigher => phrase!("inside.then.adopt"),
+        MayStand => phrase!("inside.then.stand"),
+        VoteIsNew | CountsForRead => phrase!("inside.then.count"),
+        HasMajorityOfVotes => phrase!("inside.then.win"),
+        YieldsToLeader => phrase!("inside.then.follow"),
+        EntriesAreNew | HasRoom | UndoesChange => phrase!("inside.then.append"),
+        MatchAdvances | SnapshotIsInstalled => phrase!("inside.then.note"),
+        RefusalIsCurrent => phrase!("inside.then.back_up"),
+        EntryIsOfOwnTerm => phrase!("inside.then.commit"),
+        RequestIsNew => phrase!("inside.then.apply"),
+        LeaseIsValid | LeadershipIsConfirmed | ReadIndexIsApplied => phrase!("inside.then.answer"),
+        ChunkIsNext => phrase!("inside.then.keep"),
+        ChunkIsLast => phrase!("inside.then.install"),
+        ChunkIsConfirmed | HeartbeatIsDue => phrase!("inside.then.send"),
+        TargetIsCaughtUp => phrase!("inside.then.hand_over"),
+        TermIsCurrent | ReplyIsCurrent | NoLeaderNear | VoteIsFree | LastTermIsFresh | LogIsLongEnough
+        | IsCandidate | VoteIsGranted | VoteIsOfThisTerm | PreVoteIsOfThisRound | PreviousIsInSnapshot
+        | PreviousMatches | NoConflict | LeaderCommitIsHigher | LeadsSender | EntriesAreAccepted
+        | MajorityHolds | IsLeader | NoTransfer | MayReadInTerm | MayChangeInTerm | NoRoundUnderWay
+        | KnowsLeader | ReadIsOpen | HasEntriesToCompact | SnapshotIsAhead | LogMatchesSnapshot
+        | HearsMajority | TargetIsVoter | TransferIsInTime | NoChangeUnderWay | IsLearner
+        | LearnerIsCaughtUp | ChangesSomething | LeavesAVoter | ChangesOneVoter | ChangeIsInTime => {
+            return None;
+        }
+    })
+}
+
+fn after_no(check: Check) -> Option<Phrase> {
+    Some(match check {
+        TermIsCurrent | NoLeaderNear | VoteIsFree | LastTermIsFresh | LogIsLongEnough | PreviousMatches
+        | IsLeader | NoTransfer | HasRoom | MayChangeInTerm | KnowsLeader | HasEntriesToCompact
+        | TargetIsVoter | NoChangeUnderWay | IsLearner | ChangesSomething | LeavesAVoter
+        | ChangesOneVoter => phrase!("inside.then.refuse"),
+        ReplyIsCurrent | IsCandidate | VoteIsOfThisTerm | PreVoteIsOfThisRound | VoteIsNew
+        | YieldsToLeader | LeadsSender | RefusalIsCurrent | ReadIsOpen | SnapshotIsAhead | ChunkIsNext => {
+            phrase!("inside.then.ignore")
+        }
+        MayStand
+        | VoteIsGranted
+        | HasMajorityOfVotes
+        | MajorityHolds
+        | EntryIsOfOwnTerm
+        | MayReadInTerm
+        | NoRoundUnderWay
+        | LeadershipIsConfirmed
+        | ReadIndexIsApplied
+        | ChunkIsLast
+        | ChunkIsConfirmed
+        | TargetIsCaughtUp => phrase!("inside.then.wait"),
+        NoConflict => phrase!("inside.then.delete"),
+        RequestIsNew => phrase!("inside.then.old_answer"),
+        LeaseIsValid => phrase!("inside.then.ask"),
+        LogMatchesSnapshot => phrase!("inside.then.drop_log"),
+        HearsMajority | TransferIsInTime | ChangeIsInTime => phrase!("inside.then.give_up"),
+        LearnerIsCaughtUp => phrase!("inside.then.not_yet"),
+        TermIsHigher | PreviousIsInSnapshot | EntriesAreNew | LeaderCommitIsHigher | EntriesAreAccepted
+        | MatchAdvances | CountsForRead | SnapshotIsInstalled | HeartbeatIsDue | UndoesChange => return None,
+    })
+}
+
+/// Describes the values that were compared; `None` if the question says it all.
+pub fn values(made: &Checked) -> Option<Phrase> {
+    let server = |number: u64| ServerId(number as u16);
+    let time =
+        |micros: u64| span(Micros(if micros < 1_000 { micros } else { (micros + 500) / 1_000 * 1_000 }));
+    Some(match (made.check, &made.values[..]) {
+        (NoLeaderNear, []) if !made.holds => phrase!("inside.is.leading"),
+        (NoLeaderNear, &[since, needed]) => {
+            phrase!("inside.is.silence", time = time(since), needed = time(needed))
+        }
+        (VoteIsFree, [0]) => phrase!("inside.is.no_vote"),
+        (VoteIsFree, &[id]) => phrase!("tally.yes", s = server(id)),
+        (IsLeader | KnowsLeader, [0]) => phrase!("diagram.no_leader"),
+        (IsLeader | KnowsLeader, &[id]) => phrase!("diagram.leads", s = server(id)),
+        (VoteIsNew | TargetIsVoter | IsLearner, &[id]) => phrase!("inside.is.server", s = server(id)),
+        (LeavesAVoter | ChangesOneVoter, &[n]) => phrase!("count.servers", n = n),
+        (TermIsHigher | TermIsCurrent | ReplyIsCurrent | VoteIsOfThisTerm, &[theirs, own]) => {
+            phrase!("inside.is.terms", theirs = theirs, own = own)
+        }
+        (LastTermIsFresh, [0, 0]) => phrase!("inside.is.empty"),
+        (LastTermIsFresh, &[theirs, own]) => phrase!("inside.is.last_terms", theirs = theirs, own = own),
+        (
+            LogIsLongEnough | LeaderCommitIsHigher | PreviousIsInSnapshot | SnapshotIsAhead
+            | HasEntriesToCompact | TargetIsCaughtUp | ReadIndexIsApplied,
+            &[theirs, own],
+        ) => phrase!("inside.is.indexes", theirs = theirs, own = own),
+        (PreviousMatches, [0, ..]) => phrase!("inside.is.first"),
+        (PreviousMatches | LogMatchesSnapshot, &[index, _, last, NONE]) => {
+            phrase!("inside.is.missing", index = index, last = last)
+        }
+        (NoConflict, &[index, _, NONE]) => phrase!("inside.is.free", index = index),
+        (PreviousMatches | LogMatchesSnapshot | NoConflict, &[index, theirs, .., own]) => {
+            phrase!("inside.is.entry", index = index, theirs = theirs, own = own)
+        }
+        (EntryIsOfOwnTerm | MayReadInTerm | MayChangeInTerm, &[index, term, own]) => {
+            phrase!("inside.is.own_term", index = index, term = term, own = own)
+        }
+        (EntriesAreNew | LearnerIsCaughtUp, &[n, all]) => phrase!("activity.entries.short", n = n, all = all),
+        (MatchAdvances | ChunkIsConfirmed, &[now, before]) => {
+            phrase!("inside.is.growth", now = now, before = before)
+        }
+        (RefusalIsCurrent, &[index, matched, next]) => {
+            phrase!("inside.is.refusal", index = index, matched = matched, next = next)
+        }
+        (HasMajorityOfVotes | LeadershipIsConfirmed, &[n, needed]) => {
+            phrase!("inside.is.count", n = n, needed = needed)
+        }
+        (MajorityHolds, &[index, n, needed]) => {
+            phrase!("inside.is.copies", index = index, n = n, needed = needed)
+        }
+        (HasRoom, &[n, max]) => phrase!("inside.is.room", n = n, max = max),
+        (RequestIsNew, &[index, client, n]) => {
+            phrase!("inside.is.request", index = index, client = client, n = n)
+        }
+        (CountsForRead, &[n, needed]) => phrase!("inside.is.round", n = n, needed = needed),
+        (ChunkIsNext, &[offset, held]) => phrase!("inside.is.bytes", offset = offset, held = held),
+        (LeaseIsValid | HearsMajority | TransferIsInTime | ChangeIsInTime, &[now, end]) if end != NONE => {
+            match end.checked_sub(now) {
+                Some(left) => phrase!("disk.left", time = time(left)),
+                None => phrase!("inside.is.over", time = time(now - end)),
+            }
+        }
+        _ => return None,
+    })
+}

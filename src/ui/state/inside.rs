@@ -1,0 +1,218 @@
+//! Keeps the close-up on a server's latest decision, and steps from one decision to the next.
+
+use std::rc::Rc;
+
+use crate::raft::ServerId;
+use crate::recording::Moment;
+use crate::sim::event::{Event, EventId};
+use crate::sim::packet::MessageId;
+use crate::sim::statement::{Party, Statement};
+use crate::story::inside::{Cause, CloseUp, decisions};
+use crate::ui::base::direction::Direction;
+use crate::ui::base::selection::Selection;
+use crate::ui::state::model::Model;
+use crate::ui::state::time::seek;
+use crate::ui::state::types::inside::{Inside, InsideMsg, Viewpoint};
+use crate::ui::state::types::last_statement::last_event_id;
+use crate::ui::state::types::layout::Tool;
+use crate::words::language::phrase;
+
+/// The number of events that are searched for the latest decision, so that a long run opens as fast as a short one.
+const MAX_SEARCHED_EVENTS: usize = 2_000;
+/// The real microseconds for which a decision stays under load or in real time, where nobody could read them all.
+const MIN_READING_TIME: f64 = 900_000.0;
+
+/// Opens the tool at a server.
+pub(crate) fn open(model: &mut Model, server: ServerId) {
+    model.screen.open_tool(Tool::Inside);
+    model.selection = None;
+    model.inside.server = Some(server);
+}
+
+/// Brings the close-up up to date. `wall` is the real time that has passed, if only time has.
+pub(crate) fn sync(model: &mut Model, wall: Option<f64>) {
+    if model.screen.tool() == Some(Tool::Inside) {
+        refresh(model, wall);
+    } else if model.inside.valid_at.is_some() {
+        model.inside = Inside { guesses_first: model.inside.guesses_first, ..Inside::default() };
+    }
+}
+
+fn viewpoint(model: &Model) -> Viewpoint {
+    let mut now = Viewpoint {
+        edition: model.player.edition(),
+        event: last_event_id(&model.player),
+        server: model.selected_server().or(model.inside.server),
+        message: None,
+    };
+    if let Some(Selection::Message(id)) = model.selection
+        && let Some(flight) = model.frame.cluster.network.in_flight.get(&id)
+        && let Party::Server(receiver) = flight.packet.to
+    {
+        now.server = Some(receiver);
+        now.message = Some(id);
+    }
+    now
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn refresh(model: &mut Model, wall: Option<f64>) {
+    let now = viewpoint(model);
+    model.inside.age += wall.unwrap_or(0.0);
+    let is_hectic = model.min_visible_flight().0 > 0 || !model.frame.cluster.loads.is_empty();
+    let is_moving = wall.is_some() && (model.playback.playing && is_hectic || model.goal.is_some());
+    if model.inside.valid_at == Some(now)
+        || is_moving && model.inside.valid_at.is_some() && model.inside.age < MIN_READING_TIME
+    {
+        return;
+    }
+    let events = model.player.events();
+    let cluster = &model.player.checked().cluster;
+    let chosen = now.server.filter(|id| cluster.machines.contains_key(id));
+    let unseen = count_unseen_events(&model.inside, now).filter(|_| chosen.is_some());
+    let searched = unseen.unwrap_or(MAX_SEARCHED_EVENTS);
+    let latest = decisions::find_latest(events, searched, chosen);
+    let known = chosen.or(latest.map(|(_, id)| id)).or_else(|| cluster.leader());
+    let Some(server) = known.or(cluster.machines.keys().next().copied()) else { return };
+    let own =
+        || events.iter().rev().take(searched).filter(|event| decisions::find_actor(event) == Some(server));
+    let event = latest
+        .map(|(event, _)| event)
+        .or_else(|| own().find(|it| it.sent().next().is_some()).map(|it| it.id));
+    let is_quiet_since = own().next().is_some_and(|it| Some(it.id) != latest.map(|(event, _)| event));
+    let inside = &mut model.inside;
+    if latest.is_some() || unseen.is_none() {
+        let flight = now.message.and_then(|id| cluster.network.in_flight.get(&id));
+        let past =
+            event.filter(|_| flight.is_none()).and_then(|event| CloseUp::of(&model.player, event, server));
+        let shown = past.or_else(|| CloseUp::before_arrival(cluster, server, flight.map(|it| &it.packet)));
+        *inside =
+            Inside { shown: shown.map(Rc::new), guesses_first: inside.guesses_first, ..Inside::default() };
+    }
+    inside.is_quiet_since |= is_quiet_since && now.message.is_none();
+    inside.server = now.server.or(known);
+    inside.valid_at = Some(Viewpoint { server: inside.server, ..now });
+}
+
+/// Returns the number of events since the close-up was checked; `None` if more than that has changed.
+fn count_unseen_events(inside: &Inside, now: Viewpoint) -> Option<usize> {
+    let is_past = inside.uncovered.is_none()
+        && inside.shown.as_ref().is_some_and(|it| it.event.is_some() && Some(it.server) == now.server);
+    let before =
+        inside.valid_at.filter(|before| is_past && Viewpoint { event: now.event, ..*before } == now)?;
+    Some(now.event.0.checked_sub(before.event.0)? as usize).filter(|count| *count <= MAX_SEARCHED_EVENTS)
+}
+
+/// Returns the close-up that the tool shows; `None` if the tool is closed, or shows a link, an entry or a client.
+pub(crate) fn current(model: &Model) -> Option<&Rc<CloseUp>> {
+    let is_of_server =
+        matches!(model.selection, None | Some(Selection::Server(_))) || viewpoint(model).message.is_some();
+    model.inside.shown.as_ref().filter(|_| is_of_server)
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn update(model: &mut Model, msg: InsideMsg) {
+    match msg {
+        InsideMsg::Step(direction) => step(model, direction),
+        InsideMsg::Follow(message) => follow(model, message),
+        InsideMsg::Visit(server, event) => visit(model, server, event),
+        InsideMsg::SwitchGuessing => {
+            model.inside.guesses_first ^= true;
+            if model.inside.uncovered.take().is_some() {
+                model.inside.valid_at = None;
+            }
+        }
+    }
+}
+
+fn step(model: &mut Model, direction: Direction) {
+    let Some(shown) = model.inside.shown.clone() else { return };
+    let server = shown.server;
+    let event = shown.event.as_ref().map(|event| event.id);
+    match (direction, model.inside.uncovered.zip(event), viewpoint(model).message) {
+        (Direction::Onward, Some((count, _)), _) if count < shown.count_answers() => {
+            model.inside.uncovered = Some(count + 1)
+        }
+        (Direction::Onward, Some((_, event)), _) => visit(model, server, event),
+        (Direction::Onward, None, Some(message)) => follow(model, message),
+        (Direction::Onward, None, None) => match decisions::find_next(&model.player, server) {
+            Some(next) => approach(model, server, next),
+            None => model.telling.remark(model.now, phrase!("inside.no_next", s = server).to_string()),
+        },
+        (Direction::Back, Some((count @ 1.., _)), _) => model.inside.uncovered = Some(count - 1),
+        (Direction::Back, ..) => {
+            let events = model.player.events();
+            let earlier = &events[..events.partition_point(|it| event.is_none_or(|event| it.id < event))];
+            match decisions::find_latest(earlier, earlier.len(), Some(server)) {
+                Some((previous, _)) => visit(model, server, previous),
+                None => {
+                    model.telling.remark(model.now, phrase!("inside.no_previous", s = server).to_string())
+                }
+            }
+        }
+    }
+}
+
+fn follow(model: &mut Model, message: MessageId) {
+    let sent_in = model.inside.shown.as_ref().and_then(|it| it.event.as_ref()).map(|event| event.id);
+    let Some(end) =
+        decisions::find_end(&model.player, sent_in.unwrap_or(last_event_id(&model.player)), message)
+    else {
+        return model.telling.remark(model.now, phrase!("inside.no_arrival").to_string());
+    };
+    match decisions::find_actor(&end) {
+        Some(receiver) => approach(model, receiver, end.id),
+        // The headline says that the message was lost, or waits at a paused server.
+        None => seek::go_to_event_id(model, end.id),
+    }
+}
+
+/// Goes to a decision. With *Guess first*, stops just before the decision, so that no other view gives its outcome away.
+fn approach(model: &mut Model, server: ServerId, event: EventId) {
+    let coming =
+        model.inside.guesses_first.then(|| model.player.observe(event, server)).flatten().map(CloseUp::from);
+    let Some(coming) = coming.filter(|it| it.count_answers() > 0) else { return visit(model, server, event) };
+    seek::go_to_event_id(model, EventId(event.0 - 1));
+    // A timer must be seen to have run out. A message is easier to see on its way.
+    if let (Some(Event { at, .. }), Cause::Input(_)) = (&coming.event, &coming.cause)
+        && *at > model.now
+    {
+        model.player.go_to(Moment { at: *at, after: Some(0) });
+        seek::sync_with_player(model);
+    }
+    pin(model, coming);
+    model.inside.uncovered = Some(0);
+}
+
+fn visit(model: &mut Model, server: ServerId, event: EventId) {
+    if let Some(close_up) = CloseUp::of(&model.player, event, server) {
+        seek::go_to_event_id(model, event);
+        pin(model, close_up);
+    }
+}
+
+/// Shows this close-up until its server decides something else.
+fn pin(model: &mut Model, close_up: CloseUp) {
+    let server = Some(close_up.server);
+    model.selection = server.map(Selection::Server);
+    model.screen.hides_menu = true;
+    model.guide.shows_events = true;
+    let valid_at = Some(viewpoint(model));
+    model.inside = Inside {
+        server,
+        shown: Some(Rc::new(close_up)),
+        valid_at,
+        guesses_first: model.inside.guesses_first,
+        ..Inside::default()
+    };
+}
+
+/// Shows the checks by which a server has refused a statement, if the tool is open.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn show_refusal(model: &mut Model, statement: &Statement) {
+    if model.screen.tool() == Some(Tool::Inside)
+        && let Some(refusal) = model.player.observe_refusal(statement)
+    {
+        pin(model, refusal.into());
+    }
+}

@@ -1,0 +1,85 @@
+//! Stepping, following and guessing in the close-up.
+
+use super::*;
+use crate::raft::observation::Check;
+use crate::story::inside::CloseUp;
+use crate::ui::state::types::inside::InsideMsg;
+use crate::ui::state::types::layout::Tool;
+use crate::ui::state::types::stage::StageMsg;
+
+fn send(model: &mut Model, msg: InsideMsg) {
+    update(model, Msg::Stage(StageMsg::Inside(msg)));
+}
+
+fn open_after(lines: &[&str]) -> Model {
+    let mut model = new_model();
+    update(&mut model, Msg::PlayOrPause);
+    for line in lines {
+        update(&mut model, Msg::Try((*line).into()));
+    }
+    update(&mut model, Msg::Stage(StageMsg::OpenTool(Tool::Inside)));
+    model
+}
+
+fn shown(model: &Model) -> std::rc::Rc<CloseUp> {
+    model.inside.shown.clone().unwrap()
+}
+
+fn deciding(model: &Model) -> (u16, Check) {
+    (shown(model).server.0, shown(model).rows.iter().find(|row| row.decides).unwrap().check)
+}
+
+#[test]
+fn it_opens_at_the_last_decision_and_follows_a_message_there_and_back() {
+    let mut model = open_after(&["set fsync=0ms", "kill S4", "kill S5", "timeout S3"]);
+    assert_eq!(deciding(&model), (3, Check::HasMajorityOfVotes));
+    let start = model.player.moment();
+    for expected in [(1, Check::LogIsLongEnough), (3, Check::HasMajorityOfVotes)] {
+        let first = shown(&model).sent()[0].0.id;
+        send(&mut model, InsideMsg::Follow(first));
+        assert_eq!(deciding(&model), expected);
+    }
+    for _ in 0..5 {
+        send(&mut model, InsideMsg::Step(Direction::Back));
+    }
+    assert_eq!(model.player.moment(), start);
+}
+
+#[test]
+fn a_clicker_uncovers_one_check_at_a_time_before_anything_happens() {
+    let mut model = open_after(&["timeout S3"]);
+    update(&mut model, Msg::SelectNth(0));
+    send(&mut model, InsideMsg::SwitchGuessing);
+    let vote =
+        |model: &Model| model.frame.cluster.machines[&ServerId(1)].host.as_ref().unwrap().server.voted_for;
+    for count in 0..=5 {
+        update(&mut model, Msg::Page(Direction::Onward));
+        assert_eq!((model.inside.uncovered, vote(&model)), (Some(count), None));
+        assert!(model.player.timeline().last() < shown(&model).event.as_ref().unwrap().id);
+    }
+    update(&mut model, Msg::Page(Direction::Onward));
+    assert_eq!((model.inside.uncovered, vote(&model)), (None, Some(ServerId(3))));
+}
+
+#[test]
+fn heartbeats_leave_the_close_up_as_it_is() {
+    for (settings, nth) in
+        [("set reads=index", 0), ("set reads=index", 1), ("set stickiness=on reads=lease", 0)]
+    {
+        let mut model = open_after(&[settings, "timeout S1", "run 200ms", "GET x", "run 200ms"]);
+        update(&mut model, Msg::SelectNth(nth));
+        let before = shown(&model);
+        for _ in 0..40 {
+            update(&mut model, Msg::Step(Direction::Onward));
+            assert!(std::rc::Rc::ptr_eq(&before, &shown(&model)), "{settings}");
+        }
+        assert!(model.inside.is_quiet_since);
+    }
+}
+
+#[test]
+fn a_refused_change_shows_the_check_that_refused_it() {
+    let mut model = open_after(&["timeout S1", "run 200ms", "remove S5"]);
+    update(&mut model, Msg::Try("remove S4".into()));
+    assert_eq!(deciding(&model), (1, Check::NoChangeUnderWay));
+}

@@ -1,0 +1,47 @@
+//! The state of the tool *Inside*.
+
+use std::rc::Rc;
+
+use crate::raft::ServerId;
+use crate::sim::event::EventId;
+use crate::sim::packet::MessageId;
+use crate::story::inside::CloseUp;
+use crate::ui::base::direction::Direction;
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Inside {
+    /// The server that is looked into; `None` until one is chosen, or has decided something.
+    pub server: Option<ServerId>,
+    pub shown: Option<Rc<CloseUp>>,
+    /// The moment for which `shown` is right.
+    pub valid_at: Option<Viewpoint>,
+    /// Whether the server has handled heartbeats since the decision that is shown.
+    pub is_quiet_since: bool,
+    /// The real microseconds of play since `shown` has changed.
+    pub age: f64,
+    pub guesses_first: bool,
+    /// The number of uncovered checks while time stands just before the decision that is shown; otherwise `None`.
+    pub uncovered: Option<usize>,
+}
+
+/// Everything that a close-up depends on.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct Viewpoint {
+    pub edition: u32,
+    pub event: EventId,
+    pub server: Option<ServerId>,
+    /// The selected message in flight.
+    pub message: Option<MessageId>,
+}
+
+#[doc(hidden)] // internal
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum InsideMsg {
+    /// Goes to the server's next or previous decision, or covers or uncovers one check.
+    Step(Direction),
+    /// Goes to the arrival of a message.
+    Follow(MessageId),
+    /// Goes to what a server did in an event.
+    Visit(ServerId, EventId),
+    SwitchGuessing,
+}

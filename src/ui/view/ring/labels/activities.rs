@@ -1,0 +1,94 @@
+//! The labels that say what a server is in the middle of.
+
+use crate::facts::{Activity, Countdown};
+use crate::raft::ServerId;
+use crate::ui::draw::geometry::text::break_in_two;
+use crate::ui::draw::glyph::label::{Gauge, Line};
+use crate::ui::draw::glyph::message::Form;
+use crate::words::language::{Phrase, phrase};
+
+/// Returns the sentence about an activity, and its short form.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn describe(activity: &Activity) -> (Phrase, Phrase) {
+    let millis = |micros: u64| micros.div_ceil(1_000);
+    let only = |words: Phrase| (words.clone(), words);
+    match *activity {
+        Activity::AwaitsDisk { .. } => (phrase!("activity.disk"), phrase!("activity.disk.short")),
+        Activity::HasFullDisk => only(phrase!("activity.disk.full")),
+        Activity::HasLyingDisk => (phrase!("activity.disk.lies"), phrase!("activity.disk.lies.short")),
+        Activity::HoldsLease(Countdown::Renewed) => only(phrase!("activity.lease")),
+        Activity::HoldsLease(Countdown::Running { left, .. }) => (
+            phrase!("activity.lease.left", n = millis(left.0)),
+            phrase!("activity.lease.short", n = millis(left.0)),
+        ),
+        Activity::RefusesVotes(Countdown::Renewed) => only(phrase!("activity.sticky")),
+        Activity::RefusesVotes(Countdown::Running { left, .. }) => (
+            phrase!("activity.sticky.left", n = millis(left.0)),
+            phrase!("activity.sticky.short", n = millis(left.0)),
+        ),
+        Activity::ReceivesSnapshot { bytes, size: Some(all) } => {
+            (phrase!("activity.snapshot", n = bytes, all = all), phrase!("pill.snapshot"))
+        }
+        Activity::ReceivesSnapshot { bytes, size: None } => {
+            (phrase!("activity.snapshot.open", n = bytes), phrase!("pill.snapshot"))
+        }
+        Activity::CatchesUp { entries, all } => (
+            phrase!("activity.entries", n = entries, all = all),
+            phrase!("activity.entries.short", n = entries, all = all),
+        ),
+        Activity::HandsOver { to } => {
+            (phrase!("activity.handover", s = to), phrase!("activity.handover.short", s = to))
+        }
+    }
+}
+
+/// Returns the versions of an activity's label, from long to short.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn versions(server: ServerId, activity: &Activity) -> Vec<Vec<Line>> {
+    let (long, short) = describe(activity);
+    let [long, short] = [long, short].map(|words| words.to_string());
+    if let Activity::AwaitsDisk { message, on_disk } = activity {
+        let form = Form::of_raft_message(message, &[]);
+        let parked = |words: &str| Line::Parked(form.clone(), words.into());
+        let disk = on_disk.map(|(term, vote)| match vote {
+            Some(s) => phrase!("activity.disk.has", term = term, s = s),
+            None => phrase!("activity.disk.has.no_vote", term = term),
+        });
+        let whole = [parked(&long)].into_iter().chain(disk.map(|it| Line::Faint(it.to_string()))).collect();
+        let stacked = vec![parked(""), Line::Plain(long.clone())];
+        return vec![
+            whole,
+            vec![parked(&long)],
+            stacked,
+            vec![parked(&short)],
+            vec![Line::Parked(form.fitted(0.0), String::new())],
+        ];
+    }
+    let gauge = gauge(server, activity).map(Line::Gauge);
+    let texts = [vec![&*long], break_in_two(&long), vec![&*short], break_in_two(&short), Vec::new()];
+    // A bar without words could mean anything, but a leader has only one kind.
+    let count = texts.len() - usize::from(!matches!(activity, Activity::HoldsLease(_)));
+    let version = |lines: Vec<&str>| {
+        gauge.clone().into_iter().chain(lines.into_iter().map(|it| Line::Plain(it.into()))).collect()
+    };
+    texts.into_iter().take(count).map(version).collect()
+}
+
+fn gauge(server: ServerId, activity: &Activity) -> Option<Gauge> {
+    let (part, whole) = match *activity {
+        Activity::HoldsLease(Countdown::Renewed) => (1, 1),
+        Activity::HoldsLease(Countdown::Running { left, whole })
+        | Activity::RefusesVotes(Countdown::Running { left, whole }) => (left.0, whole.0),
+        Activity::ReceivesSnapshot { bytes, size } => (bytes, size?),
+        Activity::CatchesUp { entries, all } => (entries, all),
+        Activity::RefusesVotes(Countdown::Renewed)
+        | Activity::AwaitsDisk { .. }
+        | Activity::HasFullDisk
+        | Activity::HasLyingDisk
+        | Activity::HandsOver { .. } => return None,
+    };
+    Some(Gauge {
+        percent: part.saturating_mul(100) / whole.max(1),
+        lease: matches!(activity, Activity::HoldsLease(_)).then_some(server),
+    })
+}

@@ -1,0 +1,137 @@
+//! The tool *Inside*: a server as a box, with its input above and its output below.
+
+mod checks;
+mod memory;
+mod traffic;
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::fold;
+use crate::sim::machine::Machine;
+use crate::story;
+use crate::story::inside::{Cause, CloseUp};
+use crate::ui::base::clock;
+use crate::ui::base::direction::Direction;
+use crate::ui::base::moment::Moment;
+use crate::ui::base::selection::Selection;
+use crate::ui::base::term::hue;
+use crate::ui::draw::auto_scroll::scroll_into_view;
+use crate::ui::state::inside;
+use crate::ui::state::model::Model;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::run::action_list;
+use crate::ui::state::types::inside::InsideMsg;
+use crate::ui::state::types::layout::Section;
+use crate::ui::state::types::stage::StageMsg;
+use crate::ui::view::button::{button, listed_buttons, send_on_click};
+use crate::ui::view::inspector::Details;
+use crate::ui::view::inspector::annotated::AnnotatedMessage;
+use crate::words;
+use crate::words::language::{phrase, translate};
+
+pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
+    let Some(close_up) = inside::current(model) else { return details(model.selection, model, send) };
+    let state = &model.inside;
+    let flight = state.valid_at.and_then(|it| model.frame.cluster.network.in_flight.get(&it.message?));
+    let more = || {
+        html! {
+            <>
+                { details(model.selection.or(Some(Selection::Server(close_up.server))), model, send) }
+                if let (Cause::Message(packet), None) = (&close_up.cause, flight) {
+                    <div class="inspector"><h2>{ packet.kind() }</h2><AnnotatedMessage packet={packet.clone()} /></div>
+                }
+            </>
+        }
+    };
+    let next = match (flight, state.uncovered) {
+        (Some(_), _) => phrase!("inside.arrive"),
+        (None, Some(_)) => phrase!("inside.uncover"),
+        (None, None) => phrase!("inside.next", s = close_up.server),
+    };
+    html! {
+        <>
+            <div class="close-up" data-inside={close_up.server.to_string()} data-announce={(!model.playback.playing).then_some("")}>
+                <Decision close_up={close_up.clone()} uncovered={flight.map(|_| 0).or(state.uncovered)} is_quiet_since={state.is_quiet_since} send={send.clone()} />
+            </div>
+            if let Some(flight) = flight.filter(|_| model.screen.section().is_none()) {
+                <div class="actions">{ listed_buttons(action_list::of_message(flight), &send.reform(Msg::Say)) }</div>
+            }
+            { fold(Section::More, phrase!("menu.more").text(), model, send, more) }
+            <div class="decision-controls">
+                <button class="btn plain" role="switch" aria-checked={state.guesses_first.to_string()} onclick={send_on_click(wrap(InsideMsg::SwitchGuessing), send)}>
+                    <i class="switch"></i>{ phrase!("inside.guess").text() }
+                </button>
+                { button("btn", phrase!("dock.back").text(), wrap(InsideMsg::Step(Direction::Back)), send) }
+                { button("btn primary", &next.to_string(), wrap(InsideMsg::Step(Direction::Onward)), send) }
+            </div>
+        </>
+    }
+}
+
+fn wrap(msg: InsideMsg) -> Msg {
+    Msg::Stage(StageMsg::Inside(msg))
+}
+
+/// Draws everything about a server, a message, a link, an entry or a client.
+fn details(selection: Option<Selection>, model: &Model, send: &Callback<Msg>) -> Html {
+    let portrait = match selection {
+        Some(Selection::Server(id)) if !model.has_paper_words() && !model.learning.is_asking() => {
+            Some(story::portrait(&model.frame.cluster, model.player.events(), id))
+        }
+        Some(_) | None => None,
+    };
+    html! { <Details moment={Moment(model.frame.clone())} trails={model.trails.clone()} {selection} {portrait} send={send.clone()} /> }
+}
+
+#[derive(Properties)]
+struct Props {
+    close_up: Rc<CloseUp>,
+    /// The number of answers to show; `None` shows all, and what follows from them.
+    uncovered: Option<usize>,
+    is_quiet_since: bool,
+    send: Callback<Msg>,
+}
+
+impl PartialEq for Props {
+    fn eq(&self, other: &Props) -> bool {
+        Rc::ptr_eq(&self.close_up, &other.close_up)
+            && (self.uncovered, self.is_quiet_since) == (other.uncovered, other.is_quiet_since)
+    }
+}
+
+#[component]
+fn Decision(Props { close_up, uncovered, is_quiet_since, send }: &Props) -> Html {
+    use_effect_with(*uncovered, |_| scroll_into_view(checks::NEXT_CHECK_ID));
+    let is_open = uncovered.is_none();
+    let before = &close_up.before;
+    let after = if is_open { &close_up.after } else { before };
+    let term = after.host.as_ref().map_or(after.disk.durable.current_term, |host| host.server.current_term);
+    let role = |machine: &Machine| translate(words::role(machine));
+    let deadlines = before.election_due().zip(after.election_due());
+    let remarks = [
+        close_up.event.as_ref().map(|event| clock::seconds(event.at)),
+        if *is_quiet_since {
+            Some(phrase!("inside.quiet").to_string())
+        } else {
+            deadlines.filter(|(old, new)| old != new).map(|_| phrase!("inside.timer").to_string())
+        },
+    ];
+    html! {
+        <>
+            { traffic::input(close_up, send) }
+            <div class={classes!("server-box", hue(term))}>
+                <h3>
+                    { close_up.server.to_string() }{ " " }<span>{ memory::change(&role(before), &role(after)) }</span>{ " " }
+                    <small data-quiet="">{ remarks.into_iter().flatten().collect::<Vec<_>>().join(" · ") }</small>
+                </h3>
+                { checks::view(close_up, *uncovered) }
+                { memory::view(before, after, is_open && close_up.ends_write()) }
+                if is_open { { memory::tray(close_up) }{ traffic::waiting(close_up) } }
+            </div>
+            if is_open { { traffic::output(close_up, send) } }
+            { memory::followers(before, after) }
+        </>
+    }
+}

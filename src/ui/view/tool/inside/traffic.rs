@@ -1,0 +1,118 @@
+//! What comes into a server, what waits inside it, and what has gone out.
+
+use yew::prelude::*;
+
+use super::wrap;
+use crate::raft::server::{Effect, Input};
+use crate::sim::event::{EventId, Trigger};
+use crate::sim::packet::Packet;
+use crate::sim::statement::Party;
+use crate::story::inside::messages::{self, Summary};
+use crate::story::inside::{Cause, CloseUp};
+use crate::ui::state::msg::Msg;
+use crate::ui::state::types::inside::InsideMsg;
+use crate::ui::view::button::send_on_click;
+use crate::words::language::{Phrase, phrase};
+
+/// The number of messages that are listed. A stuck disk holds back ever more.
+const MAX_LISTED_MESSAGES: usize = 32;
+const MAX_LISTED_KINDS: usize = 4;
+
+pub(super) fn input(close_up: &CloseUp, send: &Callback<Msg>) -> Html {
+    let mut summary = messages::of_cause(&close_up.cause);
+    let sender = match (&close_up.cause, close_up.event.as_ref().map(|it| &it.trigger)) {
+        (Cause::Message(packet), _) => {
+            html! { <>{ phrase!("inside.from").text() }{ " " }{ sender(packet, send) }</> }
+        }
+        (Cause::Input(Input::Change(_)), Some(Trigger::Act(statement))) => {
+            html! { <code>{ statement.to_string() }</code> }
+        }
+        (Cause::Nothing | Cause::Input(_) | Cause::Crash | Cause::Start, _) => Html::default(),
+    };
+    if let Cause::Message(packet) = &close_up.cause
+        && packet.copy_of.is_some()
+    {
+        summary.fields.push(phrase!("inside.field.copy").to_string());
+    }
+    strip("traffic", &phrase!("inside.in"), line(&summary, sender))
+}
+
+fn sender(packet: &Packet, send: &Callback<Msg>) -> Html {
+    match packet.from {
+        Party::Server(id) if packet.sent_in > EventId(0) => link(
+            &format!("← {id}"),
+            &phrase!("inside.sender", s = id),
+            InsideMsg::Visit(id, packet.sent_in),
+            send,
+        ),
+        other => html! { { other.to_string() } },
+    }
+}
+
+fn link(text: &str, name: &Phrase, msg: InsideMsg, send: &Callback<Msg>) -> Html {
+    html! { <button class="btn" aria-label={name.to_string()} title={name.to_string()} onclick={send_on_click(wrap(msg), send)}>{ text }</button> }
+}
+
+/// Draws what stays inside the server: messages that wait for the disk or vanish in a crash, and a read that waits.
+pub(super) fn waiting(close_up: &CloseUp) -> Html {
+    let (host, remark) = match (&close_up.after.host, &close_up.before.host) {
+        (Some(host), _) => (host, phrase!("inside.out.waits")),
+        (None, Some(host)) => (host, phrase!("inside.out.vanished")),
+        (None, None) => return Html::default(),
+    };
+    let held = host.held_back().filter_map(|effect| {
+        let Effect::Send { to, message, .. } = effect else { return None };
+        Some((messages::of_message(message), html! { { format!("{to} ") } }))
+    });
+    let mut lines = group(held);
+    if !lines.is_empty() {
+        lines.insert(0, html! { <p><b>{ remark.text() }</b></p> });
+    }
+    if let Some(index) = host.server.awaited_read_index().filter(|_| close_up.after.host.is_some()) {
+        lines.push(html! { <p>{ phrase!("inside.out.read", index = index, applied = host.store.applied()).to_string() }</p> });
+    }
+    html! { if !lines.is_empty() { { strip("traffic held", &phrase!("inside.out"), lines.into_iter().collect()) } } }
+}
+
+pub(super) fn output(close_up: &CloseUp, send: &Callback<Msg>) -> Html {
+    let describe = |(packet, is_lost): (&Packet, bool)| {
+        let receiver = match packet.to {
+            to if is_lost => html! { { format!("{to} ({}) ", phrase!("pill.lost")) } },
+            Party::Server(id) => link(
+                &format!("{id} →"),
+                &phrase!("inside.follow", s = id),
+                InsideMsg::Follow(packet.id),
+                send,
+            ),
+            Party::Client(id) => html! { { format!("{id} ") } },
+        };
+        (messages::of_packet(packet), receiver)
+    };
+    let lines = group(close_up.sent().into_iter().map(describe));
+    html! { if !lines.is_empty() { { strip("traffic", &phrase!("inside.out"), lines.into_iter().collect()) } } }
+}
+
+/// Returns one line for all messages that say the same, with their receivers.
+fn group(messages: impl Iterator<Item = (Summary, Html)>) -> Vec<Html> {
+    let mut groups: Vec<(Summary, Vec<Html>)> = Vec::new();
+    for (summary, receiver) in messages.take(MAX_LISTED_MESSAGES) {
+        match groups.iter_mut().find(|(known, _)| *known == summary) {
+            Some((_, receivers)) if receivers.contains(&receiver) => {}
+            Some((_, receivers)) => receivers.push(receiver),
+            None => groups.push((summary, vec![receiver])),
+        }
+    }
+    let more = (groups.len() > MAX_LISTED_KINDS).then(|| html! { <p>{ "…" }</p> });
+    let draw = |(summary, receivers): (Summary, Vec<Html>)| {
+        line(&summary, html! { <>{ phrase!("inside.to").text() }{ " " }{ for receivers }</> })
+    };
+    groups.into_iter().take(MAX_LISTED_KINDS).map(draw).chain(more).collect()
+}
+
+fn line(Summary { name, fields }: &Summary, parties: Html) -> Html {
+    html! { <p><b>{ name }</b>{ " " }{ parties }{ " " }<small>{ fields.iter().map(|field| format!(" · {field}")).collect::<String>() }</small></p> }
+}
+
+fn strip(class: &'static str, title: &Phrase, lines: Html) -> Html {
+    html! { <div {class}><span>{ title.text() }</span><div>{ lines }</div></div> }
+}

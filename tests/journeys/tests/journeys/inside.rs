@@ -1,0 +1,71 @@
+//! A lecturer looks inside a server, and the marks show disks, leases and repeats.
+
+use journeys::{Page, journey};
+use serde_json::json;
+
+const OUTCOMES: &str =
+    "return [...document.querySelectorAll('[data-check]')].map(it => it.dataset.outcome ?? '?').join(' ')";
+
+async fn open_script(page: &Page, query: &str, script: &str) {
+    let address = page.address().await;
+    let script: String = page.eval("return encodeURIComponent(arguments[0])", vec![json!(script)]).await;
+    page.navigate(&format!("{}?{query}#script={script}", address.split(['?', '#']).next().unwrap())).await;
+    page.wait_until("document.querySelector('.transport') && document.querySelector('[data-server]')").await;
+    page.send_shortcut("End").await;
+}
+
+async fn wait_for_outcomes(page: &Page, expected: &str) {
+    page.wait_for(expected, async |page| {
+        (page.eval::<String>(OUTCOMES, vec![]).await == expected).then_some(())
+    })
+    .await;
+}
+
+#[test]
+fn a_class_guesses_a_vote_that_then_waits_for_the_disk() {
+    journey("guess first", async |page: Page| {
+        open_script(&page, "inside=S2", "cluster 3\nset timers=off\nkill S3\ntimeout S1").await;
+        page.send_shortcut("Home").await;
+        page.click_button("Guess first").await;
+        for expected in ["? ? ? ? ?", "passed ? ? ? ?", "passed passed ? ? ?"] {
+            page.press_key("PageDown").await;
+            wait_for_outcomes(&page, expected).await;
+            assert_eq!(
+                page.count("[data-decides], [data-waiting], [data-server=S2][data-term='1']").await,
+                0
+            );
+        }
+        for _ in 0..4 {
+            page.press_key("PageDown").await;
+        }
+        page.wait_for_text("not sent: waits for the disk").await;
+        assert_eq!([page.count("[data-waiting]").await, page.count("[data-vote]").await], [1, 0]);
+        page.click_button("Guess first").await;
+        page.click_button("Next at S2").await;
+        page.click_button("Follow it to S1").await;
+        page.wait_for_text("yes: I win").await;
+        assert_eq!(page.count("[data-vote=yes]").await, 1);
+        page.click_button("Next at S1").await;
+        page.wait_until(
+            "document.querySelector('[data-kind=AppendEntries]') && !document.querySelector('[data-vote]')",
+        )
+        .await;
+        page.click_button("Share").await;
+        page.wait_until("document.querySelector('#share-address')?.value.includes('?inside=S1#')").await;
+    });
+}
+
+#[test]
+fn a_lease_and_a_repeat_are_marked_in_an_embed_and_in_the_history() {
+    const SCRIPT: &str = "cluster 3\nset stickiness=on reads=lease\ntimeout S1\nrun 90ms\nINCR n @S1\nduplicate c1 -> S1\nrun 300ms";
+    journey("marks", async |page: Page| {
+        open_script(&page, "embed&inside=S1", SCRIPT).await;
+        page.wait_until(
+            "document.querySelector('[data-lease=S1]') && document.querySelector('[data-inside=S1]')",
+        )
+        .await;
+        page.wait_until(r#"document.querySelectorAll('.log [data-repeated="2"]').length === 3"#).await;
+        open_script(&page, "view=history", SCRIPT).await;
+        page.wait_until("document.querySelectorAll('.history [data-repeated]').length === 3").await;
+    });
+}
