@@ -89,7 +89,11 @@ fn compare(close_up: &CloseUp, place: &str) {
         has_note(|it| matches!(it, Note::Deleted { .. })),
         "{place}"
     );
-    assert_eq!(lets_pass(TermIsHigher), has_note(|it| matches!(it, Note::TermAdopted { .. })), "{place}");
+    assert_eq!(
+        close_up.rows.iter().any(|row| row.adopts_term()),
+        has_note(|it| matches!(it, Note::TermAdopted { .. })),
+        "{place}"
+    );
     let repeats = event.news.iter().any(|it| matches!(it, EventDetail::Applied { repeated: true, .. }));
     assert!(repeats || !has_row(RequestIsNew, Outcome::Failed), "{place}");
 }

@@ -177,8 +177,10 @@ impl Host {
     /// Gives the server an input and carries out its effects.
     pub fn input(&mut self, input: Input, call: &mut HostContext) {
         let mut effects = Vec::new();
-        let checks = self.observed.as_mut().and_then(|steps| begin_step(steps, &input));
-        self.server.step_observed(call.now, call.chance, input, &mut effects, checks);
+        match &mut self.observed {
+            None => self.server.step(call.now, call.chance, input, &mut effects),
+            Some(steps) => observe_step(&mut self.server, input, call, &mut effects, steps),
+        }
         self.carry_out(effects, call);
     }
 
@@ -454,12 +456,17 @@ pub fn store_at(disk: &Durable, last: Index) -> Option<Store> {
     Some(store)
 }
 
-/// Adds an input to the observed steps, and returns the list for its checks.
+/// Gives a server an input, and adds that input with its checks to `steps`.
 #[cold]
 #[inline(never)]
-fn begin_step<'a>(steps: &'a mut Vec<(Input, Vec<Checked>)>, input: &Input) -> Option<&'a mut Vec<Checked>> {
-    steps.push((input.clone(), Vec::new()));
-    steps.last_mut().map(|(_, checks)| checks)
+fn observe_step(
+    server: &mut Server,
+    input: Input,
+    call: &mut HostContext,
+    effects: &mut Vec<Effect>,
+    steps: &mut Vec<(Input, Vec<Checked>)>,
+) {
+    steps.push((input.clone(), server.step_observed(call.now, call.chance, input, effects)));
 }
 
 fn restore(snapshot: &Snapshot) -> Store {

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use super::configuration::Configuration;
 use super::log::Payload;
 use super::note::{ChangeRefusal, GivenUp, Note, SteppedDown};
-use super::observation::{Check, Observer, number};
+use super::observation::{Check, Observer};
 use super::options::Membership;
 use super::progress::Progress;
 use super::rules::Rule;
@@ -87,7 +87,7 @@ impl Server {
     }
 
     fn may_change(&self, change: &Change, observer: &mut Observer) -> Result<(), ChangeRefusal> {
-        observer.check(Check::IsLeader, self.is_leader(), [number(self.leader())]);
+        self.observe_leadership(observer);
         let Role::Leader(leader) = &self.role else { return Err(ChangeRefusal::NotLeader) };
         observer.check(Check::NoTransfer, leader.transfer.is_none(), []);
         if self.takes_nothing_new(leader) {

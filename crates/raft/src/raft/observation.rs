@@ -5,9 +5,9 @@
 
 use super::quorum::Quorum;
 use super::rules::{Rule, Rules};
-use super::server::{Role, Server};
+use super::server::{Effect, Input, Role, Server};
 use super::step_context::StepContext;
-use super::{Index, ServerId, Time};
+use super::{Index, RandomSource, ServerId, Time};
 
 /// The value of a term or a time that doesn't exist, such as the term of a missing entry.
 pub const NONE: u64 = u64::MAX;
@@ -177,29 +177,50 @@ const RULES_OF_CHECKS: &[(Check, Rule)] = &[
     (Check::ChangesOneVoter, Rule::OneServerAtATime),
 ];
 
-/// Collects the checks of one step, with the rules in force. It is empty if nobody watches.
+/// Collects the checks of one step. It is empty if nobody watches.
 #[derive(Default)]
-pub(super) struct Observer<'a>(pub(super) Option<(&'a mut Vec<Checked>, Rules)>);
+pub(super) struct Observer<'a>(Option<&'a mut Vec<Checked>>);
 
 impl Observer<'_> {
     #[inline(always)]
-    pub(super) fn check<const N: usize>(&mut self, check: Check, holds: bool, values: [u64; N]) {
-        if self.0.is_some() {
-            self.record(check, holds, &values);
-        }
+    pub(super) fn is_watching(&self) -> bool {
+        self.0.is_some()
     }
 
-    #[cold]
-    #[inline(never)]
-    fn record(&mut self, check: Check, holds: bool, values: &[u64]) {
-        if let Some((checks, rules)) = &mut self.0 {
-            checks.push(Checked {
-                check,
-                holds,
-                values: values.into(),
-                skipped_by: check.skipped_by(*rules),
-            });
+    #[inline(always)]
+    pub(super) fn check<const N: usize>(&mut self, check: Check, holds: bool, values: [u64; N]) {
+        if let Some(checks) = &mut self.0 {
+            // Only this copy needs an address, so the values stay in registers if nobody watches.
+            let copy = values;
+            record(checks, check, holds, &copy);
         }
+    }
+}
+
+#[cold]
+#[inline(never)]
+fn record(checks: &mut Vec<Checked>, check: Check, holds: bool, values: &[u64]) {
+    checks.push(Checked { check, holds, values: values.into(), skipped_by: None });
+}
+
+impl Server {
+    /// Like [`Server::step`], and returns the checks that the server made.
+    #[doc(hidden)] // internal
+    pub fn step_observed(
+        &mut self,
+        now: Time,
+        chance: &mut dyn RandomSource,
+        input: Input,
+        effects: &mut Vec<Effect>,
+    ) -> Vec<Checked> {
+        let mut checks = Vec::new();
+        let mut context = StepContext::new(now, chance, effects);
+        context.observer = Observer(Some(&mut checks));
+        self.handle(input, context);
+        for made in &mut checks {
+            made.skipped_by = made.check.skipped_by(self.rules);
+        }
+        checks
     }
 }
 
@@ -213,7 +234,7 @@ impl Server {
     /// Records whether a majority holds a further entry. `held` is the highest index that the leader found on a majority.
     #[inline(always)]
     pub(super) fn observe_majority(&self, held: Index, context: &mut StepContext) {
-        if context.observer.0.is_some()
+        if context.observer.is_watching()
             && self.commit_index < self.log.last_index()
             && let Role::Leader(leader) = &self.role
         {
@@ -228,21 +249,26 @@ impl Server {
     }
 
     /// Records whether a majority has confirmed the leader for a read that waits for `round`.
-    #[inline(always)]
     pub(super) fn observe_confirmation(
         &self,
         round: Option<u64>,
         is_confirmed: bool,
         context: &mut StepContext,
     ) {
-        if context.observer.0.is_some() {
-            let has_answered =
-                |id| self.progress(id).zip(round).is_some_and(|(it, round)| it.round_acknowledged >= round);
-            context.check(
-                Check::LeadershipIsConfirmed,
-                is_confirmed,
-                self.count_voters(&|id| id == self.id || has_answered(id)),
-            );
+        let has_answered =
+            |id| self.progress(id).zip(round).is_some_and(|(it, round)| it.round_acknowledged >= round);
+        context.check(
+            Check::LeadershipIsConfirmed,
+            is_confirmed,
+            self.count_voters(&|id| id == self.id || has_answered(id)),
+        );
+    }
+
+    /// Records whether the server leads.
+    #[inline(always)]
+    pub(super) fn observe_leadership(&self, observer: &mut Observer) {
+        if observer.is_watching() {
+            observer.check(Check::IsLeader, self.is_leader(), [number(self.leader())]);
         }
     }
 

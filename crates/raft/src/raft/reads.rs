@@ -37,6 +37,11 @@ enum Asker {
 }
 
 impl PendingRead {
+    /// Whether its round is among those that a majority has answered.
+    fn is_confirmed(&self, confirmed_round: u64) -> bool {
+        self.round.is_some_and(|round| round <= confirmed_round)
+    }
+
     pub(super) fn request(&self) -> Option<RequestId> {
         match self.asker {
             Asker::Client(request) => Some(request),
@@ -49,7 +54,7 @@ impl PendingRead {
 impl Server {
     /// A client wants to read from the leader.
     pub(super) fn read(&mut self, request: RequestId, context: &mut StepContext) {
-        context.check(Check::IsLeader, self.is_leader(), [number(self.leader())]);
+        self.observe_leadership(&mut context.observer);
         if self.is_leader() {
             self.begin_read(Asker::Client(request), context);
         } else {
@@ -59,7 +64,7 @@ impl Server {
 
     /// A follower asks for the index at which it may read.
     pub(super) fn on_read_index(&mut self, from: ServerId, request: ReadIndex, context: &mut StepContext) {
-        context.check(Check::IsLeader, self.is_leader(), [number(self.leader())]);
+        self.observe_leadership(&mut context.observer);
         if self.is_leader() {
             self.begin_read(Asker::Follower(from, request.read), context);
         }
@@ -155,7 +160,9 @@ impl Server {
         let Role::Leader(leader) = &mut self.role else { return };
         let round = if own_round { round.min(leader.round) } else { leader.round };
         let reads_wait = leader.confirmed_round < leader.round && !leader.reads.is_empty();
-        if let Some(awaited) = leader.reads.first().and_then(|read| read.round) {
+        if context.observer.is_watching()
+            && let Some(awaited) = leader.reads.first().and_then(|read| read.round)
+        {
             context.check(Check::CountsForRead, round >= awaited, [round, awaited]);
         }
         if round < leader.round && reads_wait {
@@ -186,26 +193,33 @@ impl Server {
     /// Serves the reads whose round a majority has answered.
     pub(super) fn confirm_reads(&mut self, context: &mut StepContext) {
         self.confirm_rounds();
+        if context.observer.is_watching() {
+            self.observe_oldest_read(context);
+        }
         let unconfirmed = !self.reads_need_no_round(context.now);
         let Role::Leader(leader) = &mut self.role else { return };
         if leader.reads.is_empty() {
             return;
         }
         let confirmed = leader.confirmed_round;
-        let waits = |r: &PendingRead| {
-            r.index.is_none() || unconfirmed && r.round.is_none_or(|round| round > confirmed)
-        };
-        let PendingRead { index, round, .. } = leader.reads[0];
+        let waits = |r: &PendingRead| r.index.is_none() || unconfirmed && !r.is_confirmed(confirmed);
+
         let ready: Vec<PendingRead> = leader.reads.extract_if(.., |r| !waits(r)).collect();
         let more = leader.reads.iter().any(|r| r.index.is_some());
-        if round.is_some() || index.is_some() && !self.holds_lease(context.now) {
-            self.observe_confirmation(round, round.is_some_and(|round| round <= confirmed), context);
-        }
         for read in &ready {
             self.serve(read, context);
         }
         if !ready.is_empty() && more {
             self.process_reads(context);
+        }
+    }
+
+    #[cold]
+    fn observe_oldest_read(&self, context: &mut StepContext) {
+        let Role::Leader(leader) = &self.role else { return };
+        let Some(read) = leader.reads.first().filter(|read| read.index.is_some()) else { return };
+        if read.round.is_some() || !self.holds_lease(context.now) {
+            self.observe_confirmation(read.round, read.is_confirmed(leader.confirmed_round), context);
         }
     }
 

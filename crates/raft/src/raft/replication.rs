@@ -10,7 +10,7 @@ use std::sync::Arc;
 use super::log::{Entry, Payload};
 use super::message::{AppendEntries, AppendEntriesReply, Message};
 use super::note::{CommittedBy, Note, Rejection};
-use super::observation::{Check, number};
+use super::observation::Check;
 use super::options::BackUp;
 use super::progress::{Leader, Progress};
 use super::quorum::{self, Quorum};
@@ -34,7 +34,7 @@ impl Server {
     }
 
     fn rejection(&self, context: &mut StepContext) -> Option<Rejection> {
-        context.check(Check::IsLeader, self.is_leader(), [number(self.leader())]);
+        self.observe_leadership(&mut context.observer);
         let Role::Leader(leader) = &self.role else {
             return Some(Rejection::NotLeader { leader: self.leader() });
         };

@@ -11,7 +11,7 @@ pub use super::effect::{Durable, Effect, Input, RequestId, Snapshot, SnapshotWri
 use super::log::Log;
 use super::message::Message;
 use super::note::{CommittedBy, GivenUp, Note, Rejection, SteppedDown};
-use super::observation::{Check, Checked, Observer};
+use super::observation::Check;
 use super::options::Options;
 use super::progress::Leader;
 use super::rules::{Rule, Rules};
@@ -149,21 +149,11 @@ impl Server {
         input: Input,
         effects: &mut Vec<Effect>,
     ) {
-        self.step_observed(now, chance, input, effects, None);
+        self.handle(input, StepContext::new(now, chance, effects));
     }
 
-    /// Like `step`, and appends the checks that the server makes to `checks`, if that is given.
-    #[doc(hidden)] // internal
-    pub fn step_observed(
-        &mut self,
-        now: Time,
-        chance: &mut dyn RandomSource,
-        input: Input,
-        effects: &mut Vec<Effect>,
-        checks: Option<&mut Vec<Checked>>,
-    ) {
-        let mut context = StepContext::new(now, chance, effects);
-        context.observer = Observer(checks.map(|checks| (checks, self.rules)));
+    #[inline(always)]
+    pub(super) fn handle(&mut self, input: Input, mut context: StepContext) {
         match input {
             Input::Due => self.on_deadline(&mut context),
             Input::ElectionTimeout => self.on_election_timeout(&mut context),

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::message::{Message, TimeoutNow};
 use super::note::{ChangeRefusal, Note};
-use super::observation::{Check, number};
+use super::observation::Check;
 use super::progress::Leader;
 use super::rules::Rule;
 use super::server::{Role, Server};
@@ -30,7 +30,7 @@ impl Server {
     pub(super) fn transfer(&mut self, to: ServerId, context: &mut StepContext) {
         let latest = context.now + self.options.election_timeout.1;
         let is_voter = self.configuration().is_voter(to);
-        context.check(Check::IsLeader, self.is_leader(), [number(self.leader())]);
+        self.observe_leadership(&mut context.observer);
         let Role::Leader(leader) = &mut self.role else {
             context.note(Note::ChangeRefused { why: ChangeRefusal::NotLeader });
             return;

@@ -143,6 +143,8 @@ fn find_countdown(cluster: &Cluster, machine: &Machine, now: Time, is_still: boo
         let until = leader.lease_until.filter(|_| server.holds_lease(local_now))?;
         return Some(Activity::HoldsLease(count_down(until, server.lease_length())));
     }
-    let until = server.refuses_votes_until().filter(|until| local_now < *until && !server.is_learner())?;
+    let until = server
+        .refuses_votes_until()
+        .filter(|until| local_now < *until && !server.is_learner() && server.votes().is_none())?;
     Some(Activity::RefusesVotes(count_down(until, server.options.election_timeout.0)))
 }

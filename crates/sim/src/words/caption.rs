@@ -299,7 +299,13 @@ fn describe_finished_write(event: &Event, server: ServerId) -> CitedPhrase {
         [only] => phrase!("write.ended.speaks", s = server, what = message::verb_phrase(only)),
         [first, ..] => {
             let alike = sent.iter().filter(|packet| packet.kind() == first.kind());
-            let to = Slot::list(alike.map(|packet| packet.to));
+            let mut receivers = Vec::new();
+            for packet in alike {
+                if !receivers.contains(&packet.to) {
+                    receivers.push(packet.to);
+                }
+            }
+            let to = Slot::list(receivers);
             phrase!("write.ended.speaks.many", s = server, kind = first.kind(), to = to)
         }
     };

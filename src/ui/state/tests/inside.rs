@@ -52,7 +52,7 @@ fn a_clicker_uncovers_one_check_at_a_time_before_anything_happens() {
     send(&mut model, InsideMsg::SwitchGuessing);
     let vote =
         |model: &Model| model.frame.cluster.machines[&ServerId(1)].host.as_ref().unwrap().server.voted_for;
-    for count in 0..=5 {
+    for count in 0..=4 {
         update(&mut model, Msg::Page(Direction::Onward));
         assert_eq!((model.inside.uncovered, vote(&model)), (Some(count), None));
         assert!(model.player.timeline().last() < shown(&model).event.as_ref().unwrap().id);

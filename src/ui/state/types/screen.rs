@@ -268,14 +268,16 @@ impl Screen {
         self.dialog = None;
     }
 
-    /// Starts or ends the presenter view. Starting it closes the tool, and ending it restores that tool.
+    /// Starts or ends the presenter view. Starting it closes the tool, and ending it restores that tool. *Inside*
+    /// stays open, because it is made for lectures.
     pub(crate) fn set_presenting(&mut self, present: bool) {
         if self.present == present {
             return;
         }
         let before = std::mem::replace(&mut self.tool_before_presenting, self.tool.filter(|_| present));
+        let close_up = self.tool.filter(|tool| *tool == Tool::Inside);
         self.close_tool();
-        self.tool = before;
+        self.tool = close_up.or(before);
         self.present = present;
     }
 

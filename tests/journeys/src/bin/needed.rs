@@ -3,12 +3,12 @@
 //! one line each.
 //!
 //! Coverage depends on the run, the frame rate, the screen and the pointer, so the page is visited under
-//! varying conditions until no new regions appear. The visits run on a virtual clock, so the result doesn't depend on
+//! varying conditions until no new regions appear. Most visits run on a virtual clock, so the result hardly depends on
 //! how busy the machine is.
 
 use std::collections::BTreeSet;
 
-use journeys::{Page, SCREENS, THEMES, long_journey};
+use journeys::{Page, SCREENS, Screen, THEMES, long_journey};
 use serde_json::json;
 
 /// The search ends after this many consecutive visits without new coverage. The longest such streak observed
@@ -29,14 +29,15 @@ const SIMULATE_SPLIT_MODULE: &str =
 const WITHHOLD_SECOND_PART: &str =
     "addEventListener('more', event => event.stopImmediatePropagation(), true);";
 
-/// Lets the second part arrive after `delay` frames. Yew then has other numbers of components in its queues, and
-/// rebalances those trees in other ways.
-const DELAY_SECOND_PART: &str = "addEventListener('more', async event => {
+/// Leaves the browser's own clock and frames, and lets the second part arrive `delay` milliseconds late. Measurements
+/// and renders then interleave as in a real visit, which fills Yew's queues further than the virtual clock does.
+const REAL_TIMING: &str = "Storage.prototype.setItem = () => {};
+    globalThis.until = async what => { while (!what()) await new Promise(then => requestAnimationFrame(then)); };
+    if (delay > 0) addEventListener('more', event => {
         event.stopImmediatePropagation();
-        for (let left = delay; left > 0; left--) await new Promise(then => requestAnimationFrame(then));
-        dispatchEvent(new Event('more'));
+        setTimeout(() => dispatchEvent(new Event('more')), delay);
     }, { capture: true, once: true });";
-const DELAYS_IN_FRAMES: [u32; 7] = [0, 60, 1, 200, 10, 3, 120];
+const SECOND_PART_DELAYS_MS: [u32; 2] = [0, 300];
 
 /// Approximate simulated frame intervals in milliseconds. Only a frame's last event gets a caption, so short
 /// frames cover more captions.
@@ -108,7 +109,13 @@ fn main() {
         let unasked = json!({ "source": SIMULATE_SPLIT_MODULE });
         page.devtools("Page.addScriptToEvaluateOnNewDocument", unasked).await;
         let begin = collect_coverage(&page, true).await;
-        let soon: BTreeSet<u32> = begin.union(&collect_coverage(&page, false).await).copied().collect();
+        let mut soon: BTreeSet<u32> = begin.union(&collect_coverage(&page, false).await).copied().collect();
+        for screen in &SCREENS {
+            for delay in SECOND_PART_DELAYS_MS {
+                soon.extend(visit_in_real_time(&page, screen, delay).await);
+            }
+        }
+        println!("{} functions with the visits in real time", soon.len());
         let line = |ran: BTreeSet<u32>| ran.iter().map(u32::to_string).collect::<Vec<_>>().join(" ") + "\n";
         std::fs::write(&file, line(begin) + &line(soon)).expect("the file can be written");
     });
@@ -140,9 +147,8 @@ async fn visit(page: &Page, startup_only: bool, number: usize) -> Vec<u32> {
         FRAME_INTERVALS_MS[number % FRAME_INTERVALS_MS.len()],
         OVERRUNS_IN_TEN[number % OVERRUNS_IN_TEN.len()],
     );
-    let held = if startup_only { WITHHOLD_SECOND_PART } else { DELAY_SECOND_PART };
-    let delay = DELAYS_IN_FRAMES[number % DELAYS_IN_FRAMES.len()];
-    let script = json!({ "source": format!("{{ const frame = {frame}, late = {late}, delay = {delay}; let seed = {number} + 1; {FAKE_TIMING} {IN_ENGLISH} {held} }}") });
+    let held = if startup_only { WITHHOLD_SECOND_PART } else { "" };
+    let script = json!({ "source": format!("{{ const frame = {frame}, late = {late}; let seed = {number} + 1; {FAKE_TIMING} {IN_ENGLISH} {held} }}") });
     let added = page.devtools("Page.addScriptToEvaluateOnNewDocument", script).await;
     page.emulate_screen(screen, theme).await;
     // An embed starts with the second part already loaded.
@@ -151,6 +157,17 @@ async fn visit(page: &Page, startup_only: bool, number: usize) -> Vec<u32> {
     page.navigate(&format!("{}{within}", address.split(['?', '#']).next().unwrap_or_default())).await;
     let after = 45_000.min(6_000 * frame); // before the write that an idle visitor gets
     let ran = page.eval_async(COLLECT_COVERAGE, vec![json!(startup_only), json!(300), json!(after)]).await;
+    page.devtools("Page.removeScriptToEvaluateOnNewDocument", added).await;
+    ran
+}
+
+/// Returns the regions covered by a visit on the real clock, up to the first election.
+async fn visit_in_real_time(page: &Page, screen: &Screen, delay: u32) -> Vec<u32> {
+    let script = json!({ "source": format!("{{ const delay = {delay}; {REAL_TIMING} {IN_ENGLISH} }}") });
+    let added = page.devtools("Page.addScriptToEvaluateOnNewDocument", script).await;
+    page.emulate_screen(screen, THEMES[0]).await;
+    page.navigate(page.address().await.split(['?', '#']).next().unwrap_or_default()).await;
+    let ran = page.eval_async(COLLECT_COVERAGE, vec![json!(false), json!(0), json!(0)]).await;
     page.devtools("Page.removeScriptToEvaluateOnNewDocument", added).await;
     ran
 }

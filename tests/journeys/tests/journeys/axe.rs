@@ -8,8 +8,8 @@ const ALL_RULE_TAGS: [&str; 6] = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "w
 /// The dark theme differs only in its contrasts.
 const DARK_THEME_RULES: [&str; 1] = ["color-contrast"];
 const RUN_AXE: &str = "const [within, runOnly, done] = arguments;
-    // A button that is half scrolled under a dialog's last row would count as too small.
-    document.querySelector('dialog .last')?.style.setProperty('position', 'relative');
+    // A button that is half scrolled under a sticky row would count as too small.
+    for (const row of document.querySelectorAll('dialog .last, .decision-controls')) row.style.position = 'relative';
     axe.run(within, { runOnly, resultTypes: ['violations'], preload: false })
         .then(found => done(found.violations.flatMap(rule => rule.nodes.map(node =>
             `${rule.id}: ${node.html.slice(0, 160)} (${node.any.concat(node.all, node.none).map(check => check.message).join('; ').slice(0, 200)})`))))

@@ -27,7 +27,7 @@ fn a_class_guesses_a_vote_that_then_waits_for_the_disk() {
         open_script(&page, "inside=S2", "cluster 3\nset timers=off\nkill S3\ntimeout S1").await;
         page.send_shortcut("Home").await;
         page.click_button("Guess first").await;
-        for expected in ["? ? ? ? ?", "passed ? ? ? ?", "passed passed ? ? ?"] {
+        for expected in ["? ? ? ?", "passed ? ? ?", "passed passed ? ?"] {
             page.press_key("PageDown").await;
             wait_for_outcomes(&page, expected).await;
             assert_eq!(
@@ -35,7 +35,7 @@ fn a_class_guesses_a_vote_that_then_waits_for_the_disk() {
                 0
             );
         }
-        for _ in 0..4 {
+        for _ in 0..3 {
             page.press_key("PageDown").await;
         }
         page.wait_for_text("not sent: waits for the disk").await;

@@ -74,6 +74,7 @@ pub fn answer(row: &Row) -> Phrase {
         Outcome::Passed if row.decides && matches!(row.check, LastTermIsFresh | LogIsLongEnough) => {
             (phrase!("pill.yes"), Some(phrase!("inside.then.grant")))
         }
+        Outcome::Passed if row.adopts_term() => (phrase!("pill.yes"), after_yes(TermIsHigher)),
         Outcome::Passed => (phrase!("pill.yes"), after_yes(row.check)),
         Outcome::Failed => (phrase!("pill.no"), after_no(row.check)),
         Outcome::Skipped => return phrase!("inside.skipped"),
@@ -184,7 +185,8 @@ pub fn values(made: &Checked) -> Option<Phrase> {
         (EntryIsOfOwnTerm | MayReadInTerm | MayChangeInTerm, &[index, term, own]) => {
             phrase!("inside.is.own_term", index = index, term = term, own = own)
         }
-        (EntriesAreNew | LearnerIsCaughtUp, &[n, all]) => phrase!("activity.entries.short", n = n, all = all),
+        (LearnerIsCaughtUp, &[n, all]) => phrase!("activity.entries", n = n, all = all),
+        (EntriesAreNew, &[n, all]) => phrase!("activity.entries.short", n = n, all = all),
         (MatchAdvances | ChunkIsConfirmed, &[now, before]) => {
             phrase!("inside.is.growth", now = now, before = before)
         }

@@ -66,6 +66,12 @@ impl Row {
         id
     }
 
+    /// Returns whether the server took on the sender's term.
+    pub fn adopts_term(&self) -> bool {
+        matches!(self.check, TermIsHigher | TermIsCurrent | ReplyIsCurrent)
+            && self.made.as_ref().is_some_and(|it| it.values[0] > it.values[1])
+    }
+
     /// Returns whether the answer ended the matter, with a refusal, a wait or a success.
     fn is_final(&self) -> bool {
         match self.outcome() {
@@ -129,7 +135,14 @@ pub(super) fn list(steps: Vec<(Input, Vec<Checked>)>) -> Vec<Row> {
 
 fn list_for_input(input: &Input, checks: Vec<Checked>) -> Vec<Row> {
     let mut rows: Vec<Row> = Vec::new();
-    for made in checks.into_iter().filter(|it| !(it.check == EntriesAreNew && it.values == [0, 0])) {
+    for mut made in checks.into_iter().filter(|it| !(it.check == EntriesAreNew && it.values == [0, 0])) {
+        // A server adopts a higher term before it compares the terms. One row says both, with the term that it had before.
+        let compares_terms = matches!(made.check, TermIsCurrent | ReplyIsCurrent);
+        if let Some(adopted) =
+            rows.pop_if(|last| compares_terms && last.check == TermIsHigher).and_then(|row| row.made)
+        {
+            made.values = adopted.values;
+        }
         // A check that is made for each entry is shown once: its first no, or else its last yes.
         match rows.last_mut().and_then(|last| last.made.as_mut()).filter(|last| last.check == made.check) {
             Some(last) if last.holds => *last = made,
@@ -137,7 +150,14 @@ fn list_for_input(input: &Input, checks: Vec<Checked>) -> Vec<Row> {
             None => rows.push(Row { made: Some(made.clone()), ..Row::unreached(made.check) }),
         }
     }
-    let deciding = rows.iter().rposition(Row::is_final).or_else(|| rows.iter().position(Row::is_weighty));
+    // A success is often followed by the wait for the next one, as when a new leader has written its first entry.
+    let is_result =
+        |row: &Row| row.is_final() && (row.outcome() == Outcome::Passed || row.check == RequestIsNew);
+    let deciding = rows
+        .iter()
+        .rposition(is_result)
+        .or_else(|| rows.iter().rposition(Row::is_final))
+        .or_else(|| rows.iter().position(Row::is_weighty));
     if let Some(deciding) = deciding.or(rows.len().checked_sub(1)) {
         rows[deciding].decides = true;
     }

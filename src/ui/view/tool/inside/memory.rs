@@ -11,6 +11,8 @@ use crate::sim::machine::Machine;
 use crate::sim::statement::{ClientId, DiskFault};
 use crate::store::text::cut;
 use crate::story::inside::CloseUp;
+use crate::story::inside::rows::Row;
+use crate::story::log::name_members;
 use crate::ui::base::term::hue;
 use crate::words::language::phrase;
 
@@ -73,7 +75,7 @@ fn disk(machine: &Machine, is_just_written: bool) -> Html {
     }) {
         let words =
             if is_just_written { phrase!("inside.disk.written") } else { phrase!("inside.disk.same") };
-        return html! { <td colspan="4">{ words.text() }</td> };
+        return html! { <><td colspan="3">{ words.text() }</td><td>{ "–" }</td></> };
     }
     let remark = match disk.fault {
         Some(DiskFault::Full) => phrase!("activity.disk.full").text(),
@@ -82,18 +84,18 @@ fn disk(machine: &Machine, is_just_written: bool) -> Html {
         Some(DiskFault::Fails | DiskFault::Blocks(..)) | None => phrase!("inside.disk.writing").text(),
     };
     html! {
-        <><td>{ kept.current_term.to_string() }</td><td>{ name_vote(kept.voted_for) }</td><td>{ entries(&kept.log, &kept.log) }</td><td>{ remark }</td></>
+        <><td>{ kept.current_term.to_string() }</td><td>{ name_vote(kept.voted_for) }</td><td>{ entries(&kept.log, &kept.log) }{ " " }<b>{ remark }</b></td><td>{ "–" }</td></>
     }
 }
 
-/// Draws the terms of a log's last entries, each with its index. Those that `old` lacks have a plus.
+/// Draws the terms of a log's last entries. Those that `old` lacks have a frame.
 fn entries(old: &Log, new: &Log) -> Html {
     let hidden = new.last_index().0.saturating_sub(MAX_DRAWN_ENTRIES).max(new.prefix.index.0);
     let entry = |index: Index| {
         let term = new.term(index).unwrap_or_default();
         let what = phrase!("inside.entry", index = index, term = term).to_string();
         let is_new = old.term(index) != Some(term);
-        html! { <span class={classes!("term-of", hue(term), is_new.then_some("added"))} role="img" aria-label={what.clone()} title={what}>{ if is_new { "+" } else { "" } }{ term.to_string() }</span> }
+        html! { <span class={classes!("term-of", hue(term), is_new.then_some("added"))} role="img" aria-label={what.clone()} title={what}>{ term.to_string() }</span> }
     };
     html! {
         <>
@@ -104,11 +106,23 @@ fn entries(old: &Log, new: &Log) -> Html {
     }
 }
 
-/// Draws what else is in play: a snapshot that is arriving, or the answers that recognise a repeated request.
+/// Draws what else is in play: a snapshot that is arriving, a joint change, or the answers that recognise a repeat.
 pub(super) fn tray(close_up: &CloseUp) -> Html {
     let Some(host) = &close_up.after.host else { return Html::default() };
     if let Some((_, bytes)) = host.server.incoming_snapshot() {
         return html! { <p>{ phrase!("activity.snapshot.open", n = bytes).to_string() }</p> };
+    }
+    let counts = |row: &Row| {
+        row.made.is_some()
+            && matches!(
+                row.check,
+                Check::MajorityHolds | Check::HasMajorityOfVotes | Check::LeadershipIsConfirmed
+            )
+    };
+    if let Some(joint) = server_of(&close_up.before).map(Server::configuration).filter(|it| it.is_joint())
+        && close_up.rows.iter().any(counts)
+    {
+        return html! { <p>{ phrase!("inside.joint", members = name_members(joint)).to_string() }</p> };
     }
     let Some(asked) = close_up.rows.iter().find_map(|row| {
         row.made.as_ref().filter(|it| it.check == Check::RequestIsNew && it.skipped_by.is_none())

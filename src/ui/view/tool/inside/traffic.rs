@@ -69,7 +69,7 @@ pub(super) fn waiting(close_up: &CloseUp) -> Html {
         lines.insert(0, html! { <p><b>{ remark.text() }</b></p> });
     }
     if let Some(index) = host.server.awaited_read_index().filter(|_| close_up.after.host.is_some()) {
-        lines.push(html! { <p>{ phrase!("inside.out.read", index = index, applied = host.store.applied()).to_string() }</p> });
+        lines.push(html! { <p>{ phrase!("inside.out.read", index = index).to_string() }</p> });
     }
     html! { if !lines.is_empty() { { strip("traffic held", &phrase!("inside.out"), lines.into_iter().collect()) } } }
 }
