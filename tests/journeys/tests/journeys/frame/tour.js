@@ -62,9 +62,10 @@ async function open(fragment, selector) {
   await until(() => find(selector) && !find('.guide .loading'));
 }
 
-// Beside the ring, the controls are on the same pixels in every narration and at every stop.
+// Beside the ring, the controls are on the same pixels in every narration and at every stop. Only the close-up
+// makes the ring's column narrower.
 function* movedControls() {
-  if (mayScroll || find('.has-history, .tells-puzzle')) return;
+  if (mayScroll || find('.has-history, .tells-puzzle, .has-inside')) return;
   for (const [nth, control] of shown(FIXED_CONTROLS, document).reverse().entries()) {
     const { x, y, width } = boxOf(control);
     if (!places.has(nth)) places.set(nth, [x, y, width]);
