@@ -1,4 +1,4 @@
-//! A lesson or challenge in the guide. A step has three slots: what is told, the exercise, and the feedback.
+//! A lesson or challenge in the guide. A step has three slots: the text, the exercise, and the feedback.
 //!
 //! The texts are HTML rendered from Markdown, in which raw HTML is a fault.
 

@@ -45,7 +45,7 @@ impl<'a> StepContext<'a> {
         !self.term_changed && !self.vote_changed && self.changed_from.is_none() && self.snapshot.is_none()
     }
 
-    /// Shows a condition and its values to whoever watches this step. It has no effect on the server.
+    /// Shows a condition and its values to the observer, if there is one. It has no effect on the server.
     #[inline(always)]
     pub(super) fn check<const N: usize>(&mut self, check: Check, holds: bool, values: [u64; N]) {
         self.observer.check(check, holds, values);

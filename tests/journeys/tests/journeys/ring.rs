@@ -56,9 +56,15 @@ fn a_split_vote_shows_each_answer_and_a_majority_stays_for_a_moment() {
         let votes = ["S3 yes S2", "S4 no S2", "S5 no S2", "S2 no S4", "S3 no S4", "S5 yes S4"];
         assert_eq!(list(&page, VOTES).await, votes);
         assert_eq!(list(&page, COUNTS).await, ["S2 2/3", "S4 2/3"]);
-        enter(&page, "timeout S3; run until leader; run 5ms").await;
+        enter(&page, "timeout S3; run until leader").await;
         assert_eq!(list(&page, COUNTS).await, ["S3 3/3"]);
         assert_eq!(list(&page, VOTES).await, ["S2 yes S3", "S4 yes S3", "S5 yes S3"]);
+        enter(&page, "run 5ms").await;
+        assert_eq!(
+            [page.count("[data-vote]").await, page.count("[data-count]").await],
+            [0, 1],
+            "entries fly on those links"
+        );
         enter(&page, "run 100ms").await;
         assert_eq!(page.count("[data-vote], [data-count]").await, 0);
     });

@@ -72,11 +72,11 @@ pub fn question(check: Check) -> Phrase {
 pub fn answer(row: &Row) -> Phrase {
     let (word, consequence) = match row.outcome() {
         Outcome::Passed if row.decides && matches!(row.check, LastTermIsFresh | LogIsLongEnough) => {
-            (phrase!("pill.yes"), Some(phrase!("inside.then.grant")))
+            (phrase!("inside.yes"), Some(phrase!("inside.then.grant")))
         }
-        Outcome::Passed if row.adopts_term() => (phrase!("pill.yes"), after_yes(TermIsHigher)),
-        Outcome::Passed => (phrase!("pill.yes"), after_yes(row.check)),
-        Outcome::Failed => (phrase!("pill.no"), after_no(row.check)),
+        Outcome::Passed if row.adopts_term() => (phrase!("inside.yes"), after_yes(TermIsHigher)),
+        Outcome::Passed => (phrase!("inside.yes"), after_yes(row.check)),
+        Outcome::Failed => (phrase!("inside.no"), after_no(row.check)),
         Outcome::Skipped => return phrase!("inside.skipped"),
         Outcome::Unreached => return phrase!("inside.unreached"),
     };
