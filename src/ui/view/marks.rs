@@ -10,6 +10,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::diagram::Level;
+use crate::facts::list_activities;
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::ClientId;
@@ -101,13 +102,13 @@ fn server_sample(case: &Case) -> Option<Html> {
             transform={svg_translate(Point { x: 0.0, y: -SERVER_SAMPLE_SIZE.height })}>
             <g class="timers">{ timer.unwrap_or_default() }</g>
             { named_disc(mark, at, scale, case.name == "selected", None) }
-            { sample_labels(&scene, &Tallies::of(&cluster, &[]), &layout) }
+            { sample_labels(&cluster, &scene, &Tallies::of(&cluster, &[]), &layout) }
         </g>
     };
     Some(figure(case.name, case.says, sample_svg(SERVER_SAMPLE_SIZE, drawn)))
 }
 
-/// Draws three servers with their votes and counts.
+/// Draws a few servers with their votes and counts.
 fn vote_sample(case: &Case) -> Option<Html> {
     let player = case.run_script()?;
     let cluster = &player.checked().cluster;
@@ -120,7 +121,7 @@ fn vote_sample(case: &Case) -> Option<Html> {
     let drawn = html! {
         <>
             <g>{ draw_ballots(&tallies.ballots, &layout.plan) }</g>
-            { discs(&scene, &layout.plan) }{ sample_labels(&scene, &tallies, &layout) }
+            { discs(&scene, &layout.plan) }{ sample_labels(cluster, &scene, &tallies, &layout) }
         </>
     };
     Some(figure(case.name, case.says, sample_svg(VOTE_SAMPLE_SIZE, drawn)))
@@ -131,9 +132,9 @@ fn discs(scene: &Scene, plan: &Plan) -> Html {
     html! { <g>{ for scene.servers.iter().filter_map(disc) }</g> }
 }
 
-fn sample_labels(scene: &Scene, tallies: &Tallies, layout: &Layout) -> Html {
+fn sample_labels(cluster: &Cluster, scene: &Scene, tallies: &Tallies, layout: &Layout) -> Html {
     let facts = Facts {
-        activities: &[],
+        activities: &list_activities(cluster, cluster.now, true),
         scene,
         tallies,
         groups: &[],

@@ -66,7 +66,7 @@ pub(super) const VOTES: &[Case] = &[
     case(
         "votes",
         "An arrow for a yes, and a cross at the server that says no",
-        "set timers=off fsync=0ms\ntimeout S2\ntimeout S3\ndeliver S2 -> S1 RequestVote\ndeliver S3 -> S1 RequestVote\ndeliver S1 -> S3\ndeliver S1 -> S2",
+        "cluster 4\nset timers=off fsync=0ms\ntimeout S2\ntimeout S3\ndeliver S2 -> S1 RequestVote\ndeliver S3 -> S1 RequestVote\ndeliver S1 -> S3\ndeliver S1 -> S2",
     ),
     case(
         "pre-votes",
@@ -77,6 +77,26 @@ pub(super) const VOTES: &[Case] = &[
         "receipts",
         "A leader counts receipts",
         "set timers=off fsync=0ms\ntimeout S2\nsettle\nSET x 1 @S2\ndeliver c1 -> S2",
+    ),
+    case(
+        "waiting",
+        "A vote stays at its server until it is on the disk",
+        "set timers=off\ntimeout S2\nsync S2\ndeliver S2 -> S3",
+    ),
+    case(
+        "read",
+        "A read waits until a majority confirms the leader",
+        "set timers=off fsync=0ms\ntimeout S2\nsettle\nGET x @S2\ndeliver c1 -> S2",
+    ),
+    case(
+        "lease",
+        "A leader’s lease, and the followers’ promise not to vote",
+        "set timers=off fsync=0ms stickiness=on reads=lease\ntimeout S2\nsettle\nbeat S2\nsettle",
+    ),
+    case(
+        "handover",
+        "A leader hands over to a server that lags",
+        "set timers=off fsync=0ms\ntimeout S2\nsettle\nSET x 1 @S2\ndeliver c1 -> S2\ntransfer S3",
     ),
     case(
         "joint",
@@ -175,6 +195,11 @@ pub const LOGS: &[Case] = &[
         "log-unsynced",
         "S1's entry is in its memory, not yet on its disk",
         "cluster 3\nset timers=off\ntimeout S1\nsync S1\ndeliver S1 -> S2 RequestVote\nsync S2\ndeliver S2 -> S1 RequestVoteReply",
+    ),
+    case(
+        "log-repeat",
+        "Entry 3 repeats the request of entry 2, and changes nothing",
+        "set timers=off fsync=0ms\ntimeout S1\nsettle\nINCR n @S1\nduplicate c1 -> S1\nsettle",
     ),
     case("log-empty", "Nothing is stored yet", "cluster 3"),
 ];

@@ -17,6 +17,9 @@ fn each_mark_is_drawn_in_each_state() {
         for role in ["leader", "follower", "candidate", "precandidate", "learner", "none"] {
             check(&format!("[data-server][data-role={role}]"), 1).await;
         }
+        for mark in ["[data-waiting]", "[data-lease]", "[data-repeated]"] {
+            check(mark, 1).await;
+        }
         for status in ["stored", "committed", "applied", "conflict"] {
             check(&format!("[data-entry][data-status={status}]"), 1).await;
         }
