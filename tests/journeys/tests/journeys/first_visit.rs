@@ -24,10 +24,8 @@ fn the_three_action_buttons_work_without_moving_the_ring() {
             page.wait_for_text(result).await;
             assert_eq!(page.eval::<String>(RING_BOUNDS, vec![]).await, ring, "{button}");
         }
-        page.select("S2").await;
-        page.click_button("Details").await;
-        page.wait_for_text("currentTerm").await;
-        assert_eq!(page.eval::<String>(RING_BOUNDS, vec![]).await, ring, "with the inspector");
+        page.open_tool("Legend").await;
+        assert_eq!(page.eval::<String>(RING_BOUNDS, vec![]).await, ring, "with a tool");
     });
 }
 

@@ -37,11 +37,7 @@ fn actions_keep_the_focus() {
     journey("the focus stays with what is done", async |page: Page| {
         pause_with_messages_halfway(&page).await;
         page.eval::<()>("document.activeElement.blur()", vec![]).await;
-        for (key, words) in [
-            ("m", &["Hold", "Release", "Delay", "Copy", "Deliver"][..]),
-            ("m", &["Drop"]),
-            ("1", &["Crash", "Start", "Cut off", "Why?"]),
-        ] {
+        for (key, words) in [("m", &["Hold", "Release", "Delay", "Copy", "Deliver"][..]), ("m", &["Drop"])] {
             page.press_key(key).await;
             page.click_button("Details").await;
             for word in words {

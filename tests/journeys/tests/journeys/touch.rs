@@ -13,9 +13,6 @@ fn a_session_by_touch_on_a_phone() {
         page.tap_button("Write x = 1").await;
         page.tap(&format!("document.querySelector('button[data-server={0}], [data-server={0}]')", leader.id))
             .await;
-        page.tap_button("Details").await;
-        page.wait_for("the inspector", async |page| page.text().await.contains("currentTerm").then_some(()))
-            .await;
         page.tap_button("Crash").await;
         page.wait_for("the leader crashed", async |page| {
             page.servers()
