@@ -18,6 +18,7 @@ pub struct Row {
     pub decides: bool,
     /// The further input of the same event whose checks begin with this row.
     pub next_input: Option<Input>,
+    has_adopted: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,7 +43,7 @@ impl Outcome {
 
 impl Row {
     fn unreached(check: Check) -> Row {
-        Row { check, made: None, decides: false, next_input: None }
+        Row { check, made: None, decides: false, next_input: None, has_adopted: false }
     }
 
     pub fn outcome(&self) -> Outcome {
@@ -66,10 +67,9 @@ impl Row {
         id
     }
 
-    /// Returns whether the server took on the sender's term.
+    /// Returns whether the server took on the sender's term. A pre-vote's higher term is not taken on.
     pub fn adopts_term(&self) -> bool {
-        matches!(self.check, TermIsHigher | TermIsCurrent | ReplyIsCurrent)
-            && self.made.as_ref().is_some_and(|it| it.values[0] > it.values[1])
+        self.has_adopted
     }
 
     /// Returns whether the answer ended the matter, with a refusal, a wait or a success.
@@ -138,16 +138,18 @@ fn list_for_input(input: &Input, checks: Vec<Checked>) -> Vec<Row> {
     for mut made in checks.into_iter().filter(|it| !(it.check == EntriesAreNew && it.values == [0, 0])) {
         // A server adopts a higher term before it compares the terms. One row says both, with the term that it had before.
         let compares_terms = matches!(made.check, TermIsCurrent | ReplyIsCurrent);
+        let mut has_adopted = made.check == TermIsHigher;
         if let Some(adopted) =
             rows.pop_if(|last| compares_terms && last.check == TermIsHigher).and_then(|row| row.made)
         {
             made.values = adopted.values;
+            has_adopted = true;
         }
         // A check that is made for each entry is shown once: its first no, or else its last yes.
         match rows.last_mut().and_then(|last| last.made.as_mut()).filter(|last| last.check == made.check) {
             Some(last) if last.holds => *last = made,
             Some(_) => {}
-            None => rows.push(Row { made: Some(made.clone()), ..Row::unreached(made.check) }),
+            None => rows.push(Row { made: Some(made.clone()), has_adopted, ..Row::unreached(made.check) }),
         }
     }
     // A success is often followed by the wait for the next one, as when a new leader has written its first entry.
