@@ -13,7 +13,8 @@ fn a_session_by_touch_on_a_phone() {
         page.tap_button("Write x = 1").await;
         page.tap(&format!("document.querySelector('button[data-server={0}], [data-server={0}]')", leader.id))
             .await;
-        page.tap_button("Crash").await;
+        page.tap("[...document.querySelectorAll('button')].find(e => /^Crash(?! the)/.test(e.innerText))")
+            .await;
         page.wait_for("the leader crashed", async |page| {
             page.servers()
                 .await
