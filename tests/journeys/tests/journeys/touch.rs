@@ -81,7 +81,7 @@ async fn a_command_is_built_from_completions(page: &Page) {
     page.wait_for("a leader", async |page| page.leader().await).await;
 }
 
-/// Checks that the Modified Raft label appears without shifting the ring.
+/// Checks that the rule is named without shifting the ring.
 async fn a_rule_is_switched_off(page: &Page) {
     const SERVER_TOP: &str = "return document.querySelector('[data-server]').getBoundingClientRect().top";
     page.tap_button("Menu").await;
@@ -89,7 +89,7 @@ async fn a_rule_is_switched_off(page: &Page) {
     let before: f64 = page.eval(SERVER_TOP, vec![]).await;
     page.tap("document.querySelector('#rule-one-vote-a-term')").await;
     page.wait_for("the mark", async |page| {
-        page.text().await.contains("Modified Raft without one-vote-a-term").then_some(())
+        page.text().await.contains("Rule off: one-vote-a-term").then_some(())
     })
     .await;
     assert_eq!(page.eval::<f64>(SERVER_TOP, vec![]).await, before);
