@@ -29,6 +29,16 @@ pub(crate) fn open(model: &mut Model, server: ServerId) {
     model.inside.server = Some(server);
 }
 
+/// Opens the tool at the last input that a server has handled, even if that was only a heartbeat.
+pub(crate) fn open_at_last_input(model: &mut Model, server: ServerId) {
+    open(model, server);
+    let last = model.player.events().iter().rfind(|event| decisions::find_actor(event) == Some(server));
+    if let Some(close_up) = last.and_then(|event| CloseUp::of(&model.player, event.id, server)) {
+        model.inside.shown = Some(Rc::new(close_up));
+        model.inside.valid_at = Some(viewpoint(model));
+    }
+}
+
 /// Brings the close-up up to date. `wall` is the real time that has passed, if only time has.
 pub(crate) fn sync(model: &mut Model, wall: Option<f64>) {
     if model.screen.tool() == Some(Tool::Inside) {

@@ -15,7 +15,7 @@ use crate::raft::server::{Role, Server};
 use crate::raft::{Index, ServerId, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, Trigger};
-use crate::sim::packet::{Answer, Body, Packet};
+use crate::sim::packet::{Answer, Body, Packet, Pattern};
 use crate::sim::statement::{Party, Statement};
 use crate::words::language::phrase;
 
@@ -93,6 +93,7 @@ impl Writer<'_> {
         let mut claims = Vec::from_iter(violation.map(|it| Claim::Run(RunClaim::Broken(it.invariant))));
         if let Trigger::Act(statement) = &self.event.trigger
             && needs_caption(statement)
+            && !sets_travel_time(statement, self.event)
         {
             claims.push(Claim::Run(RunClaim::Executed(statement.clone())));
         }
@@ -294,6 +295,12 @@ fn read_heartbeats(step: &Step) -> Option<Claim> {
     let is_asked = step.ended.iter().any(|end| matches!(end.post.from, Party::Client(_)));
     let claim = if is_asked { LeadershipClaim::ConfirmsLeadership } else { LeadershipClaim::SendsHeartbeats };
     Some(Claim::Leadership(id, claim))
+}
+
+/// Returns whether a statement delays one numbered message at the moment when it is sent. The message's arrow shows that.
+fn sets_travel_time(statement: &Statement, event: &Event) -> bool {
+    matches!(statement, Statement::Delay(Pattern::Number(_), _))
+        && event.handled.as_ref().is_some_and(|packet| packet.sent_at == event.at)
 }
 
 /// Returns whether a script's statement gets a caption. One like `kill` gets none, because its effect is drawn anyway.

@@ -1,16 +1,29 @@
 //! Controls the search for a run that fails without a rule: its settings, progress and result.
 //!
-//! The result opens as a new run, paused just before the invariant breaks.
+//! The result opens as a new run, whose captions tell how the harm comes about.
+
+mod captions;
+mod found_run;
+mod harm;
+mod mistakes;
+mod staging;
+#[cfg(test)]
+mod tests;
 
 use std::rc::Rc;
 
 use crate::raft::rules::Rule;
-use crate::ui::state::find::worker::{SearchRequest, WorkerReport};
+use crate::recording::Recording;
+use crate::ui::state::find::worker::{SearchRequest, WorkerReport, list_harms};
+use crate::ui::state::inside;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::runs::{self, RunsMsg};
-use crate::ui::state::time::seek;
+use crate::ui::state::time::{notes, seek};
 use crate::ui::state::types::layout::Tool;
+use crate::ui::state::types::search::Mistake;
+use crate::words::language::phrase;
+use found_run::FoundRun;
 
 pub use crate::ui::state::types::search::{
     CLUSTER_SIZES, EVENT_LIMITS, RUN_LIMITS, SearchMsg, SearchState, SearchStatus, with_separators,
@@ -75,17 +88,26 @@ fn on_worker_message(model: &mut Model, message: Option<WorkerReport>) {
 }
 
 /// Opens the best run found and stops the worker.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 fn open_result(model: &mut Model) {
     let Some((rule, status)) = model.searching.latest.clone() else { return };
     let (runs, best) = match status {
         SearchStatus::Tries { runs, best: Some(best) } | SearchStatus::Waits { runs, best } => (runs, best),
         _ => return,
     };
-    let name = format!("Without {}", rule.id());
-    runs::change(model, RunsMsg::Opened { name, text: Ok(best.text.clone()) });
+    let name = phrase!("found.name", rule = rule.id().to_string()).to_string();
+    let story = Recording::of_text(&best.text).ok().and_then(|(found, _)| write_story(&found, rule));
+    let text = story.as_ref().map_or(&best.text, |story| &story.text).clone();
+    runs::change(model, RunsMsg::Opened { name, text: Ok(text) });
     let opened = model.runs.trouble.is_none();
-    if opened {
-        seek::go_before_violation(model);
+    match story {
+        _ if !opened => {}
+        Some(story) => {
+            Rc::make_mut(&mut model.searching).mistake = story.mistake;
+            model.screen.close_if_open(Tool::Rules);
+            notes::open_at_first(model);
+        }
+        None => seek::go_before_violation(model),
     }
     let status = match opened {
         true => SearchStatus::Opened { runs, events: best.events },
@@ -93,4 +115,34 @@ fn open_result(model: &mut Model) {
     };
     Rc::make_mut(&mut model.searching).latest = Some((rule, status));
     model.errands.push(SideEffect::EndSearch);
+}
+
+/// A found run with captions.
+struct Story {
+    /// The run in the recording format.
+    text: String,
+    mistake: Option<Mistake>,
+}
+
+/// Turns a found run into a story; `None` if the run does its harm only while no time passes between its steps.
+fn write_story(found: &Recording, rule: Rule) -> Option<Story> {
+    let run = list_harms(rule).into_iter().rev().find_map(|harm| FoundRun::of(found, harm))?;
+    let captions = captions::write(&run, rule)?;
+    let player = staging::record(&run, &captions)?;
+    let mistake = captions.into_iter().find_map(|it| Some(Mistake { server: it.culprit?, caption: it.text }));
+    Some(Story { text: player.recording().to_script(player.now()), mistake })
+}
+
+/// Opens the close-up at the caption where the missing rule would have stepped in, and closes it at the story's other captions.
+/// Captions are counted from 1.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn on_arrival(model: &mut Model, note_number: usize) {
+    let Some(Mistake { server, caption }) = model.searching.mistake.clone() else { return };
+    // The caption is found by its text, because the user may have added captions or opened another run.
+    let Some(position) = notes::texts(model).iter().position(|text| *text == caption) else { return };
+    if position + 1 == note_number {
+        inside::open_at_last_input(model, server);
+    } else {
+        model.screen.close_if_open(Tool::Inside);
+    }
 }

@@ -66,14 +66,25 @@ impl SearchRequest {
 
     /// Runs the search to its end. After each job, reports progress if `is_report_due` returns true.
     pub fn run_search(&self, mut is_report_due: impl FnMut() -> bool, mut report: impl FnMut(WorkerReport)) {
+        let mut further_harms = list_harms(self.rule).into_iter().skip(1);
         let mut search = Search::new(self.task());
+        let mut earlier_runs = 0;
         let mut best = None;
         loop {
-            let jobs = search.jobs();
-            if jobs.is_empty() {
-                return report(WorkerReport::Over(search.runs()));
+            // Once the first invariant is broken, the rest of the budget goes into the harm that follows from it.
+            if best.is_some()
+                && let Some(harm) = further_harms.next()
+            {
+                earlier_runs += search.runs();
+                let budget = self.budget.saturating_sub(earlier_runs);
+                search = Search::new(Task { target: Some(harm), budget, ..self.task() });
+                best = None;
             }
-            let mut tried = search.runs();
+            let jobs = search.jobs();
+            let mut tried = earlier_runs + search.runs();
+            if jobs.is_empty() {
+                return report(WorkerReport::Over(tried));
+            }
             let mut outcomes = Vec::new();
             for job in &jobs {
                 let outcome = job.work();
@@ -98,6 +109,14 @@ impl SearchRequest {
 /// Returns the invariant that a rule protects, or `None` if the rule only ensures progress.
 pub fn protected_invariant(rule: Rule) -> Option<Invariant> {
     rule.info().breaks.and_then(Invariant::named)
+}
+
+/// Returns the invariants to break in turn: the one that a rule protects and, if that one is only about the shape of logs, the one
+/// whose violation harms the data.
+pub(crate) fn list_harms(rule: Rule) -> Vec<Invariant> {
+    let protected = protected_invariant(rule);
+    let further = matches!(protected, Some(Invariant::LeaderAppendOnly | Invariant::LogMatching));
+    protected.into_iter().chain(further.then_some(Invariant::LeaderCompleteness)).collect()
 }
 
 impl fmt::Display for SearchRequest {

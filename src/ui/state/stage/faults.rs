@@ -6,15 +6,19 @@
 use std::mem::discriminant;
 
 use crate::facts::{ClockState, DiskState, NORMAL_CLOCK_RATE};
+use crate::raft::Micros;
 use crate::raft::rules::Rules;
 use crate::script::settings::{all, changed_settings, name_and_value};
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::{Setting, Settings};
-use crate::sim::statement::{Ends, Statement};
+use crate::sim::statement::{Ends, Setup, Statement};
 use crate::ui::state::model::Model;
 use crate::ui::state::stage::network::{self, Choice, custom_links, link_values, set_everywhere};
 use crate::ui::state::types::stage::StageMsg;
 use crate::words::language::{Phrase, Slot, phrase};
+
+/// The write time with which the search stops disks.
+const NEVER: Micros = Micros::millis(3_600_000);
 
 /// The description of a fault, and the statements that undo the fault.
 type Fault = (Phrase, Vec<Statement>);
@@ -36,8 +40,11 @@ pub(crate) fn list(model: &Model) -> Vec<Choice> {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn find(model: &Model) -> Vec<Choice> {
     let cluster = &model.frame.cluster;
-    let faults =
-        settings(cluster).into_iter().chain(links(cluster)).chain(machines(cluster)).chain(others(cluster));
+    let faults = settings(cluster, &model.player.recording().setup)
+        .into_iter()
+        .chain(links(cluster))
+        .chain(machines(cluster))
+        .chain(others(cluster));
     let way_back =
         || Choice::of_message(model, phrase!("fault.scenario").to_string(), StageMsg::BackToScenario);
     let faults = faults.map(|(text, undo)| Choice::of_statements(model, text.to_string(), &undo));
@@ -45,14 +52,16 @@ fn find(model: &Model) -> Vec<Choice> {
 }
 
 /// Returns the changed settings as faults: one fault for each setting that *Network and size* offers, and
-/// one more for all other changed settings together.
-fn settings(cluster: &Cluster) -> Vec<Fault> {
+/// one more for all other changed settings together. The settings with which the search controls a run are one fault too.
+fn settings(cluster: &Cluster, setup: &Setup) -> Vec<Fault> {
     let defaults = all(&Settings::default(), Rules::default());
     let (mut faults, mut names, mut resets) = (Vec::new(), Vec::new(), Vec::new());
+    let mut restarts = Vec::new();
     for setting in changed_settings(&cluster.settings, cluster.rules) {
         let default =
             defaults.into_iter().find(|it| discriminant(it) == discriminant(&setting)).unwrap_or(setting);
         match describe(setting) {
+            _ if !cluster.settings.timers && is_device_of_search(setting, setup) => restarts.push(default),
             Some(text) => faults.push((text, set_everywhere(cluster, default))),
             None => {
                 names.push(setting.to_string());
@@ -60,9 +69,23 @@ fn settings(cluster: &Cluster) -> Vec<Fault> {
             }
         }
     }
+    let stopped = if cluster.settings.fsync.0 >= NEVER {
+        phrase!("fault.timers.disks")
+    } else {
+        phrase!("fault.timers")
+    };
+    faults.extend((!restarts.is_empty()).then(|| (stopped, vec![Statement::Set(restarts)])));
     let rest = phrase!("fault.settings", settings = names.join(", "));
     faults.extend((!resets.is_empty()).then(|| (rest, vec![Statement::Set(resets)])));
     faults
+}
+
+/// Returns whether a setting is part of the timing of a found run. Such a run begins with a rule and the timers off.
+fn is_device_of_search(setting: Setting, setup: &Setup) -> bool {
+    setup.rules.are_modified()
+        && !setup.settings.timers
+        && matches!(setting, Setting::Timers(_) | Setting::Fsync(..) | Setting::Latency(..))
+        && all(&setup.settings, setup.rules).contains(&setting)
 }
 
 /// Describes a setting that *Network and size* offers; `None` for any other setting.

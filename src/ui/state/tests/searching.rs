@@ -2,8 +2,11 @@
 
 use super::*;
 use crate::raft::rules::Rule;
-use crate::ui::state::find::search::{SearchMsg, SearchStatus};
+use crate::ui::state::find::search::{self, SearchMsg, SearchStatus};
 use crate::ui::state::find::worker::{BestRun, SearchRequest, WorkerReport};
+use crate::ui::state::stage::faults;
+use crate::ui::state::time::notes;
+use crate::ui::state::types::layout::Tool;
 
 fn step(model: &mut Model, step: SearchMsg) {
     update(model, Msg::Search(step));
@@ -39,7 +42,7 @@ fn best_result(order: SearchRequest) -> BestRun {
 }
 
 #[test]
-fn result_opens_just_before_the_violation() {
+fn result_opens_as_a_story_with_a_close_up_of_the_mistake() {
     let (mut model, _) = with_a_leader();
     step(&mut model, SearchMsg::Servers(3));
     step(&mut model, SearchMsg::Runs(100));
@@ -61,9 +64,21 @@ fn result_opens_just_before_the_violation() {
     assert_eq!(model.runs.name, "Without majority-elects");
     assert!(!model.playback.playing && model.frame.violations.is_empty());
     assert!(!model.frame.cluster.rules.keep(Rule::MajorityElects), "it is marked as modified Raft");
-    update(&mut model, Msg::Step(Direction::Onward));
-    assert!(!model.frame.violations.is_empty(), "the next event is the guilty one");
-    assert!(model.now > Time(0), "there is something to look at");
+    assert_eq!((notes::slide(&model).number, model.screen.tool()), (1, None));
+    let mut tools = Vec::new();
+    for number in 2..=notes::slide(&model).count {
+        notes::go_to_number(&mut model, number);
+        search::on_arrival(&mut model, number);
+        tools.push(model.screen.tool());
+    }
+    assert_eq!(tools, [None, Some(Tool::Inside), None]);
+    assert!(
+        notes::slide(&model).text.unwrap().starts_with("Two leaders!") && !model.frame.violations.is_empty()
+    );
+    assert!(faults::list(&model).is_empty(), "the story hides the search's settings");
+    update(&mut model, Msg::Try("kill S3".into()));
+    let named = format!("{:?}", faults::list(&model));
+    assert!(named.contains("Timers are stopped") && !named.contains("Messages take"), "{named}");
 }
 
 #[test]

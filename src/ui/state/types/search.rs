@@ -1,5 +1,6 @@
 //! The state and messages of the search for a run that fails without a rule.
 
+use crate::raft::ServerId;
 use crate::raft::rules::Rule;
 use crate::ui::state::find::worker::{BestRun, WorkerReport};
 
@@ -25,6 +26,15 @@ pub struct SearchState {
     pub latest: Option<(Rule, SearchStatus)>,
     /// Number of searches so far. It is also the seed, so each search tries different runs.
     pub(crate) searches: u64,
+    /// The decisive mistake in the run that was found last; `None` if there is no such run, or if a client makes the mistake.
+    pub(crate) mistake: Option<Mistake>,
+}
+
+/// The stop of a found run at which a server does what the missing rule forbids.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Mistake {
+    pub server: ServerId,
+    pub caption: String,
 }
 
 /// The status of a search. Every count of runs is the number tried.
@@ -74,7 +84,15 @@ pub enum SearchMsg {
 
 impl Default for SearchState {
     fn default() -> SearchState {
-        SearchState { filter: String::new(), servers: 0, events: 40, runs: 20_000, latest: None, searches: 0 }
+        SearchState {
+            filter: String::new(),
+            servers: 0,
+            events: 40,
+            runs: 20_000,
+            latest: None,
+            searches: 0,
+            mistake: None,
+        }
     }
 }
 
@@ -99,7 +117,7 @@ impl SearchState {
                 )
             }
             SearchStatus::Opened { runs, events: count } => format!(
-                "Found in {} runs: {} without {}. It is open, before the event that breaks it.",
+                "Found in {} runs: {} without {}. Press Next to see what goes wrong.",
                 with_separators(*runs),
                 format_event_count(*count),
                 rule.id()

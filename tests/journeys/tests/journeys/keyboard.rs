@@ -175,12 +175,16 @@ async fn dialogs_keep_the_focus_and_give_it_back(page: &Page) {
 
 async fn a_broken_rule_is_searched_for(page: &Page) {
     page.run_palette_command("find a run that breaks majority-elects").await;
-    page.wait_for("a run that breaks it", async |page| page.text().await.contains("Found in").then_some(()))
-        .await;
-    assert_eq!(page.verdict().await, "safe", "it stands before the guilty event");
+    page.wait_for_text("This run does without one rule").await;
+    assert_eq!(page.verdict().await, "safe", "the story opens at its beginning");
     page.wait_for("what it is", async |page| page.title().await.contains("Modified Raft").then_some(()))
         .await;
-    page.press_key("ArrowRight").await;
+    for caption in ["becomes leader of term 1", "the rule would have stepped in", "Two leaders!"] {
+        page.press_key("PageDown").await;
+        page.wait_for_text(caption).await;
+        let has_close_up = caption.contains("the rule");
+        page.wait_until(&format!("!!document.querySelector('[data-inside]') == {has_close_up}")).await;
+    }
     page.wait_for("the violation", async |page| (page.verdict().await == "election-safety").then_some(()))
         .await;
 }

@@ -1,0 +1,65 @@
+//! Describes in plain words the harm with which a found run ends.
+
+use crate::check::{CheckedCluster, Invariant, Violation};
+use crate::raft::log::Payload;
+use crate::raft::rules::Rule;
+use crate::sim::event::{Event, EventDetail, Outcome};
+use crate::words;
+use crate::words::language::{Phrase, phrase, translate};
+
+/// Describes the violation of `harm` in the last of the played steps; `None` if there is no such violation.
+pub(super) fn describe_harm(
+    rule: Rule,
+    harm: Invariant,
+    played: &[(Event, CheckedCluster)],
+) -> Option<String> {
+    let (event, end) = played.last()?;
+    let violation = end.witness.violations().iter().find(|violation| violation.invariant == harm)?;
+    let plain = match (harm, &violation.servers[..], violation.terms.first(), violation.index) {
+        (Invariant::ElectionSafety, &[a, b], Some(&term), _) => {
+            Some(phrase!("found.harm.leaders", a = a, b = b, term = term))
+        }
+        (Invariant::LeaderCompleteness, ..) => describe_loss(violation, played),
+        (Invariant::StateMachineSafety, &[a, b], _, Some(index)) if a == b => {
+            Some(phrase!("found.harm.changed", s = a, index = index))
+        }
+        (Invariant::StateMachineSafety, &[a, b], _, Some(index)) => {
+            Some(phrase!("found.harm.differ", a = a, b = b, index = index))
+        }
+        (Invariant::Linearizability, ..) => describe_answer(rule, event, end),
+        _ => None,
+    };
+    Some(plain.unwrap_or_else(|| phrase!("found.harm.other", how = translate(&violation.text))).to_string())
+}
+
+/// Describes a leader that lacks a committed entry.
+fn describe_loss(violation: &Violation, played: &[(Event, CheckedCluster)]) -> Option<Phrase> {
+    let (&[s, by], &[term, entry_term, _]) = (&violation.servers[..], &violation.terms[..]) else {
+        return None;
+    };
+    let index = violation.index?;
+    let mut copies = played.iter().filter_map(|(_, after)| after.cluster.machines.get(&by)?.log().get(index));
+    let loss = phrase!("found.harm.lacks", s = s, term = term, index = index, old = entry_term, by = by);
+    Some(match &copies.find(|entry| entry.term == entry_term)?.payload {
+        write @ Payload::Command(_) => phrase!("found.harm.write", what = words::payload(write), loss = loss),
+        Payload::Noop | Payload::Configuration(_) => phrase!("found.harm.entry", loss = loss),
+    })
+}
+
+/// Describes the wrong answer that a client gets in an event.
+fn describe_answer(rule: Rule, event: &Event, end: &CheckedCluster) -> Option<Phrase> {
+    let why = match rule {
+        Rule::SessionOnce | Rule::SnapshotCarriesSessions => phrase!("found.harm.twice"),
+        Rule::UnknownIsNotFailed => phrase!("found.harm.not_failed"),
+        // The other rules that protect linearizability are about reads.
+        _ => phrase!("found.harm.stale"),
+    };
+    let answer = event.news.iter().find_map(|detail| {
+        let EventDetail::Closed { client, sequence, outcome: Outcome::Answered(answer), .. } = detail else {
+            return None;
+        };
+        let command = &end.cluster.clients.get(client)?.call(*sequence)?.operation.command;
+        Some(phrase!("found.harm.answer", c = *client, command = command, answer = answer, why = why.clone()))
+    });
+    answer.or((rule == Rule::UnknownIsNotFailed).then_some(why))
+}

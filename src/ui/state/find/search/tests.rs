@@ -1,0 +1,116 @@
+//! Tests the story of every rule that can be searched for. Searching would take minutes, so the runs come from the rules' scripts.
+
+use super::*;
+use crate::raft::Micros;
+use crate::raft::note::Note;
+use crate::raft::rules::RULES;
+use crate::recording::Player;
+use crate::sim::event::{Event, Trigger};
+use crate::sim::packet::Pattern;
+use crate::sim::settings::Setting;
+use crate::sim::statement::Statement;
+
+const HOUR: Micros = Micros::millis(3_600_000);
+
+fn play(text: &str) -> Player {
+    let (recording, end) = Recording::of_text(text).unwrap();
+    let mut player = Player::open(recording).unwrap();
+    player.seek(end);
+    player
+}
+
+/// Returns the statement that causes an event by hand.
+fn to_statement(event: &Event) -> Statement {
+    let campaigns = event.notes().any(|(_, note)| matches!(note, Note::ElectionStarted { .. }));
+    match &event.trigger {
+        Trigger::Act(statement) => (**statement).clone(),
+        Trigger::Arrival(packet) => Statement::Deliver(Pattern::Number(packet.id)),
+        Trigger::Written(server) => Statement::Sync(*server),
+        Trigger::Timer(server) if campaigns => Statement::Timeout((*server).into()),
+        Trigger::Timer(server) => Statement::Beat(*server),
+        Trigger::ClientTimer(client) | Trigger::Load(client) => Statement::Timeout((*client).into()),
+    }
+}
+
+/// Returns the run of a rule's script in the search's form, in which nothing happens by itself.
+fn read_run(rule: Rule) -> Recording {
+    let path = format!("{}/tests/scripts/rules/{}.raft", env!("CARGO_MANIFEST_DIR"), rule.id());
+    let scripted = play(&std::fs::read_to_string(path).unwrap());
+    let mut setup = scripted.recording().setup.clone();
+    let fsync = if setup.settings.fsync.1 == Micros(0) { Micros(0) } else { HOUR };
+    setup
+        .set_all(&[Setting::Timers(false), Setting::Latency(HOUR, HOUR), Setting::Fsync(fsync, fsync)])
+        .unwrap();
+    let mut by_hand = Player::new(setup).unwrap();
+    for event in scripted.events() {
+        let statement = to_statement(event);
+        if !matches!(statement, Statement::Settle(_) | Statement::Hold(_) | Statement::Release(_)) {
+            by_hand.run_to(event.at);
+            by_hand.act(statement).ok();
+        }
+    }
+    by_hand.recording().clone()
+}
+
+fn list_captions(player: &Player) -> Vec<String> {
+    let statements = player.recording().acts.iter().map(|act| &act.statement);
+    statements
+        .filter_map(|it| if let Statement::Note(text) = it { Some(text.clone()) } else { None })
+        .collect()
+}
+
+#[test]
+fn every_rule_has_a_story_with_one_mistake_that_ends_with_the_harm() {
+    for info in RULES.iter().filter(|info| !list_harms(info.rule).is_empty()) {
+        let story = write_story(&read_run(info.rule), info.rule).expect(info.id);
+        let player = play(&story.text);
+        let captions = list_captions(&player);
+        assert_eq!(
+            captions.iter().filter(|it| it.contains("would have stepped in")).count(),
+            1,
+            "{captions:?}"
+        );
+        assert_eq!(story.mistake.is_none(), info.rule == Rule::UnknownIsNotFailed, "{}", info.id);
+        assert!(
+            list_harms(info.rule).iter().any(|harm| player.checked().witness.violated(*harm)),
+            "{}",
+            info.id
+        );
+        let mut flights = player.checked().cluster.network.in_flight.values();
+        assert!(flights.all(|it| it.packet.sent_at == player.now()), "{}: a message is stranded", info.id);
+    }
+}
+
+#[test]
+fn the_mistake_is_the_vote_that_a_crash_erases_and_not_the_first_or_the_last_vote() {
+    let found = play(
+        "cluster 3\nset timers=off latency=3600s fsync=3600s noop=off\nbreak persist-vote\n\
+         timeout S1\nsync S1\ndeliver S1 -> S3\nsync S3\ndeliver S3 -> S1\nkill S3\nstart S3\n\
+         timeout S2\nsync S2\ndeliver S2 -> S3\ndeliver S3 -> S2",
+    );
+    let story = write_story(found.recording(), Rule::PersistVote).unwrap();
+    assert_eq!(
+        list_captions(&play(&story.text))[1..],
+        [
+            "S1 asks for votes in term 1.",
+            "S3 votes for S1 in term 1. Here the rule would have stepped in: S3 doesn't wait until its vote is on its disk.",
+            "S1 becomes leader of term 1. S3 crashes. S3 restarts. S2 asks for votes in term 1. S3 votes for S2 in term 1.",
+            "Two leaders! S1 and S2 have both become leader of term 1. They can put different writes at the same place in the log.",
+        ]
+    );
+}
+
+#[test]
+fn a_lost_write_is_named_without_a_lifetime_that_plays_no_part() {
+    let found = play(
+        "cluster 3\nset timers=off latency=3600s fsync=0ms noop=off\nbreak majority-commits\n\
+         timeout S1\ndeliver S1 -> S2\ndeliver S2 -> S1\nSET x 1 TTL 100ms @S1\ndeliver c1 -> S1\n\
+         timeout S2\ndeliver S2 -> S3\ndeliver S3 -> S2",
+    );
+    let story = write_story(found.recording(), Rule::MajorityCommits).unwrap();
+    assert!(
+        story.text.contains("The write SET x 1 is lost! S2 leads term 2 without entry 1"),
+        "{}",
+        story.text
+    );
+}
