@@ -12,6 +12,7 @@ use crate::ui::state::history;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::picture::{self, Format, Title, View, palette};
+use crate::words::language::phrase;
 
 /// The family and path of each of the page's fonts.
 const FONTS: [(&str, &str); 2] =
@@ -54,7 +55,7 @@ pub fn save_picture(model: &Model, view: View, format: Format, send: &Callback<M
     let is_history = matches!(view, View::History | picture::WHOLE_HISTORY);
     let palette = if is_history { &palette::PAPER } else { palette::for_theme(model.screen.is_dark()) };
     let capture =
-        || page::capture_drawing(&document(), View::Ring).ok_or("the ring is not on the screen".to_owned());
+        || page::capture_drawing(&document(), View::Ring).ok_or(phrase!("picture.no_ring").to_string());
     let drawing = match view {
         _ if is_history => history::draw(model, view == picture::WHOLE_HISTORY),
         View::Stage => capture().map(|ring| picture::stage::drawing(&ring, model, palette)),
@@ -73,7 +74,7 @@ pub fn save_picture(model: &Model, view: View, format: Format, send: &Callback<M
             Format::Svg => download_text(&format!("{name}.svg"), &file),
             Format::Png => match render_png(&file).await {
                 Ok(url) => download(&format!("{name}.png"), &url),
-                Err(_) => send.emit(Msg::Unsaved("the browser cannot draw it; save it as SVG".into())),
+                Err(_) => send.emit(Msg::Unsaved(phrase!("picture.no_png").to_string())),
             },
         }
     });

@@ -1,14 +1,16 @@
 //! Exports the ring from the live page as SVG, with computed styles written as attributes.
 
+use std::collections::BTreeMap;
 use std::fmt::Write;
 
+use js_sys::{Function, Reflect};
 use wasm_bindgen::JsCast;
 use web_sys::{CssStyleDeclaration, Document, DomRect, Element, HtmlCanvasElement, Node};
 
-use crate::ui::state::picture::{Drawing, View, escape_xml};
+use crate::ui::state::picture::{Drawing, View, escape_xml, portable};
 
 /// Paint properties and their default values.
-const PAINT_DEFAULTS: [(&str, &str); 12] = [
+const PAINT_DEFAULTS: [(&str, &str); 11] = [
     ("fill", "rgb(0, 0, 0)"),
     ("fill-opacity", "1"),
     ("stroke", "none"),
@@ -19,7 +21,6 @@ const PAINT_DEFAULTS: [(&str, &str); 12] = [
     ("stroke-linecap", "butt"),
     ("stroke-linejoin", "miter"),
     ("opacity", "1"),
-    ("paint-order", "normal"),
     ("vector-effect", "none"),
 ];
 /// Text properties and their default values.
@@ -42,7 +43,7 @@ pub fn capture_drawing(document: &Document, view: View) -> Option<Drawing> {
     let mut marks = String::new();
     // The hatch pattern is defined outside the picture.
     if let Some(definitions) = document.query_selector(".definitions").ok().flatten() {
-        write_children(&definitions, &mut marks);
+        write_children(&definitions, true, &mut marks);
     }
     write_layers(&root, &size, None, &mut marks);
     Some(Drawing { marks, width: size.width(), height: size.height() })
@@ -64,9 +65,10 @@ fn write_layers(element: &Element, root: &DomRect, window: Option<(f64, f64)>, t
         let both = |(left, right): (f64, f64), (from, to): (f64, f64)| (left.max(from), right.min(to));
         let window = shown.map(|shown| window.map_or(shown, |window| both(window, shown))).or(window);
         let all = element.children();
-        (0..all.length())
-            .filter_map(|place| all.item(place))
-            .for_each(|child| write_layers(&child, root, window, to));
+        let mut children: Vec<Element> = (0..all.length()).filter_map(|place| all.item(place)).collect();
+        // An SVG file has no `z-index`, so what lies on top must come last.
+        children.sort_by_key(|child| z_index(child).unwrap_or(0));
+        children.iter().for_each(|child| write_layers(child, root, window, to));
     } else if !element.class_list().contains("hits") {
         let window = window.unwrap_or((0.0, root.width()));
         write_layer(
@@ -110,7 +112,7 @@ fn write_layer(
             -0.5 * f64::from(across),
             -0.5 * f64::from(down)
         );
-        write_children(element, to);
+        write_children(element, true, to);
         to.push_str("</g></svg>");
     } else {
         let _ = write!(
@@ -118,7 +120,7 @@ fn write_layer(
             r#"<svg x="{}" y="{y}" width="{width}" height="{height}" overflow="visible">"#,
             x - left
         );
-        write_children(element, to);
+        write_children(element, true, to);
         to.push_str("</svg></svg>");
     }
 }
@@ -148,18 +150,19 @@ fn is_hidden(style: &CssStyleDeclaration) -> bool {
     value("display") == "none" || value("visibility") == "hidden" || value("opacity") == "0"
 }
 
-fn write_children(node: &Node, to: &mut String) {
+fn write_children(node: &Node, has_stroke: bool, to: &mut String) {
     let mut child = node.first_child();
     while let Some(node) = child {
         match node.dyn_ref::<Element>() {
-            Some(element) => write_element(element, to),
+            Some(element) => write_element(element, has_stroke, to),
             None => to.push_str(&escape_xml(&node.text_content().unwrap_or_default())),
         }
         child = node.next_sibling();
     }
 }
 
-fn write_element(element: &Element, to: &mut String) {
+/// Writes an element with its children. Unless `has_stroke`, they are only filled.
+fn write_element(element: &Element, has_stroke: bool, to: &mut String) {
     let Some(style) = style(element) else { return };
     let value = |name: &str| style.get_property_value(name).unwrap_or_default();
     let tag = element.tag_name();
@@ -172,26 +175,70 @@ fn write_element(element: &Element, to: &mut String) {
     }
     let _ = write!(to, "<{tag}");
     write_attributes(element, is_container, to);
-    let letters = matches!(tag.as_str(), "text" | "tspan");
-    let painted =
-        PAINT_DEFAULTS.iter().filter(|_| !is_container).chain(TEXT_STYLE.iter().filter(|_| letters));
-    for (name, usual) in painted {
-        let found = value(name);
-        if !found.is_empty() && found != *usual {
-            let name = name.trim_end_matches("-line");
-            let _ = write!(to, r#" {name}="{}""#, escape_xml(&portable_value(&found)));
+    if !is_container {
+        for (name, value) in list_paint(element, &style) {
+            if has_stroke || !name.starts_with("stroke") {
+                let _ = write!(to, r#" {}="{}""#, name.trim_end_matches("-line"), escape_xml(&value));
+            }
         }
-    }
-    if is_container && value("opacity") != "1" {
+    } else if value("opacity") != "1" {
         let _ = write!(to, r#" opacity="{}""#, value("opacity"));
     }
     to.push('>');
-    write_children(element, to);
+    write_children(element, has_stroke, to);
     let _ = write!(to, "</{tag}>");
+    // LibreOffice ignores `paint-order`, so a halo would cover its text. A second copy puts the text on top.
+    if has_stroke && !is_container && tag != "tspan" && value("paint-order").starts_with("stroke") {
+        write_element(element, false, to);
+    }
+}
+
+/// Returns the properties of a shape or text that differ from their defaults, in portable forms.
+fn list_paint(element: &Element, style: &CssStyleDeclaration) -> BTreeMap<&'static str, String> {
+    let value = |name: &str| style.get_property_value(name).unwrap_or_default();
+    let is_text = matches!(element.tag_name().as_str(), "text" | "tspan");
+    let mut paint = BTreeMap::new();
+    for (name, usual) in PAINT_DEFAULTS.iter().chain(TEXT_STYLE.iter().filter(|_| is_text)) {
+        let found = value(name);
+        if !found.is_empty() && found != *usual {
+            paint.insert(*name, portable_value(&found));
+        }
+    }
+    for (name, opacity) in [("fill", "fill-opacity"), ("stroke", "stroke-opacity")] {
+        let Some((colour, alpha)) = portable::split_colour(&value(name)) else { continue };
+        paint.insert(name, colour);
+        if alpha < 1.0 {
+            paint.insert(opacity, (alpha * value(opacity).parse().unwrap_or(1.0)).to_string());
+        }
+    }
+    if let Some(weight) = paint.get_mut("font-weight")
+        && let Ok(exact) = weight.parse()
+    {
+        *weight = portable::round_weight(exact).to_string();
+    }
+    let offset = paint.remove("stroke-dashoffset").and_then(|offset| offset.parse().ok()).unwrap_or(0.0);
+    if let Some(dashes) = paint.get_mut("stroke-dasharray")
+        && let Some(scaled) =
+            portable::scale_dashes(dashes, offset, measure_path_unit(element).unwrap_or(1.0))
+    {
+        *dashes = scaled;
+    }
+    paint
+}
+
+/// Returns the real length of one unit of a shape's `pathLength`; `None` if the shape doesn't have that attribute.
+fn measure_path_unit(shape: &Element) -> Option<f64> {
+    let units: f64 = shape.get_attribute("pathLength")?.parse().ok()?;
+    let measure: Function = Reflect::get(shape, &"getTotalLength".into()).ok()?.dyn_into().ok()?;
+    Some(measure.call0(shape).ok()?.as_f64()? / units)
 }
 
 fn style(element: &Element) -> Option<CssStyleDeclaration> {
     web_sys::window()?.get_computed_style(element).ok()?
+}
+
+fn z_index(element: &Element) -> Option<i32> {
+    style(element)?.get_property_value("z-index").ok()?.parse().ok()
 }
 
 fn is_transparent(paint: &str) -> bool {
@@ -203,7 +250,7 @@ fn write_attributes(element: &Element, is_container: bool, to: &mut String) {
     for name in element.get_attribute_names() {
         let name = name.as_string().unwrap_or_default();
         let paints = PAINT_DEFAULTS.iter().chain(&TEXT_STYLE).any(|(paint, _)| *paint == name);
-        let own = ["class", "role", "tabindex", "style", "xmlns"].contains(&name.as_str());
+        let own = ["class", "role", "tabindex", "style", "xmlns", "pathLength"].contains(&name.as_str());
         if own || paints || name.starts_with("data-") || name.starts_with("aria-") {
             continue;
         }

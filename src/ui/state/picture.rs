@@ -5,6 +5,7 @@ pub mod chart;
 pub mod charts;
 pub mod logs;
 pub mod palette;
+pub(crate) mod portable;
 pub mod sides;
 pub(crate) mod stage;
 
@@ -95,7 +96,7 @@ pub fn svg_document(title: &Title, drawing: &Drawing, palette: &Palette, faces: 
     });
     let link = title.link.as_ref().map_or(String::new(), |link| format!(" · {}", escape_xml(link)));
     format!(
-        r#"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" viewBox="0 0 {width} {height}" font-family="Inter, system-ui, sans-serif"><title>{text}</title><style>{faces}</style><rect width="{width}" height="{height}" fill="{surface}"/><text x="16" y="24" font-size="15" font-weight="640" fill="{ink}">{text}</text>{mark}<svg x="{left}" y="{HEADER_HEIGHT}" width="{w}" height="{h}">{marks}</svg><text x="16" y="{foot}" font-size="12" fill="{ink_3}"><tspan fill="{ink_2}">Raftarium</tspan>{link}</text></svg>"#,
+        r#"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" viewBox="0 0 {width} {height}" font-family="Inter, system-ui, sans-serif"><title>{text}</title><style>{faces}</style><rect width="{width}" height="{height}" fill="{surface}"/><text x="16" y="24" font-size="15" font-weight="600" fill="{ink}">{text}</text>{mark}<svg x="{left}" y="{HEADER_HEIGHT}" width="{w}" height="{h}">{marks}</svg><text x="16" y="{foot}" font-size="12" fill="{ink_3}"><tspan fill="{ink_2}">Raftarium</tspan>{link}</text></svg>"#,
         text = escape_xml(&title.text),
         left = (width - drawing.width) / 2.0,
         w = drawing.width,
@@ -138,7 +139,7 @@ mod tests {
             }
         }
         assert!(open.is_empty(), "{open:?} are not closed");
-        for forbidden in [" class=", "var(--", "NaN"] {
+        for forbidden in [" class=", "var(--", "NaN", "paint-order", "\u{a0}<"] {
             assert!(!picture.contains(forbidden), "{forbidden} in {picture}");
         }
     }

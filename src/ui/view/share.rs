@@ -96,6 +96,7 @@ fn Share(props: &Props) -> Html {
             </details>
             <details>
                 <summary>{ phrase!("share.embed_page").text() }</summary>
+                <p>{ phrase!("share.offline").text() }</p>
                 <ElementSnippet text={embed::element_snippet(page, &sharing.fragment)} />
                 <p>{ phrase!("share.where_scripts").text() }</p>
                 { snippet(sharing, page, send) }

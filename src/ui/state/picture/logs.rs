@@ -42,7 +42,7 @@ pub(crate) fn drawing_in_words(cluster: &Cluster, palette: &Palette, has_paper_w
     let table = LogTable::of(cluster, room);
     let mut marks = text(MARGIN, 16.0, 15.0, "start", palette.ink_2, phrase!("log.index").text());
     for (column, Place { x, width, .. }) in places(&table, 0.0) {
-        marks += &text(x + width / 2.0, 16.0, 15.0, "middle", palette.ink_2, &column.heading());
+        marks += &text(x + width / 2.0, 16.0, 15.0, "middle", palette.ink_2, &table.heading(column));
     }
     let mut y = TOP_MARGIN;
     let right =
@@ -102,15 +102,18 @@ fn draw_row(to: &mut String, table: &LogTable, line: &LogLine, y: f64, palette: 
         let here = all.filter(|(_, index)| index.is_some_and(|index| (first..=last).contains(&index)));
         pointers.extend(here.map(|(kind, _)| pointer(kind, place, palette)));
     };
+    let covered = places(table, y).zip(&line.cells).filter(|(_, cell)| **cell == LogCell::InSnapshot);
+    let whole = covered
+        .map(|((_, place), _)| place)
+        .reduce(|first, last| Place { width: last.x + last.width - first.x, ..first });
+    to.extend(whole.map(|place| snapshot(place, line)));
     for ((column, place), cell) in places(table, y).zip(&line.cells) {
         let marks = CellMarks {
             has_term: table.has_terms,
             begins_conflict: table.has_terms && line.conflict == Some(column.index),
+            is_repeat: table.original_of(column, cell).is_some(),
         };
-        *to += &match cell {
-            LogCell::InSnapshot => snapshot(place, line.snapshot_term),
-            LogCell::Missing | LogCell::Entry { .. } => draw_entry(cell, column, place, marks, palette),
-        };
+        *to += &draw_entry(cell, column, place, marks, palette);
         point(column.first(), column.index, place);
         edge = place.x + place.width + GAP;
     }
@@ -127,7 +130,9 @@ fn pointer(kind: usize, Place { x, y, width }: Place, Palette { ink, surface, ..
         1 => format!("M{} {}l-9 8v-16z", x + 6.0, y + HEIGHT / 2.0),
         _ => format!("M{} {}a4.5 4.5 0 1 0 0.01 0z", right - 2.0, foot - 6.0),
     };
-    format!(r#"<path d="{shape}" fill="{ink}" stroke="{surface}" stroke-width="2" paint-order="stroke"/>"#)
+    format!(
+        r#"<path d="{shape}" fill="none" stroke="{surface}" stroke-width="2"/><path d="{shape}" fill="{ink}"/>"#
+    )
 }
 
 /// Draws the box of an entry: pale, solid, or solid and underlined.
@@ -143,12 +148,36 @@ fn entry_box(Place { x, y, width }: Place, term: Term, status: Status, palette: 
     if status == Status::Applied { rect + &underline } else { rect }
 }
 
+/// Covers the inside of an entry's box.
+fn hollow(Place { x, y, width }: Place, palette: &Palette) -> String {
+    format!(
+        r#"<rect x="{}" y="{}" width="{}" height="{}" rx="3" fill="{}"/>"#,
+        x + 1.0,
+        y + 1.0,
+        width - 2.0,
+        HEIGHT - 3.0,
+        palette.raised
+    )
+}
+
+/// Draws the slanted lines over an entry that isn't on the disk yet.
+fn hatching(Place { x, y, width }: Place, term: Term) -> String {
+    const SLANT: u32 = 12;
+    let lines: String = (SLANT..width as u32)
+        .step_by(7)
+        .map(|top| format!("M{} {y}l-{SLANT} {HEIGHT}", x + f64::from(top)))
+        .collect();
+    let hue = palette::term_colours(term).0;
+    format!(r#"<path d="{lines}" stroke="{hue}" stroke-opacity="0.35" stroke-width="2"/>"#)
+}
+
 /// Draws a snapshot as a hexagon, with a short label if there is room and an ellipsis otherwise.
-fn snapshot(Place { x, y, width }: Place, term: Term) -> String {
-    let ((hue, on), side, half) = (palette::term_colours(term), width - 18.0, HEIGHT / 2.0);
-    let word = if width >= 8.0 * LETTER_WIDTH { phrase!("log.snapshot.short").text() } else { "…" };
+fn snapshot(Place { x, y, width }: Place, line: &LogLine) -> String {
+    let ((hue, on), side, half) = (palette::term_colours(line.snapshot_term), width - 18.0, HEIGHT / 2.0);
+    let letters = (width / LETTER_WIDTH) as usize;
+    let word = if letters >= 8 { line.snapshot_label(letters - 2) } else { "…".into() };
     format!(r#"<path d="M{x} {}l9-{half}h{side}l9 {half}l-9 {half}h-{side}z" fill="{hue}"/>"#, y + half)
-        + &text(x + width / 2.0, y + half + 6.0, 16.0, "middle", on, word)
+        + &text(x + width / 2.0, y + half + 6.0, 16.0, "middle", on, &word)
 }
 
 /// What an entry shows besides its label.
@@ -156,10 +185,12 @@ fn snapshot(Place { x, y, width }: Place, term: Term) -> String {
 struct CellMarks {
     has_term: bool,
     begins_conflict: bool,
+    /// Whether the entry repeats an earlier request. It is hollow then, because it changes nothing.
+    is_repeat: bool,
 }
 
 fn draw_entry(cell: &LogCell, column: Column, place: Place, marks: CellMarks, palette: &Palette) -> String {
-    let LogCell::Entry { term, label, status, .. } = cell else { return String::new() };
+    let LogCell::Entry { term, label, status, is_unsynced, .. } = cell else { return String::new() };
     let label = match label {
         _ if !column.has_label => Label::Blank,
         Label::Blank if column.count > 1 => {
@@ -167,22 +198,30 @@ fn draw_entry(cell: &LogCell, column: Column, place: Place, marks: CellMarks, pa
         }
         Label::Blank | Label::Crown | Label::Words(_) => label.clone(),
     };
-    // The crown takes the place of two spaces.
     let words = match (&label, marks.has_term) {
-        (Label::Blank, _) => term.to_string(),
-        (Label::Crown, _) => format!("{term}\u{a0}\u{a0}\u{a0}"),
+        (Label::Blank | Label::Crown, _) => term.to_string(),
         (Label::Words(words), true) => format!("{term}|{words}"),
         (Label::Words(words), false) => words.clone(),
     };
     let words = if marks.begins_conflict { format!("≠{words}") } else { words };
-    let (middle, half) = (place.x + place.width / 2.0, count_letters(&words) as f64 * LETTER_WIDTH / 2.0);
+    let crown_width = if label == Label::Crown { 3.0 * LETTER_WIDTH } else { 0.0 };
+    let middle = place.x + (place.width - crown_width) / 2.0;
     let (y, fill) = (
         place.y + HEIGHT / 2.0,
-        if *status == Status::Stored { palette.ink } else { palette::term_colours(*term).1 },
+        if *status == Status::Stored || marks.is_repeat {
+            palette.ink
+        } else {
+            palette::term_colours(*term).1
+        },
     );
     let mut drawn = entry_box(place, *term, *status, palette);
+    if marks.is_repeat {
+        drawn += &hollow(place, palette);
+    } else if *is_unsynced {
+        drawn += &hatching(place, *term);
+    }
     if label == Label::Crown {
-        let x = middle + half - LETTER_WIDTH;
+        let x = middle + count_letters(&words) as f64 * LETTER_WIDTH / 2.0 + crown_width - LETTER_WIDTH;
         let _ = write!(drawn, r#"<path d="{CROWN}" transform="translate({x} {y})" fill="{fill}"/>"#);
     }
     let words = text(middle, y + 6.0, 18.0, "middle", fill, &words);

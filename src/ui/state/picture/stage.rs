@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use crate::recording::Frame;
-use crate::store::text;
+use crate::store::shown;
 use crate::story::data::{Data, Sight};
 use crate::ui::state::model::Model;
 use crate::ui::state::picture::palette::Palette;
@@ -33,7 +33,7 @@ pub(crate) fn drawing(ring: &Drawing, model: &Model, palette: &Palette) -> Drawi
     let heading = |words: &str, y: f64| {
         let (x, ink) = (ring.width + MARGIN, palette.ink);
         format!(
-            r#"<text x="{x}" y="{}" font-size="17" font-weight="640" fill="{ink}">{}</text>"#,
+            r#"<text x="{x}" y="{}" font-size="17" font-weight="600" fill="{ink}">{}</text>"#,
             y - 8.0,
             escape_xml(words)
         )
@@ -70,16 +70,15 @@ fn data_table(frame: &Frame, Palette { ink, ink_2, .. }: &Palette) -> Drawing {
             .map(|(column, id)| label(x(column), 0, r#"text-anchor="middle""#, &id.to_string())),
     );
     for (line, row) in data.lines.iter().zip(1..) {
-        let key = text::escaped(&line.key);
-        let words = line
-            .value
-            .as_ref()
-            .map_or(format!("{key} ({})", line.remark), |value| format!("{key} = {value}"));
+        let words = match &line.value {
+            Some(value) => shown::assignment(&line.key, value, MAX_LETTERS, &data.keys()),
+            None => format!("{} ({})", shown::key(&line.key, MAX_LETTERS / 2, &data.keys()), line.remark),
+        };
         marks += &label(
             MARGIN,
             row,
             r#"font-family="JetBrains Mono, monospace""#,
-            &text::cut(&words, MAX_LETTERS),
+            &shown::cut(&words, MAX_LETTERS),
         );
         for (column, id) in servers.iter().enumerate() {
             let (x, y, fill) = (x(column), y(row), if line.holders.contains(id) { ink } else { "none" });
