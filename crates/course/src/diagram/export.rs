@@ -13,8 +13,10 @@ use crate::recording::Player;
 use crate::script::Script;
 use crate::script::run::{Observer, Report, run_case_within};
 use crate::sim::cluster::Cluster;
-use crate::sim::event::{Event, EventId};
+use crate::sim::event::{Event, EventId, Trigger};
+use crate::sim::statement::Statement;
 use crate::words::format_time;
+use crate::words::language::scenario_text;
 
 /// The levels of detail to try in turn, each with its maximum width in pixels. The first level that fits is drawn. If
 /// even the sketch is too wide, the export is refused.
@@ -112,7 +114,11 @@ pub fn draw_events(
 
 /// The same part of a run, laid out at several levels of detail. Each draft has a maximum width, and is dropped when it
 /// grows wider.
-struct Drafts(Vec<(Reader, Layout, i32)>);
+struct Drafts {
+    levels: Vec<(Reader, Layout, i32)>,
+    /// The texts of the `note` statements in this part of the run.
+    notes: Vec<(EventId, String)>,
+}
 
 impl Drafts {
     fn new(
@@ -127,21 +133,26 @@ impl Drafts {
             let (reader, first) = Reader::new(cluster, last, at, style);
             (reader, Layout::new(style, Vec::new(), first), width)
         };
-        Drafts(widths.iter().map(begin).collect())
+        Drafts { levels: widths.iter().map(begin).collect(), notes: Vec::new() }
     }
 
     /// Adds an event to every draft, and drops the drafts that become too wide. Returns whether any draft is left.
     fn push(&mut self, event: &Event, checked: &CheckedCluster) -> bool {
-        self.0.retain_mut(|(reader, layout, width)| {
+        if let Trigger::Act(statement) = &event.trigger
+            && let Statement::Note(text) = &**statement
+        {
+            self.notes.push((event.id, scenario_text(text).into()));
+        }
+        self.levels.retain_mut(|(reader, layout, width)| {
             layout.push(reader.read(event, checked));
             layout.figure().width <= *width
         });
-        !self.0.is_empty()
+        !self.levels.is_empty()
     }
 
     /// Draws the first level that fits; `None` if none does.
     fn finish(&self, cluster: &Cluster, now: Time, paint: &Paint) -> Option<Drawing> {
-        self.0.first().map(|(_, layout, _)| svg::draw_file(layout, cluster, now, paint))
+        self.levels.first().map(|(_, layout, _)| svg::draw_file(layout, &self.notes, cluster, now, paint))
     }
 }
 
@@ -160,7 +171,7 @@ struct Drawer {
 
 impl Drawer {
     fn is_full(&self) -> bool {
-        self.drafts.as_ref().is_some_and(|drafts| drafts.0.is_empty())
+        self.drafts.as_ref().is_some_and(|drafts| drafts.levels.is_empty())
     }
 
     fn begin(&self, cluster: &Cluster) -> Drafts {

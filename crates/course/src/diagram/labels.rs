@@ -43,7 +43,7 @@ pub(super) fn shorten(text: &str, width: i32) -> String {
 }
 
 /// Breaks a text into lines of at most this width, at spaces where possible.
-fn wrap(text: &str, width: i32) -> Vec<String> {
+pub(super) fn wrap(text: &str, width: i32) -> Vec<String> {
     let mut lines = vec![String::new()];
     for letter in text.chars() {
         let line = lines.last_mut().expect("there is one");

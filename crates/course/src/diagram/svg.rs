@@ -6,6 +6,7 @@
 mod layers;
 mod legend;
 mod logs;
+mod notes;
 mod shapes;
 
 pub use layers::Layers;
@@ -42,9 +43,15 @@ pub fn document(Drawing { marks, width, height }: &Drawing) -> String {
     )
 }
 
-/// Draws the whole layout with a legend, for export. `cluster` is the state at the time `now`; its logs are drawn to
-/// the right of the figure.
-pub(super) fn draw_file(layout: &Layout, cluster: &Cluster, now: Time, paint: &Paint) -> Drawing {
+/// Draws the whole layout with a legend and the run's notes, for export. `cluster` is the state at the time `now`; its
+/// logs are drawn to the right of the figure.
+pub(super) fn draw_file(
+    layout: &Layout,
+    notes: &[(EventId, String)],
+    cluster: &Cluster,
+    now: Time,
+    paint: &Paint,
+) -> Drawing {
     let (figure, last) = (layout.figure(), EventId(u64::MAX));
     let position = figure.position(last, now);
     let last_cuts = figure.cuts.last().filter(|span| span.to.is_none());
@@ -56,7 +63,10 @@ pub(super) fn draw_file(layout: &Layout, cluster: &Cluster, now: Time, paint: &P
     let width = MIN_WIDTH.max(NAMES_WIDTH + end + logs_width + 2 * MARGIN);
     let (legend, legend_height) =
         legend::draw(figure, paint, figure.extent() + 22, width - NAMES_WIDTH - 2 * MARGIN);
-    let height = figure.extent() + 22 + legend_height;
+    let legend_end = figure.extent() + 22 + legend_height;
+    let (notes, notes_height) =
+        notes::draw(figure, notes, paint, legend_end + 12, width - NAMES_WIDTH - 2 * MARGIN);
+    let height = legend_end + notes_height;
     let flights: String =
         layout.flights().map(|flight| layers.flight(&flight, true, position, flight.progress(now))).collect();
     let parts = [
@@ -67,6 +77,7 @@ pub(super) fn draw_file(layout: &Layout, cluster: &Cluster, now: Time, paint: &P
         layers.names(),
         logs,
         legend,
+        notes,
     ];
     let marks = format!(
         "{}{}<g transform=\"translate({} 8)\" font-family=\"Inter, Arial, Helvetica, sans-serif\" font-size=\"{FONT}\">\n{}</g>\n",

@@ -248,6 +248,16 @@ fn a_long_run_becomes_an_outline_and_a_longer_one_is_refused() {
 }
 
 #[test]
+fn an_export_prints_the_whole_captions_of_its_part() {
+    let long = "word ".repeat(60);
+    let script = format!("{ELECTED}note \"Too early\"\nrun 1s\nnote \"{long}end\"\nrun 10ms");
+    let whole = svg(&script, Request::default()).unwrap();
+    assert!(whole.matches("word").count() == 60 && whole.contains(">2.<"), "{whole}");
+    let part = svg(&script, Request { from: crate::raft::Time(500_000), ..Request::default() }).unwrap();
+    assert!(part.contains("end<") && !part.contains("Too early") && !part.contains(">2.<"), "{part}");
+}
+
+#[test]
 fn text_from_users_stays_text() {
     let document =
         svg(&format!("{ELECTED}note \"</text><a>&\\u{{1}}\"\nSET <b> &\nrun 100ms"), Request::default())
