@@ -45,6 +45,17 @@ fn choosing_an_item_runs_it_and_closes_the_palette() {
 }
 
 #[test]
+fn the_names_of_the_literature_find_scenarios_settings_and_rules() {
+    let mut model = new_model();
+    for (typed, wanted) in
+        [("PreVote", "six-hour outage"), ("PreVote", "Break pre-vote"), ("ReadIndex", "set reads=index")]
+    {
+        let found = open(&mut model, typed);
+        assert!(found.iter().any(|name| name.contains(wanted)), "{typed}: {found:?}");
+    }
+}
+
+#[test]
 fn focus_moves_to_the_opened_panel() {
     let (mut model, _) = with_a_leader();
     run_first_match(&mut model, "show the rules");
@@ -76,11 +87,12 @@ fn search_for_the_next_turning_point_is_bounded() {
     command::run_command_line(&mut model, "run 2s");
     let (here, event) = (model.moment(), model.frame.event.as_ref().map(|event| event.id));
     update(&mut model, Msg::Turn(Direction::Onward));
-    assert_eq!(model.telling.told.text, "No turning point comes in the next 10 s.");
+    assert_eq!(model.telling.told.text, "This is the last stop: nothing more changes by itself.");
     assert_eq!((model.moment(), model.frame.event.as_ref().map(|event| event.id)), (here, event));
     command::run_command_line(&mut model, "go next commit");
     assert_eq!(model.telling.told.text, "No commit comes in the next 10 s.");
     command::run_command_line(&mut model, "c1: SET x 1");
+    update(&mut model, Msg::Turn(Direction::Onward));
     update(&mut model, Msg::Turn(Direction::Onward));
     assert!(
         model.now > here.at && model.telling.told.text.contains("appends entry 2"),

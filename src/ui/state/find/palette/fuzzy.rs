@@ -111,7 +111,7 @@ fn position_score(word: &str, name: &str, hint: &str) -> Option<u32> {
     match name.match_indices(word).map(|(at, _)| at).find(|at| starts_a_word(name, *at)) {
         Some(at) if at < head => Some(TITLE_WORD_SCORE),
         Some(_) => Some(WORD_START_SCORE),
-        None if name.contains(word) => Some(SUBSTRING_SCORE),
+        None if name.contains(word) || name.replace('-', "").contains(word) => Some(SUBSTRING_SCORE),
         None => hint.contains(word).then_some(HINT_SCORE),
     }
 }

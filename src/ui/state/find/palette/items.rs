@@ -207,7 +207,8 @@ fn settings() -> Vec<Item> {
         if offers.len() > 1 {
             for value in offers {
                 let text = format!("set {}={value}", info.name);
-                items.push(Item::new("Settings", text.clone(), info.summary, Msg::Edit(Edit::Hear(text))));
+                let hint = starting_points::with_technical_names(&text, info.summary);
+                items.push(Item::new("Settings", text.clone(), hint, Msg::Edit(Edit::Hear(text))));
             }
         } else {
             let text = format!("set {}=", info.name);

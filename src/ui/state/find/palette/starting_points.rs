@@ -18,6 +18,28 @@ use crate::ui::state::types::puzzles::PuzzleMsg;
 use crate::ui::state::types::runs::RunsMsg;
 use crate::words::language::{Phrase, phrase, scenario_text, translate};
 
+/// The literature's names for what a lesson, a scenario or a setting is about, where its own words don't have them. They are the same in
+/// every language.
+const TECHNICAL_NAMES: [(&str, &str); 8] = [
+    ("02-leader-election", "RequestVote"),
+    ("05-replication", "AppendEntries"),
+    ("13-reads", "ReadIndex"),
+    ("14-snapshots", "InstallSnapshot"),
+    ("16-pre-vote", "PreVote, CheckQuorum"),
+    ("six-hour-outage", "PreVote"),
+    ("stale-read", "ReadIndex"),
+    ("set reads=index", "ReadIndex"),
+];
+
+/// Returns an item's hint, with the technical names that belong to this id in front.
+pub(super) fn with_technical_names(id: &str, hint: &str) -> String {
+    match TECHNICAL_NAMES.iter().find(|(known, _)| *known == id) {
+        Some((_, names)) if hint.is_empty() => (*names).into(),
+        Some((_, names)) => format!("{names} · {hint}"),
+        None => hint.into(),
+    }
+}
+
 /// Returns the items. Lessons are included once their index has loaded.
 pub fn all(model: &Model) -> Vec<Item> {
     scenarios()
@@ -41,7 +63,8 @@ fn lessons(model: &Model) -> Vec<Item> {
         Item::new("Lessons", name.to_string(), "", Msg::Learn(LessonMsg::Open(link)))
     };
     let lesson = |it: &IndexEntry| {
-        item(phrase!("palette.lesson", title = it.title.clone()), Link::lesson(&it.id, None))
+        let name = phrase!("palette.lesson", title = it.title.clone());
+        Item { hint: with_technical_names(&it.id, ""), ..item(name, Link::lesson(&it.id, None)) }
     };
     let challenge = |it: &IndexEntry| {
         item(phrase!("palette.challenge", title = it.title.clone()), Link::challenge(&it.id))
@@ -57,7 +80,12 @@ fn scenarios() -> impl Iterator<Item = Item> {
     SCENARIOS.iter().chain(&FIGURE_8_ENDINGS[1..]).map(|scenario| {
         let msg = Msg::Runs(RunsMsg::Scenario(scenario.id));
         let name = phrase!("palette.scenario", title = scenario_text(scenario.title).to_string());
-        Item::new("Runs", name.to_string(), scenario_text(scenario.text), msg)
+        Item::new(
+            "Runs",
+            name.to_string(),
+            with_technical_names(scenario.id, scenario_text(scenario.text)),
+            msg,
+        )
     })
 }
 
