@@ -10,7 +10,7 @@ use super::lesson::read;
 use super::output::Output;
 use crate::lesson::code::VerifyError;
 use crate::lesson::course::{Course, Files};
-use crate::lesson::pasted::{Submission, submissions};
+use crate::lesson::pasted::{Submission, group_identical, submissions};
 use crate::lesson::verdict::verify_code;
 use crate::script::error::escaped;
 
@@ -63,11 +63,28 @@ pub fn verify(arguments: &Verify) -> ExitCode {
             }
         }
     }
+    report_identical(&codes);
     ExitCode::from(match (is_fine, is_decided) {
         (false, _) => 1,
         (true, false) => 3,
         (true, true) => 0,
     })
+}
+
+/// Points out identical codes on the standard error, so that the standard output has exactly one line for each code.
+fn report_identical(codes: &[Submission]) {
+    let name = |position: &usize| match codes[*position].label.as_str() {
+        "" => format!("[code {}]", position + 1),
+        label => format!("[{}]", escaped(label)),
+    };
+    let groups = group_identical(codes);
+    for group in &groups {
+        let names: Vec<String> = group.iter().map(name).collect();
+        eprintln!("note: identical codes for {}: {}", escaped(codes[group[0]].challenge()), names.join(" "));
+    }
+    if !groups.is_empty() {
+        eprintln!("note: the same actions give the same code, so short solutions often coincide");
+    }
 }
 
 /// Returns the codes in an argument, or in the file that it names. Input without a code is treated as one invalid code,

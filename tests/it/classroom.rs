@@ -75,3 +75,13 @@ fn a_name_in_a_verdict_cannot_become_a_formula_in_a_spreadsheet() {
         "{text}"
     );
 }
+
+#[test]
+fn identical_codes_are_pointed_out_and_still_confirmed() {
+    let output = raftarium(&["verify", "-"], format!("Ann,{CODE}\nBo,{CODE}\nAnn,{CODE}\n"));
+    let notes = String::from_utf8(output.stderr).unwrap();
+    assert!(notes.starts_with("note: identical codes for elect-s3: [Ann] [Bo]\n"), "{notes}");
+    assert!(output.status.success());
+    let output = raftarium(&["verify", "-"], format!("name,code\nAnn,{CODE}\nAnn,{CODE}\nBo,\nCy,\n"));
+    assert_eq!(output.stderr, b"", "neither a repeated row nor a missing code counts");
+}

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use raftarium::cli::lesson::lists;
 use raftarium::cli::verify::challenges;
-use raftarium::lesson::check::{check, find_redundant_statements, try_attempts};
+use raftarium::lesson::check::{check, find_guessable_answers, find_redundant_statements, try_attempts};
 use raftarium::lesson::code::Code;
 use raftarium::lesson::course::{Course, Files};
 use raftarium::lesson::read::Part;
@@ -55,6 +55,44 @@ fn every_script_runs_every_answer_is_right_and_every_goal_is_reached() {
 fn no_solution_has_a_redundant_statement() {
     let warnings = find_redundant_statements(&Course::read(&files(), &lists()).0);
     assert!(warnings.is_empty(), "{}", format_faults(&warnings));
+}
+
+#[test]
+fn no_habit_of_guessing_beats_chance_by_more_than_eight_points() {
+    let warnings = find_guessable_answers(&Course::read(&files(), &lists()).0);
+    assert!(warnings.is_empty(), "{}", format_faults(&warnings));
+}
+
+#[test]
+fn a_pattern_in_many_questions_gives_a_warning() {
+    let warnings = |count: usize| {
+        let files = (0..count).map(|nth| (format!("a{nth}/lesson.md"), LESSON.to_owned())).collect();
+        format_faults(&find_guessable_answers(&Course::read(&files, &lists()).0))
+    };
+    assert_eq!(warnings(3), "");
+    let found = warnings(4);
+    assert_eq!(found.trim().lines().count(), 3, "{found}");
+    for habit in ["the longest option", "an option that doesn't say no", "the first option"] {
+        assert!(found.contains(&format!("{habit} answers 100% of 4 questions")), "{found}");
+    }
+}
+
+#[test]
+fn an_option_that_stands_out_gives_a_warning_and_no_failure() {
+    let draft = tempfile::tempdir().unwrap();
+    for (option, warning) in [
+        ("No: too few", "only some options give a reason"),
+        ("The others wait until S1 is back", "one option has 3 characters"),
+    ] {
+        fs::write(draft.path().join("lesson.md"), LESSON.replace("] No", &format!("] {option}"))).unwrap();
+        let output = raftarium(&["lesson", "check", draft.path().to_str().unwrap()], "");
+        assert!(
+            text(&output.stdout).contains(&format!(":16: warning: {warning}")),
+            "{}",
+            text(&output.stdout)
+        );
+        assert!(output.status.success());
+    }
 }
 
 #[test]

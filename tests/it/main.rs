@@ -7,6 +7,7 @@
 
 mod agreement;
 mod bad_input;
+mod challenges;
 mod classroom;
 mod command_line;
 mod concurrent_clients;

@@ -10,6 +10,7 @@ use crate::lesson::Passage;
 use crate::lesson::course::{Course, Entry};
 use crate::lesson::describe::describe;
 use crate::lesson::markdown::{html, html_inline};
+use crate::lesson::means::strip_expectations;
 use crate::lesson::read::{Ask, Lesson, Part, Sheet, Step, Task};
 use crate::lesson::view::View;
 
@@ -155,8 +156,10 @@ fn render_task(task: &Task, diagram: &str) -> String {
     }
     let then =
         task.explanation.as_ref().map(|then| format!("<p>{}</p>\n", render_inline(then))).unwrap_or_default();
-    body + &collapsed_section("Solution", &(render_script(&task.solution.text) + diagram + &then))
-        + "</div>\n"
+    body + &collapsed_section(
+        "Solution",
+        &(render_script(&strip_expectations(&task.solution.text)) + diagram + &then),
+    ) + "</div>\n"
 }
 
 fn render_challenges(sheets: &[Sheet]) -> String {

@@ -8,8 +8,11 @@
 
 pub(crate) mod answers;
 pub(crate) mod consequence;
+pub(crate) mod controls;
 pub mod data;
 pub(crate) mod effects;
+mod evidence;
+pub(crate) mod homework;
 pub mod link;
 pub(crate) mod loading;
 pub(crate) mod opening;

@@ -4,8 +4,10 @@
 
 pub(crate) mod aside;
 pub(crate) mod ask;
+mod controls;
 mod dial;
 pub(crate) mod drafts;
+mod homework;
 pub(crate) mod links;
 pub(crate) mod list;
 pub(crate) mod results;

@@ -12,7 +12,7 @@ use crate::raft::{Index, ServerId, Term};
 use crate::sim::event::Outcome;
 use crate::sim::statement::{ClientId, Party, Statement};
 use crate::store::Command;
-use crate::store::text::{cut, escaped};
+use crate::store::shown::{self, cut};
 use crate::story::tallies::{Ballot, Delivery};
 use crate::words::language::{Phrase, phrase, scenario_text, translate};
 
@@ -221,14 +221,18 @@ impl RunClaim {
             Self::Healed => one_line(Tone::Strong, phrase!("diagram.healed")),
             Self::Cut(cuts) => one_line(Tone::Strong, cuts.describe()),
             Self::Invoked { client, command } => {
-                one_line(Tone::Strong, cut(&format!("{client}: {command}"), MAX_LETTERS))
+                let name = format!("{client}: ");
+                one_line(
+                    Tone::Strong,
+                    format!("{name}{}", shown::short_command(command, MAX_LETTERS - name.len())),
+                )
             }
             Self::StopsWaiting(client) => {
                 one_line(Tone::Plain, format!("{client}: {}", phrase!("call.timed_out")))
             }
             Self::Closed { client, asked, outcome } => {
                 let result = match outcome {
-                    Outcome::Answered(response) => response.to_string(),
+                    Outcome::Answered(response) => shown::response(response),
                     Outcome::NotLeader => phrase!("tag.no_leader", s = *asked).to_string(),
                     Outcome::Busy => phrase!("tag.busy").to_string(),
                     Outcome::Unknown => phrase!("diagram.unknown").to_string(),
@@ -243,7 +247,7 @@ impl RunClaim {
 fn shorten_note(text: &str) -> Option<String> {
     let tag = text.split_inclusive(')').next().filter(|_| text.starts_with('('));
     let words = [Some(text), tag].into_iter().flatten().find(|it| it.chars().count() <= MAX_LETTERS)?;
-    Some(escaped(words.as_bytes()))
+    (!words.is_empty()).then(|| shown::whole(words.as_bytes()))
 }
 
 impl MachineClaim {
@@ -268,6 +272,7 @@ impl LeadershipClaim {
         let ballot = |candidate, is_pre, denial| {
             plain(
                 Ballot {
+                    is_superseded: false,
                     voter: id,
                     candidate,
                     is_pre,

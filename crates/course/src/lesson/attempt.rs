@@ -1,8 +1,8 @@
 //! A learner's attempt at a task, and whether it can still succeed.
 //!
 //! A goal is out of reach for certain if it asks for something that Raft never takes back, such as an earlier term.
-//! Otherwise the stored solution is played from where the learner is. If that fails, another way may still exist, and
-//! the remark says no more than that.
+//! Only then does the page advise a reset. `lesson check` also plays the stored solution from where the learner is. If
+//! that fails, another way may still exist, so only the author is warned.
 
 use super::describe::describe;
 use super::means::{Means, parse_lines};
@@ -32,16 +32,6 @@ pub struct Assignment<'a> {
     pub solution: &'a str,
     /// `None` for a lesson's task.
     pub challenge: Option<&'a Challenge>,
-}
-
-/// Why a learner should start again.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[doc(hidden)] // internal
-pub enum DeadEnd {
-    /// The goal can no longer be reached, for this reason.
-    TooLate(String),
-    /// The stored solution no longer reaches the goal. It would miss this part of it.
-    OffTheWay(String),
 }
 
 /// The run as the learner has left it.
@@ -87,11 +77,9 @@ impl<'a> Attempt<'a> {
         Attempt { assignment, checked, asker, actions, is_solved: false }
     }
 
-    /// Returns why the learner should start again; `None` if the solution, or the rest of it, still reaches the goal.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub fn find_dead_end(&self) -> Option<DeadEnd> {
-        let too_late = self.assignment.why_too_late(&self.checked, self.actions).map(DeadEnd::TooLate);
-        too_late.or_else(|| self.find_missed_goal().map(DeadEnd::OffTheWay))
+    /// Returns whether the goal can certainly no longer be reached.
+    pub fn is_too_late(&self) -> bool {
+        self.assignment.why_too_late(&self.checked, self.actions).is_some()
     }
 
     /// Resumes the solution from each of its lines. If none of these runs reaches the goal, describes what is missing

@@ -2,9 +2,12 @@
 //! each goal must hold after its solution but not before.
 
 mod attempts;
+mod guessing;
 mod redundancy;
 
 pub use attempts::{Attempts, try_attempts};
+#[doc(hidden)] // internal
+pub use guessing::find_guessable_answers;
 pub use redundancy::find_redundant_statements;
 
 use super::course::Course;

@@ -102,6 +102,9 @@ fn describe_field(claim: &FieldClaim, negated: bool) -> Phrase {
         ServerField::Applied => phrase!("goal.field.applied", not = not, value = value),
         ServerField::Voters => phrase!("goal.field.voters", not = not, value = value),
         ServerField::Learners => phrase!("goal.field.learners", not = not, value = value),
+        ServerField::Joint if matches!(&claim.value, Value::Servers(ids) if ids.is_empty()) => {
+            phrase!("goal.no_joint", not = not)
+        }
         ServerField::Joint => phrase!("goal.field.joint", not = not, value = value),
         ServerField::Next(id) => phrase!("goal.field.next", not = not, value = value, s = id),
         ServerField::Match(id) => phrase!("goal.field.match", not = not, value = value, s = id),
@@ -128,6 +131,7 @@ mod tests {
             ("not S2 leader=none", "S2 is led by somebody"),
             ("not S2 vote!=S1", "S2 has voted for S1"),
             ("S1 role!=leader last=2", "S1 is not a leader and has a log that ends at entry 2"),
+            ("S4 voters=S4,S5 joint=none", "S4 has S4, S5 as its voters and has no joint change under way"),
             ("not c2 reply OK", "c2 has not been told OK"),
         ] {
             let goal = Goal::try_from(Passage::from(text.to_owned())).unwrap();

@@ -48,6 +48,13 @@ pub fn parse_lines(script: &str) -> impl Iterator<Item = Line> {
     script.lines().filter_map(|line| parse_line(line).ok().flatten())
 }
 
+/// Returns a solution as a learner sees it, without the author's `expect` lines.
+#[doc(hidden)] // internal
+pub fn strip_expectations(solution: &str) -> String {
+    let is_shown = |line: &&str| !matches!(parse_line(line.trim_end()), Ok(Some(Line::Expect(_))));
+    solution.split_inclusive('\n').filter(is_shown).collect()
+}
+
 fn requests(solution: &str) -> impl Iterator<Item = (ClientId, Operation)> {
     parse_lines(solution).filter_map(|line| match line {
         Line::Act(Statement::Ask { client, operation }) => Some((client, operation)),

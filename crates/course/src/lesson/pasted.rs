@@ -4,7 +4,7 @@ mod table;
 #[cfg(test)]
 mod tests;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::code::{Code, MAX_CODE_BYTES};
 
@@ -25,6 +25,14 @@ pub struct Submission {
     pub label: String,
     /// The code, which may be damaged; empty for a table's row that has none.
     pub code: String,
+}
+
+impl Submission {
+    /// Returns the name of the challenge, with which the code begins.
+    #[doc(hidden)] // internal
+    pub fn challenge(&self) -> &str {
+        self.code.split('.').next().unwrap_or_default()
+    }
 }
 
 /// Returns the codes in a text, without line breaks and surrounding punctuation.
@@ -69,6 +77,21 @@ pub fn submissions(text: &str) -> Vec<Submission> {
     }
     found.sort_by_key(|(line, _)| *line);
     found.into_iter().map(|(_, submission)| submission).collect()
+}
+
+/// Returns the positions of the submissions that share an intact code, in groups. A code that is repeated under one
+/// name, as in a quoted mail, counts once.
+#[doc(hidden)] // internal
+pub fn group_identical(submissions: &[Submission]) -> Vec<Vec<usize>> {
+    let mut seen = BTreeSet::new();
+    let mut by_code: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+    for (position, Submission { label, code }) in submissions.iter().enumerate() {
+        if label.is_empty() || seen.insert((label, code)) {
+            by_code.entry(code).or_default().push(position);
+        }
+    }
+    by_code.retain(|code, group| group.len() > 1 && Code::read_bare(code).is_ok());
+    by_code.into_values().collect()
 }
 
 fn split_words(line: &str) -> impl Iterator<Item = &str> {

@@ -153,6 +153,13 @@ mod tests {
     }
 
     #[test]
+    fn a_hand_over_can_be_typed_in_the_words_of_the_page() {
+        for line in ["hand over S2", "Hand over to S2", "handover S2", "make leader S2"] {
+            assert_eq!(parse_line(line).unwrap(), parse_line("transfer S2").unwrap(), "{line}");
+        }
+    }
+
+    #[test]
     fn a_setting_written_like_a_key_gets_a_hint() {
         let hint_for = |line: &str| hint(line).unwrap_or_default();
         assert!(

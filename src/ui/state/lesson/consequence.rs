@@ -94,12 +94,17 @@ impl AwaitedEffect {
     }
 }
 
-/// Returns whether every running server follows a leader that it can talk to, or leads.
+/// Returns whether every running server follows a leader that it can talk to, or leads, and no change of the
+/// members is under way.
 fn has_settled(cluster: &Cluster) -> bool {
     let mut running = cluster.machines.values().filter(|machine| machine.is_running());
     running.all(|machine| {
         let Some(server) = machine.host.as_ref().map(|host| &host.server) else { return true };
-        server.leader().is_some_and(|leader| cluster.can_talk(server.id, leader))
+        let members = server.configuration();
+        let is_changing = members.is_joint()
+            || !members.learners.is_empty()
+            || server.configuration_index() > server.commit_index;
+        !is_changing && server.leader().is_some_and(|leader| cluster.can_talk(server.id, leader))
     })
 }
 
@@ -195,7 +200,10 @@ fn stays_paused(model: &Model, answer: AwaitedEffect) -> bool {
 /// Returns how many actions the solution takes before it lets time pass.
 fn count_first_actions(sheet: &Sheet) -> usize {
     let lines = sheet.task.solution.lines().filter_map(|line| parse_line(line).ok().flatten());
-    lines.take_while(|line| matches!(line, Line::Act(_))).count()
+    lines
+        .filter(|line| !matches!(line, Line::Expect(_)))
+        .take_while(|line| matches!(line, Line::Act(_)))
+        .count()
 }
 
 /// Prepares for an action during playback: an earlier action's playback stops here, and any other skips to its end.

@@ -16,6 +16,9 @@ pub struct Link {
 
 /// The prefix of a challenge's file name.
 const CHALLENGE_PREFIX: &str = "challenge-";
+/// What may follow a link in a mail, and often ends up in the link.
+const PUNCTUATION: [char; 9] = ['.', ',', ';', ':', '!', '?', ')', ']', '>'];
+const MAX_HOMEWORK_CHALLENGES: usize = 200;
 
 impl Link {
     /// Returns the link to a lesson or one of its steps.
@@ -31,8 +34,7 @@ impl Link {
     /// Parses an address's fragment. `None` if it names no lesson or challenge.
     pub fn read(fragment: &str) -> Option<Link> {
         let fragment = fragment.strip_prefix('#').unwrap_or(fragment);
-        // Punctuation after a link in a mail often ends up in the link.
-        let fragment = fragment.trim_end_matches(['.', ',', ';', ':', '!', '?', ')', ']', '>']);
+        let fragment = fragment.trim_end_matches(PUNCTUATION);
         let of = |key: &str| {
             let mut pairs = fragment.split('&').filter_map(|pair| pair.split_once('='));
             // Browsers percent-encode the letters that ASCII lacks.
@@ -44,6 +46,9 @@ impl Link {
         match (of("lesson"), of("challenge")) {
             (Some(id), _) => Some(Link::lesson(&id, of("step").as_deref())),
             (None, Some(id)) => Some(Link::challenge(&id)),
+            (None, None) if fragment.starts_with("homework=") => {
+                read_homework(fragment).first().map(|id| Link::challenge(id))
+            }
             (None, None) => None,
         }
     }
@@ -73,6 +78,25 @@ impl Link {
     pub(crate) fn append_to(&self, fragment: &str) -> String {
         format!("{fragment}&{}", &self.fragment()[1..])
     }
+}
+
+/// Returns the challenges in a fragment such as `#homework=elect-s3,two-leaders`, each once. Empty for other fragments.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn read_homework(fragment: &str) -> Vec<String> {
+    let list = fragment.split(['#', '&']).find_map(|pair| pair.strip_prefix("homework=")).unwrap_or_default();
+    let list = percent_decode_str(list.trim_end_matches(PUNCTUATION)).decode_utf8_lossy();
+    let mut ids: Vec<String> = Vec::new();
+    for id in list.split(',').map(str::trim).take(MAX_HOMEWORK_CHALLENGES) {
+        if is_safe_name(id) && !ids.iter().any(|known| known == id) {
+            ids.push(id.into());
+        }
+    }
+    ids
+}
+
+/// Returns the fragment that leads through these challenges.
+pub(crate) fn print_homework(ids: &[String]) -> String {
+    format!("#homework={}", ids.join(","))
 }
 
 /// Returns whether a name is safe to use in a file's address.

@@ -99,6 +99,7 @@ pub(crate) fn leave(model: &mut Model) {
         (learning.trouble, learning.aside, learning.at) = (None, None, StepState::default());
         (learning.results, learning.is_review) = (None, false);
         learning.plan = None;
+        learning.homework.clear();
         learning.own_run.take()
     };
     model.stretch = None;

@@ -1,10 +1,8 @@
 //! Tells the learner when a task has reached a dead end, and why nothing happens while the clock is off.
 
-use crate::lesson::attempt::{Attempt, DeadEnd};
 use crate::lesson::means::default_client;
-use crate::sim::statement::Statement;
 use crate::ui::state::lesson::place::{Outlook, SolutionState};
-use crate::ui::state::lesson::state_mut;
+use crate::ui::state::lesson::{controls, state_mut};
 use crate::ui::state::model::Model;
 use crate::words::language::phrase;
 
@@ -24,30 +22,15 @@ pub(super) fn sync_outlook(model: &mut Model, is_over: bool) {
 /// Returns `None` outside a task.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn assess(model: &Model) -> Option<Outlook> {
-    let (at, player) = (&model.learning.at, &model.player);
-    let (assignment, checked) = (model.learning.assignment()?, player.checked());
-    let moment = Some((player.edition(), player.time_and_event_count()));
-    if at.outlook.tried_at == moment && at.reached.is_none() {
-        return Some(at.outlook.clone());
-    }
-    let client = Some(default_client(assignment.solution, &checked.cluster));
-    let mut outlook = Outlook { client, ..Outlook::default() };
-    if !at.shown || at.reached.is_some() || at.solution == SolutionState::Played {
-        return Some(outlook);
-    }
-    // In the past, later statements are still to come.
-    let acts = &player.recording().acts;
-    let is_present = player.executed_statement_count() == acts.len();
-    if model.playback.playing || !is_present {
-        // Trying the solution takes too long for every frame.
-        outlook.dead_end = assignment.why_too_late(checked, at.actions).map(DeadEnd::TooLate);
-    } else {
-        let asker = (0..acts.len()).rev().find_map(|position| match acts[position].statement {
-            Statement::Ask { client, .. } => Some(client),
-            _ => None,
-        });
-        outlook.dead_end = Attempt::new(assignment, checked.clone(), asker, at.actions).find_dead_end();
-        outlook.tried_at = moment;
-    }
-    Some(outlook)
+    let at = &model.learning.at;
+    let assignment = model.learning.assignment()?;
+    let checked = model.player.checked();
+    let is_trying = at.shown && at.reached.is_none() && at.solution != SolutionState::Played;
+    Some(Outlook {
+        dead_end: assignment.why_too_late(checked, at.actions).filter(|_| is_trying),
+        controls: controls::list(assignment, &checked.cluster),
+        has_slow_writes: controls::has_slow_writes(&checked.cluster),
+        client: Some(default_client(assignment.solution, &checked.cluster)),
+        ..Outlook::default()
+    })
 }

@@ -3,9 +3,8 @@
 use std::collections::BTreeSet;
 
 use crate::lesson::Grade;
-use crate::lesson::attempt::DeadEnd;
-use crate::raft::{ServerId, Time};
-use crate::sim::statement::ClientId;
+use crate::raft::ServerId;
+use crate::sim::statement::{ClientId, Statement};
 
 /// The open step, and what the learner has done in it.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -49,13 +48,23 @@ pub struct StepState {
 /// What a task's card says about the run.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Outlook {
-    /// Why the learner should start again, or `None` if there is no reason to.
-    pub dead_end: Option<DeadEnd>,
-    /// The run's edition and the moment at which the solution was last tried.
-    pub tried_at: Option<(u32, (Time, u32))>,
+    /// Why the goal can no longer be reached, or `None` if it may still be reached.
+    pub dead_end: Option<String>,
+    pub controls: Vec<TaskControl>,
+    /// Whether disk writes take time, so that it matters when they finish.
+    pub has_slow_writes: bool,
     /// The client that sends typed commands, or `None` outside a task.
     pub client: Option<ClientId>,
     pub is_clock_off: bool,
+}
+
+/// A button in a task's box, for one kind of action.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct TaskControl {
+    pub label: String,
+    /// The servers or messages that the learner chooses from, each with its statements. A button that acts at once has
+    /// one target without a name. Empty if the action is impossible now.
+    pub targets: Vec<(String, Vec<Statement>)>,
 }
 
 impl StepState {

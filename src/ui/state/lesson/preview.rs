@@ -78,6 +78,7 @@ fn begin(model: &mut Model) -> &mut LessonPreview {
     if learning.course_progress.is_none() {
         learning.course_progress = Some(std::mem::take(&mut learning.progress));
         (learning.plan, learning.review_state.review) = (None, None);
+        learning.homework.clear();
     }
     Rc::make_mut(model.drafts.get_or_insert_default())
 }

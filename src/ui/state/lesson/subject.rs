@@ -7,6 +7,8 @@ use crate::ui::state::model::Model;
 
 /// What scripts and conditions contain if they are about the data.
 const DATA_WORDS: [&str; 6] = ["holds ", "lacks ", "GET ", "INCR ", "agree", "applied"];
+/// What conditions contain if they are about the logs.
+const LOG_WORDS: [&str; 5] = [" log", " last", " first", " snapshot", " commit"];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Subject {
@@ -46,7 +48,7 @@ fn find(model: &Model) -> Subject {
     Subject { has_data: has(&DATA_WORDS) || learning.is_for_beginners(), has_terms: false }
 }
 
-fn texts_of_step(step: &Step) -> Vec<&str> {
+pub(super) fn texts_of_step(step: &Step) -> Vec<&str> {
     let mut texts = match &step.part {
         Part::Read | Part::Challenge(_) => Vec::new(),
         Part::Ask(ask) => {
@@ -58,10 +60,22 @@ fn texts_of_step(step: &Step) -> Vec<&str> {
     texts
 }
 
-fn texts_of_task(task: &Task) -> Vec<&str> {
+pub(super) fn texts_of_task(task: &Task) -> Vec<&str> {
     task.goals.iter().map(text_of).chain([&*task.solution]).collect()
 }
 
 fn text_of(goal: &Goal) -> &str {
     &goal.said.text
+}
+
+/// Returns whether a step's answers or goals are about the logs. A step without either is judged by its last `expect`.
+pub(super) fn is_about_logs(step: &Step) -> bool {
+    let is_match = |text: &str| LOG_WORDS.iter().any(|word| text.contains(word));
+    match &step.part {
+        Part::Ask(ask) => ask.choices.iter().flat_map(|choice| &choice.when).map(text_of).any(is_match),
+        Part::Do(task) => task.goals.iter().map(text_of).any(is_match),
+        Part::Read | Part::Challenge(_) => {
+            step.show.lines().rfind(|line| line.starts_with("expect ")).is_some_and(is_match)
+        }
+    }
 }

@@ -12,7 +12,7 @@ use crate::ui::state::lesson::opening::adopt_run;
 use crate::ui::state::lesson::place::{AnswerState, SolutionState};
 use crate::ui::state::lesson::progress::StepOutcome;
 use crate::ui::state::lesson::progress_file::save;
-use crate::ui::state::lesson::{LessonState, answers, consequence, outlook, state_mut};
+use crate::ui::state::lesson::{LessonState, answers, consequence, evidence, outlook, state_mut};
 use crate::ui::state::model::Model;
 
 /// Updates the step's state from the run.
@@ -33,6 +33,11 @@ pub fn sync_step(model: &mut Model) {
 /// Not inlined, so that a first visit needn't load it.
 #[inline(never)]
 fn sync_staged_step(model: &mut Model, is_over: bool) {
+    evidence::hide_earlier_losses(model);
+    if is_over && !model.learning.at.shown {
+        evidence::caption_stop(model);
+        evidence::choose_picture(model);
+    }
     let at = &model.learning.at;
     let (remark, actions) = (latest_note(model), actions(&model.player, at.setup_statement_count).count());
     if at.remark != remark || at.actions != actions || is_over && !at.shown {
@@ -110,8 +115,10 @@ fn check_goal(model: &mut Model) {
 }
 
 fn record_success(model: &mut Model) {
-    // On a phone, a tool leaves the feedback only three lines.
-    model.screen.close_tool();
+    // On a phone, a tool leaves the feedback only three lines. A close-up that the step has chosen is part of the feedback.
+    if !evidence::shows_close_up(model) {
+        model.screen.close_tool();
+    }
     let graded = grade(model);
     model.playback.playing = false;
     let edition = model.player.edition();

@@ -1,7 +1,7 @@
 //! Dispatches the messages about lessons.
 
 use crate::ui::state::lesson::{
-    answers, consequence, loading, opening, progress_file, results, review, state_mut, steps,
+    answers, consequence, homework, loading, opening, progress_file, results, review, state_mut, steps,
 };
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
@@ -39,6 +39,8 @@ pub fn update(model: &mut Model, learn: LessonMsg) {
         LessonMsg::OpenDaily => review::open_daily(model),
         LessonMsg::ShowResults(text) => results::show(model, text),
         LessonMsg::JudgeNext => results::judge_next(model),
+        LessonMsg::Next if let Some(link) = homework::next(&model.learning) => opening::open(model, link),
+        LessonMsg::Back if let Some(link) = homework::previous(&model.learning) => opening::open(model, link),
         LessonMsg::Next
         | LessonMsg::Back
         | LessonMsg::Step(_)

@@ -3,7 +3,7 @@
 use crate::ui::state::lesson::data::Part;
 use crate::ui::state::lesson::link::Link;
 use crate::ui::state::lesson::progress::StepOutcome;
-use crate::ui::state::lesson::{AnswerState, LessonMsg, LessonState, LoadState, steps};
+use crate::ui::state::lesson::{AnswerState, LessonMsg, LessonState, LoadState, homework, steps};
 use crate::ui::state::msg::Msg;
 use crate::ui::state::types::stage::StageMsg;
 use crate::ui::state::types::stops::{Control, Stop, Stops};
@@ -24,7 +24,30 @@ pub(crate) fn of(learning: &LessonState, is_playing: bool) -> Stops<Msg> {
     if learning.is_generated() {
         stops.leave.label = phrase!("puzzle.back").text();
     }
+    if let Some(position) = learning.homework_position() {
+        list_homework(&mut stops, learning, position);
+    }
     stops
+}
+
+/// Makes the homework's challenges the stops.
+fn list_homework(stops: &mut Stops<Msg>, learning: &LessonState, position: usize) {
+    let known = if let LoadState::Here(index) = &learning.index { &index.challenges[..] } else { &[] };
+    for (nth, id) in learning.homework.iter().enumerate() {
+        let is_solved = learning.progress.solution(id).is_some();
+        stops.list.push(Stop {
+            title: known.iter().find(|listed| listed.id == *id).map_or(id, |listed| &listed.title).clone(),
+            result: if is_solved { ("✓", phrase!("lesson.step_right").text()) } else { ("", "") },
+            is_current: nth == position,
+            open: Msg::Learn(LessonMsg::Open(Link::challenge(id))),
+        });
+    }
+    stops.title = phrase!("homework.title").text().into();
+    stops.position = Some((position + 1, learning.homework.len()));
+    stops.back = control(&phrase!("dock.back"), LessonMsg::Back).only_if(position > 0);
+    // There is no button that finishes the homework, because leaving would hide the codes to hand in.
+    stops.next = control(&phrase!("stops.next_challenge"), LessonMsg::Next)
+        .only_if(homework::next(learning).is_some());
 }
 
 fn control(label: &Phrase, msg: LessonMsg) -> Control<Msg> {

@@ -3,7 +3,9 @@
 pub(crate) mod actions;
 pub(crate) mod answers;
 mod classroom;
+mod controls;
 mod dead_ends;
+mod homework;
 mod leaving;
 pub(crate) mod navigation;
 mod picture;

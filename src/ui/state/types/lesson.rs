@@ -46,6 +46,8 @@ pub struct LessonState {
     pub(crate) results: Option<Rc<Results>>,
     /// The lecture plan that is being played, if any.
     pub(crate) plan: Option<Plan>,
+    /// The challenges of the homework link that was opened, in its order. Empty if there is no homework.
+    pub(crate) homework: Vec<String>,
     /// Whether this site has its owner's lessons in place of the course.
     pub(crate) is_own_course: bool,
     /// The progress in the course, while other lessons are open. Their names may be the same as ours.
@@ -128,6 +130,12 @@ impl LessonState {
         let position = all.iter().position(|listed| listed.id == sheet.challenge.id)?;
         let others = || all[position + 1..].iter().chain(&all[..position]).copied();
         others().find(|listed| self.progress.solution(&listed.id).is_none()).or_else(|| others().next())
+    }
+
+    /// Returns the open challenge's position in the homework, from 0; `None` if it isn't part of any homework.
+    pub(crate) fn homework_position(&self) -> Option<usize> {
+        let open = self.link.as_ref()?.to_challenge()?;
+        self.homework.iter().position(|id| id == open)
     }
 
     /// Returns today's challenge, once the date and the index are known.

@@ -3,7 +3,8 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::ui::state::lesson::data::Dial;
+use crate::ui::state::lesson::data::{Dial, Task};
+use crate::ui::state::lesson::place::{SolutionState, StepState};
 use crate::ui::state::msg::Msg;
 use crate::ui::view::lesson::run_line;
 use crate::words::language::{phrase, translate};
@@ -11,21 +12,17 @@ use crate::words::language::{phrase, translate};
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
     pub dial: Dial,
-    /// Whether the task is at its start, to which the slider then returns.
-    pub is_reset: bool,
+    /// The position to which the slider moves by itself, or `None` while the learner moves it.
+    pub preset: Option<usize>,
     pub send: Callback<Msg>,
 }
 
 /// Shows the value during a drag, and applies it on release.
 #[component]
-pub(super) fn Slider(Props { dial, is_reset, send }: &Props) -> Html {
+pub(super) fn Slider(Props { dial, preset, send }: &Props) -> Html {
     let position = use_state_eq(|| 0);
     let setter = position.setter();
-    use_effect_with(*is_reset, move |is_reset| {
-        if *is_reset {
-            setter.set(0);
-        }
-    });
+    use_effect_with(*preset, move |preset| preset.iter().for_each(|position| setter.set(*position)));
     let setter = position.setter();
     let drag = Callback::from(move |event: InputEvent| setter.set(position_of(&event)));
     let release = {
@@ -48,6 +45,14 @@ pub(super) fn Slider(Props { dial, is_reset, send }: &Props) -> Html {
                 aria-valuetext={value} oninput={drag} onchange={release} />
         </label>
     }
+}
+
+/// Returns the slider's position at the task's start or in its played solution; `None` once the learner has acted.
+pub(super) fn preset_position(dial: &Dial, task: &Task, at: &StepState) -> Option<usize> {
+    if at.solution == SolutionState::Played {
+        return dial.values.iter().position(|value| task.solution.contains(&dial.line(value)));
+    }
+    (at.actions == 0).then_some(0)
 }
 
 fn position_of(event: &Event) -> usize {

@@ -12,6 +12,7 @@ use crate::ui::state::lesson::progress::Progress;
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::types::plan::{FIRST_LESSON, PLANS};
+use crate::ui::view::lesson::homework::HomeworkForm;
 use crate::ui::view::lesson::{button, drafts, review};
 use crate::ui::view::puzzles;
 use crate::words::language::{phrase, translate};
@@ -60,7 +61,7 @@ pub(crate) fn challenges(index: &Index, learning: &LessonState, _: &Callback<Msg
     }
 }
 
-pub(crate) fn teaching(index: &Index, _: &LessonState, send: &Callback<Msg>) -> Html {
+pub(crate) fn teaching(index: &Index, learning: &LessonState, send: &Callback<Msg>) -> Html {
     html! {
         <>
             <p class="row">
@@ -70,6 +71,8 @@ pub(crate) fn teaching(index: &Index, _: &LessonState, send: &Callback<Msg>) -> 
                     <a href="lessons/teaching.html">{ phrase!("course.what_say").text() }</a>
                 }
             </p>
+            // A link can't name the challenges of a draft, which are only in this browser.
+            if learning.course_progress.is_none() && !index.challenges.is_empty() { <HomeworkForm challenges={index.challenges.clone()} /> }
             { drafts::open_folder_section() }
         </>
     }

@@ -7,7 +7,7 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 use crate::lesson::code::VerifyError;
-use crate::lesson::pasted::Submission;
+use crate::lesson::pasted::{Submission, group_identical};
 use crate::lesson::verdict::Confirmed;
 use crate::script::print_span;
 use crate::ui::state::lesson::link::Link;
@@ -78,6 +78,7 @@ fn Table(props: &TableProps) -> Html {
     html! {
         <>
             <p role="status">{ summary }</p>
+            if !is_busy { { identical_codes(&props.results) } }
             if !verdicts.is_empty() {
                 <table>
                     <thead><tr>{ for [phrase!("codes.name").text(), phrase!("codes.verdict").text(), phrase!("lesson.challenge").text(), phrase!("codes.actions").text(), phrase!("codes.par").text()].map(heading) }</tr></thead>
@@ -88,12 +89,35 @@ fn Table(props: &TableProps) -> Html {
     }
 }
 
-fn row(number: usize, submission: &Submission, verdict: &Result<Confirmed, VerifyError>) -> Html {
-    let name = if submission.label.is_empty() {
+/// Draws which rows have the same code, if any do.
+fn identical_codes(Results { submissions, verdicts, .. }: &Results) -> Html {
+    let groups = group_identical(submissions);
+    let item = |group: &Vec<usize>| {
+        let challenge = match &*verdicts[group[0]] {
+            Ok(confirmed) => confirmed.challenge.title.as_str(),
+            Err(_) => submissions[group[0]].challenge(),
+        };
+        let names: Vec<String> = group.iter().map(|at| name_submission(at + 1, &submissions[*at])).collect();
+        html! { <li><b>{ challenge }</b>{ ": " }{ names.join(", ") }</li> }
+    };
+    html! {
+        if !groups.is_empty() {
+            <p>{ phrase!("codes.identical").text() }</p>
+            <ul class="identical-codes">{ for groups.iter().map(item) }</ul>
+        }
+    }
+}
+
+fn name_submission(number: usize, submission: &Submission) -> String {
+    if submission.label.is_empty() {
         phrase!("codes.unnamed", n = number).to_string()
     } else {
         submission.label.clone()
-    };
+    }
+}
+
+fn row(number: usize, submission: &Submission, verdict: &Result<Confirmed, VerifyError>) -> Html {
+    let name = name_submission(number, submission);
     let cells = match verdict {
         Ok(Confirmed { challenge, grade }) => html! {
             <>

@@ -2,20 +2,24 @@
 
 use yew::prelude::*;
 
-use crate::lesson::attempt::DeadEnd;
 use crate::lesson::describe::describe;
-
+use crate::lesson::means::{parse_lines, strip_expectations};
 use crate::lesson::{Challenge, Grade};
 use crate::recording::link::locks::Lock;
-use crate::script::{Line, parse_line, print_span};
+use crate::script::{Line, print_span};
+use crate::sim::statement::Statement;
+use crate::ui::state::lesson::controls::label_delivery;
 use crate::ui::state::lesson::data::Task;
 use crate::ui::state::lesson::link::Link;
 use crate::ui::state::lesson::place::{SolutionState, StepState};
-use crate::ui::state::lesson::requests::delivery_statements;
+use crate::ui::state::lesson::requests::{delivery_statements, task_write};
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::msg::Msg;
-use crate::ui::view::lesson::dial::Slider;
-use crate::ui::view::lesson::{Props, button, prose};
+use crate::ui::state::types::layout::Section;
+use crate::ui::state::types::stage::StageMsg;
+use crate::ui::view::lesson::controls::{TaskControls, statement_button};
+use crate::ui::view::lesson::dial::{Slider, preset_position};
+use crate::ui::view::lesson::{Props, button, homework, prose};
 use crate::words::language::{phrase, translate};
 
 /// Draws the goal, and under it the controls that the learner needs.
@@ -23,16 +27,19 @@ pub(super) fn view(task: &Task, props: &Props, action_buttons: &Html) -> Html {
     let Props { learning, send, .. } = props;
     let at = &learning.at;
     let challenge = learning.sheet.as_ref().map(|sheet| &sheet.challenge);
+    // A phone has room for one row, so the three buttons come first only if the task needs them.
+    let needs_write = task_write(learning).is_some();
     html! {
         <>
             <div class="asked">{ prose(&task.html) }</div>
+            if needs_write { { action_buttons.clone() } }
+            <TaskControls controls={at.outlook.controls.clone()} send={send.clone()}>{ run_buttons(task, props) }</TaskControls>
             if let Some(dial) = &task.dial {
-                <Slider dial={dial.clone()} is_reset={at.actions == 0} send={send.clone()} />
-            } else {
+                <Slider dial={dial.clone()} preset={preset_position(dial, task, at)} send={send.clone()} />
+            } else if !needs_write {
                 { action_buttons.clone() }
             }
             <p class="row">
-                { time_buttons(task, challenge, send) }
                 if !props.locks.has(Lock::Console) {
                     <button class="btn" onclick={send.reform(|_| Msg::GoToCommand)}>{ phrase!("task.type").text() }</button>
                 }
@@ -49,10 +56,10 @@ pub(super) fn feedback(task: &Task, props: &Props) -> Html {
     let at = &props.learning.at;
     let challenge = props.learning.sheet.as_ref().map(|sheet| &sheet.challenge);
     let hints = task.hints.iter().take(at.hints).rev().map(|hint| prose(&format!("<li>{hint}</li>")));
-    let verdict = html! { <>{ verdict(task, at, challenge, &props.send) }{ next_challenge(props) }</> };
+    let verdict = html! { <>{ verdict(task, challenge, props) }{ homework::codes(&props.learning) }{ next_challenge(props) }</> };
     let help = html! {
         <>
-            if at.solution != SolutionState::Closed { <pre>{ task.solution.trim_end() }</pre> }
+            if at.solution != SolutionState::Closed { <pre>{ strip_expectations(&task.solution).trim_end().to_owned() }</pre> }
             if at.hints > 0 && at.reached.is_none() { <ol class="hints" reversed=true>{ for hints }</ol> }
         </>
     };
@@ -77,36 +84,29 @@ fn next_challenge(props: &Props) -> Html {
 }
 
 /// Draws why the learner should start again, and the button for it.
-fn dead_end(dead_end: &DeadEnd, send: &Callback<Msg>) -> Html {
-    let (title, text) = match dead_end {
-        DeadEnd::TooLate(why) => {
-            (phrase!("task.too_late").text(), phrase!("task.because", why = why).to_string())
-        }
-        DeadEnd::OffTheWay(missed) => {
-            (phrase!("task.youve_left").text(), phrase!("task.off_the_way", goal = missed).to_string())
-        }
-    };
+fn dead_end(why: &str, send: &Callback<Msg>) -> Html {
     html! {
         <div class="dead-end">
-            <p><b>{ title }</b>{ text }</p>
+            <p><b>{ phrase!("task.too_late").text() }</b>{ phrase!("task.because", why = why).to_string() }</p>
             <p class="row">{ button(send, "primary", phrase!("task.reset").text(), LessonMsg::Again) }</p>
         </div>
     }
 }
 
-/// Draws the buttons that advance a paused run.
-fn time_buttons(task: &Task, challenge: Option<&Challenge>, send: &Callback<Msg>) -> Html {
-    let lines: Vec<Line> = task.solution.lines().filter_map(|line| parse_line(line).ok().flatten()).collect();
+/// Draws the buttons that advance a paused run, and the one that opens the settings.
+fn run_buttons(task: &Task, Props { learning, send, .. }: &Props) -> Html {
+    let lines: Vec<Line> = parse_lines(&task.solution).collect();
     let acts = lines.iter().any(|line| matches!(line, Line::Act(_)));
     let waits = lines.iter().any(|line| matches!(line, Line::Run(_) | Line::RunUntil { .. }));
-    let (delivery, sender) = (delivery_statements(task), send.clone());
-    let settles = !delivery.is_empty();
-    let settle =
-        move |_: MouseEvent| delivery.iter().for_each(|statement| sender.emit(Msg::Say(statement.clone())));
+    let sets = task.dial.is_none() && lines.iter().any(|line| matches!(line, Line::Act(Statement::Set(_))));
+    let delivery = delivery_statements(task);
+    let deliver_all = label_delivery(phrase!("task.deliver_all"), learning.at.outlook.has_slow_writes);
+    let open_settings = send.reform(|_: MouseEvent| Msg::Stage(StageMsg::OpenSection(Section::AllSettings)));
     html! {
         <>
-            if settles { <button class="btn" onclick={settle}>{ phrase!("task.deliver_all").text() }</button> }
-            if waits && (!acts || challenge.is_some()) { { button(send, "", phrase!("task.let_time").text(), LessonMsg::Wait) } }
+            if sets { <button class="btn" onclick={open_settings}>{ phrase!("rail.settings").text() }</button> }
+            if !delivery.is_empty() { { statement_button(&deliver_all, &delivery, send) } }
+            if waits && (!acts || learning.sheet.is_some()) { { button(send, "", phrase!("task.let_time").text(), LessonMsg::Wait) } }
         </>
     }
 }
@@ -157,7 +157,8 @@ fn help_buttons(task: &Task, at: &StepState, props: &Props) -> Html {
 }
 
 /// Draws whether the goal was reached and, if so, the task's explanation.
-fn verdict(task: &Task, at: &StepState, challenge: Option<&Challenge>, send: &Callback<Msg>) -> Html {
+fn verdict(task: &Task, challenge: Option<&Challenge>, Props { learning, send, .. }: &Props) -> Html {
+    let at = &learning.at;
     let then = || task.then.as_ref().map(|then| prose(&format!("<p class=\"then\">{then}</p>")));
     match (&at.reached, challenge) {
         (None, _) => {
@@ -176,7 +177,7 @@ fn verdict(task: &Task, at: &StepState, challenge: Option<&Challenge>, send: &Ca
             <>
                 <p><b>{ phrase!("task.solved").text() }</b>{ describe_grade(grade, challenge.par) }</p>
                 { for then() }
-                if let Some(code) = code {
+                if let Some(code) = code.as_ref().filter(|_| learning.homework_position().is_none()) {
                     <label class="code-of">{ phrase!("task.result_code").text() }<textarea readonly=true rows="3" value={code.clone()} /></label>
                     <p class="row">
                         { button(send, "", phrase!("task.copy_code").text(), LessonMsg::CopyCode) }

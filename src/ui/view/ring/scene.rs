@@ -11,11 +11,12 @@ use crate::raft::server::{Effect, Role, Server};
 use crate::raft::{Micros, ServerId, Time};
 use crate::sim::client::{Call, Client};
 use crate::sim::cluster::Cluster;
+use crate::sim::event::Outcome;
 use crate::sim::machine::Machine;
 use crate::sim::network::Flight;
 use crate::sim::packet::{MessageId, Packet};
 use crate::sim::statement::{ClientId, Party};
-use crate::store::text;
+use crate::store::shown;
 use crate::story::clients::name_location;
 use crate::ui::base::clients::drawn_clients;
 use crate::ui::draw::glyph::client::ClientMark;
@@ -257,12 +258,14 @@ fn clients(cluster: &Cluster, wording: Wording) -> Vec<ClientMark> {
 fn client(cluster: &Cluster, client: &Client, wording: Wording) -> Option<ClientMark> {
     let call = client.latest()?;
     let fate = call.is_unknown().then(|| Trace::of(cluster, client.id, call).location(cluster));
+    let was_answered = call.end.as_ref().is_some_and(|end| matches!(end.outcome, Outcome::Answered(_)));
     let told = match fate {
+        Some(_) if was_answered => phrase!("tag.forgotten").text().into(),
         Some(_) if wording.quiz => phrase!("tag.gave_up").text().into(),
         Some(fate) => phrase!("tag.unknown.fate", fate = name_location(&fate)).to_string(),
         None => describe_outcome(call),
     };
-    let wants = command_line(&call.operation.command.to_string(), wording);
+    let wants = command_line(&shown::short_command(&call.operation.command, MAX_CLIENT_LETTERS), wording);
     let name = phrase!(
         "tag.name",
         c = client.id,
@@ -271,13 +274,13 @@ fn client(cluster: &Cluster, client: &Client, wording: Wording) -> Option<Client
         s = client.believes
     )
     .to_string();
-    let told = if wording.plain { text::cut(&describe_call(call), MAX_CLIENT_LETTERS) } else { told };
+    let told = if wording.plain { shown::cut(&describe_call(call), MAX_CLIENT_LETTERS) } else { told };
     Some(ClientMark { id: client.id, wants, told, open: call.end.is_none(), name })
 }
 
 /// Returns the command shown beside a client. It is empty in plain wording, where the status line includes it.
 fn command_line(command: &str, wording: Wording) -> String {
-    if wording.plain { String::new() } else { text::cut(command, MAX_CLIENT_LETTERS) }
+    if wording.plain { String::new() } else { shown::cut(command, MAX_CLIENT_LETTERS) }
 }
 
 fn describe_outcome(call: &Call) -> String {
@@ -286,7 +289,7 @@ fn describe_outcome(call: &Call) -> String {
             phrase!("tag.asks.again", s = call.asked, n = call.attempts).to_string()
         }
         Reply::Awaited => phrase!("tag.asks", s = call.asked).to_string(),
-        Reply::Answered(response, _) => text::cut(&response.to_string(), MAX_CLIENT_LETTERS),
+        Reply::Answered(response, _) => shown::cut(&shown::response(response), MAX_CLIENT_LETTERS),
         Reply::NotLeader => phrase!("tag.no_leader", s = call.asked).to_string(),
         Reply::Busy => phrase!("tag.busy").text().into(),
         Reply::TimedOut(_) => phrase!("tag.gave_up").text().into(),

@@ -54,7 +54,7 @@ fn a_lesson_can_be_completed_by_keyboard() {
 fn a_challenge_is_solved_and_gives_a_code() {
     journey("a challenge", async |page: Page| {
         let address = page.address().await;
-        page.navigate(&format!("{address}#challenge=elect-s3")).await;
+        page.navigate(&format!("{address}#homework=elect-s3,two-leaders")).await;
         wait_for_heading(&page, "Elect S3").await;
         skip_to_the_end(&page).await;
         page.send_shortcut("3").await;
@@ -66,9 +66,12 @@ fn a_challenge_is_solved_and_gives_a_code() {
             })
             .await;
         assert!(code.starts_with("elect-s3."), "{code}");
-        page.navigate(&format!("{address}#verify={code}")).await;
+        page.send_shortcut("n").await;
+        wait_for_heading(&page, "Two leaders").await;
+        page.navigate(&format!("{address}#verify={code},{code}")).await;
+        page.wait_for_text("These codes are identical").await;
         page.wait_for("its verdict", async |page| {
-            page.text().await.contains("1 of 1 confirmed").then_some(())
+            page.text().await.contains("2 of 2 confirmed").then_some(())
         })
         .await;
     });

@@ -1,10 +1,10 @@
 //! Plays each task as learners do: the solution's statements in other orders, from the default client, and the stage's
-//! buttons. Every attempt must be accepted, leave the task solvable, or get a remark that is true of it.
+//! buttons. It warns if a remark is untrue, or if an obvious attempt gets stuck without a remark.
 
 use std::fmt::{self, Display, Formatter};
 
 use super::each_task;
-use crate::lesson::attempt::{Assignment, Attempt, DeadEnd};
+use crate::lesson::attempt::{Assignment, Attempt};
 use crate::lesson::course::Course;
 use crate::lesson::means::{address, fit_write, parse_lines};
 use crate::lesson::read::Task;
@@ -29,7 +29,7 @@ pub struct Attempts {
     pub solvable: usize,
     /// The number that get a remark on why it is too late.
     pub too_late: usize,
-    /// The number that are only told that the solution no longer works.
+    /// The number after which the solution no longer works, though another way may exist.
     pub off_the_way: usize,
     /// Untrue remarks, and lessons in which the solution's own statements end without a reason.
     pub warnings: Vec<Fault>,
@@ -98,20 +98,20 @@ impl Attempts {
             remark = remark.or_else(|| task.why_too_late(&attempt.checked, 0).filter(|_| !attempt.is_solved));
         }
         let done = done.join(", ");
-        let dead_end = if attempt.is_solved { None } else { attempt.find_dead_end() };
-        *match dead_end {
-            None if attempt.is_solved => &mut self.accepted,
+        let missed = if attempt.is_solved { None } else { attempt.find_missed_goal() };
+        *match missed {
+            _ if attempt.is_solved => &mut self.accepted,
+            _ if attempt.is_too_late() => &mut self.too_late,
             None => &mut self.solvable,
-            Some(DeadEnd::TooLate(_)) => &mut self.too_late,
-            Some(DeadEnd::OffTheWay(_)) => &mut self.off_the_way,
+            Some(_) => &mut self.off_the_way,
         } += 1;
         // A challenge is about finding the order, and the buttons invite experiments.
         let is_obvious = task.challenge.is_none() && !matches!(moves.first(), Some(Move::Button(_)));
-        match (remark, dead_end) {
-            (Some(remark), _) if attempt.is_solved || attempt.find_missed_goal().is_none() => Some(format!(
+        match (remark, missed) {
+            (Some(remark), None) => Some(format!(
                 "after {done} the goal can be reached, though the learner is told that {remark}"
             )),
-            (_, Some(DeadEnd::OffTheWay(missed))) if is_obvious => Some(format!(
+            (_, Some(missed)) if is_obvious && !attempt.is_too_late() => Some(format!(
                 "after {done} the solution no longer gets to where {missed}, and the learner isn't told why: expected \
                  a goal that allows this, or that bounds a term or a log"
             )),
@@ -172,7 +172,7 @@ impl Display for Attempts {
         write!(
             f,
             "{} attempts: {accepted} accepted, {solvable} still solvable, {too_late} told that it is too late, \
-             {off_the_way} told that the solution no longer works",
+             {off_the_way} after which the solution no longer works",
             accepted + solvable + too_late + off_the_way
         )
     }

@@ -23,6 +23,8 @@ pub struct Ballot {
     pub delivery: Delivery,
     /// Whether the link carries something else by now. An arrow on the link would seem to belong to that.
     pub is_link_reused: bool,
+    /// Whether the voter has moved on to a later term, or has given its vote to somebody else since.
+    pub is_superseded: bool,
 }
 
 /// Whether an answer has reached the candidate.
@@ -82,6 +84,11 @@ pub(super) fn list(cluster: &Cluster, events: &[Event], elections: &[&Count]) ->
             add(&mut ballots, new_ballot(voter, count, None, Delivery::Arrived));
         }
         for ballot in ballots.iter_mut().filter(|ballot| ballot.candidate == count.server) {
+            let voter =
+                cluster.machines.get(&ballot.voter).and_then(|it| it.host.as_ref()).map(|host| &host.server);
+            ballot.is_superseded = voter.is_some_and(|it| {
+                it.current_term > count.term || !ballot.is_pre && it.voted_for != Some(count.server)
+            });
             ballot.is_link_reused |=
                 cluster.network.in_flight.values().any(|it| is_other_traffic(&it.packet, ballot));
             if is_counted(count, ballot.voter) {
@@ -169,6 +176,7 @@ fn new_ballot(voter: ServerId, count: &Count, denial: Option<Denial>, delivery: 
         denial,
         delivery,
         is_link_reused: false,
+        is_superseded: false,
     }
 }
 

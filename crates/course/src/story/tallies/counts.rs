@@ -11,8 +11,9 @@ use crate::raft::server::{Role, Server};
 use crate::raft::{Index, Micros, ServerId, Term};
 use crate::sim::cluster::Cluster;
 use crate::sim::committed::Commitment;
-use crate::sim::event::{Event, EventDetail};
+use crate::sim::event::{Event, EventDetail, Trigger};
 use crate::sim::machine::Machine;
+use crate::sim::statement::Statement;
 use crate::story::log::{command_label, name_servers};
 use crate::words::language::phrase;
 
@@ -217,6 +218,27 @@ fn latest(events: &[Event], span: Micros) -> &[Event] {
     &events[events.partition_point(|event| event.at + span <= now)..]
 }
 
+/// Returns the events since the latest statement that began something new, such as a crash or a heartbeat. While the
+/// clock is off, such a statement is what makes an earlier majority old news.
+fn since_last_action(events: &[Event]) -> &[Event] {
+    let begins_something = |event: &Event| {
+        let Trigger::Act(statement) = &event.trigger else { return false };
+        !matches!(
+            **statement,
+            Statement::Deliver(_) | Statement::Settle(_) | Statement::Sync(_) | Statement::Note(_)
+        )
+    };
+    &events[events.iter().rposition(begins_something).unwrap_or(0)..]
+}
+
+/// Returns whether a follower has checked entries since the latest election. Its vote would now seem to be its answer
+/// to those entries.
+fn have_entries_arrived(events: &[Event]) -> bool {
+    let notes = events.iter().rev().flat_map(|event| event.notes());
+    let mut since = notes.take_while(|(_, note)| !matches!(note, Note::Elected { .. }));
+    since.any(|(_, note)| matches!(note, Note::Accepted { .. } | Note::Refused { .. }))
+}
+
 /// Returns the count of the election or commit for which a leader has just got a majority. Otherwise returns the count
 /// of the leader's oldest uncommitted entry of its own term, or `OlderEntries` if only earlier terms have uncommitted
 /// entries.
@@ -240,7 +262,12 @@ fn count_for_leader(
             ..new_count(server, Subject::Receipts { index, command }, CountRow::list(configuration, &got))
         }
     };
-    match (find_majority(server, waiting, events), waiting) {
+    let success = match cluster.settings.timers {
+        true => find_majority(server, waiting, events),
+        false => find_majority(server, waiting, since_last_action(events))
+            .filter(|success| !matches!(success, Success::Elected) || !have_entries_arrived(events)),
+    };
+    match (success, waiting) {
         (Some(Success::Elected), _) => Some(Count {
             is_reached: true,
             ..count_votes(server, Subject::Votes, &list_voters(server.id, events))

@@ -94,7 +94,7 @@ fn the_deciding_vote_and_the_deciding_receipt_stay_until_there_is_news() {
     let mut lines = String::from("timeout S1\ndeliver S1 -> S2 RequestVote");
     for (next, ballots, count) in [
         ("deliver S2 -> S1", 1, "S1: elected!"),
-        ("deliver S1 -> S2 AppendEntries", 1, "S1: elected!"),
+        ("deliver S1 -> S2 AppendEntries", 0, "S1: 1 receipt, needs 2"),
         ("deliver S2 -> S1", 0, "S1: a majority has it!"),
         ("settle\nSET x 1\ndeliver c1 -> S1", 0, "S1: 1 receipt, needs 2"),
         ("settle", 0, "S1: a majority has it!"),
@@ -139,4 +139,12 @@ fn a_leader_does_not_count_entries_of_earlier_terms() {
         "set noop=off\n{ELECTED}\nSET x 1\ndeliver c1 -> S1\ndeliver S1 -> S2\nkill S1\ntimeout S2\nsettle"
     );
     assert_eq!(tally(3, &lines).1, ["S2: waits for a newer entry"]);
+}
+
+#[test]
+fn a_majority_is_shown_until_the_next_action_while_the_clock_is_off() {
+    assert_eq!(tally(3, &format!("{ELECTED}\nnote \"Look\"\nsettle")).1.len(), 1);
+    for action in ["beat S1", "kill S3", "partition S1 | S2 S3", "SET x 1"] {
+        assert_eq!(tally(3, &format!("{ELECTED}\n{action}")), (vec![], vec![]), "{action}");
+    }
 }

@@ -46,6 +46,9 @@ pub fn rewritten(words: &[Word]) -> Option<Vec<Word>> {
         let client = Word::typed(&format!("{}:", client.unquoted_text()?), first.span);
         return Some([vec![client, Word::typed(ours, first.span)], rest.to_vec()].concat());
     }
+    if let Some(successor) = strip_hand_over(first, rest) {
+        return rewritten(&[&[Word::typed("transfer", first.span)], successor].concat());
+    }
     let text = first.unquoted_text()?;
     if text.split_once('=').is_some_and(|(name, _)| SettingInfo::named(name).is_some()) {
         return rewritten(&[&[Word::typed("set", first.span)], words].concat());
@@ -94,6 +97,15 @@ pub fn rewritten(words: &[Word]) -> Option<Vec<Word>> {
         _ => rest,
     };
     Some([vec![Word::typed(name, first.span)], rest].concat())
+}
+
+/// Returns the words after `hand over`, `handover` or `make leader`, which name the next leader.
+fn strip_hand_over<'a>(first: &Word, rest: &'a [Word]) -> Option<&'a [Word]> {
+    if first.is("handover") || first.is("hand-over") {
+        return Some(rest);
+    }
+    let (second, after) = rest.split_first()?;
+    (first.is("hand") && second.is("over") || first.is("make") && second.is("leader")).then_some(after)
 }
 
 /// Splits `kill S1, S2` or `kill S1; heal` into statements. Empty if the line is not of that form.

@@ -1,7 +1,6 @@
 //! Tests that no learner gets stuck without being told why.
 
 use super::*;
-use crate::lesson::attempt::DeadEnd;
 use crate::sim::statement::ClientId;
 
 /// Opens a step or a challenge, and watches the effect of each line.
@@ -21,12 +20,18 @@ fn writing_before_the_crash_is_too_late_until_the_reset() {
     let link = || Link::lesson("01-one-server", Some("lose-one"));
     let mut model = play(link(), &["SET x 0"]);
     let why = "S1 already has the command SET x 0 (entry 3) in its log, and it had to crash before that";
-    assert_eq!(model.learning.at.outlook.dead_end, Some(DeadEnd::TooLate(why.into())));
+    assert_eq!(model.learning.at.outlook.dead_end, Some(why.into()));
     learn(&mut model, LessonMsg::Again);
     assert_eq!(model.learning.at.outlook.dead_end, None);
     assert_eq!(play(link(), &["kill S1"]).learning.at.outlook.dead_end, None);
-    let stuck = play(link(), &["kill S1", "kill S2"]).learning.at.outlook.dead_end.clone();
-    assert_eq!(stuck, Some(DeadEnd::OffTheWay("the client has been told OK".into())));
+}
+
+#[test]
+fn a_detour_gets_no_advice_to_reset() {
+    let model = play(Link::challenge("replace-all-three"), &["add S4", "add S5"]);
+    assert_eq!(model.learning.at.outlook.dead_end, None);
+    let leader = &model.frame.cluster.machines[&ServerId(1)].host.as_ref().unwrap().server;
+    assert_eq!(leader.configuration().voters.len(), 5, "time runs until each change is over");
 }
 
 #[test]

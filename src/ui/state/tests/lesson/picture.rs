@@ -1,6 +1,7 @@
 //! The picture, the sentence above it and the Write button match a lesson's text.
 
 use super::*;
+use crate::lesson::means::strip_expectations;
 use crate::story::Action;
 use crate::ui::state::guide::shows_headline;
 use crate::ui::state::lesson::requests::{delivery_statements, upcoming};
@@ -72,7 +73,7 @@ fn the_delivery_button_solves_every_task_that_only_needs_messages_delivered() {
     for lesson in files().values().filter_map(|text| lesson::data::lesson(text).ok()) {
         for step in &lesson.steps {
             let Part::Do(task) = &step.part else { continue };
-            if task.solution.lines().all(|line| ["release", "settle"].contains(&line)) {
+            if strip_expectations(&task.solution).lines().all(|line| ["release", "settle"].contains(&line)) {
                 let mut model = open_step(&lesson.id, &step.id);
                 for statement in delivery_statements(task) {
                     update(&mut model, Msg::Say(statement));
@@ -99,4 +100,26 @@ fn a_step_chooses_its_view_and_the_learner_can_overrule_it() {
     assert!(model.shows_history());
     learn(&mut model, LessonMsg::Leave);
     assert!(!model.shows_history());
+}
+
+#[test]
+fn a_step_ends_on_its_last_event_without_the_losses_of_earlier_steps() {
+    let text = "---\ntitle: A\nminutes: 5\nquestion: Who?\n---\n\n\
+        ## One\n\n(§5)\n\n```show\ncluster 5\nset timers=off fsync=0ms\ntimeout S1\ndrop S1 -> S2\n```\n\n\
+        ## Two\n\n(§5)\n\n```show\ntimeout S2\ndeliver S2 -> S3\n```\n";
+    let (course, _) = Course::read(&Files::from([("a/lesson.md".into(), text.into())]), &Files::new());
+    let rendered: Files = json::files(&course).into_iter().collect();
+    let mut model = new_model();
+    update(&mut model, Msg::Learn(LessonMsg::Open(Link::lesson("a", None))));
+    update(
+        &mut model,
+        Msg::Learn(LessonMsg::Loaded { file: "a".into(), text: Ok(rendered["a.json"].clone()) }),
+    );
+    watch(&mut model);
+    assert_eq!(model.lost.len(), 1);
+    model.playback.still = true;
+    learn(&mut model, LessonMsg::Step(1));
+    watch(&mut model);
+    assert!(model.lost.is_empty());
+    assert_eq!(model.telling.event(), model.player.events().last().map(|event| event.id));
 }

@@ -7,7 +7,6 @@ use crate::raft::message::Message;
 use crate::raft::note::Denial;
 use crate::sim::packet::Body;
 use crate::sim::statement::Party;
-use crate::store::text::cut;
 use crate::story::tallies::{Ballot, Count, Delivery, Subject};
 use crate::ui::draw::geometry::text::break_in_two;
 use crate::ui::draw::glyph::label::Line;
@@ -17,7 +16,6 @@ use crate::words::language::{Phrase, phrase};
 
 /// The maximum number of refused votes that a server's label explains. Further refusals are only drawn on their links.
 const MAX_EXPLAINED_REFUSALS: usize = 2;
-const MAX_COMMAND_LETTERS: usize = 12;
 
 /// A remark in its long and its short form.
 type Remark = (Vec<Line>, Vec<Line>);
@@ -55,7 +53,8 @@ pub(super) fn remarks(facts: &Facts, mark: &ServerMark) -> Vec<Vec<Line>> {
 /// Returns a server's answers to the candidates.
 fn votes(facts: &Facts, mark: &ServerMark) -> Vec<Remark> {
     let own = || facts.tallies.ballots.iter().filter(move |ballot| ballot.voter == mark.id);
-    let yes = own().find(|ballot| ballot.denial.is_none());
+    // An earlier candidate may still count a vote, although the voter has voted again since.
+    let yes = own().filter(|ballot| ballot.denial.is_none()).min_by_key(|ballot| ballot.is_superseded);
     let given = yes.map(|yes| {
         let short = phrase!("tally.yes.short", s = yes.candidate);
         (
@@ -163,7 +162,7 @@ pub(super) fn subject(count: &Count, is_plain: bool) -> Vec<Line> {
         return vec![Line::Faint(phrase!("tally.read").to_string())];
     }
     let Subject::Receipts { index, command } = &count.subject else { return Vec::new() };
-    let command = command.as_deref().filter(|_| is_plain).map(|command| cut(command, MAX_COMMAND_LETTERS));
+    let command = command.clone().filter(|_| is_plain);
     let what = command.unwrap_or_else(|| phrase!("tally.entry", index = *index).to_string());
     vec![match count.is_reached {
         true => Line::Strong(phrase!("tally.saved", what = what).to_string()),

@@ -1,0 +1,56 @@
+//! The buttons for a task's actions. A button that needs a server or a message opens a row of them.
+
+use yew::prelude::*;
+
+use crate::sim::statement::Statement;
+use crate::ui::draw::auto_scroll::scroll_into_view;
+use crate::ui::draw::icons::OutlineIcon;
+use crate::ui::state::lesson::place::TaskControl;
+use crate::ui::state::msg::Msg;
+
+const TARGETS_ID: &str = "task-targets";
+
+#[derive(Properties, PartialEq)]
+pub(super) struct Props {
+    pub controls: Vec<TaskControl>,
+    /// Further buttons for the same row.
+    pub children: Html,
+    pub send: Callback<Msg>,
+}
+
+#[component]
+pub(super) fn TaskControls(Props { controls, children, send }: &Props) -> Html {
+    let open = use_state(|| None::<usize>);
+    use_effect_with(*open, |_| {
+        scroll_into_view(TARGETS_ID);
+    });
+    let buttons = controls.iter().enumerate().map(|(position, control)| {
+        if let [(name, statements)] = &control.targets[..] && name.is_empty() {
+            return statement_button(&control.label, statements, send);
+        }
+        let is_open = *open == Some(position);
+        let setter = open.setter();
+        let toggle = move |_| setter.set((!is_open).then_some(position));
+        html! {
+            <>
+                <button class="btn" disabled={control.targets.is_empty()} aria-expanded={is_open.to_string()} onclick={toggle}>
+                    { &control.label }{ OutlineIcon::CHEVRON.view() }
+                </button>
+                if is_open && !control.targets.is_empty() {
+                    <span class="row task-targets" id={TARGETS_ID} role="group" aria-label={control.label.clone()}>
+                        { for control.targets.iter().map(|(name, statements)| statement_button(name, statements, send)) }
+                    </span>
+                }
+            </>
+        }
+    });
+    html! { <p class="row task-controls"><>{ for buttons }</>{ children.clone() }</p> }
+}
+
+/// Draws a button that runs statements.
+pub(super) fn statement_button(label: &str, statements: &[Statement], send: &Callback<Msg>) -> Html {
+    let statements = statements.to_vec();
+    let send = send.clone();
+    let run = move |_| statements.iter().for_each(|statement| send.emit(Msg::Say(statement.clone())));
+    html! { <button class="btn" onclick={run}>{ label }</button> }
+}
