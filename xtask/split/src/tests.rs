@@ -10,6 +10,7 @@ use wasm_encoder::{
 use crate::data::{Chunk, divide};
 use crate::linked::LinkerInfo;
 use crate::order::order_by_similarity;
+use crate::trace::{ONE_IN_EACH_BYTE, TAG_SHIFT, instrument};
 use crate::whole::SourceModule;
 
 /// Builds a module with one function, and a memory that holds `0123456789`.
@@ -91,4 +92,18 @@ fn pointers_within_data_are_followed() {
 fn similar_functions_are_adjacent() {
     let bodies: [&[u8]; 4] = [b"one of a kind", b"quite another", b"one of a kin", b"quite another one"];
     assert_eq!(order_by_similarity(&bodies), [0, 2, 1, 3]);
+}
+
+#[test]
+fn only_the_search_of_a_hash_table_is_made_to_collide() {
+    let tag = [I::I64Const(TAG_SHIFT), I::I64ShrU, I::I64Const(ONE_IN_EACH_BYTE), I::I64Mul];
+    let search = [I::I64Const(ONE_IN_EACH_BYTE), I::I64Sub, I::End];
+    let bytes = module_of(&[&[&tag[..], &search].concat(), &search]);
+    let traced = instrument(&SourceModule::read(&bytes).unwrap()).unwrap();
+    let traced = SourceModule::read(&traced).unwrap();
+    let subtracts = |function| {
+        let mut operators = traced.body(function).get_operators_reader().unwrap().into_iter();
+        operators.any(|operator| operator.unwrap() == wasmparser::Operator::I64Sub)
+    };
+    assert_eq!([0, 1].map(subtracts), [false, true]);
 }
