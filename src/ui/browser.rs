@@ -16,6 +16,7 @@ pub(crate) mod message_log;
 pub mod notes;
 pub mod picker;
 pub mod picture;
+pub(crate) mod presentation;
 pub(crate) mod releases;
 pub(crate) mod run_storage;
 pub(crate) mod storage;
@@ -306,7 +307,7 @@ pub fn listen(send: &Callback<Msg>, on_close: Callback<()>) -> Vec<EventListener
         // Windows reports AltGr as Ctrl and Alt.
         let (command, letters) = (control && !alt || event.meta_key(), are_letter_shortcuts_on());
         let press = KeyPress { key, shift: event.shift_key(), command, on: focus_of(event), letters };
-        let shortcut = keys::message_for(&press);
+        let shortcut = presentation::message_for(&press, event).or_else(|| keys::message_for(&press));
         // What Escape closes depends on the focus. A key that is held down must not close one thing after another.
         let is_escape = matches!(shortcut, Some(Msg::Escape)) && !event.repeat();
         let msg = match is_escape || keys::may_be_text(&press) {

@@ -38,14 +38,13 @@ use crate::ui::base::selection::Selection;
 use crate::ui::browser::live::Subscription;
 use crate::ui::browser::notes::NotesSender;
 use crate::ui::browser::worker::WorkerHandle;
-use crate::ui::browser::{self, focus};
+use crate::ui::browser::{self, focus, presentation};
 use crate::ui::draw::glyph::definitions;
 use crate::ui::draw::motion::{DisplayTime, Motion};
 use crate::ui::page::frames::FrameScheduler;
 use crate::ui::page::regions::Story;
 use crate::ui::state::console::script_runner;
 use crate::ui::state::find::{highlight, search};
-use crate::ui::state::inside;
 use crate::ui::state::lesson::presenter;
 use crate::ui::state::live::banner::Banner;
 use crate::ui::state::model::Model;
@@ -54,7 +53,9 @@ use crate::ui::state::picture::cells;
 use crate::ui::state::run::runs;
 use crate::ui::state::time::ring_frame::RingFrame;
 use crate::ui::state::types::live::{LiveMsg, Tracking};
+use crate::ui::state::types::stage::StageMsg;
 use crate::ui::state::update::update;
+use crate::ui::state::{inside, story};
 use crate::ui::view;
 use crate::ui::view::guide::narration;
 use crate::words::language::current::{has_paper_words, select_paper_words};
@@ -160,6 +161,12 @@ impl Component for App {
             inside::open(&mut model, server);
             inside::sync(&mut model, None);
         }
+        if !model.screen.embedded && !model.runs.kept.is_empty() {
+            presentation::load_playlist(&mut model);
+        }
+        if let Some(bookmark) = presentation::take_bookmark().filter(|_| !model.screen.embedded) {
+            update(&mut model, Msg::Stage(StageMsg::Restore(bookmark)));
+        }
         model.stopwatch = browser::live::page_time_ms;
         model.set_memory_limit(Bound { taken: browser::wasm_memory_bytes, most: 62_000_000 });
         browser::apply_preferences(&model.screen);
@@ -224,7 +231,7 @@ impl Component for App {
                 return self.draw_outer_regions(false);
             }
             AppMsg::Send(Msg::Page(Direction::Onward) | Msg::Notes(presenter::PresenterMsg::Next))
-                if self.model.inside.uncovered.is_none() && narration::read_on() =>
+                if self.is_reading() && narration::read_on() =>
             {
                 return false;
             }
@@ -244,7 +251,10 @@ impl Component for App {
         {
             self.model.select_words();
         }
-        let is_moving = passes && self.model.needs_frames() && self.frames.clock.is_none();
+        let is_moving = passes
+            && self.model.needs_frames()
+            && self.frames.clock.is_none()
+            && self.model.comparison_shown().is_none();
         changed = self.update_ring(is_moving, changed);
         if let Some(notes_sender) = &mut self.notes_sender {
             notes_sender.send_state(&self.model, is_asked);
@@ -291,6 +301,9 @@ impl Component for App {
 
     fn rendered(&mut self, _ctx: &Context<App>, _first_render: bool) {
         self.is_rendering = false;
+        if std::mem::take(&mut self.model.playlist.is_unsaved) {
+            presentation::save_playlist(&self.model);
+        }
         for effect in std::mem::take(&mut self.model.errands) {
             match effect {
                 SideEffect::Search(order) => {
@@ -327,7 +340,15 @@ impl App {
         if runs::needs_saving(&self.model) {
             browser::run(SideEffect::KeepRun, &self.model, &self.send);
         }
+        presentation::save_bookmark(&self.model);
         self.notes_sender.iter().for_each(NotesSender::leave);
+    }
+
+    /// Returns whether a clicker may turn the pages of the guide's text.
+    fn is_reading(&self) -> bool {
+        let model = &self.model;
+        let is_covered = model.is_blank || model.comparison_shown().is_some();
+        model.inside.uncovered.is_none() && !is_covered && !story::is_under_way(model)
     }
 
     /// Returns the tick message for `passed` real microseconds.
@@ -362,6 +383,9 @@ impl App {
 
     /// Returns the current time and offsets for animations.
     fn display_time(&self) -> DisplayTime {
+        if let Some(comparison) = self.model.comparison_shown() {
+            return DisplayTime { now: comparison.at, ..DisplayTime::default() };
+        }
         let Model { now, viewport, stretch, player, .. } = &self.model;
         let next = self.frames.clock.and_then(|_| player.next_at());
         DisplayTime {

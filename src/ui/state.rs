@@ -19,6 +19,7 @@
 //! | `run/runs`, `run/scenario`, `run/sharing` | Opens saved runs, files, scenarios and links. A link may hold a script or lead to a lesson |
 //! | `navigation` | Handles the browser's Back and Forward buttons |
 //! | `find/search` | Looks for a run that fails without a rule, and opens that run |
+//! | `story` | Plays from stop to stop for *Next* and *Back*, and keeps the stop through a reload |
 //! | `guide` | Handles the three buttons, and the prompts for a new visitor |
 //! | `stops` | Lists the stops of whatever the guide narrates, with the messages of its controls |
 //! | `stage`, `article` | Handles the first screen's command field and menus, and the requests of an article that embeds the page |
@@ -60,6 +61,7 @@ pub(crate) mod stage;
 pub(crate) mod startup;
 pub(crate) mod statements;
 pub(crate) mod stops;
+pub(crate) mod story;
 #[cfg(test)]
 mod tests;
 pub mod time;

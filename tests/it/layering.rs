@@ -73,6 +73,7 @@ const FEATURES: &[&[&str]] = &[
     &["run::runs", "run::scenario", "run::sharing"],
     &["navigation"],
     &["find::search"],
+    &["story"],
     &["guide"],
     &["stops"],
     &["stage", "article"],

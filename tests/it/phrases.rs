@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use raftarium::examples::EXAMPLES;
 use raftarium::examples::scenarios::{FIGURE_8_ENDINGS, SCENARIOS};
 use regex::Regex;
 
@@ -86,4 +87,16 @@ fn the_phrase_file_has_exactly_the_texts_of_the_scenarios() {
     let mut texts = BTreeSet::new();
     expected.retain(|line| texts.insert(line.split_once(" = ").unwrap().1.to_string()));
     assert_eq!(ENGLISH.lines().filter(|line| line.starts_with("scenario.")).collect::<Vec<_>>(), expected);
+}
+
+#[test]
+fn the_phrase_file_has_exactly_the_captions_of_the_situations() {
+    let lines = EXAMPLES.iter().flat_map(|example| example.script.lines());
+    let captions: BTreeSet<_> =
+        lines.filter_map(|line| line.strip_prefix("note \"")?.strip_suffix('"')).collect();
+    let phrases = include_str!("../../crates/sim/src/words/languages/english-later.txt").lines();
+    assert_eq!(
+        captions,
+        phrases.filter_map(|line| Some(line.strip_prefix("situation.")?.split_once(" = ")?.1)).collect()
+    );
 }

@@ -165,7 +165,7 @@ impl App {
         html! {
             <main class="stage">
                 if let Some(puzzles) = &self.model.puzzles { { view::puzzles::view(puzzles, &self.model, &self.send) } }
-                if !self.model.shows_puzzles() { { self.headline_and_picture() } }
+                if !self.model.shows_puzzles() && self.model.comparison_shown().is_none() { { self.headline_and_picture() } }
                 { regions.picture_controls.clone() }
                 { regions.story.action_buttons.clone() }
                 { regions.story.guide.clone() }
@@ -177,8 +177,7 @@ impl App {
 
     fn headline_and_picture(&self) -> Html {
         let (model, send, story) = (&self.model, &self.send, &self.outer_regions.story);
-        let quiet = model.learning.is_asking()
-            || model.guide.unmodified_scenario().is_some() && model.playback.playing;
+        let quiet = model.learning.is_asking() || model.playback.is_scenario && model.playback.playing;
         let suggestion =
             guide::suggestion(model).map(|leader| (leader, action_buttons::suggestion(leader, send)));
         let play = FreePlay {
@@ -227,11 +226,12 @@ impl App {
             send: self.send.clone(),
         };
         match model.layout().picture {
+            _ if model.comparison_shown().is_some() => Html::default(),
             Picture::Puzzle => Html::default(),
             Picture::History => view::diagram::holdings::view(&model.frame, quiz),
             Picture::Ring | Picture::Logs => html! {
                 <div class="logs" onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
-                    if lesson::subject::of(model).has_terms { <LogsWithTerms ..logs /> } else { <Logs ..logs /> }
+                    if lesson::subject::of(model).has_terms || model.guide.shows_notes && is_modified(&model.frame.cluster) { <LogsWithTerms ..logs /> } else { <Logs ..logs /> }
                 </div>
             },
         }

@@ -146,13 +146,20 @@ impl CaptionState {
         };
     }
 
+    /// Replaces the sentence about the current event, unless it reports a broken invariant.
+    pub(crate) fn reword(&mut self, now: Time, text: String) {
+        if !self.told.broken && self.told.text != text {
+            self.told = Rc::new(CaptionText { at: Some(now), text, section: None, ..*self.told });
+        }
+    }
+
     /// Lets the next event replace the caption immediately.
     pub fn allow_replacement(&mut self) {
         self.age = f64::INFINITY;
     }
 
     /// Shows a broken invariant.
-    fn show_violation(&mut self, violation: &Violation) {
+    pub(crate) fn show_violation(&mut self, violation: &Violation) {
         let text = phrase!(
             "caption.broken",
             guarantee = translate(violation.invariant.name()),
@@ -209,7 +216,7 @@ impl CaptionState {
 
 /// Returns the most important of these events; of equally important ones, the latest. That a server refused or lacked
 /// entries is left out if it has accepted entries since, because the picture no longer shows that.
-fn most_important(events: &[Event]) -> Option<&Event> {
+pub(crate) fn most_important(events: &[Event]) -> Option<&Event> {
     let mut repaired = Vec::new();
     let mut best: Option<(Weight, &Event)> = None;
     for event in events.iter().rev() {

@@ -15,11 +15,12 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::runs::{self, RunsMsg};
-use crate::ui::state::run::situation;
 use crate::ui::state::screen::{self};
 use crate::ui::state::statements::apply_from_ui;
+use crate::ui::state::time::notes;
 use crate::ui::state::types::guide::Guide;
 use crate::ui::state::types::layout::{Sheet, Tool};
+use crate::ui::state::types::stretch::is_note;
 use crate::words::language::phrase;
 
 /// Idle microseconds after which a client writes.
@@ -166,7 +167,6 @@ pub(crate) fn suggestion(model: &Model) -> Option<ServerId> {
 
 /// Advances the guide by `wall` real microseconds.
 pub(crate) fn tick(model: &mut Model, wall: f64) {
-    situation::pause_at_end(model);
     model.guide.idle_time = model.guide.idle_time.map(|idle| idle + wall.min(MAX_FRAME_DURATION));
     if model.guide.idle_time.is_some_and(|idle| idle >= IDLE_TIME_BEFORE_WRITE)
         && !model.guide.has_only_auto_write
@@ -204,7 +204,6 @@ pub(crate) fn sync(model: &mut Model) {
     playback.is_pause_chosen &= !playback.playing && !is_real;
     guide.shows_events &= !playback.playing;
     playback.fast_forwards &= guide.shortens_waits;
-    playback.is_scenario = guide.unmodified_scenario().is_some();
     if !playback.is_scenario || !playback.playing {
         playback.reading_time_left = 0.0;
     }
@@ -214,6 +213,10 @@ pub(crate) fn sync(model: &mut Model) {
 pub(crate) fn shows_headline(model: &Model) -> bool {
     let shown = &model.reading.told;
     let is_remark = shown.at.is_some() && shown.event.is_none();
+    // The guide has the captions, so the headline doesn't repeat them.
+    if model.learning.link.is_none() && !is_remark && notes::are_told(model) {
+        return !model.guide.shows_events || model.player.events().last().is_some_and(is_note);
+    }
     if model.learning.is_for_beginners() && !model.guide.shows_events {
         return !is_remark;
     }

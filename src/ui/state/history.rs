@@ -56,6 +56,9 @@ fn follow_lesson(model: &mut Model) {
         // The lesson is still loading.
         (Some(_), None, None) => return,
     };
+    // Until the answer, the close-up would show an earlier decision, or give the answer away.
+    let view =
+        view.map(|it| if matches!(it, View::Inside(_)) && learning.is_asking() { View::Ring } else { it });
     let before = std::mem::replace(&mut model.screen.lesson_view, view);
     if before != view {
         match (before, view) {

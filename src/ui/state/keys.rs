@@ -17,6 +17,7 @@ use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::runs::RunsMsg;
 use crate::ui::state::types::screen::{Dialog, Rail};
 use crate::ui::state::types::sharing::ShareMsg;
+use crate::ui::state::types::stage::StageMsg;
 
 pub use crate::ui::state::types::press::{Focus, KeyPress};
 
@@ -96,7 +97,7 @@ pub const ACTIONS: &[Action] = &[
     action(Time, "Scroll the history right", &[">"], Msg::Pan(200.0)),
     action(Time, "Go to the start", &["Home"], Msg::Start),
     action(Time, "Go to the latest moment", &["End"], Msg::Latest),
-    action(Time, "Add a note at this moment", &["j"], Msg::List(EventListMsg::Write)),
+    action(Time, "Add a caption (a note) at this moment", &["j"], Msg::List(EventListMsg::Write)),
     action(Time, "Go to the moment before the violation", &[], Msg::BeforeViolation),
     action(Lessons, "Lessons and challenges", &[], Msg::Learn(LessonMsg::Show)),
     action(Lessons, "Notes for the lecturer, in a separate window", &[], Msg::OpenNotes),
@@ -106,16 +107,11 @@ pub const ACTIONS: &[Action] = &[
     action(Lessons, "Previous step", &["b"], Msg::Learn(LessonMsg::Back)),
     action(
         Lessons,
-        "Next step; without a lesson, next note or turning point",
+        "Play to the next stop (also a clicker’s →)",
         &["PageDown"],
         Msg::Page(Direction::Onward),
     ),
-    action(
-        Lessons,
-        "Step before; without a lesson, previous note or turning point",
-        &["PageUp"],
-        Msg::Page(Direction::Back),
-    ),
+    action(Lessons, "Back to the stop before (also a clicker’s ←)", &["PageUp"], Msg::Page(Direction::Back)),
     action(Servers, "Crash it, or start it again", &["x"], Msg::Do(UserAction::CrashOrStart)),
     action(Servers, "Time out now (a leader sends heartbeats)", &["t"], Msg::Do(UserAction::TimeOut)),
     action(Servers, "Isolate it", &["i"], Msg::Do(UserAction::Isolate)),
@@ -210,6 +206,28 @@ pub fn message_for(press: &KeyPress) -> Option<Msg> {
     let found =
         ACTIONS.iter().find(|action| action.keys.iter().any(|chord| matches_chord(chord, key, press)));
     found.map(|action| action.msg.clone())
+}
+
+/// Returns what a key does differently while presenting; `None` if it does the same as always.
+///
+/// Clickers send Page Down and Page Up or the arrows, and B or a full stop to blank the screen. They must work whichever
+/// control was used last. `has_text` says whether the focus is in a field with text, which needs its arrows.
+pub(crate) fn message_while_presenting(press: &KeyPress, has_text: bool) -> Option<Msg> {
+    if press.command || has_text || press.on == Focus::Dialog {
+        return None;
+    }
+    // Fields, lists and sliders keep the vertical arrows, so that they can still be used by keyboard.
+    let is_free = !matches!(press.on, Focus::Text | Focus::Choice | Focus::Slider);
+    let direction = match &*press.key {
+        "ArrowRight" | "PageDown" => Direction::Onward,
+        "ArrowLeft" | "PageUp" => Direction::Back,
+        "ArrowDown" if is_free => Direction::Onward,
+        "ArrowUp" if is_free => Direction::Back,
+        "b" | "B" if press.on == Focus::Text => return None,
+        "b" | "B" | "." => return press.letters.then_some(Msg::Stage(StageMsg::Blank)),
+        _ => return None,
+    };
+    Some(if press.shift { Msg::Step(direction) } else { Msg::Page(direction) })
 }
 
 /// The key that was pressed, whichever character the keyboard's layout gives it.

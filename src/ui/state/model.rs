@@ -32,6 +32,7 @@ use crate::ui::state::types::lesson::LessonState;
 use crate::ui::state::types::lesson_preview::LessonPreview;
 use crate::ui::state::types::live::Live;
 use crate::ui::state::types::panes::Panes;
+use crate::ui::state::types::playlist::Playlist;
 use crate::ui::state::types::puzzles::Puzzles;
 use crate::ui::state::types::runs::{Runs, SavedRunInfo};
 use crate::ui::state::types::screen::{Preferences, Screen};
@@ -124,6 +125,9 @@ pub struct Model {
     /// Side effects for the browser layer to run, in order.
     pub errands: Vec<SideEffect>,
     pub(crate) guide: Guide,
+    pub(crate) playlist: Playlist,
+    /// Whether a clicker's key has blanked the presenter view.
+    pub(crate) is_blank: bool,
     pub(crate) stage: Stage,
     pub(crate) inside: Inside,
     pub(crate) article: Article,

@@ -22,7 +22,10 @@ impl Model {
 
     /// Returns whether there is work for each frame even while paused.
     fn is_busy(&self) -> bool {
-        self.goal.is_some() || script_runner::is_running(self) || event_list::is_scanning(self)
+        self.goal.is_some()
+            || self.comparison_shown().is_some_and(|it| it.is_moving())
+            || script_runner::is_running(self)
+            || event_list::is_scanning(self)
     }
 
     /// Returns the playback rate if it is slow and steady enough for browser animations.
@@ -31,6 +34,7 @@ impl Model {
         // A lesson's demonstration has its own speed.
         let glides = !lesson::show::is_under_way(self)
             && !self.is_busy()
+            && !self.is_blank
             && !self.tracks_real_time()
             && !self.playback.still
             && flights <= MAX_DETAILED_MESSAGES;

@@ -17,7 +17,6 @@ pub(crate) mod scenario;
 mod script_link;
 pub mod set_button;
 pub mod sharing;
-pub(crate) mod situation;
 pub(crate) mod starting_logs;
 pub mod zone;
 

@@ -9,11 +9,12 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::run::runs::autosave;
 use crate::ui::state::time::notes;
+use crate::ui::state::types::compare_runs::RunComparison;
 use crate::ui::state::types::layout::{Host, Layout, Narrator, Picture, Section, Sheet, Shelf, Tool};
 use crate::ui::state::types::press::Focus;
 use crate::ui::state::types::puzzles::Mode;
 use crate::ui::state::types::stage::StageMsg;
-use crate::words::language::current;
+use crate::words::language::{current, phrase};
 
 pub use crate::ui::state::types::screen::{Dialog, Panel, Preferences, Rail, Screen, Theme};
 
@@ -48,6 +49,11 @@ impl Model {
         } else {
             (host == Host::Page && picture != Picture::History).then_some(Narrator::Card)
         }
+    }
+
+    /// Returns the comparison that covers the page; `None` if none is open.
+    pub(crate) fn comparison_shown(&self) -> Option<&RunComparison> {
+        self.beside.as_deref().filter(|_| self.screen.dialog == Some(Dialog::Beside))
     }
 
     /// Returns whether the selected server, link, message or client has its menu open.
@@ -149,7 +155,7 @@ pub(crate) fn on_dialog_closed(model: &mut Model, dialog: Dialog) {
 
 /// Shows why a picture wasn't saved: in the dialog that asked for the picture, or else in the headline.
 pub(crate) fn report_unsaved_picture(model: &mut Model, why: &str) {
-    let text = format!("The picture cannot be saved: {why}.");
+    let text = phrase!("picture.failed", why = why).to_string();
     if model.screen.sheet() == Some(Sheet::Share) {
         model.runs.said = text;
     } else {
@@ -160,6 +166,8 @@ pub(crate) fn report_unsaved_picture(model: &mut Model, why: &str) {
 /// Begins or ends the presentation.
 pub(crate) fn toggle_presenting(model: &mut Model) {
     model.screen.dialog = None;
+    // The captions stay when the presentation ends, so that the stop stays too.
+    model.guide.shows_notes |= model.learning.link.is_none() && notes::are_told(model);
     model.screen.set_presenting(!model.screen.present);
     model.errands.push(SideEffect::Paint);
 }

@@ -22,16 +22,17 @@ use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::story::sides::{is_gone, sides};
 use crate::story::{self, Action, Scene};
-use crate::ui::base::direction::Direction;
 use crate::ui::state::console::command::{self, page_commands};
 use crate::ui::state::console::editing::{self, Edit};
-use crate::ui::state::console::mistakes;
+use crate::ui::state::console::{mistakes, pasting};
 use crate::ui::state::find::palette;
 use crate::ui::state::lesson::requests::names_client;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
-use crate::ui::state::run::{scenario, situation};
+use crate::ui::state::run::runs::playlist;
+use crate::ui::state::run::scenario;
+use crate::ui::state::story::{bookmark, go, go_to_stop};
 use crate::ui::state::time::notes;
 use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::stage::{Help, Mistake, StageMsg};
@@ -126,18 +127,16 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
         StageMsg::Inside(msg) => inside::update(model, msg),
         StageMsg::SwapPicture => model.screen.prefers_logs ^= true,
         StageMsg::SwitchExactness => model.screen.runs_lines_exactly ^= true,
-        StageMsg::GoToStop(number) if model.guide.situation.is_some() => situation::go_to_step(model, number),
-        StageMsg::GoToStop(number) => notes::go_to_number(model, number),
+        StageMsg::GoToStop(number) => go_to_stop(model, number),
+        StageMsg::Playlist(msg) => playlist::update(model, msg),
+        StageMsg::Blank => model.is_blank ^= true,
+        StageMsg::Restore(text) => bookmark::restore(model, &text),
         StageMsg::LeaveCourse if model.shows_puzzles() => puzzles::close(model),
         StageMsg::LeaveCourse => lesson::opening::leave(model),
         StageMsg::FreshCluster(servers) => guide::start_over(model, Some(servers)),
         StageMsg::EditLogs => log_editor::open(model),
         StageMsg::LogEditor(msg) => log_editor::update(model, msg),
-        StageMsg::Step(direction) if model.guide.situation.is_some() => situation::step(model, direction),
-        StageMsg::Step(Direction::Onward) => notes::skip(model),
-        StageMsg::Step(Direction::Back) => {
-            notes::go_to_number(model, notes::slide(model).number.saturating_sub(1))
-        }
+        StageMsg::Step(direction) => go(model, direction),
         StageMsg::OpenEnding(id) => scenario::visit_ending(model, id),
         StageMsg::BackToScenario => scenario::take_back_changes(model),
         StageMsg::Define(text) => model.notice = Some(Notice { text, offer: None }),
@@ -219,12 +218,13 @@ fn submit(model: &mut Model) {
     let console = Rc::make_mut(&mut model.talk);
     let line = console.take_input();
     console.add_to_history(&line);
-    run_line(model, &line);
+    pasting::run(model, &line, run_line);
     let is_name = std::mem::take(&mut model.stage.asks_name) && line.starts_with(NAME_COMMAND);
     if let Some(quoted) = model.stage.mistake.clone().filter(|_| is_name).and_then(|mistake| mistake.offer) {
+        Rc::make_mut(&mut model.talk).take_input();
         run_line(model, &quoted);
     }
-    if model.stage.mistake.is_some() {
+    if model.stage.mistake.is_some() && model.talk.input.is_empty() {
         Rc::make_mut(&mut model.talk).type_in(line);
     }
     model.errands.extend([SideEffect::FillLine, SideEffect::KeepHistory]);

@@ -28,6 +28,7 @@ use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::lesson::LessonState;
 use crate::ui::state::types::live::Tracking;
 use crate::ui::state::types::panes::Pane;
+use crate::ui::state::types::playlist::Playlist;
 use crate::ui::state::types::runs::Runs;
 use crate::ui::state::types::screen::Screen;
 use crate::ui::state::types::sharing::Sharing;
@@ -78,6 +79,8 @@ impl Model {
             runs: Runs::default(),
             errands: Vec::new(),
             guide: Guide { idle_time: remembered.fragment.is_empty().then_some(0.0), ..Guide::default() },
+            playlist: Playlist::default(),
+            is_blank: false,
             stage: Stage::default(),
             inside: Inside::default(),
             article: Article::default(),
@@ -139,6 +142,7 @@ impl Model {
         self.screen.close_if_open(Tool::Why);
         self.is_paused_by_explanation = false;
         self.stage = Stage::default();
+        self.playlist.recorded_until = None;
         self.inside.valid_at = None;
         self.inside.shown = None;
         self.branches.begin();

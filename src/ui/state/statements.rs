@@ -15,9 +15,11 @@ use crate::ui::state::run::apply::{self, Fork, RunChange, refuse};
 use crate::ui::state::run::runs::autosave;
 use crate::ui::state::run::{actions, assignment, branches};
 use crate::ui::state::screen::Dialog;
+use crate::ui::state::time::notes;
 use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::types::branches::BranchMsg;
 use crate::ui::state::types::last_statement::{LastStatement, last_event_id};
+use crate::ui::state::types::stretch::StretchKind;
 use crate::ui::state::{inside, lesson};
 use crate::words::language::phrase;
 
@@ -99,7 +101,14 @@ fn offer_to_break_rule(model: &mut Model, statement: Statement) {
 /// Updates the guide after a statement from the user.
 fn record_statement(model: &mut Model, statement: &Statement) {
     model.guide.tried.record(statement);
-    (model.guide.shows_notes, model.guide.situation) = (false, None);
+    if matches!(statement, Statement::Note(_)) {
+        model.guide.has_left_script = false;
+    } else {
+        model.guide.has_left_script |= notes::are_told(model);
+        model.guide.shows_notes = false;
+    }
+    model.guide.situation = None;
+    model.stretch.take_if(|stretch| stretch.kind == StretchKind::Story);
     (model.guide.shortens_waits, model.guide.has_only_auto_write) = (false, false);
     model.guide.statement_event = model.player.events().last().map(|event| event.id);
     if let Some(open) = &mut model.guide.scenario {

@@ -7,14 +7,15 @@ use crate::examples::scenarios::{FIGURE_8_ENDINGS, SCENARIOS, Scenario};
 use crate::ui::base::direction::Direction;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::run::situation;
 use crate::ui::state::time::notes;
+use crate::ui::state::types::event_list::EventListMsg;
 use crate::ui::state::types::lesson::LessonMsg;
 use crate::ui::state::types::puzzles::{Disclosure, Mode, Puzzles};
 use crate::ui::state::types::runs::RunsMsg;
 use crate::ui::state::types::script_runner::{ScriptMsg, ScriptRunner};
 use crate::ui::state::types::stage::StageMsg;
 use crate::ui::state::types::stops::{Control, Stop, Stops};
+use crate::ui::state::types::stretch::is_note;
 use crate::words::language::{phrase, scenario_text, translate};
 use crate::words::with_gap;
 
@@ -33,46 +34,66 @@ fn untitled(leave: Msg) -> Stops<Msg> {
     }
 }
 
-/// Returns the stops of a run: its beginning, and then one for each title. `current` is 0 at the beginning.
-fn along_run(titles: Vec<String>, current: usize) -> Stops<Msg> {
-    let mut stops = untitled(Msg::LeaveScenario);
-    stops.position = Some((current + 1, titles.len() + 1));
-    stops.back.msg = current.checked_sub(1).map(|number| Msg::Stage(StageMsg::GoToStop(number)));
-    stops.next = stops.next.only_if(current < titles.len());
-    for (number, title) in [phrase!("stops.beginning").to_string()].into_iter().chain(titles).enumerate() {
-        let open = Msg::Stage(StageMsg::GoToStop(number));
-        stops.list.push(Stop { title, result: ("", ""), is_current: number == current, open });
-    }
-    stops
-}
-
-/// Returns the stops of a scenario, a situation or a run with notes, and the sentence of the current stop.
+/// Returns the stops of a scenario, a situation or a run with captions, and the sentence of the current stop.
 pub(crate) fn of_notes(model: &Model) -> (Stops<Msg>, String) {
-    if let Some(open) = model.guide.situation {
-        return (of_situation(model, open.example), translate(open.example.text));
-    }
     let slide = notes::slide(model);
-    let mut stops = along_run(notes::texts(model), slide.number);
-    let Some(scenario) = model.guide.unmodified_scenario() else {
-        stops.title = phrase!("notes.title", n = slide.count).to_string();
-        stops.leave =
-            Control::new(phrase!("notes.hide").text(), Msg::LeaveScenario).only_if(!model.screen.present);
-        return (stops, slide.text.unwrap_or_else(|| phrase!("notes.keys").to_string()));
-    };
-    stops.title = scenario_text(scenario.title).into();
-    stops.summary = describe_scenario(scenario);
-    let replay = Control::new(phrase!("scenarios.replay").text(), Msg::Runs(RunsMsg::Scenario(scenario.id)));
-    stops.extras.push(replay.clone());
-    if FIGURE_8_ENDINGS.contains(scenario) {
-        stops.extras.extend(figure_8_endings());
+    let mut stops = untitled(Msg::LeaveScenario);
+    // Our own stories introduce themselves at their beginning. Other runs start at their first caption.
+    let first = usize::from(!model.guide.is_prepared());
+    stops.position = Some((slide.number + 1 - first, slide.count + 1 - first));
+    let titles = [phrase!("stops.beginning").to_string()].into_iter().chain(notes::texts(model));
+    for (number, title) in titles.enumerate().skip(first) {
+        let open = Msg::Stage(StageMsg::GoToStop(number));
+        stops.list.push(Stop { title, result: ("", ""), is_current: number == slide.number, open });
     }
-    if slide.number == slide.count {
-        stops.next = if model.screen.embedded { replay } else { after_scenario(scenario) };
-    } else if !model.screen.present {
-        stops.next.msg = Some(Msg::SkipToNote);
+    let has_neighbour = |direction| model.playlist.neighbour(&model.runs.name, direction).is_some();
+    let is_last = slide.number == slide.count;
+    let has_earlier = slide.number > first || notes::find(model, Direction::Back).is_some();
+    stops.back = stops.back.only_if(has_earlier || has_neighbour(Direction::Back));
+    stops.next = stops.next.only_if(!is_last || has_neighbour(Direction::Onward));
+    if let Some(scenario) = model.guide.unmodified_scenario() {
+        add_scenario(&mut stops, scenario);
+        if is_last {
+            stops.next =
+                if model.screen.embedded { stops.extras[0].clone() } else { after_scenario(scenario) };
+        }
+    } else if let Some(example) = model.guide.situation {
+        add_situation(&mut stops, example);
+    } else {
+        add_own_run(&mut stops, model);
+        if is_last && has_neighbour(Direction::Onward) {
+            stops.next.label = phrase!("playlist.next").text();
+        }
     }
     let sentence = slide.text.unwrap_or_else(|| stops.summary.clone());
     (stops, sentence)
+}
+
+fn add_scenario(stops: &mut Stops<Msg>, scenario: &Scenario) {
+    stops.title = scenario_text(scenario.title).into();
+    stops.summary = describe_scenario(scenario);
+    stops
+        .extras
+        .push(Control::new(phrase!("scenarios.replay").text(), Msg::Runs(RunsMsg::Scenario(scenario.id))));
+    if FIGURE_8_ENDINGS.contains(scenario) {
+        stops.extras.extend(figure_8_endings());
+    }
+}
+
+fn add_own_run(stops: &mut Stops<Msg>, model: &Model) {
+    stops.title = translate(&model.runs.name);
+    stops.summary = phrase!("notes.keys").to_string();
+    stops.leave =
+        Control::new(phrase!("notes.hide").text(), Msg::LeaveScenario).only_if(!model.screen.present);
+    if model.screen.embedded {
+        return;
+    }
+    stops.extras.push(Control::new(phrase!("captions.add").text(), Msg::List(EventListMsg::Write)));
+    if let Some(note) = model.player.events().last().filter(|event| is_note(event)) {
+        stops
+            .extras
+            .push(Control::new(phrase!("captions.delete").text(), Msg::List(EventListMsg::Forget(note.id))));
+    }
 }
 
 /// Says what happens in a scenario, and what to look for.
@@ -96,19 +117,13 @@ fn figure_8_endings() -> [Control<Msg>; 2] {
     ]
 }
 
-fn of_situation(model: &Model, example: &Example) -> Stops<Msg> {
-    let (done, count) = situation::progress(model);
-    let mut titles: Vec<String> =
-        model.player.recording().acts.iter().map(|act| act.statement.to_string()).collect();
-    titles.resize(count, phrase!("script.end").to_string());
-    let mut stops = along_run(titles, done);
+fn add_situation(stops: &mut Stops<Msg>, example: &Example) {
     stops.title = translate(example.title);
-    stops.summary = phrase!("scenarios.interfere").to_string();
+    stops.summary = with_gap(&translate(example.text)) + phrase!("scenarios.interfere").text();
     stops.extras.push(Control::new(phrase!("scenarios.again").text(), open_situation(example)));
     if example.title.ends_with(" 8") {
         stops.extras.extend(figure_8_endings());
     }
-    stops
 }
 
 /// Returns the message that opens a situation at its beginning.

@@ -25,6 +25,7 @@ pub(crate) mod script_runner;
 pub(crate) mod searching;
 pub(crate) mod specimens;
 mod stage;
+mod story;
 pub(crate) mod transcript;
 mod typing;
 mod visits;
@@ -179,6 +180,7 @@ fn a_frame_in_which_only_time_passed_draws_nothing() {
 #[test]
 fn stepping_pauses_and_works_in_both_directions() {
     let mut model = new_model();
+    model.playback.still = true;
     play_until(&mut model, has_leader);
     update(&mut model, Msg::Step(Direction::Onward));
     assert!(!model.playback.playing);

@@ -19,6 +19,7 @@ pub mod panes;
 pub mod picture;
 pub mod place;
 pub(crate) mod plan;
+pub(crate) mod playlist;
 pub mod presenter;
 pub mod press;
 pub(crate) mod puzzles;

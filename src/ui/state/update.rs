@@ -22,11 +22,10 @@ use crate::ui::state::live::{self, Handover, orders, tracking};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
+use crate::ui::state::run::scenario;
 use crate::ui::state::run::{assignment, branches, compare_runs, origins, runs, sharing};
-use crate::ui::state::run::{scenario, situation};
 use crate::ui::state::screen::{self, Dialog, panes};
 use crate::ui::state::statements::{self, apply_from_ui, perform};
-use crate::ui::state::time::notes;
 use crate::ui::state::time::scrubbing;
 use crate::ui::state::time::seek::{self, continue_seek, sync_with_player};
 use crate::ui::state::types::inside::InsideMsg;
@@ -34,7 +33,7 @@ use crate::ui::state::types::layout::Narrator;
 use crate::ui::state::types::live::LiveMsg;
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::stage::StageMsg;
-use crate::ui::state::{article, guide, history, inside, navigation, puzzles, stage, typing};
+use crate::ui::state::{article, guide, history, inside, navigation, puzzles, stage, story, typing};
 use crate::why::Subject;
 
 /// Applies a message and returns whether to re-render. If only time has passed, animations move without a
@@ -92,6 +91,14 @@ fn change(model: &mut Model, msg: Msg) -> bool {
         Msg::Key { press, .. } if press.key == "Escape" => screen::message_for_escape(model, press.on),
         msg => msg,
     };
+    // The class must see a picture before it changes.
+    if model.is_blank && matches!(msg, Msg::Page(_) | Msg::Present | Msg::Escape | Msg::PlayOrPause) {
+        model.is_blank = false;
+        return true;
+    }
+    if model.comparison_shown().is_some() && compare_runs::intercept(model, &msg) {
+        return true;
+    }
     if assignment::forbids(model, &msg) {
         return true;
     }
@@ -121,6 +128,7 @@ struct RenderKey {
     event_list: Rc<EventList>,
     /// The event of the close-up, which may change some time after that event.
     decision: Option<EventId>,
+    comparison: Option<u32>,
 }
 
 impl RenderKey {
@@ -134,6 +142,7 @@ impl RenderKey {
             banner: Banner::of(model),
             lesson: model.learning.clone(),
             event_list: model.listing.clone(),
+            comparison: model.beside.as_ref().map(|it| it.edition),
             decision: model.inside.shown.as_ref().and_then(|it| Some(it.event.as_ref()?.id)),
         }
     }
@@ -145,6 +154,7 @@ impl PartialEq for RenderKey {
             && self.shows_suggestion == other.shows_suggestion
             && self.banner == other.banner
             && self.decision == other.decision
+            && self.comparison == other.comparison
             && Rc::ptr_eq(&self.lesson, &other.lesson)
             && Rc::ptr_eq(&self.event_list, &other.event_list)
             && (self.playing, self.script_progress, self.digits)
@@ -199,7 +209,7 @@ fn dispatch(model: &mut Model, msg: Msg) {
     match msg {
         Msg::Tick(wall) => tick(model, wall),
         Msg::Step(direction) => seek::step(model, direction),
-        Msg::Turn(direction) => seek::go_to_turning_point(model, direction),
+        Msg::Turn(direction) => story::go_to_automatic_stop(model, direction),
         Msg::Start => seek::go_to_start(model),
         Msg::Latest => seek::go_to_latest(model),
         Msg::Seek(time) => seek::seek(model, time),
@@ -291,7 +301,7 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::Act(action) => stage::press_button(model, action),
         Msg::StartOver => guide::start_over(model, None),
         Msg::LeaveScenario => scenario::leave(model),
-        Msg::SkipToNote => notes::skip(model),
+        Msg::SkipToNote => story::go(model, Direction::Onward),
         Msg::Explain => guide::explain(model),
         Msg::Remedy(statements) => guide::apply_remedy(model, statements),
         Msg::Toggle(pane) => panes::toggle(model, pane),
@@ -340,6 +350,7 @@ fn apply_palette_input(model: &mut Model, change: palette::PaletteMsg) {
 /// Updates all derived state for the current playhead.
 fn sync_views(model: &mut Model, wall: Option<f64>) {
     lesson::sync::sync_step(model);
+    story::sync(model);
     guide::sync(model);
     screen::sync(model);
     let is_real_time = model.min_visible_flight().0 > 0;
@@ -405,6 +416,12 @@ fn changes_time_or_run(msg: &Msg) -> bool {
 }
 
 fn tick(model: &mut Model, wall: f64) {
+    if model.is_blank && !model.tracks_real_time() {
+        return;
+    }
+    if model.comparison_shown().is_some() {
+        return compare_runs::advance(model, wall);
+    }
     if let Some(goal) = model.goal {
         model.playback.playing = false;
         return continue_seek(model, goal);
@@ -416,11 +433,13 @@ fn tick(model: &mut Model, wall: f64) {
         if model.tracks_real_time() {
             return tracking::advance(model, wall);
         }
-        if model.player.checked().cluster.is_replay() {
+        if model.player.checked().cluster.is_replay() && !story::is_under_way(model) {
             return tracking::play_past(model, wall);
         }
         if !lesson::show::advance(model, wall) {
             model.playback.advance(&mut model.player, wall);
+        } else if !model.playback.playing {
+            story::arrive_at_once(model);
         }
         model.telling.age(wall);
         guide::tick(model, wall);
@@ -428,7 +447,7 @@ fn tick(model: &mut Model, wall: f64) {
     }
 }
 
-/// Handles Page Up and Page Down: moves through the lesson's steps, or else through the run's notes, or a script's lines.
+/// Handles Page Up and Page Down: moves through the lesson's steps, or else through the run's stops, or a script's lines.
 fn on_page_key(model: &mut Model, direction: Direction) {
     // A lesson or a story keeps the clicker, unless the class is guessing.
     let is_told = !matches!(model.layout().narrator, None | Some(Narrator::Card)) || model.screen.embedded;
@@ -447,8 +466,7 @@ fn on_page_key(model: &mut Model, direction: Direction) {
         (false, Direction::Onward) if has_line && model.now >= model.latest => {
             script_runner::update(model, script_runner::ScriptMsg::Next);
         }
-        (false, _) if model.guide.situation.is_some() => situation::step(model, direction),
-        (false, _) => notes::turn_page(model, direction),
+        (false, _) => story::go(model, direction),
     }
 }
 

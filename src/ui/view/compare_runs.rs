@@ -1,70 +1,130 @@
-//! The dialog that compares two runs: their first difference, both histories at the same time, and a table of
-//! results.
+//! The comparison of two runs on one clock: two rings with their logs, two Histories, or a table of results.
+
+use std::rc::Rc;
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::diagram::svg::{self, NAMES_WIDTH, Paint};
+use crate::diagram::{Sheet, Style};
 use crate::raft::Time;
+use crate::recording::Player;
+use crate::story::tallies::Tallies;
 use crate::ui::base::clock;
 use crate::ui::base::direction::Direction;
+use crate::ui::base::moment::Moment;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::compare_runs::{CompareMsg, HISTORY_SIZE, RunComparison};
+use crate::ui::state::types::compare_runs::ComparedView;
+use crate::ui::state::types::last_statement::last_event_id;
+use crate::ui::state::types::panes::Pane;
+use crate::ui::state::types::screen::Rail;
+use crate::ui::view::button::{button, send_on_click};
+use crate::ui::view::logs::Logs;
+use crate::ui::view::ring::Ring;
+use crate::ui::view::transport::reels::Clock;
+use crate::words::language::current::has_paper_words;
+use crate::words::language::{phrase, translate};
+
+/// The room after the playhead in a History, in SVG units, for the labels of the latest events.
+const MARGIN_AFTER_PLAYHEAD: i32 = 120;
 
 /// Renders the dialog's content.
 pub fn view(beside: Option<&RunComparison>, send: &Callback<Msg>) -> Html {
     let Some(beside) = beside else { return html! {} };
-    let on_click = |on_click: CompareMsg| send.reform(move |_: MouseEvent| Msg::Beside(on_click.clone()));
-    let seek = send.reform(|event: InputEvent| {
-        let slider: HtmlInputElement = event.target_unchecked_into();
-        Msg::Beside(CompareMsg::Seek(Time(slider.value_as_number() as u64 * 1_000)))
-    });
     let [left, right] = &beside.names;
-    let differs = beside.comparison.first.is_some();
     html! {
-        <div class="beside">
-            <p role="status">{ beside.comparison.sentence([left, right]) }</p>
-            <div class="both">
-                <div class="row">
-                    <button class="btn" onclick={on_click(CompareMsg::Step(Direction::Back))}>{ "Previous event" }</button>
-                    <button class="btn" onclick={on_click(CompareMsg::Step(Direction::Onward))}>{ "Next event" }</button>
-                    <button class="btn" disabled={!differs} onclick={on_click(CompareMsg::First)}>{ "First difference" }</button>
-                    <output class="clock">{ clock::seconds(beside.at) }</output>
-                    <input type="range" aria-label="Moment of both runs" min="0" max={(beside.end.0 / 1_000).to_string()}
-                        value={(beside.at.0 / 1_000).to_string()} aria-valuetext={clock::seconds(beside.at)} oninput={seek} />
+        <div class={classes!("beside", (beside.view == ComparedView::Histories).then_some("stacked"))}>
+            <h2 id="dialog-title" class="out-of-sight">{ phrase!("dialog.two_runs").text() }</h2>
+            if beside.view == ComparedView::Results {
+                <div class="compared-results" tabindex="0">
+                    <div>
+                        <p>{ beside.comparison.sentence([left, right]) }</p>
+                        if beside.comparison.first.is_some() { { button("btn", phrase!("compare.first").text(), Msg::Beside(CompareMsg::First), send) } }
+                    </div>
+                    { table(beside) }
                 </div>
-                { run_history(beside, 0) }
-                { run_history(beside, 1) }
-            </div>
-            { table(beside) }
+            } else {
+                <div class="both">{ side(beside, 0) }{ side(beside, 1) }</div>
+            }
+            { controls(beside, send) }
         </div>
     }
 }
 
-/// Renders one run's history, with the playhead at its centre once the run is long enough.
-fn run_history(beside: &RunComparison, index: usize) -> Html {
-    let ((figure, event), name, width) =
-        (&beside.figures[index], &beside.names[index], HISTORY_SIZE.0 as i32);
-    let left = (figure.position(*event, beside.at) - (width - NAMES_WIDTH) / 2).max(0);
-    let marks = svg::draw_still(
-        figure,
-        &Paint::page(&format!("beside-{index}-")),
-        (left, width),
-        (*event, beside.at),
-        "",
-    );
+fn controls(beside: &RunComparison, send: &Callback<Msg>) -> Html {
+    let seek = send.reform(|event: InputEvent| {
+        let slider: HtmlInputElement = event.target_unchecked_into();
+        Msg::Beside(CompareMsg::Seek(Time(slider.value_as_number() as u64 * 1_000)))
+    });
+    let switch = |label: &'static str, view, msg| {
+        html! { <button class="btn" aria-pressed={(beside.view == view).to_string()} onclick={send_on_click(msg, send)}>{ label }</button> }
+    };
+    let play = if beside.is_moving() { phrase!("time.pause") } else { phrase!("time.play") };
+    html! {
+        <div class="row">
+            { button("btn play", play.text(), Msg::PlayOrPause, send) }
+            { button("btn", phrase!("dock.back").text(), Msg::Page(Direction::Back), send) }
+            <button class="btn primary" autofocus=true onclick={send_on_click(Msg::Page(Direction::Onward), send)}>{ phrase!("dock.next").text() }</button>
+            <Clock now={beside.at} />
+            <input type="range" aria-label={phrase!("stage.time").text()} min="0" max={(beside.end.0 / 1_000).to_string()}
+                value={(beside.at.0 / 1_000).to_string()} aria-valuetext={clock::seconds(beside.at)} oninput={seek} />
+            { switch(phrase!("dock.history").text(), ComparedView::Histories, Msg::Toggle(Pane::History)) }
+            { switch(phrase!("compare.results").text(), ComparedView::Results, Msg::Rail(Rail::Figures)) }
+            { button("btn", phrase!("dialog.close").text(), Msg::CloseDialog, send) }
+        </div>
+    }
+}
+
+/// Draws one run's name, sentence and picture.
+fn side(beside: &RunComparison, index: usize) -> Html {
+    let player = &beside.players[index];
+    let name = translate(&beside.names[index]);
+    html! {
+        <section key={index} data-side={index.to_string()}>
+            <header>
+                <h3>{ &name }{ for beside.modified[index].iter().map(|mark| html! { <span class="modified">{ mark }</span> }) }</h3>
+                <p aria-live={if beside.is_moving() { "off" } else { "polite" }}>{ &beside.told[index] }</p>
+            </header>
+            if beside.view == ComparedView::Histories {
+                <div class="beside-lanes" tabindex="0" role="img" aria-label={name}>{ history(player, index) }</div>
+            } else {
+                { ring_and_logs(player, beside.is_moving()) }
+            }
+        </section>
+    }
+}
+
+/// Draws a cluster that can't be pressed, because a change would belong to only one of the runs.
+fn ring_and_logs(player: &Player, playing: bool) -> Html {
+    let frame = player.frame();
+    let tallies = Rc::new(Tallies::of(&frame.cluster, player.events()));
+    let plain = !has_paper_words();
+    html! {
+        <>
+            <div class="cluster" inert=true>
+                <Ring frame={frame.clone()} now={player.now()} selection={None} select={Callback::noop()} say={Callback::noop()} present=true {plain} {playing} {tallies} />
+            </div>
+            <div class="logs" inert=true><Logs moment={Moment(frame)} selection={None} {plain} send={Callback::noop()} /></div>
+        </>
+    }
+}
+
+/// Draws what has led up to the player's position.
+fn history(player: &Player, index: usize) -> Html {
+    let width = HISTORY_SIZE.0 as i32;
+    let row_distance = (HISTORY_SIZE.1 as i32 / player.timeline().lanes.len().max(1) as i32).max(26);
+    let style =
+        Style { has_paper_words: has_paper_words(), clients_at: 50, row_distance, ..Style::default() };
+    let event = last_event_id(player);
+    let sheet = Sheet::open(player, style, event, width);
+    let figure = sheet.figure();
+    let left = (figure.position(event, player.now()) + MARGIN_AFTER_PLAYHEAD + NAMES_WIDTH - width).max(0);
+    let paint = Paint::page(&format!("beside-{index}-"));
+    let marks = svg::draw_still(figure, &paint, (left, width), (event, player.now()), "");
     let picture =
         format!(r#"<svg viewBox="0 0 {width} {}" aria-hidden="true">{marks}</svg>"#, figure.extent());
-    html! {
-        <figure key={index}>
-            <figcaption>
-                <b>{ name }</b>{ " " }
-                { for beside.modified[index].iter().map(|mark| html! { <span class="modified">{ mark }</span> }) }
-                { " " }{ &beside.told[index] }
-            </figcaption>
-            <div class="beside-lanes" tabindex="0" role="img" aria-label={format!("{name}: {}", beside.told[index])}>{ Html::from_html_unchecked(picture.into()) }</div>
-        </figure>
-    }
+    Html::from_html_unchecked(picture.into())
 }
 
 fn table(beside: &RunComparison) -> Html {

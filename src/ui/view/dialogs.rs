@@ -12,6 +12,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::screen::Dialog;
 use crate::ui::state::stage::network;
 use crate::ui::state::types::layout::Sheet;
+use crate::ui::state::types::stage::StageMsg;
 use crate::ui::view::button::button;
 use crate::ui::view::console::sentence;
 use crate::ui::view::dialog_content::DialogContent;
@@ -24,6 +25,9 @@ pub use crate::ui::legacy::wrappers::{Dialogs, DialogsProps as Props};
 
 /// Draws the open dialog, if there is one.
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
+    if model.is_blank {
+        return button("blank", phrase!("dock.unblank").text(), Msg::Stage(StageMsg::Blank), send);
+    }
     let sheet = model.layout().sheet;
     let class = sheet.map(|sheet| match sheet {
         Sheet::Library(_) => "library",
@@ -91,7 +95,7 @@ fn content(sheet: Sheet, dialog: Dialog, model: &Model, send: &Callback<Msg>) ->
             phrase!("top.menu"),
             main_menu::view(dialog, model.screen.look, network::is_offered(model), send),
         ),
-        Sheet::Comparison => (phrase!("dialog.two_runs"), compare_runs::view(model.beside.as_deref(), send)),
+        Sheet::Comparison => return compare_runs::view(model.beside.as_deref(), send),
         Sheet::Share => {
             let has_own_link = model.learning.link.is_some() || model.guide.unmodified_scenario().is_some();
             let exports = share::exports(dialog == Dialog::Picture, send);

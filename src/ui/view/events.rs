@@ -18,6 +18,7 @@ use crate::ui::state::find::event_list::kind::Kind;
 use crate::ui::state::find::event_list::{EventList, EventListMsg, ListedRow, RowPosition, ScanStatus};
 use crate::ui::state::msg::Msg;
 use crate::words::Weight;
+use crate::words::language::phrase;
 
 #[derive(Properties)]
 pub struct Props {
@@ -133,7 +134,7 @@ fn event_row(row: &ListedRow, send: &Callback<Msg>) -> Html {
 fn delete_note_button(row: &ListedRow, send: &Callback<Msg>) -> Html {
     let event = row.event;
     let forget = send.reform(move |_: MouseEvent| Msg::List(EventListMsg::Forget(event)));
-    html! { <button class="forget" aria-label={format!("Delete this note: {}", row.text)} title="Delete this note" onclick={forget}>{ icons::close() }</button> }
+    html! { <button class="forget" aria-label={format!("{}: {}", phrase!("captions.delete"), row.text)} title={phrase!("captions.delete").text()} onclick={forget}>{ icons::close() }</button> }
 }
 
 /// Returns a callback that writes a control's value into the filter.
@@ -228,8 +229,8 @@ fn note_form(send: &Callback<Msg>) -> Html {
     });
     html! {
         <form class="note-line" {onsubmit}>
-            <input id={NOTE_FIELD_ID} type="text" aria-label="A note on this moment" placeholder="A note on this moment" maxlength="300" autocomplete="off" />
-            <button class="btn">{ "Add note" }</button>
+            <input id={NOTE_FIELD_ID} type="text" aria-label={phrase!("captions.field").text()} placeholder={phrase!("captions.field").text()} maxlength="300" autocomplete="off" />
+            <button class="btn">{ phrase!("captions.add").text() }</button>
         </form>
     }
 }

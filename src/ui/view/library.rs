@@ -1,5 +1,7 @@
 //! The library: everything that can be opened, in five tabs.
 
+mod playlist;
+
 use yew::prelude::*;
 
 use crate::ui::state::model::Model;
@@ -26,7 +28,9 @@ pub(super) fn view(shelf: Shelf, model: &Model, send: &Callback<Msg>) -> Html {
         (Shelf::Scenarios, _) => scenarios::all(send),
         (Shelf::Lessons, _) => list::view(list::lessons, learning, send),
         (Shelf::Challenges, _) => list::view(list::challenges, learning, send),
-        (Shelf::Runs, _) => runs::view(&model.runs, send),
+        (Shelf::Runs, _) => {
+            html! { <div class="saved-runs">{ runs::view(&model.runs, send) }{ playlist::view(model, send) }</div> }
+        }
         (Shelf::Teaching, Some(results)) => results::view(learning, results, send),
         (Shelf::Teaching, None) => list::view(list::teaching, learning, send),
     };

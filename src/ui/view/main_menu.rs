@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use crate::ui::state::msg::{Msg, UserAction};
 use crate::ui::state::screen::{Dialog, Preferences};
+use crate::ui::state::types::event_list::EventListMsg;
 use crate::ui::state::types::layout::{Shelf, Tool};
 use crate::ui::state::types::sharing::ShareMsg;
 use crate::ui::state::types::stage::StageMsg;
@@ -25,6 +26,7 @@ pub(crate) fn view(dialog: Dialog, look: Preferences, can_edit_logs: bool, send:
         (phrase!("top.search"), Msg::Show(Dialog::Palette)),
         (phrase!("top.saved_runs"), library(Shelf::Runs)),
         (phrase!("seat.add"), Msg::Do(UserAction::AddServer)),
+        (phrase!("captions.add"), Msg::List(EventListMsg::Write)),
     ];
     let tools = Tool::ALL.into_iter().filter(|tool| can_edit_logs || *tool != Tool::Editor);
     html! {

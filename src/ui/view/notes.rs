@@ -176,8 +176,7 @@ fn request_for_key(event: &KeyboardEvent) -> Option<PresenterMsg> {
     }
     let msg = match &*event.key().to_lowercase() {
         "pagedown" | "n" | "arrowright" => PresenterMsg::Next,
-        "pageup" | "b" | "arrowleft" => PresenterMsg::Back,
-        "." => PresenterMsg::PlayOrPause,
+        "pageup" | "arrowleft" => PresenterMsg::Back,
         _ => return None,
     };
     event.prevent_default();

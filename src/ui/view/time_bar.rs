@@ -6,10 +6,12 @@ use yew::prelude::*;
 
 use crate::ui::draw::icons::{self, OutlineIcon};
 use crate::ui::state::guide;
+use crate::ui::state::keys::tooltip;
 use crate::ui::state::live::banner::Banner;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::screen::Dialog;
+use crate::ui::state::types::event_list::EventListMsg;
 use crate::ui::state::types::layout::{Host, Layout, Picture, Tool};
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::stage::StageMsg;
@@ -22,6 +24,8 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let layout = model.layout();
     let playback = &model.playback;
     let has_run = layout.picture != Picture::Puzzle;
+    let is_own_run = model.learning.link.is_none() && !model.guide.is_prepared() && model.live.is_none();
+    let offers_caption = !playback.playing && is_own_run && has_run && layout.host == Host::Page;
     let shows_whole_run = !playback.playing || layout.picture == Picture::History || model.screen.has_strip;
     html! {
         <section class="time" aria-label={phrase!("stage.time").text()}>
@@ -33,10 +37,22 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
                 }
                 if has_run && shows_whole_run { { overview::view(model, send) } }
                 if has_run && guide::awaits_play(model) { <div class="play-hint" data-announce=""><p>{ phrase!("time.awaits_play").text() }</p></div> }
+                if offers_caption { { caption_button(send) } }
                 <Dock {layout} send={send.clone()} />
                 if layout.host == Host::Embedded { { embed::full_page_link() } }
             </div>
         </section>
+    }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn caption_button(send: &Callback<Msg>) -> Html {
+    let msg = Msg::List(EventListMsg::Write);
+    let title = tooltip(phrase!("captions.add").text(), &msg);
+    html! {
+        <button class="btn plain spare add-caption" {title} onclick={send_on_click(msg, send)}>
+            { OutlineIcon::PENCIL.view() }<span>{ phrase!("captions.short").text() }</span>
+        </button>
     }
 }
 

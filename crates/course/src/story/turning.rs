@@ -1,15 +1,17 @@
 //! Turning points: the moments of a run that a teacher would talk about.
 //!
-//! The button *Next turning point* and the presenter's clicker stop at turning points, and the History's outline draws
+//! A run without captions has a [stop](stops) at each turning point, and the History's outline draws
 //! the messages that cause them. A heartbeat, a disk write or a single acknowledgement of an entry is not a turning
 //! point.
 
+pub mod stops;
+
 use crate::check::CheckedCluster;
+use crate::raft::ServerId;
 use crate::raft::log::Payload;
 use crate::raft::message::Message;
 use crate::raft::note::{CommittedBy, Denial, Note};
 use crate::raft::server::{Effect, Role};
-use crate::raft::{ServerId, Time};
 use crate::recording::Player;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, EventId, Trigger};
@@ -117,21 +119,8 @@ fn is_vote_answer(message: &Message) -> bool {
     matches!(message, Message::RequestVoteReply(_) | Message::PreVoteReply(_))
 }
 
-/// Plays on to the next turning point, but not beyond the time `end`. Returns whether there was one.
-pub fn play_to_next(player: &mut Player, end: Time) -> bool {
-    for _ in 0..MAX_SEARCHED_EVENTS {
-        if player.next_at().is_none_or(|at| at > end) || !player.step() {
-            break;
-        }
-        if player.events().last().is_some_and(|event| is_turning_point(event, player.checked())) {
-            return true;
-        }
-    }
-    false
-}
-
 /// Returns the latest turning point before the player's current position; `None` if there is none.
-pub fn find_previous(player: &Player) -> Option<EventId> {
+fn find_previous(player: &Player) -> Option<EventId> {
     let latest = player.events().last()?;
     // If the latest event happened just now, skip it, or going back from a turning point would stay there. If time has
     // passed since that event, the search includes it.
@@ -152,55 +141,4 @@ pub fn find_previous(player: &Player) -> Option<EventId> {
     // The search gives up after `MAX_SEARCHED_EVENTS` events. For the time before those, use the turning points that
     // the timeline has recorded, which are only the most important ones.
     player.timeline().turns_before(EventId(end + 1)).next().map(|turn| turn.event)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::recording::Recording;
-    use crate::words;
-
-    /// Returns the caption of each turning point of a script's run.
-    fn captions(script: &str) -> Vec<String> {
-        let (recording, end) = Recording::of_text(script).unwrap();
-        let (mut player, mut stops) = (Player::open(recording).unwrap(), Vec::new());
-        while play_to_next(&mut player, end) {
-            stops.extend(player.events().last().cloned());
-        }
-        for pair in stops.windows(2) {
-            player.seek_event(pair[1].id);
-            assert_eq!(find_previous(&player), Some(pair[0].id), "going back is the opposite of going on");
-        }
-        stops.iter().map(|event| words::caption(event).text).collect()
-    }
-
-    #[track_caller]
-    fn assert_stops(script: &str, expected: &[&str]) {
-        let stops = captions(script);
-        assert!(stops.len() == expected.len(), "{stops:#?}");
-        assert!(stops.iter().zip(expected).all(|(stop, words)| stop.contains(words)), "{stops:#?}");
-    }
-
-    #[test]
-    fn an_election_and_a_write_stop_at_what_a_teacher_talks_about() {
-        assert_stops(
-            "cluster 5\ntimeout S1\nrun 2s\nSET x 1\nrun 1s",
-            &[
-                "timer",
-                "2 of the 3",
-                "leads term 1",
-                "up to index 1",
-                "entry 2",
-                "up to index 2",
-                "has its answer",
-                "learns from S1",
-            ],
-        );
-    }
-
-    #[test]
-    fn a_split_vote_stops_when_each_candidate_has_its_last_answer() {
-        let split = "cluster 4\nset timers=off fsync=0ms\ntimeout S1\ntimeout S4\ndeliver S1 -> S2\ndeliver S4 -> S3\nsettle";
-        assert_eq!(captions(split).len(), 2 + 2 + 2, "{:#?}", captions(split));
-    }
 }

@@ -87,7 +87,14 @@ impl Link {
 
     /// Encodes the link as a URL fragment that includes the core version and the run's digests.
     pub fn encode_with(&self, origin: &Origin) -> String {
-        let first = opening::write(self.now, self.options, &self.view);
+        self.encode_named(origin, None)
+    }
+
+    /// Works like [`encode_with`](Link::encode_with), and also stores the run's name.
+    #[doc(hidden)] // internal
+    pub fn encode_named(&self, origin: &Origin, name: Option<&str>) -> String {
+        let mut first = opening::write(self.now, self.options, &self.view);
+        first.extend(name.map(opening::write_name));
         // The default origin need not be written.
         let comment = if *origin == Origin::default() { String::new() } else { origin.comment() };
         let text = format!("{first}\n{comment}{}", self.recording.to_script(self.end));
@@ -110,6 +117,17 @@ impl Link {
     /// # Errors
     /// If the text holds no valid link.
     pub fn decode_with_origin(text: &str) -> Result<(Link, Origin), LinkError> {
+        read(&Link::unpack(text)?)
+    }
+
+    /// Returns the name of the run in a link; `None` if the link has no name or is invalid.
+    #[doc(hidden)] // internal
+    pub fn decode_name(text: &str) -> Option<String> {
+        opening::read_name(Link::unpack(text).ok()?.lines().next()?)
+    }
+
+    /// Returns the text that a link holds.
+    fn unpack(text: &str) -> Result<String, LinkError> {
         let pasted = pasted::find_base64(text);
         let is_marked = pasted.is_some();
         let coded = pasted.as_deref().unwrap_or_else(|| text.trim());
@@ -132,8 +150,7 @@ impl Link {
                     _ => LinkError::Altered,
                 }
             })?;
-        let text = String::from_utf8(text).map_err(|_| LinkError::Altered)?;
-        read(&text)
+        String::from_utf8(text).map_err(|_| LinkError::Altered)
     }
 }
 

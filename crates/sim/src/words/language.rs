@@ -26,7 +26,10 @@ use std::sync::LazyLock;
 use crate::raft::rules::Rule;
 
 /// The names of phrases that were removed from English. A translation that still has these phrases stays valid.
-const RETIRED_PHRASES: [&str; 95] = [
+const RETIRED_PHRASES: [&str; 98] = [
+    "notes.title",
+    "task.youve_left",
+    "task.off_the_way",
     "script.case",
     "puzzle.stop_presenting",
     "puzzle.onward",
@@ -191,6 +194,8 @@ pub use ParseError as Misread;
 
 /// The beginning of the names of the scenarios' phrases.
 const SCENARIO_PREFIX: &str = "scenario.";
+/// The same for the captions of situations, which a first visit doesn't load.
+const SITUATION_PREFIX: &str = "situation.";
 
 const FIRST_ENGLISH_FILE: &str = include_str!("languages/english-first.txt");
 const STAGE_ENGLISH_FILE: &str = include_str!("languages/english.txt");
@@ -295,14 +300,19 @@ impl Language {
     /// Runs and links store a note as English text, so that is what a phrase is found by.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn translate_scenario<'a>(&'a self, english: &'a str) -> &'a str {
-        let later = STAGE_ENGLISH.phrases.range(SCENARIO_PREFIX.to_string()..);
-        let mut phrases = later.take_while(|(name, _)| name.starts_with(SCENARIO_PREFIX));
-        let found = phrases.find(|(_, parts)| matches!(&parts[..], [Part::Text(text)] if text == english));
-        let name = found.map_or_else(|| note_name(english), |(name, _)| name.clone());
+        let name = STAGE_ENGLISH.find_name(SCENARIO_PREFIX, english).unwrap_or_else(|| caption_name(english));
         match self.parts(&name) {
             Some([Part::Text(text)]) => text,
             _ => english,
         }
+    }
+
+    /// Returns the name of the phrase that begins with `prefix` and has exactly this text.
+    fn find_name(&self, prefix: &str, wanted: &str) -> Option<String> {
+        let later = self.phrases.range(prefix.to_string()..);
+        let mut phrases = later.take_while(|(name, _)| name.starts_with(prefix));
+        let found = phrases.find(|(_, parts)| matches!(&parts[..], [Part::Text(text)] if text == wanted));
+        found.map(|(name, _)| name.clone())
     }
 
     fn render_slot(&self, slot: Option<&Slot>, has_paper_words: bool) -> String {
@@ -361,6 +371,12 @@ impl Phrase {
 pub fn scenario_text(english: &str) -> &str {
     let is_changed = current::translation().is_some() || current::has_paper_words();
     if is_changed { Language::current().translate_scenario(english) } else { english }
+}
+
+/// Returns the name of the phrase for a caption of a situation or a lesson.
+#[inline(never)] // Keeps these phrases out of what a first visit loads.
+fn caption_name(english: &str) -> String {
+    LATER_ENGLISH.find_name(SITUATION_PREFIX, english).unwrap_or_else(|| note_name(english))
 }
 
 /// Returns the name under which the page finds the translation of a note in a lesson's script.

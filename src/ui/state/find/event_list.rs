@@ -40,6 +40,7 @@ pub fn update(model: &mut Model, browse: EventListMsg) {
         EventListMsg::Note(text) => pause_and_add(model, text.trim()),
         EventListMsg::Forget(event) => notes::delete(model, event),
         EventListMsg::Write => {
+            seek::pause_to_look(model);
             model.screen.open_tool(Tool::Events);
             model.errands.push(SideEffect::FocusNote);
         }

@@ -5,7 +5,8 @@ use std::rc::Rc;
 use crate::lesson::stage::begins_new_run;
 use crate::recording::Player;
 use crate::recording::link::locks::Lock;
-use crate::ui::state::lesson::answers;
+use crate::story::turning::stops::moment_of;
+use crate::ui::base::direction::Direction;
 use crate::ui::state::lesson::data::{self, Lesson, Part, Sheet};
 use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::lesson::link::Link;
@@ -18,11 +19,12 @@ use crate::ui::state::lesson::show::{self, Stretch};
 use crate::ui::state::lesson::stage::{self, StagedRun};
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::lesson::{LessonState, plan, state_mut};
+use crate::ui::state::lesson::{answers, homework};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::assignment;
 use crate::ui::state::run::runs::autosave;
-use crate::ui::state::time::seek;
+use crate::ui::state::time::{notes, seek};
 
 /// Handles a message for the open lesson or challenge.
 pub fn step(model: &mut Model, learn: LessonMsg) {
@@ -30,6 +32,8 @@ pub fn step(model: &mut Model, learn: LessonMsg) {
         _ if model.learning.lesson.is_none() && model.learning.sheet.is_none() => show_list(model),
         LessonMsg::Next
             if (model.screen.present || model.learning.plan.is_some()) && advance_within_step(model) => {}
+        LessonMsg::Back
+            if (model.screen.present || model.learning.plan.is_some()) && go_back_within_step(model) => {}
         LessonMsg::Next if let Some(plan) = model.learning.plan => {
             plan::next_stop(plan).into_iter().for_each(|link| open(model, link));
         }
@@ -93,7 +97,7 @@ fn advance_within_step(model: &mut Model) -> bool {
     let is_unsolved =
         model.learning.task().is_some() && at.reached.is_none() && at.solution != SolutionState::Played;
     match show::is_under_way(model) {
-        true if model.playback.playing => show::finish(model),
+        true if model.playback.playing => show::play_on(model, None),
         true => model.playback.playing = true,
         false if asks && model.learning.at.answer == AnswerState::Open => reveal_answer(model),
         false if is_unsolved && !model.locks.has(Lock::Solutions) => {
@@ -103,6 +107,23 @@ fn advance_within_step(model: &mut Model) -> bool {
         false => return false,
     }
     true
+}
+
+/// Undoes one press of a presenter's clicker: goes to the note before, or hides the answer or the solution. Returns
+/// `false` at the step's first stop.
+fn go_back_within_step(model: &mut Model) -> bool {
+    let Some(begin) = model.stretch.as_ref().map(|stretch| stretch.begin) else { return false };
+    if let Some(cue) = notes::find(model, Direction::Back).filter(|cue| *cue > begin) {
+        seek::go_to_event(model, moment_of(cue));
+        return true;
+    }
+    let at = &mut state_mut(model).at;
+    let is_revealed = at.answer != AnswerState::Open || at.solution == SolutionState::Played;
+    if is_revealed {
+        *at = StepState { step: at.step, ..StepState::default() };
+        load_step_run(model, false);
+    }
+    is_revealed
 }
 
 /// Plays the answer to the open question. Servers that were picked count as the room's answer.
@@ -212,7 +233,10 @@ pub(crate) fn update_address(model: &mut Model) {
     learning.plan.iter_mut().for_each(|plan| plan.move_to(&link));
     let plan = learning.plan.map(|plan| format!("#plan={}", plan.minutes));
     let parcel = model.drafts.as_ref().and_then(|drafts| drafts.received_link.clone());
-    let fragment = parcel.or(plan).map_or_else(|| link.fragment(), |first| link.append_to(&first));
+    let fragment = parcel
+        .or(plan)
+        .or_else(|| homework::fragment(&model.learning))
+        .map_or_else(|| link.fragment(), |first| link.append_to(&first));
     let address = assignment::append_locks(&fragment, model.locks);
     model.errands.push(SideEffect::Learn(LessonEffect::Address(address)));
 }

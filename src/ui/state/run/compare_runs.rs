@@ -1,29 +1,29 @@
 //! Compares the open run with another branch, or with a copy that has a different setting, rule or seed.
 
+mod clock;
+
 use std::mem::discriminant;
 use std::rc::Rc;
 
 use crate::compare::{self};
-use crate::diagram::{Figure, Sheet, Style};
-use crate::raft::Time;
 use crate::raft::rules::Rule;
-use crate::recording::{Player, Recording};
+use crate::raft::{Micros, Time};
+use crate::recording::Recording;
 use crate::script::{self, Line};
-use crate::sim::event::EventId;
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
-use crate::ui::base::direction::Direction;
 use crate::ui::state::model::Model;
+use crate::ui::state::types::compare_runs::ComparedView;
 use crate::ui::state::types::screen::Dialog;
 use crate::words;
-use crate::words::language::current::has_paper_words;
 
+pub(crate) use crate::ui::state::run::compare_runs::clock::{advance, intercept};
 pub use crate::ui::state::types::compare_runs::{CompareMsg, RunComparison};
 
 const MAX_COMPARED_EVENTS: usize = 300_000;
 
-/// How far the runs are played beyond the playhead, in microseconds.
-const HALF_WINDOW: u64 = 200_000;
+/// How far simulated runs are at least played beyond their last statement, so that its effect can be compared.
+const MIN_AFTERMATH: Micros = Micros::millis(1_000);
 
 /// Applies a user action to the comparison.
 pub fn update(model: &mut Model, msg: CompareMsg) {
@@ -40,7 +40,7 @@ pub fn update(model: &mut Model, msg: CompareMsg) {
                 Err(why) => model.said_beside = why,
             }
         }
-        CompareMsg::Step(_) | CompareMsg::Seek(_) | CompareMsg::First => move_playhead(model, &msg),
+        CompareMsg::Step(_) | CompareMsg::Seek(_) | CompareMsg::First => clock::move_playhead(model, &msg),
     }
 }
 
@@ -103,7 +103,11 @@ fn remove_rules(statement: &mut Statement, mended: &[Rule]) -> bool {
 
 fn start_comparison(model: &mut Model, name: String, other: &Recording, latest: Time) {
     let own = model.player.recording();
-    let until = model.latest.min(latest);
+    let last_statement = own.acts.iter().chain(other.acts.iter()).map(|act| act.at).max().unwrap_or_default();
+    let until = match own.is_real() {
+        true => model.latest.min(latest),
+        false => model.latest.max(latest).max(last_statement + MIN_AFTERMATH),
+    };
     let found = compare::recordings((own, until), (other, until), MAX_COMPARED_EVENTS);
     let mut beside = model.player.clone();
     let players = beside.switch_recording(other.clone()).map(|()| [model.player.clone(), beside]);
@@ -113,12 +117,15 @@ fn start_comparison(model: &mut Model, name: String, other: &Recording, latest: 
             let mut beside = RunComparison {
                 names: [model.branches.name().to_string(), name],
                 players,
-                end: model.latest.max(latest),
+                end: model.latest.max(latest).max(until),
                 until,
                 at,
                 comparison,
                 pictures: Default::default(),
-                figures: Default::default(),
+                view: if model.shows_history() { ComparedView::Histories } else { ComparedView::Rings },
+                leg: None,
+                plays_on: false,
+                edition: 0,
                 told: Default::default(),
                 modified: [own, other].map(broken_rules_label),
             };
@@ -137,53 +144,5 @@ fn broken_rules_label(recording: &Recording) -> Option<String> {
     words::modified(recording.ever_broken())
 }
 
-fn move_playhead(model: &mut Model, msg: &CompareMsg) {
-    let Some(beside) = model.beside.as_mut().map(Rc::make_mut) else { return };
-    let at = match msg {
-        CompareMsg::Seek(at) => *at,
-        CompareMsg::First => beside.comparison.first.as_ref().map_or(beside.end, |first| first.at),
-        CompareMsg::Step(Direction::Onward) => beside.next().unwrap_or(beside.end),
-        _ => beside.previous(),
-    };
-    beside.seek(at.min(beside.end));
-}
-
-impl RunComparison {
-    /// Returns the time of the next event in either run.
-    pub(crate) fn next(&self) -> Option<Time> {
-        let later = |player: &Player| player.events().iter().map(|event| event.at).find(|at| *at > self.at);
-        self.players.iter().filter_map(|player| later(player).or(player.next_at())).min()
-    }
-
-    /// Returns the time of the previous event in either run.
-    pub(crate) fn previous(&self) -> Time {
-        let before = self.players.iter().flat_map(|player| player.events()).map(|event| event.at);
-        before.filter(|at| *at < self.at).max().unwrap_or(Time(0))
-    }
-
-    pub(crate) fn seek(&mut self, at: Time) {
-        self.at = at;
-        self.players.iter_mut().for_each(|player| player.seek(Time(at.0 + HALF_WINDOW)));
-        for (index, player) in self.players.iter().enumerate() {
-            let latest = player.events().iter().rev().find(|event| event.at <= at);
-            self.figures[index] = lay_out(player, latest.map_or(EventId(0), |event| event.id), at);
-            self.told[index] = latest.map_or(String::new(), |event| words::caption(event).text);
-        }
-    }
-}
-
-/// The size of one run's diagram in SVG units: its width, with the playhead at the centre, and the minimum total height
-/// of its rows.
+/// The size of one run's diagram in SVG units: its width, and the minimum total height of its rows.
 pub const HISTORY_SIZE: (f64, f64) = (900.0, 150.0);
-
-/// Lays out the part of a run before and after the time `at`. `event` is the run's latest event at that time.
-fn lay_out(player: &Player, event: EventId, at: Time) -> (Rc<Figure>, EventId) {
-    let (half, rows) = (HISTORY_SIZE.0 as i32 / 2, player.timeline().lanes.len().max(1) as i32);
-    let row_distance = (HISTORY_SIZE.1 as i32 / rows).max(26);
-    let style =
-        Style { has_paper_words: has_paper_words(), clients_at: 50, row_distance, ..Style::default() };
-    let mut sheet = Sheet::open(player, style, event, half);
-    let playhead = sheet.figure().position(event, at);
-    sheet.fill_until(player, playhead + half);
-    (Rc::new(sheet.figure().crop(playhead - half, playhead + half)), event)
-}

@@ -3,6 +3,7 @@
 
 pub(crate) mod autosave;
 pub(crate) mod opening;
+pub(crate) mod playlist;
 
 use std::rc::Rc;
 
@@ -107,6 +108,7 @@ fn rename(model: &mut Model, name: &str) {
     let name = model.runs.unique_name(name);
     let old = std::mem::replace(&mut model.runs.name, name);
     model.branches.renamed(&old, &model.runs.name);
+    model.playlist.rename(&old, &model.runs.name);
     if needs_saving(model) {
         model.errands.push(SideEffect::RenameRun(old));
     }
@@ -114,6 +116,7 @@ fn rename(model: &mut Model, name: &str) {
 
 fn delete(model: &mut Model, name: String) {
     model.runs.said = format!("{name} is deleted.");
+    model.playlist.remove(&name);
     if name == model.runs.name {
         model.runs.trouble = None;
         start_new_run(model, Model::first_setup());

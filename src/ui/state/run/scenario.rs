@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use crate::examples::Example;
 use crate::examples::scenarios::Scenario;
 use crate::recording::{Player, Recording};
 use crate::sim::statement::Statement;
@@ -75,14 +76,23 @@ pub(crate) fn open(model: &mut Model, id: &str) {
     sync_with_player(model);
 }
 
+/// Replaces the run with a fresh copy of a situation, paused at its beginning.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn open_situation(model: &mut Model, example: &'static Example) {
+    let (recording, end) = Recording::of_text(example.script).expect("a test opens every situation");
+    model.begin_with(Player::open(recording).expect("a test opens every situation"));
+    restore_playhead(model, BEGINNING, end);
+    model.playback.choose_pause();
+    model.guide.situation = Some(example);
+    notes::show_as_story(model);
+    sync_with_player(model);
+}
+
 /// Opens an ending of Figure 8 at the last note that both endings share.
 pub(crate) fn visit_ending(model: &mut Model, id: &str) {
     visit(model, id);
     if model.guide.unmodified_scenario().is_some_and(|open| open.id == id) {
         notes::go_to_number(model, SHARED_FIGURE_8_NOTES);
-        model.playback.playing = true;
-        model.playback.is_scenario = true;
-        model.playback.wait_at_note(&model.player);
     }
 }
 

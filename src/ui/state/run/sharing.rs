@@ -1,7 +1,5 @@
 //! Creates and opens links that contain a whole run.
 
-use std::rc::Rc;
-
 use crate::lesson::course::Files;
 use crate::lesson::parcel;
 use crate::recording::link::locks::{Lock, Locks};
@@ -99,6 +97,7 @@ fn update_link(model: &mut Model) {
     let lesson =
         own.clone().and_then(Result::ok).or_else(|| model.learning.link.as_ref().map(Goal::fragment));
     let lesson = model.puzzles.as_ref().map(|puzzles| puzzles.fragment()).or(lesson);
+    let lesson = lesson::homework::fragment(&model.learning).or(lesson);
     let named = lesson.or_else(|| model.guide.unmodified_scenario().map(|scenario| scenario.fragment()));
     model.sharing.fragment = match named.filter(|_| model.sharing.of_lesson) {
         Some(fragment) => assignment::append_locks(&fragment, model.sharing.options.locks),
@@ -131,7 +130,8 @@ fn run_fragment(model: &Model) -> String {
         false => (opening_moment(model), View::default()),
     };
     let (recording, options) = (model.player.recording().clone(), model.sharing.options);
-    Link { recording, end: model.latest, now, options, view }.encode_with(&model.player.origin())
+    let name = notes::exist(model).then_some(model.runs.name.as_str());
+    Link { recording, end: model.latest, now, options, view }.encode_named(&model.player.origin(), name)
 }
 
 /// Captures the current speed, caption and selection.
@@ -190,6 +190,7 @@ pub fn open(model: &mut Model, fragment: &str) {
         return lesson::update(model, learn);
     }
     if let Some(link) = Goal::read(fragment) {
+        lesson::homework::begin(model, fragment);
         lesson::open(model, link);
         return assignment::lock(model, assignment::parse_locks(fragment));
     }
@@ -201,7 +202,7 @@ pub fn open(model: &mut Model, fragment: &str) {
         return;
     }
     match Link::decode_with_origin(fragment) {
-        Ok((link, origin)) => open_link(model, link, origin),
+        Ok((link, origin)) => open_link(model, link, origin, Link::decode_name(fragment)),
         Err(why) => show_error(model, why.to_string()),
     }
 }
@@ -230,7 +231,12 @@ fn open_script(model: &mut Model, script: ScriptLink) -> Result<(), String> {
     Ok(())
 }
 
-fn open_link(model: &mut Model, Link { recording, end, now, options, view }: Link, origin: Origin) {
+fn open_link(
+    model: &mut Model,
+    Link { recording, end, now, options, view }: Link,
+    origin: Origin,
+    name: Option<String>,
+) {
     let kept = SavedRun { recording, end, now, branches: Default::default(), stop: None };
     if !runs::may_leave(model) {
         let why = model.runs.said.clone();
@@ -238,17 +244,16 @@ fn open_link(model: &mut Model, Link { recording, end, now, options, view }: Lin
     }
     match branches::replace_run(model, |model| loading::open_recording(model, kept, origin)) {
         Ok(()) => {
-            model.runs.name = model.runs.unique_name(phrase!("share.shared_run").text());
+            model.runs.name =
+                model.runs.unique_name(name.as_deref().unwrap_or(phrase!("share.shared_run").text()));
             model.screen.dialog = None;
-            restore_view(model, &view);
-            let has_notes = notes::slide(model).count > 0;
+            let has_notes = notes::exist(model);
             if has_notes {
-                // The answers under the field would give later notes away.
-                Rc::make_mut(&mut model.talk).clear();
+                notes::show_as_story(model);
             }
+            restore_view(model, &view);
             model.playback.playing = options.playing;
-            (model.guide.shows_notes, model.guide.shows_events) =
-                (has_notes, !options.playing && !has_notes && view.told.is_some());
+            model.guide.shows_events = !options.playing && !has_notes && view.told.is_some();
             apply_options(model, options);
         }
         Err(why) => show_error(model, phrase!("share.unplayable", why = why.to_string()).to_string()),

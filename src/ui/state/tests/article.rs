@@ -73,6 +73,7 @@ fn a_script_that_is_too_long_or_too_much_work_is_refused() {
 #[test]
 fn the_clicker_goes_on_to_the_article_when_no_note_is_left() {
     let mut model = script("run 1s\nnote \"a\"\nrun 1s\nnote \"b\"\nrun 1s");
+    model.playback.still = true;
     let mut passed_on = |msg: Msg| {
         model.article.outbox.clear();
         update(&mut model, msg);

@@ -84,10 +84,11 @@ fn why_waits_until_another_tool_opens() {
 #[test]
 fn the_list_the_buttons_and_the_clicker_go_through_the_same_stops() {
     for open in
-        [Msg::Runs(RunsMsg::Scenario("figure-8")), stops::open_situation(&crate::examples::EXAMPLES[2])]
+        [Msg::Runs(RunsMsg::Scenario("figure-8")), stops::open_situation(&crate::examples::EXAMPLES[1])]
     {
         let mut model = new_model();
         update(&mut model, open);
+        model.playback.still = true;
         assert_eq!(model.layout().narrator, Some(Narrator::Notes));
         let mut go = |msg: Option<Msg>, stop: usize| {
             update(&mut model, msg.unwrap());

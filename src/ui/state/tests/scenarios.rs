@@ -63,25 +63,15 @@ fn an_unknown_scenario_is_named() {
 }
 
 #[test]
-fn the_clicker_goes_from_note_to_note() {
-    use Direction::{Back, Onward};
-    let mut model = open_fragment("#scenario=figure-8");
-    let numbers = [Onward, Onward, Onward, Onward, Back, Back].map(|direction| {
-        update(&mut model, Msg::Page(direction));
-        slide(&model).number
-    });
-    assert_eq!(numbers, [1, 2, 3, 4, 3, 2]);
-}
-
-#[test]
 fn without_notes_the_clicker_goes_to_turning_points() {
     let mut model = new_model();
-    // A timeout, the first vote, and the vote that makes a majority.
-    let leaders = [(); 3].map(|()| {
+    model.playback.still = true;
+    // A timeout, the requests in flight, the first vote, and the vote that makes a majority.
+    let leaders = [(); 4].map(|()| {
         update(&mut model, Msg::Page(Direction::Onward));
         has_leader(&model)
     });
-    assert_eq!(leaders, [false, false, true]);
+    assert_eq!(leaders, [false, false, false, true]);
 }
 
 #[test]
@@ -89,6 +79,7 @@ fn a_changed_scenario_has_a_way_back_and_its_script_is_not_the_users_doing() {
     use crate::ui::base::direction::Direction;
     use crate::ui::state::{guide, stage::faults};
     let mut model = open_fragment("#scenario=figure-8");
+    model.playback.still = true;
     for _ in 0..5 {
         update(&mut model, Msg::Page(Direction::Onward));
     }

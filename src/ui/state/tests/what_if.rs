@@ -8,7 +8,7 @@ use crate::story::Action;
 use crate::ui::state::find::palette::PaletteMsg;
 use crate::ui::state::guide::awaits_play;
 use crate::ui::state::run::runs::{self, RunsMsg, SavedRunInfo};
-use crate::ui::state::run::{situation, starting_logs};
+use crate::ui::state::run::starting_logs;
 use crate::ui::state::stage::network::{self, Choice};
 use crate::ui::state::stage::{faults, repair};
 use crate::ui::state::time::notes::slide;
@@ -276,9 +276,10 @@ fn every_situation_opens_at_its_beginning_and_steps_both_ways() {
         let mut model = new_model();
         open_situation(&mut model, example.title);
         assert!(model.player.events().is_empty() && !model.playback.playing && !runs::needs_saving(&model));
-        let (_, count) = situation::progress(&model);
+        model.playback.still = true;
+        let count = slide(&model).count;
         (0..count).for_each(|_| send(&mut model, StageMsg::Step(Direction::Onward)));
-        assert_eq!((situation::progress(&model).0, model.now), (count, model.latest), "{}", example.title);
+        assert_eq!((slide(&model).number, model.now), (count, model.latest), "{}", example.title);
         (0..count).for_each(|_| send(&mut model, StageMsg::Step(Direction::Back)));
         assert!(model.player.events().is_empty(), "{}", example.title);
     }
@@ -300,11 +301,8 @@ fn another_candidate_can_stand_in_figure_7_and_the_situation_opens_fresh_again()
 fn a_repair_that_jumped_can_be_watched_again_entry_by_entry() {
     let mut model = new_model();
     open_situation(&mut model, "Figure 7");
-    update(&mut model, Msg::PlayOrPause);
-    play_until(&mut model, |model| !model.playback.playing);
-    assert!(has_leader(&model) && model.now == model.latest, "it stops where its text holds");
-    update(&mut model, Msg::PlayOrPause);
-    play_until(&mut model, repair::is_offered);
+    send(&mut model, StageMsg::GoToStop(3));
+    assert!(repair::is_offered(&model));
     send(&mut model, StageMsg::RepairByEntry);
     let next_index = |model: &Model| {
         let leader = &model.frame.cluster.machines[&ServerId(1)].host.as_ref().unwrap().server;
@@ -328,8 +326,8 @@ fn figure_8_changes_its_ending_at_picture_c_and_steps_back() {
     assert_eq!(model.screen.panel, Panel::Logs);
     send(&mut model, StageMsg::OpenEnding("figure-8-e"));
     assert!(slide(&model).text.unwrap().starts_with("(c)"));
-    (0..2).for_each(|_| _ = update(&mut model, Msg::SkipToNote));
-    assert!(slide(&model).text.unwrap().starts_with("(e)") && model.playback.playing);
+    (0..4).for_each(|_| _ = update(&mut model, Msg::SkipToNote));
+    assert!(slide(&model).text.unwrap().starts_with("(e)") && !model.playback.playing);
     send(&mut model, StageMsg::Step(Direction::Back));
     assert_eq!((slide(&model).number, model.playback.playing), (6, false));
 }

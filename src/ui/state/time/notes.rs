@@ -1,93 +1,119 @@
-//! Treats a run's notes as slides that a presenter can page through.
+//! Finds the stops of a run that has captions. A caption is a `note` statement.
 
-use crate::recording::{Moment, Timed};
+use std::rc::Rc;
+
+use crate::recording::{Player, Timed};
 use crate::sim::statement::Statement;
+use crate::story::turning::stops::{self, Position, moment_of};
 use crate::ui::base::direction::Direction;
 use crate::ui::state::model::Model;
 use crate::ui::state::time::seek;
-use crate::words::language::scenario_text;
+use crate::words::language::{phrase, scenario_text};
 
-/// The playhead's position among the run's notes.
+/// The playhead's position among the run's captions.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Slide {
-    /// Number of notes up to now.
+    /// Number of captions up to now.
     pub number: usize,
-    /// Number of notes in the whole run.
+    /// Number of captions in the whole run.
     pub count: usize,
-    /// The latest note; `None` before the first.
+    /// The latest caption; `None` before the first.
     pub text: Option<String>,
 }
 
-/// Returns each note with the moment just after it.
-fn notes(model: &Model) -> impl DoubleEndedIterator<Item = (Moment, &String)> {
-    model.player.recording().acts.iter().filter_map(|Timed { at, nth, statement }| {
+/// Returns each note with the position just after it.
+pub(crate) fn in_run(player: &Player) -> impl DoubleEndedIterator<Item = (Position, &str)> {
+    player.recording().acts.iter().filter_map(|Timed { at, nth, statement }| {
         let Statement::Note(text) = statement else { return None };
-        Some((Moment { at: *at, after: Some(nth + 1) }, text))
+        Some(((*at, nth + 1), text.as_str()))
     })
 }
 
-/// Compares a note's moment with the one that is shown.
-pub(crate) fn compare(model: &Model, note: Moment) -> std::cmp::Ordering {
-    (note.at, note.after).cmp(&(model.player.now(), Some(model.player.checked().cluster.events_now())))
+/// Returns the notes, and then the run's ending if that comes after the last note.
+fn captions(model: &Model) -> impl DoubleEndedIterator<Item = (Position, &str)> {
+    let ending = model.guide.ending.filter(|_| model.guide.ending_edition == Some(model.player.edition()));
+    in_run(&model.player).chain(ending.map(|position| (position, phrase!("stops.ending").text())))
 }
 
-/// Returns the playhead's position among the run's notes.
+pub(crate) fn exist(model: &Model) -> bool {
+    in_run(&model.player).next().is_some()
+}
+
+/// Finds the run's ending again if the run has changed. Our own stories, embeds, and runs that show a broken rule, end at
+/// their last caption.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn update_ending(model: &mut Model) {
+    let edition = Some(model.player.edition());
+    if std::mem::replace(&mut model.guide.ending_edition, edition) == edition {
+        return;
+    }
+    let run = model.player.recording();
+    let ends_with_note =
+        run.acts.iter().next_back().is_some_and(|act| matches!(act.statement, Statement::Note(_)));
+    let is_complete = model.guide.is_prepared()
+        || model.screen.embedded || model.learning.is_staged()
+        || run.is_real()
+        // Replaying such a run would block the page.
+        || model.player.timeline().until() < model.latest
+        || ends_with_note && run.ever_broken().are_modified();
+    let last_note = in_run(&model.player).next_back().filter(|_| !is_complete).map(|(position, _)| position);
+    model.guide.ending = last_note.and_then(|last_note| {
+        let ending = stops::last(&model.player).unwrap_or((model.latest, 0));
+        (ending > last_note).then_some(ending)
+    });
+}
+
+/// Returns the playhead's position among the run's captions.
 pub(crate) fn slide(model: &Model) -> Slide {
-    let passed = || notes(model).filter(|(note, _)| compare(model, *note).is_le());
+    let passed = || captions(model).filter(|(position, _)| *position <= model.player.time_and_event_count());
     Slide {
         number: passed().count(),
-        count: notes(model).count(),
+        count: captions(model).count(),
         text: passed().next_back().map(|(_, text)| scenario_text(text).into()),
     }
 }
 
-/// Returns the moment of the next or previous note.
-pub(crate) fn find(model: &Model, direction: Direction) -> Option<Moment> {
-    let note = match direction {
-        Direction::Onward => notes(model).find(|(note, _)| compare(model, *note).is_gt()),
-        Direction::Back => notes(model).rfind(|(note, _)| compare(model, *note).is_lt()),
-    };
-    note.map(|(note, _)| note)
-}
-
-/// Goes to the next or previous note; if there is none, to the next or previous turning point.
-pub(crate) fn turn_page(model: &mut Model, direction: Direction) {
-    let note = find(model, direction);
-
-    model.guide.shows_events = note.is_none() || !are_told(model);
-    match note {
-        Some(note) => seek::go_to_event(model, note),
-        None => seek::go_to_turning_point(model, direction),
+/// Returns the position of the next or previous caption.
+pub(crate) fn find(model: &Model, direction: Direction) -> Option<Position> {
+    let here = model.player.time_and_event_count();
+    let mut positions = captions(model).map(|(position, _)| position);
+    match direction {
+        Direction::Onward => positions.find(|position| *position > here),
+        Direction::Back => positions.rfind(|position| *position < here),
     }
 }
 
-/// Goes to the note of this number, counted from 1, or to the beginning for 0.
+/// Goes to the caption of this number, counted from 1, or to the beginning for 0.
 pub(crate) fn go_to_number(model: &mut Model, number: usize) {
-    let note = number.checked_sub(1).and_then(|nth| notes(model).nth(nth)).map(|(moment, _)| moment);
-    seek::go_to_event(model, note.unwrap_or(seek::BEGINNING));
+    let caption = number.checked_sub(1).and_then(|nth| captions(model).nth(nth));
+    seek::go_to_event(model, caption.map_or(seek::BEGINNING, |(position, _)| moment_of(position)));
     model.guide.shows_events = false;
 }
 
-/// Seeks to the next note. Unless the user has paused, playback waits long enough to read the note and then continues.
-pub(crate) fn skip(model: &mut Model) {
-    let is_pause_chosen = model.playback.is_pause_chosen;
-    turn_page(model, Direction::Onward);
-    model.playback.is_pause_chosen = is_pause_chosen;
-    model.playback.resume();
-    model.playback.wait_at_note(&model.player);
+/// Shows the first caption of a run that has just been opened, if the run has captions.
+pub(crate) fn open_at_first(model: &mut Model) {
+    if exist(model) {
+        show_as_story(model);
+        go_to_number(model, 1);
+    }
 }
 
-/// Returns whether the guide tells the run's notes. While presenting, it does so for any run that has notes.
+/// Lets the guide show the run's captions, and clears the answers under the field, which would give later ones away.
+pub(crate) fn show_as_story(model: &mut Model) {
+    Rc::make_mut(&mut model.talk).clear();
+    model.screen.make_room_for_text();
+    model.guide.shows_notes = true;
+    update_ending(model);
+}
+
+/// Returns whether the guide shows the run's captions. While presenting, it does so for any run that has captions.
 pub(crate) fn are_told(model: &Model) -> bool {
     let guide = &model.guide;
-    let is_presented =
-        model.screen.present && guide.scenario.is_none() && !model.player.recording().is_real();
-    guide.shows_notes
-        || guide.unmodified_scenario().is_some()
-        || is_presented && notes(model).next().is_some()
+    let is_presented = model.screen.present && !guide.has_left_script && !model.player.recording().is_real();
+    guide.is_prepared() || (guide.shows_notes || is_presented) && exist(model)
 }
 
-/// Returns the text of each note, in the page's language.
+/// Returns the text of each caption, in the page's language.
 pub(crate) fn texts(model: &Model) -> Vec<String> {
-    notes(model).map(|(_, text)| scenario_text(text).into()).collect()
+    captions(model).map(|(_, text)| scenario_text(text).into()).collect()
 }

@@ -55,8 +55,10 @@ pub struct Playback {
     remainder: f64,
     /// With reduced motion, the real microseconds since the last step.
     event_age: f64,
-    /// Whether a scenario plays: time waits at each note, and doesn't stop at a broken invariant.
+    /// Whether a story plays: time waits at each note, and doesn't stop at a broken invariant.
     pub(crate) is_scenario: bool,
+    /// Whether playback has reached a note that the story has yet to react to.
+    pub(crate) has_reached_note: bool,
     /// Microseconds that are left to read the current note.
     pub(crate) reading_time_left: f64,
     /// Whether playback is sped up until an election timer fires.
@@ -97,6 +99,7 @@ impl Playback {
             remainder: 0.0,
             event_age: 0.0,
             is_scenario: false,
+            has_reached_note: false,
             reading_time_left: 0.0,
             fast_forwards: false,
             is_pause_chosen: false,
@@ -184,12 +187,13 @@ impl Playback {
     }
 
     /// Leaves time to read if the latest event is a scenario's note.
-    pub(crate) fn wait_at_note(&mut self, player: &Player) {
+    fn wait_at_note(&mut self, player: &Player) {
         if self.is_scenario
             && let Some(Trigger::Act(statement)) = player.events().last().map(|event| &event.trigger)
             && let Statement::Note(text) = &**statement
         {
-            self.reading_time_left = READING_TIME * text.len() as f64;
+            self.reading_time_left = READING_TIME * text.len().max(1) as f64;
+            self.has_reached_note = true;
         }
     }
 

@@ -6,7 +6,7 @@ use crate::raft::{Micros, Time};
 use crate::recording::timeline::Category;
 use crate::recording::{Moment, Player};
 use crate::sim::event::{Event, EventId};
-use crate::story::turning;
+use crate::story::turning::stops::{self, Position, moment_of};
 use crate::ui::base::clock;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::console::state;
@@ -15,7 +15,6 @@ use crate::ui::state::model::Model;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::time::lost::{LostMark, lost_in};
 use crate::ui::state::time::origins;
-use crate::ui::state::types::last_statement::last_event_id;
 use crate::words::language::phrase;
 
 /// The moment before the first event, even if that is at time zero.
@@ -118,10 +117,28 @@ pub(crate) fn step(model: &mut Model, direction: Direction) {
     sync_with_player(model);
 }
 
-/// Goes to the next or previous turning point.
+/// Jumps to the next or previous automatic stop.
 pub(crate) fn go_to_turning_point(model: &mut Model, direction: Direction) {
     prepare_seek(model);
-    seek_turn_and_report(model, direction, None);
+    let stop = match direction {
+        Direction::Onward => stops::next(&model.player),
+        Direction::Back => Some(stops::previous(&model.player)),
+    };
+    match stop {
+        None => report_failure(model, phrase!("stops.settled").to_string()),
+        Some(stop) if moment_of(stop.position) == BEGINNING => go_to_start(model),
+        Some(stop) => go_to_stop(model, stop.position, stop.sentence),
+    }
+}
+
+/// Goes to a stop and shows its sentence. Without a sentence, the headline describes the whole cluster.
+pub(crate) fn go_to_stop(model: &mut Model, position: Position, sentence: Option<String>) {
+    go_to_event(model, moment_of(position));
+    model.viewport.is_panned = false;
+    model.guide.shows_events = sentence.is_some();
+    if let Some(sentence) = sentence {
+        model.telling.reword(model.now, sentence);
+    }
 }
 
 /// Goes to the start of the run.
@@ -185,7 +202,7 @@ pub(crate) fn go_to(model: &mut Model, target: SeekTarget) {
                 false => Err(format!("The run goes up to {} so far.", clock::seconds(model.latest))),
             }
         }
-        SeekTarget::Turn(direction, wanted) => return seek_turn_and_report(model, direction, Some(wanted)),
+        SeekTarget::Turn(direction, wanted) => return seek_turn_and_report(model, direction, wanted),
         _ => places::seek_to(&mut model.player, target, model.latest),
     };
     sync_with_player(model);
@@ -196,7 +213,7 @@ pub(crate) fn go_to(model: &mut Model, target: SeekTarget) {
 }
 
 /// Seeks to a turning point, or reports that there is none.
-fn seek_turn_and_report(model: &mut Model, direction: Direction, wanted: Option<Category>) {
+fn seek_turn_and_report(model: &mut Model, direction: Direction, wanted: Category) {
     let result = seek_turning_point(model, direction, wanted);
     sync_with_player(model);
     match result {
@@ -226,29 +243,23 @@ fn before_violation(player: &mut Player) {
     }
 }
 
-/// Seeks to the next or previous turning point, optionally of one kind. A forward search may simulate a
+/// Seeks to the next or previous turning point of one kind. A forward search may simulate a
 /// limited distance past the end of the run.
 ///
 /// # Errors
 ///
 /// A message for the user if there is none. The playhead then stays where it was.
-fn seek_turning_point(
-    model: &mut Model,
-    direction: Direction,
-    wanted: Option<Category>,
-) -> Result<(), String> {
+fn seek_turning_point(model: &mut Model, direction: Direction, wanted: Category) -> Result<(), String> {
     let player = &mut model.player;
     let (here, last) = (player.moment(), player.frame().event.as_ref().map_or(EventId(0), |event| event.id));
     let end = here.at.max(model.latest) + MAX_LOOKAHEAD;
-    let found = match (direction, wanted) {
-        (Direction::Onward, None) => turning::play_to_next(player, end).then(|| last_event_id(player)),
-        (Direction::Back, None) => turning::find_previous(player),
-        (Direction::Back, Some(wanted)) => player
+    let found = match direction {
+        Direction::Back => player
             .timeline()
             .turns_before(last)
             .find(|turn| turn.kind.category() == wanted)
             .map(|turn| turn.event),
-        (Direction::Onward, Some(wanted)) => {
+        Direction::Onward => {
             let find = |player: &Player| {
                 player
                     .timeline()
@@ -261,16 +272,15 @@ fn seek_turning_point(
             find(player)
         }
     };
-    match (found, direction) {
-        (Some(event), _) => {
+    match found {
+        Some(event) => {
             // If time has passed since the latest event, seeking straight to that event wouldn't turn the clock back.
             if event == last && direction == Direction::Back {
                 player.seek_event(EventId(event.0.saturating_sub(1)));
             }
             player.seek_event(event);
         }
-        (None, Direction::Back) if wanted.is_none() => player.seek(Time(0)),
-        (None, _) => {
+        None => {
             player.go_to(here);
             return Err(no_turning_point_message(direction, wanted));
         }
@@ -278,8 +288,8 @@ fn seek_turning_point(
     Ok(())
 }
 
-fn no_turning_point_message(direction: Direction, wanted: Option<Category>) -> String {
-    let what = wanted.map_or("turning point", Category::name);
+fn no_turning_point_message(direction: Direction, wanted: Category) -> String {
+    let what = wanted.name();
     match direction {
         Direction::Onward => format!("No {what} comes in the next {} s.", MAX_LOOKAHEAD.0 / 1_000_000),
         Direction::Back => format!("There was no {what} before."),

@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use crate::compare::Comparison;
-use crate::diagram::Figure;
 use crate::raft::Time;
 use crate::recording::Player;
-use crate::sim::event::EventId;
+use crate::story::turning::stops::AutomaticStop;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::time::picture::parts::Picture;
+use crate::ui::state::types::stretch::Stretch;
 
 /// Two runs that are shown at the same time.
 #[derive(Clone, Debug)]
@@ -17,25 +17,54 @@ pub struct RunComparison {
     pub(crate) players: [Player; 2],
     /// The end of the longer run.
     pub end: Time,
-    /// The time up to which results are counted, which both runs have reached.
+    /// The time up to which results are counted.
     pub until: Time,
     /// The shared playhead.
     pub at: Time,
     pub comparison: Comparison,
     /// Both pictures are always empty. The field remains because programs written for earlier releases may read it.
     pub pictures: [Rc<Picture>; 2],
-    /// For each run, its diagram around the playhead, and its latest event at or before the playhead.
-    pub(crate) figures: [(Rc<Figure>, EventId); 2],
+    /// What is shown of the runs.
+    pub(crate) view: ComparedView,
+    /// The way to the next stop; `None` while both runs wait.
+    pub(crate) leg: Option<Leg>,
+    /// Whether playback goes on after each stop.
+    pub(crate) plays_on: bool,
+    /// A number that changes whenever more than the clock has changed.
+    pub(crate) edition: u32,
     /// Each run's caption at the playhead.
     pub told: [String; 2],
     /// For each run, a label naming the rules that it switches off, if any.
     pub modified: [Option<String>; 2],
 }
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ComparedView {
+    Rings,
+    Histories,
+    /// The first difference, and the table of results.
+    Results,
+}
+
+/// The way of both runs to the next stop of either.
+#[derive(Clone, Debug)]
+pub(crate) struct Leg {
+    /// The index of the run that has the stop. It plays the stretch, and the other run keeps to its clock.
+    pub side: usize,
+    pub stretch: Stretch,
+    /// Each run's own next stop; `None` if it has settled.
+    pub stops: [Option<AutomaticStop>; 2],
+}
+
+impl RunComparison {
+    pub(crate) fn is_moving(&self) -> bool {
+        self.leg.is_some() || self.plays_on
+    }
+}
+
 impl PartialEq for RunComparison {
     fn eq(&self, other: &RunComparison) -> bool {
-        let same = |index: usize| Rc::ptr_eq(&self.figures[index].0, &other.figures[index].0);
-        (self.at, &self.names) == (other.at, &other.names) && same(0) && same(1)
+        (self.at, &self.names, self.edition) == (other.at, &other.names, other.edition)
     }
 }
 

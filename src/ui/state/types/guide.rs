@@ -2,9 +2,9 @@
 
 use crate::examples::Example;
 use crate::examples::scenarios::Scenario;
-use crate::raft::Time;
 use crate::sim::event::EventId;
 use crate::story::TriedActions;
+use crate::story::turning::stops::Position;
 
 /// The state behind the three buttons, the scenarios and the suggestions.
 #[derive(Clone, Debug, Default)]
@@ -18,14 +18,21 @@ pub(crate) struct Guide {
     pub shortens_waits: bool,
     /// Whether the visitor steps through time, so that the sentence on top describes single events.
     pub shows_events: bool,
-    /// Whether the notes of a run from a link are under the ring. They go when the user acts.
+    /// Whether the run's captions are under the ring. They go when the user acts.
     pub shows_notes: bool,
+    /// Whether the user has changed a story while it was told. Its captions no longer hold, so *Next* uses automatic stops.
+    pub has_left_script: bool,
+    /// The last stop of a run that goes on after its last caption, as it was found for `ending_edition` of the run.
+    pub ending: Option<Position>,
+    pub ending_edition: Option<u32>,
+    /// The sentence of the automatic stop to which *Next* is playing; `None` for other stops.
+    pub upcoming_sentence: Option<String>,
     /// The event of the latest statement, which the caption confirms. `None` after the Write, Crash and Split buttons.
     pub statement_event: Option<EventId>,
     /// The scenario that the address names.
     pub scenario: Option<OpenScenario>,
-    /// The prepared situation whose text is shown under the ring instead of notes. It is cleared when the user acts.
-    pub situation: Option<OpenSituation>,
+    /// The open situation. It is cleared when the user acts.
+    pub situation: Option<&'static Example>,
     /// Whether *Share* has paused a simulation, which goes on when that dialog closes.
     pub resumes_after_sharing: bool,
 }
@@ -40,13 +47,6 @@ pub(crate) struct OpenScenario {
     /// Name and text of the run before; `None` if nothing was done in it.
     pub run_before: Option<(String, String)>,
     pub speed_before: usize,
-}
-
-/// A prepared situation that is open. `end` is the time at which its script has finished setting the situation up.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct OpenSituation {
-    pub example: &'static Example,
-    pub end: Time,
 }
 
 impl Guide {

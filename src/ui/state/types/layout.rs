@@ -132,7 +132,7 @@ pub(crate) enum Sheet {
     Share,
     Search,
     Menu,
-    /// Two branches, one above the other. They need more width than a tool has.
+    /// Two branches side by side. They take the whole window.
     Comparison,
 }
 

@@ -8,6 +8,7 @@ use crate::ui::base::direction::Direction;
 use crate::ui::state::types::inside::InsideMsg;
 use crate::ui::state::types::layout::{Section, Shelf, Tool};
 use crate::ui::state::types::log_editor::{LogEditor, LogEditorMsg};
+use crate::ui::state::types::playlist::PlaylistMsg;
 use crate::ui::state::types::screen::LanguageChoice;
 
 /// What the stage remembers besides the run. Its answers are read from the console's transcript.
@@ -88,7 +89,7 @@ pub enum StageMsg {
     /// Replays a recent repair of a follower's log with the setting `back-up=entry`, so that the leader lowers
     /// nextIndex by one entry at a time.
     RepairByEntry,
-    /// Goes to the next or previous step of a scenario or a situation.
+    /// Goes to the next or previous stop of the run.
     Step(Direction),
     /// Opens the ending of Figure 8 that has this id.
     OpenEnding(&'static str),
@@ -123,4 +124,12 @@ pub enum StageMsg {
     LeaveCourse,
     #[doc(hidden)] // internal
     Inside(InsideMsg),
+    #[doc(hidden)] // internal
+    Playlist(PlaylistMsg),
+    /// Blanks the presenter view, or shows it again.
+    #[doc(hidden)] // internal
+    Blank,
+    /// Returns to the stop that was open before a reload.
+    #[doc(hidden)] // internal
+    Restore(String),
 }

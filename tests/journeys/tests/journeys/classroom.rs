@@ -138,7 +138,7 @@ fn the_inspector_leaves_all_of_figure_7_in_sight() {
         page.emulate_screen(&projector, THEMES[0]).await;
         page.wait_for_text("Healthy.").await;
         page.run_palette_command("Situation: Figure 7").await;
-        for step in ["2 / 3", "3 / 3"] {
+        for step in ["2 / 6", "3 / 6"] {
             page.click_button("Next").await;
             page.wait_for_text(step).await;
         }
@@ -158,7 +158,8 @@ fn the_inspector_leaves_all_of_figure_7_in_sight() {
             inspect(text).await;
             page.press_key("Escape").await;
         }
-        page.press_key("Shift+ArrowRight").await;
+        page.run_palette_command("Next turning point").await;
+        page.wait_until("document.querySelector('.paused')").await;
         page.wait_for_text("S7 rejects").await;
         let middle = page.centre_of("[...document.querySelectorAll('[data-message]')].at(-1)").await;
         for what in ["mousePressed", "mouseReleased"] {

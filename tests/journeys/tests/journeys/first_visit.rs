@@ -47,7 +47,8 @@ fn the_back_button_leads_out_of_a_scenario() {
         page.click_button("An answer from the past").await;
         page.wait_for_text("1 / 5").await;
         assert!(page.address().await.ends_with("#scenario=stale-read"));
-        for _ in 0..4 {
+        // Every second press arrives at a stop.
+        for _ in 0..8 {
             page.send_shortcut("PageDown").await;
         }
         page.wait_for_text("A guarantee is broken").await;

@@ -24,6 +24,11 @@ fn a_session_by_touch_on_a_phone() {
         })
         .await;
 
+        page.tap(&format!("document.querySelector('.hit[data-server]:not([data-server={}])')", leader.id))
+            .await;
+        page.tap_button("Details").await;
+        page.wait_for_text("Memory").await;
+
         page.tap_button("Commands").await;
         a_command_is_built_from_completions(&page).await;
         a_rule_is_switched_off(&page).await;

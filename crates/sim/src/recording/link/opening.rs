@@ -3,9 +3,15 @@
 
 use std::str::FromStr;
 
+use base64::Engine;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+
 use super::locks::Locks;
 use crate::raft::Time;
 use crate::recording::Moment;
+
+/// The number of characters after which a run's name is cut.
+const MAX_NAME_LENGTH: usize = 60;
 
 /// How a link opens.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -80,6 +86,19 @@ pub(super) fn read(line: &str) -> Option<(Moment, Options, View)> {
         selected: value_of("selected").map(String::from),
     };
     Some((Moment { at, after: value_of("after").and_then(parse_number) }, options, view))
+}
+
+/// Formats the run's name as a further word of the first line.
+pub(super) fn write_name(name: &str) -> String {
+    format!(" name={}", URL_SAFE_NO_PAD.encode(name))
+}
+
+/// Returns the run's name; `None` if the first line has none.
+pub(super) fn read_name(line: &str) -> Option<String> {
+    let coded = line.split(' ').find_map(|word| word.strip_prefix("name="))?;
+    let whole = String::from_utf8(URL_SAFE_NO_PAD.decode(coded).ok()?).ok()?;
+    let name: String = whole.trim().chars().filter(|it| !it.is_control()).take(MAX_NAME_LENGTH).collect();
+    (!name.is_empty()).then_some(name)
 }
 
 fn parse_number<N: FromStr>(text: &str) -> Option<N> {

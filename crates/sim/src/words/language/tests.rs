@@ -75,8 +75,9 @@ fn english_has_exactly_the_phrases_that_the_code_uses() {
         }
     }
     let script = fs::read_to_string(workspace().join("public/language.js")).unwrap();
-    let is_found_by_english =
-        |name: &str| name.starts_with(SCENARIO_PREFIX) || name.starts_with(MESSAGE_PREFIX);
+    let is_found_by_english = |name: &str| {
+        [SCENARIO_PREFIX, SITUATION_PREFIX, MESSAGE_PREFIX].iter().any(|it| name.starts_with(it))
+    };
     for name in
         english.names().filter(|name| !is_found_by_english(name) && !script.contains(&format!("'{name}'")))
     {

@@ -9,12 +9,13 @@ use crate::ui::state::console::state::line::LineContent;
 use crate::ui::state::lesson;
 use crate::ui::state::lesson::progress::Progress;
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::runs::autosave::{may_leave, schedule_save};
-use crate::ui::state::run::runs::{RunsMsg, SavedRunInfo, hash_text, print_line};
+use crate::ui::state::run::runs::{RunsMsg, SavedRunInfo, hash_text, playlist, print_line};
 use crate::ui::state::run::saved_run::{self, LoadError};
-use crate::ui::state::run::{branches, loading, sharing, situation};
+use crate::ui::state::run::{branches, loading, scenario, sharing};
+use crate::ui::state::time::notes;
 use crate::words::language::phrase;
 use crate::words::with_gap;
 
@@ -27,6 +28,7 @@ pub fn resume(model: &mut Model, kept: Vec<SavedRunInfo>, left: Option<(String, 
         Ok(()) => {
             model.runs.name = name;
             model.runs.seen.set(Some(hash_text(&text)));
+            notes::open_at_first(model);
         }
         Err(why) => {
             let why = phrase!("open.unreadable", name = name, why = why).to_string();
@@ -43,10 +45,13 @@ pub(crate) fn start_from_script(model: &mut Model, name: Option<String>, script:
         return;
     }
     let is_new_run = name.is_none();
+    if !is_new_run {
+        leave_lesson(model);
+    }
     let name = name.map_or_else(|| model.runs.new_name(), |name| model.runs.unique_name(&name));
     let begin = |model: &mut Model| match EXAMPLES.iter().find(|example| example.script == script) {
         Some(example) => {
-            situation::open(model, example);
+            scenario::open_situation(model, example);
             Ok(())
         }
         None => open_script_case(model, script, 0),
@@ -90,6 +95,9 @@ pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String,
         ));
         return;
     }
+    if kept {
+        leave_lesson(model);
+    }
     let begun =
         |text: String| branches::replace_run(model, |model| open(model, &text)).map(|()| hash_text(&text));
     match text.and_then(begun) {
@@ -99,6 +107,10 @@ pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String,
             model.runs.name = if kept { name.into() } else { model.runs.unique_name(own) };
             model.runs.said = format!("{} is open.", model.runs.name);
             model.screen.dialog = None;
+            if model.stepping.is_none() {
+                notes::open_at_first(model);
+            }
+            playlist::on_opened(model);
             schedule_save(model);
         }
         Err(why) => {
@@ -107,6 +119,14 @@ pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String,
             model.notice = Some(Notice { text: model.runs.said.clone(), offer: None });
             print_line(model, LineContent::Refused(model.runs.said.clone()));
         }
+    }
+}
+
+/// Leaves the open lesson, so that the next run gets the clicker. The browser's Back button returns to the lesson.
+fn leave_lesson(model: &mut Model) {
+    if model.learning.link.is_some() {
+        model.errands.push(SideEffect::PushAddress("#".into()));
+        lesson::opening::leave(model);
     }
 }
 

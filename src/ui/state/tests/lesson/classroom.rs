@@ -170,11 +170,25 @@ fn a_link_to_a_run_with_notes_opens_at_the_first_one() {
     send(&mut model, Msg::Share(ShareMsg::Show));
     assert_eq!(model.sharing.digest.unwrap().1.at, RunLink::decode(&model.sharing.fragment).unwrap().now.at);
     let mut reader = new_model();
+    reader.playback.still = true;
     send(&mut reader, Msg::Linked(model.sharing.fragment));
     for text in ["one", "two"] {
         assert_eq!((notes::slide(&reader).text.as_deref(), reader.guide.shows_notes), (Some(text), true));
         press_in_field(&mut reader, "PageDown");
     }
+}
+
+#[test]
+fn back_hides_the_answer_that_next_has_shown() {
+    let mut model = open(Link::lesson("08-repairing-logs", None));
+    model.screen.set_presenting(true);
+    learn(&mut model, LessonMsg::Skip);
+    let stop = |it: &Model| (it.player.time_and_event_count(), it.learning.is_asking(), it.playback.playing);
+    let question = stop(&model);
+    press_in_field(&mut model, "PageDown");
+    assert_ne!(stop(&model), question);
+    press_in_field(&mut model, "PageUp");
+    assert_eq!(stop(&model), question);
 }
 
 #[test]

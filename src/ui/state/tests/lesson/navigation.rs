@@ -56,6 +56,7 @@ fn lesson_keys_open_the_list_if_no_lesson_is_open() {
 #[test]
 fn page_keys_move_by_lesson_step_or_else_by_event() {
     let (mut model, _) = with_a_leader();
+    model.playback.still = true;
     let before = model.frame.event.clone();
     update(&mut model, Msg::Page(Direction::Onward));
     assert_ne!(model.frame.event, before);

@@ -100,12 +100,17 @@ async function openFromMenu(grid, nth) {
   await press(`.main-menu > .menu-grid:nth-of-type(${grid + 1}) button`, nth);
 }
 
+async function goToNextStop() {
+  await pressKey('PageDown');
+  if (!find('.paused')) await pressKey('PageDown');
+}
+
 async function lookAtStops(state) {
   for (;;) {
     const [current, all] = find('.place b').textContent.match(/\d+/g);
     await look(`${state}, stop ${current}`);
     if (current === all) return;
-    await pressKey('PageDown');
+    await goToNextStop();
   }
 }
 
@@ -133,7 +138,7 @@ const parts = {
       await press('.swap');
       await look(`the other picture ${state}`);
       await press('.tool-head .btn');
-      if (!find('.note')) await open('scenario=figure-8', '.note').then(() => pressKey('PageDown'));
+      if (!find('.note')) await open('scenario=figure-8', '.note').then(goToNextStop);
     }
   },
   async scenarios() {

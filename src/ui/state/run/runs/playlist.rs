@@ -1,0 +1,63 @@
+//! Puts saved runs in an order, and opens one after another.
+
+use crate::ui::base::direction::Direction;
+use crate::ui::state::model::Model;
+use crate::ui::state::msg::SideEffect;
+use crate::ui::state::run::runs::autosave;
+use crate::ui::state::screen;
+use crate::ui::state::time::{notes, seek};
+use crate::ui::state::types::playlist::PlaylistMsg;
+
+pub(crate) fn update(model: &mut Model, msg: PlaylistMsg) {
+    let playlist = &mut model.playlist;
+    playlist.is_unsaved = true;
+    match msg {
+        PlaylistMsg::Add(name) => {
+            playlist.remove(&name);
+            playlist.names.push(name);
+        }
+        PlaylistMsg::Remove(name) => playlist.remove(&name),
+        PlaylistMsg::Move(name, direction) => {
+            if let Some((from, to)) = playlist.position(&name).zip(playlist.neighbour(&name, direction)) {
+                playlist.names.swap(from, to);
+            }
+        }
+        PlaylistMsg::Present => {
+            if open(model, 0, Direction::Onward) && !model.screen.present {
+                screen::toggle_presenting(model);
+            }
+        }
+    }
+}
+
+/// Opens the run before or after the open one. Returns `false` if the playlist has no such run.
+pub(crate) fn open_neighbour(model: &mut Model, direction: Direction) -> bool {
+    model
+        .playlist
+        .neighbour(&model.runs.name, direction)
+        .is_some_and(|position| open(model, position, direction))
+}
+
+fn open(model: &mut Model, position: usize, direction: Direction) -> bool {
+    let Some(name) = model.playlist.names.get(position).cloned() else { return false };
+    if !autosave::may_leave(model) {
+        model.telling.refuse(model.now, &model.runs.said);
+        return false;
+    }
+    autosave::schedule_save(model);
+    model.playlist.arrival = Some(direction);
+    model.errands.push(SideEffect::FetchRun(name));
+    true
+}
+
+/// Goes to the first stop of a run that the clicker has opened, or to its last stop if the clicker went back.
+pub(super) fn on_opened(model: &mut Model) {
+    let Some(direction) = model.playlist.arrival.take() else { return };
+    model.playlist.recorded_until = Some(model.latest);
+    let count = notes::slide(model).count;
+    match direction {
+        Direction::Onward => notes::go_to_number(model, count.min(1)),
+        Direction::Back if count > 0 => notes::go_to_number(model, count),
+        Direction::Back => seek::go_to_latest(model),
+    }
+}

@@ -1,0 +1,152 @@
+//! *Next* and *Back*: plays any run from stop to stop.
+//!
+//! The stops are the run's captions, or automatic ones if it has none. *Next* plays a [`Stretch`] to the next stop and
+//! waits there, and a second press arrives at once. A lesson plays its steps with the same kind of stretch.
+
+pub(crate) mod bookmark;
+
+use crate::sim::statement::Statement;
+use crate::story::turning::stops::{self, Position};
+use crate::ui::base::direction::Direction;
+use crate::ui::state::find::search;
+use crate::ui::state::model::Model;
+use crate::ui::state::run::runs::playlist;
+use crate::ui::state::time::{notes, seek};
+use crate::ui::state::types::stretch::{Stretch, StretchKind, is_note};
+
+/// Plays to the next stop, or returns to the previous one. At either end, it goes on with the playlist.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn go(model: &mut Model, direction: Direction) {
+    if direction == Direction::Onward && arrive_at_once(model) {
+        return;
+    }
+    seek::finish_seek(model);
+    // Undoing a change brings the later captions back, and so does going back to an earlier one.
+    let here = model.player.executed_statement_count();
+    let has_note_ahead =
+        model.player.recording().acts.from(here).any(|act| matches!(act.statement, Statement::Note(_)));
+    model.guide.has_left_script &= !has_note_ahead;
+    if notes::exist(model) && !model.guide.has_left_script {
+        go_to_caption(model, direction);
+        return;
+    }
+    let is_at_end = match direction {
+        Direction::Back => model.player.events().is_empty(),
+        // A cluster that never settles must not keep the clicker for ever.
+        Direction::Onward => {
+            model.playlist.recorded_until.is_some_and(|end| model.now >= end)
+                && stops::last(&model.player).is_none()
+                || stops::next(&model.player).is_none()
+        }
+    };
+    if !(is_at_end && playlist::open_neighbour(model, direction)) {
+        go_to_automatic_stop(model, direction);
+    }
+}
+
+fn go_to_caption(model: &mut Model, direction: Direction) {
+    // An article has sized its embed for what the embed showed at first.
+    model.guide.shows_notes |= !model.screen.embedded;
+    notes::update_ending(model);
+    match (notes::find(model, direction), direction) {
+        (Some(position), Direction::Onward) => play_to(model, position, None),
+        (Some(position), Direction::Back) => arrive(model, position, None),
+        (None, Direction::Back) if model.guide.is_prepared() => go_to_stop(model, 0),
+        (None, _) => _ = playlist::open_neighbour(model, direction),
+    }
+}
+
+/// Goes to the next or previous automatic stop, even if the run has captions.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn go_to_automatic_stop(model: &mut Model, direction: Direction) {
+    seek::finish_seek(model);
+    if direction == Direction::Onward {
+        if arrive_at_once(model) {
+            return;
+        }
+        if let Some(stop) = stops::next(&model.player) {
+            return play_to(model, stop.position, stop.sentence);
+        }
+    }
+    seek::go_to_turning_point(model, direction);
+}
+
+/// Jumps to the caption of this number, counted from 1, or to the beginning for 0.
+pub(crate) fn go_to_stop(model: &mut Model, number: usize) {
+    model.screen.dialog = None;
+    model.guide.has_left_script = false;
+    model.guide.shows_notes |= !model.screen.embedded;
+    notes::go_to_number(model, number);
+    on_caption(model);
+}
+
+fn play_to(model: &mut Model, position: Position, sentence: Option<String>) {
+    // A lesson has its own stretch, and real servers have their own clock.
+    let jumps = model.playback.still || model.learning.is_staged() || model.live.is_some();
+    let stretch =
+        if jumps { None } else { Stretch::to_stop(&model.player, position, model.playback.slowdown()) };
+    if stretch.is_none() {
+        return arrive(model, position, sentence);
+    }
+    model.stretch = stretch;
+    model.guide.upcoming_sentence = sentence;
+    // Shortening a wait adds a statement, which would move the stop.
+    model.guide.shortens_waits = false;
+    model.playback.reading_time_left = 0.0;
+    model.playback.playing = true;
+    model.viewport.is_panned = false;
+    model.telling.allow_replacement();
+}
+
+/// Returns whether *Next* is playing to a stop.
+pub(crate) fn is_under_way(model: &Model) -> bool {
+    model.stretch.as_ref().is_some_and(|stretch| stretch.kind == StretchKind::Story)
+}
+
+/// Skips to the stop that *Next* is playing to. Returns `false` if there is none.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn arrive_at_once(model: &mut Model) -> bool {
+    let Some(stretch) = model.stretch.take_if(|stretch| stretch.kind == StretchKind::Story) else {
+        return false;
+    };
+    let sentence = model.guide.upcoming_sentence.take();
+    arrive(model, stretch.end, sentence);
+    true
+}
+
+fn arrive(model: &mut Model, position: Position, sentence: Option<String>) {
+    seek::go_to_stop(model, position, sentence);
+    if model.player.events().last().is_some_and(is_note) {
+        // Without a guide, the headline has the caption.
+        model.guide.shows_events |= !notes::are_told(model);
+        on_caption(model);
+    }
+}
+
+fn on_caption(model: &mut Model) {
+    search::on_arrival(model, notes::slide(model).number);
+}
+
+/// Ends the way to a stop once playback has paused, and makes *Play* wait at captions: long enough to read them, or
+/// while presenting until the next press.
+pub(crate) fn sync(model: &mut Model) {
+    if is_under_way(model) && !model.playback.is_advancing() {
+        model.stretch = None;
+    }
+    model.playback.is_scenario = model.learning.link.is_none() && notes::are_told(model);
+    if model.playback.is_scenario {
+        sync_captions(model);
+    }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn sync_captions(model: &mut Model) {
+    notes::update_ending(model);
+    if std::mem::take(&mut model.playback.has_reached_note) {
+        on_caption(model);
+        let is_last = model.guide.scenario.is_none() && notes::find(model, Direction::Onward).is_none();
+        if model.screen.present || is_last {
+            model.playback.choose_pause();
+        }
+    }
+}

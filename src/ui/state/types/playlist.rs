@@ -1,0 +1,58 @@
+//! The saved runs that are presented one after another.
+
+use crate::raft::Time;
+use crate::ui::base::direction::Direction;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Playlist {
+    /// The names of the runs, in their order.
+    pub names: Vec<String>,
+    /// Whether the browser has yet to store `names`.
+    pub is_unsaved: bool,
+    /// The direction in which the clicker went to the run that is being loaded; `None` if it loads no run.
+    pub arrival: Option<Direction>,
+    /// The time up to which the open run was recorded when the clicker reached it.
+    pub recorded_until: Option<Time>,
+}
+
+/// An action on the playlist.
+#[doc(hidden)] // internal
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum PlaylistMsg {
+    Add(String),
+    Remove(String),
+    /// Swaps a run with the one before or after it.
+    Move(String, Direction),
+    /// Starts the presenter view with the first run.
+    Present,
+}
+
+impl Playlist {
+    pub fn position(&self, name: &str) -> Option<usize> {
+        self.names.iter().position(|other| other == name)
+    }
+
+    /// Returns the position before or after a run; `None` at the list's ends, and if the run isn't listed.
+    pub fn neighbour(&self, name: &str, direction: Direction) -> Option<usize> {
+        let position = self.position(name)?;
+        match direction {
+            Direction::Back => position.checked_sub(1),
+            Direction::Onward => Some(position + 1).filter(|next| *next < self.names.len()),
+        }
+    }
+
+    pub fn rename(&mut self, old: &str, new: &str) {
+        if let Some(position) = self.position(old) {
+            self.names[position] = new.into();
+            self.is_unsaved = true;
+        }
+    }
+
+    pub fn remove(&mut self, name: &str) {
+        if let Some(position) = self.position(name) {
+            self.names.remove(position);
+            self.is_unsaved = true;
+        }
+    }
+}

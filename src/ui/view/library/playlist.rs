@@ -1,0 +1,61 @@
+//! The part of the library that puts saved runs in an order and presents them.
+
+use yew::prelude::*;
+
+use crate::ui::base::direction::Direction;
+use crate::ui::state::model::Model;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::time::notes;
+use crate::ui::state::types::playlist::{Playlist, PlaylistMsg};
+use crate::ui::state::types::stage::StageMsg;
+use crate::ui::view::button::{button, send_on_click};
+use crate::words::language::{Phrase, phrase, translate};
+
+pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
+    let playlist = &model.playlist;
+    let unlisted =
+        model.runs.kept.iter().map(|run| &run.name).filter(|name| playlist.position(name).is_none());
+    let add = |name: &String| {
+        let label = phrase!("playlist.add", name = translate(name)).to_string();
+        button("btn", &label, wrap(PlaylistMsg::Add(name.clone())), send)
+    };
+    html! {
+        <section class="runs playlist">
+            <h3>{ phrase!("playlist.title").text() }</h3>
+            <p>{ phrase!("playlist.help").text() }</p>
+            <ol>{ for playlist.names.iter().enumerate().map(|(nth, name)| row(nth, name, playlist, send)) }</ol>
+            <div class="row">{ for unlisted.map(add) }</div>
+            <div class="row">
+                if !playlist.names.is_empty() { { button("btn primary", phrase!("playlist.present").text(), wrap(PlaylistMsg::Present), send) } }
+                if notes::exist(model) && model.learning.link.is_none() { { button("btn", phrase!("captions.rehearse").text(), Msg::Stage(StageMsg::GoToStop(1)), send) } }
+            </div>
+        </section>
+    }
+}
+
+fn row(nth: usize, name: &str, playlist: &Playlist, send: &Callback<Msg>) -> Html {
+    let shown = translate(name);
+    let control = |sign: &'static str, label: Phrase, msg, disabled: bool| {
+        html! { <button class="btn" {disabled} aria-label={label.to_string()} title={label.to_string()} onclick={send_on_click(wrap(msg), send)}>{ sign }</button> }
+    };
+    let shift = |sign, label, direction| {
+        control(
+            sign,
+            label,
+            PlaylistMsg::Move(name.into(), direction),
+            playlist.neighbour(name, direction).is_none(),
+        )
+    };
+    html! {
+        <li key={name}>
+            <b>{ format!("{}. {shown}", nth + 1) }</b>
+            { shift("↑", phrase!("playlist.earlier", name = &shown), Direction::Back) }
+            { shift("↓", phrase!("playlist.later", name = &shown), Direction::Onward) }
+            { control("×", phrase!("playlist.remove", name = &shown), PlaylistMsg::Remove(name.into()), false) }
+        </li>
+    }
+}
+
+fn wrap(msg: PlaylistMsg) -> Msg {
+    Msg::Stage(StageMsg::Playlist(msg))
+}

@@ -1,0 +1,69 @@
+//! A lecturer prepares two demos, and plays them with a clicker that sends the arrow keys.
+
+use journeys::{Page, Screen, THEMES, journey};
+
+const PROJECTOR: Screen = Screen { name: "projector", size: (1280, 720), phone: false, presenter_view: true };
+/// Returns the texts of the comparison that are smaller than 18 pixels.
+const SMALL_TEXTS: &str = "return [...document.querySelectorAll('.both :is(h3, p, [data-of], [data-server] text)')]
+    .filter(it => it.textContent && parseFloat(getComputedStyle(it).fontSize) < 17.9).map(it => it.textContent)";
+
+async fn wait_for_caption(page: &Page, text: &str) {
+    page.wait_until(&format!(
+        "document.querySelector('[data-mode=present] .paused .note')?.textContent === '{text}'"
+    ))
+    .await;
+}
+
+#[test]
+fn two_demos_play_by_the_arrow_keys_and_survive_a_reload() {
+    journey("a playlist", async |page: Page| {
+        page.wait_for_text("Healthy.").await;
+        page.click_button("Pause").await;
+        for captions in [["one", "two"], ["three", "four"]] {
+            for caption in captions {
+                page.run_command("run 500ms").await;
+                page.click_button("Add caption").await;
+                page.wait_until("document.querySelector('.note-line input:focus')").await;
+                page.type_text(caption).await;
+                page.press_key("Enter").await;
+            }
+            page.click_button("Start over").await;
+        }
+        for name in ["Menu", "Saved runs and files", "Add “Run 1”", "Add “Run 2”", "Present the playlist"]
+        {
+            page.click_button(name).await;
+        }
+        wait_for_caption(&page, "one").await;
+        page.press_key("ArrowRight").await;
+        wait_for_caption(&page, "two").await;
+        page.eval::<()>("document.body.replaceChildren(); location.reload()", vec![]).await;
+        wait_for_caption(&page, "two").await;
+        page.press_key("b").await;
+        page.wait_until("document.querySelector('button.blank')").await;
+        for (key, caption) in [("b", "two"), ("ArrowRight", "three"), ("ArrowLeft", "two")] {
+            page.press_key(key).await;
+            wait_for_caption(&page, caption).await;
+        }
+    });
+}
+
+#[test]
+fn a_comparison_has_two_large_rings_that_a_clicker_moves() {
+    journey("with and without", async |page: Page| {
+        page.emulate_screen(&PROJECTOR, THEMES[0]).await;
+        page.wait_for_text("Healthy.").await;
+        page.open_tool("Branches").await;
+        page.wait_until(
+            "(document.querySelector('#compare-with')?.focus(), document.querySelector('#compare-with'))",
+        )
+        .await;
+        page.type_text("prevote=on").await;
+        page.press_key("Enter").await;
+        page.wait_until("document.querySelectorAll('.both .hit[data-server]').length === 10").await;
+        page.press_key("ArrowRight").await;
+        page.wait_for_text("are on their way").await;
+        assert_eq!(page.eval::<Vec<String>>(SMALL_TEXTS, vec![]).await, [""; 0]);
+        page.eval::<()>("document.querySelector('.beside > .row [aria-pressed]').click()", vec![]).await;
+        page.wait_until("document.querySelectorAll('.beside-lanes > svg').length === 2").await;
+    });
+}
