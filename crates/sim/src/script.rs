@@ -40,6 +40,8 @@ mod known;
 pub mod complete;
 pub mod decode;
 pub mod help;
+#[doc(hidden)] // internal
+pub mod paste;
 pub mod usage;
 
 #[cfg(test)]

@@ -68,6 +68,8 @@ pub mod compat;
 pub mod duration;
 #[doc(hidden)] // internal
 pub mod fnv;
+#[doc(hidden)] // internal
+pub mod shown;
 pub mod snapshot;
 pub mod text;
 

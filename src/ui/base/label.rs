@@ -1,7 +1,7 @@
 //! Short labels for commands and log entries, as they appear on messages and in log cells.
 
 use crate::raft::log::Payload;
-use crate::store::{self, Command, text};
+use crate::store::{self, Command, shown};
 use crate::story::log::name_members;
 
 const MAX_LETTERS: usize = 18;
@@ -20,12 +20,27 @@ pub fn entry_label(payload: &Payload) -> String {
 
 /// Returns `x = 1` for a write. Other commands appear in their short form, or as typed if that form is cut off.
 pub fn command_label(command: &Command) -> String {
-    let label = if let Command::Set { key, value, .. } = command {
-        format!("{} = {}", text::escaped(key), text::escaped(value))
+    label_within(command, MAX_LETTERS)
+}
+
+/// Like [`command_label`], without spaces around the equals sign, and in at most this many letters.
+pub(crate) fn compact_label(command: &Command, letters: usize) -> String {
+    match matches!(command, Command::Set { .. }) {
+        true => compact(&label_within(command, letters + "  ".len())),
+        false => label_within(command, letters),
+    }
+}
+
+fn label_within(command: &Command, letters: usize) -> String {
+    if let Command::Set { .. } = command {
+        return shown::label(command, letters, &[]);
+    }
+    let short = command.short();
+    if !short.ends_with('…') && shown::is_as_stored(&short) {
+        short
     } else {
-        Some(command.short()).filter(|short| !short.ends_with('…')).unwrap_or_else(|| command.to_string())
-    };
-    text::cut(&label, MAX_LETTERS)
+        shown::short_command(command, letters)
+    }
 }
 
 /// Removes the spaces from `x = 1`.

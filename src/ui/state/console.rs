@@ -4,6 +4,7 @@ pub mod answer;
 pub mod command;
 pub mod editing;
 pub(crate) mod mistakes;
+pub(crate) mod pasting;
 pub mod script_runner;
 pub mod state;
 pub mod suggestions;

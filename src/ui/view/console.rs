@@ -8,6 +8,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::store::shown;
 use crate::ui::base::clock;
 use crate::ui::draw::auto_scroll::use_auto_scroll;
 use crate::ui::state::console::editing::Edit;
@@ -98,7 +99,7 @@ fn transcript_line(number: usize, line: &Line, is_last: bool) -> Html {
         LineContent::Asked(text) => html! { <p key={number} class="typed" lang="en">{ text }</p> },
         LineContent::Clicked(text) => html! {
             <p key={number} class={classes!("clicked", undone)} data-later={later} data-said={line.event.0.to_string()}>
-                { phrase!("reply.at", time = clock::milliseconds(line.at)).to_string() }{ " " }<b>{ text }</b>
+                { phrase!("reply.at", time = clock::milliseconds(line.at)).to_string() }{ " " }<b>{ shown::line(text) }</b>
             </p>
         },
         LineContent::Answer { said, .. } => html! {
@@ -124,7 +125,7 @@ fn transcript_line(number: usize, line: &Line, is_last: bool) -> Html {
 
 /// Renders a typed line, with carets under its error.
 fn typed_line(text: &str, fault: Option<ErrorSpan>) -> Html {
-    let Some(ErrorSpan { column, length }) = fault else { return html! { <>{ text }</> } };
+    let Some(ErrorSpan { column, length }) = fault else { return html! { <>{ shown::line(text) }</> } };
     let part = |from: usize, most: usize| text.chars().skip(from).take(most).collect::<String>();
     let wrong = part(column - 1, length);
     // If something is missing at the end of the line, mark a space.
@@ -139,7 +140,7 @@ fn typed_line(text: &str, fault: Option<ErrorSpan>) -> Html {
 pub fn sentence(text: &str) -> Html {
     let part = |(index, part): (usize, &str)| match index % 2 {
         0 => html! { <>{ part }</> },
-        _ => html! { <b>{ part }</b> },
+        _ => html! { <b>{ shown::line(part) }</b> },
     };
     html! { <>{ for translate(text).split('`').enumerate().map(part) }</> }
 }

@@ -10,6 +10,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
+use crate::store::shown;
 use crate::ui::browser::document;
 use crate::ui::draw::measure::use_size;
 use crate::ui::state::msg::Msg;
@@ -31,7 +32,7 @@ pub(super) fn count_fitting(whole: f64, part: f64, otherwise: usize) -> usize {
 
 /// Draws a button that runs a command.
 fn command_button(command: &str, send: &Callback<Msg>) -> Html {
-    button("offer", command, Msg::Stage(StageMsg::Run(command.into())), send)
+    button("offer", &shown::line(command), Msg::Stage(StageMsg::Run(command.into())), send)
 }
 
 /// Returns the elements of the page that match a selector.

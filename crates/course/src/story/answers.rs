@@ -8,7 +8,7 @@ use crate::raft::membership::Change;
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::ClientId;
-use crate::store::{Command, Response, text};
+use crate::store::{Command, Response, shown};
 use crate::words::language::{Phrase, phrase};
 use crate::words::span;
 
@@ -175,8 +175,8 @@ fn of_response(call: &Call, response: &Response) -> Answer {
         (Command::HGetAll { .. } | Command::SMembers { .. }, Response::List(items)) if items.is_empty() => {
             phrase!("result.no_key")
         }
-        (_, Response::Value(value)) if !value.is_empty() => verbatim(text::escaped(value)),
-        (_, other) => verbatim(other.to_string()),
+        (_, Response::Value(value)) => verbatim(shown::whole(value)),
+        (_, other) => verbatim(shown::response(other)),
     };
     let has_written = !command.reads_only() && *response != Response::Nil;
     let detail = describe_peculiarity(call).or_else(|| has_written.then(|| phrase!("result.saved")));

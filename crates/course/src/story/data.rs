@@ -14,7 +14,7 @@ use crate::raft::log::{Log, Payload};
 use crate::raft::{Index, Micros, ServerId};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
-use crate::store::{self, Bytes, Command, Contents, Store, StoredRecord, text};
+use crate::store::{self, Bytes, Command, Contents, Store, StoredRecord, shown};
 use crate::words;
 use crate::words::language::{Phrase, Slot, phrase};
 
@@ -25,7 +25,7 @@ const MAX_UNAPPLIED_ENTRIES: u64 = 512;
 /// The number of keys of a store that are compared besides the recent ones.
 const MAX_OTHER_KEYS: usize = 64;
 /// The number of characters of a value in its line, and when it is opened.
-const MAX_VALUE_LETTERS: [usize; 2] = [60, 4_000];
+const MAX_VALUE_LETTERS: [usize; 2] = [120, store::MAX_LENGTH];
 
 /// The data of a cluster at one moment.
 #[derive(Clone, Debug, PartialEq)]
@@ -121,6 +121,11 @@ impl Data {
         let groups = if groups.is_empty() { vec![members] } else { groups };
         let key_count = stores.saved.as_ref().or(ahead).map_or(0, Store::key_count);
         Data { groups, down, agreement, verdict: verdict.to_string(), lines, key_count, has_more }
+    }
+
+    /// Returns the keys of the lines, which must stay different when they are shortened.
+    pub fn keys(&self) -> Vec<Bytes> {
+        self.lines.iter().map(|line| line.key.clone()).collect()
     }
 
     /// Says of the page's own first write that it is an example.
@@ -359,12 +364,13 @@ pub(super) fn describe_snapshot(machine: &Machine) -> String {
         return format!("{} kB", data.len() / 1_000);
     }
     let store = Store::from_snapshot(data).unwrap_or_default();
+    let keys: Vec<Bytes> = store.all_stored().take(MAX_NAMED_KEYS).map(|(key, _)| key.to_vec()).collect();
     let mut records = store.all_stored();
     let mut parts = Vec::new();
     for (key, record) in records.by_ref().take(MAX_NAMED_KEYS) {
         parts.push(format!(
             "{} = {}",
-            text::cut(&text::escaped(key), MAX_NAME_LETTERS),
+            shown::key(key, MAX_NAME_LETTERS, &keys),
             print(&record.value, MAX_NAME_LETTERS)
         ));
     }
@@ -374,10 +380,8 @@ pub(super) fn describe_snapshot(machine: &Machine) -> String {
 
 /// Prints the beginning of a value, without reading the rest.
 fn print(value: &Contents, max_letters: usize) -> String {
-    // A character has at most four bytes.
-    let begin = |bytes: &Bytes| text::escaped(&bytes[..bytes.len().min(4 * (max_letters + 1))]);
+    let begin = |bytes: &Bytes| shown::value(bytes, max_letters + 1);
     let items: Box<dyn Iterator<Item = String>> = match value {
-        Contents::String(bytes) if bytes.is_empty() => return text::quoted(bytes),
         Contents::String(bytes) => Box::new([begin(bytes)].into_iter()),
         Contents::Hash(fields) => {
             Box::new(fields.iter().map(|(name, it)| format!("{}:{}", begin(name), begin(it))))
@@ -391,7 +395,7 @@ fn print(value: &Contents, max_letters: usize) -> String {
             break;
         }
     }
-    text::cut(&printed, max_letters)
+    shown::cut(&printed, max_letters)
 }
 
 /// Writes a small number as a word.

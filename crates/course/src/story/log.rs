@@ -17,7 +17,7 @@ use crate::raft::server::Role;
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
-use crate::store::text;
+use crate::store::{Bytes, shown};
 use crate::words;
 use crate::words::language::{Phrase, phrase};
 
@@ -146,7 +146,7 @@ impl Room {
 
 impl LogTable {
     pub fn of(cluster: &Cluster, room: Room) -> LogTable {
-        let builder = Builder::new(cluster, room);
+        let mut builder = Builder::new(cluster, room);
         let mut sides: Vec<Vec<ServerId>> = sides(cluster).into_iter().map(|side| side.servers).collect();
         sides.iter_mut().for_each(|side| side.retain(|id| builder.servers.contains(id)));
         sides.retain(|side| !side.is_empty());
@@ -159,6 +159,13 @@ impl LogTable {
         let (with_roles, is_whole) = fit(role_letters(has_precandidates));
         let has_roles = is_whole || room.letters >= MIN_LETTERS_WITH_ROLES || count >= MIN_GROUPED_SERVERS;
         let mut columns = if has_roles { with_roles } else { fit(NAME_LETTERS).0 };
+        let head = if has_roles { role_letters(has_precandidates) } else { NAME_LETTERS };
+        if builder.hides_long_command(&columns) {
+            builder.tighten_labels(&mut columns, room.letters.saturating_sub(head + RECEIPT_LETTERS));
+        }
+        if builder.has_shortened_label(&columns) {
+            builder.lengthen_labels(&mut columns, room.letters.saturating_sub(head + RECEIPT_LETTERS));
+        }
 
         let mut groups: Vec<LogGroup> = sides.iter().map(|side| builder.group(side, &columns)).collect();
         if shares_rows {
@@ -166,7 +173,6 @@ impl LogTable {
         }
         let ends = columns.first().zip(columns.last());
         let hidden = ends.map_or((0, 0), |(first, last)| (first.first().0 - 1, builder.end.0 - last.index.0));
-        let head = if has_roles { role_letters(has_precandidates) } else { NAME_LETTERS };
         for row in groups.iter().flat_map(|group| &group.rows).filter(|row| !row.snapshot_data.is_empty()) {
             columns::widen_snapshot(&mut columns, row, room.letters.saturating_sub(head + RECEIPT_LETTERS));
         }
@@ -227,7 +233,7 @@ impl LogLine {
         if letters >= words::count_letters(&format!("{name}: x = 1…")) && !self.snapshot_data.is_empty() {
             // A wide character takes two places.
             let whole = format!("{name}: {}", self.snapshot_data);
-            text::cut(
+            shown::cut(
                 &whole,
                 letters.saturating_sub(words::count_letters(&whole).saturating_sub(whole.chars().count())),
             )
@@ -253,6 +259,10 @@ struct Builder<'a> {
     leader: Option<ServerId>,
     end: Index,
     has_crowns: bool,
+    /// The number of characters of a command on an entry.
+    label_letters: usize,
+    /// The keys in sight; empty unless a label is shortened.
+    keys: Vec<Bytes>,
     repeats: Vec<RepeatedEntry>,
 }
 
@@ -268,7 +278,18 @@ impl<'a> Builder<'a> {
         let newest = cluster.machines.values().map(log).max_by_key(|it| (it.last_term(), it.last_index()));
         let range = last.saturating_sub(MAX_SEARCHED_REPEATS)..=last;
         let repeats = newest.map(|log| list_repeats(cluster, log, range)).unwrap_or_default();
-        Builder { cluster, room, saved, servers, leader, end, has_crowns, repeats }
+        Builder {
+            cluster,
+            room,
+            saved,
+            servers,
+            leader,
+            end,
+            has_crowns,
+            label_letters: labels::USUAL_LETTERS,
+            keys: Vec::new(),
+            repeats,
+        }
     }
 
     fn machines(&self) -> impl Iterator<Item = &'a Machine> {
@@ -410,7 +431,14 @@ impl<'a> Builder<'a> {
     }
 
     fn label(&self, log: &Log, index: Index) -> Label {
-        match labels::label(self.cluster, log, index, self.room.has_paper_words) {
+        match labels::label_within(
+            self.cluster,
+            log,
+            index,
+            self.room.has_paper_words,
+            self.label_letters,
+            &self.keys,
+        ) {
             Label::Crown if !self.has_crowns => Label::Blank,
             label => label,
         }

@@ -1,5 +1,7 @@
 //! Estimates the width of texts, so that they can be placed without a browser.
 
+use crate::store::shown::is_isolate;
+
 /// Estimates the width of a text in the font Inter, semibold, in hundredths of an em. The estimate tends to be too wide
 /// rather than too narrow.
 #[doc(hidden)] // internal
@@ -11,6 +13,7 @@ pub fn text_width(text: &str) -> u32 {
         'A'..='Z' => 72,
         '0'..='9' | '=' | '+' => 66,
         '\u{2e80}'.. => 102,
+        _ if is_isolate(letter) => 0,
         _ => 60,
     };
     text.chars().map(width).sum()

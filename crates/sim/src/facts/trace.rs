@@ -15,7 +15,7 @@ use crate::sim::fate::{Fate, request_in_entry};
 use crate::sim::machine::Machine;
 use crate::sim::packet::Body;
 use crate::sim::statement::ClientId;
-use crate::store::{Command, Guarantee, Response, decode_command, text};
+use crate::store::{Command, Guarantee, Response, decode_command, shown};
 
 /// Maximum number of entries searched at the end of each log. It is above the default of `max-uncommitted`.
 const MAX_SEARCHED_ENTRIES: u64 = 1024;
@@ -189,14 +189,7 @@ impl<'a> Trace<'a> {
 
 /// Names a write in a few characters: `x = 1`, or `HSET pet`.
 pub fn label(command: &Command) -> String {
-    // One character takes at most four bytes, so the rest of a long value needn't be escaped.
-    let start = |bytes: &[u8]| text::escaped(&bytes[..bytes.len().min(4 * MAX_LABEL_CHARS + 4)]);
-    let label = if let Command::Set { key, value, .. } = command {
-        format!("{} = {}", start(key), start(value))
-    } else {
-        format!("{} {}", command.name(), start(command.key()))
-    };
-    text::cut(label.trim_end(), MAX_LABEL_CHARS)
+    shown::label(command, MAX_LABEL_CHARS, &[])
 }
 
 /// Like [`Trace::repeat`], without searching the logs. A read is never a repeat, even if it goes through the log.

@@ -58,7 +58,7 @@ fn push_escaped(text: &mut String, c: char) {
 }
 
 /// Whether `c` is a control character, a line separator, a byte order mark or a mark of text direction.
-fn is_invisible(c: char) -> bool {
+pub(super) fn is_invisible(c: char) -> bool {
     let sets_direction =
         matches!(c, '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
     c.is_control() || sets_direction || matches!(c, '\u{2028}' | '\u{2029}' | '\u{feff}')

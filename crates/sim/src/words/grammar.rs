@@ -4,6 +4,7 @@ use std::fmt::Display;
 
 use super::language::{Phrase, Slot, phrase};
 use crate::raft::{Index, Micros, Time};
+use crate::store::shown::is_isolate;
 
 /// Joins items: `S1`, `S1 and S2`, `S1, S2 and S3`, or `nobody` if there are none.
 pub fn format_list<T: Display>(items: impl IntoIterator<Item = T>) -> String {
@@ -13,7 +14,7 @@ pub fn format_list<T: Display>(items: impl IntoIterator<Item = T>) -> String {
 /// Returns how many Latin letters are as wide as a text. A Chinese, Japanese or Korean character takes the room of two.
 #[doc(hidden)] // internal
 pub fn count_letters(text: &str) -> usize {
-    text.chars().map(|c| if c < '\u{2e80}' { 1 } else { 2 }).sum()
+    text.chars().filter(|c| !is_isolate(*c)).map(|c| if c < '\u{2e80}' { 1 } else { 2 }).sum()
 }
 
 /// Returns the space that separates a text from the next one. It is empty after a Chinese full stop or colon, which include it.

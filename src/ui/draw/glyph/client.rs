@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::sim::statement::ClientId;
-use crate::store::text;
+use crate::store::shown;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::{Plan, Point, TAG_SIZE};
 use crate::ui::draw::glyph::{px, svg_translate, svg_translate_and_scale};
@@ -53,7 +53,7 @@ pub(crate) fn card(mark: &ClientMark, title: &str, rect: Rect, font: f64, class:
     let size = (room / count_letters(&told) as f64).min(font * 0.95).max(12.0);
     // A long title gets smaller type before it is cut short, because the titles of two writes may differ only at the
     // end.
-    let title = text::cut(title, (0.9 * room / (font * 0.7).max(12.0)) as usize);
+    let title = shown::cut(title, (0.9 * room / (font * 0.7).max(12.0)) as usize);
     let title_size = (0.9 * room / count_letters(&title) as f64).min(font * 0.95).max(12.0);
     let class = classes!("client", mark.open.then_some("open"), class);
     html! {
@@ -91,9 +91,13 @@ fn command_and_answer(mark: &ClientMark, at: Point, plan: &Plan) -> Html {
 
 /// Shortens a text to `room` letters, preferably at a colon, a comma or an equals sign.
 fn shorten(text: &str, room: usize) -> String {
-    let head = text.split([':', ',', '=', '：', '，']).next().unwrap_or_default().trim_end();
-    let cuts = (1..=room.min(text.len())).rev().map(|length| text::cut(text, length));
-    let mut forms = [text.into(), head.into()].into_iter().chain(cuts);
+    let end = [": ", ", ", " = ", "：", "，"].iter().filter_map(|sign| text.find(sign)).min();
+    let head = &text[..end.unwrap_or(text.len())];
+    // A long key says more than the verb before it, and its end says more than its beginning.
+    let key = head.split(' ').nth(1).filter(|word| word.trim_end_matches('…').contains(['…', ':', '/']));
+    let key = key.map(|key| shown::key(key.replace(shown::is_isolate, "").as_bytes(), room, &[]));
+    let cuts = (1..=room.min(text.len())).rev().map(|length| shown::cut(text, length));
+    let mut forms = [text.into(), head.into()].into_iter().chain(key).chain(cuts);
     forms.find(|form| count_letters(form) <= room).unwrap_or_default()
 }
 
@@ -108,6 +112,7 @@ mod tests {
         check("unknown: still open", "unknown");
         check("asks S1, attempt 2", "asks S1");
         check("writes name = Ada", "writes name");
+        check("writes user:1001 = Ada", "user:1001");
         check("SET greeting hello", "SET greetin…");
         check("未获告知：其实没有生效", "未获告知");
         check("写入一个很长的键", "写入一个很…");

@@ -7,8 +7,9 @@ use crate::raft::log::{Entry, Payload};
 use crate::raft::message::Message;
 use crate::raft::{Index, Term};
 use crate::sim::packet::{Answer, Body, Packet};
-use crate::store::text::cut;
-use crate::ui::base::label::{command_label, compact, entry_label};
+use crate::store::decode_command;
+use crate::store::shown::{self, cut};
+use crate::ui::base::label::{compact_label, entry_label};
 use crate::ui::draw::geometry::Size;
 use crate::ui::draw::geometry::flight::WORD_HEIGHT;
 use crate::ui::draw::geometry::text::text_width;
@@ -87,7 +88,7 @@ impl Form {
         let client = |is_reply, words: &str| Form::new(Shape::Client { is_reply }, &cut(words, MAX_LETTERS));
         match &packet.body {
             Body::Server(message) => Form::of_raft_message(message, labels),
-            Body::Request(asked) => client(false, &compact(&command_label(&asked.operation.command))),
+            Body::Request(asked) => client(false, &compact_label(&asked.operation.command, MAX_LETTERS)),
             Body::Reply(answered) => client(true, &answer_label(&answered.answer)),
             Body::Watch(_) => client(false, phrase!("pill.watch").text()),
             Body::News(_) => client(true, phrase!("pill.news").text()),
@@ -136,7 +137,12 @@ impl Form {
             _ if is_stack => phrase!("count.entries", n = entries.len()).to_string(),
             _ if is_noop => String::new(),
             Some((_, label)) => label.clone(),
-            None => cut(&compact(&entry_label(&last.payload)), MAX_LETTERS),
+            None if let Payload::Command(bytes) = &last.payload
+                && let Ok((request, _)) = decode_command(bytes) =>
+            {
+                compact_label(&request.command, MAX_LETTERS)
+            }
+            None => cut(&entry_label(&last.payload), MAX_LETTERS),
         };
         Form { shape: Shape::Entries { term: Some(last.term), is_stack, is_noop }, words }
     }
@@ -223,7 +229,7 @@ impl Form {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn answer_label(answer: &Answer) -> String {
     match answer {
-        Answer::Done(response) => response.to_string(),
+        Answer::Done(response) => shown::response(response),
         Answer::NotLeader(Some(leader)) => phrase!("pill.redirect", s = *leader).to_string(),
         Answer::NotLeader(None) => phrase!("pill.not_me").to_string(),
         Answer::LeadershipLost(_) => phrase!("pill.unsure").to_string(),

@@ -6,7 +6,7 @@ use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventId;
 use crate::sim::statement::ClientId;
-use crate::store::{Command, Response};
+use crate::store::{Command, Response, shown};
 use crate::story::answers::{Answer, describe_missing_result, describe_peculiarity};
 use crate::words;
 use crate::words::language::{Phrase, phrase, translate};
@@ -154,7 +154,7 @@ fn format_response(command: &Command, response: &Response) -> String {
         (Command::HDel { .. } | Command::SDel { .. } | Command::Del { .. }, Response::Count(count)) => {
             phrase!("reply.removed", n = count.to_string()).to_string()
         }
-        _ => response.to_string(),
+        _ => shown::response(response),
     }
 }
 

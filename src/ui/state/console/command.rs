@@ -87,7 +87,7 @@ fn report_mistake(model: &mut Model, text: &str, error: LineError) {
 }
 
 /// Returns a sentence that suggests the corrected line; `None` if the mistake has no correction.
-fn describe_correction(Mistake { offer, reason }: Mistake) -> Option<String> {
+pub(super) fn describe_correction(Mistake { offer, reason }: Mistake) -> Option<String> {
     Some(phrase!("mistake.corrected", line = offer?, reason = reason).to_string())
 }
 
@@ -142,7 +142,7 @@ fn execute(model: &mut Model, line: Line) {
     }
 }
 
-fn print_line(model: &mut Model, words: LineContent) {
+pub(super) fn print_line(model: &mut Model, words: LineContent) {
     Rc::make_mut(&mut model.talk).append(model.now, words);
 }
 

@@ -5,13 +5,12 @@ use std::rc::Rc;
 use crate::script::{self, KnownNames};
 use crate::ui::base::direction::Direction;
 use crate::ui::state::console::command::{self, page_commands};
-use crate::ui::state::console::state::line::LineContent;
+use crate::ui::state::console::pasting;
 use crate::ui::state::console::suggestions::Suggestions;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::screen::{go_to_command, go_to_console};
 use crate::words;
-use crate::words::language::phrase;
 
 pub use crate::ui::state::types::editing::Edit;
 
@@ -35,10 +34,7 @@ pub fn edit(model: &mut Model, edit: Edit) {
         Edit::Take(index) => accept_suggestion(model, index),
         Edit::Close => console.offers = Suggestions::default(),
         Edit::Search => console.offers = Suggestions::of_history(&console.input, &console.history),
-        Edit::Paste(text) => {
-            run_lines(model, &text);
-            model.errands.push(SideEffect::KeepHistory);
-        }
+        Edit::Paste(text) => run_text(model, &text),
         Edit::Draft(text) => {
             console.type_in(text);
             update_suggestions(model);
@@ -110,50 +106,15 @@ fn complete(model: &mut Model) {
 }
 
 fn submit(model: &mut Model) {
-    let line = Rc::make_mut(&mut model.talk).take_input();
-    match line.contains('\n') {
-        true => run_lines(model, &line),
-        false => {
-            Rc::make_mut(&mut model.talk).add_to_history(&line);
-            command::run_command_line(model, &line);
-        }
+    let console = Rc::make_mut(&mut model.talk);
+    let text = console.take_input();
+    if !text.contains('\n') {
+        console.add_to_history(&text);
     }
+    run_text(model, &text);
+}
+
+fn run_text(model: &mut Model, text: &str) {
+    pasting::run(model, text, |model, line| _ = command::run_command_line(model, line));
     model.errands.push(SideEffect::KeepHistory);
-}
-
-/// Runs several lines. On an error, stops and puts the failed line and the rest back on the command line.
-fn run_lines(model: &mut Model, text: &str) {
-    let lines: Vec<&str> = text.trim_end().lines().collect();
-    Rc::make_mut(&mut model.talk).type_in(String::new());
-    for (index, line) in lines.iter().enumerate() {
-        Rc::make_mut(&mut model.talk).add_to_history(line);
-        let is_expected = lines[index + 1..]
-            .iter()
-            .find(|next| !next.trim().is_empty())
-            .is_some_and(|next| next.trim().eq_ignore_ascii_case("expect refused"));
-        if command::run_command_line(model, line) || is_expected && model.heard.refused.is_some() {
-            continue;
-        }
-        let (number, all, left) = (index + 1, lines.len(), lines.len() - index - 1);
-        let rest = match left {
-            0 => phrase!("console.stopped.last"),
-            1 => phrase!("console.stopped.one"),
-            left => phrase!("console.stopped.more", n = left),
-        };
-        print_line(
-            model,
-            LineContent::Error(
-                phrase!("console.stopped", n = number, all = all, line = line.trim(), rest = rest)
-                    .to_string(),
-            ),
-        );
-        Rc::make_mut(&mut model.talk).type_in(lines[index..].join("\n"));
-        model.errands.push(SideEffect::FillLine);
-        return;
-    }
-    print_line(model, LineContent::Remark(phrase!("console.ran", n = lines.len()).to_string()));
-}
-
-fn print_line(model: &mut Model, words: LineContent) {
-    Rc::make_mut(&mut model.talk).append(model.now, words);
 }

@@ -28,6 +28,9 @@ pub(crate) fn of_syntax(cluster: &Cluster, line: &str, error: &LineError) -> Mis
         "set" if is_setting && first != "SET" => [None, None, None],
         "set" => [misspelt(line, error), assignment(rest), unquoted(rest)],
         "hset" => [misspelt(line, error), hash_with_equals(rest), None],
+        _ if rest.trim().eq_ignore_ascii_case("all") => {
+            [all_servers(cluster, first), misspelt(line, error), None]
+        }
         _ => [setting(line), assignment(line), misspelt(line, error)],
     };
     // `set x=1` is more likely a write than a misspelt setting, unless its name is long enough to tell.
@@ -45,11 +48,10 @@ fn describe(line: &str, error: &LineError) -> String {
     let word: String = line.chars().skip(error.column - 1).take(error.length).collect();
     let word = text::cut(&word, MAX_WORD_LETTERS);
     let what = match error.cause {
-        Cause::Unknown { what: Vocabulary::Other, meant: None } | Cause::Other => {
+        Cause::Unknown { what: Vocabulary::Other, meant: None } | Cause::Synonym | Cause::Other => {
             return error.message.clone();
         }
         Cause::Unknown { what, .. } => what,
-        Cause::Synonym => Vocabulary::Statement,
     };
     let phrase = match what {
         Vocabulary::Statement => phrase!("mistake.unknown", word = word),
@@ -105,6 +107,19 @@ fn full_width(line: &str) -> Option<Correction> {
     let (command, text) = line.split_at(line.find(|letter| !narrow(letter).is_ascii()).unwrap_or(line.len()));
     let corrected: String = command.chars().map(narrow).chain(text.chars()).collect();
     (corrected != line).then(|| (corrected, phrase!("mistake.full_width").to_string()))
+}
+
+/// Corrects `crash all` and `start all`, by naming the servers that are up or down.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn all_servers(cluster: &Cluster, verb: &str) -> Option<Correction> {
+    let (name, is_up) = match script::parse_line(&format!("{verb} S1")).ok()?? {
+        Line::Act(Statement::Kill(_)) => ("kill", true),
+        Line::Act(Statement::Start(_)) => ("start", false),
+        _ => return None,
+    };
+    let servers = cluster.machines.iter().filter(|(_, machine)| machine.host.is_some() == is_up);
+    let names: Vec<String> = servers.map(|(id, _)| id.to_string()).collect();
+    Some((format!("{name} {}", names.join(" ")), phrase!("mistake.all", name = name).to_string()))
 }
 
 /// Corrects `loss = 10%`.
@@ -165,7 +180,7 @@ mod tests {
         for (line, offer, reason) in [
             ("kil S1", Some("kill S1"), "no command `kil`"),
             ("> xyzzy", None, "no command `xyzzy`"),
-            ("reboot", None, "no command `reboot`"),
+            ("crash all", Some("kill S1 S2 S3"), "`kill` takes"),
             ("set latancy=20ms", Some("set latency=20ms"), "no setting `latancy`"),
             ("break step-dwon", Some("break step-down"), "no rule `step-dwon`"),
             ("break all", None, "no rule `all`"),

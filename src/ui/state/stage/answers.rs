@@ -6,7 +6,7 @@ use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventId;
 use crate::sim::statement::{ClientId, Operation, Party, ReadMode, Statement};
-use crate::store::{Command, Kind};
+use crate::store::{Command, Kind, shown};
 use crate::story::Scene;
 use crate::story::answers::{self, AnswerState};
 use crate::story::sides::is_gone;
@@ -109,7 +109,11 @@ fn waiting(cluster: &Cluster, statement: &Statement) -> Answer {
 
 fn without_client(statement: &Statement) -> String {
     match statement {
-        Statement::Ask { operation, .. } => command_line(operation),
+        Statement::Ask { operation, .. } => command_line(operation).replacen(
+            &operation.command.to_string(),
+            &shown::command(&operation.command),
+            1,
+        ),
         other => other.to_string(),
     }
 }
@@ -143,7 +147,7 @@ fn answer(model: &Model, lines: &[line::Line]) -> Option<Answer> {
         }
         _ => None,
     };
-    let command = statement.as_ref().map_or_else(|| typed.into(), without_client);
+    let command = statement.as_ref().map_or_else(|| shown::line(typed), without_client);
     let cluster = &model.frame.cluster;
     let own = later.iter().take_while(|line| command_in(line).is_none());
     let outcome = real_outcome(cluster, statement.as_ref(), later)

@@ -69,7 +69,7 @@ fn pasted_lines_run_as_a_script() {
     edit(&mut model, Edit::Paste(script.into()));
     assert_eq!(
         console_lines(&model).last().map(String::as_str),
-        Some("8 lines were run."),
+        Some("6 lines were run."),
         "{:?}",
         console_lines(&model)
     );
@@ -77,6 +77,57 @@ fn pasted_lines_run_as_a_script() {
     assert_eq!(model.talk.input, "");
     edit(&mut model, Edit::Walk(Direction::Back));
     assert_eq!(model.talk.input, "kill S5", "its lines are in the history");
+}
+
+#[test]
+fn a_wrong_line_keeps_the_whole_paste_from_running() {
+    let (mut model, _) = with_a_leader();
+    for (line, cause) in
+        [("kill S9", "unknown server"), ("GTE x", "`GET x`"), ("SADD t a #b", "comment"), ("go far", "place")]
+    {
+        let text = format!("SET x 1\n\n{line}\nGET x");
+        update(&mut model, Msg::Edit(Edit::Paste(text.clone())));
+        let reason = model.stage.mistake.clone().unwrap().reason;
+        assert!(reason.contains(&format!("line 3, `{line}`")) && reason.contains(cause), "{reason}");
+        assert_eq!((statements(&model).len(), &model.talk.input), (0, &text));
+    }
+    update(&mut model, Msg::Edit(Edit::Paste("cluster 7\nkill S7\npause".into())));
+    assert_eq!(statements(&model), ["kill S7"]);
+}
+
+#[test]
+fn an_ambiguous_line_is_refused_only_when_it_is_typed() {
+    let (mut model, _) = with_a_leader();
+    super::stage::enter(&mut model, "SET x 1;");
+    assert_eq!(model.stage.mistake.clone().and_then(|it| it.offer).as_deref(), Some("SET x 1"));
+    assert_eq!((statements(&model).len(), &*model.talk.input), (0, "SET x 1;"));
+    command::run_command_line(&mut model, "SET x 1;");
+    assert_eq!(statements(&model), ["SET x \"1;\""]);
+}
+
+#[test]
+fn pasted_keys_stay_different_in_the_log_and_use_its_room() {
+    use crate::story::log::{Label, LogCell, LogTable, Room};
+    let (mut model, _) = with_a_leader();
+    edit(
+        &mut model,
+        Edit::Paste(
+            "SET /app/blue/db/primary/host {\"a\":1}\nSET /app/pink/db/primary/host {\"a\":1}\nrun 1s".into(),
+        ),
+    );
+    let labels = |letters| {
+        let table = LogTable::of(&model.frame.cluster, Room { letters, ..Room::default() });
+        assert!(table.letters() <= letters);
+        let words = |cell: &LogCell| match cell {
+            LogCell::Entry { label: Label::Words(words), .. } => Some(words.clone()),
+            _ => None,
+        };
+        table.groups[0].rows[0].cells.iter().filter_map(words).collect::<Vec<_>>()
+    };
+    for letters in 30..110 {
+        assert_ne!(labels(letters)[0], labels(letters)[1], "{letters}");
+    }
+    assert_eq!(labels(110)[0], r#"/app/blue/db/primary/host = {"a":1}"#);
 }
 
 #[test]
@@ -90,12 +141,12 @@ fn failing_script_stops_and_keeps_its_remaining_lines() {
     };
     check(
         &mut model,
-        "kill S5\nkill S9\nstart S5",
-        "Stopped at line 2 of 3: `kill S9`.",
-        "kill S9\nstart S5",
+        "kill S5\nstart S1\nstart S5",
+        "Stopped at line 2 of 3: `start S1`.",
+        "start S1\nstart S5",
     );
     assert!(model.frame.cluster.machines[&ServerId(5)].host.is_none(), "what came before was done");
-    check(&mut model, "expect leader S9\nheal", "Stopped at line 1 of 2", "expect leader S9\nheal");
+    check(&mut model, "expect leader S5\nheal", "Stopped at line 1 of 2", "expect leader S5\nheal");
     check(&mut model, "heal\nkill S5", "Stopped at line 2 of 2: `kill S5`. It is", "kill S5");
     update(&mut model, Msg::Edit(Edit::Type("start S5\nkill S1".into())));
     update(&mut model, Msg::Edit(Edit::Enter));

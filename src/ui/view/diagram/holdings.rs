@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::raft::ServerId;
 use crate::recording::Frame;
-use crate::store::text;
+use crate::store::shown;
 use crate::story::data::{Data, DataLine, Sight};
 use crate::story::log::{LogCell, LogLine, LogTable, Room};
 use crate::ui::view::logs::row::describe_entry;
@@ -55,7 +55,7 @@ fn describe_log(row: &LogLine, table: &LogTable) -> String {
 fn describe_value(line: &DataLine) -> String {
     let value = line.value.as_ref().map(|value| format!(" = {value}")).unwrap_or_default();
     let holders = if line.holders.is_empty() { "0".into() } else { list_servers(&line.holders) };
-    format!("{}{value} {} ({} {holders})", text::escaped(&line.key), line.remark, phrase!("data.held_by"))
+    format!("{}{value} {} ({} {holders})", shown::whole(&line.key), line.remark, phrase!("data.held_by"))
 }
 
 fn list_servers(servers: &[ServerId]) -> String {

@@ -23,6 +23,8 @@ const MAX_FOLLOWERS_IN_A_ROW: usize = 6;
 const MAX_LISTED_KEYS: usize = 50;
 /// The number of fields or members that are listed for one key.
 const MAX_LISTED_ITEMS: usize = 100;
+/// The number of characters of a value, a field or a member. A key gets half as many.
+const MAX_NAME_LETTERS: usize = 40;
 
 /// Renders a server's details.
 pub fn view(cluster: &Cluster, id: ServerId, machine: &Machine, send: &Callback<Msg>) -> Html {
@@ -266,10 +268,10 @@ fn store_contents(store: &Store) -> Html {
 }
 
 fn record_row((key, record): (&[u8], &StoredRecord)) -> Html {
-    let key = store::text::name(key);
+    let name = store::shown::key(key, MAX_NAME_LETTERS / 2, &[]);
     html! {
-        <li key={key.clone()} title={full_value(&record.value)}>
-            <span>{ &key }</span><b>{ short_value(&record.value) }</b><small>{ record_metadata(record) }</small>
+        <li key={store::text::escaped(key)} title={full_value(&record.value)}>
+            <span title={store::shown::whole(key)}>{ name }</span><b>{ short_value(&record.value) }</b><small>{ record_metadata(record) }</small>
         </li>
     }
 }
@@ -282,7 +284,7 @@ fn record_metadata(record: &StoredRecord) -> String {
 
 fn short_value(value: &Contents) -> String {
     match value {
-        Contents::String(bytes) => store::text::name(bytes),
+        Contents::String(bytes) => store::shown::value(bytes, MAX_NAME_LETTERS),
         Contents::Hash(fields) if fields.len() == 1 => full_value(value),
         Contents::Hash(fields) => format!("{{{} fields}}", fields.len()),
         Contents::Set(_) => full_value(value),
@@ -290,7 +292,7 @@ fn short_value(value: &Contents) -> String {
 }
 
 fn full_value(value: &Contents) -> String {
-    let name = |bytes: &store::Bytes| store::text::name(bytes);
+    let name = |bytes: &store::Bytes| store::shown::value(bytes, MAX_NAME_LETTERS);
     match value {
         Contents::String(bytes) => name(bytes),
         Contents::Hash(fields) => list(

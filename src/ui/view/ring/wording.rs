@@ -5,7 +5,7 @@ use crate::raft::ServerId;
 use crate::raft::log::Payload;
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
-use crate::store::{Command, Response, text};
+use crate::store::{Command, Response, shown};
 use crate::story::outsider_label;
 use crate::ui::base::label::command_label;
 use crate::ui::state::picture::cells::log;
@@ -64,11 +64,15 @@ impl Wording {
     }
 }
 
+/// The number of characters of a key that a client reads.
+const MAX_KEY_LETTERS: usize = 12;
+
 /// Completes the sentence "A client …".
 pub(crate) fn describe_call(call: &Call) -> String {
     let command = &call.operation.command;
     let is_write = matches!(command, Command::Set { .. });
-    let read_key = matches!(command, Command::Get { .. }).then(|| text::escaped(command.key()));
+    let read_key =
+        matches!(command, Command::Get { .. }).then(|| shown::key(command.key(), MAX_KEY_LETTERS, &[]));
     let phrase = match (Reply::of(call), read_key) {
         (Reply::Awaited, Some(key)) => phrase!("call.reads", key = key),
         (Reply::Awaited, None) if is_write => phrase!("call.writes", what = command_label(command)),
@@ -77,9 +81,9 @@ pub(crate) fn describe_call(call: &Call) -> String {
             phrase!("call.wrote", what = command_label(command))
         }
         (Reply::Answered(Response::Value(value), _), Some(key)) => {
-            phrase!("call.read", key = key, value = text::escaped(value))
+            phrase!("call.read", key = key, value = shown::whole(value))
         }
-        (Reply::Answered(response, _), _) => phrase!("call.got", answer = response),
+        (Reply::Answered(response, _), _) => phrase!("call.got", answer = shown::response(response)),
         (Reply::NotLeader, _) => phrase!("call.no_leader"),
         (Reply::Busy, _) => phrase!("call.busy"),
         (Reply::TimedOut(_), _) => phrase!("call.timed_out"),

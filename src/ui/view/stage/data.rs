@@ -4,7 +4,7 @@ use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::raft::ServerId;
-use crate::store::{Bytes, text};
+use crate::store::{Bytes, shown, text};
 use crate::story::data::{Agreement, Data, DataLine, Sight};
 use crate::story::log::key_name;
 use crate::ui::base::moment::Moment;
@@ -18,6 +18,7 @@ use crate::ui::view::button::send_on_click;
 use crate::ui::view::stage::{
     count_fitting, mark_pointed_key, move_focus_with_arrows, tab_index, use_measure,
 };
+use crate::words::count_letters;
 use crate::words::language::phrase;
 
 /// The number of columns of dots that the width of the verdict and the values takes.
@@ -26,12 +27,18 @@ const RESERVED_COLUMNS: usize = 8;
 const MIN_COUNTED_SERVERS: usize = 10;
 /// The number of holders that are named instead of counted.
 const MAX_NAMED_HOLDERS: usize = 2;
-/// The number of characters of a key.
-const MAX_KEY_LETTERS: usize = 14;
+/// The number of characters that a key gets however little room there is, and in the brief form.
+const MIN_KEY_LETTERS: usize = 10;
+const MAX_BRIEF_KEY_LETTERS: usize = 14;
+/// The width of a line's padding and equals sign, of a count of holders, and of the probe for text, in characters.
+const PADDING_LETTERS: usize = 8;
+const COUNT_LETTERS: usize = 9;
+const PROBE_LETTERS: f64 = 10.0;
 /// The number of lines that are drawn beyond those in sight, and added whenever the reader scrolls near the end.
 const FURTHER_LINES: usize = 8;
-/// The number of values in the brief form.
+/// The number of values in the brief form, and of their characters together.
 const MAX_BRIEF_VALUES: usize = 3;
+const MAX_BRIEF_LETTERS: usize = 36;
 /// The height below which the table becomes one line, in pixels.
 const MIN_TABLE_HEIGHT: f64 = 60.0;
 
@@ -49,12 +56,13 @@ pub(crate) struct Props {
     pub send: Callback<Msg>,
 }
 
-/// Draws the data. The stylesheet sizes two probes: the room for the lines, and one dot's cell.
+/// Draws the data. The stylesheet sizes three probes: the room for the lines, one dot's cell, and some text.
 #[component]
 pub(crate) fn DataSheet(Props { moment, quiz, has_example, send }: &Props) -> Html {
     let (node, (_, height)) = use_measure();
     let is_brief = height > 0.0 && height < MIN_TABLE_HEIGHT;
     let ((room_probe, room), (dot_probe, dot)) = (use_measure(), use_measure());
+    let (text_probe, (text_width, _)) = use_measure();
     let (prefix, opened) = (use_state_eq(String::new), use_state_eq(|| None::<Bytes>));
     let further = use_state_eq(|| FURTHER_LINES);
     let lines = if is_brief { MAX_BRIEF_VALUES } else { count_fitting(room.1, dot.1, 4).max(1) };
@@ -72,16 +80,21 @@ pub(crate) fn DataSheet(Props { moment, quiz, has_example, send }: &Props) -> Ht
     let servers = data.groups.concat().len();
     let has_dots =
         servers < MIN_COUNTED_SERVERS && servers + RESERVED_COLUMNS <= count_fitting(room.0, dot.0, 99);
+    let letter = text_width / PROBE_LETTERS;
+    let holders = if has_dots { servers as f64 * dot.0 } else { COUNT_LETTERS as f64 * letter };
+    let letters = count_fitting(room.0 - holders, letter, 0).saturating_sub(PADDING_LETTERS);
     let toggle =
         Callback::from(move |key: Bytes| opened.set(Some(key).filter(|key| opened.as_ref() != Some(key))));
     let line = |(nth, it): (usize, &DataLine)| {
-        let head = line_head(it, sight.opened.as_ref() == Some(&it.key), tab_index(nth), &toggle);
+        let is_open = sight.opened.as_ref() == Some(&it.key);
+        let name = if is_open { shown::whole(&it.key) } else { fit_key(&it.key, &data, letters) };
+        let head = line_head(it, name, is_open, tab_index(nth), &toggle);
         line(it, head, &data, has_dots)
     };
     let title = phrase!("data.title").to_string();
     html! {
         <section class="data" ref={node} onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
-            <i class="room-probe" ref={room_probe}></i><i class="dot-probe" ref={dot_probe}></i>
+            <i class="room-probe" ref={room_probe}></i><i class="dot-probe" ref={dot_probe}></i><i class="text-probe" ref={text_probe}></i>
             if is_brief {
                 { one_line(&data, *quiz, send) }
             } else {
@@ -120,11 +133,17 @@ fn extend_at_end(further: UseStateHandle<usize>, has_more: bool) -> impl Fn(Even
 /// Draws the newest values and the verdict as a button that opens the table. Without a key there is nothing to agree on.
 fn one_line(data: &Data, quiz: bool, send: &Callback<Msg>) -> Html {
     let newest = data.lines.iter().filter(|line| !line.is_old && !line.holders.is_empty());
-    let value = |line: &DataLine| {
-        let (key, value) = (text::escaped(&line.key), line.value.as_ref()?);
-        Some(html! { <code data-key={key.clone()}>{ format!("{key} = {value}") }</code> })
-    };
-    let values: Vec<Html> = newest.filter_map(value).take(MAX_BRIEF_VALUES).collect();
+    let (mut values, mut letters) = (Vec::new(), 0);
+    for (key, value) in
+        newest.filter_map(|line| Some((&line.key, line.value.as_ref()?))).take(MAX_BRIEF_VALUES)
+    {
+        let words = format!("{} = {value}", shown::key(key, MAX_BRIEF_KEY_LETTERS, &data.keys()));
+        letters += count_letters(&words);
+        if letters > MAX_BRIEF_LETTERS && !values.is_empty() {
+            break;
+        }
+        values.push(html! { <code data-key={text::escaped(key)}>{ words }</code> });
+    }
     let verdict = match (values.is_empty(), quiz) {
         (true, _) => describe_emptiness(data, ""),
         (false, true) => "",
@@ -197,13 +216,33 @@ fn line(line: &DataLine, head: Html, data: &Data, has_dots: bool) -> Html {
     }
 }
 
+/// Shortens a key for a line of this many letters. Its values and their remarks keep up to a third of the line.
+fn fit_key(key: &[u8], data: &Data, letters: usize) -> String {
+    let whole = shown::whole(key);
+    let width =
+        |line: &DataLine| line.value.as_deref().map_or(0, count_letters) + count_letters(&line.remark);
+    let wanted = data.lines.iter().filter(|line| line.key == key).map(width).max().unwrap_or(0);
+    let room = (letters - wanted.min(letters / 3)).max(MIN_KEY_LETTERS);
+    if count_letters(&whole) <= room {
+        return whole;
+    }
+    let keys = data.keys();
+    shown::fit(room, &|room| shown::key(key, room, &keys), &|name| count_letters(name) <= room)
+}
+
 /// Draws the key and its value, as a button that shows them whole.
-fn line_head(line: &DataLine, is_open: bool, tabindex: &'static str, toggle: &Callback<Bytes>) -> Html {
-    let (name, key) = (text::escaped(&line.key), line.key.clone());
+fn line_head(
+    line: &DataLine,
+    name: String,
+    is_open: bool,
+    tabindex: &'static str,
+    toggle: &Callback<Bytes>,
+) -> Html {
+    let key = line.key.clone();
     html! {
         <th scope="row" class={is_open.then_some("open")}>
             <button {tabindex} aria-expanded={is_open.to_string()} onclick={toggle.reform(move |_| key.clone())}>
-                <span class="key">{ if is_open { name } else { text::cut(&name, MAX_KEY_LETTERS) } }</span>
+                <span class="key">{ name }</span>
                 if let Some(value) = &line.value { <i>{ " = " }</i><b>{ value }</b> }
                 { " " }<small>{ &line.remark }</small>
             </button>

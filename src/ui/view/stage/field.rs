@@ -8,6 +8,7 @@ use yew::prelude::*;
 
 use crate::raft::ServerId;
 use crate::sim::statement::ClientId;
+use crate::store::shown;
 use crate::ui::base::ids::COMMAND_LINE_ID;
 use crate::ui::browser::document;
 use crate::ui::state::console::editing::Edit;
@@ -35,6 +36,7 @@ const EXAMPLES: [(&str, &str); 4] = [
 
 /// An answer with more characters than this may not fit, and offers the console.
 const MAX_ANSWER_LETTERS: usize = 50;
+const MAX_OFFERED_KEY_LETTERS: usize = 10;
 
 /// Draws the field with its examples and answers.
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
@@ -149,18 +151,43 @@ fn answer(
     let is_long = count_letters(result) + count_letters(&translate(detail)) > MAX_ANSWER_LETTERS;
     html! {
         <p data-quiet={(*is_pending || !is_newest).then_some("")}>
-            <code title={command.clone()}>{ command }</code>
+            <code title={command.clone()}>{ split_long_key(command) }</code>
             <span title={with_gap(result) + &translate(detail)}>
                 if !(result.is_empty() && detail.is_empty()) { <i aria-hidden="true">{ "→ " }</i> }
                 <b>{ result }</b>{ gap_after(result) }{ sentence(detail) }
             </span>
             if !took.is_empty() { <small class="took" title={phrase!("result.took").text()} data-quiet="">{ took }</small> }
             if let Some((label, msg)) = offer {
-                { button("offer", label, Msg::Stage(msg.clone()), send) }
+                { button("offer", &name_offer(label, msg), Msg::Stage(msg.clone()), send) }
             } else if is_long {
                 { button("link-button", &phrase!("field.more").to_string(), Msg::Rail(Rail::Console), send) }
             }
         </p>
+    }
+}
+
+/// Draws a command with a long key in two parts. The browser shortens each part by itself, so the key's end stays in sight.
+fn split_long_key(command: &str) -> Html {
+    const MIN_SPLIT_LETTERS: usize = 16;
+    const KEPT_LETTERS: usize = 7;
+    let mut words = command.split(' ');
+    let (name, key) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
+    let is_long = key.chars().count() >= MIN_SPLIT_LETTERS && !key.contains(shown::is_isolate);
+    let is_request = name.bytes().all(|letter| letter.is_ascii_uppercase());
+    match key.char_indices().nth_back(KEPT_LETTERS - 1).filter(|_| is_long && is_request) {
+        Some((at, _)) => {
+            let (start, end) = command.split_at(name.len() + 1 + at);
+            html! { <><i>{ start }</i><i>{ end }</i></> }
+        }
+        None => html! { <>{ command }</> },
+    }
+}
+
+/// Returns the words on an answer's button. A button that reads a value back shortens a long key.
+fn name_offer(label: &str, msg: &StageMsg) -> String {
+    match label.split_once(' ').filter(|_| matches!(msg, StageMsg::Run(line) if line == label)) {
+        Some((name, key)) => format!("{name} {}", shown::key(key.as_bytes(), MAX_OFFERED_KEY_LETTERS, &[])),
+        None => label.into(),
     }
 }
 

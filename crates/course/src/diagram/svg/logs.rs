@@ -6,7 +6,7 @@ use crate::diagram::labels::{shorten, small_width_of, width_of};
 use crate::facts::Status;
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
-use crate::store::text::escaped;
+use crate::store::{Bytes, shown};
 use crate::story::data::{Data, DataLine, Sight};
 use crate::story::log::{Column, Label, LogCell, LogLine, LogTable, Room};
 use crate::words::language::phrase;
@@ -137,21 +137,16 @@ impl Holdings<'_> {
     pub fn draw_data(&self, right: i32, width: i32, is_suspect: bool) -> String {
         let Holdings { figure, paint, .. } = self;
         let (data, count) = (self.data(is_suspect), if figure.style.row_distance < 40 { 1 } else { 2 });
+        let keys = data.keys();
         let draw = |id: ServerId| {
             let held = data.lines.iter().filter(|line| line.holders.contains(&id) && line.value.is_some());
             let lines: Vec<(String, bool)> =
-                held.take(count).map(|it| (describe_value(it), it.is_old)).collect();
+                held.take(count).map(|it| (describe_value(it, width, &keys), it.is_old)).collect();
             let lines = if data.down.contains(&id) { vec![("–".into(), true)] } else { lines };
             let top = figure.y(id.into()) + 13 - 8 * lines.len() as i32;
             let write = |(nth, (words, is_old)): (usize, &(String, bool))| {
                 let (fill, look) = if *is_old { (paint.grey, "") } else { (paint.ink, BOLD) };
-                text(
-                    right,
-                    top + 16 * nth as i32,
-                    &shorten(words, width),
-                    fill,
-                    &format!(r#"text-anchor="end" {look}"#),
-                )
+                text(right, top + 16 * nth as i32, words, fill, &format!(r#"text-anchor="end" {look}"#))
             };
             lines.iter().enumerate().map(write).collect::<String>()
         };
@@ -200,7 +195,8 @@ impl Holdings<'_> {
                     .map(|id| text(figure.y((*id).into()), y + 14, &value, paint.ink, CENTRED)),
             );
         }
-        drawn + &margin(y, &format!("{}: {}", phrase!("data.title"), escaped(key)))
+        let print = |room| format!("{}: {}", phrase!("data.title"), shown::key(key, room, &data.keys()));
+        drawn + &margin(y, &fit_text(figure.style.margin, &print))
     }
 
     /// Returns the table of logs for a width in pixels, and the width of a character in that table.
@@ -336,6 +332,13 @@ fn describe_role(log: &LogLine, width: i32) -> String {
     shorten(&parts.join(" · "), width * 13 / 12)
 }
 
-fn describe_value(line: &DataLine) -> String {
-    format!("{} = {}", escaped(&line.key), line.value.as_deref().unwrap_or_default())
+fn describe_value(line: &DataLine, width: i32, keys: &[Bytes]) -> String {
+    fit_text(width, &|room| {
+        shown::assignment(&line.key, line.value.as_deref().unwrap_or_default(), room, keys)
+    })
+}
+
+/// Returns the longest text that fits a width, of those that `print` makes for a number of characters.
+fn fit_text(width: i32, print: &dyn Fn(usize) -> String) -> String {
+    shown::fit((width / width_of("t")).max(0) as usize, print, &|words| width_of(words) <= width)
 }

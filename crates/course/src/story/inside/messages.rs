@@ -4,7 +4,7 @@ use super::Cause;
 use crate::raft::message::{Field, KINDS, Message};
 use crate::raft::server::Input;
 use crate::sim::packet::{Body, Packet};
-use crate::store::text::cut;
+use crate::store::shown::{self, cut};
 use crate::words;
 use crate::words::language::current::has_paper_words;
 use crate::words::language::{Phrase, phrase};
@@ -57,7 +57,9 @@ pub fn of_packet(packet: &Packet) -> Summary {
     };
     match &packet.body {
         Body::Server(message) => of_message(message),
-        Body::Request(it) => numbered(&it.operation.command.to_string(), it.sequence_num),
+        Body::Request(it) => {
+            numbered(&shown::short_command(&it.operation.command, MAX_COMMAND_LETTERS), it.sequence_num)
+        }
         Body::Reply(it) => numbered(
             &phrase!("inside.name.answer", answer = words::answer(&it.answer)).to_string(),
             it.sequence_num,

@@ -4,7 +4,7 @@
 //! 2. Entries drop their commands, the oldest first, and become squares with their term.
 //! 3. The oldest columns are left out, and the reader turns back to them.
 
-use super::{Builder, Label, LogCell, LogLine, log, name_repeat};
+use super::{Builder, Label, LogCell, LogLine, labels, log, name_repeat};
 use crate::raft::log::Payload;
 use crate::raft::{Index, ServerId};
 use crate::words::count_letters;
@@ -17,6 +17,9 @@ const PADDING_LETTERS: usize = 3;
 /// The width that a snapshot needs for its word, in characters.
 #[doc(hidden)] // internal
 pub const SNAPSHOT_LETTERS: usize = 11;
+/// The number of characters of a command on an entry if room is short, and if there is room to spare.
+const MIN_LABEL_LETTERS: usize = 12;
+const MAX_LABEL_LETTERS: usize = 80;
 /// The number of newest entries that are never folded.
 const MIN_UNFOLDED: u64 = 2;
 /// The minimum number of entries in a column that is labelled with their count. "2 entries" isn't worth the room.
@@ -45,6 +48,10 @@ impl Column {
     /// Returns its first index.
     pub fn first(self) -> Index {
         Index(self.index.0 + 1 - self.count)
+    }
+
+    fn shows_command(self) -> bool {
+        self.has_label && self.count == 1
     }
 
     /// Returns what is written above it: `7` or `1–6`.
@@ -101,6 +108,51 @@ impl Builder<'_> {
             self.add_labels(&mut columns, letters);
         }
         (columns, false)
+    }
+
+    /// Returns whether the newest entry is in sight, but has no room for its shortened command.
+    pub(super) fn hides_long_command(&self, columns: &[Column]) -> bool {
+        let newest = columns.last().filter(|column| !column.has_label);
+        newest
+            .is_some_and(|column| self.machines().any(|it| self.label(log(it), column.index).is_shortened()))
+    }
+
+    /// Shortens the commands further, if that makes room for the newest one.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(super) fn tighten_labels(&mut self, columns: &mut Vec<Column>, letters: usize) {
+        self.label_letters = MIN_LABEL_LETTERS;
+        let (tighter, _) = self.fit_columns(letters);
+        match tighter.last().is_some_and(|column| column.has_label) {
+            true => *columns = tighter,
+            false => self.label_letters = labels::USUAL_LETTERS,
+        }
+    }
+
+    pub(super) fn has_shortened_label(&self, columns: &[Column]) -> bool {
+        let mut labelled =
+            columns.iter().filter(|column| column.shows_command() && column.letters > MIN_LABEL_LETTERS);
+        labelled.any(|column| self.machines().any(|it| self.label(log(it), column.index).is_shortened()))
+    }
+
+    /// Gives the width that is left of `letters` to the shortened commands, and keeps their keys different.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(super) fn lengthen_labels(&mut self, columns: &mut [Column], letters: usize) {
+        while self.label_letters < MAX_LABEL_LETTERS && self.has_shortened_label(columns) {
+            self.label_letters += 1;
+            let widen =
+                |column: &Column| if column.shows_command() { self.with_label(*column) } else { *column };
+            let wider: Vec<Column> = columns.iter().map(widen).collect();
+            if total_letters(&wider) > letters {
+                self.label_letters -= 1;
+                break;
+            }
+            columns.copy_from_slice(&wider);
+        }
+        for column in columns.iter().filter(|column| column.count == 1) {
+            let keys: Vec<_> =
+                self.machines().filter_map(|it| labels::key_at(log(it), column.index)).collect();
+            self.keys.extend(keys);
+        }
     }
 
     /// Folds the beginning on which all logs agree, just far enough that all later entries have room for their

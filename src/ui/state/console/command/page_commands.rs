@@ -49,6 +49,20 @@ pub(crate) fn run(model: &mut Model, text: &str) -> Option<bool> {
     Some(true)
 }
 
+/// Checks the form of a page command without running it. Returns its usage as the error, or `None` if the line is not a
+/// page command.
+pub(crate) fn check(text: &str) -> Option<Result<(), &'static str>> {
+    let (word, rest) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
+    match (word.to_ascii_lowercase().as_str(), rest) {
+        ("go", place) => Some(places::parse_destination(place).map(drop).ok_or(GO_USAGE)),
+        ("isolate", server) => server.strip_prefix(['S', 's'])?.parse::<u16>().is_ok().then_some(Ok(())),
+        ("why", _) | ("clear" | "undo" | "redo" | "play" | "pause" | "stop" | "?" | "exit" | "quit", "") => {
+            Some(Ok(()))
+        }
+        _ => None,
+    }
+}
+
 /// Runs `isolate S1` and prints the statements that it stands for.
 fn isolate(model: &mut Model, text: &str, name: &str) -> Option<bool> {
     let Some(Selection::Server(id)) = parse_selection(model, name) else { return None };

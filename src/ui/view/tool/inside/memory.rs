@@ -9,7 +9,7 @@ use crate::raft::server::{Role, Server};
 use crate::raft::{Index, ServerId};
 use crate::sim::machine::Machine;
 use crate::sim::statement::{ClientId, DiskFault};
-use crate::store::text::cut;
+use crate::store::shown;
 use crate::story::inside::CloseUp;
 use crate::story::inside::rows::Row;
 use crate::story::log::name_members;
@@ -137,7 +137,7 @@ pub(super) fn tray(close_up: &CloseUp) -> Html {
             answers.push(format!(
                 "{} #{number} → {}",
                 ClientId(client),
-                cut(&answer.to_string(), MAX_ANSWER_LETTERS)
+                shown::cut(&shown::response(answer), MAX_ANSWER_LETTERS)
             ));
         }
     }

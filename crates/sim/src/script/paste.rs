@@ -1,0 +1,256 @@
+//! Turns what a person typed or pasted into lines of the script language.
+//!
+//! People bring commands from tutorials of Redis and etcd, with prompts, answers and values on several lines. This module
+//! restores the commands, and refuses a line that the parser would accept with a meaning that wasn't intended. Only the
+//! page's command line uses it. Scripts go straight to the parser, because their meaning must never change.
+
+mod ambiguity;
+mod programs;
+#[cfg(test)]
+mod tests;
+mod transcript;
+
+use super::line::Line;
+use super::parse::{ask, parse_line};
+use super::synonyms;
+use super::text::{self, Word};
+use crate::sim::statement::Statement;
+use crate::words::language::{Phrase, phrase, translate};
+
+/// The limits within which the end of a quotation is looked for. They bound the work, which is quadratic.
+const MAX_JOINED_LINES: usize = 500;
+const MAX_JOINED_BYTES: usize = 20_000;
+
+/// The commands in a text.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Paste {
+    pub lines: Vec<PastedLine>,
+    /// The number of lines that were skipped as a transcript's answers.
+    pub answers: usize,
+}
+
+/// One line for the parser, which may still refuse it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PastedLine {
+    /// The line of the text on which it begins, from 1.
+    pub number: usize,
+    pub text: String,
+}
+
+/// The reason why none of a text may be run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Problem {
+    /// The line at fault, from 1.
+    pub number: usize,
+    pub reason: String,
+    /// The line that was probably meant, if there is one.
+    pub offer: Option<String>,
+}
+
+impl Problem {
+    fn new(reason: Phrase) -> Problem {
+        Problem { number: 1, reason: reason.to_string(), offer: None }
+    }
+
+    /// Adds an offer, unless the parser would refuse it.
+    fn offering(self, line: String) -> Problem {
+        Problem { offer: parse_line(&line).is_ok().then_some(line), ..self }
+    }
+
+    fn in_line(self, number: usize) -> Problem {
+        Problem { number, ..self }
+    }
+}
+
+/// Reads a whole text.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn read(text: &str) -> Result<Paste, Problem> {
+    let rows: Vec<&str> = text.lines().collect();
+    let (mut rest, mut paste) = (&rows[..], Paste::default());
+    let mut context = transcript::Context::default();
+    while let Some(row) = rest.split_off_first() {
+        let number = rows.len() - rest.len();
+        let at_fault = |problem: Problem| problem.in_line(number);
+        let (has_prompt, line) = transcript::unwrap(row);
+        if transcript::is_decoration(line) {
+            continue;
+        }
+        if context.is_answer(has_prompt, line.trim()).map_err(at_fault)? {
+            paste.answers += 1;
+            continue;
+        }
+        let line = join_continued(line, has_prompt, &mut rest).map_err(at_fault)?;
+        let command = programs::unwrap(&line).map_err(at_fault)?;
+        let has_program = command.is_some();
+        let text = command.unwrap_or(line);
+        context = transcript::Context::after(&text, has_prompt, has_program);
+        paste.lines.extend((!text.is_empty()).then_some(PastedLine { number, text }));
+    }
+    let mut lines = ambiguity::split_at_semicolons(paste.lines)?;
+    for line in &mut lines {
+        ambiguity::check(&line.text).map_err(|problem| problem.in_line(line.number))?;
+        if line.text.contains('\n')
+            && let Ok(Some(parsed)) = parse_line(&line.text)
+        {
+            line.text = parsed.to_string();
+        }
+    }
+    Ok(Paste { lines: join_transactions(lines)?, ..paste })
+}
+
+/// Appends the rows that continue a command, after an open quote or bracket, or after a shell's backslash.
+fn join_continued(first: &str, has_prompt: bool, rest: &mut &[&str]) -> Result<String, Problem> {
+    let mut line = first.to_owned();
+    if !is_request(first) && !programs::is_call(first) {
+        return Ok(line.trim().into());
+    }
+    for _ in 0..MAX_JOINED_LINES {
+        let is_open = has_open_value(&line);
+        let before_backslash = line.trim_end().strip_suffix(" \\").filter(|_| !is_open && !rest.is_empty());
+        if !is_open && before_backslash.is_none() {
+            return Ok(line.trim().into());
+        }
+        let Some(row) = rest.split_off_first().filter(|_| line.len() <= MAX_JOINED_BYTES) else { break };
+        // A shell prompts for the rest of a command with `>`.
+        let row = row.strip_prefix("> ").filter(|_| has_prompt).unwrap_or(row);
+        line = match before_backslash {
+            Some(before) => format!("{before} {row}"),
+            // A forgotten quote must not swallow the next command.
+            None if begins_command(transcript::unwrap(row).1) => break,
+            None => format!("{line}\n{row}"),
+        };
+    }
+    Err(Problem::new(phrase!("paste.open")))
+}
+
+fn begins_command(line: &str) -> bool {
+    programs::is_call(line) || is_request(line) && parse_line(&line.replace(['"', '\''], "")).is_ok()
+}
+
+/// Returns whether a line ends within a quotation or a JSON value.
+fn has_open_value(line: &str) -> bool {
+    // The reader refuses an open double quote, and takes any other open quote or bracket for a letter.
+    let words = match text::words(line) {
+        Ok(words) => words,
+        Err(error) => {
+            let (before, fault) = split_at_column(line, error.column);
+            return fault.starts_with('"')
+                || before.rsplit_once('"').is_some_and(|(before, _)| has_open_value(before));
+        }
+    };
+    let is_open = |word: &Word| {
+        let is_literal = word.bytes().first().is_some_and(|first| word.starts_with_unquoted(*first));
+        let rest = split_at_column(line, word.span.column).1;
+        let has_open_bracket = || rest.matches(['{', '[']).count() > rest.matches(['}', ']']).count();
+        is_literal
+            && (rest.starts_with(['\'', '‘', '“', '„']) || rest.starts_with(['{', '[']) && has_open_bracket())
+    };
+    words.iter().any(|word| {
+        is_open(word)
+            || word
+                .split_once(b':')
+                .is_some_and(|(field, value)| !field.bytes().is_empty() && is_open(&value))
+    })
+}
+
+/// Replaces the lines from `MULTI` to `EXEC` by one, and drops those from `MULTI` to `DISCARD`.
+fn join_transactions(lines: Vec<PastedLine>) -> Result<Vec<PastedLine>, Problem> {
+    let mut joined: Vec<PastedLine> = Vec::new();
+    let mut lines = lines.into_iter();
+    while let Some(first) = lines.next() {
+        let words = request_words(&first.text);
+        let Some(multi) = words.first().filter(|it| it.is("multi") && !words.iter().any(|it| it.is("exec")))
+        else {
+            joined.push(first);
+            continue;
+        };
+        if let Some(watch) = joined.iter().find(|line| first_word(&line.text).eq_ignore_ascii_case("watch")) {
+            return Err(Problem::new(phrase!("paste.watch")).in_line(watch.number));
+        }
+        let (head, rest) = split_at_column(&first.text, end_of(multi));
+        let body = read_transaction(PastedLine { text: rest.into(), ..first }, &mut lines)?;
+        joined.extend(body.map(|body| PastedLine { text: format!("{head} {body}"), ..first }));
+    }
+    Ok(joined)
+}
+
+/// Returns what follows a `MULTI`, up to the end of the line with its `EXEC`; `None` if the transaction is discarded.
+fn read_transaction(
+    first: PastedLine,
+    rest: &mut impl Iterator<Item = PastedLine>,
+) -> Result<Option<String>, Problem> {
+    let unfinished = Problem::new(phrase!("paste.multi")).in_line(first.number);
+    let mut commands = Vec::new();
+    let mut first_error = None;
+    for PastedLine { number, text } in [first].into_iter().chain(rest) {
+        if first_word(&text).eq_ignore_ascii_case("discard") {
+            return Ok(None);
+        }
+        let words = text::words(&text).unwrap_or_default();
+        // In `SET mode exec`, the last word is a value.
+        let is_end =
+            |word: &&Word| word.is("exec") && (source(&text, word) == "EXEC" || parse_line(&text).is_err());
+        let exec = words.iter().find(is_end);
+        let (command, end) = exec.map_or((&*text, ""), |exec| split_at_column(&text, exec.span.column));
+        match parse_line(command) {
+            Ok(line) => commands.extend(line.map(|line| line.to_string())),
+            Err(error) => {
+                first_error =
+                    first_error.or(Some(Problem { number, reason: translate(&error.message), offer: None }))
+            }
+        }
+        if exec.is_some() {
+            return first_error.map_or_else(|| Ok(Some(format!("{} {end}", commands.join("; ")))), Err);
+        }
+    }
+    Err(unfinished)
+}
+
+fn first_word(line: &str) -> &str {
+    line.split_whitespace().next().unwrap_or_default()
+}
+
+fn is_store_command(word: &Word) -> bool {
+    ask::is_command(word) || synonyms::store_command_for(word).is_some()
+}
+
+/// Returns whether a line begins with a client or with a command of the store.
+fn is_request(line: &str) -> bool {
+    let words = text::words(first_word(line).trim_end_matches(';')).unwrap_or_default();
+    let is_setting =
+        first_word(line) == "set" && parse_line(line).is_ok_and(|line| line.is_some_and(|it| it.sets()));
+    !is_setting
+        && words.first().is_some_and(|word| is_store_command(word) || ask::split_client(word).is_some())
+}
+
+fn is_read(line: &str) -> bool {
+    matches!(parse_line(line), Ok(Some(Line::Act(Statement::Ask { operation, .. }))) if operation.command.reads_only())
+}
+
+/// Returns the words of a store command, without its client. Empty for any other line.
+fn request_words(line: &str) -> Vec<Word> {
+    let mut words = text::words(line).ok().filter(|_| is_request(line)).unwrap_or_default();
+    if let Some((_, name)) = words.first().and_then(ask::split_client) {
+        words.splice(..1, Some(name).filter(|name| !name.bytes().is_empty()));
+    }
+    words
+}
+
+/// Splits a line before the character in this column, which counts from 1.
+fn split_at_column(line: &str, column: usize) -> (&str, &str) {
+    let mut rest = line.chars();
+    if column > 1 {
+        rest.nth(column - 2);
+    }
+    line.split_at(line.len() - rest.as_str().len())
+}
+
+/// Returns the column after a word.
+fn end_of(word: &Word) -> usize {
+    word.span.column + word.span.length
+}
+
+/// Returns a word as it was typed.
+fn source<'a>(line: &'a str, word: &Word) -> &'a str {
+    split_at_column(split_at_column(line, word.span.column).1, word.span.length + 1).0
+}

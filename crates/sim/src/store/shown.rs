@@ -1,0 +1,201 @@
+//! Prints keys and values for people to look at. [`text`] prints them for the parser to read back.
+//!
+//! Every character that can be shown is shown as it is stored, including quotes and backslashes. A line break is `↵`, a
+//! tab `⇥`, and a space at either end `␣`. Other invisible characters and bytes that aren't UTF-8 are escaped.
+//!
+//! Right-to-left text is wrapped in Unicode's isolates, so that it doesn't reorder its neighbours. Unlike markup, the
+//! isolates also work in SVG and inside sentences. They take no room: `room` is always a number of other characters.
+
+mod keys;
+#[cfg(test)]
+mod tests;
+
+use super::{Bytes, Command, Response, text};
+
+pub use keys::key;
+
+const ISOLATE: char = '\u{2068}';
+const END_ISOLATE: char = '\u{2069}';
+
+/// Prints a whole key or value. An empty one is `""`.
+pub fn whole(bytes: &[u8]) -> String {
+    isolate(make_visible(bytes))
+}
+
+/// Prints the beginning of a value, without reading the rest.
+pub fn value(bytes: &[u8], room: usize) -> String {
+    // A character has at most four bytes.
+    cut(&whole(&bytes[..bytes.len().min(4 * (room + 2))]), room)
+}
+
+/// Prints `key = value` for a value that is printed already. A long key leaves the value a quarter of the room, and
+/// stays different from the keys in `others`.
+pub fn assignment(name: &[u8], value: &str, room: usize, others: &[Bytes]) -> String {
+    let reserved = " = ".len() + count_chars(value).min(room / 4);
+    cut(&format!("{} = {value}", key(name, room.saturating_sub(reserved), others)), room)
+}
+
+/// Names a command by its key: `x = 1`, or `HSET pet`. The key stays different from the keys in `others`.
+pub fn label(command: &Command, room: usize, others: &[Bytes]) -> String {
+    let name = command.name();
+    if let Command::Set { key, value: bytes, .. } = command {
+        assignment(key, &value(bytes, room), room, others)
+    } else if command.key().is_empty() {
+        name.into()
+    } else {
+        format!("{name} {}", key(command.key(), room.saturating_sub(name.len() + 1), others))
+    }
+}
+
+/// Prints a whole command, much as it is typed: `SET doc '{"a":1}'`.
+pub fn command(whole: &Command) -> String {
+    let typed = whole.to_string();
+    if is_as_stored(&typed) { typed } else { print_without_escapes(whole) }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn print_without_escapes(whole: &Command) -> String {
+    let mut words = Vec::new();
+    if let Command::Multi { commands } = whole {
+        words.extend(commands.iter().map(command));
+        return format!("MULTI {} EXEC", words.join("; "));
+    }
+    if let Command::HSet { key, fields } = whole {
+        words.extend([whole.name().into(), word(key)]);
+        words.extend(fields.iter().map(|(field, value)| format!("{}:{}", word(field), word(value))));
+    } else {
+        words.extend(whole.words().iter().map(|bytes| word(bytes)));
+    }
+    words.join(" ")
+}
+
+/// Prints the beginning of a command. If that would end within the key, prints only the name and the shortened key.
+pub fn short_command(whole: &Command, room: usize) -> String {
+    let (printed, name) = (command(whole), whole.name());
+    let key_room = room.saturating_sub(name.len() + 1);
+    match count_chars(&printed) > room && count_chars(&word(whole.key())) >= key_room {
+        true => format!("{name} {}", key(whole.key(), key_room, &[])),
+        false => cut(&printed, room),
+    }
+}
+
+/// Prints a response. Its values are in quotes, so that they differ from `nil` and from counts.
+pub fn response(whole: &Response) -> String {
+    match whole {
+        Response::Value(value) => quote(value),
+        Response::List(values) if !values.is_empty() => {
+            values.iter().map(|it| quote(it)).collect::<Vec<_>>().join(" ")
+        }
+        Response::Each(parts) if !parts.is_empty() => {
+            parts.iter().map(response).collect::<Vec<_>>().join("; ")
+        }
+        other => other.to_string(),
+    }
+}
+
+/// Isolates each word and each quotation of a typed line.
+pub fn line(typed: &str) -> String {
+    let (mut printed, mut word, mut quote) = (String::new(), String::new(), None);
+    for letter in typed.chars() {
+        match letter {
+            ' ' if quote.is_none() => {
+                printed += &isolate(std::mem::take(&mut word));
+                printed.push(' ');
+                continue;
+            }
+            '"' | '\'' if word.is_empty() => quote = Some(letter),
+            _ if quote == Some(letter) && !word.ends_with('\\') => quote = None,
+            _ => {}
+        }
+        word.push(letter);
+    }
+    printed + &isolate(word)
+}
+
+/// Shortens a printed text, so that it ends in `…`. An isolate that is open there is closed.
+pub fn cut(printed: &str, room: usize) -> String {
+    if count_chars(printed) <= room {
+        return printed.into();
+    }
+    let (mut kept, mut left, mut is_open) = (String::new(), room, false);
+    for letter in printed.chars() {
+        match letter {
+            ISOLATE | END_ISOLATE => is_open = letter == ISOLATE,
+            _ if left <= 1 => break,
+            _ => left -= 1,
+        }
+        kept.push(letter);
+    }
+    kept.push('…');
+    kept.extend(is_open.then_some(END_ISOLATE));
+    kept
+}
+
+/// Returns the longest text that `fits`, of those that `print` makes for a room of at most `max_room`.
+pub fn fit(max_room: usize, print: &dyn Fn(usize) -> String, fits: &dyn Fn(&str) -> bool) -> String {
+    (1..=max_room).rev().map(print).find(|printed| fits(printed)).unwrap_or_default()
+}
+
+/// Returns whether something that [`text`] has printed can be drawn as it is.
+pub fn is_as_stored(printed: &str) -> bool {
+    !printed.contains(|letter| letter == '\\' || is_right_to_left(letter) || is_zero_width(letter))
+}
+
+/// Returns whether a character begins or ends an isolate, and so takes no room.
+pub fn is_isolate(letter: char) -> bool {
+    matches!(letter, ISOLATE | END_ISOLATE)
+}
+
+fn count_chars(printed: &str) -> usize {
+    printed.chars().filter(|letter| !is_isolate(*letter)).count()
+}
+
+fn word(bytes: &[u8]) -> String {
+    if text::word(bytes).as_bytes() == bytes { whole(bytes) } else { quote(bytes) }
+}
+
+/// Puts a value in quotes. In the script language, double quotes and backslashes need no escapes within single quotes.
+fn quote(bytes: &[u8]) -> String {
+    let mark = if bytes.contains(&b'"') || bytes.contains(&b'\\') { '\'' } else { '"' };
+    if bytes.is_empty() { whole(bytes) } else { format!("{mark}{}{mark}", whole(bytes)) }
+}
+
+fn make_visible(bytes: &[u8]) -> String {
+    if bytes.is_empty() {
+        return text::quoted(bytes);
+    }
+    let mut printed = String::with_capacity(bytes.len());
+    for chunk in bytes.utf8_chunks() {
+        for letter in chunk.valid().chars() {
+            match letter {
+                '\n' => printed.push('↵'),
+                '\t' => printed.push('⇥'),
+                ' ' if printed.is_empty() => printed.push('␣'),
+                _ if text::is_invisible(letter) || is_zero_width(letter) => {
+                    printed.extend(letter.escape_unicode())
+                }
+                _ => printed.push(letter),
+            }
+        }
+        printed += &text::escaped(chunk.invalid());
+    }
+    if printed.ends_with(' ') {
+        printed.pop();
+        printed.push('␣');
+    }
+    printed
+}
+
+fn isolate(printed: String) -> String {
+    if printed.contains(is_right_to_left) { format!("{ISOLATE}{printed}{END_ISOLATE}") } else { printed }
+}
+
+/// Returns whether a character is in one of the ranges that Unicode reserves for right-to-left scripts.
+fn is_right_to_left(letter: char) -> bool {
+    matches!(u32::from(letter), 0x590..=0x8ff | 0xfb1d..=0xfdff | 0xfe70..=0xfefe | 0x10800..=0x10fff | 0x1e800..=0x1efff)
+}
+
+/// Returns whether a character leaves no trace on the screen. Joiners do, because they shape emoji and Persian words.
+fn is_zero_width(letter: char) -> bool {
+    matches!(letter, '\u{ad}' | '\u{61c}' | '\u{200b}' | '\u{2060}')
+}

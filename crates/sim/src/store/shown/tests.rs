@@ -1,0 +1,74 @@
+//! Tests that keys and values are shown as they are stored.
+
+use std::collections::BTreeSet;
+
+use proptest::prelude::*;
+
+use super::*;
+
+fn set(key: &str, value: &str) -> Command {
+    Command::Set { key: key.into(), value: value.into(), ttl: None }
+}
+
+/// Returns what is outside the isolates of a text, and checks that they are balanced.
+fn outside_isolates(printed: &str) -> String {
+    let marks: String = printed.matches(is_isolate).collect();
+    assert_eq!(marks.replace("\u{2068}\u{2069}", ""), "", "{printed:?}");
+    printed.split(is_isolate).step_by(2).collect()
+}
+
+#[test]
+fn only_what_is_invisible_is_replaced() {
+    assert_eq!(whole(b" a\n\tb\0\xff "), r"␣a↵⇥b\u{0}\xff␣");
+    assert_eq!(whole("a\u{200b}\u{202e}".as_bytes()), r"a\u{200b}\u{202e}");
+    assert_eq!(label(&set("x", ""), 16, &[]), "x = \"\"");
+    assert_eq!(command(&set("doc", r#"{"a":1}"#)), r#"SET doc '{"a":1}'"#);
+    assert_eq!(line("SET א \"ב ג\""), "SET \u{2068}א\u{2069} \u{2068}\"ב ג\"\u{2069}");
+}
+
+#[test]
+fn a_long_key_keeps_the_part_that_tells_it_apart() {
+    assert_eq!(key(b"/app/settings/db/host", 11, &[]), "/ap…db/host");
+    assert_eq!(key(b"user:1001:profile", 11, &[]), "…1001…ofile");
+    assert_eq!(key(b"user:1001:name", 11, &[]), "u…1001:name");
+    assert_eq!(key(b"/app/blue/config/host", 11, &[b"/app/green/config/host".into()]), "…p/blue/co…");
+}
+
+proptest! {
+    #[test]
+    fn visible_text_is_shown_unchanged(name in "[!-~éא-ת你🙂]{1,20}", value in r#"[{}"'\\nع-ي1]{1,20}"#) {
+        let plain = |printed: String| printed.replace(is_isolate, "");
+        let expected = format!("{name} = {value}");
+        prop_assert_eq!(plain(label(&set(&name, &value), expected.chars().count(), &[])), expected);
+        prop_assert!(plain(command(&set(&name, &value))).contains(&value));
+        prop_assert!(plain(response(&Response::List(vec![value.clone().into()]))).contains(&value));
+    }
+
+    #[test]
+    fn shortened_keys_fill_their_room_and_stay_different(
+        names in prop::collection::btree_set("(/app/)?[ab1]{1,2}(/config/)?[a2א]{0,2}(/host/name)?", 1..12),
+        room in 3..24usize,
+    ) {
+        let all: Vec<Bytes> = names.iter().map(|name| name.clone().into()).collect();
+        let mut seen = BTreeSet::new();
+        for name in names {
+            let printed = key(name.as_bytes(), room, &all);
+            prop_assert_eq!(count_chars(&printed), room.min(name.chars().count()));
+            prop_assert!(seen.insert(printed.replace(is_isolate, "")), "{}", printed);
+        }
+    }
+
+    #[test]
+    fn right_to_left_text_stays_isolated_at_any_length(
+        name in "[אع1a \u{202e}\u{2069}]{1,20}",
+        value in "[אع1a \u{202e}\u{2068}]{0,20}",
+        room in 8..40usize,
+    ) {
+        let write = set(&name, &value);
+        let list = Response::List(vec![name.into(), value.into()]);
+        for printed in [label(&write, room, &[]), short_command(&write, room), cut(&response(&list), room)] {
+            prop_assert!(!outside_isolates(&printed).contains(['א', 'ع']), "{:?}", printed);
+            prop_assert!(count_chars(&printed) <= room && !printed.contains('\u{202e}'), "{:?}", printed);
+        }
+    }
+}
