@@ -42,12 +42,15 @@ fn parse_numbers(text: &str) -> Vec<f64> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::raft::Term;
+    use crate::ui::state::picture::palette::term_colours;
 
     #[test]
     fn colours_become_hexadecimal_with_a_separate_opacity() {
-        assert_eq!(split_colour("color(srgb 1 0.5 0)"), Some(("#ff8000".into(), 1.0)));
-        assert_eq!(split_colour("color(srgb 0 0 1 / 0.14)"), Some(("#0000ff".into(), 0.14)));
-        assert_eq!(split_colour("rgba(1, 2, 255, 0)"), Some(("#0102ff".into(), 0.0)));
+        let blue = term_colours(Term(1)).0;
+        assert_eq!(split_colour("color(srgb 0 0.447 0.698)"), Some((blue.into(), 1.0)));
+        assert_eq!(split_colour("color(srgb 0 0.447 0.698 / 0.14)"), Some((blue.into(), 0.14)));
+        assert_eq!(split_colour("rgba(0, 114, 178, 0)"), Some((blue.into(), 0.0)));
         assert_eq!([split_colour("none"), split_colour("url(#hatch)")], [None, None]);
     }
 

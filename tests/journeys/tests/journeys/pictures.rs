@@ -25,6 +25,7 @@ const CATCH_DOWNLOAD: &str = "window.saved = null;
 fn librsvg_draws_a_saved_picture_as_the_browser_does() {
     journey("saved pictures", async |page: Page| {
         page.emulate_screen(&SCREENS[0], "light").await;
+        page.wait_for("a leader", async |page| page.leader().await).await;
         for (scene, marks) in SCENES {
             let script = format!("{}/tests/journeys/pictures/{scene}.raft", env!("CARGO_MANIFEST_DIR"));
             page.open_file(Path::new(&script), &SCREENS[0]).await;
