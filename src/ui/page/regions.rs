@@ -183,7 +183,9 @@ impl App {
         let play = FreePlay {
             cleared: stage::cleared_servers(model),
             // The page's own write has no answer under the field, so its client stays and says what it did.
-            omits_idle_clients: stage::is_free_play(model) && !model.guide.has_only_auto_write,
+            omits_idle_clients: stage::is_free_play(model)
+                && !model.guide.has_only_auto_write
+                && !model.playback.is_scenario,
             has_hints: story.is_your_turn && !model.has_menu() && self.ring.tallies.ballots.is_empty(),
             filling: stage::filling_servers(model),
         };

@@ -32,7 +32,7 @@ use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::runs::playlist;
 use crate::ui::state::run::scenario;
-use crate::ui::state::story::{bookmark, go, go_to_stop};
+use crate::ui::state::story::{bookmark, find_way_back, go, go_to_stop, resume};
 use crate::ui::state::time::notes;
 use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::stage::{Help, Mistake, StageMsg};
@@ -75,6 +75,8 @@ pub(crate) fn way_on(model: &Model) -> Option<(&'static str, Msg)> {
     let is_led = notes::are_told(model) || has_lines_left;
     if is_led || model.screen.embedded || model.live.is_some() {
         None
+    } else if find_way_back(model).is_some() {
+        Some((phrase!("stops.resume").text(), Msg::Stage(StageMsg::ResumeStory)))
     } else if model.now < model.latest && learning.link.is_none() {
         Some((phrase!("stage.back_to_now").text(), Msg::Latest))
     } else {
@@ -129,6 +131,7 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
         StageMsg::SwitchExactness => model.screen.runs_lines_exactly ^= true,
         StageMsg::GoToStop(number) => go_to_stop(model, number),
         StageMsg::Playlist(msg) => playlist::update(model, msg),
+        StageMsg::ResumeStory => resume(model),
         StageMsg::Blank => model.is_blank ^= true,
         StageMsg::Restore(text) => bookmark::restore(model, &text),
         StageMsg::LeaveCourse if model.shows_puzzles() => puzzles::close(model),

@@ -75,9 +75,11 @@ pub(crate) fn simulate(model: &mut Model, statement: Statement) {
     let was_prepared = model.guide.is_prepared();
     record_statement(model, &statement);
     autosave::schedule_save(model);
-    // Don't announce a new branch in a prepared scenario or situation. The user hasn't gone back in time there, but has
-    // acted before the prepared events were played.
-    if let Some(fork) = fork.filter(|_| !was_prepared) {
+    // Don't announce a new branch in a scenario, a situation or a presented demo. The user hasn't gone back in time there,
+    // but has acted before the prepared events were played.
+    if let Some(fork) =
+        fork.filter(|_| !(was_prepared || model.screen.present && model.guide.has_left_script))
+    {
         announce_fork(model, &statement, &fork);
     }
     update_transcript(model, &statement);

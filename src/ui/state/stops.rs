@@ -88,8 +88,8 @@ fn add_own_run(stops: &mut Stops<Msg>, model: &Model) {
     if model.screen.embedded {
         return;
     }
-    stops.extras.push(Control::new(phrase!("captions.add").text(), Msg::List(EventListMsg::Write)));
-    if let Some(note) = model.player.events().last().filter(|event| is_note(event)) {
+    if let Some(note) = model.player.events().last().filter(|event| is_note(event) && event.at == model.now) {
+        stops.extras.push(Control::new(phrase!("captions.replace").text(), Msg::List(EventListMsg::Write)));
         stops
             .extras
             .push(Control::new(phrase!("captions.delete").text(), Msg::List(EventListMsg::Forget(note.id))));

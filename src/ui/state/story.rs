@@ -5,11 +5,12 @@
 
 pub(crate) mod bookmark;
 
-use crate::sim::statement::Statement;
+use crate::raft::Time;
 use crate::story::turning::stops::{self, Position};
 use crate::ui::base::direction::Direction;
 use crate::ui::state::find::search;
 use crate::ui::state::model::Model;
+use crate::ui::state::run::notes::{find_story, open_story};
 use crate::ui::state::run::runs::playlist;
 use crate::ui::state::time::{notes, seek};
 use crate::ui::state::types::stretch::{Stretch, StretchKind, is_note};
@@ -21,14 +22,16 @@ pub(crate) fn go(model: &mut Model, direction: Direction) {
         return;
     }
     seek::finish_seek(model);
-    // Undoing a change brings the later captions back, and so does going back to an earlier one.
-    let here = model.player.executed_statement_count();
-    let has_note_ahead =
-        model.player.recording().acts.from(here).any(|act| matches!(act.statement, Statement::Note(_)));
-    model.guide.has_left_script &= !has_note_ahead;
     if notes::exist(model) && !model.guide.has_left_script {
         go_to_caption(model, direction);
         return;
+    }
+    if let Some(left_at) = find_way_back(model) {
+        let returns = match direction {
+            Direction::Back => stops::previous(&model.player).position.0 <= left_at,
+            Direction::Onward => stops::next(&model.player).is_none(),
+        };
+        return if returns { resume(model) } else { go_to_automatic_stop(model, direction) };
     }
     let is_at_end = match direction {
         Direction::Back => model.player.events().is_empty(),
@@ -42,6 +45,21 @@ pub(crate) fn go(model: &mut Model, direction: Direction) {
     if !(is_at_end && playlist::open_neighbour(model, direction)) {
         go_to_automatic_stop(model, direction);
     }
+}
+
+/// Returns the time at which the user left the story for a "what if"; `None` if there is no story to return to. A changed
+/// scenario has its own way back.
+pub(crate) fn find_way_back(model: &Model) -> Option<Time> {
+    let has_left = model.guide.has_left_script && model.guide.scenario.is_none();
+    has_left.then(|| find_story(model)).flatten().map(|(_, at)| at)
+}
+
+/// Returns from a "what if" to the stop at which it began. The "what if" stays as a branch.
+pub(crate) fn resume(model: &mut Model) {
+    open_story(model);
+    model.notice = None;
+    notes::show_as_story(model);
+    go_to_stop(model, notes::slide(model).number);
 }
 
 fn go_to_caption(model: &mut Model, direction: Direction) {
@@ -133,9 +151,21 @@ pub(crate) fn sync(model: &mut Model) {
     if is_under_way(model) && !model.playback.is_advancing() {
         model.stretch = None;
     }
+    if model.guide.has_left_script {
+        notice_undo(model);
+    }
     model.playback.is_scenario = model.learning.link.is_none() && notes::are_told(model);
     if model.playback.is_scenario {
         sync_captions(model);
+    }
+}
+
+/// Shows the captions again once the user is back on their branch, before one of them.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn notice_undo(model: &mut Model) {
+    if notes::find(model, Direction::Onward).is_some() && find_story(model).is_none() {
+        model.guide.has_left_script = false;
+        model.guide.shows_notes = !model.screen.embedded;
     }
 }
 

@@ -180,7 +180,6 @@ fn a_frame_in_which_only_time_passed_draws_nothing() {
 #[test]
 fn stepping_pauses_and_works_in_both_directions() {
     let mut model = new_model();
-    model.playback.still = true;
     play_until(&mut model, has_leader);
     update(&mut model, Msg::Step(Direction::Onward));
     assert!(!model.playback.playing);
@@ -198,6 +197,7 @@ fn stepping_pauses_and_works_in_both_directions() {
 #[test]
 fn a_turning_point_is_found_in_both_directions() {
     let mut model = new_model();
+    model.playback.still = true;
     update(&mut model, Msg::Turn(Direction::Onward));
     let first = model.frame.event.clone().expect("an election is won");
     assert_eq!(crate::words::weight(&first), crate::words::Weight::Turning);

@@ -230,7 +230,7 @@ fn note_form(send: &Callback<Msg>) -> Html {
     html! {
         <form class="note-line" {onsubmit}>
             <input id={NOTE_FIELD_ID} type="text" aria-label={phrase!("captions.field").text()} placeholder={phrase!("captions.field").text()} maxlength="300" autocomplete="off" />
-            <button class="btn">{ phrase!("captions.add").text() }</button>
+            <button class="btn">{ phrase!("captions.set").text() }</button>
         </form>
     }
 }

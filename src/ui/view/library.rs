@@ -6,9 +6,9 @@ use yew::prelude::*;
 
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::types::layout::Shelf;
+use crate::ui::state::types::layout::{Shelf, Tool};
 use crate::ui::state::types::stage::StageMsg;
-use crate::ui::view::button::tabs;
+use crate::ui::view::button::{button, tabs};
 use crate::ui::view::lesson::{self, list, results};
 use crate::ui::view::{runs, scenarios};
 use crate::words::language::phrase;
@@ -32,7 +32,14 @@ pub(super) fn view(shelf: Shelf, model: &Model, send: &Callback<Msg>) -> Html {
             html! { <div class="saved-runs">{ runs::view(&model.runs, send) }{ playlist::view(model, send) }</div> }
         }
         (Shelf::Teaching, Some(results)) => results::view(learning, results, send),
-        (Shelf::Teaching, None) => list::view(list::teaching, learning, send),
+        (Shelf::Teaching, None) => html! {
+            <>
+                { list::view(list::teaching, learning, send) }
+                <h3>{ phrase!("library.demos").text() }</h3>
+                { button("btn", phrase!("playlist.title").text(), Msg::Stage(StageMsg::OpenLibrary(Shelf::Runs)), send) }{ " " }
+                { button("btn", phrase!("dialog.two_runs").text(), Msg::Stage(StageMsg::OpenTool(Tool::Branches)), send) }
+            </>
+        },
     };
     html! {
         <>

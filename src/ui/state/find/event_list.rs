@@ -47,9 +47,16 @@ pub fn update(model: &mut Model, browse: EventListMsg) {
     }
 }
 
-/// Pauses and adds a note at the playhead. An empty note is a bookmark.
+/// Pauses and adds a note at the playhead, in place of one that is exactly there. An empty note is a bookmark.
 fn pause_and_add(model: &mut Model, text: &str) {
     seek::pause_to_look(model);
+    let here = model.player.events().last().filter(|event| event.at == model.now && note_of(event).is_some());
+    if let Some(event) = here.map(|event| event.id) {
+        if text.is_empty() {
+            return;
+        }
+        notes::delete(model, event);
+    }
     apply_from_ui(model, Statement::Note(text.into()));
 }
 

@@ -47,6 +47,8 @@ pub(crate) fn simulate(model: &mut Model, statement: &Statement) -> Result<RunCh
     let forks = !is_note
         && (was_real && model.stepping.is_none()
             || model.now < model.latest
+// A demo stays as it was prepared, even at its end.
+|| model.screen.present && model.playback.is_scenario && model.stepping.is_none()
             || has_simultaneous_statement_ahead(model));
     branches::push_step(model);
     let before = last_event_id(&model.player);

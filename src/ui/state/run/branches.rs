@@ -24,6 +24,10 @@ use crate::words::language::{phrase, translate};
 
 /// Applies a user action to the branches.
 pub fn change(model: &mut Model, fork: BranchMsg) {
+    // A waiting command was meant for the version of the run that is being left.
+    if matches!(fork, BranchMsg::Undo | BranchMsg::Redo | BranchMsg::Open(_)) {
+        model.stage.queue.clear();
+    }
     match fork {
         BranchMsg::Undo => undo(model),
         BranchMsg::Redo => redo(model),

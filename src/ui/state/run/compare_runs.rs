@@ -16,6 +16,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::types::compare_runs::ComparedView;
 use crate::ui::state::types::screen::Dialog;
 use crate::words;
+use crate::words::language::phrase;
 
 pub(crate) use crate::ui::state::run::compare_runs::clock::{advance, intercept};
 pub use crate::ui::state::types::compare_runs::{CompareMsg, RunComparison};
@@ -31,12 +32,15 @@ pub fn update(model: &mut Model, msg: CompareMsg) {
         CompareMsg::Branch(id) => {
             let Some(branch) = model.branches.get(id) else { return };
             let (name, run, latest) = (branch.name.clone(), branch.run.clone(), branch.latest);
-            start_comparison(model, name, &run, latest);
+            start_comparison(model, [model.branches.name().into(), name], &run, latest);
         }
         CompareMsg::With(line) => {
             let changed = with_change(model.player.recording(), line.trim());
             match changed {
-                Ok(run) => start_comparison(model, format!("with {}", line.trim()), &run, model.latest),
+                Ok(run) => {
+                    let names = [phrase!("compare.without"), phrase!("compare.with", line = line.trim())];
+                    start_comparison(model, names.map(|name| name.to_string()), &run, model.latest);
+                }
                 Err(why) => model.said_beside = why,
             }
         }
@@ -101,7 +105,7 @@ fn remove_rules(statement: &mut Statement, mended: &[Rule]) -> bool {
     !rules.is_empty()
 }
 
-fn start_comparison(model: &mut Model, name: String, other: &Recording, latest: Time) {
+fn start_comparison(model: &mut Model, names: [String; 2], other: &Recording, latest: Time) {
     let own = model.player.recording();
     let last_statement = own.acts.iter().chain(other.acts.iter()).map(|act| act.at).max().unwrap_or_default();
     let until = match own.is_real() {
@@ -115,7 +119,7 @@ fn start_comparison(model: &mut Model, name: String, other: &Recording, latest: 
         (Ok(comparison), Ok(players)) => {
             let at = comparison.first.as_ref().map_or(model.now, |first| first.at);
             let mut beside = RunComparison {
-                names: [model.branches.name().to_string(), name],
+                names,
                 players,
                 end: model.latest.max(latest).max(until),
                 until,

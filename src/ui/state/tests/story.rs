@@ -8,11 +8,13 @@ use crate::ui::state::run::compare_runs::CompareMsg;
 use crate::ui::state::run::runs::{RunsMsg, SavedRunInfo};
 use crate::ui::state::run::saved_run;
 use crate::ui::state::run::sharing::ShareMsg;
-use crate::ui::state::stops;
 use crate::ui::state::story::bookmark;
 use crate::ui::state::time::notes::slide;
+use crate::ui::state::types::branches::BranchMsg;
+use crate::ui::state::types::event_list::EventListMsg;
 use crate::ui::state::types::playlist::PlaylistMsg;
 use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::{stage, stops};
 
 const NEXT: Msg = Msg::Page(Direction::Onward);
 const BACK: Msg = Msg::Page(Direction::Back);
@@ -215,4 +217,36 @@ fn a_comparison_stops_at_the_captions_if_there_are_any() {
         assert_eq!((both.at.0, &*both.told[0]), (at, caption));
         assert_ne!(both.told[1], caption, "it may not hold for the other run");
     }
+}
+
+#[test]
+fn a_what_if_leaves_the_demo_as_it_was_and_has_ways_back() {
+    let mut model = opened(open_demo());
+    for msg in [Msg::Still(true), Msg::Present] {
+        update(&mut model, msg);
+    }
+    let prepared = (place(&model), statements(&model));
+    update(&mut model, Msg::Stage(StageMsg::Run("kill S1\nSET y 2".into())));
+    assert!(model.layout().narrator.is_none() && !model.stage.queue.is_empty());
+    let reopen =
+        Msg::Runs(RunsMsg::Opened { name: model.runs.name.clone(), text: Ok(saved_run::write(&model)) });
+    for way_back in [stage::way_on(&model).unwrap().1, BACK, NEXT, Msg::Fork(BranchMsg::Undo), reopen] {
+        let mut model = model.clone();
+        let presses = if way_back == NEXT { 40 } else { 1 };
+        let has_returned = (0..presses).any(|_| {
+            update(&mut model, way_back.clone());
+            model.layout().narrator.is_some()
+        });
+        assert!(has_returned && model.stage.queue.is_empty(), "{way_back:?}");
+        assert_eq!((place(&model), statements(&model)), prepared, "{way_back:?}");
+    }
+}
+
+#[test]
+fn a_replaced_caption_stays_before_the_statement_of_the_same_moment() {
+    let mut model = opened(open_demo());
+    update(&mut model, Msg::Stage(StageMsg::GoToStop(2)));
+    update(&mut model, Msg::List(EventListMsg::Note("new".into())));
+    assert_eq!(statements(&model)[2..], ["note \"new\"", "kill S1"]);
+    assert!(has_leader(&model));
 }

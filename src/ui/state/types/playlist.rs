@@ -21,6 +21,8 @@ pub(crate) struct Playlist {
 #[non_exhaustive]
 pub enum PlaylistMsg {
     Add(String),
+    /// Adds the open run. The press that sends this message may also end the typing of the run's new name.
+    AddOpen,
     Remove(String),
     /// Swaps a run with the one before or after it.
     Move(String, Direction),

@@ -126,6 +126,9 @@ pub enum StageMsg {
     Inside(InsideMsg),
     #[doc(hidden)] // internal
     Playlist(PlaylistMsg),
+    /// Returns from a "what if" to the story.
+    #[doc(hidden)] // internal
+    ResumeStory,
     /// Blanks the presenter view, or shows it again.
     #[doc(hidden)] // internal
     Blank,

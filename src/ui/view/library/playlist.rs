@@ -17,7 +17,9 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
         model.runs.kept.iter().map(|run| &run.name).filter(|name| playlist.position(name).is_none());
     let add = |name: &String| {
         let label = phrase!("playlist.add", name = translate(name)).to_string();
-        button("btn", &label, wrap(PlaylistMsg::Add(name.clone())), send)
+        let msg =
+            if *name == model.runs.name { PlaylistMsg::AddOpen } else { PlaylistMsg::Add(name.clone()) };
+        button("btn", &label, wrap(msg), send)
     };
     html! {
         <section class="runs playlist">

@@ -223,7 +223,7 @@ mod tests {
         let situation = |title: &str| EXAMPLES.iter().find(|it| it.title == title).unwrap().script;
         for (script, words) in [
             (situation("Snapshot catch-up"), "InstallSnapshot"),
-            (situation("Exactly once"), "entry 5 changes nothing"),
+            (situation("Exactly once"), "S2 has already applied"),
             (situation("Joint consensus"), "S1 is no longer leader"),
             (situation("Joint consensus"), "S1 uses a new configuration"),
             ("cluster 3\nset reads=index\ntimeout S1\nrun 200ms\nGET x", "holds back a read"),

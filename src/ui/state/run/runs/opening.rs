@@ -11,6 +11,7 @@ use crate::ui::state::lesson::progress::Progress;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
+use crate::ui::state::run::notes::open_story;
 use crate::ui::state::run::runs::autosave::{may_leave, schedule_save};
 use crate::ui::state::run::runs::{RunsMsg, SavedRunInfo, hash_text, playlist, print_line};
 use crate::ui::state::run::saved_run::{self, LoadError};
@@ -108,6 +109,7 @@ pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String,
             model.runs.said = format!("{} is open.", model.runs.name);
             model.screen.dialog = None;
             if model.stepping.is_none() {
+                open_story(model);
                 notes::open_at_first(model);
             }
             playlist::on_opened(model);

@@ -16,6 +16,7 @@ pub(crate) fn update(model: &mut Model, msg: PlaylistMsg) {
             playlist.remove(&name);
             playlist.names.push(name);
         }
+        PlaylistMsg::AddOpen => update(model, PlaylistMsg::Add(model.runs.name.clone())),
         PlaylistMsg::Remove(name) => playlist.remove(&name),
         PlaylistMsg::Move(name, direction) => {
             if let Some((from, to)) = playlist.position(&name).zip(playlist.neighbour(&name, direction)) {
@@ -24,6 +25,7 @@ pub(crate) fn update(model: &mut Model, msg: PlaylistMsg) {
         }
         PlaylistMsg::Present => {
             if open(model, 0, Direction::Onward) && !model.screen.present {
+                model.screen.close_tool();
                 screen::toggle_presenting(model);
             }
         }
