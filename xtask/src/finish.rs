@@ -59,9 +59,9 @@ fn without_custom_sections(module: &[u8]) -> Vec<u8> {
 }
 
 /// Stylesheets that are not needed until the cluster moves.
-const DEFERRED_STYLESHEETS: [&str; 19] = [
-    "bars", "console", "data", "dialogs", "dials", "events", "faults", "figures", "guide", "history", "logs",
-    "marks", "palette", "panels", "parts", "rules", "sheets", "tools", "why",
+const DEFERRED_STYLESHEETS: [&str; 20] = [
+    "bars", "console", "data", "dialogs", "dials", "events", "faults", "figures", "guide", "history",
+    "inside", "logs", "marks", "palette", "panels", "parts", "rules", "sheets", "tools", "why",
 ];
 
 /// Joins the stylesheets into a small one for the first screen and a complete one that replaces it. This saves requests

@@ -75,8 +75,8 @@ pub(crate) fn reset(model: &mut Model) {
 
 /// Leaves any lesson or scenario and starts a fresh cluster. The previous run stays among the saved runs.
 ///
-/// If `servers` is `None`, the cluster has as many servers as the open run began with. After a scenario, a situation or
-/// a run of real servers, it has the default number.
+/// If `servers` is `None`, the cluster has as many servers as the open run began with. After a scenario, a situation, a
+/// counterexample or a run of real servers, it has the default number.
 pub(crate) fn start_over(model: &mut Model, servers: Option<u16>) {
     model.screen.dialog = None;
     if !runs::may_leave(model) {
@@ -87,7 +87,11 @@ pub(crate) fn start_over(model: &mut Model, servers: Option<u16>) {
     }
     lesson::opening::leave(model);
     let (run, usual) = (model.player.recording(), Model::first_setup());
-    let is_own = model.guide.scenario.is_none() && model.guide.situation.is_none() && !run.is_real();
+    let is_counterexample = notes::exist(model) && run.ever_broken().are_modified();
+    let is_own = !is_counterexample
+        && model.guide.scenario.is_none()
+        && model.guide.situation.is_none()
+        && !run.is_real();
     let servers = servers.unwrap_or(if is_own { run.setup.servers } else { usual.servers });
     runs::start_new_run(model, Setup { servers, ..usual });
     model.screen.close_if_open(Tool::Settings);

@@ -32,6 +32,7 @@ use crate::ui::state::types::inside::InsideMsg;
 use crate::ui::state::types::layout::Narrator;
 use crate::ui::state::types::live::LiveMsg;
 use crate::ui::state::types::panes::Pane;
+use crate::ui::state::types::presenter::PresenterMsg;
 use crate::ui::state::types::stage::StageMsg;
 use crate::ui::state::{article, guide, history, inside, navigation, puzzles, stage, story, typing};
 use crate::why::Subject;
@@ -253,6 +254,8 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::Draft(draft) => update_course(model, |model| preview::update(model, draft)),
         Msg::OpenNotes => model.errands.push(SideEffect::OpenNotes),
         Msg::NoNotes(text) => model.notice = Some(Notice { text, offer: None }),
+        Msg::Notes(PresenterMsg::Next) => on_page_key(model, Direction::Onward),
+        Msg::Notes(PresenterMsg::Back) => on_page_key(model, Direction::Back),
         Msg::Notes(request) => request.msg().into_iter().for_each(|msg| apply_message(model, msg)),
         Msg::Assignment => assignment::show_locks(model),
         Msg::Dismiss => model.notice = None,

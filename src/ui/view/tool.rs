@@ -2,6 +2,7 @@
 
 pub(crate) mod editor;
 mod inside;
+mod recent_events;
 mod settings;
 
 use wasm_bindgen::JsCast;
@@ -22,7 +23,6 @@ use crate::ui::state::types::stage::StageMsg;
 use crate::ui::view::button::{button, icon_button, send_on_click, tabs};
 use crate::ui::view::clients::Clients;
 use crate::ui::view::console::{Transcript, sentence};
-use crate::ui::view::events::Events;
 use crate::ui::view::figures::Figures;
 use crate::ui::view::rules::Rules;
 use crate::ui::view::stage::{data, field};
@@ -172,7 +172,7 @@ fn events(model: &Model, send: &Callback<Msg>) -> Html {
             } else if section == Some(Section::InSight) {
                 { diagram::tools::events_in_sight(model, send) }
             } else {
-                <Events listing={model.listing.clone()} {moment} send={send.clone()} />
+                { recent_events::view(model, send) }
             }
         </>
     }

@@ -26,7 +26,8 @@ use std::sync::LazyLock;
 use crate::raft::rules::Rule;
 
 /// The names of phrases that were removed from English. A translation that still has these phrases stays valid.
-const RETIRED_PHRASES: [&str; 98] = [
+const RETIRED_PHRASES: [&str; 99] = [
+    "message.turning_point",
     "notes.title",
     "task.youve_left",
     "task.off_the_way",

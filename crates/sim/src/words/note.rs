@@ -134,6 +134,8 @@ fn paper_section(note: &Note) -> Option<&'static str> {
         Note::Committed { by: CommittedBy::Snapshot, .. } | Note::SnapshotNeeded { .. } => "§7",
         Note::Committed { .. } => "§5.3",
         Note::RequestRefused { .. } => "§8",
+        // The dissertation gives up only the addition of a slow server, and not a whole change.
+        Note::ChangeGivenUp { .. } => return None,
         _ => return note.rule().map(rule_citation),
     })
 }

@@ -23,8 +23,9 @@ const INSPECT: &str = "const body = document.querySelector('.slots')?.closest('.
     const isUnread = body.scrollHeight - body.clientHeight - body.scrollTop > 8;
     if (isUnread && document.querySelector('.onward').textContent !== 'Read on') faults.push('a part of the text is skipped');
     if (size(body) < innerWidth / 72) faults.push('the text is small');
-    const data = document.querySelector('table[aria-label=Data]');
-    if (data.getBoundingClientRect().bottom > innerHeight || size(data) < innerWidth / 72) faults.push('the data is hard to see');
+    const data = document.querySelector('table[aria-label=Data], [data-decides]') ?? document.querySelector('.memory');
+    const bottom = data.closest('.tool-body')?.getBoundingClientRect().bottom ?? innerHeight;
+    if (data.getBoundingClientRect().bottom > bottom || size(data) < innerWidth / 72) faults.push('the data or the close-up is hard to see');
     return [document.querySelector('.place span').textContent, faults]";
 
 /// Whether the open step has shown all that it has.
@@ -39,7 +40,9 @@ async fn inspect(page: &Page) -> (String, Vec<String>) {
     let (position, mut faults): (String, Vec<String>) =
         page.wait_for("a step", async |page| page.eval(INSPECT, vec![]).await).await;
     let all = page.eval::<Vec<String>>(FIND_FAULTS, vec![]).await;
-    faults.extend(all.into_iter().filter(|fault| fault.contains("is cut off") && !fault.ends_with(".air")));
+    // The close-up may scroll, as long as its deciding check is in sight.
+    let is_allowed = |fault: &str| fault.ends_with(".air") || fault.ends_with(".tool-body");
+    faults.extend(all.into_iter().filter(|fault| fault.contains("is cut off") && !is_allowed(fault)));
     (position, faults)
 }
 

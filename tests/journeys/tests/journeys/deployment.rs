@@ -226,13 +226,14 @@ fn after_the_last_note_the_clicker_reaches_the_slides() {
             vec![],
         )
         .await;
-        for _ in 0..3 {
+        // One press plays towards each note, and one arrives there.
+        for _ in 0..5 {
             page.press_key("PageDown").await;
         }
         let keys = async |page: Page, n| {
             Some(page.eval::<Vec<u32>>("return keys", vec![]).await).filter(|it| it.len() == n)
         };
-        assert_eq!(page.wait_for("the third press", |page| keys(page, 1)).await, [34]);
+        assert_eq!(page.wait_for("the fifth press", |page| keys(page, 1)).await, [34]);
         page.press_key("ArrowRight").await;
         assert_eq!(page.wait_for("the next key", |page| keys(page, 2)).await, [34, 39]);
     });

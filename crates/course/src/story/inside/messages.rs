@@ -60,10 +60,12 @@ pub fn of_packet(packet: &Packet) -> Summary {
         Body::Request(it) => {
             numbered(&shown::short_command(&it.operation.command, MAX_COMMAND_LETTERS), it.sequence_num)
         }
-        Body::Reply(it) => numbered(
-            &phrase!("inside.name.answer", answer = words::answer(&it.answer)).to_string(),
-            it.sequence_num,
-        ),
+        Body::Reply(it) => {
+            let answer = words::answer(&it.answer);
+            // The phrase has quotes of its own.
+            let bare = answer.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).unwrap_or(&answer);
+            numbered(&phrase!("inside.name.answer", answer = bare).to_string(), it.sequence_num)
+        }
         Body::Watch(_) => phrase!("pill.watch").into(),
         Body::News(_) => phrase!("pill.news").into(),
     }

@@ -159,7 +159,12 @@ fn list_for_input(input: &Input, checks: Vec<Checked>) -> Vec<Row> {
         .iter()
         .rposition(is_result)
         .or_else(|| rows.iter().rposition(Row::is_final))
-        .or_else(|| rows.iter().position(Row::is_weighty));
+        .or_else(|| rows.iter().position(Row::is_weighty))
+        .or_else(|| rows.iter().position(|row| row.check == YieldsToLeader))
+        // That the leader has committed nothing new is the usual case, and says nothing about the message.
+        .or_else(|| {
+            rows.iter().rposition(|row| (row.check, row.outcome()) != (LeaderCommitIsHigher, Outcome::Failed))
+        });
     if let Some(deciding) = deciding.or(rows.len().checked_sub(1)) {
         rows[deciding].decides = true;
     }

@@ -84,13 +84,18 @@ fn disk(machine: &Machine, is_just_written: bool) -> Html {
         Some(DiskFault::Fails | DiskFault::Blocks(..)) | None => phrase!("inside.disk.writing").text(),
     };
     html! {
-        <><td>{ kept.current_term.to_string() }</td><td>{ name_vote(kept.voted_for) }</td><td>{ entries(&kept.log, &kept.log) }{ " " }<b>{ remark }</b></td><td>{ "–" }</td></>
+        <><td>{ kept.current_term.to_string() }</td><td>{ name_vote(kept.voted_for) }</td><td>{ entries(&kept.log, &kept.log) }</td><td>if remark.is_empty() { { "–" } } else { <b>{ "← " }{ remark }</b> }</td></>
     }
 }
 
 /// Draws the terms of a log's last entries. Those that `old` lacks have a frame.
 fn entries(old: &Log, new: &Log) -> Html {
     let hidden = new.last_index().0.saturating_sub(MAX_DRAWN_ENTRIES).max(new.prefix.index.0);
+    let earlier = if hidden == new.prefix.index.0 {
+        phrase!("log.snapshot.short")
+    } else {
+        phrase!("count.entries", n = hidden)
+    };
     let entry = |index: Index| {
         let term = new.term(index).unwrap_or_default();
         let what = phrase!("inside.entry", index = index, term = term).to_string();
@@ -100,7 +105,7 @@ fn entries(old: &Log, new: &Log) -> Html {
     html! {
         <>
             if new.last_index().0 == 0 { { "–" } }
-            if hidden > 0 { <small>{ phrase!("count.entries", n = hidden).to_string() }{ " " }</small> }
+            if hidden > 0 { <small>{ earlier.to_string() }{ " " }</small> }
             { for (hidden + 1..=new.last_index().0).map(Index).map(entry) }
         </>
     }
