@@ -57,6 +57,7 @@ fn main() {
         let _: Value =
             page.eval("location.hash = '#lesson=08-repairing-logs&step=the-first-try'", vec![]).await;
         page.wait_for_text("Which followers can take it at once?").await;
+        page.wait_until("document.querySelector('.paused [data-role=leader]')").await;
         save_screenshot(&page, LECTURE_SCREEN.name).await;
 
         open_fresh_page(&page, &SCREENS[0]).await;
