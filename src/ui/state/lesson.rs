@@ -7,6 +7,7 @@
 //! own; the step waits for their return.
 
 pub(crate) mod answers;
+pub(crate) mod bookmark;
 pub(crate) mod consequence;
 pub(crate) mod controls;
 pub mod data;

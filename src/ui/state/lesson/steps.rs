@@ -19,7 +19,7 @@ use crate::ui::state::lesson::show::{self, Stretch};
 use crate::ui::state::lesson::stage::{self, StagedRun};
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::lesson::{LessonState, plan, state_mut};
-use crate::ui::state::lesson::{answers, homework};
+use crate::ui::state::lesson::{answers, bookmark, homework};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::assignment;
@@ -172,8 +172,9 @@ pub fn on_loaded(model: &mut Model, file: &str, text: Result<String, String>) {
         true => data::lesson(&text).map(|lesson| begin_lesson(model, lesson, &link)),
         false => data::sheet(&text).map(|sheet| begin_challenge(model, sheet)),
     });
-    if let Err(why) = read {
-        state_mut(model).trouble = Some(why);
+    match read {
+        Ok(()) => bookmark::restore_if_loaded(model),
+        Err(why) => state_mut(model).trouble = Some(why),
     }
 }
 
@@ -242,7 +243,7 @@ pub(crate) fn update_address(model: &mut Model) {
 }
 
 /// Loads the step's run, and either plays its stretch or skips to the end.
-fn load_step_run(model: &mut Model, play: bool) {
+pub(super) fn load_step_run(model: &mut Model, play: bool) {
     match build_step_run(&model.learning).and_then(|staged| open_staged_run(model, &staged)) {
         Ok(()) if play => model.playback.playing = show::is_under_way(model),
         Ok(()) => show::finish(model),

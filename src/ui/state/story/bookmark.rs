@@ -1,12 +1,14 @@
-//! What a reload must keep of a presentation: the presenter view, the story and its stop.
+//! What a reload must keep of a presentation: the presenter view, the story or lesson, and its stop.
 
 use serde::{Deserialize, Serialize};
 
 use crate::examples::EXAMPLES;
 use crate::story::turning::stops::Position;
+use crate::ui::state::lesson;
 use crate::ui::state::model::Model;
 use crate::ui::state::run::scenario;
 use crate::ui::state::time::{notes, seek};
+use crate::ui::state::types::lesson::StepBookmark;
 use crate::words::language::translate;
 
 #[derive(Serialize, Deserialize)]
@@ -21,12 +23,14 @@ struct Bookmark {
     has_left_script: bool,
     /// The sentence about the event at this stop; `None` if the headline is shown.
     sentence: Option<String>,
+    /// The stop within a lesson's step; `None` outside lessons and challenges.
+    step: Option<StepBookmark>,
 }
 
 /// Returns whether a reload would lose something that neither the address nor the saved run has.
 pub(crate) fn is_needed(model: &Model) -> bool {
     !model.screen.embedded
-        && (model.screen.present || model.learning.plan.is_some() || notes::are_told(model))
+        && (model.screen.present || model.learning.link.is_some() || notes::are_told(model))
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
@@ -40,6 +44,7 @@ pub(crate) fn write(model: &Model) -> String {
         is_playing: model.playback.playing && stretch.is_none(),
         has_left_script: model.guide.has_left_script,
         sentence: model.guide.shows_events.then(|| model.telling.told.text.clone()),
+        step: lesson::bookmark::write(model),
     };
     // Strings, integers and booleans always serialize.
     serde_json::to_string(&bookmark).unwrap_or_default()
@@ -50,6 +55,9 @@ pub(crate) fn write(model: &Model) -> String {
 pub(crate) fn restore(model: &mut Model, text: &str) {
     let Ok(bookmark) = serde_json::from_str::<Bookmark>(text) else { return };
     model.screen.set_presenting(bookmark.is_presenting);
+    if let Some(step) = bookmark.step {
+        return lesson::bookmark::restore(model, step);
+    }
     if let Some(example) =
         EXAMPLES.iter().find(|example| Some(example.title) == bookmark.situation.as_deref())
     {

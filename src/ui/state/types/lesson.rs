@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use serde::{Deserialize, Serialize};
+
 use crate::lesson::attempt::Assignment;
 use crate::lesson::code::VerifyError;
 use crate::lesson::pasted::Submission;
@@ -11,6 +13,7 @@ use crate::ui::state::lesson::data::{self, Definitions, Index, Lesson, Part, She
 use crate::ui::state::lesson::link::Link;
 use crate::ui::state::lesson::place::{AnswerState, StepState};
 use crate::ui::state::lesson::progress::Progress;
+use crate::ui::state::lesson::stage::Moment;
 use crate::ui::state::types::plan::Plan;
 
 /// The loaded parts of the course, the open lesson and the learner's progress.
@@ -52,6 +55,26 @@ pub struct LessonState {
     pub(crate) is_own_course: bool,
     /// The progress in the course, while other lessons are open. Their names may be the same as ours.
     pub(crate) course_progress: Option<Progress>,
+    /// The stop to return to after a reload, until its lesson or challenge has loaded.
+    pub(crate) bookmark: Option<StepBookmark>,
+}
+
+/// The stop within a step, as far as the step's address doesn't name it.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct StepBookmark {
+    /// The step's address.
+    pub fragment: String,
+    pub is_answered: bool,
+    /// The chosen option; `None` if the answer matched no option, or was shown without a guess.
+    pub choice: Option<usize>,
+    pub typed: Option<String>,
+    pub pressed_server: Option<ServerId>,
+    pub picked: Option<Vec<ServerId>>,
+    pub hints: usize,
+    pub has_played_solution: bool,
+    /// The position in the step's stretch; `None` for its end.
+    pub position: Option<Moment>,
+    pub is_playing: bool,
 }
 
 /// What a returning learner is offered.

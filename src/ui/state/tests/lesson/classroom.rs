@@ -205,6 +205,35 @@ fn the_clicker_submits_the_servers_that_are_picked() {
     }
 }
 
+#[test]
+fn a_reload_keeps_each_stop_of_a_lesson() {
+    use crate::ui::state::story::bookmark;
+    use crate::ui::state::types::stage::StageMsg;
+    let stop = |it: &Model| {
+        let at = &it.learning.at;
+        let answer = (at.answer.clone(), at.picked.clone(), at.solution, at.reached.is_some());
+        (at.step, it.player.time_and_event_count(), at.remark.clone(), answer, it.playback.playing)
+    };
+    let mut seen = Vec::new();
+    for id in ["02-leader-election", "08-repairing-logs"] {
+        let mut model = open(Link::lesson(id, None));
+        model.screen.set_presenting(true);
+        while model.learning.link.as_ref().is_some_and(|link| link.file == id) {
+            play_until(&mut model, |model| !model.playback.playing);
+            learn(&mut model, LessonMsg::Pick(ServerId(4)));
+            let fragment = model.learning.link.as_ref().unwrap().fragment();
+            let mut reloaded = Model::new(StartupInput { fragment, ..StartupInput::default() });
+            send(&mut reloaded, Msg::Stage(StageMsg::Restore(bookmark::write(&model))));
+            assert_eq!(stop(&reloaded), stop(&model), "{id}");
+            seen.push((lesson::show::is_under_way(&model), model.learning.at.clone()));
+            press_in_field(&mut model, "PageDown");
+        }
+    }
+    assert!(seen.iter().any(|(is_under_way, at)| *is_under_way && at.remark.is_some()), "a cue point");
+    assert!(seen.iter().any(|(_, at)| matches!(at.answer, AnswerState::Told(..)) && at.picked.is_some()));
+    assert!(seen.iter().any(|(_, at)| at.solution == SolutionState::Played));
+}
+
 fn open_own(steps: &[&str], place: &str) -> Model {
     let lesson = |(nth, steps)| {
         (format!("l{nth}/lesson.md"), format!("---\ntitle: Mine\nminutes: 5\nquestion: Who?\n---\n{steps}"))
