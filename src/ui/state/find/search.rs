@@ -12,6 +12,7 @@ mod tests;
 
 use std::rc::Rc;
 
+use crate::raft::ServerId;
 use crate::raft::rules::Rule;
 use crate::recording::Recording;
 use crate::ui::state::find::worker::{SearchRequest, WorkerReport, list_harms};
@@ -137,12 +138,31 @@ fn write_story(found: &Recording, rule: Rule) -> Option<Story> {
 /// Captions are counted from 1.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn on_arrival(model: &mut Model, note_number: usize) {
-    let Some(Mistake { server, caption }) = model.searching.mistake.clone() else { return };
-    // The caption is found by its text, because the user may have added captions or opened another run.
-    let Some(position) = notes::texts(model).iter().position(|text| *text == caption) else { return };
+    let Some((position, server)) = find_mistake(model) else { return };
     if position + 1 == note_number {
         inside::open_at_last_input(model, server);
     } else {
         model.screen.close_if_open(Tool::Inside);
     }
+}
+
+/// Returns the position of the caption about the decisive mistake, and the server that makes the mistake. The caption is
+/// found by its text, because the user may have added captions or opened another run.
+fn find_mistake(model: &Model) -> Option<(usize, ServerId)> {
+    let texts = notes::texts(model);
+    let find = |sentence: &str| texts.iter().position(|text| text.contains(sentence));
+    if let Some(Mistake { server, caption }) = &model.searching.mistake
+        && let Some(position) = find(caption)
+    {
+        return Some((position, *server));
+    }
+    // A story from a link or a saved run has only its captions to go by.
+    for rule in model.player.recording().ever_broken().broken() {
+        for server in model.frame.cluster.machines.keys() {
+            if let Some(position) = find(&captions::write_mistake_sentence(rule, (*server).into())?) {
+                return Some((position, *server));
+            }
+        }
+    }
+    None
 }

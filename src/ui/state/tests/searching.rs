@@ -65,13 +65,21 @@ fn result_opens_as_a_story_with_a_close_up_of_the_mistake() {
     assert!(!model.playback.playing && model.frame.violations.is_empty());
     assert!(!model.frame.cluster.rules.keep(Rule::MajorityElects), "it is marked as modified Raft");
     assert_eq!((notes::slide(&model).number, model.screen.tool()), (1, None));
-    let mut tools = Vec::new();
-    for number in 2..=notes::slide(&model).count {
-        notes::go_to_number(&mut model, number);
-        search::on_arrival(&mut model, number);
-        tools.push(model.screen.tool());
+    let mut reopened = new_model();
+    let text = Ok(crate::ui::state::run::saved_run::write(&model));
+    update(
+        &mut reopened,
+        Msg::Runs(crate::ui::state::run::runs::RunsMsg::Opened { name: "Demo".into(), text }),
+    );
+    for model in [&mut model, &mut reopened] {
+        let mut tools = Vec::new();
+        for number in 2..=notes::slide(model).count {
+            notes::go_to_number(model, number);
+            search::on_arrival(model, number);
+            tools.push(model.screen.tool());
+        }
+        assert_eq!(tools, [None, Some(Tool::Inside), None]);
     }
-    assert_eq!(tools, [None, Some(Tool::Inside), None]);
     assert!(
         notes::slide(&model).text.unwrap().starts_with("Two leaders!") && !model.frame.violations.is_empty()
     );

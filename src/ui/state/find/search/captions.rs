@@ -67,9 +67,13 @@ fn write_mistake(rule: Rule, step: usize, event: &Event) -> Option<Caption> {
     });
     let who =
         find_actor(event).map(Party::from).or(client).or(event.sent().next().map(|packet| packet.from))?;
-    let text = phrase!("found.mistake", mistake = describe_mistake(rule, who)?).to_string();
+    let text = write_mistake_sentence(rule, who)?;
     let culprit = if let Party::Server(server) = who { Some(server) } else { None };
     Some(Caption { played_steps: step + 1, text, culprit })
+}
+
+pub(super) fn write_mistake_sentence(rule: Rule, who: Party) -> Option<String> {
+    Some(phrase!("found.mistake", mistake = describe_mistake(rule, who)?).to_string())
 }
 
 /// Joins neighbouring captions as long as they stay short. A joined caption comes after the last of its steps.
