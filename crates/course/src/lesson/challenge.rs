@@ -129,9 +129,10 @@ impl Challenge {
     }
 }
 
-/// Returns a statement as lists of allowed statements name it.
+/// Returns a statement as lists of allowed statements name it. A store command is `command read` or `command write`.
 pub(super) fn statement_text(statement: &Statement) -> String {
-    if matches!(statement, Statement::Ask { .. }) { "command".into() } else { statement.to_string() }
+    let Statement::Ask { operation, .. } = statement else { return statement.to_string() };
+    if operation.command.reads_only() { "command read" } else { "command write" }.into()
 }
 
 /// Returns whether a statement begins with these whole words.

@@ -90,3 +90,11 @@ fn the_next_challenge_leads_through_all_of_them() {
     }
     assert_eq!(seen.len(), lesson::data::index(&files()["index.json"]).unwrap().challenges.len());
 }
+
+#[test]
+fn a_task_that_asks_for_a_read_takes_any_read_and_no_write() {
+    for (line, is_reached) in [("GET x", true), ("STRLEN x", true), ("INCR x", false)] {
+        let model = play(Link::lesson("13-reads", Some("through-the-log")), &[line]);
+        assert_eq!(model.learning.at.reached.is_some(), is_reached, "{line}");
+    }
+}
