@@ -95,7 +95,7 @@ pub struct App {
     _listeners: Vec<EventListener>,
 }
 
-/// Minimum time between renders of long logs during a drag, in milliseconds.
+/// Minimum time between renders of long logs during a drag, or under load in real time, in milliseconds.
 const LOGS_RENDER_INTERVAL: f64 = 1_000.0;
 /// Minimum time between renders of long logs or the side panels at real-time speed, in milliseconds. Slow frames
 /// stretch it to a second.
@@ -461,10 +461,14 @@ impl App {
     /// Returns the minimum time between two drawings of a part while time moves, in milliseconds. Long logs and the
     /// panels take longer than a frame to draw, and change faster than anybody can read.
     fn min_interval(&self, part: RegionGroup) -> f64 {
+        let is_real_time = self.model.min_visible_flight().0 > 0;
         match part {
             RegionGroup::Logs if !cells::are_logs_long(&self.model.frame.cluster) => 0.0,
             RegionGroup::Logs if self.model.viewport.is_scrubbing() => LOGS_RENDER_INTERVAL,
-            RegionGroup::Logs | RegionGroup::Panels if self.model.min_visible_flight().0 > 0 => {
+            RegionGroup::Logs if is_real_time && !self.model.frame.cluster.loads.is_empty() => {
+                LOGS_RENDER_INTERVAL
+            }
+            RegionGroup::Logs | RegionGroup::Panels if is_real_time => {
                 REAL_TIME_RENDER_INTERVAL_MS + 2.0 * self.model.reading.last_delay() / 1_000.0
             }
             RegionGroup::Logs | RegionGroup::Panels | RegionGroup::Timeline => 0.0,

@@ -361,6 +361,9 @@ fn sync_views(model: &mut Model, wall: Option<f64>) {
     if let Some(wall) = wall.filter(|_| is_real_time && !is_dragged) {
         model.reading.postpone_after(wall);
     }
+    if !is_real_time && !is_dragged && !model.frame.cluster.loads.is_empty() {
+        model.reading.postpone_for_load();
+    }
     model.reading.update(&model.frame, throttle_elapsed(model, wall), is_dragged);
     if !(is_dragged || is_real_time) || Rc::ptr_eq(&model.reading.frame, &model.frame) {
         model.reading.told = model.telling.told.clone();

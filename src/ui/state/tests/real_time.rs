@@ -82,3 +82,12 @@ fn the_ring_lags_only_while_nothing_but_its_canvas_changes() {
     update(&mut model, Msg::Slower);
     assert!(count_drawings(&mut model) > 50, "at other speeds the ring never lags");
 }
+
+#[test]
+fn in_slow_motion_a_load_changes_the_texts_at_most_four_times_a_second() {
+    let mut model = under_load();
+    update(&mut model, Msg::Slower);
+    play(&mut model, 60, |_| ());
+    let updates = play(&mut model, 60, |model| model.reading.frame.cluster.now);
+    assert!((3..=4).contains(&updates), "{updates} updates");
+}

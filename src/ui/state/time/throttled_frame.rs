@@ -1,5 +1,5 @@
-//! Throttles texts, tables and the history to ten updates a second while playing, and five while dragging. Pausing
-//! or stepping updates them at once.
+//! Throttles texts, tables and the history to ten updates a second while playing, four under load in slow motion,
+//! and five while dragging. Pausing or stepping updates them at once.
 
 use std::mem::take;
 use std::rc::Rc;
@@ -19,6 +19,8 @@ const FRAME: f64 = 17_000.0;
 /// that can't keep up spends its time on the ring.
 const DELAY_PER_OVERRUN: f64 = 4.0;
 const MAX_DELAY: f64 = 300_000.0;
+/// Under load, something changes all the time, so each update is postponed by at least this much.
+const MIN_DELAY_UNDER_LOAD: f64 = 150_000.0;
 
 /// The frame that texts and tables show. It may lag behind the ring.
 #[derive(Clone, Debug)]
@@ -55,6 +57,11 @@ impl ThrottledFrame {
     /// Postpones the next update if a frame of `wall` microseconds was too slow for 60 Hz.
     pub(crate) fn postpone_after(&mut self, wall: f64) {
         self.delay = MAX_DELAY.min(self.delay + DELAY_PER_OVERRUN * (wall - FRAME).max(0.0));
+    }
+
+    /// Postpones the next update because clients send requests by themselves.
+    pub(crate) fn postpone_for_load(&mut self) {
+        self.delay = self.delay.max(MIN_DELAY_UNDER_LOAD);
     }
 
     /// Returns the microseconds by which slow frames postponed the last update.

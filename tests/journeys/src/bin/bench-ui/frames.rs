@@ -52,7 +52,7 @@ pub fn measure(row: &'static Row, throttle: u32) {
         page.wait_for("a leader", async |page| page.leader().await).await;
         prepare(&page, row).await;
         print_frames(&page, row.title, throttle).await;
-        assert_eq!(page.count(".tool").await, usize::from(!row.setup.is_empty()), "the tool stays open");
+        assert_eq!(page.count(".tool").await, usize::from(choose_tool(row).is_some()), "the tool stays open");
     });
 }
 
@@ -81,6 +81,11 @@ pub fn measure_paused() {
     });
 }
 
+/// Returns the tool that `RAFTARIUM_TOOL` names, or else the costliest tool for a loaded cluster; `None` for no tool.
+fn choose_tool(row: &Row) -> Option<String> {
+    std::env::var("RAFTARIUM_TOOL").ok().or_else(|| (!row.setup.is_empty()).then(|| COSTLIEST_TOOL.into()))
+}
+
 async fn prepare(page: &Page, row: &Row) {
     for line in row.setup {
         page.run_command(line).await;
@@ -90,7 +95,9 @@ async fn prepare(page: &Page, row: &Row) {
         // Reach the steady number of messages in flight.
         page.run_command("run 300ms").await;
         page.wait_for("a leader", async |page| page.leader().await).await;
-        page.open_tool(&std::env::var("RAFTARIUM_TOOL").unwrap_or(COSTLIEST_TOOL.into())).await;
+    }
+    if let Some(tool) = choose_tool(row) {
+        page.open_tool(&tool).await;
     }
     if row.title.ends_with("History") {
         page.open_history().await;

@@ -1,7 +1,8 @@
 //! Measures the page's work per frame ([`frames`]) and its memory use over half an hour ([`heap`]).
 //!
 //! `cargo xtask bench-ui` builds the release page and runs this. Each row gets a fresh browser. Arguments that are URLs
-//! name other pages to measure for comparison. Other arguments select the rows whose titles contain them all.
+//! name other pages to measure for comparison. Other arguments select the rows whose first two columns contain them all,
+//! such as `History ÷4`.
 
 mod frames;
 mod heap;
@@ -38,7 +39,8 @@ fn main() {
     println!("Milliseconds on the CPU and counts are per frame; `÷4` is a CPU throttled four times.");
     println!("{}", frames::HEADING);
     for throttle in [1, 4] {
-        ROWS.iter().filter(|row| wanted(row.title)).for_each(|row| frames::measure(row, throttle));
+        let rows = ROWS.iter().filter(|row| wanted(&format!("| {} | ÷{throttle} |", row.title)));
+        rows.for_each(|row| frames::measure(row, throttle));
         others.iter().for_each(|address| frames::measure_other_page(address.clone(), throttle));
     }
     if wanted("paused") {
