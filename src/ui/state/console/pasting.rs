@@ -88,15 +88,23 @@ fn keep(model: &mut Model, text: String, mistake: Mistake) {
     model.errands.push(SideEffect::FillLine);
 }
 
-/// Runs checked lines. If the cluster refuses one, stops and puts that line and the rest back on the command line.
+/// Runs checked lines. If the cluster refuses a statement, everything is taken back. If another line fails, such as an
+/// `expect`, the run stays where it failed, and that line and the rest go back on the command line.
 fn run_lines(model: &mut Model, text: &str, Paste { lines, answers }: &Paste) {
+    let before = model.clone();
     for (index, line) in lines.iter().enumerate() {
         Rc::make_mut(&mut model.talk).add_to_history(&line.text);
         let is_expected =
             lines.get(index + 1).is_some_and(|next| next.text.eq_ignore_ascii_case("expect refused"));
-        if !(command::run_command_line(model, &line.text) || is_expected && model.heard.refused.is_some()) {
+        if command::run_command_line(model, &line.text) || is_expected && model.heard.refused.is_some() {
+            continue;
+        }
+        if !is_statement(&line.text) {
             return stop(model, &lines[index..], text.lines().count());
         }
+        let reason = model.talk.latest_error().unwrap_or_default().into();
+        take_back(model, before);
+        return refuse(model, text, Problem { number: line.number, reason, offer: None });
     }
     if lines.len() != 1 {
         print_line(model, LineContent::Remark(phrase!("console.ran", n = lines.len()).to_string()));
@@ -104,6 +112,18 @@ fn run_lines(model: &mut Model, text: &str, Paste { lines, answers }: &Paste) {
     if *answers > 0 {
         print_line(model, LineContent::Remark(phrase!("paste.skipped", n = *answers).to_string()));
     }
+}
+
+fn is_statement(text: &str) -> bool {
+    let lines = parse_lines_with_cause(command::without_slash(text)).unwrap_or_default();
+    lines.iter().any(|line| matches!(line, Line::Act(_) | Line::At { line: Some(_), .. }))
+}
+
+/// Returns to the model from before a paste. The paste's side effects go with it, because none has run yet.
+fn take_back(model: &mut Model, before: Model) {
+    *model = before;
+    // Copies of the model share this log, so it has the steps that were taken back.
+    model.trails.0.borrow_mut().sync(model.player.events());
 }
 
 /// Reports that the first of the lines that are `left` has failed, in a text of `all` lines.

@@ -128,8 +128,8 @@ fn history_contains_only_submitted_lines() {
         ["pause S5", "pause S9"],
         "what was refused can be brought back and mended"
     );
-    let stopped = enter("pause S4\nresume S3\nresume S4");
-    assert_eq!(stopped[2..], ["pause S4", "resume S3"], "the line behind never ran");
+    let stopped = enter("pause S4\nexpect leader S4\nresume S4");
+    assert_eq!(stopped[2..], ["pause S4", "expect leader S4"], "the line behind never ran");
     update(&mut model, Msg::Edit(Edit::Type("only typed".into())));
     update(&mut model, Msg::Edit(Edit::Walk(Direction::Back)));
     update(&mut model, Msg::Edit(Edit::Walk(Direction::Onward)));
