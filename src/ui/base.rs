@@ -6,6 +6,7 @@ pub mod direction;
 pub(crate) mod history_offset;
 pub mod ids;
 pub(crate) mod label;
+pub(crate) mod long_keys;
 pub mod moment;
 pub mod selection;
 pub(crate) mod term;

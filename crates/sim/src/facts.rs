@@ -14,6 +14,7 @@
 //! | What is wrong with this server or link? | [`ProcessState`], [`ClockState`], [`DiskState`], [`Connection`] |
 //! | What is this server in the middle of? | [`Activity`] |
 //! | Will a new write be saved? | [`prospects`] |
+//! | Which keys could a shortened key be mistaken for? | [`list_long_keys`] |
 //!
 //! Where the cluster's state doesn't hold the answer, the simulator keeps a record: see `committed.rs`, `changes.rs`,
 //! `leaders.rs` and `observed.rs` in `sim/`. The audit of the page's sentences doesn't use this module, so that a
@@ -23,6 +24,7 @@ mod activity;
 mod changes;
 mod elections;
 mod faults;
+mod keys;
 mod majority;
 pub mod prospects;
 mod replication;
@@ -36,8 +38,8 @@ pub use crate::sim::changes::{ChangeFailure, ChangeGoal, ChangeRequest, ChangeSt
 pub use crate::sim::fate::request_in_entry;
 pub use crate::sim::observed::{Freshness, Repeat};
 pub use {
-    activity::*, changes::*, elections::*, faults::*, majority::*, replication::*, reply::*, saved::*,
-    servers::*, standing::*, trace::*,
+    activity::*, changes::*, elections::*, faults::*, keys::*, majority::*, replication::*, reply::*,
+    saved::*, servers::*, standing::*, trace::*,
 };
 
 #[cfg(test)]

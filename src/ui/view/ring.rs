@@ -42,7 +42,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::check::Invariant;
-use crate::facts::{Activity, list_activities};
+use crate::facts::{Activity, list_activities, list_long_keys};
 use crate::raft::note::{CommittedBy, Note};
 use crate::raft::{Micros, ServerId, Time};
 use crate::recording::Frame;
@@ -224,7 +224,7 @@ pub fn Ring(props: &Props) -> Html {
     let picture = html! {
         <Picture scene={scene.clone()} plan={plan.clone()} now={props.now} still={props.still} blink={props.blink} selection={props.selection}
             lost={props.lost.clone()} latest={event.map(|event| event.at)} pulse={event.and_then(pulse_target)} groups={(*groups).clone()}
-            scenery={scenery.clone()} {wording} {calls} {labels} misled={find_misled(&props.frame)} carried={drag.and_then(|drag| drag.dragged_message())}
+            scenery={scenery.clone()} {wording} {calls} {labels} keys={list_long_keys(&props.frame.cluster)} misled={find_misled(&props.frame)} carried={drag.and_then(|drag| drag.dragged_message())}
             pulled={drag.and_then(|drag| drag.dragged_server())}
             {stroke} {label_boxes} playing={props.playing}
             zones={touch.zones.clone()} hint={drag.and_then(|drag| Some((drag.at(), drag.hint(&stage)?)))}>

@@ -158,7 +158,7 @@ impl<'a> Change<'a> {
                 sides.iter().all(|side| side.iter().all(|id| self.is_cut_off(*id, side)))
                     && links.iter().all(|(from, to)| self.is_cut(*from, *to))
             }
-            RunClaim::Invoked { client: id, command: claimed } => details.any(|detail| {
+            RunClaim::Invoked { client: id, command: claimed, .. } => details.any(|detail| {
                 matches!(detail, EventDetail::Invoked { client, command, .. }
                     if client == id && command == claimed)
             }),

@@ -11,8 +11,8 @@ use crate::raft::note::{Denial, Refusal, SteppedDown};
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::event::Outcome;
 use crate::sim::statement::{ClientId, Party, Statement};
-use crate::store::Command;
 use crate::store::shown::{self, cut};
+use crate::store::{Bytes, Command};
 use crate::story::tallies::{Ballot, Delivery};
 use crate::words::language::{Phrase, phrase, scenario_text, translate};
 
@@ -41,6 +41,8 @@ pub(super) enum RunClaim {
     Invoked {
         client: ClientId,
         command: Command,
+        /// The keys of earlier calls, from which a shortened key must differ.
+        other_keys: Vec<Bytes>,
     },
     Closed {
         client: ClientId,
@@ -220,11 +222,11 @@ impl RunClaim {
             Self::Executed(statement) => one_line(Tone::Plain, cut(&statement.to_string(), MAX_LETTERS)),
             Self::Healed => one_line(Tone::Strong, phrase!("diagram.healed")),
             Self::Cut(cuts) => one_line(Tone::Strong, cuts.describe()),
-            Self::Invoked { client, command } => {
+            Self::Invoked { client, command, other_keys } => {
                 let name = format!("{client}: ");
                 one_line(
                     Tone::Strong,
-                    format!("{name}{}", shown::short_command(command, MAX_LETTERS - name.len())),
+                    format!("{name}{}", shown::short_command(command, MAX_LETTERS - name.len(), other_keys)),
                 )
             }
             Self::StopsWaiting(client) => {

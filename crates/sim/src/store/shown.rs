@@ -35,7 +35,7 @@ pub fn assignment(name: &[u8], value: &str, room: usize, others: &[Bytes]) -> St
     cut(&format!("{} = {value}", key(name, room.saturating_sub(reserved), others)), room)
 }
 
-/// Names a command by its key: `x = 1`, or `HSET pet`. The key stays different from the keys in `others`.
+/// Names a command by its key: `x = 1`, `HSET pet` or `INCR n 10`. The key stays different from the keys in `others`.
 pub fn label(command: &Command, room: usize, others: &[Bytes]) -> String {
     let name = command.name();
     if let Command::Set { key, value: bytes, .. } = command {
@@ -43,7 +43,14 @@ pub fn label(command: &Command, room: usize, others: &[Bytes]) -> String {
     } else if command.key().is_empty() {
         name.into()
     } else {
-        format!("{name} {}", key(command.key(), room.saturating_sub(name.len() + 1), others))
+        let label = format!("{name} {}", key(command.key(), room.saturating_sub(name.len() + 1), others));
+        match command {
+            // Without its amount, the command would look like one that adds 1.
+            Command::Incr { by, .. } if *by != 1 && count_chars(&label) < room => {
+                cut(&format!("{label} {by}"), room)
+            }
+            _ => label,
+        }
     }
 }
 
@@ -69,12 +76,13 @@ fn print_without_escapes(whole: &Command) -> String {
     words.join(" ")
 }
 
-/// Prints the beginning of a command. If that would end within the key, prints only the name and the shortened key.
-pub fn short_command(whole: &Command, room: usize) -> String {
+/// Prints the beginning of a command. If that would end within the key, prints only the name and the shortened key,
+/// which stays different from the keys in `others`.
+pub fn short_command(whole: &Command, room: usize, others: &[Bytes]) -> String {
     let (printed, name) = (command(whole), whole.name());
     let key_room = room.saturating_sub(name.len() + 1);
     match count_chars(&printed) > room && count_chars(&word(whole.key())) >= key_room {
-        true => format!("{name} {}", key(whole.key(), key_room, &[])),
+        true => format!("{name} {}", key(whole.key(), key_room, others)),
         false => cut(&printed, room),
     }
 }

@@ -487,7 +487,19 @@ macro_rules! words {
 
 words!(&str, &String, crate::raft::ServerId, crate::raft::Term, crate::raft::Index);
 words!(crate::sim::statement::ClientId, crate::sim::statement::Party, crate::sim::packet::MessageId);
-words!(&crate::store::Command, &crate::store::Response, &crate::store::WatchTarget, &crate::store::KeyChange);
+words!(&crate::store::WatchTarget, &crate::store::KeyChange);
+
+impl From<&crate::store::Command> for Slot {
+    fn from(command: &crate::store::Command) -> Slot {
+        Slot::Word(crate::store::shown::command(command))
+    }
+}
+
+impl From<&crate::store::Response> for Slot {
+    fn from(response: &crate::store::Response) -> Slot {
+        Slot::Word(crate::store::shown::response(response))
+    }
+}
 
 macro_rules! numbers {
     ($($number:ty),*) => { $(impl From<$number> for Slot {

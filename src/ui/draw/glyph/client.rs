@@ -3,12 +3,15 @@
 use yew::prelude::*;
 
 use crate::sim::statement::ClientId;
-use crate::store::shown;
+use crate::store::{Bytes, shown};
+use crate::ui::base::long_keys::shorten_line;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::{Plan, Point, TAG_SIZE};
 use crate::ui::draw::glyph::{px, svg_translate, svg_translate_and_scale};
 use crate::words::count_letters;
 
+/// The maximum length of a command or an answer beside a client.
+pub(crate) const MAX_CLIENT_LETTERS: usize = 24;
 /// The maximum number of letters per line on a phone.
 const MAX_NARROW_LETTERS: usize = 12;
 
@@ -29,6 +32,11 @@ pub struct ClientMark {
 
 /// Draws a client as a tag, with its text towards the edge.
 pub fn client(mark: &ClientMark, at: Point, plan: &Plan, selected: bool) -> Html {
+    tag(mark, at, plan, selected, &[])
+}
+
+/// Like [`client`]. The `keys` stay different when they are shortened.
+pub(crate) fn tag(mark: &ClientMark, at: Point, plan: &Plan, selected: bool, keys: &[Bytes]) -> Html {
     let k = plan.scale.k.max(1.0);
     let right = at.x > plan.size.width / 2.0;
     let class = classes!("client", mark.open.then_some("open"), selected.then_some("selected"));
@@ -40,20 +48,30 @@ pub fn client(mark: &ClientMark, at: Point, plan: &Plan, selected: bool) -> Html
                 <text class="client-name" x={if right { "3" } else { "-3" }} y="4.5" font-size="13"
                     text-anchor="middle">{ mark.id.to_string() }</text>
             </g>
-            <g>{ if plan.worded { command_and_answer(mark, at, plan) } else { Html::default() } }</g>
+            <g>{ if plan.worded { command_and_answer(mark, at, plan, keys) } else { Html::default() } }</g>
         </g>
     }
 }
 
-/// Draws a client as a card with a title and what it does: `A client`, `writes a = 5`.
-pub(crate) fn card(mark: &ClientMark, title: &str, rect: Rect, font: f64, class: Classes) -> Html {
+/// Draws a client as a card with a title and what it does: `A client`, `writes a = 5`. If the mark has a command, the
+/// command follows the `name` in the title.
+pub(crate) fn card(
+    mark: &ClientMark,
+    name: &str,
+    rect: Rect,
+    font: f64,
+    class: Classes,
+    keys: &[Bytes],
+) -> Html {
     let (width, height, x) = (rect.size.width, rect.size.height, font * 0.7);
     let room = (width - 2.0 * x) / 0.5;
-    let told = shorten(&mark.told, (room / (font * 0.8).max(12.0)).round() as usize);
+    let told = shorten(&mark.told, (room / (font * 0.8).max(12.0)).round() as usize, keys);
     let size = (room / count_letters(&told) as f64).min(font * 0.95).max(12.0);
     // A long title gets smaller type before it is cut short, because the titles of two writes may differ only at the
     // end.
-    let title = shown::cut(title, (0.9 * room / (font * 0.7).max(12.0)) as usize);
+    let title_room = (0.9 * room / (font * 0.7).max(12.0)) as usize;
+    let command = shorten_line(&mark.wants, title_room.saturating_sub(count_letters(name)), keys);
+    let title = shown::cut(&format!("{name}{}", command.as_ref().unwrap_or(&mark.wants)), title_room);
     let title_size = (0.9 * room / count_letters(&title) as f64).min(font * 0.95).max(12.0);
     let class = classes!("client", mark.open.then_some("open"), class);
     html! {
@@ -66,7 +84,7 @@ pub(crate) fn card(mark: &ClientMark, title: &str, rect: Rect, font: f64, class:
 }
 
 /// Draws the command and the answer.
-fn command_and_answer(mark: &ClientMark, at: Point, plan: &Plan) -> Html {
+fn command_and_answer(mark: &ClientMark, at: Point, plan: &Plan, keys: &[Bytes]) -> Html {
     let k = plan.scale.k.max(1.0);
     let (right, below) = (at.x > plan.size.width / 2.0, at.y > plan.size.height / 2.0);
     let (side, anchor) = if right { (1.0, "end") } else { (-1.0, "start") };
@@ -80,7 +98,10 @@ fn command_and_answer(mark: &ClientMark, at: Point, plan: &Plan) -> Html {
         (false, true) => (at.x - side * (TAG_SIZE.width * k / 2.0 + 6.0), anchor, at.y - size * 0.1),
     };
     let second = if below && mark.wants.is_empty() { first } else { first + size * 1.2 };
-    let short = |text: &str| shorten(text, if narrow { MAX_NARROW_LETTERS } else { usize::MAX });
+    let short = |text: &str| match narrow {
+        true => shorten(text, MAX_NARROW_LETTERS, keys),
+        false => shorten_line(text, MAX_CLIENT_LETTERS, keys).unwrap_or_else(|| text.into()),
+    };
     html! {
         <>
             <text class="mono" x={px(x)} y={px(first)} font-size={px(size)} text-anchor={anchor}>{ short(&mark.wants) }</text>
@@ -89,15 +110,16 @@ fn command_and_answer(mark: &ClientMark, at: Point, plan: &Plan) -> Html {
     }
 }
 
-/// Shortens a text to `room` letters, preferably at a colon, a comma or an equals sign.
-fn shorten(text: &str, room: usize) -> String {
+/// Shortens a text to `room` letters: around the key that it names, or else preferably at a colon, a comma or an equals
+/// sign.
+fn shorten(text: &str, room: usize, keys: &[Bytes]) -> String {
+    if let Some(short) = shorten_line(text, room, keys) {
+        return short;
+    }
     let end = [": ", ", ", " = ", "：", "，"].iter().filter_map(|sign| text.find(sign)).min();
     let head = &text[..end.unwrap_or(text.len())];
-    // A long key says more than the verb before it, and its end says more than its beginning.
-    let key = head.split(' ').nth(1).filter(|word| word.trim_end_matches('…').contains(['…', ':', '/']));
-    let key = key.map(|key| shown::key(key.replace(shown::is_isolate, "").as_bytes(), room, &[]));
     let cuts = (1..=room.min(text.len())).rev().map(|length| shown::cut(text, length));
-    let mut forms = [text.into(), head.into()].into_iter().chain(key).chain(cuts);
+    let mut forms = [text.into(), head.into()].into_iter().chain(cuts);
     forms.find(|form| count_letters(form) <= room).unwrap_or_default()
 }
 
@@ -107,13 +129,14 @@ mod tests {
 
     #[test]
     fn narrow_labels_keep_the_first_clause() {
-        let check = |text, description| assert_eq!(shorten(text, MAX_NARROW_LETTERS), description);
+        let keys = [b"user:1001".to_vec()];
+        let check = |text, description| assert_eq!(shorten(text, MAX_NARROW_LETTERS, &keys), description);
         check("asks S1", "asks S1");
         check("unknown: still open", "unknown");
         check("asks S1, attempt 2", "asks S1");
         check("writes name = Ada", "writes name");
         check("writes user:1001 = Ada", "user:1001");
-        check("SET greeting hello", "SET greetin…");
+        check("SET name Augusta", "SET name Au…");
         check("未获告知：其实没有生效", "未获告知");
         check("写入一个很长的键", "写入一个很…");
     }

@@ -7,8 +7,8 @@ use crate::raft::log::{Entry, Payload};
 use crate::raft::message::Message;
 use crate::raft::{Index, Term};
 use crate::sim::packet::{Answer, Body, Packet};
-use crate::store::decode_command;
 use crate::store::shown::{self, cut};
+use crate::store::{Bytes, decode_command};
 use crate::ui::base::label::{compact_label, entry_label};
 use crate::ui::draw::geometry::Size;
 use crate::ui::draw::geometry::flight::WORD_HEIGHT;
@@ -75,7 +75,7 @@ pub fn hue_of(packet: &Packet) -> Option<&'static str> {
 
 /// Draws a message with its words around the origin, about 22 pixels high.
 pub fn shape(packet: &Packet) -> Html {
-    Form::of(packet, &[]).draw()
+    Form::of(packet, &[], &[]).draw()
 }
 
 impl Form {
@@ -83,12 +83,14 @@ impl Form {
         Form { shape, words: words.into() }
     }
 
-    /// Returns the form of a message, with its words.
-    pub fn of(packet: &Packet, labels: &[EntryLabel]) -> Form {
+    /// Returns the form of a message, with its words. A request's shortened key stays different from `keys`.
+    pub fn of(packet: &Packet, labels: &[EntryLabel], keys: &[Bytes]) -> Form {
         let client = |is_reply, words: &str| Form::new(Shape::Client { is_reply }, &cut(words, MAX_LETTERS));
         match &packet.body {
             Body::Server(message) => Form::of_raft_message(message, labels),
-            Body::Request(asked) => client(false, &compact_label(&asked.operation.command, MAX_LETTERS)),
+            Body::Request(asked) => {
+                client(false, &compact_label(&asked.operation.command, MAX_LETTERS, keys))
+            }
             Body::Reply(answered) => client(true, &answer_label(&answered.answer)),
             Body::Watch(_) => client(false, phrase!("pill.watch").text()),
             Body::News(_) => client(true, phrase!("pill.news").text()),
@@ -140,7 +142,7 @@ impl Form {
             None if let Payload::Command(bytes) = &last.payload
                 && let Ok((request, _)) = decode_command(bytes) =>
             {
-                compact_label(&request.command, MAX_LETTERS)
+                compact_label(&request.command, MAX_LETTERS, &[])
             }
             None => cut(&entry_label(&last.payload), MAX_LETTERS),
         };

@@ -6,7 +6,7 @@ use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventId;
 use crate::sim::statement::{ClientId, Operation, Party, ReadMode, Statement};
-use crate::store::{Command, Kind, shown};
+use crate::store::{Bytes, Command, Kind, shown};
 use crate::story::Scene;
 use crate::story::answers::{self, AnswerState};
 use crate::story::sides::is_gone;
@@ -30,6 +30,8 @@ const MAX_SEARCHED_CALLS: usize = 256;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Answer {
     pub command: String,
+    /// The key of a request; empty for any other command.
+    pub key: Bytes,
     /// The outcome in a few words, such as `OK.`; empty while the outcome is open.
     pub result: String,
     /// What follows the result, such as `Saved.`
@@ -100,6 +102,7 @@ fn waiting(cluster: &Cluster, statement: &Statement) -> Answer {
     };
     Answer {
         command: without_client(statement),
+        key: key_of(statement),
         detail: detail.to_string(),
         is_pending: true,
         offer: Some((phrase!("result.cancel").to_string(), StageMsg::Cancel(statement.clone()))),
@@ -115,6 +118,14 @@ fn without_client(statement: &Statement) -> String {
             1,
         ),
         other => other.to_string(),
+    }
+}
+
+fn key_of(statement: &Statement) -> Bytes {
+    if let Statement::Ask { operation, .. } = statement {
+        operation.command.key().to_vec()
+    } else {
+        Vec::new()
     }
 }
 
@@ -148,6 +159,7 @@ fn answer(model: &Model, lines: &[line::Line]) -> Option<Answer> {
         _ => None,
     };
     let command = statement.as_ref().map_or_else(|| shown::line(typed), without_client);
+    let key = statement.as_ref().map(key_of).unwrap_or_default();
     let cluster = &model.frame.cluster;
     let own = later.iter().take_while(|line| command_in(line).is_none());
     let outcome = real_outcome(cluster, statement.as_ref(), later)
@@ -164,7 +176,12 @@ fn answer(model: &Model, lines: &[line::Line]) -> Option<Answer> {
             call.is_unknown() || call.end.as_ref().is_none_or(|end| end.event >= next.event)
         })
     });
-    Some(Answer { command, was_interrupted, ..outcome.unwrap_or_else(|| result(phrase!("result.done"))) })
+    Some(Answer {
+        command,
+        key,
+        was_interrupted,
+        ..outcome.unwrap_or_else(|| result(phrase!("result.done")))
+    })
 }
 
 /// Returns the answer to `heal` if the network is still set to lose messages, with a button that stops the loss; `None`

@@ -96,6 +96,33 @@ fn a_wrong_line_keeps_the_whole_paste_from_running() {
 }
 
 #[test]
+fn a_line_that_the_cluster_refuses_takes_the_whole_paste_back() {
+    let (mut model, _) = with_a_leader();
+    let state = |it: &Model| (it.now, statements(it), console_lines(it), it.frame.cluster.clients.len());
+    let before = state(&model);
+    let text = "SET x 1\nrun 1s\nkill S5\nkill S5\nGET x";
+    update(&mut model, Msg::Edit(Edit::Paste(text.into())));
+    let reason = model.stage.mistake.clone().unwrap().reason;
+    assert!(reason.starts_with("Nothing was run, because of line 4, `kill S5`. S5 "), "{reason}");
+    assert_eq!((state(&model), &*model.talk.input), (before, text));
+    assert_eq!(model.trails.0.borrow().of((crate::sim::statement::ClientId(1), 1)), []);
+}
+
+#[test]
+fn the_headline_keeps_similar_keys_apart() {
+    use crate::facts::Trace;
+    let (mut model, _) = with_a_leader();
+    let [blue, pink] =
+        ["blue", "pink"].map(|name| format!("SET /application/config/{name}/database/primary/host 1"));
+    edit(&mut model, Edit::Paste(format!("{blue}\nrun 1s\n{pink}\nrun 1s")));
+    let cluster = &model.frame.cluster;
+    let client = cluster.clients.values().next().unwrap();
+    let labels: Vec<String> =
+        client.closed.iter().map(|call| Trace::of(cluster, client.id, call).label()).collect();
+    assert_eq!(labels, ["…g/blue/dat… = 1", "…g/pink/dat… = 1"]);
+}
+
+#[test]
 fn an_ambiguous_line_is_refused_only_when_it_is_typed() {
     let (mut model, _) = with_a_leader();
     super::stage::enter(&mut model, "SET x 1;");
@@ -141,13 +168,17 @@ fn failing_script_stops_and_keeps_its_remaining_lines() {
     };
     check(
         &mut model,
-        "kill S5\nstart S1\nstart S5",
-        "Stopped at line 2 of 3: `start S1`.",
-        "start S1\nstart S5",
+        "kill S5\nexpect leader S5\nstart S5",
+        "Stopped at line 2 of 3: `expect leader S5`.",
+        "expect leader S5\nstart S5",
     );
     assert!(model.frame.cluster.machines[&ServerId(5)].host.is_none(), "what came before was done");
-    check(&mut model, "expect leader S5\nheal", "Stopped at line 1 of 2", "expect leader S5\nheal");
-    check(&mut model, "heal\nkill S5", "Stopped at line 2 of 2: `kill S5`. It is", "kill S5");
+    check(
+        &mut model,
+        "heal\nexpect leader S5",
+        "Stopped at line 2 of 2: `expect leader S5`. It is",
+        "expect leader S5",
+    );
     update(&mut model, Msg::Edit(Edit::Type("start S5\nkill S1".into())));
     update(&mut model, Msg::Edit(Edit::Enter));
     assert!(model.frame.cluster.machines[&ServerId(1)].host.is_none(), "what was corrected is run by Enter");

@@ -258,17 +258,19 @@ fn field((name, value): (impl Into<AttrValue>, String)) -> Html {
 }
 
 fn store_contents(store: &Store) -> Html {
+    let listed = || store.all_stored().take(MAX_LISTED_KEYS);
+    let keys: Vec<store::Bytes> = listed().map(|(key, _)| key.to_vec()).collect();
     html! {
         <>
             <h3><span>{ phrase!("inspector.key_value").text() }</span><span>{ phrase!("state.revision", n = store.revision().to_string()).to_string() }</span></h3>
-            <ul class="holdings">{ for store.all_stored().take(MAX_LISTED_KEYS).map(record_row) }</ul>
+            <ul class="holdings">{ for listed().map(|(key, record)| record_row(key, record, &keys)) }</ul>
             <p>{ if store.all_stored().next().is_none() { phrase!("state.empty").text() } else { "" } }</p>
         </>
     }
 }
 
-fn record_row((key, record): (&[u8], &StoredRecord)) -> Html {
-    let name = store::shown::key(key, MAX_NAME_LETTERS / 2, &[]);
+fn record_row(key: &[u8], record: &StoredRecord, keys: &[store::Bytes]) -> Html {
+    let name = store::shown::key(key, MAX_NAME_LETTERS / 2, keys);
     html! {
         <li key={store::text::escaped(key)} title={full_value(&record.value)}>
             <span title={store::shown::whole(key)}>{ name }</span><b>{ short_value(&record.value) }</b><small>{ record_metadata(record) }</small>

@@ -9,10 +9,11 @@ use yew::prelude::*;
 use crate::raft::{ServerId, Time};
 use crate::sim::event::EventId;
 use crate::sim::statement::{ClientId, Ends};
+use crate::store::Bytes;
 use crate::ui::draw::geometry::layout::card_size;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::{Plan, Point, Scale, ServerPosition, TIMER_RADIUS};
-use crate::ui::draw::glyph::client::{ClientMark, card, client};
+use crate::ui::draw::glyph::client::{ClientMark, card, tag};
 use crate::ui::draw::glyph::link::{LinkMark, link};
 use crate::ui::draw::glyph::server::{ServerMark, group_letter, named_disc};
 use crate::ui::draw::glyph::timer::{dash_offset, moving_arc, track};
@@ -140,6 +141,9 @@ pub struct ClientsProps {
     /// Whether the stage uses everyday words.
     #[prop_or_default]
     pub plain: bool,
+    /// The long keys of the latest calls, which stay different when they are shortened.
+    #[prop_or_default]
+    pub keys: Vec<Bytes>,
 }
 
 /// Draws the clients.
@@ -151,15 +155,15 @@ pub fn Clients(props: &ClientsProps) -> Html {
             let title = match (props.plain, props.clients.len()) {
                 (true, 1) => phrase!("call.client").to_string(),
                 (true, _) => phrase!("call.client.named", c = mark.id).to_string(),
-                (false, _) => format!("{}: {}", mark.id, mark.wants),
+                (false, _) => format!("{}: ", mark.id),
             };
             let font = props.plan.scale.font * rect.size.width / card_size(props.plan.scale).width;
             let class =
                 classes!(selected.then_some("selected"), (props.misled == Some(mark.id)).then_some("misled"));
-            return Some(card(mark, &title, *rect, font, class));
+            return Some(card(mark, &title, *rect, font, class, &props.keys));
         }
         let at = props.plan.clients.get(&mark.id)?;
-        Some(client(mark, *at, &props.plan, selected))
+        Some(tag(mark, *at, &props.plan, selected, &props.keys))
     };
     html! { <g>{ for props.clients.iter().enumerate().filter_map(one) }</g> }
 }

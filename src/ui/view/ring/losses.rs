@@ -68,7 +68,7 @@ pub fn Losses(props: &LossesProps) -> Html {
 /// message instead flies up to that obstacle and stops there.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn lost_message(props: &LossesProps, links: &[LinkMark], LostMark { packet, at }: &LostMark) -> Option<Html> {
-    let (plan, k, form) = (&props.plan, props.plan.message_scale(), Form::of(packet, &[]));
+    let (plan, k, form) = (&props.plan, props.plan.message_scale(), Form::of(packet, &[], &[]));
     let size = Size { width: SIZE.width * k, height: SIZE.height * k };
     let lane = plan.flight_lane(packet.from, packet.to, size, form.is_request())?;
     let start = lane.at(progress(packet.sent_at, packet.arrives_at, *at));

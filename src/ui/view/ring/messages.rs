@@ -13,6 +13,7 @@ pub use crate::ui::view::ring::losses::{Losses, LossesProps};
 use crate::raft::{Micros, Time};
 use crate::sim::packet::MessageId;
 use crate::sim::statement::Party;
+use crate::store::Bytes;
 use crate::ui::draw::geometry::flight::{Flight, sidestep};
 use crate::ui::draw::geometry::{Lane, MIN_TOUCH_SIZE, Plan, Point, Size, TIMER_RADIUS};
 use crate::ui::draw::glyph::message::{EntryLabel, Form, Shape, duplicate_outline, held_badge, hue_of};
@@ -56,6 +57,9 @@ pub struct FlightsProps {
     /// The words that the log has for changes of members.
     #[prop_or_default]
     pub labels: Vec<EntryLabel>,
+    /// The long keys of the latest calls, which stay different when they are shortened.
+    #[prop_or_default]
+    pub keys: Vec<Bytes>,
 }
 
 /// Draws and animates the messages in flight.
@@ -148,7 +152,7 @@ impl Traffic {
         let (plan, k) = (&props.plan, props.plan.message_scale());
         let one = |mark: &FlightMark| {
             let packet = &mark.packet;
-            let form = room.fit(Form::of(packet, &props.labels), packet.from);
+            let form = room.fit(Form::of(packet, &props.labels, &props.keys), packet.from);
             let size = Size { width: form.size().width * k, height: form.size().height * k };
             let lane = plan.flight_lane(packet.from, packet.to, size, form.is_request())?;
             let drag_position =

@@ -10,6 +10,7 @@ use yew::prelude::*;
 use crate::raft::{Micros, ServerId, Time};
 use crate::sim::event::EventId;
 use crate::sim::statement::ClientId;
+use crate::store::Bytes;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::{Lane, Plan, Point};
@@ -90,6 +91,9 @@ pub struct Props {
     /// The words that the log has for changes of members.
     #[prop_or_default]
     pub labels: Vec<EntryLabel>,
+    /// The long keys of the latest calls, which stay different when they are shortened.
+    #[prop_or_default]
+    pub keys: Vec<Bytes>,
     /// The boxes of the servers' labels, which a client's line must not cross.
     #[prop_or_default]
     pub label_boxes: Rc<Vec<Rect>>,
@@ -138,12 +142,12 @@ pub fn Picture(props: &Props) -> Html {
                 <PulseRing plan={plan.clone()} pulse={*pulse} />
             </svg>
             <svg class="air" aria-hidden="true">
-                <Clients clients={scene.clients.clone()} plan={plan.clone()} selected={client} misled={props.misled} {cards} {plain} />
+                <Clients clients={scene.clients.clone()} plan={plan.clone()} selected={client} misled={props.misled} {cards} {plain} keys={props.keys.clone()} />
             </svg>
             { props.children.clone() }
             <svg class="air" aria-hidden="true">{ carried.map(|carried| drop_zones(scene, &props.zones, carried)).unwrap_or_default() }</svg>
             <Flights {timers} flights={scene.flights.clone()} plan={plan.clone()} now={*now} still={*still} blink={props.blink}
-                selected={message} playing={props.playing} {plain} labels={props.labels.clone()} carried={*carried} />
+                selected={message} playing={props.playing} {plain} labels={props.labels.clone()} keys={props.keys.clone()} carried={*carried} />
             <svg class="air" aria-hidden="true">
                 <Losses lost={props.lost.clone()} plan={plan.clone()} latest={props.latest} scenery={scenery.clone()} links={scene.links.clone()} />
             </svg>

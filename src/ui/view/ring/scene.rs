@@ -6,7 +6,7 @@ use std::cmp::Reverse;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use crate::facts::{Majority, Reply, Trace, is_slow_link};
+use crate::facts::{Majority, Reply, Trace, is_long_key, is_slow_link, list_long_keys};
 use crate::raft::server::{Effect, Role, Server};
 use crate::raft::{Micros, ServerId, Time};
 use crate::sim::client::{Call, Client};
@@ -16,10 +16,11 @@ use crate::sim::machine::Machine;
 use crate::sim::network::Flight;
 use crate::sim::packet::{MessageId, Packet};
 use crate::sim::statement::{ClientId, Party};
-use crate::store::shown;
+use crate::store::{Bytes, Command, shown};
 use crate::story::clients::name_location;
 use crate::ui::base::clients::drawn_clients;
-use crate::ui::draw::glyph::client::ClientMark;
+use crate::ui::base::long_keys::{MAX_KEY_LETTERS, name_key};
+use crate::ui::draw::glyph::client::{ClientMark, MAX_CLIENT_LETTERS};
 use crate::ui::draw::glyph::link::LinkMark;
 use crate::ui::draw::glyph::server::{RoleMark, ServerMark, StateMark};
 use crate::ui::draw::glyph::votes::Votes;
@@ -27,9 +28,6 @@ use crate::ui::state::lesson::requests::UpcomingRequest;
 use crate::ui::view::ring::wording::{Wording, describe_call};
 use crate::words;
 use crate::words::language::phrase;
-
-/// The maximum length of a command or an answer beside a client.
-const MAX_CLIENT_LETTERS: usize = 24;
 
 /// The number of clients that the plain stage has corners for. It draws those that wait, and then the latest.
 const MAX_PLAIN_CLIENTS: usize = 3;
@@ -120,7 +118,8 @@ impl Scene {
         let name = format!("{client}, {command}, {told}");
         let clients = Rc::make_mut(&mut self.clients);
         clients.retain(|mark| mark.id != *client);
-        let mark = ClientMark { id: *client, wants: command_line(command, wording), told, open: false, name };
+        let wants = if wording.plain { String::new() } else { shown::cut(command, MAX_CLIENT_LETTERS) };
+        let mark = ClientMark { id: *client, wants, told, open: false, name };
         clients.insert(clients.partition_point(|other| other.id < *client), mark);
     }
 
@@ -252,10 +251,11 @@ fn clients(cluster: &Cluster, wording: Wording) -> Vec<ClientMark> {
         drawn.truncate(MAX_PLAIN_CLIENTS);
         drawn.sort_by_key(|client| client.id);
     }
-    drawn.into_iter().filter_map(|asking| client(cluster, asking, wording)).collect()
+    let keys = list_long_keys(cluster);
+    drawn.into_iter().filter_map(|asking| client(cluster, asking, wording, &keys)).collect()
 }
 
-fn client(cluster: &Cluster, client: &Client, wording: Wording) -> Option<ClientMark> {
+fn client(cluster: &Cluster, client: &Client, wording: Wording, keys: &[Bytes]) -> Option<ClientMark> {
     let call = client.latest()?;
     let fate = call.is_unknown().then(|| Trace::of(cluster, client.id, call).location(cluster));
     let was_answered = call.end.as_ref().is_some_and(|end| matches!(end.outcome, Outcome::Answered(_)));
@@ -265,7 +265,6 @@ fn client(cluster: &Cluster, client: &Client, wording: Wording) -> Option<Client
         Some(fate) => phrase!("tag.unknown.fate", fate = name_location(&fate)).to_string(),
         None => describe_outcome(call),
     };
-    let wants = command_line(&shown::short_command(&call.operation.command, MAX_CLIENT_LETTERS), wording);
     let name = phrase!(
         "tag.name",
         c = client.id,
@@ -274,13 +273,31 @@ fn client(cluster: &Cluster, client: &Client, wording: Wording) -> Option<Client
         s = client.believes
     )
     .to_string();
-    let told = if wording.plain { shown::cut(&describe_call(call), MAX_CLIENT_LETTERS) } else { told };
+    // In plain wording, the second line includes the command.
+    let (wants, told) = match wording.plain {
+        true => (String::new(), describe_plainly(call, keys)),
+        false => (print_command(&call.operation.command, keys), told),
+    };
     Some(ClientMark { id: client.id, wants, told, open: call.end.is_none(), name })
 }
 
-/// Returns the command shown beside a client. It is empty in plain wording, where the status line includes it.
-fn command_line(command: &str, wording: Wording) -> String {
-    if wording.plain { String::new() } else { shown::cut(command, MAX_CLIENT_LETTERS) }
+/// Describes a call in everyday words. A line with a long key is left to be shortened where its room is known.
+fn describe_plainly(call: &Call, keys: &[Bytes]) -> String {
+    let (line, key) = (describe_call(call, keys), call.operation.command.key());
+    let names_long_key = is_long_key(key) && line.contains(&name_key(key, keys));
+    shown::cut(&line, MAX_CLIENT_LETTERS + if names_long_key { MAX_KEY_LETTERS } else { 0 })
+}
+
+/// Prints the command beside a client. A line with a long key is left to be shortened where its room is known.
+fn print_command(command: &Command, keys: &[Bytes]) -> String {
+    let (line, key) = (shown::command(command), command.key());
+    if !is_long_key(key) {
+        return shown::cut(&line, MAX_CLIENT_LETTERS);
+    }
+    shown::cut(
+        &line.replacen(&shown::whole(key), &name_key(key, keys), 1),
+        MAX_CLIENT_LETTERS + MAX_KEY_LETTERS,
+    )
 }
 
 fn describe_outcome(call: &Call) -> String {

@@ -1,13 +1,14 @@
 //! The words for servers and clients on the stage.
 
-use crate::facts::{Reply, is_old_leader};
+use crate::facts::{Reply, is_long_key, is_old_leader};
 use crate::raft::ServerId;
 use crate::raft::log::Payload;
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
-use crate::store::{Command, Response, shown};
+use crate::store::{Bytes, Command, Response, shown};
 use crate::story::outsider_label;
 use crate::ui::base::label::command_label;
+use crate::ui::base::long_keys::name_key;
 use crate::ui::state::picture::cells::log;
 use crate::words;
 use crate::words::language::{Phrase, phrase};
@@ -64,21 +65,25 @@ impl Wording {
     }
 }
 
-/// The number of characters of a key that a client reads.
-const MAX_KEY_LETTERS: usize = 12;
+/// The number of characters of a value that a client writes under a long key.
+const MAX_VALUE_LETTERS: usize = 16;
 
-/// Completes the sentence "A client …".
-pub(crate) fn describe_call(call: &Call) -> String {
+/// Completes the sentence "A client …". The call's key stays different from `keys`.
+pub(crate) fn describe_call(call: &Call, keys: &[Bytes]) -> String {
     let command = &call.operation.command;
-    let is_write = matches!(command, Command::Set { .. });
-    let read_key =
-        matches!(command, Command::Get { .. }).then(|| shown::key(command.key(), MAX_KEY_LETTERS, &[]));
+    let write = match command {
+        Command::Set { key, value, .. } if is_long_key(key) => {
+            Some(format!("{} = {}", name_key(key, keys), shown::value(value, MAX_VALUE_LETTERS)))
+        }
+        _ => matches!(command, Command::Set { .. }).then(|| command_label(command)),
+    };
+    let read_key = matches!(command, Command::Get { .. }).then(|| name_key(command.key(), keys));
     let phrase = match (Reply::of(call), read_key) {
         (Reply::Awaited, Some(key)) => phrase!("call.reads", key = key),
-        (Reply::Awaited, None) if is_write => phrase!("call.writes", what = command_label(command)),
+        (Reply::Awaited, None) if let Some(what) = &write => phrase!("call.writes", what = what),
         (Reply::Awaited, None) => phrase!("call.sends", name = command.name()),
-        (Reply::Answered(Response::Ok, _), _) if is_write => {
-            phrase!("call.wrote", what = command_label(command))
+        (Reply::Answered(Response::Ok, _), _) if let Some(what) = &write => {
+            phrase!("call.wrote", what = what)
         }
         (Reply::Answered(Response::Value(value), _), Some(key)) => {
             phrase!("call.read", key = key, value = shown::whole(value))

@@ -6,10 +6,12 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
+use crate::facts::is_long_key;
 use crate::raft::ServerId;
 use crate::sim::statement::ClientId;
-use crate::store::shown;
+use crate::store::{Bytes, shown};
 use crate::ui::base::ids::COMMAND_LINE_ID;
+use crate::ui::base::long_keys::split_at_key;
 use crate::ui::browser::document;
 use crate::ui::state::console::editing::Edit;
 use crate::ui::state::console::state::ConsoleState;
@@ -53,7 +55,9 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let below = match &model.stage.mistake {
         Some(it) => mistake(it, send),
         None => {
-            answers::latest(model).iter().enumerate().map(|(nth, it)| answer(it, nth == 0, send)).collect()
+            let answers = answers::latest(model);
+            let keys: Vec<Bytes> = answers.iter().map(|it| it.key.clone()).collect();
+            answers.iter().enumerate().map(|(nth, it)| answer(it, nth == 0, &keys, send)).collect()
         }
     };
     html! {
@@ -141,9 +145,11 @@ fn example(label: &str, command: &str, tabindex: &'static str, send: &Callback<M
     html! { <button {tabindex} {title} onclick={fill}>{ label }</button> }
 }
 
+/// Draws an answer. `keys` are those of all answers that are shown.
 fn answer(
-    Answer { command, result, detail, took, is_pending, offer, .. }: &Answer,
+    Answer { command, key, result, detail, took, is_pending, offer, .. }: &Answer,
     is_newest: bool,
+    keys: &[Bytes],
     send: &Callback<Msg>,
 ) -> Html {
     // Only the newest answer offers to read its value back.
@@ -151,14 +157,14 @@ fn answer(
     let is_long = count_letters(result) + count_letters(&translate(detail)) > MAX_ANSWER_LETTERS;
     html! {
         <p data-quiet={(*is_pending || !is_newest).then_some("")}>
-            <code title={command.clone()}>{ split_long_key(command) }</code>
+            <code title={command.clone()}>{ draw_command(command, key, keys) }</code>
             <span title={with_gap(result) + &translate(detail)}>
                 if !(result.is_empty() && detail.is_empty()) { <i aria-hidden="true">{ "→ " }</i> }
                 <b>{ result }</b>{ gap_after(result) }{ sentence(detail) }
             </span>
             if !took.is_empty() { <small class="took" title={phrase!("result.took").text()} data-quiet="">{ took }</small> }
             if let Some((label, msg)) = offer {
-                { button("offer", &name_offer(label, msg), Msg::Stage(msg.clone()), send) }
+                { button("offer", &name_offer(label, msg, key, keys), Msg::Stage(msg.clone()), send) }
             } else if is_long {
                 { button("link-button", &phrase!("field.more").to_string(), Msg::Rail(Rail::Console), send) }
             }
@@ -166,27 +172,19 @@ fn answer(
     }
 }
 
-/// Draws a command with a long key in two parts. The browser shortens each part by itself, so the key's end stays in sight.
-fn split_long_key(command: &str) -> Html {
-    const MIN_SPLIT_LETTERS: usize = 16;
-    const KEPT_LETTERS: usize = 7;
-    let mut words = command.split(' ');
-    let (name, key) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
-    let is_long = key.chars().count() >= MIN_SPLIT_LETTERS && !key.contains(shown::is_isolate);
-    let is_request = name.bytes().all(|letter| letter.is_ascii_uppercase());
-    match key.char_indices().nth_back(KEPT_LETTERS - 1).filter(|_| is_long && is_request) {
-        Some((at, _)) => {
-            let (start, end) = command.split_at(name.len() + 1 + at);
-            html! { <><i>{ start }</i><i>{ end }</i></> }
-        }
+/// Draws a command, in two parts if its key is long. The browser shortens each part by itself.
+fn draw_command(command: &str, key: &[u8], keys: &[Bytes]) -> Html {
+    match is_long_key(key).then(|| split_at_key(command, key, keys)) {
+        Some((start, end)) if !end.is_empty() => html! { <><i>{ start }</i><i>{ end }</i></> },
+        Some((whole, _)) => html! { <>{ whole }</> },
         None => html! { <>{ command }</> },
     }
 }
 
 /// Returns the words on an answer's button. A button that reads a value back shortens a long key.
-fn name_offer(label: &str, msg: &StageMsg) -> String {
+fn name_offer(label: &str, msg: &StageMsg, key: &[u8], keys: &[Bytes]) -> String {
     match label.split_once(' ').filter(|_| matches!(msg, StageMsg::Run(line) if line == label)) {
-        Some((name, key)) => format!("{name} {}", shown::key(key.as_bytes(), MAX_OFFERED_KEY_LETTERS, &[])),
+        Some((name, _)) => format!("{name} {}", shown::key(key, MAX_OFFERED_KEY_LETTERS, keys)),
         None => label.into(),
     }
 }

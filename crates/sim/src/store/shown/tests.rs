@@ -22,6 +22,9 @@ fn only_what_is_invisible_is_replaced() {
     assert_eq!(whole(b" a\n\tb\0\xff "), r"␣a↵⇥b\u{0}\xff␣");
     assert_eq!(whole("a\u{200b}\u{202e}".as_bytes()), r"a\u{200b}\u{202e}");
     assert_eq!(label(&set("x", ""), 16, &[]), "x = \"\"");
+    let incr = |by| Command::Incr { key: b"visits".into(), by };
+    let labels = [label(&incr(1), 16, &[]), label(&incr(10), 16, &[]), label(&incr(10), 12, &[])];
+    assert_eq!(labels, ["INCR visits", "INCR visits 10", "INCR visits…"]);
     assert_eq!(command(&set("doc", r#"{"a":1}"#)), r#"SET doc '{"a":1}'"#);
     assert_eq!(line("SET א \"ב ג\""), "SET \u{2068}א\u{2069} \u{2068}\"ב ג\"\u{2069}");
 }
@@ -66,7 +69,7 @@ proptest! {
     ) {
         let write = set(&name, &value);
         let list = Response::List(vec![name.into(), value.into()]);
-        for printed in [label(&write, room, &[]), short_command(&write, room), cut(&response(&list), room)] {
+        for printed in [label(&write, room, &[]), short_command(&write, room, &[]), cut(&response(&list), room)] {
             prop_assert!(!outside_isolates(&printed).contains(['א', 'ع']), "{:?}", printed);
             prop_assert!(count_chars(&printed) <= room && !printed.contains('\u{202e}'), "{:?}", printed);
         }
