@@ -5,7 +5,7 @@
 
 pub(crate) mod bookmark;
 
-use crate::raft::Time;
+use crate::raft::{Micros, Time};
 use crate::story::turning::stops::{self, Position};
 use crate::ui::base::direction::Direction;
 use crate::ui::state::find::search;
@@ -14,6 +14,9 @@ use crate::ui::state::run::notes::{find_story, open_story};
 use crate::ui::state::run::runs::playlist;
 use crate::ui::state::time::{notes, seek};
 use crate::ui::state::types::stretch::{Stretch, StretchKind, is_note};
+
+/// For how many election timeouts *Next* shows a "what if" that never settles, before it returns to the story.
+const MAX_REPEATED_TIMEOUTS: u64 = 2;
 
 /// Plays to the next stop, or returns to the previous one. At either end, it goes on with the playlist.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
@@ -29,7 +32,7 @@ pub(crate) fn go(model: &mut Model, direction: Direction) {
     if let Some(left_at) = find_way_back(model) {
         let returns = match direction {
             Direction::Back => stops::previous(&model.player).position.0 <= left_at,
-            Direction::Onward => stops::next(&model.player).is_none(),
+            Direction::Onward => stops::next(&model.player).is_none() || only_repeats(model),
         };
         return if returns { resume(model) } else { go_to_automatic_stop(model, direction) };
     }
@@ -45,6 +48,14 @@ pub(crate) fn go(model: &mut Model, direction: Direction) {
     if !(is_at_end && playlist::open_neighbour(model, direction)) {
         go_to_automatic_stop(model, direction);
     }
+}
+
+/// Returns whether the cluster never settles, as without a majority, and has shown that for long enough.
+fn only_repeats(model: &Model) -> bool {
+    let changed_at = model.player.recording().acts.iter().next_back().map_or(Time(0), |act| act.at);
+    let longest_timeout = model.frame.cluster.settings.server.election_timeout.1;
+    let shown_until = changed_at + Micros(MAX_REPEATED_TIMEOUTS * longest_timeout.0);
+    model.now >= shown_until && stops::last(&model.player).is_none()
 }
 
 /// Returns the time at which the user left the story for a "what if"; `None` if there is no story to return to. A changed

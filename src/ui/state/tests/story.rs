@@ -243,6 +243,22 @@ fn a_what_if_leaves_the_demo_as_it_was_and_has_ways_back() {
 }
 
 #[test]
+fn the_clicker_returns_from_a_what_if_that_never_settles() {
+    let mut model = opened(open_demo());
+    for msg in [Msg::Still(true), Msg::Present] {
+        update(&mut model, msg);
+    }
+    let prepared = place(&model);
+    update(&mut model, Msg::Stage(StageMsg::Run("kill S1\nkill S2\nkill S3".into())));
+    let presses = (1..=16).find(|_| {
+        update(&mut model, NEXT);
+        model.layout().narrator.is_some()
+    });
+    assert!(presses.is_some_and(|presses| presses > 3), "a failed election comes first: {presses:?}");
+    assert_eq!(place(&model), prepared);
+}
+
+#[test]
 fn a_replaced_caption_stays_before_the_statement_of_the_same_moment() {
     let mut model = opened(open_demo());
     update(&mut model, Msg::Stage(StageMsg::GoToStop(2)));
