@@ -55,6 +55,9 @@ fn votes(facts: &Facts, mark: &ServerMark) -> Vec<Remark> {
     let own = || facts.tallies.ballots.iter().filter(move |ballot| ballot.voter == mark.id);
     // An earlier candidate may still count a vote, although the voter has voted again since.
     let yes = own().filter(|ballot| ballot.denial.is_none()).min_by_key(|ballot| ballot.is_superseded);
+    // Beside a candidate's vote for itself, its vote from an earlier term would look like a second vote in one term.
+    let is_candidate = matches!(mark.role, RoleMark::Candidate(_));
+    let yes = yes.filter(|yes| !(yes.is_superseded && is_candidate));
     let given = yes.map(|yes| {
         let short = phrase!("tally.yes.short", s = yes.candidate);
         (
