@@ -6,7 +6,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use crate::facts::is_long_key;
+use crate::facts::{is_long_key, list_long_keys};
 use crate::raft::ServerId;
 use crate::sim::statement::ClientId;
 use crate::store::{Bytes, shown};
@@ -56,7 +56,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
         Some(it) => mistake(it, send),
         None => {
             let answers = answers::latest(model);
-            let keys: Vec<Bytes> = answers.iter().map(|it| it.key.clone()).collect();
+            let keys = list_keys_to_compare(&answers, model);
             answers.iter().enumerate().map(|(nth, it)| answer(it, nth == 0, &keys, send)).collect()
         }
     };
@@ -145,7 +145,17 @@ fn example(label: &str, command: &str, tabindex: &'static str, send: &Callback<M
     html! { <button {tabindex} {title} onclick={fill}>{ label }</button> }
 }
 
-/// Draws an answer. `keys` are those of all answers that are shown.
+/// Returns the keys from which the answers' keys must differ: each other's, or else those of the latest calls.
+fn list_keys_to_compare(answers: &[Answer], model: &Model) -> Vec<Bytes> {
+    match answers {
+        [one, other] if one.key != other.key && is_long_key(&one.key) && is_long_key(&other.key) => {
+            vec![one.key.clone(), other.key.clone()]
+        }
+        _ => list_long_keys(&model.frame.cluster),
+    }
+}
+
+/// Draws an answer, whose key stays different from `keys`.
 fn answer(
     Answer { command, key, result, detail, took, is_pending, offer, .. }: &Answer,
     is_newest: bool,
