@@ -2,7 +2,7 @@
 //!
 //! There is no `viewBox`: [`Scale`] chooses the sizes, so that text stays readable on a phone. Servers are evenly
 //! spaced on an ellipse, the first at the top. Labels are outside it, where no message flies ([`placement`]).
-//! Messages travel on their link ([`flight`]).
+//! Messages travel on their link ([`flight`]), and make way for texts while the picture stands still ([`resting`]).
 
 pub mod curve;
 pub mod ellipse;
@@ -13,6 +13,7 @@ pub mod layout;
 pub(crate) mod placement;
 pub(crate) mod popup;
 pub mod rect;
+pub(crate) mod resting;
 #[cfg(test)]
 mod tests;
 pub(crate) mod text;

@@ -172,13 +172,18 @@ impl Layout {
     #[inline(never)] // Keeps it out of the code that a first visit loads first.
     pub(crate) fn obstacles(&self) -> Obstacles<'_> {
         let plan = &self.plan;
-        let tags = plan.clients.values().filter(|_| self.cards.is_empty()).map(|at| plan.tag_box(*at));
-        let boxes = self.cards.iter().chain(&self.verdict_boxes).copied().chain(tags).collect();
         Obstacles {
             layout: self,
-            boxes,
+            boxes: self.text_boxes(),
             lines: if plan.servers.len() <= MAX_SERVERS_WITH_ROLES { self.links() } else { Vec::new() },
         }
+    }
+
+    /// Returns the boxes of the clients and of the groups' verdicts.
+    pub(super) fn text_boxes(&self) -> Vec<Rect> {
+        let plan = &self.plan;
+        let tags = plan.clients.values().filter(|_| self.cards.is_empty()).map(|at| plan.tag_box(*at));
+        self.cards.iter().chain(&self.verdict_boxes).copied().chain(tags).collect()
     }
 
     /// Returns SVG path data for a client's line. The path has gaps where it would cross a group's verdict

@@ -4,7 +4,8 @@
 use yew::prelude::*;
 
 use crate::story::tallies::Delivery;
-use crate::ui::draw::geometry::Lane;
+use crate::ui::draw::geometry::rect::Rect;
+use crate::ui::draw::geometry::{Lane, Size};
 use crate::ui::draw::glyph::message::{lost_cross, refusal};
 use crate::ui::draw::glyph::{px, svg_translate_and_scale};
 
@@ -15,12 +16,12 @@ const CROSS_RADIUS: f64 = 8.0;
 const LOST_SHARE: f64 = 0.6;
 
 /// Draws an answer along a lane from the voter's edge to the candidate's edge. A refusal has a cross at the voter's
-/// end. That cross is left out while the refusal is in flight, because the moving message is itself drawn as a cross.
+/// end.
 pub(crate) fn ballot(lane: Lane, is_yes: bool, delivery: Delivery, k: f64) -> Html {
     let is_lost = delivery == Delivery::Lost;
+    let cross = cross_box(lane, is_yes, delivery, k);
     let lane = if is_lost { lane.part(0.0, LOST_SHARE) } else { lane };
     let end = format!("{} rotate({})", svg_translate_and_scale(lane.end, k), px(lane.degrees_at(1.0)));
-    let cross = lane.trimmed(CROSS_RADIUS * k, 0.0).start;
     let line = lane.trimmed(0.0, if is_yes && !is_lost { HEAD_LENGTH * k * 0.8 } else { 0.0 });
     html! {
         <>
@@ -30,7 +31,15 @@ pub(crate) fn ballot(lane: Lane, is_yes: bool, delivery: Delivery, k: f64) -> Ht
             } else {
                 <path class="head" d={if is_yes { "M-1 0L-13 5.5V-5.5Z" } else { "M-7-4L-1 0L-7 4" }} transform={end} />
             }
-            if !is_yes && delivery != Delivery::OnItsWay { <g transform={svg_translate_and_scale(cross, k * CROSS_RADIUS / 10.0)}>{ refusal() }</g> }
+            if let Some(cross) = cross { <g transform={svg_translate_and_scale(cross.center, k * CROSS_RADIUS / 10.0)}>{ refusal() }</g> }
         </>
     }
+}
+
+/// Returns the box of a refusal's cross. `None` for a granted vote, and also while the refusal is in flight, because the
+/// moving message is itself drawn as a cross.
+pub(crate) fn cross_box(lane: Lane, is_yes: bool, delivery: Delivery, k: f64) -> Option<Rect> {
+    let size = Size { width: 2.0 * CROSS_RADIUS * k, height: 2.0 * CROSS_RADIUS * k };
+    let has_cross = !is_yes && delivery != Delivery::OnItsWay;
+    has_cross.then(|| Rect { center: lane.trimmed(CROSS_RADIUS * k, 0.0).start, size })
 }

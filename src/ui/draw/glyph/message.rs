@@ -10,9 +10,10 @@ use crate::sim::packet::{Answer, Body, Packet};
 use crate::store::shown::{self, cut};
 use crate::store::{Bytes, decode_command};
 use crate::ui::base::label::{compact_label, entry_label};
-use crate::ui::draw::geometry::Size;
 use crate::ui::draw::geometry::flight::WORD_HEIGHT;
+use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::text::text_width;
+use crate::ui::draw::geometry::{Point, Size};
 use crate::ui::draw::glyph::{CHECK, CROSS, CROWN, hue, px};
 use crate::words::count_letters;
 use crate::words::language::{Phrase, phrase};
@@ -304,4 +305,10 @@ pub(crate) fn lost(form: &Form, has_room: bool) -> Html {
             }
         </>
     }
+}
+
+/// Returns the box of the word "lost" under a message that is drawn at `center`, at the scale `k`.
+pub(crate) fn lost_word_box(center: Point, k: f64) -> Rect {
+    let size = Size { width: text_width(phrase!("pill.lost").text(), FONT) * k, height: FONT * k };
+    Rect { center: Point { y: center.y + 20.0 * k, ..center }, size }
 }

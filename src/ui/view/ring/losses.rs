@@ -5,16 +5,19 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::raft::Time;
-use crate::sim::packet::{MessageId, Packet};
-use crate::ui::draw::geometry::{Lane, Plan, Point, Size, progress};
+use crate::sim::packet::MessageId;
+use crate::ui::draw::geometry::rect::Rect;
+use crate::ui::draw::geometry::resting::{Room, Traveller};
+use crate::ui::draw::geometry::{Lane, Plan, Size, progress};
 use crate::ui::draw::glyph::link::{BLOCKED_OFFSET, LinkMark};
-use crate::ui::draw::glyph::message::{EntryLabel, Form, hue_of, lost};
+use crate::ui::draw::glyph::message::{EntryLabel, Form, hue_of, lost, lost_word_box};
 use crate::ui::draw::glyph::{px, svg_translate_and_scale};
 use crate::ui::state::time::lost::LostMark;
 use crate::ui::view::ring::scenery::Scenery;
 
-/// The size of a lost message together with the word "lost", at scale 1.
-const SIZE: Size = Size { width: 30.0, height: 30.0 };
+/// The width and height of a lost message and of a lost heartbeat, at scale 1.
+const MARK_SIZE: f64 = 24.0;
+const QUIET_SIZE: f64 = 18.0;
 /// In a cluster with more servers than this, there is no room for the word "lost".
 const MAX_WORDED_SERVERS: usize = 5;
 
@@ -36,66 +39,137 @@ pub struct LossesProps {
     /// Has no effect, like `plain`.
     #[prop_or_default]
     pub labels: Vec<EntryLabel>,
+    /// The boxes of the labels and of the messages in flight, while the picture stands still; `None` while it moves.
+    #[prop_or_default]
+    pub taken: Option<Vec<Rect>>,
+}
+
+/// Where a lost message is drawn.
+#[derive(Clone)]
+struct Spot {
+    id: MessageId,
+    /// The positions of the servers when the message was lost. The message is hidden once the servers have moved.
+    plan: Rc<Plan>,
+    form: Form,
+    traveller: Traveller,
+    /// Whether a partition wall or a cut link blocked the message when it was sent. The message then flies along its lane,
+    /// which ends at that obstacle.
+    is_stopped: bool,
+    /// The box of the word "lost", or `None` if there is no room for the word.
+    word: Option<Rect>,
+    /// Whether no later message was lost on the same link. A picture that stands still shows only these.
+    is_last: bool,
 }
 
 /// Draws the messages that were just lost.
 #[component]
 pub fn Losses(props: &LossesProps) -> Html {
-    // Each lost message keeps its first drawing, so that healing the network later doesn't replay its animation. The
-    // drawing is hidden once the servers have moved.
-    let cache = use_mut_ref(Vec::<(MessageId, Rc<Plan>, Html)>::new);
-    let known = cache.take();
-    let draw = |(nth, mark): (usize, &LostMark)| {
-        let (id, ends) = (mark.packet.id, |packet: &Packet| (packet.from, packet.to));
-        let first = known.iter().find(|(known, ..)| *known == id).cloned();
-        let first =
-            first.or_else(|| Some((id, props.plan.clone(), lost_message(props, &props.links, mark)?)))?;
-        cache.borrow_mut().push(first.clone());
-        let (_, plan, drawing) = first;
-        // Several losses on one link would lie on top of each other, so the last one gets a class for the stylesheet.
-        let is_last = props.lost[nth + 1..].iter().all(|later| ends(&later.packet) != ends(&mark.packet));
-        let class = classes!(
-            hue_of(&mark.packet),
-            is_last.then_some("last"),
-            (props.latest == Some(mark.at)).then_some("latest")
-        );
-        (plan.servers == props.plan.servers).then(|| html! { <g key={id.0} {class}>{ drawing }</g> })
+    let cache = use_mut_ref(Vec::<Spot>::new);
+    let drawn = match props.lost.is_empty() && cache.borrow().is_empty() {
+        true => Html::default(),
+        false => arrange(props, &mut cache.borrow_mut())
+            .iter()
+            .map(|(mark, spot)| draw(props, mark, spot))
+            .collect(),
     };
-    html! { <g class="losses" aria-hidden="true">{ for props.lost.iter().enumerate().filter_map(draw) }</g> }
+    html! { <g class="losses" aria-hidden="true">{ drawn }</g> }
 }
 
-/// Draws a message where it was lost. If a partition wall or a cut link blocked the message when it was sent, the
-/// message instead flies up to that obstacle and stops there.
+/// Returns the lost messages that are shown, with their spots. In the `cache`, each message keeps its first spot, so that
+/// healing the network later doesn't replay its animation.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn lost_message(props: &LossesProps, links: &[LinkMark], LostMark { packet, at }: &LostMark) -> Option<Html> {
-    let (plan, k, form) = (&props.plan, props.plan.message_scale(), Form::of(packet, &[], &[]));
-    let size = Size { width: SIZE.width * k, height: SIZE.height * k };
-    let lane = plan.flight_lane(packet.from, packet.to, size, form.is_request())?;
-    let start = lane.at(progress(packet.sent_at, packet.arrives_at, *at));
-    let word = Point { y: start.y + size.height, ..start };
-    let is_clear = plan.servers.values().all(|disc| disc.at.distance(word) > plan.scale.radius + size.height);
-    let shape = lost(&form, is_clear && plan.servers.len() <= MAX_WORDED_SERVERS);
+fn arrange<'a>(props: &'a LossesProps, cache: &mut Vec<Spot>) -> Vec<(&'a LostMark, Spot)> {
+    let known = std::mem::take(cache);
+    let mut shown = Vec::new();
+    for (nth, mark) in props.lost.iter().enumerate() {
+        let first = known.iter().find(|spot| spot.id == mark.packet.id).cloned();
+        let Some(spot) = first.or_else(|| locate(props, mark)) else { continue };
+        cache.push(spot.clone());
+        let is_on_same_link =
+            |it: &LostMark| (it.packet.from, it.packet.to) == (mark.packet.from, mark.packet.to);
+        let is_last = !props.lost[nth + 1..].iter().any(is_on_same_link);
+        if spot.plan.servers == props.plan.servers {
+            shown.push((mark, Spot { is_last, ..spot }));
+        }
+    }
+    if let (Some(scenery), Some(taken)) = (&props.scenery, &props.taken) {
+        let mut spots: Vec<&mut Spot> =
+            shown.iter_mut().map(|(_, spot)| spot).filter(|it| it.is_last).collect();
+        let mut room = Room::new(&scenery.layout, taken);
+        let places = room.seat(&spots.iter().map(|spot| spot.traveller).collect::<Vec<_>>());
+        for (spot, place) in spots.iter_mut().zip(places) {
+            spot.traveller.rect = place;
+            spot.word = word_box(&props.plan, &spot.form, place).filter(|word| room.take_if_free(*word));
+        }
+    }
+    shown
+}
+
+/// Returns the spot at which a message was lost, or `None` if its sender or its receiver isn't drawn.
+fn locate(props: &LossesProps, mark: &LostMark) -> Option<Spot> {
+    let LostMark { packet, at } = mark;
+    let plan = props.plan.clone();
+    let form = Form::of(packet, &[], &[]);
+    let side = plan.message_scale() * if form.is_quiet() { QUIET_SIZE } else { MARK_SIZE };
+    let size = Size { width: side, height: side };
+    let blocked = find_way_to_obstacle(props, mark).filter(|_| *at == packet.sent_at);
+    let lane = blocked.or(plan.flight_lane(packet.from, packet.to, size, form.is_request()))?;
+    let share = if blocked.is_some() { 1.0 } else { progress(packet.sent_at, packet.arrives_at, *at) };
+    let rect = Rect { center: lane.at(share), size };
+    let is_free = |word: &Rect| props.scenery.iter().all(|it| Room::new(&it.layout, &[]).take_if_free(*word));
+    let word = word_box(&plan, &form, rect).filter(is_free);
+    let traveller = Traveller { lane, rect };
+    Some(Spot { id: packet.id, plan, form, traveller, is_stopped: blocked.is_some(), word, is_last: true })
+}
+
+/// Returns the lane from a message's sender up to the partition wall or the cut on its link; `None` if the link works.
+fn find_way_to_obstacle(props: &LossesProps, LostMark { packet, .. }: &LostMark) -> Option<Lane> {
+    let plan = &props.plan;
     let rest = plan.lane(packet.from, packet.to)?;
     let split = props.scenery.iter().filter(|scenery| scenery.separates(packet.from, packet.to));
     let walls = split
         .flat_map(|scenery| &scenery.layout.walls)
         .filter_map(|wall| wall.crossing(rest.start, rest.end));
     let at_cut = || {
-        let link = links.iter().find(|link| link.both().cover(packet.from, packet.to))?;
+        let link = props.links.iter().find(|link| link.both().cover(packet.from, packet.to))?;
         let is_cut = if link.ends.0 == packet.from { link.cut.0 } else { link.cut.1 };
         let aside = if link.cut.0 == link.cut.1 { 0.0 } else { BLOCKED_OFFSET * plan.scale.k };
         is_cut.then(|| (rest.beside(0.0, aside), rest.beside(0.5, aside)))
     };
     let at_wall = walls.reduce(f64::min).map(|share| (rest.start, rest.start.toward(rest.end, share)));
-    let Some((from, obstacle)) = at_wall.or_else(at_cut).filter(|_| *at == packet.sent_at) else {
-        return Some(html! { <g class="lost" transform={svg_translate_and_scale(start, k)}>{ shape }</g> });
-    };
-    let flight = Lane::new(from, obstacle, 0.0, 26.0 * k, 0.0);
-    // The stylesheet moves it 100 units along x. The outer transform maps those to the flight; the inner one undoes that.
-    let (stretch, degrees) = ((from.distance(flight.end) / 100.0).max(0.1), flight.degrees());
-    Some(html! {
-        <g transform={format!("{} rotate({})", svg_translate_and_scale(flight.end, stretch), px(degrees))}>
-            <g class="lost stopped"><g transform={format!("rotate({}) scale({})", px(-degrees), px(k / stretch))}>{ shape }</g></g>
+    let (from, obstacle) = at_wall.or_else(at_cut)?;
+    Some(Lane::new(from, obstacle, 0.0, 26.0 * plan.message_scale(), 0.0))
+}
+
+/// Returns the box of the word "lost" under a message at `place`, or `None` if the message gets no word.
+fn word_box(plan: &Plan, form: &Form, place: Rect) -> Option<Rect> {
+    let has_word = !form.is_quiet() && plan.servers.len() <= MAX_WORDED_SERVERS;
+    has_word.then(|| lost_word_box(place.center, plan.message_scale()))
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn draw(props: &LossesProps, mark: &LostMark, spot: &Spot) -> Html {
+    let Traveller { lane, rect } = spot.traveller;
+    let k = props.plan.message_scale();
+    let shape = lost(&spot.form, spot.word.is_some());
+    // The stylesheet moves a stopped message 100 units along x. The outer transform maps those to its lane; the inner one
+    // undoes that.
+    let stretch = (lane.start.distance(lane.end) / 100.0).max(0.1);
+    let degrees = lane.degrees();
+    let class = classes!(
+        hue_of(&mark.packet),
+        spot.is_last.then_some("last"),
+        (props.latest == Some(mark.at)).then_some("latest")
+    );
+    html! {
+        <g key={spot.id.0} {class}>
+            if spot.is_stopped {
+                <g transform={format!("{} rotate({})", svg_translate_and_scale(rect.center, stretch), px(degrees))}>
+                    <g class="lost stopped"><g transform={format!("rotate({}) scale({})", px(-degrees), px(k / stretch))}>{ shape }</g></g>
+                </g>
+            } else {
+                <g class="lost" transform={svg_translate_and_scale(rect.center, k)}>{ shape }</g>
+            }
         </g>
-    })
+    }
 }

@@ -15,6 +15,8 @@ use crate::sim::packet::MessageId;
 use crate::sim::statement::Party;
 use crate::store::Bytes;
 use crate::ui::draw::geometry::flight::{Flight, sidestep};
+use crate::ui::draw::geometry::rect::Rect;
+use crate::ui::draw::geometry::resting::{MAX_RESTING, Room, Traveller};
 use crate::ui::draw::geometry::{Lane, MIN_TOUCH_SIZE, Plan, Point, Size, TIMER_RADIUS};
 use crate::ui::draw::glyph::message::{EntryLabel, Form, Shape, duplicate_outline, held_badge, hue_of};
 use crate::ui::draw::glyph::{css_translate, px, svg_translate_and_scale};
@@ -60,6 +62,31 @@ pub struct FlightsProps {
     /// The long keys of the latest calls, which stay different when they are shortened.
     #[prop_or_default]
     pub keys: Vec<Bytes>,
+    /// The box of each message that is drawn in full, while the picture stands still; empty while it moves.
+    #[prop_or_default]
+    pub resting_places: Vec<Rect>,
+}
+
+impl FlightsProps {
+    /// Returns a box for each message that is drawn in full, where it hides nothing in the `room`. Empty if there are too
+    /// many messages.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(super) fn find_resting_places(&self, mut room: Room) -> Vec<Rect> {
+        if self.flights.len() > MAX_RESTING {
+            return Vec::new();
+        }
+        let traffic = Traffic::of(self, &WordRoom::of(&self.plan));
+        // The newest message is seated first, so that older messages on its link are ahead of it.
+        let mut travellers = Vec::new();
+        for (nth, (route, flight)) in traffic.routes.iter().zip(&traffic.flights).enumerate().rev() {
+            let center =
+                moved(route.lane.at(flight.progress(self.now)), sidestep(&traffic.flights, nth, self.now));
+            travellers.push(Traveller { lane: route.lane, rect: Rect { center, size: route.size } });
+        }
+        let mut places = room.seat(&travellers);
+        places.reverse();
+        places
+    }
 }
 
 /// Draws and animates the messages in flight.
@@ -131,12 +158,16 @@ impl WordRoom {
 struct Traffic {
     routes: Vec<Route>,
     flights: Vec<Flight>,
+    /// The boxes of the same messages in a picture that stands still at the time `rests_at`; empty in a moving picture.
+    resting_places: Vec<Rect>,
+    rests_at: Time,
 }
 
 /// A message and its path.
 struct Route {
     mark: FlightMark,
     form: Form,
+    size: Size,
     lane: Lane,
     /// Its position while it is dragged.
     drag_position: Option<Point>,
@@ -176,6 +207,7 @@ impl Traffic {
                 Route {
                     mark: mark.clone(),
                     form,
+                    size,
                     lane,
                     drag_position,
                     has_tail,
@@ -186,7 +218,18 @@ impl Traffic {
         };
         let (routes, flights) =
             props.flights.iter().filter(|mark| !is_dot(props, mark)).filter_map(one).unzip();
-        Traffic { routes, flights }
+        Traffic { routes, flights, resting_places: props.resting_places.clone(), rests_at: props.now }
+    }
+
+    /// Returns how far a message is from the point at `share` of its lane. A message that has rested beside that point
+    /// returns to its lane gradually, so it doesn't jump when it moves on.
+    fn offset(&self, nth: usize, share: f64, now: Time) -> Point {
+        let Some(place) = self.resting_places.get(nth) else { return sidestep(&self.flights, nth, now) };
+        let flight = &self.flights[nth];
+        let rested = flight.progress(self.rests_at);
+        let left = if share <= rested { 1.0 } else { (1.0 - share) / (1.0 - rested) };
+        let on_lane = flight.lane.at(rested);
+        Point { x: (place.center.x - on_lane.x) * left, y: (place.center.y - on_lane.y) * left }
     }
 
     /// Moves the messages and their tails to their positions at `at`. If `at.course` is set, starts browser animations
@@ -215,7 +258,7 @@ impl Traffic {
             share,
             route
                 .drag_position
-                .unwrap_or_else(|| moved(route.lane.at(share), sidestep(&self.flights, nth, at.now))),
+                .unwrap_or_else(|| moved(route.lane.at(share), self.offset(nth, share, at.now))),
         )
     }
 
@@ -225,9 +268,9 @@ impl Traffic {
         let (route, Flight { sent_at, arrives_at, .. }) = (&self.routes[nth], self.flights[nth]);
         let share = |step: u32| f64::from(step) / f64::from(CURVE_SEGMENTS);
         let aside = |step| {
-            sidestep(
-                &self.flights,
+            self.offset(
                 nth,
+                share(step),
                 sent_at + Micros(((arrives_at - sent_at).0 as f64 * share(step)) as u64),
             )
         };

@@ -13,6 +13,7 @@ use crate::sim::statement::ClientId;
 use crate::store::Bytes;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::geometry::rect::Rect;
+use crate::ui::draw::geometry::resting::Room;
 use crate::ui::draw::geometry::{Lane, Plan, Point};
 use crate::ui::draw::glyph::message::EntryLabel;
 use crate::ui::draw::glyph::px;
@@ -21,7 +22,7 @@ use crate::ui::view::ring::gesture::DraggedMessage;
 use crate::ui::view::ring::groups::Groups;
 use crate::ui::view::ring::hints::Hints;
 use crate::ui::view::ring::layers::{Clients, Links, PulseRing, Servers, Timers, spokes};
-use crate::ui::view::ring::messages::{Flights, Losses};
+use crate::ui::view::ring::messages::{Flights, FlightsProps, Losses};
 use crate::ui::view::ring::scene::Scene;
 use crate::ui::view::ring::scenery::{Scenery, Split};
 use crate::ui::view::ring::wording::Wording;
@@ -94,7 +95,7 @@ pub struct Props {
     /// The long keys of the latest calls, which stay different when they are shortened.
     #[prop_or_default]
     pub keys: Vec<Bytes>,
-    /// The boxes of the servers' labels, which a client's line must not cross.
+    /// The boxes of the servers' labels and refusals, which clients' lines and resting messages must not cover.
     #[prop_or_default]
     pub label_boxes: Rc<Vec<Rect>>,
     /// Content between the servers and the messages.
@@ -105,12 +106,12 @@ pub struct Props {
 /// Draws one moment.
 #[component]
 pub fn Picture(props: &Props) -> Html {
-    let Props { scene, plan, now, still, groups, pulse, carried, scenery, .. } = props;
+    let Props { scene, plan, now, groups, pulse, carried, scenery, .. } = props;
     let Wording { plain, quiz } = props.wording;
     let split = scenery.as_ref().map(|scenery| scenery.describe(quiz)).unwrap_or_default();
     let cards = scenery.as_ref().map(|scenery| scenery.layout.cards.clone()).unwrap_or_default();
     let on_canvas = props.blink > Micros(0);
-    let timers: Vec<_> = scene.timers.iter().filter(|mark| on_canvas && mark.runs).copied().collect();
+    let (flights, taken) = arrange_messages(props);
     let calls =
         props.calls.iter().filter_map(|(client, server)| plan.link((*client).into(), (*server).into()));
     let path_of = |line: Lane| match scenery {
@@ -118,13 +119,12 @@ pub fn Picture(props: &Props) -> Html {
         None => line.path(0.0, 1.0),
     };
     let calls: String = calls.map(path_of).collect();
-    let (mut server, mut message, mut link, mut client) = (None, None, None, None);
+    let (mut server, mut link, mut client) = (None, None, None);
     match props.selection {
         Some(Selection::Server(id) | Selection::Entry(id, _)) => server = Some(id),
-        Some(Selection::Message(id)) => message = Some(id),
         Some(Selection::Link(ends)) => link = Some(ends),
         Some(Selection::Client(id)) => client = Some(id),
-        Some(Selection::Event(_)) | None => {}
+        Some(Selection::Message(_) | Selection::Event(_)) | None => {}
     }
     let hubs = scene.hubs(server);
     html! {
@@ -146,10 +146,9 @@ pub fn Picture(props: &Props) -> Html {
             </svg>
             { props.children.clone() }
             <svg class="air" aria-hidden="true">{ carried.map(|carried| drop_zones(scene, &props.zones, carried)).unwrap_or_default() }</svg>
-            <Flights {timers} flights={scene.flights.clone()} plan={plan.clone()} now={*now} still={*still} blink={props.blink}
-                selected={message} playing={props.playing} {plain} labels={props.labels.clone()} keys={props.keys.clone()} carried={*carried} />
+            <Flights ..flights />
             <svg class="air" aria-hidden="true">
-                <Losses lost={props.lost.clone()} plan={plan.clone()} latest={props.latest} scenery={scenery.clone()} links={scene.links.clone()} />
+                <Losses lost={props.lost.clone()} plan={plan.clone()} latest={props.latest} scenery={scenery.clone()} links={scene.links.clone()} {taken} />
             </svg>
             // Above the messages, so that none hides a server's name.
             <svg class="air" aria-hidden="true">
@@ -163,6 +162,37 @@ pub fn Picture(props: &Props) -> Html {
             </svg>
         </>
     }
+}
+
+/// Returns the properties of the messages in flight. If the picture stands still, also returns the boxes that labels and
+/// those messages take.
+fn arrange_messages(props: &Props) -> (FlightsProps, Option<Vec<Rect>>) {
+    let Props { scene, now, .. } = props;
+    let mut flights = FlightsProps {
+        flights: scene.flights.clone(),
+        plan: props.plan.clone(),
+        now: *now,
+        still: props.still,
+        blink: props.blink,
+        selected: if let Some(Selection::Message(id)) = props.selection { Some(id) } else { None },
+        playing: props.playing,
+        carried: props.carried,
+        timers: scene.timers.iter().filter(|mark| props.blink > Micros(0) && mark.runs).copied().collect(),
+        plain: props.wording.plain,
+        labels: props.labels.clone(),
+        keys: props.keys.clone(),
+        resting_places: Vec::new(),
+    };
+    // While the clock is off, a script plays without time passing, so its messages wait at their senders.
+    let are_waiting = scene.timers.is_empty() && scene.flights.iter().all(|mark| mark.packet.sent_at == *now);
+    let has_messages = !(scene.flights.is_empty() && props.lost.is_empty());
+    let Some(scenery) = props.scenery.as_ref().filter(|_| has_messages && (are_waiting || !props.playing))
+    else {
+        return (flights, None);
+    };
+    flights.resting_places = flights.find_resting_places(Room::new(&scenery.layout, &props.label_boxes));
+    let taken = [&props.label_boxes[..], &flights.resting_places].concat();
+    (flights, Some(taken))
 }
 
 /// Draws the drop zones.

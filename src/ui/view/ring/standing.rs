@@ -7,8 +7,8 @@ use yew::prelude::*;
 use crate::story::tallies::{Ballot, Delivery, Tallies};
 use crate::story::voters::VoterGroup;
 use crate::ui::draw::geometry::rect::Rect;
-use crate::ui::draw::geometry::{Plan, Point, TIMER_RADIUS};
-use crate::ui::draw::glyph::ballot::ballot;
+use crate::ui::draw::geometry::{Lane, Plan, Point, TIMER_RADIUS};
+use crate::ui::draw::glyph::ballot::{ballot, cross_box};
 use crate::ui::view::ring::labels::{self, Facts, PlacedLabel, Wish, describe_ballot};
 use crate::ui::view::ring::scenery::Scenery;
 use crate::ui::view::ring::{Props, outline};
@@ -37,7 +37,7 @@ struct Input {
     bubble: Option<Point>,
 }
 
-/// Returns the drawing of votes and labels, and the labels' boxes. They are drawn again only when they change.
+/// Returns the drawing of votes and labels, and the boxes of the labels and of the small marks beside the servers. They are drawn again only when they change.
 #[hook]
 pub(super) fn use_standing_marks(
     facts: Facts<'_>,
@@ -69,11 +69,12 @@ fn redraw(
     };
     let known = cache.take().filter(|(known, ..)| *known == input);
     let (_, drawing, boxes) = cache.insert(known.unwrap_or_else(|| {
-        let mut taken = input.clocks.clone();
+        let mut taken = [&input.clocks[..], &cross_boxes(&input.tallies.ballots, facts.plan)].concat();
         taken.extend(bubble.map(|disc| scenery.layout.place_bubble(disc)));
         let labels = labels::place(&input.wishes, &scenery.layout, &taken);
         let drawing = draw(&labels, facts, scenery.sides.is_empty());
-        (input, drawing, Rc::new(labels.iter().map(|label| label.place.rect).collect()))
+        taken.extend(labels.iter().map(|label| label.place.rect));
+        (input, drawing, Rc::new(taken))
     }));
     (drawing.clone(), boxes.clone())
 }
@@ -105,24 +106,44 @@ fn draw(labels: &[PlacedLabel], facts: &Facts, is_one_ring: bool) -> Html {
 
 /// Draws the answers to all candidates.
 pub(crate) fn draw_ballots(answers: &[Ballot], plan: &Plan) -> Html {
-    let is_mutual = |one: &Ballot| {
-        answers.iter().any(|other| (other.voter, other.candidate) == (one.candidate, one.voter))
-    };
     answers
         .iter()
-        .filter(|answer| !answer.is_link_reused)
-        .filter_map(|answer| draw_ballot(answer, is_mutual(answer), plan))
+        .filter_map(|answer| Some(draw_ballot(answer, lane_of(answer, answers, plan)?, plan)))
         .collect()
 }
 
-/// Draws a server's answer to a candidate. If two candidates answer each other (`is_mutual`), both answers are on the
-/// same link, so each is shifted to its own right.
+/// Returns the boxes of the refusals' crosses, which labels must avoid.
+pub(super) fn cross_boxes(answers: &[Ballot], plan: &Plan) -> Vec<Rect> {
+    let cross = |answer: &Ballot| {
+        cross_box(
+            lane_of(answer, answers, plan)?,
+            answer.denial.is_none(),
+            answer.delivery,
+            ballot_scale(plan),
+        )
+    };
+    answers.iter().filter_map(cross).collect()
+}
+
+fn ballot_scale(plan: &Plan) -> f64 {
+    plan.scale.k.max(0.75)
+}
+
+/// Returns the lane of one of the `answers`, or `None` if that answer isn't drawn. If two candidates answer each other,
+/// both answers are on the same link, so each is shifted to its own right.
 #[inline(never)] // Keeps it out of the code that a first visit loads first.
-fn draw_ballot(answer: &Ballot, is_mutual: bool, plan: &Plan) -> Option<Html> {
-    let Ballot { voter, candidate, is_pre, denial, delivery, .. } = *answer;
+fn lane_of(answer: &Ballot, answers: &[Ballot], plan: &Plan) -> Option<Lane> {
+    let Ballot { voter, candidate, is_link_reused, .. } = *answer;
+    let is_mutual = answers.iter().any(|other| (other.voter, other.candidate) == (candidate, voter));
     let edge = plan.scale.radius * TIMER_RADIUS + 3.0 * plan.scale.k;
-    let lane = plan.link(voter.into(), candidate.into())?.trimmed(edge, edge);
-    let lane = lane.moved_right(if is_mutual { 7.0 * plan.scale.k.max(0.75) } else { 0.0 });
+    let lane = plan.link(voter.into(), candidate.into()).filter(|_| !is_link_reused)?.trimmed(edge, edge);
+    Some(lane.moved_right(if is_mutual { 7.0 * ballot_scale(plan) } else { 0.0 }))
+}
+
+/// Draws a server's answer to a candidate.
+#[inline(never)] // Keeps it out of the code that a first visit loads first.
+fn draw_ballot(answer: &Ballot, lane: Lane, plan: &Plan) -> Html {
+    let Ballot { voter, candidate, is_pre, denial, delivery, .. } = *answer;
     let vote = if denial.is_none() { "yes" } else { "no" };
     let class = classes!(
         "ballot",
@@ -130,12 +151,12 @@ fn draw_ballot(answer: &Ballot, is_mutual: bool, plan: &Plan) -> Option<Html> {
         is_pre.then_some("pre"),
         (delivery != Delivery::Arrived).then_some("uncounted")
     );
-    Some(html! {
+    html! {
         <g key={format!("{voter} {candidate}")} {class} data-vote={vote} data-voter={voter.to_string()} data-candidate={candidate.to_string()}>
             <title>{ describe_ballot(answer) }</title>
-            { ballot(lane, denial.is_none(), delivery, plan.scale.k.max(0.75)) }
+            { ballot(lane, denial.is_none(), delivery, ballot_scale(plan)) }
         </g>
-    })
+    }
 }
 
 /// Describes the counts, the votes and the groups of voters for a screen reader.
