@@ -3,8 +3,10 @@
 use std::sync::Arc;
 
 use crate::raft::{Micros, Time};
-use crate::sim::event::{Event, EventDetail};
+use crate::sim::cluster::Cluster;
+use crate::sim::event::{Event, EventDetail, Loss};
 use crate::sim::packet::Packet;
+use crate::sim::statement::Party;
 
 /// With more messages in flight than this, all are drawn as dots.
 pub const MAX_DETAILED_MESSAGES: usize = 200;
@@ -27,9 +29,27 @@ pub struct LostMark {
 
 /// Returns the last dozen messages that were lost in these events.
 pub fn lost_in(events: &[Event]) -> Vec<LostMark> {
+    list_losses(events, &|_, _| true)
+}
+
+/// Like [`lost_in`], but leaves out the messages that a cut link or a crashed server has swallowed, once the link or the
+/// server works again in the `cluster`. Their marks would suggest that the fault is still there.
+pub(super) fn list_current_losses(events: &[Event], cluster: &Cluster) -> Vec<LostMark> {
+    list_losses(events, &|packet, loss| match (loss, packet.to) {
+        (Loss::Cut, _) => cluster.network.is_cut(packet.from, packet.to),
+        (Loss::ReceiverDown, Party::Server(id)) => {
+            cluster.machines.get(&id).is_none_or(|it| it.host.is_none())
+        }
+        (Loss::ReceiverDown, Party::Client(_)) | (Loss::Chance | Loss::Dropped, _) => true,
+    })
+}
+
+fn list_losses(events: &[Event], is_wanted: &dyn Fn(&Packet, Loss) -> bool) -> Vec<LostMark> {
     let lost = events.iter().rev().flat_map(|event| {
         event.news.iter().rev().filter_map(move |detail| match detail {
-            EventDetail::Lost(packet, _) => Some(LostMark { packet: packet.clone(), at: event.at }),
+            EventDetail::Lost(packet, loss) if is_wanted(packet, *loss) => {
+                Some(LostMark { packet: packet.clone(), at: event.at })
+            }
             _ => None,
         })
     });

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use crate::raft::{Micros, Time};
 use crate::recording::timeline::Category;
 use crate::recording::{Moment, Player};
+use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventId};
 use crate::story::turning::stops::{self, Position, moment_of};
 use crate::ui::base::clock;
@@ -13,7 +14,7 @@ use crate::ui::state::console::state;
 use crate::ui::state::find::palette::places::{self, SeekTarget};
 use crate::ui::state::model::Model;
 use crate::ui::state::notice::Notice;
-use crate::ui::state::time::lost::{LostMark, lost_in};
+use crate::ui::state::time::lost::{LostMark, list_current_losses, lost_in};
 use crate::ui::state::time::origins;
 use crate::words::language::phrase;
 
@@ -324,19 +325,20 @@ pub(crate) fn sync_with_player(model: &mut Model) {
     model.frame = frame;
     match model.min_visible_flight() > Micros(0) {
         true => add_losses(&mut model.lost, fresh),
-        false => set_losses(&mut model.lost, events),
+        false => set_losses(&mut model.lost, events, &model.frame.cluster),
     }
     model.trails.0.borrow_mut().sync(events);
     model.telling.update(&model.frame, events, model.playback.playing);
     clear_stale_selection(model);
 }
 
-/// Sets `lost` to the messages that were lost in the latest events. The result depends only on `events`, so a paused
+/// Sets `lost` to the messages that were lost in the latest events. The result depends only on the run, so a paused
 /// picture looks the same however the user reached that moment.
-fn set_losses(lost: &mut Rc<Vec<LostMark>>, events: &[Event]) {
+fn set_losses(lost: &mut Rc<Vec<LostMark>>, events: &[Event], cluster: &Cluster) {
     let (latest, now) =
         (&events[events.len().saturating_sub(MAX_LOSS_EVENTS)..], events.last().map(|event| event.at));
-    let recent = lost_in(&latest[latest.partition_point(|event| Some(event.at + MAX_LOSS_AGE) <= now)..]);
+    let recent = &latest[latest.partition_point(|event| Some(event.at + MAX_LOSS_AGE) <= now)..];
+    let recent = list_current_losses(recent, cluster);
     if **lost != recent {
         *lost = Rc::new(recent);
     }
