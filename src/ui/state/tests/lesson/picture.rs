@@ -124,20 +124,36 @@ fn a_step_ends_on_its_last_event_without_the_losses_of_earlier_steps() {
     assert_eq!(model.telling.event(), model.player.events().last().map(|event| event.id));
 }
 
+/// Returns the receivers of the messages that are marked as lost after each of the `lines`.
+fn list_marked_losses(setup: &[&str], lines: &[&str]) -> Vec<String> {
+    let mut model = new_model();
+    setup.iter().for_each(|line| enter_line(&mut model, line));
+    let mut marked = Vec::new();
+    for line in lines {
+        enter_line(&mut model, line);
+        marked.push(model.lost.iter().map(|it| it.packet.to.to_string()).collect::<Vec<_>>().join(" "));
+    }
+    marked
+}
+
 #[test]
 fn a_lost_message_is_marked_only_while_the_fault_that_lost_it_lasts() {
-    for (fault, repair) in [("cut S1 -> S2", "heal"), ("kill S2", "start S2")] {
-        let mut model = new_model();
-        for line in ["set timers=off fsync=0ms", fault, "timeout S1", "deliver S1 -> S3", "drop S1 -> S4"] {
-            enter_line(&mut model, line);
-        }
-        if fault.starts_with("kill") {
-            enter_line(&mut model, "deliver S1 -> S2");
-        }
-        let count_losses =
-            |model: &Model, to| model.lost.iter().filter(|it| it.packet.to == ServerId(to).into()).count();
-        assert_eq!([2, 4].map(|to| count_losses(&model, to)), [1, 1], "{fault}");
-        enter_line(&mut model, repair);
-        assert_eq!([2, 4].map(|to| count_losses(&model, to)), [0, 1], "{fault}");
-    }
+    let cut = ["set fsync=0ms", "cut S1 -> S2"];
+    assert_eq!(list_marked_losses(&cut, &["timeout S1", "drop S1 -> S4", "heal"]), ["S2", "S2 S4", "S4"]);
+    let crash = ["set fsync=0ms", "kill S2", "timeout S1"];
+    assert_eq!(
+        list_marked_losses(&crash, &["deliver S1 -> S2", "drop S1 -> S4", "start S2"]),
+        ["S2", "S2 S4", "S4"]
+    );
+}
+
+#[test]
+fn without_a_clock_the_next_statement_ends_the_mark_of_a_loss_at_a_fault() {
+    let cut = ["set timers=off fsync=0ms", "cut S1 -> S2"];
+    assert_eq!(
+        list_marked_losses(&cut, &["timeout S1", "note \"Lost\"", "drop S1 -> S4"]),
+        ["S2", "S2", "S4"]
+    );
+    let crash = ["set timers=off fsync=0ms", "kill S2", "timeout S1"];
+    assert_eq!(list_marked_losses(&crash, &["deliver S1 -> S2", "deliver S1 -> S3"]), ["S2", ""]);
 }
