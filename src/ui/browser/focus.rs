@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, Event, HtmlElement};
+use web_sys::{Element, Event, FocusOptions, HtmlElement};
 
 use crate::ui::base::ids::{COMMAND_LINE_ID, NOTE_FIELD_ID};
 use crate::ui::browser::document;
@@ -35,12 +35,14 @@ struct FocusState {
     return_to: Option<Focused>,
     /// Whether `focusout` has fired, because the user left the element or it was removed.
     lost_focus: bool,
+    /// Whether the latest input came from a mouse or a finger, and not from the keyboard.
+    is_pointing: bool,
 }
 
 /// Tracks the focus so that it can be restored.
 pub struct FocusTracker {
     state: Rc<RefCell<FocusState>>,
-    _listeners: [EventListener; 3],
+    _listeners: [EventListener; 4],
 }
 
 impl FocusTracker {
@@ -61,7 +63,8 @@ impl FocusTracker {
             listen("focusin", |state, event| state.on_focus_in(event)),
             listen("focusout", |state, _| state.lost_focus = true),
             // A click moves the focus on purpose, so do not restore it.
-            listen("pointerdown", |state, _| state.focused = None),
+            listen("pointerdown", |state, _| (state.focused, state.is_pointing) = (None, true)),
+            listen("keydown", |state, _| state.is_pointing = false),
         ];
         FocusTracker { state, _listeners: listeners }
     }
@@ -91,15 +94,28 @@ impl FocusTracker {
         if is_gone || (lost_focus && !is_visible(&focused.element)) {
             state.focused = None;
             let return_to = state.return_to.take();
+            let is_pointing = state.is_pointing;
             drop(state);
             let next = focused.successor().or_else(|| return_to.and_then(Focused::itself_or_successor));
             let last = || page.get_element_by_id(FALLBACK_ID)?.dyn_into::<HtmlElement>().ok();
-            // This cannot fail, because the element is focusable.
-            let _ = next.or_else(last).map(|next| next.focus());
+            next.or_else(last).inspect(|next| move_focus(next, is_pointing));
         } else if lost_focus {
             state.focused = None;
         }
     }
+}
+
+/// Focuses the successor of a control. After a click the successor gets no focus ring, with which an answer would look
+/// chosen. The guide doesn't scroll to the successor, because the guide has just scrolled to its feedback.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn move_focus(successor: &HtmlElement, is_pointing: bool) {
+    let options = FocusOptions::new();
+    options.set_prevent_scroll(successor.matches(".is-told *") == Ok(true));
+    if is_pointing {
+        options.set_focus_visible(false);
+    }
+    // This cannot fail, because the element is focusable.
+    let _ = successor.focus_with_options(&options);
 }
 
 impl FocusState {
