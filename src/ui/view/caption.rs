@@ -14,6 +14,8 @@ use crate::words::language::{phrase, translate};
 
 /// A sentence with more characters is set in smaller type, so that it fits into the same space.
 const MAX_LARGE_LENGTH: usize = 66;
+/// A broken guarantee shares its line with two buttons. With more bytes than this, its sentence gets the smallest type.
+const MAX_BROKEN_LENGTH: usize = 105;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -42,8 +44,12 @@ pub fn Caption(props: &Props) -> Html {
     let is_broken = event.is_some_and(|told| told.broken);
     let id = event.and_then(|told| told.event);
     let why = if id.is_none() || props.troubled { Msg::Explain } else { Msg::Ask(ExplainMsg::Told) };
-    let class =
-        classes!("caption", is_broken.then_some("broken"), (text.len() > MAX_LARGE_LENGTH).then_some("long"));
+    let class = classes!(
+        "caption",
+        is_broken.then_some("broken"),
+        (text.len() > MAX_LARGE_LENGTH).then_some("long"),
+        (is_broken && text.len() > MAX_BROKEN_LENGTH).then_some("longest")
+    );
     let is_announced = !props.quiet && (headline.is_some() || !props.playing);
     // The caption and the clock update at different rates, so show the event's time only while paused.
     let time = event.filter(|_| !props.playing).and_then(|told| told.at).map(clock::seconds);

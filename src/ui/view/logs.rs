@@ -15,6 +15,7 @@ use crate::story::log::{Column, LogCell, LogGroup, LogLine, LogTable, Room};
 use crate::story::sides::is_gone;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
+use crate::ui::draw::geometry::text::text_width;
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::draw::motion::AnimatedStyle;
 use crate::ui::state::msg::Msg;
@@ -25,6 +26,8 @@ use crate::words::language::phrase;
 /// The width of a table that isn't measured, in characters, and that of a character, in pixels.
 const DEFAULT_LETTERS: usize = 80;
 const DEFAULT_LETTER_WIDTH: f64 = 8.0;
+/// The width of a character in the typeface of entries, in em.
+const LETTER_WIDTH_EM: f64 = 0.6;
 /// The number of characters by which a square may grow.
 const MAX_STRETCH: f64 = 1.6;
 /// The free width, in characters, that is needed after a row to show its nextIndex and matchIndex as numbers.
@@ -126,8 +129,9 @@ fn use_logs(props: &Props, has_terms: bool) -> Html {
 
 /// Draws the title, what the marks mean, and the buttons that lead to hidden entries.
 fn header(table: &LogTable, is_plain: bool, is_quiz: bool, turn: &Callback<Option<Index>>) -> Html {
-    let link = |label: String, to: Option<Index>| {
-        html! { <button class="link-button" onclick={turn.reform(move |_| to)}>{ label }</button> }
+    // Where the title has no line of its own, the stylesheet shows the `short` label, which covers no index.
+    let link = |label: String, short: String, to: Option<Index>| {
+        html! { <button class="link-button" data-short={short} onclick={turn.reform(move |_| to)}><span>{ label }</span></button> }
     };
     let (older, newer) = table.hidden;
     let has_commands =
@@ -155,8 +159,8 @@ fn header(table: &LogTable, is_plain: bool, is_quiz: bool, turn: &Callback<Optio
             } else {
                 <span>{ subtitle.text() }</span>
             }
-            if older > 0 { { link(phrase!("log.older", n = older).to_string(), Some(Index(older))) } }
-            if newer > 0 { { link(phrase!("log.newer", n = newer).to_string(), None) } }
+            if older > 0 { { link(phrase!("log.older", n = older).to_string(), format!("‹{older}"), Some(Index(older))) } }
+            if newer > 0 { { link(phrase!("log.newer", n = newer).to_string(), format!("{newer}›"), None) } }
         </header>
     }
 }
@@ -222,7 +226,7 @@ struct Widths {
 ///
 /// If the text after the brace needs the room, the brace is cut off and loses its closing hook, because a hook under an
 /// earlier column would misstate how many entries are saved. If the brace is too short to hold the word "saved", the
-/// word is drawn beside it.
+/// word is drawn beside it, where there is room.
 fn group(
     group: &LogGroup,
     follows_wall: bool,
@@ -240,6 +244,9 @@ fn group(
     };
     let word = phrase!("log.saved").text();
     let is_short = (braced as f64) < (count_letters(word) + 3) as f64 * letter;
+    // A word that is wider than the column of names would push the brace under the wrong entries. After the brace, the
+    // word would be under the entries that wait.
+    let fits_before = text_width(word, letter / LETTER_WIDTH_EM) + letter / 2.0 <= head as f64;
     let short_brace = html! {
         <svg width={braced.to_string()} height="14" aria-hidden="true"><path d={format!("M.5 0v3q0 3.5 4 3.5H{}.5q4 0 4-3.5v-3", braced.saturating_sub(9))} /></svg>
     };
@@ -259,6 +266,8 @@ fn group(
                     { strut }<b>{ brace_end }<span class="brace">{ word }</span></b>
                 } else if waiting.is_empty() {
                     { strut }<b class="short">{ short_brace }<span>{ word }</span></b>
+                } else if !fits_before {
+                    { strut }<b class="short">{ short_brace }<span class="out-of-sight">{ word }</span></b>
                 } else {
                     <b class="before">{ strut }<span>{ word }</span></b><b class="short">{ short_brace }</b>
                 }

@@ -29,7 +29,7 @@ pub(crate) enum Detail {
     /// Each filled cell has its voter's name.
     Names,
     Dots,
-    /// Only the two numbers: `2/3`.
+    /// Only the number of counted voters and of all voters: `2/5`.
     Digits,
 }
 
@@ -45,6 +45,11 @@ impl CountMark {
         format!("{}/{}", self.got.len(), self.needed)
     }
 
+    /// Returns the count as it is drawn in digits. Readers take the second number for all voters, not for the majority.
+    fn digits(&self) -> String {
+        format!("{}/{}", self.got.len(), self.voters)
+    }
+
     fn lead_width(&self, font: f64) -> f64 {
         if self.lead.is_empty() { 0.0 } else { text_width(self.lead, font).max(2.2 * font) + 0.3 * font }
     }
@@ -56,7 +61,7 @@ impl CountMark {
 
     pub fn size(&self, font: f64) -> Size {
         let width = match self.detail {
-            Detail::Digits => text_width(&self.share(), font) + 0.6 * font,
+            Detail::Digits => text_width(&self.digits(), font) + 0.6 * font,
             Detail::Names | Detail::Dots => {
                 self.needed as f64 * self.cell(font)
                     + (BAR + DOT_CELL * (self.voters - self.needed) as f64) * font
@@ -93,7 +98,7 @@ impl CountMark {
                 if !self.lead.is_empty() { <text class="plain" y={px(font * 0.35)}>{ self.lead }</text> }
                 <rect class="track" x={px(left)} y={px(1.0 - height / 2.0)} width={px(track)} height={px(height - 2.0)} rx="4" />
                 if self.detail == Detail::Digits {
-                    <text class="digits" x={px(left + track / 2.0)} y={px(font * 0.36)} text-anchor="middle">{ self.share() }</text>
+                    <text class="digits" x={px(left + track / 2.0)} y={px(font * 0.36)} text-anchor="middle">{ self.digits() }</text>
                 } else {
                     <path class="bar" d={format!("M{} {}v{}", px(left + track + font * BAR / 3.0), px(-height / 2.0), px(height))} stroke-width={px(font / 5.0)} />
                     <g>{ for (0..self.voters).map(|nth| self.draw_cell(nth, left + 1.5, font)) }</g>

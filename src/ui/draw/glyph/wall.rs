@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::ui::draw::geometry::layout::sign_size;
 use crate::ui::draw::geometry::rect::Rect;
+use crate::ui::draw::geometry::text::text_width;
 use crate::ui::draw::geometry::wall::{THICKNESS, Wall};
 use crate::ui::draw::geometry::{Lane, Point, Scale};
 use crate::ui::draw::glyph::{CHECK, CROSS, px, svg_translate, svg_translate_and_scale};
@@ -54,7 +55,10 @@ pub fn sign(rect: Rect, scale: Scale, is_good: bool, verdict: &'static str, reas
     } else {
         scale.font * rect.size.width / sign_size(scale).width
     };
-    let large = font * if scale.beside { 1.28 } else { 1.08 };
+    let mut large = font * if scale.beside { 1.28 } else { 1.08 };
+    if is_one_line {
+        large = large.min(rect.size.width / (1.4 + text_width(verdict, 1.0))).max(12.0);
+    }
     let (small, x) = ((font * 0.94).max(12.0), large * 1.4);
     let (first, second) =
         if is_narrow { verdict.rsplit_once(' ').unwrap_or(("", verdict)) } else { (verdict, "") };

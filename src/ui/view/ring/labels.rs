@@ -54,6 +54,9 @@ pub(crate) struct Wish {
     versions: Vec<Vec<Line>>,
     need: Need,
     is_at_home: bool,
+    /// For a label that joins a role and a count, the two as separate labels. They replace it if its shortest version,
+    /// which has no role, is the only one that fits.
+    parts: Vec<Wish>,
 }
 
 /// A label whose version and position have been chosen.
@@ -117,6 +120,7 @@ impl Facts<'_> {
             versions,
             need,
             is_at_home,
+            parts: Vec::new(),
         };
         let (roles, remarks) = (self.roles(mark), sentences::remarks(self, mark));
         let is_follower = mark.role == RoleMark::Follower && mark.state == StateMark::Running && mark.member;
@@ -126,6 +130,10 @@ impl Facts<'_> {
         let mut own: Vec<Wish> = Vec::new();
         for (_, activity) in self.activities.iter().filter(|(id, _)| *id == mark.id) {
             let is_common = matches!(activity, Activity::RefusesVotes(_));
+            // The target of a handover that has begun its election has nothing left to wait for.
+            if matches!((activity, mark.role), (Activity::CatchesUp { .. }, RoleMark::Candidate(_))) {
+                continue;
+            }
             if !is_common || self.scene.servers.len() <= MAX_WORDED_SERVERS {
                 let is_at_home = is_follower && own.is_empty() && (remarks.is_empty() || !is_common);
                 own.push(wish(
@@ -149,7 +157,10 @@ impl Facts<'_> {
             Some(counts) if is_beside => {
                 let with_role =
                     counts.iter().flat_map(|count| roles.first().map(|role| [&role[..], count].concat()));
-                wishes.push(wish(with_role.chain(counts.last().cloned()).collect(), Need::Always, true));
+                let joined = wish(with_role.chain(counts.last().cloned()).collect(), Need::Always, true);
+                let mut parts = vec![wish(counts, Need::Always, false), wish(roles, Need::High, true)];
+                parts.retain(|part| !part.versions.is_empty());
+                wishes.push(Wish { parts, ..joined });
             }
             Some(counts) => wishes.extend([wish(roles, Need::High, true), wish(counts, Need::Always, false)]),
             None => wishes.push(wish(roles, if is_follower { Need::Low } else { Need::High }, true)),
@@ -286,6 +297,16 @@ pub(crate) fn place(wishes: &[Wish], layout: &Layout, taken: &[Rect]) -> Vec<Pla
     let mut obstacles = layout.obstacles();
     obstacles.boxes.extend(taken);
     let places = obstacles.place(&wishes.iter().map(request).collect::<Vec<_>>());
+    let lacks_role = |(wish, place): (&Wish, &Option<Place>)| {
+        wish.parts.len() > 1 && place.is_some_and(|place| place.version + 1 == wish.versions.len())
+    };
+    if let Some(nth) = wishes.iter().zip(&places).position(lacks_role) {
+        let mut split = wishes.to_vec();
+        for part in split.remove(nth).parts {
+            split.insert(split.partition_point(|other| other.need <= part.need), part);
+        }
+        return place(&split, layout, taken);
+    }
     let placed = |(wish, place): (&Wish, Option<Place>)| {
         let (place, disc) = (place?, layout.plan.at(wish.server.into())?);
         Some(PlacedLabel {

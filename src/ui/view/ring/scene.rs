@@ -15,7 +15,7 @@ use crate::sim::event::Outcome;
 use crate::sim::machine::Machine;
 use crate::sim::network::Flight;
 use crate::sim::packet::{MessageId, Packet};
-use crate::sim::statement::{ClientId, Party};
+use crate::sim::statement::{ClientId, Party, ReadMode};
 use crate::store::{Bytes, Command, shown};
 use crate::story::clients::name_location;
 use crate::ui::base::clients::drawn_clients;
@@ -306,6 +306,11 @@ fn describe_outcome(call: &Call) -> String {
             phrase!("tag.asks.again", s = call.asked, n = call.attempts).to_string()
         }
         Reply::Awaited => phrase!("tag.asks", s = call.asked).to_string(),
+        // Any server may answer a local read, and the client's card may stand beside another server.
+        Reply::Answered(response, _) if call.operation.how == ReadMode::Local => {
+            let words = phrase!("tag.answered_by", s = call.asked, answer = shown::response(response));
+            shown::cut(&words.to_string(), MAX_CLIENT_LETTERS)
+        }
         Reply::Answered(response, _) => shown::cut(&shown::response(response), MAX_CLIENT_LETTERS),
         Reply::NotLeader => phrase!("tag.no_leader", s = call.asked).to_string(),
         Reply::Busy => phrase!("tag.busy").text().into(),
@@ -387,6 +392,16 @@ mod tests {
         let scene = Scene::of(&crate::ui::state::picture::cells::tests::cluster(lines), &Scene::default());
         let marks = scene.servers.iter().map(|mark| (mark.has_slow_disk, mark.name.ends_with("slow disk")));
         assert_eq!(marks.collect::<Vec<_>>(), [(true, true), (false, false), (false, false)]);
+    }
+
+    #[test]
+    fn the_answer_to_a_local_read_names_its_server() {
+        let told = |read: &str| {
+            let lines = format!("set timers=off fsync=0ms\ntimeout S1\nsettle\n{read}\nsettle");
+            let cluster = crate::ui::state::picture::cells::tests::cluster(&lines);
+            Scene::of(&cluster, &Scene::default()).clients[0].told.clone()
+        };
+        assert_eq!([told("GET x @S2 local"), told("GET x")], ["S2 says nil", "nil"]);
     }
 
     #[test]

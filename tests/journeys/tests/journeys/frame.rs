@@ -12,8 +12,8 @@ const fn window(size: (u32, u32), phone: bool) -> Screen {
 const ZOOMED: Screen = window((683, 325), false);
 /// The parts of `frame/tour.js`, each with the number of layouts that it must look at.
 const EVERYTHING: &[(&str, usize)] =
-    &[("play", 6), ("tools", 22), ("scenarios", 40), ("lessons", 12), ("puzzles", 3)];
-const FOR_ZOOM: &[(&str, usize)] = &[("play", 6), ("lessons", 12)];
+    &[("play", 8), ("tools", 22), ("scenarios", 40), ("lessons", 12), ("puzzles", 3)];
+const FOR_ZOOM: &[(&str, usize)] = &[("play", 8), ("lessons", 12)];
 const FOR_EMBEDS: &[(&str, usize)] = &[("embed", 5)];
 
 /// Returns the faults of the layouts in these parts of the tour.
@@ -91,5 +91,22 @@ fn a_zoomed_page_reaches_the_data_the_menu_and_the_end_of_a_dialog() {
         page.run_palette_command("all scenarios").await;
         page.wait_until("document.querySelector('.continues .shelf')").await;
         assert_eq!(page.eval::<u32>("return document.querySelector('dialog').scrollTop", vec![]).await, 0);
+    });
+}
+
+#[test]
+fn an_explanation_comes_into_sight_when_the_close_up_shrinks_the_guide_with_reduced_motion() {
+    journey("an explanation on a phone", async |page: Page| {
+        page.emulate_screen(&window((390, 664), true), THEMES[0]).await;
+        let features = json!({ "features": [{ "name": "prefers-reduced-motion", "value": "reduce" }] });
+        page.devtools("Emulation.setEmulatedMedia", features).await;
+        page.navigate(&format!("{}#lesson=14-snapshots&step=what-else-is-in-it", page.address().await)).await;
+        page.click_button("Just show me").await;
+        page.wait_until("document.querySelector('.has-inside .is-told')").await;
+        let distance = "const top = (it) => document.querySelector(it).getBoundingClientRect().top;
+            return top('.feedback') - top('.guide-text')";
+        assert!(page.eval::<f64>(distance, vec![]).await.abs() < 2.0);
+        // A focus ring after a click would make an answer look chosen.
+        assert_eq!(page.count(".ask-card :focus-visible").await, 0);
     });
 }

@@ -14,6 +14,8 @@ use crate::words::language::phrase;
 const SQUARE_LETTERS: usize = 3;
 const CROWN_LETTERS: usize = 2;
 const PADDING_LETTERS: usize = 3;
+/// The width of the badge ≠ before a label, in characters.
+const CONFLICT_LETTERS: usize = 2;
 /// The width that a snapshot needs for its word, in characters.
 #[doc(hidden)] // internal
 pub const SNAPSHOT_LETTERS: usize = 11;
@@ -314,6 +316,14 @@ impl Builder<'_> {
         Column { letters, ..column }
     }
 
+    /// Returns whether two logs differ at an index, and not just before it. One of them may then get the badge ≠ there.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    fn begins_difference(&self, index: Index) -> bool {
+        let terms_of = |machine| Some((log(machine).term(index.previous()), log(machine).term(index)?));
+        let pairs: Vec<_> = self.machines().filter_map(terms_of).collect();
+        pairs.iter().any(|one| pairs.iter().any(|other| one.0 == other.0 && one.1 != other.1))
+    }
+
     /// Widens a column for its longest label. It stays a square if it has none.
     fn with_label(&self, column: Column) -> Column {
         if column.index <= self.compacted() {
@@ -330,6 +340,9 @@ impl Builder<'_> {
                 Label::Crown => count_digits(entry.term.0) + CROWN_LETTERS + PADDING_LETTERS - 1,
                 Label::Words(words) => term + count_letters(&words) + PADDING_LETTERS,
             });
+        }
+        if terms.len() > 1 && widest > 0 && self.room.shows_terms() && self.begins_difference(column.index) {
+            widest += CONFLICT_LETTERS;
         }
         if let Some(repeat) = self.repeats.iter().find(|it| it.index == column.index && widest > 0) {
             widest = widest.max(count_letters(&name_repeat(repeat)));

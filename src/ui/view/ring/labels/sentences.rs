@@ -187,6 +187,8 @@ pub(super) fn sending(facts: &Facts, mark: &ServerMark) -> Vec<Vec<Line>> {
             Message::AppendEntries(it) => {
                 (2, (it.entries.len() > 1).then(|| phrase!("label.sends.entries", n = it.entries.len())))
             }
+            // A winner's remaining vote requests no longer matter.
+            Message::RequestVote(_) | Message::PreVote(_) if mark.role == RoleMark::Leader => return None,
             Message::RequestVote(_)
             | Message::PreVote(_)
             | Message::TimeoutNow(_)

@@ -13,9 +13,9 @@ const boxOf = (it) => it.getBoundingClientRect();
 const nameOf = (it) => it.classList[0] ?? it.localName;
 const isShown = (it) => boxOf(it).width > 2 && boxOf(it).height > 2 && getComputedStyle(it).visibility === 'visible';
 const shown = (selector, within) => [...within.querySelectorAll(selector)].filter(isShown);
-const overlap = (a, b) =>
-  Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
-  Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
+const overlap = (a, b, slack = 1) =>
+  Math.min(a.right, b.right) - Math.max(a.left, b.left) > slack &&
+  Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > slack;
 const fitsAcross = (a, b) => a.left >= b.left - 1.5 && a.right <= b.right + 1.5;
 const fitsDown = (a, b, slack = 1.5) => a.top >= b.top - slack && a.bottom <= b.bottom + slack;
 const fits = (a, b) => fitsAcross(a, b) && fitsDown(a, b);
@@ -36,8 +36,8 @@ function isClipped(box, element, region) {
     scrollsAcross ||= overflowX === 'auto';
     scrollsDown ||= overflowY === 'auto';
     if (outer !== region && outer.localName !== 'button' && overflowX === 'visible') continue;
-    // Letters don't fill their line.
-    const isTooHigh = !scrollsDown && !fitsDown(box, boxOf(outer), 3.5);
+    // Letters don't fill their line, but they must not touch the border of an action's button.
+    const isTooHigh = !scrollsDown && !fitsDown(box, boxOf(outer), outer.matches('.act') ? 0 : 3.5);
     if (isTooHigh || (!scrollsAcross && !fitsAcross(box, boxOf(outer)))) return true;
   }
   return false;
@@ -72,6 +72,22 @@ function* pictureFaults(frame) {
   }
 }
 
+// In a paused ring, no text is cut off, and no message hides a text, a count or another message. Letters don't fill their
+// line, and the corners of a message are round, so the boxes may overlap a little.
+function* ringFaults(frame) {
+  const [field] = shown('.paused .cluster .field', frame);
+  if (!field) return;
+  const messages = shown('.message .form, .losses .last :is([opacity], .lost-word)', field);
+  const texts = shown(':is(.server-labels, .sign, .server, .client) text, .count, .ballot .refuses', field);
+  for (const text of texts) {
+    if (!fitsAcross(boxOf(text), boxOf(field))) yield `"${text.textContent}" leaves the ring`;
+  }
+  for (const [nth, message] of messages.entries()) {
+    const hidden = [...texts, ...messages.slice(nth + 1)].find((it) => overlap(boxOf(message), boxOf(it), 5));
+    if (hidden) yield `${nameOf(message)} "${message.textContent}" hides ${nameOf(hidden)} "${hidden.textContent}"`;
+  }
+}
+
 function* guideFaults(frame) {
   const [text] = shown('.guide-text', frame),
     [note] = shown('.note', frame);
@@ -89,6 +105,7 @@ function findFrameFaults(mayScroll = false) {
   const window = { left: 0, right: innerWidth, top: -scrollY, bottom: mayScroll ? Infinity : innerHeight };
   const minSize = document.documentElement.dataset.mode === 'present' && innerWidth >= 1280 ? 18 : 12;
   const faults = [...overlapsAmong(regions), ...pictureFaults(frame), ...(mayScroll ? [] : guideFaults(frame))];
+  faults.push(...ringFaults(frame));
   for (const region of regions) {
     if (!fits(boxOf(region), window)) faults.push(`${nameOf(region)} leaves the window`);
     faults.push(...textFaults(region, minSize));

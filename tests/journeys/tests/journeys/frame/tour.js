@@ -128,6 +128,10 @@ const parts = {
     await lookAtBothViews('seven servers');
     await enter('partition S1 S2 | S3 S4 | S5 S6 S7', 'run 100ms');
     await look('three sides');
+    await enter('cluster 3', 'set timers=off fsync=0ms', 'timeout S1', 'timeout S2', 'timeout S1');
+    await look('messages that wait');
+    await enter('settle', 'partition S1 | S2 S3', 'SET x 1', 'timeout S2', 'settle');
+    await look('lost messages');
   },
   async tools() {
     for (const state of ['in free play', 'in a scenario']) {
