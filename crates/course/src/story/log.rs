@@ -9,8 +9,8 @@ use super::outsiders::outsider_label;
 use super::sides::sides;
 use super::tallies::CountRow;
 use crate::facts::{
-    Repeat, RepeatedEntry, SavedEntries, Status, highest_index, is_old_leader, list_receipts, list_repeats,
-    log_of as log,
+    Repeat, RepeatedEntry, SavedEntries, Status, counts_receipts_for, highest_index, is_old_leader,
+    list_receipts, list_repeats, log_of as log,
 };
 use crate::raft::log::Log;
 use crate::raft::server::Role;
@@ -341,7 +341,7 @@ impl<'a> Builder<'a> {
         let Some((machine, server)) = leader else {
             return (Some(phrase!("log.unsaved").to_string()), Vec::new());
         };
-        if term != server.current_term {
+        if !counts_receipts_for(server, term) {
             return (Some(phrase!("log.older_term").to_string()), Vec::new());
         }
         let mut receipts = list_receipts(machine, server, index);

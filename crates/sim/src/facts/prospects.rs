@@ -238,7 +238,9 @@ pub fn leader_without_own_entry(cluster: &Cluster) -> Option<&Server> {
         .find(|server| server.id == leader && server.log.last_term() < server.current_term)?;
     let mut calls = cluster.clients.values().filter_map(|client| client.open.as_ref());
     let is_read = |call: &Call| call.asked == leader && call.operation.command.reads_only();
-    (server.commit_index < server.log.last_index() || calls.any(is_read)).then_some(server)
+    let has_uncounted_entries = server.commit_index < server.log.last_index()
+        && !super::counts_receipts_for(server, server.log.last_term());
+    (has_uncounted_entries || calls.any(is_read)).then_some(server)
 }
 
 /// Returns the longest time that a request takes on a healthy cluster with the common settings, if clients stop waiting

@@ -1,6 +1,7 @@
 //! How far one entry has spread: which voters have stored it, and which of them its leader has heard from.
 
 use super::{Majority, SavedEntries, running_server, running_servers};
+use crate::raft::rules::Rule;
 use crate::raft::server::{Role, Server};
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
@@ -61,10 +62,10 @@ pub struct Receipts {
 
 impl Receipts {
     /// Counts a running leader's receipts for its entry at `index`. Returns `None` for any other server, and for an entry
-    /// of an earlier term, because a leader doesn't count those (§5.4.2).
+    /// whose receipts the leader doesn't [count](counts_receipts_for).
     pub fn of(cluster: &Cluster, leader: ServerId, index: Index) -> Option<Receipts> {
         let server = running_server(cluster, leader).filter(|server| server.is_leader())?;
-        server.log.term(index).filter(|term| *term == server.current_term)?;
+        server.log.term(index).filter(|term| counts_receipts_for(server, *term))?;
         let from = list_receipts(&cluster.machines[&leader], server, index);
         let turnout = Majority::count(server.configuration(), &|id| from.contains(&id)).weakest();
         Some(Receipts {
@@ -80,6 +81,12 @@ impl Receipts {
     pub fn are_too_few(self) -> bool {
         self.count < self.needed
     }
+}
+
+/// Returns whether a leader counts the receipts for an entry of this term. It counts only those for its own term
+/// (§5.4.2), unless that rule is off.
+pub fn counts_receipts_for(leader: &Server, term: Term) -> bool {
+    term == leader.current_term || leader.rules.broken().any(|rule| rule == Rule::CommitOwnTerm)
 }
 
 /// Returns the servers that the leader knows to have stored the entry at `index`. The leader itself comes first, but is

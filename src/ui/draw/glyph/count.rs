@@ -40,9 +40,9 @@ const BAR: f64 = 0.5;
 const HEIGHT: f64 = 1.6;
 
 impl CountMark {
-    /// Returns the count as text, such as `2/3` if two voters have been counted and three are needed.
+    /// Returns the value of `data-count`, such as `2/3` for two of the three voters that are needed. It ends at `3/3`.
     fn share(&self) -> String {
-        format!("{}/{}", self.got.len(), self.needed)
+        format!("{}/{}", self.got.len().min(self.needed), self.needed)
     }
 
     /// Returns the count as it is drawn in digits. Readers take the second number for all voters, not for the majority.
@@ -131,5 +131,26 @@ impl CountMark {
                 <text class="on-badge" x={px(x)} y={px(font * 0.36)} text-anchor="middle">{ name.cloned().unwrap_or_default() }</text>
             </g>
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_digits_go_on_past_the_majority_and_the_attribute_does_not() {
+        let got = ["S1", "S2", "S3", "S4"].map(String::from).into();
+        let count = CountMark {
+            got,
+            needed: 3,
+            voters: 5,
+            refused: 0,
+            lead: "",
+            group: None,
+            is_pre: false,
+            detail: Detail::Digits,
+        };
+        assert_eq!([count.digits(), count.share()], ["4/5", "3/3"]);
     }
 }

@@ -7,6 +7,7 @@ use crate::raft::configuration::Configuration;
 use crate::raft::log::{Entry, Log, Payload};
 use crate::raft::note::{CommittedBy, Note};
 use crate::raft::progress::Leader;
+use crate::raft::rules::Rule;
 use crate::raft::server::{Role, Server};
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
@@ -565,11 +566,12 @@ impl<'a> Facts<'a> {
     }
 
     /// Returns the number of voters' receipts that a leader has for a request, and how many it needs. Returns `None`
-    /// unless the entry is from the leader's own term.
+    /// if the rule about entries of earlier terms keeps the leader from counting.
     pub fn receipts(&self, leader: ServerId, request: &Request) -> Option<(usize, usize)> {
         let (server, state, index) =
             (self.server(leader)?, self.leadership(leader)?, self.copy_on(leader, request)?);
-        let entry = server.log.get(index).filter(|entry| entry.term == server.current_term)?;
+        let counts_all = server.rules.broken().any(|rule| rule == Rule::CommitOwnTerm);
+        let entry = server.log.get(index).filter(|entry| counts_all || entry.term == server.current_term)?;
         let has_receipt = |id: &&ServerId| match state.progress.get(*id) {
             Some(progress) => progress.match_index >= index,
             None => self.cluster.machines[&leader].disk.durable.log.get(index) == Some(entry),

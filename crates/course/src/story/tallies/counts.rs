@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::facts::{Majority, Turnout, list_receipts};
+use crate::facts::{Majority, Turnout, counts_receipts_for, list_receipts};
 use crate::raft::configuration::Configuration;
 use crate::raft::note::{CommittedBy, Note};
 use crate::raft::quorum::majority;
@@ -67,7 +67,7 @@ pub enum Subject {
 #[doc(hidden)] // internal
 pub struct CountRow {
     pub voters: BTreeSet<ServerId>,
-    /// The voters whose vote or receipt has arrived; at most a majority.
+    /// The voters whose vote or receipt has arrived. Those that made the majority come first.
     pub got: Vec<ServerId>,
 }
 
@@ -83,12 +83,7 @@ impl CountRow {
     pub(crate) fn list(configuration: &Configuration, got: &[ServerId]) -> Vec<CountRow> {
         let row = |turnout: Turnout| CountRow {
             voters: turnout.voters.clone(),
-            got: got
-                .iter()
-                .copied()
-                .filter(|id| turnout.voters.contains(id))
-                .take(turnout.needed())
-                .collect(),
+            got: got.iter().copied().filter(|id| turnout.voters.contains(id)).collect(),
         };
         Majority::count(configuration, &|id| got.contains(&id)).turnouts().into_iter().map(row).collect()
     }
@@ -240,8 +235,8 @@ fn have_entries_arrived(events: &[Event]) -> bool {
 }
 
 /// Returns the count of the election or commit for which a leader has just got a majority. Otherwise returns the count
-/// of the leader's oldest uncommitted entry of its own term, or `OlderEntries` if only earlier terms have uncommitted
-/// entries.
+/// of the oldest uncommitted entry whose receipts the leader counts, or `OlderEntries` if it counts those of no
+/// uncommitted entry.
 #[inline(never)] // Keeps it out of the code that a first visit loads first.
 fn count_for_leader(
     cluster: &Cluster,
@@ -250,7 +245,8 @@ fn count_for_leader(
     events: &[Event],
 ) -> Option<Count> {
     let mut uncommitted = (server.commit_index.0 + 1..=server.log.last_index().0).map(Index);
-    let waiting = uncommitted.find(|index| server.log.term(*index) == Some(server.current_term));
+    let waiting = uncommitted
+        .find(|index| server.log.term(*index).is_some_and(|term| counts_receipts_for(server, term)));
     let receipts = |index, configuration, late: &[ServerId]| {
         let (mut later, mut got): (Vec<ServerId>, Vec<ServerId>) =
             list_receipts(machine, server, index).into_iter().partition(|id| late.contains(id));

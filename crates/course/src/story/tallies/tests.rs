@@ -9,12 +9,16 @@ const ELECTED: &str = "timeout S1\nsettle";
 
 /// Plays the statements in `lines` with timers switched off, and returns the ballots and the counts as text.
 fn tally(servers: u16, lines: &str) -> (Vec<String>, Vec<String>) {
+    describe(&play(servers, lines))
+}
+
+fn play(servers: u16, lines: &str) -> Player {
     let mut player = Player::new(Setup { servers, ..Setup::default() }).unwrap();
     for line in format!("set timers=off fsync=0ms changes=book\n{lines}").lines() {
         let Ok(Some(Line::Act(statement))) = parse_line(line) else { panic!("{line}") };
         player.act(statement).unwrap_or_else(|why| panic!("{line}: {why}"));
     }
-    describe(&player)
+    player
 }
 
 fn describe(player: &Player) -> (Vec<String>, Vec<String>) {
@@ -103,6 +107,13 @@ fn the_deciding_vote_and_the_deciding_receipt_stay_until_there_is_news() {
         let found = tally(3, &lines);
         assert_eq!((found.0.len(), found.1), (ballots, vec![count.into()]), "{lines}");
     }
+}
+
+#[test]
+fn receipts_that_arrive_after_the_majority_are_counted_last() {
+    let player = play(3, "timeout S1\nsettle S1 S3\nsettle");
+    let counts = Tallies::of(&player.checked().cluster, player.events()).counts;
+    assert_eq!(counts[0].rows[0].got, [1, 3, 2].map(crate::raft::ServerId));
 }
 
 #[test]
