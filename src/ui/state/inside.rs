@@ -3,9 +3,10 @@
 use std::rc::Rc;
 
 use crate::raft::ServerId;
+use crate::raft::server::Effect;
 use crate::recording::Moment;
 use crate::sim::event::{Event, EventId};
-use crate::sim::packet::MessageId;
+use crate::sim::packet::{MessageId, Packet};
 use crate::sim::statement::{Party, Statement};
 use crate::story::inside::{Cause, CloseUp, decisions};
 use crate::ui::base::direction::Direction;
@@ -125,6 +126,7 @@ pub(crate) fn update(model: &mut Model, msg: InsideMsg) {
     match msg {
         InsideMsg::Step(direction) => step(model, direction),
         InsideMsg::Follow(message) => follow(model, message),
+        InsideMsg::FollowWaiting(position) => follow_waiting(model, position),
         InsideMsg::Visit(server, event) => visit(model, server, event),
         InsideMsg::SwitchGuessing => {
             model.inside.guesses_first ^= true;
@@ -174,6 +176,24 @@ fn follow(model: &mut Model, message: MessageId) {
         Some(receiver) => approach(model, receiver, end.id),
         // The headline says that the message was lost, or waits at a paused server.
         None => seek::go_to_event_id(model, end.id),
+    }
+}
+
+/// Follows a message that waits for its sender's disk. If the sender crashes first, goes to that crash.
+fn follow_waiting(model: &mut Model, position: usize) {
+    let Some(shown) = model.inside.shown.clone() else { return };
+    let effect = shown.after.host.as_ref().and_then(|host| host.held_back().nth(position));
+    let Some(Effect::Send { to, message, .. }) = effect else { return };
+    let is_message = |it: &Packet| {
+        it.from == shown.server.into() && it.to == (*to).into() && it.message() == Some(message)
+    };
+    let since = shown.event.as_ref().map_or(last_event_id(&model.player), |event| event.id);
+    let Some(release) = decisions::find_release(&model.player, since, shown.server, &is_message) else {
+        return model.telling.remark(model.now, phrase!("inside.no_release", s = shown.server).to_string());
+    };
+    match release.sent().find(|packet| is_message(packet)) {
+        Some(packet) => follow(model, packet.id),
+        None => visit(model, shown.server, release.id),
     }
 }
 

@@ -46,6 +46,19 @@ fn it_opens_at_the_last_decision_and_follows_a_message_there_and_back() {
 }
 
 #[test]
+fn a_message_that_waits_for_the_disk_is_followed_to_its_receiver_or_to_its_senders_crash() {
+    let mut model = open_after(&["timeout S3"]);
+    send(&mut model, InsideMsg::FollowWaiting(1));
+    assert_eq!(deciding(&model), (2, Check::LogIsLongEnough));
+
+    let mut model = open_after(&["timeout S3", "kill S3"]);
+    send(&mut model, InsideMsg::Step(Direction::Back));
+    assert!(shown(&model).after.host.is_some());
+    send(&mut model, InsideMsg::FollowWaiting(1));
+    assert_eq!((shown(&model).server.0, shown(&model).after.host.is_some()), (3, false));
+}
+
+#[test]
 fn a_clicker_uncovers_one_check_at_a_time_before_anything_happens() {
     let mut model = open_after(&["timeout S3"]);
     update(&mut model, Msg::SelectNth(0));

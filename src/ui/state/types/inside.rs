@@ -41,6 +41,8 @@ pub enum InsideMsg {
     Step(Direction),
     /// Goes to the arrival of a message.
     Follow(MessageId),
+    /// Goes to the arrival of a message that waits for the disk, at this position among the held-back effects.
+    FollowWaiting(usize),
     /// Goes to what a server did in an event.
     Visit(ServerId, EventId),
     SwitchGuessing,

@@ -47,7 +47,9 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     };
     let next = match (flight, state.uncovered) {
         (Some(_), _) => phrase!("inside.arrive"),
-        (None, Some(_)) => phrase!("inside.uncover"),
+        (None, Some(count)) if count < close_up.count_answers() => phrase!("inside.uncover"),
+        (None, Some(_)) => phrase!("inside.happen"),
+        (None, None) if state.guesses_first => phrase!("inside.guess.next"),
         (None, None) => phrase!("inside.next", s = close_up.server),
     };
     html! {
@@ -111,7 +113,10 @@ fn Decision(Props { close_up, uncovered, is_quiet_since, send }: &Props) -> Html
     let role = |machine: &Machine| translate(words::role(machine));
     let deadlines = before.election_due().zip(after.election_due());
     let remarks = [
-        close_up.event.as_ref().map(|event| clock::seconds(event.at)),
+        close_up.event.as_ref().map(|event| match is_open {
+            true => clock::seconds(event.at),
+            false => phrase!("inside.guess.how").to_string(),
+        }),
         if *is_quiet_since {
             Some(phrase!("inside.quiet").to_string())
         } else {
@@ -126,9 +131,9 @@ fn Decision(Props { close_up, uncovered, is_quiet_since, send }: &Props) -> Html
                     { close_up.server.to_string() }{ " " }<span>{ memory::change(&role(before), &role(after)) }</span>{ " " }
                     <small data-quiet="">{ remarks.into_iter().flatten().collect::<Vec<_>>().join(" · ") }</small>
                 </h3>
-                { checks::view(close_up, *uncovered) }
+                { checks::view(close_up, *uncovered, &send_on_click(wrap(InsideMsg::Step(Direction::Onward)), send)) }
                 { memory::view(before, after, is_open && close_up.ends_write()) }
-                if is_open { { memory::tray(close_up) }{ traffic::waiting(close_up) } }
+                if is_open { { memory::tray(close_up) }{ traffic::waiting(close_up, send) } }
             </div>
             if is_open { { traffic::output(close_up, send) } }
             { memory::followers(before, after) }

@@ -35,9 +35,10 @@ fn a_class_guesses_a_vote_that_then_waits_for_the_disk() {
                 0
             );
         }
-        for _ in 0..3 {
-            page.press_key("PageDown").await;
-        }
+        page.eval::<()>("document.querySelector('.covered b').click()", vec![]).await;
+        wait_for_outcomes(&page, "passed passed passed ?").await;
+        page.click_button("Uncover").await;
+        page.click_button("Let it happen").await;
         page.wait_for_text("not sent: waits for the disk").await;
         assert_eq!([page.count("[data-waiting]").await, page.count("[data-vote]").await], [1, 0]);
         page.click_button("Guess first").await;

@@ -146,6 +146,21 @@ pub fn find_end(player: &Player, since: EventId, message: MessageId) -> Option<E
     })
 }
 
+/// Returns the event after `since` in which a server sends a message that waits for its disk, or loses the message in a
+/// crash; `None` if the message goes on waiting.
+pub fn find_release(
+    player: &Player,
+    since: EventId,
+    sender: ServerId,
+    is_message: &dyn Fn(&Packet) -> bool,
+) -> Option<Event> {
+    look_ahead(player, since, &mut |event| {
+        let crashes =
+            |it: &EventDetail| matches!(it, EventDetail::Crashed { server, .. } if *server == sender);
+        event.sent().any(|packet| is_message(packet)) || event.news.iter().any(crashes)
+    })
+}
+
 fn look_ahead(player: &Player, since: EventId, is_wanted: &mut dyn FnMut(&Event) -> bool) -> Option<Event> {
     let mut found = None;
     player.replay_up_to(since).run(player, EventId(since.0 + MAX_LOOKAHEAD), &mut |event, _| {

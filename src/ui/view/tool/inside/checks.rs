@@ -9,8 +9,8 @@ use crate::words::language::phrase;
 /// The DOM id of the check that is to be guessed next.
 pub(super) const NEXT_CHECK_ID: &str = "next-check";
 
-/// Draws the checks. With `uncovered`, only that many have their answers.
-pub(super) fn view(close_up: &CloseUp, uncovered: Option<usize>) -> Html {
+/// Draws the checks. With `uncovered`, only that many have their answers, and a press on the next check calls `uncover`.
+pub(super) fn view(close_up: &CloseUp, uncovered: Option<usize>, uncover: &Callback<MouseEvent>) -> Html {
     let Some(count) = uncovered else {
         return html! { <ol class="checks">{ for close_up.rows.iter().map(|row| answered(row, row.decides)) }</ol> };
     };
@@ -21,7 +21,7 @@ pub(super) fn view(close_up: &CloseUp, uncovered: Option<usize>) -> Html {
     html! {
         <ol class="checks">
             { for open.iter().map(|row| answered(row, false)) }
-            { for hidden.first().into_iter().chain(later).enumerate().map(covered) }
+            { for hidden.first().into_iter().chain(later).enumerate().map(|(nth, row)| covered(row, (nth == 0).then(|| uncover.clone()))) }
         </ol>
     }
 }
@@ -46,6 +46,8 @@ fn answered(row: &Row, decides: bool) -> Html {
     }
 }
 
-fn covered((nth, row): (usize, &Row)) -> Html {
-    html! { <li class="covered" id={(nth == 0).then_some(NEXT_CHECK_ID)} data-check={row.id()}><span>{ questions::question(row.check).text() }</span><small></small><b>{ "?" }</b></li> }
+/// Draws a check without its answer. Only the next check has `onclick`; the keyboard uses the button under the checks.
+fn covered(row: &Row, onclick: Option<Callback<MouseEvent>>) -> Html {
+    let id = onclick.is_some().then_some(NEXT_CHECK_ID);
+    html! { <li class="covered" {id} {onclick} data-check={row.id()}><span>{ questions::question(row.check).text() }</span><small></small><b>{ "?" }</b></li> }
 }

@@ -94,7 +94,7 @@ fn entries(old: &Log, new: &Log) -> Html {
     let earlier = if hidden == new.prefix.index.0 {
         phrase!("log.snapshot.short")
     } else {
-        phrase!("count.entries", n = hidden)
+        phrase!("log.older", n = hidden)
     };
     let entry = |index: Index| {
         let term = new.term(index).unwrap_or_default();

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::wrap;
+use crate::raft::ServerId;
 use crate::raft::server::{Effect, Input};
 use crate::sim::event::{EventId, Trigger};
 use crate::sim::packet::Packet;
@@ -49,20 +50,28 @@ fn sender(packet: &Packet, send: &Callback<Msg>) -> Html {
     }
 }
 
+fn receiver_link(id: ServerId, msg: InsideMsg, send: &Callback<Msg>) -> Html {
+    link(&format!("{id} →"), &phrase!("inside.follow", s = id), msg, send)
+}
+
 fn link(text: &str, name: &Phrase, msg: InsideMsg, send: &Callback<Msg>) -> Html {
     html! { <button class="btn" aria-label={name.to_string()} title={name.to_string()} onclick={send_on_click(wrap(msg), send)}>{ text }</button> }
 }
 
 /// Draws what stays inside the server: messages that wait for the disk or vanish in a crash, and a read that waits.
-pub(super) fn waiting(close_up: &CloseUp) -> Html {
+pub(super) fn waiting(close_up: &CloseUp, send: &Callback<Msg>) -> Html {
     let (host, remark) = match (&close_up.after.host, &close_up.before.host) {
         (Some(host), _) => (host, phrase!("inside.out.waits")),
         (None, Some(host)) => (host, phrase!("inside.out.vanished")),
         (None, None) => return Html::default(),
     };
-    let held = host.held_back().filter_map(|effect| {
+    let held = host.held_back().enumerate().filter_map(|(position, effect)| {
         let Effect::Send { to, message, .. } = effect else { return None };
-        Some((messages::of_message(message), html! { { format!("{to} ") } }))
+        let receiver = match close_up.after.host {
+            Some(_) => receiver_link(*to, InsideMsg::FollowWaiting(position), send),
+            None => html! { { format!("{to} ") } },
+        };
+        Some((messages::of_message(message), (*to).into(), receiver))
     });
     let mut lines = group(held);
     if !lines.is_empty() {
@@ -78,33 +87,31 @@ pub(super) fn output(close_up: &CloseUp, send: &Callback<Msg>) -> Html {
     let describe = |(packet, is_lost): (&Packet, bool)| {
         let receiver = match packet.to {
             to if is_lost => html! { { format!("{to} ({}) ", phrase!("pill.lost")) } },
-            Party::Server(id) => link(
-                &format!("{id} →"),
-                &phrase!("inside.follow", s = id),
-                InsideMsg::Follow(packet.id),
-                send,
-            ),
+            Party::Server(id) => receiver_link(id, InsideMsg::Follow(packet.id), send),
             Party::Client(id) => html! { { format!("{id} ") } },
         };
-        (messages::of_packet(packet), receiver)
+        (messages::of_packet(packet), packet.to, receiver)
     };
     let lines = group(close_up.sent().into_iter().map(describe));
     html! { if !lines.is_empty() { { strip("traffic", &phrase!("inside.out"), lines.into_iter().collect()) } } }
 }
 
 /// Returns one line for all messages that say the same, with their receivers.
-fn group(messages: impl Iterator<Item = (Summary, Html)>) -> Vec<Html> {
-    let mut groups: Vec<(Summary, Vec<Html>)> = Vec::new();
-    for (summary, receiver) in messages.take(MAX_LISTED_MESSAGES) {
+fn group(messages: impl Iterator<Item = (Summary, Party, Html)>) -> Vec<Html> {
+    let mut groups: Vec<(Summary, Vec<(Party, Html)>)> = Vec::new();
+    for (summary, to, receiver) in messages.take(MAX_LISTED_MESSAGES) {
         match groups.iter_mut().find(|(known, _)| *known == summary) {
-            Some((_, receivers)) if receivers.contains(&receiver) => {}
-            Some((_, receivers)) => receivers.push(receiver),
-            None => groups.push((summary, vec![receiver])),
+            Some((_, receivers)) if receivers.iter().any(|(known, _)| *known == to) => {}
+            Some((_, receivers)) => receivers.push((to, receiver)),
+            None => groups.push((summary, vec![(to, receiver)])),
         }
     }
     let more = (groups.len() > MAX_LISTED_KINDS).then(|| html! { <p>{ "…" }</p> });
-    let draw = |(summary, receivers): (Summary, Vec<Html>)| {
-        line(&summary, html! { <>{ phrase!("inside.to").text() }{ " " }{ for receivers }</> })
+    let draw = |(summary, receivers): (Summary, Vec<(Party, Html)>)| {
+        line(
+            &summary,
+            html! { <>{ phrase!("inside.to").text() }{ " " }{ for receivers.into_iter().map(|(_, receiver)| receiver) }</> },
+        )
     };
     groups.into_iter().take(MAX_LISTED_KINDS).map(draw).chain(more).collect()
 }
