@@ -46,14 +46,12 @@ pub fn Events(props: &Props) -> Html {
     let browse = |browse: EventListMsg| props.send.reform(move |_: MouseEvent| Msg::List(browse.clone()));
     html! {
         <div class="events">
-            <div class="above-the-note">
-                { filters(props) }
-                <p class="found" role="status">{ describe_count(*found, *within, *farther) }</p>
-                <div class="event-scroll" ref={scroll}>
-                    <button class="btn small" disabled={*before == 0} onclick={browse(EventListMsg::Earlier)}>{ format!("{before} earlier") }</button>
-                    <ol class="event-list">{ for rows.iter().map(|row| event_row(row, &props.send)) }</ol>
-                    <button class="btn small" disabled={after == 0} onclick={browse(EventListMsg::Later)}>{ format!("{after} later") }</button>
-                </div>
+            { filters(props) }
+            <p class="found" role="status">{ describe_count(*found, *within, *farther) }</p>
+            <div class="event-scroll" ref={scroll}>
+                <button class="btn small" disabled={*before == 0} onclick={browse(EventListMsg::Earlier)}>{ format!("{before} earlier") }</button>
+                <ol class="event-list">{ for rows.iter().map(|row| event_row(row, &props.send)) }</ol>
+                <button class="btn small" disabled={after == 0} onclick={browse(EventListMsg::Later)}>{ format!("{after} later") }</button>
             </div>
             { note_form(&props.send) }
         </div>

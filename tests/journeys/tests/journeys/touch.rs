@@ -1,7 +1,9 @@
 //! Tests that the page can be used on a phone by touch alone.
 
-use journeys::{Page, journey};
+use journeys::{Page, Screen, THEMES, journey};
 use serde_json::json;
+
+const PHONE_WINDOW: Screen = Screen { name: "phone", size: (390, 664), phone: true, presenter_view: false };
 
 #[test]
 fn a_session_by_touch_on_a_phone() {
@@ -53,6 +55,40 @@ fn one_press_reaches_the_field_and_its_answer_and_the_data_stay_above_the_keyboa
         // A keyboard leaves about this much of the window.
         page.wait_until("document.querySelector('[data-key=name]')?.getBoundingClientRect().bottom < 300")
             .await;
+    });
+}
+
+#[test]
+fn a_tap_on_the_timeline_seeks_and_the_list_under_the_history_shows_that_event() {
+    journey("the timeline by touch", async |page: Page| {
+        page.emulate_screen(&PHONE_WINDOW, THEMES[0]).await;
+        page.wait_for_text("Healthy.").await;
+        page.tap_button("History").await;
+        page.tap("document.querySelector('.overview .reign')").await;
+        page.wait_for_text("Back to now").await;
+        page.open_tool("Events").await;
+        page.wait_until(
+            "[...document.querySelectorAll('.event-list [aria-current]')].some(row => {
+                const { x, y } = row.getBoundingClientRect();
+                return row.contains(document.elementFromPoint(x + 20, y + 10));
+            })",
+        )
+        .await;
+    });
+}
+
+#[test]
+fn a_setting_stays_under_the_finger_when_it_ends_a_scenario() {
+    journey("a setting by touch", async |page: Page| {
+        page.emulate_screen(&PHONE_WINDOW, THEMES[0]).await;
+        page.navigate(&format!("{}#scenario=crash", page.address().await)).await;
+        page.wait_until("document.querySelector('.tells-notes')").await;
+        page.open_tool("Settings").await;
+        let top = "return document.querySelector('.tool').getBoundingClientRect().top";
+        let before: f64 = page.eval(top, vec![]).await;
+        page.tap_button("30").await;
+        page.wait_until("!document.querySelector('.tells-notes')").await;
+        assert!((page.eval::<f64>(top, vec![]).await - before).abs() < 1.0);
     });
 }
 
