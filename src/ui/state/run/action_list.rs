@@ -49,7 +49,7 @@ pub(crate) enum Symbol {
     Leader,
     Remove,
     Log,
-    Message,
+    Message(Zone),
 }
 
 impl ListedAction {
@@ -293,7 +293,7 @@ fn latency(cluster: &Cluster, link: Ends) -> ListedAction {
 /// Returns a message's actions: one for each drop zone that the message can be dragged to.
 pub(crate) fn of_message(flight: &Flight) -> Vec<ListedAction> {
     let action = |zone: Zone| ListedAction {
-        symbol: Symbol::Message,
+        symbol: Symbol::Message(zone),
         label: zone.word(flight.held).into(),
         hint: "",
         statements: vec![zone.statement(&flight.packet, flight.held)],

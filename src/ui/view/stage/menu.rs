@@ -15,6 +15,7 @@ use crate::ui::draw::motion::AnimatedStyle;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::action_list::Symbol;
+use crate::ui::state::run::zone::Zone;
 use crate::ui::state::stage::menu::{self, Menu, MenuItem};
 use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::stage::StageMsg;
@@ -163,13 +164,14 @@ fn icon(symbol: Symbol) -> OutlineIcon {
     match symbol {
         Symbol::Crash => OutlineIcon::BOLT,
         Symbol::Start => OutlineIcon::POWER,
-        Symbol::Pause => OutlineIcon::PAUSE,
+        Symbol::Pause | Symbol::Message(Zone::Hold) => OutlineIcon::PAUSE,
         Symbol::Cut => OutlineIcon::SCISSORS,
-        Symbol::OneWay => OutlineIcon::ONE_WAY,
+        Symbol::OneWay | Symbol::Message(Zone::Deliver) => OutlineIcon::ONE_WAY,
         Symbol::Heal => OutlineIcon::JOINED,
-        Symbol::Slow => OutlineIcon::CLOCK,
+        Symbol::Slow | Symbol::Message(Zone::Delay) => OutlineIcon::CLOCK,
         Symbol::Leader => OutlineIcon::CROWN,
-        Symbol::Remove => OutlineIcon::MINUS,
-        Symbol::Log | Symbol::Message => OutlineIcon::LOGS,
+        Symbol::Remove | Symbol::Message(Zone::Drop) => OutlineIcon::MINUS,
+        Symbol::Log => OutlineIcon::LOGS,
+        Symbol::Message(Zone::Copy) => OutlineIcon::PLUS,
     }
 }
