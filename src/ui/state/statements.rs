@@ -4,7 +4,7 @@
 use std::rc::Rc;
 
 use crate::facts::ChangeGoal;
-use crate::sim::statement::Statement;
+use crate::sim::statement::{Party, Statement};
 use crate::ui::state::console::answer::RequestStatus;
 use crate::ui::state::console::state::line::LineContent;
 use crate::ui::state::live::orders;
@@ -71,6 +71,10 @@ pub(crate) fn simulate(model: &mut Model, statement: Statement) {
             return offer_to_break_rule(model, statement);
         }
     };
+    // An election that the user has started is there to be watched, even if it is the run's first.
+    if matches!(statement, Statement::Timeout(Party::Server(_))) {
+        model.playback.end_fast_forward();
+    }
     // The guide comes first, because it knows whether a scenario or an untouched run is now worth saving.
     let was_prepared = model.guide.is_prepared();
     record_statement(model, &statement);

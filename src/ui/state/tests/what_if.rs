@@ -363,3 +363,11 @@ fn the_palette_finds_languages_settings_and_the_glossary() {
     update(&mut model, Msg::Palette(PaletteMsg::Take(None)));
     assert_eq!(model.notice.unwrap().text, "Majority: Three of five servers & more.");
 }
+
+#[test]
+fn a_first_election_that_the_user_starts_plays_at_the_chosen_speed() {
+    let mut model = new_model();
+    assert_eq!(model.playback.pace(&model.player), playback::Pace::UntilLeader);
+    enter(&mut model, "timeout S2");
+    assert_eq!(model.playback.pace(&model.player), playback::Pace::Chosen);
+}
