@@ -48,7 +48,12 @@ fn follow_lesson(model: &mut Model) {
     let learning = &model.learning;
     let view = match (&learning.link, &learning.sheet, &learning.lesson) {
         (None, ..) => None,
-        (_, Some(sheet), _) => Some(View::of(&sheet.challenge.start.text).unwrap_or_default()),
+        (_, Some(sheet), _) => {
+            // The view of the step around a challenge is for the explanation, once the goal is reached.
+            let solved_step = learning.step().filter(|_| learning.at.reached.is_some());
+            let view = solved_step.and_then(|step| View::of(&step.show));
+            Some(view.or_else(|| View::of(&sheet.challenge.start.text)).unwrap_or_default())
+        }
         (_, _, Some(lesson)) => {
             let mut steps = lesson.steps.iter().take(learning.at.step + 1).rev();
             Some(steps.find_map(|step| View::of(&step.show)).unwrap_or_default())

@@ -215,10 +215,12 @@ fn plan_summary() -> Html {
     }
 }
 
-/// Scrolls the guide to the beginning of the feedback. Returns `None` if no step is open.
+/// Scrolls the guide to the feedback, or to its top if all the feedback is in sight there. Returns `None` if no step is open.
 fn reveal_feedback() -> Option<()> {
     let feedback: HtmlElement = document().get_element_by_id(VERDICT_ID)?.dyn_into().ok()?;
-    feedback.offset_parent()?.set_scroll_top(feedback.offset_top());
+    let guide = feedback.offset_parent()?;
+    let fits_first_page = feedback.offset_top() + feedback.offset_height() <= guide.client_height();
+    guide.set_scroll_top(if fits_first_page { 0 } else { feedback.offset_top() });
     Some(())
 }
 

@@ -28,6 +28,17 @@ fn clients_are_shown_before_they_ask() {
 }
 
 #[test]
+fn the_view_of_a_challenges_step_appears_with_the_goal() {
+    let mut model = open_step("17-handing-over", "challenge");
+    assert!(!model.shows_history());
+    enter_line(&mut model, "transfer S3");
+    learn(&mut model, LessonMsg::Skip);
+    assert!(model.shows_history());
+    learn(&mut model, LessonMsg::Again);
+    assert!(!model.shows_history());
+}
+
+#[test]
 fn the_write_button_solves_every_task_that_asks_for_a_write() {
     let mut solved = 0;
     for lesson in files().values().filter_map(|text| lesson::data::lesson(text).ok()) {
