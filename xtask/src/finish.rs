@@ -59,8 +59,8 @@ fn without_custom_sections(module: &[u8]) -> Vec<u8> {
 }
 
 /// Stylesheets that are not needed until the cluster moves.
-const DEFERRED_STYLESHEETS: [&str; 20] = [
-    "bars", "console", "data", "dialogs", "dials", "events", "faults", "figures", "guide", "history",
+const DEFERRED_STYLESHEETS: [&str; 21] = [
+    "bars", "console", "data", "desk", "dialogs", "dials", "events", "faults", "figures", "guide", "history",
     "inside", "logs", "marks", "palette", "panels", "parts", "rules", "sheets", "tools", "why",
 ];
 

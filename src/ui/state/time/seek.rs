@@ -6,7 +6,7 @@ use crate::raft::{Micros, Time};
 use crate::recording::timeline::Category;
 use crate::recording::{Moment, Player};
 use crate::sim::cluster::Cluster;
-use crate::sim::event::{Event, EventId};
+use crate::sim::event::{Event, EventDetail, EventId};
 use crate::story::turning::stops::{self, Position, moment_of};
 use crate::ui::base::clock;
 use crate::ui::base::direction::Direction;
@@ -338,7 +338,9 @@ fn set_losses(lost: &mut Rc<Vec<LostMark>>, events: &[Event], cluster: &Cluster)
     let (latest, now) =
         (&events[events.len().saturating_sub(MAX_LOSS_EVENTS)..], events.last().map(|event| event.at));
     let recent = &latest[latest.partition_point(|event| Some(event.at + MAX_LOSS_AGE) <= now)..];
-    let recent = list_current_losses(recent, cluster);
+    let has_losses =
+        recent.iter().any(|event| event.news.iter().any(|it| matches!(it, EventDetail::Lost(..))));
+    let recent = if has_losses { list_current_losses(recent, cluster) } else { Vec::new() };
     if **lost != recent {
         *lost = Rc::new(recent);
     }

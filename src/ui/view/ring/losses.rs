@@ -67,12 +67,14 @@ pub fn Losses(props: &LossesProps) -> Html {
     let cache = use_mut_ref(Vec::<Spot>::new);
     let drawn = match props.lost.is_empty() && cache.borrow().is_empty() {
         true => Html::default(),
-        false => arrange(props, &mut cache.borrow_mut())
-            .iter()
-            .map(|(mark, spot)| draw(props, mark, spot))
-            .collect(),
+        false => draw_all(props, &mut cache.borrow_mut()),
     };
     html! { <g class="losses" aria-hidden="true">{ drawn }</g> }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads first.
+fn draw_all(props: &LossesProps, cache: &mut Vec<Spot>) -> Html {
+    arrange(props, cache).iter().map(|(mark, spot)| draw(props, mark, spot)).collect()
 }
 
 /// Returns the lost messages that are shown, with their spots. In the `cache`, each message keeps its first spot, so that

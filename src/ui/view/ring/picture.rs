@@ -190,9 +190,15 @@ fn arrange_messages(props: &Props) -> (FlightsProps, Option<Vec<Rect>>) {
     else {
         return (flights, None);
     };
-    flights.resting_places = flights.find_resting_places(Room::new(&scenery.layout, &props.label_boxes));
-    let taken = [&props.label_boxes[..], &flights.resting_places].concat();
+    let taken = seat_messages(&mut flights, scenery, &props.label_boxes);
     (flights, Some(taken))
+}
+
+/// Gives the messages their resting places, and returns those places together with the `labels`.
+#[inline(never)] // Keeps it out of the code that a first visit loads first.
+fn seat_messages(flights: &mut FlightsProps, scenery: &Scenery, labels: &[Rect]) -> Vec<Rect> {
+    flights.resting_places = flights.find_resting_places(Room::new(&scenery.layout, labels));
+    [labels, &flights.resting_places].concat()
 }
 
 /// Draws the drop zones.

@@ -37,7 +37,8 @@ struct Input {
     bubble: Option<Point>,
 }
 
-/// Returns the drawing of votes and labels, and the boxes of the labels and of the small marks beside the servers. They are drawn again only when they change.
+/// Returns the drawing of votes and labels, and the boxes of the labels and of the small marks beside the servers.
+/// They are drawn again only when they change.
 #[hook]
 pub(super) fn use_standing_marks(
     facts: Facts<'_>,
