@@ -56,7 +56,7 @@ pub fn sign(rect: Rect, scale: Scale, is_good: bool, verdict: &'static str, reas
         scale.font * rect.size.width / sign_size(scale).width
     };
     let mut large = font * if scale.beside { 1.28 } else { 1.08 };
-    if is_one_line {
+    if !is_narrow {
         large = large.min(rect.size.width / (1.4 + text_width(verdict, 1.0))).max(12.0);
     }
     let (small, x) = ((font * 0.94).max(12.0), large * 1.4);

@@ -122,8 +122,8 @@ fn pointers(Pointers { commit, next, matched }: Pointers, first: Index, last: In
     let marks = [
         (is_first && commit == Some(Index(0)), "commit none"),
         (is_here(commit), "commit"),
-        (is_here(next), "next"),
-        (is_here(matched), "match"),
+        (is_here(next), if next == Some(first) { "next" } else { "next within" }),
+        (is_here(matched), if matched == Some(last) { "match" } else { "match within" }),
     ];
     marks.into_iter().filter(|(is_drawn, _)| *is_drawn).map(|(_, class)| html! { <i {class}></i> }).collect()
 }

@@ -18,6 +18,7 @@ const STEPS = {
   'one server': 'lesson=02-leader-election',
   'several servers': 'lesson=02-leader-election&step=question-1',
   'a number': 'lesson=08-repairing-logs&step=the-leader-dies',
+  'a long role': 'lesson=16-pre-vote&step=the-same-with-pre-vote',
   'a slider': 'lesson=03-split-votes&step=turn-the-dial',
   'a challenge': 'challenge=elect-s3',
 };
