@@ -306,7 +306,7 @@ fn describe_outcome(call: &Call) -> String {
             phrase!("tag.asks.again", s = call.asked, n = call.attempts).to_string()
         }
         Reply::Awaited => phrase!("tag.asks", s = call.asked).to_string(),
-        // Any server may answer a local read, and the client's card may stand beside another server.
+        // Any server may answer a local read, and the client's card may be beside another server.
         Reply::Answered(response, _) if call.operation.how == ReadMode::Local => {
             let words = phrase!("tag.answered_by", s = call.asked, answer = shown::response(response));
             shown::cut(&words.to_string(), MAX_CLIENT_LETTERS)
