@@ -1,4 +1,4 @@
-//! Tests that need a browser. `cargo xtask test --browser` runs them in headless Chromium.
+//! Tests that need a browser. `cargo xtask wasm` runs them in headless Chromium.
 #![cfg(target_arch = "wasm32")]
 
 #[path = "common/long_run.rs"]
