@@ -1,4 +1,4 @@
-//! Tests that everything saved by release 0.1.0 still opens, and that the core's version changes when it plays
+//! Tests that everything saved by earlier releases still opens, and that the core's version changes when it plays
 //! differently. See `tests/specimens/README.md`.
 
 use std::collections::BTreeMap;
@@ -122,7 +122,7 @@ fn a_lesson_in_a_link_opens() {
 
 #[test]
 fn an_old_translation_opens_with_all_its_phrases() {
-    for file in ["phrases.txt", "phrases-4f07cb25.txt"] {
+    for file in ["phrases.txt", "phrases-4f07cb25.txt", "phrases-56727aad.txt"] {
         let phrases = fs::read_to_string(folder().join(file)).expect("a specimen");
         let language = Language::translation(&phrases).unwrap_or_else(|why| panic!("{file}: {why}"));
         assert_eq!(language.names().count(), phrases.lines().count(), "{file}");

@@ -1,4 +1,6 @@
-//! Tests that data stored or exported by release 0.1.0 still opens completely.
+//! Tests that data stored or exported by earlier releases still opens completely.
+
+mod tabs;
 
 use std::fs;
 use std::path::Path;
