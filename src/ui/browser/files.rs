@@ -1,5 +1,6 @@
 //! Downloads: text files, and pictures with their fonts embedded.
 
+use gloo_timers::callback::Timeout;
 use js_sys::{Array, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -19,20 +20,35 @@ const FONTS: [(&str, &str); 2] =
     [("Inter", "fonts/inter.woff2"), ("JetBrains Mono", "fonts/jetbrains-mono.woff2")];
 /// PNG pixels per CSS pixel.
 const PNG_SCALE: f64 = 2.0;
+/// How long a download's URL stays valid. Safari reads it only after the visitor has agreed to the download.
+const DOWNLOAD_MILLIS: u32 = 120_000;
 
 /// Downloads `text` as a file called `name`.
 pub fn download_text(name: &str, text: &str) {
-    if let Some(url) = url_of(text) {
+    if let Some(url) = url_of(name, text) {
         download(name, &url);
-        // This fails only for an invalid URL.
-        let _ = Url::revoke_object_url(&url);
+        // Revoking fails only for an invalid URL.
+        Timeout::new(DOWNLOAD_MILLIS, move || drop(Url::revoke_object_url(&url))).forget();
     }
 }
 
-/// Creates an object URL from which `text` can be downloaded.
-pub(crate) fn url_of(text: &str) -> Option<String> {
+/// Creates an object URL from which `text` can be downloaded as a file called `name`.
+pub(crate) fn url_of(name: &str, text: &str) -> Option<String> {
     let blob = Blob::new_with_str_sequence(&Array::of1(&text.into())).ok()?;
-    Url::create_object_url_with_blob(&blob).ok()
+    let typed = blob.slice_with_f64_and_f64_and_content_type(0.0, blob.size(), media_type(name)).ok()?;
+    Url::create_object_url_with_blob(&typed).ok()
+}
+
+/// Returns the media type of a download. Phones append `.txt` to the name of a file that is plain text or has no type, so
+/// an extension that they don't know, such as `.raft`, gets the type of arbitrary bytes.
+fn media_type(name: &str) -> &'static str {
+    match name.rsplit('.').next() {
+        Some("csv") => "text/csv",
+        Some("json") => "application/json",
+        Some("svg") => "image/svg+xml",
+        Some("txt") => "text/plain",
+        _ => "application/octet-stream",
+    }
 }
 
 /// Replaces path separators in `name` with hyphens.
@@ -121,5 +137,7 @@ async fn render_png(svg: &str) -> Result<String, JsValue> {
     let context = canvas.get_context("2d")?.ok_or(JsValue::NULL)?;
     let context: CanvasRenderingContext2d = context.unchecked_into();
     context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)?;
-    canvas.to_data_url_with_type("image/png")
+    // A canvas that is too large for the device gives an empty URL. On an iPhone, the limit is 16 million pixels.
+    let url = canvas.to_data_url_with_type("image/png")?;
+    if url.starts_with("data:image/png") { Ok(url) } else { Err(JsValue::NULL) }
 }

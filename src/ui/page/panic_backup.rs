@@ -87,9 +87,10 @@ fn show_panic_screen(info: &PanicHookInfo) {
     page.document_element().map(|root| root.set_attribute("data-broken", ""));
     set_text(&page, "broken-why", &info.to_string());
     let (name, text) = last_run();
-    if let Some(url) = files::url_of(&text) {
+    let name = files::file_name(&format!("{name}.raft"));
+    if let Some(url) = files::url_of(&name, &text) {
         set("broken-run", "href", &url);
-        set("broken-run", "download", &files::file_name(&format!("{name}.raft")));
+        set("broken-run", "download", &name);
     }
 }
 

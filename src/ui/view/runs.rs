@@ -37,6 +37,8 @@ pub fn view(runs: &Runs, send: &Callback<Msg>) -> Html {
 }
 
 /// Renders the button that opens a file, with the File System Access API if the browser has it.
+///
+/// The field has no `accept`, because iOS would grey out the files whose extension it doesn't know.
 fn import_button(send: &Callback<Msg>) -> Html {
     let ask = send.clone();
     let asked = Callback::from(move |event: MouseEvent| {
@@ -55,8 +57,8 @@ fn import_button(send: &Callback<Msg>) -> Html {
     });
     html! {
         <>
+            <input id="import" class="out-of-sight" type="file" onclick={asked} onchange={picked} />
             <label class="btn" for="import">{ phrase!("runs.open_file").text() }</label>
-            <input id="import" class="out-of-sight" type="file" accept=".raft,.md,text/plain" onclick={asked} onchange={picked} />
         </>
     }
 }

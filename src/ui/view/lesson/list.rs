@@ -122,7 +122,7 @@ fn progress_section(learning: &LessonState, send: &Callback<Msg>) -> Html {
             <p>{ phrase!("course.saved_browser").text() }</p>
             <p class="row">
                 <button class="btn" disabled={learning.progress.is_empty()} onclick={send.reform(|_: MouseEvent| Msg::Learn(LessonMsg::Export))}>{ phrase!("course.export").text() }</button>
-                <label class="btn">{ phrase!("course.import").text() }<input class="out-of-sight" type="file" accept=".txt" onchange={chosen} /></label>
+                <label class="btn">{ phrase!("course.import").text() }<input class="out-of-sight" type="file" onchange={chosen} /></label>
             </p>
             <p role="status">{ &learning.said }</p>
             <p><a href="lessons/index.html">{ phrase!("course.lessons_plain").text() }</a></p>

@@ -1,4 +1,5 @@
 //! Bad files and links get a message and leave the open run alone. A very long script doesn't freeze the page.
+//! Phones can choose our files, and keep their names.
 
 use journeys::{Page, journey};
 use serde_json::{Value, json};
@@ -113,5 +114,23 @@ fn the_page_stays_responsive_while_opening_a_huge_script() {
         page.click_button("Close the script").await;
         page.run_command("SET x 1").await;
         assert!(page.console_text().await.contains("SET x 1"), "the page answers");
+    });
+}
+
+/// Keeps the next download from starting, and notes its name and type.
+const NOTE_DOWNLOAD: &str = "const create = URL.createObjectURL;
+    let type;
+    URL.createObjectURL = blob => (type = blob.type, create(blob));
+    HTMLAnchorElement.prototype.click = function () { document.body.dataset.saved = `${this.download} ${type}`; };
+    document.querySelector('.run-name').click()";
+
+#[test]
+fn any_file_can_be_chosen_and_a_download_states_its_type() {
+    journey("files on a phone", async |page: Page| {
+        page.wait_until("document.querySelector('[data-whole] .run-name')").await;
+        page.eval::<()>(NOTE_DOWNLOAD, vec![]).await;
+        page.wait_until("document.querySelector('#import:not([accept])')").await;
+        page.eval::<()>("document.querySelector('#import ~ button').click()", vec![]).await;
+        page.wait_until("document.body.dataset.saved?.endsWith('.raft application/octet-stream')").await;
     });
 }
