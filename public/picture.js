@@ -16,7 +16,11 @@ const ONLY_THE_RING = `#app { position: fixed; }
 
 // Saved runs, panes and themes make another screen.
 function hasSavedState() {
-  try { return [localStorage, sessionStorage].some(all => Object.keys(all).some(key => key.startsWith('raftarium'))); } catch { return false; }
+  try {
+    return [localStorage, sessionStorage].some((all) => Object.keys(all).some((key) => key.startsWith('raftarium')));
+  } catch {
+    return false;
+  }
 }
 
 function sheetOf(text) {
@@ -27,8 +31,9 @@ function sheetOf(text) {
 
 // Returns the app's element for one of the picture.
 function findTwin(element) {
-  const name = it => it.id || it.dataset.server || (it.querySelector('b') ?? it).textContent || it.ariaLabel;
-  return [...app.querySelectorAll(element.localName)].find(it => name(it) === name(element));
+  const name = (it) =>
+    it.id || it.dataset.server || (it.querySelector('b') ?? it).textContent || it.getAttribute('aria-label');
+  return [...app.querySelectorAll(element.localName)].find((it) => name(it) === name(element));
 }
 
 const type = (field, value) => Object.assign(field, { value }).dispatchEvent(new Event('input', { bubbles: true }));
@@ -36,14 +41,17 @@ const type = (field, value) => Object.assign(field, { value }).dispatchEvent(new
 // Repeats a press in the app, once all its code has loaded and the button has something to do.
 function repeatPress(element, patience = 100) {
   const twin = findTwin(element);
-  const isReady = 'whole' in page.dataset && twin?.ariaDisabled !== 'true';
+  const isReady = 'whole' in page.dataset && twin?.getAttribute('aria-disabled') !== 'true';
   const waits = twin && !isReady && (patience > 0 || !('whole' in page.dataset));
-  if (twin) twin.ariaBusy = waits ? 'true' : null;
+  if (waits) twin.setAttribute('aria-busy', 'true');
+  else twin?.removeAttribute('aria-busy');
   if (waits) setTimeout(repeatPress, 100, element, patience - 1);
   else if (element.localName !== 'textarea') twin?.click();
   else if (twin) {
     type(twin, element.value);
-    setTimeout(() => twin.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, cancelable: true })));
+    setTimeout(() =>
+      twin.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true, cancelable: true })),
+    );
   }
 }
 
@@ -59,7 +67,8 @@ function show() {
   const onlyTheRing = sheetOf(ONLY_THE_RING);
   document.adoptedStyleSheets.push(onlyTheRing);
 
-  const ring = picture.querySelector('.cluster'), field = picture.querySelector('textarea');
+  const ring = picture.querySelector('.cluster'),
+    field = picture.querySelector('textarea');
   const sizes = new ResizeObserver(() => {
     const { left, top, width, height } = ring.getBoundingClientRect();
     app.style.cssText = `left: ${left}px; top: ${top}px; width: ${width}px; height: ${height}px`;
@@ -72,37 +81,42 @@ function show() {
   changes.observe(app, { childList: true, subtree: true });
 
   const pressed = new Set();
-  const press = element => pressed.add(element) && element.setAttribute('aria-busy', 'true');
+  const press = (element) => pressed.add(element) && element.setAttribute('aria-busy', 'true');
   picture.addEventListener('click', ({ target }) => target.closest('button') && press(target.closest('button')));
-  field.addEventListener('keydown', event => {
+  field.addEventListener('keydown', (event) => {
     // Safari reports an input method's Enter only by this key code.
     if (event.key !== 'Enter' || event.isComposing || event.keyCode === 229) return;
     event.preventDefault();
     press(field);
   });
   // The app would take what is typed here for shortcuts.
-  picture.addEventListener('keydown', event => event.stopPropagation());
+  picture.addEventListener('keydown', (event) => event.stopPropagation());
 
   function remove() {
-    [sizes, changes].forEach(observer => observer.disconnect());
+    [sizes, changes].forEach((observer) => observer.disconnect());
     host.remove();
     app.style.cssText = '';
-    document.adoptedStyleSheets = document.adoptedStyleSheets.filter(sheet => sheet !== onlyTheRing);
+    document.adoptedStyleSheets = document.adoptedStyleSheets.filter((sheet) => sheet !== onlyTheRing);
   }
-  addEventListener('more', () => {
-    const focused = picture.activeElement;
-    remove();
-    // The app draws itself after this event.
-    requestAnimationFrame(function handOver() {
-      const ownField = findTwin(field);
-      if (!ownField) return 'broken' in page.dataset || requestAnimationFrame(handOver);
-      ownField.value = field.value;
-      if (field.value && !pressed.has(field)) type(ownField, field.value);
-      if (focused) findTwin(focused)?.focus();
-      pressed.forEach(element => repeatPress(element));
-    });
-  }, { once: true });
+  addEventListener(
+    'more',
+    () => {
+      const focused = picture.activeElement;
+      remove();
+      // The app draws itself after this event.
+      requestAnimationFrame(function handOver() {
+        const ownField = findTwin(field);
+        if (!ownField) return 'broken' in page.dataset || requestAnimationFrame(handOver);
+        ownField.value = field.value;
+        if (field.value && !pressed.has(field)) type(ownField, field.value);
+        if (focused) findTwin(focused)?.focus();
+        pressed.forEach((element) => repeatPress(element));
+      });
+    },
+    { once: true },
+  );
 }
 
 // boot.js sets `data-begins` while a first visit without a link or a translation loads.
-if ('begins' in page.dataset && failure.hidden && Array.isArray(document.adoptedStyleSheets) && !hasSavedState()) show();
+if ('begins' in page.dataset && failure.hidden && Array.isArray(document.adoptedStyleSheets) && !hasSavedState())
+  show();

@@ -34,6 +34,17 @@ fn has_does_not_watch_what_changes_in_every_frame() {
     }
 }
 
+/// Firefox before 121 drops a whole rule if one of its selectors has `:has`.
+#[test]
+fn a_selector_with_has_shares_its_rule_with_no_other_kind() {
+    let styles = all_styles();
+    let heads = styles.split('{').filter_map(|before| before.rsplit(['}', ';', '/']).next());
+    for head in heads.filter(|head| head.contains(":has(") && !head.contains("@supports")) {
+        let marked = without_arguments(&format!("){}", head.replace(":not(:has(", ":has((")));
+        assert!(marked.split(',').all(|selector| selector.contains(":has(")), "{head}");
+    }
+}
+
 #[test]
 fn the_legacy_history_has_its_rules_in_a_sheet_that_the_page_does_not_load() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));

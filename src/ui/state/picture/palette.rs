@@ -82,6 +82,8 @@ mod tests {
             ("edge", LIGHT.edge, DARK.edge),
             ("rule", LIGHT.rule, DARK.rule),
         ];
-        pairs.iter().for_each(|(name, light, dark)| check(format!("--{name}: light-dark({light}, {dark});")));
+        for (name, light, dark) in pairs {
+            check(format!("--{name}: var(--light, {light}) var(--dark, {dark});"));
+        }
     }
 }
