@@ -99,11 +99,11 @@ function deferClicks(loadLastPart) {
     const button = event.target.closest('.act, .scenario-card');
     if (!button) return;
     event.stopImmediatePropagation();
-    if (button.ariaBusy) return;
-    button.ariaBusy = 'true';
+    if (button.hasAttribute('aria-busy')) return;
+    button.setAttribute('aria-busy', 'true');
     const press = () => {
       stop();
-      button.ariaBusy = null;
+      button.removeAttribute('aria-busy');
       button.click();
     };
     loadLastPart().then(press, () => fail('no-start'));
@@ -163,6 +163,10 @@ globalThis.download = (url, attempts) => download(url, { attempts, cache: 'no-ca
 
 if (typeof WebAssembly === 'undefined') {
   fail('no-wasm');
+} else if (!CSS.supports('color', 'color-mix(in srgb, red, red)') || !document.adoptedStyleSheets) {
+  // The first came with Chrome 111 and Firefox 113, and the second with iOS 16.4.
+  fail('too-old');
+  globalThis.isTranslated = loadLanguage();
 } else if (at('').username || at('').password) {
   // `fetch` refuses addresses with credentials. The browser has remembered them by now.
   location.replace(location.origin + location.pathname + location.search + location.hash);
@@ -180,7 +184,11 @@ if (typeof WebAssembly === 'undefined') {
     isFirstVisit = !needsAll;
     if (needsAll) await loadStyles();
     else if (later.length > 0) page.dataset.begins = '';
+    // The offline copy may be older than the link. The app then waits with its start.
+    const addresses = isCached && (await import('./addresses.js').catch(console.warn));
+    if (addresses) page.dataset.checksAddress = '';
     const [more, all] = await start(at(js), at(wasm), later);
+    if (addresses) await addresses.checkFirstAddress();
     if (all) deferClicks(all);
     canHold = Boolean(all);
     showWait(0);

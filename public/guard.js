@@ -1,5 +1,7 @@
 // Loads the page again if boot.js couldn't start it: one of the first scripts or styles failed or hangs, or index.html is from
 // before a deployment. It depends on no other file, and none depends on it.
+//
+// It also answers a browser that is too old to run boot.js, so it keeps to the syntax of 2017.
 (() => {
   const MAX_SILENT_MILLIS = 8000;
   const MIN_MILLIS_BETWEEN_RELOADS = 60000;
@@ -13,17 +15,20 @@
     const renew = (url) => fetch(url, { cache: 'reload', signal: AbortSignal.timeout(MAX_SILENT_MILLIS) });
     const [page] = await Promise.allSettled(UNHASHED.map(renew));
     // A sandboxed frame may not be allowed to read the answer.
-    if (page.value?.status < 500 || origin === 'null') location.reload();
+    if ((page.value && page.value.status < 500) || origin === 'null') location.reload();
     else setTimeout(reload, 2000);
   }
 
   function look() {
     const failure = find('no-start');
-    const hasBooted = 'isTranslated' in globalThis || find('no-wasm')?.hidden === false;
+    const hasBooted = 'isTranslated' in window || (failure && !find('no-wasm').hidden);
     const isOverdue = document.readyState === 'complete' || performance.now() > MAX_SILENT_MILLIS;
     if ('whole' in document.documentElement.dataset) return;
     if (!failure || (failure.hidden && (hasBooted || !isOverdue))) return setTimeout(look, 200);
-    if (!(history.state?.reloadedAt > Date.now() - MIN_MILLIS_BETWEEN_RELOADS)) {
+    if (!CSS.supports('color', 'color-mix(in srgb, red, red)')) {
+      find('app').hidden = true;
+      find('too-old').hidden = false;
+    } else if (!(history.state && history.state.reloadedAt > Date.now() - MIN_MILLIS_BETWEEN_RELOADS)) {
       history.replaceState({ reloadedAt: Date.now() }, '');
       failure.hidden = true;
       reload();
@@ -35,7 +40,7 @@
   }
 
   addEventListener('click', (event) => {
-    if (!event.target.matches?.('#no-start a[href=""]')) return;
+    if (event.target !== document.querySelector('#no-start a[href=""]')) return;
     event.preventDefault();
     reload();
   });

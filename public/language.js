@@ -6,10 +6,12 @@ import { isKept } from './start.js';
 const STATIC_TEXTS = {
   '.boot-shell .loading': ['page.loading'],
   '.boot-shell .late': ['page.late', null, 'page.late.end'],
+  '#too-old h1 + p': ['page.too_old'],
+  '#too-old p + p': ['page.lessons', 'page.lessons.end'],
   '#no-start h1 + p': ['page.no_start', 'page.no_start.link', 'page.no_start.end'],
   '#no-start p + p': ['page.lessons', 'page.lessons.end'],
   '#waiting': ['message.waiting'],
-  '#new-version': ['message.new_version', 'message.reload'],
+  '#new-version': ['message.new_version', 'message.reload', 'dialog.close'],
   '#broken h1': ['message.something_page'],
   '#broken h1 + p': ['message.nothing_lost'],
   '#broken .row': ['message.save_run', 'message.open_again', 'message.start_with'],
@@ -77,7 +79,8 @@ function isNews(key, code) {
 
 // Shows a notice until the next press or key.
 function showNotice(text, lang = 'en') {
-  const notice = Object.assign(document.createElement('p'), { id: 'no-language', role: 'status', lang });
+  const notice = Object.assign(document.createElement('p'), { id: 'no-language', lang });
+  notice.setAttribute('role', 'status');
   document.body.append(notice);
   setTimeout(() => {
     notice.textContent = text;

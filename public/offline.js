@@ -10,15 +10,19 @@ const serviceWorker = (() => {
 
 if (serviceWorker) {
   const { js } = document.querySelector('script[data-wasm]').dataset;
+  const notice = document.getElementById('new-version');
   const checkForUpdate = async () => {
     const { active } = await serviceWorker.ready;
     active.postMessage((await globalThis.isTranslated) ? `${js} ${document.documentElement.lang}` : js);
   };
   serviceWorker.addEventListener('message', ({ data }) => {
     if (data === 'the host has no release') location.reload();
-    else document.getElementById('new-version').hidden = false;
+    else notice.hidden = false;
   });
   document.getElementById('reload').addEventListener('click', () => location.reload());
+  document.getElementById('not-now').addEventListener('click', () => notice.remove());
+  // A first visit may stay open until after a deployment. On later visits, boot.js loads this.
+  serviceWorker.addEventListener('controllerchange', () => import('./addresses.js').catch(console.warn));
   document.addEventListener('visibilitychange', () => document.hidden || checkForUpdate());
   // One request that hangs keeps the page from ever counting as loaded.
   Promise.race(['load', 'whole'].map((type) => new Promise((done) => addEventListener(type, done)))).then(async () => {

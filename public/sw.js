@@ -31,21 +31,26 @@ addEventListener('fetch', (event) => {
   if (request.method === 'GET' && request.url.startsWith(here.href)) event.respondWith(answer(event));
 });
 
-// A page sends the name of its script to ask for updates, and after it the code of its translation if it has one.
+// A page sends the name of its script to ask for updates, and after it the code of its translation if it has one. If it
+// also sends a port, it gets 'downloading' there while that lasts, and in the end 'newer' or 'none'.
 addEventListener('message', (event) =>
   event.waitUntil(
     (async () => {
       const { source } = event;
+      const [port] = event.ports;
       const [script, language] = event.data.split(' ');
       let own = await pinned(source.id);
       const [cached] = await versions();
       // On a first visit the page came from the network and has no pin yet.
       if (!own && cached && (await (await find(cached, here)).text()).includes(script))
         await pin((own = cached), source.id);
+      if (port) reportDownload(port, own);
       await renew().catch(() => {
         /* Offline: keep the cached version. */
       });
       const [newest] = await versions();
+      // Without any version, the storage was too full for the update, and a reload opens the host's.
+      port?.postMessage(newest === own ? 'none' : 'newer');
       if (newest && newest !== own && cached) source.postMessage('a new version waits');
       if (newest && language)
         await keepLanguage(newest, language).catch(() => {
@@ -54,6 +59,12 @@ addEventListener('message', (event) =>
     })(),
   ),
 );
+
+// Tells a waiting page if the host has another version than its own, so that the page waits longer.
+async function reportDownload(port, own) {
+  const host = await readHost().catch(() => undefined);
+  if (host && !own?.endsWith(host.id)) port.postMessage('downloading');
+}
 
 async function answer({ request, clientId, resultingClientId }) {
   const navigates = request.mode === 'navigate';

@@ -3,7 +3,7 @@
 #![forbid(unsafe_code)]
 
 use raftarium::ui::browser::notes::MARK;
-use raftarium::ui::browser::{language, worker_side};
+use raftarium::ui::browser::{addresses, language, worker_side};
 use raftarium::ui::page::{App, panic_backup};
 use raftarium::ui::view::marks::Marks;
 use raftarium::ui::view::notes::Notes;
@@ -18,6 +18,6 @@ fn main() {
     match window.location().hash().as_deref() {
         Ok(hash) if hash.starts_with(MARK) => drop(yew::Renderer::<Notes>::with_root(root).render()),
         Ok("#marks") => drop(yew::Renderer::<Marks>::with_root(root).render()),
-        _ => drop(yew::Renderer::<App>::with_root(root).render()),
+        _ => addresses::start_when_checked(|| drop(yew::Renderer::<App>::with_root(root).render())),
     }
 }

@@ -1,6 +1,8 @@
 //! The browser layer: runs the model's side effects and turns global DOM events into messages.
 
 mod address;
+#[doc(hidden)] // internal
+pub mod addresses;
 mod announcer;
 pub(crate) mod article;
 pub(crate) mod clipboard;

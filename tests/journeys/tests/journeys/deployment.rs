@@ -1,6 +1,6 @@
 //! The site where people meet it: on a bad network, translated by the browser, and inside somebody's slides.
 
-use journeys::{Mishap, Page, SCREENS, Site, journey, journey_allowing_errors, journey_with_site};
+use journeys::{Mishap, Page, SCREENS, Screen, Site, journey, journey_allowing_errors, journey_with_site};
 use serde_json::json;
 
 /// Returns the names of the files that the page has fetched.
@@ -155,6 +155,97 @@ fn a_kept_page_never_takes_the_translation_of_another_version() {
         page.navigate(&format!("{}?lang=de", site.address)).await;
         page.wait_for_text("Deutsch isn't available yet").await;
         page.wait_for("a leader, offline", async |page| page.leader().await).await;
+    });
+}
+
+/// Waits until a JavaScript expression is true, also across a reload.
+async fn wait_across_reloads(page: &Page, condition: &str) {
+    let script = format!("return Boolean({condition})");
+    page.wait_for(condition, async |page| page.try_eval::<bool>(&script).await?.then_some(())).await;
+}
+
+const IS_NEW_VERSION: &str = "document.querySelector('script[data-js*=later]')";
+
+/// Renames a step in the offline copy, as if that step had been added later.
+const FORGET_STEP: &str = "const [step, done] = arguments;
+    caches.keys().then(async ([name]) => {
+        const cache = await caches.open(name);
+        for (const file of ['lessons/index.json', 'lessons/01-one-server.json']) {
+            const text = await (await cache.match(file)).text();
+            await cache.put(file, new Response(text.replaceAll(step, 'an-older-step')));
+        }
+    }).then(done)";
+
+#[test]
+fn a_link_to_a_new_step_opens_in_the_new_version_and_offline_in_the_old_one() {
+    journey_with_site("a new step", async |page: Page, site| {
+        wait_until_kept(&page).await;
+        page.eval_async::<()>(FORGET_STEP, vec![json!("it-crashes")]).await;
+        let link = format!("{}#lesson=01-one-server&step=it-crashes", site.address);
+        site.go_offline();
+        page.begin_navigation(&link).await;
+        wait_across_reloads(&page, "location.hash.endsWith('step=one-server-one-store')").await;
+
+        site.resume_with_new_version();
+        page.begin_navigation(&link).await;
+        let shows_step = "document.querySelector('.guide .choice')";
+        wait_across_reloads(&page, &format!("{IS_NEW_VERSION} && {shows_step}")).await;
+        assert_eq!(page.address().await, link);
+    });
+}
+
+#[test]
+fn an_open_page_updates_for_a_newer_link_and_keeps_its_run() {
+    const IS_LISTENING: &str = "document.querySelector('[data-whole]')
+        && performance.getEntriesByType('resource').some(it => it.name.endsWith('addresses.js'))";
+    journey_with_site("a newer link", async |page: Page, site| {
+        page.wait_until(IS_LISTENING).await;
+        page.run_command("SET mine 1").await;
+        site.resume_with_new_version();
+        page.eval::<()>("location.hash = '#run=DwAA'", vec![]).await;
+        // The new version doesn't know the link either, and says so.
+        let is_refused = "document.body.innerText.includes('This link is from a newer version')";
+        wait_across_reloads(&page, &format!("{IS_NEW_VERSION} && {is_refused}")).await;
+        assert!(page.address().await.ends_with("#run=DwAA"));
+        page.open_tool("Commands").await;
+        assert!(page.console_text().await.contains("SET mine 1"));
+    });
+}
+
+/// Whether the frame fills exactly what the update notice leaves of the window.
+const FITS_BELOW_NOTICE: &str = "(() => {
+        const box = selector => document.querySelector(selector)?.getBoundingClientRect() ?? { bottom: 0 };
+        const { top, bottom } = box('.frame');
+        return Math.abs(top - box('#new-version').bottom) < 1 && Math.abs(bottom - innerHeight) < 1;
+    })()";
+
+#[test]
+fn the_update_notice_covers_nothing_and_can_be_closed() {
+    journey_with_site("the update notice", async |page: Page, site| {
+        wait_until_kept(&page).await;
+        site.resume_with_new_version();
+        page.navigate(&format!("{}?1", site.address)).await;
+        page.wait_for_text("A new version is ready").await;
+        for (screen, size) in SCREENS.into_iter().zip([(1366, 650), (1280, 720), (390, 664)]) {
+            page.emulate_screen(&Screen { size, ..screen }, "light").await;
+            page.wait_until(FITS_BELOW_NOTICE).await;
+        }
+        page.click_button("Close").await;
+        page.wait_until(FITS_BELOW_NOTICE).await;
+        assert!(!page.text().await.contains("A new version is ready"));
+    });
+}
+
+#[test]
+fn a_browser_that_is_too_old_is_sent_to_the_plain_lessons() {
+    journey("too old", async |page: Page| {
+        let address = page.address().await;
+        let source = "CSS.supports = () => false";
+        page.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source })).await;
+        page.navigate(&format!("{address}?lang=es")).await;
+        page.wait_for_text("Este navegador es demasiado antiguo").await;
+        page.click_link("lessons/index.html").await;
+        wait_for_selector(&page, ".contents a").await;
     });
 }
 
