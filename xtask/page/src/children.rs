@@ -1,25 +1,26 @@
 //! Runs child processes, and makes sure that none outlives this one.
 
+use std::collections::BTreeSet;
 use std::io;
 use std::process::{Command, exit};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use crate::Outcome;
 
-/// Runs one child process at a time and tracks its id.
+/// Runs child processes and tracks their ids.
 #[derive(Clone, Default)]
 pub struct Children {
-    /// The process that is running, or `None`.
-    running: Arc<Mutex<Option<u32>>>,
+    running: Arc<Mutex<BTreeSet<u32>>>,
 }
 
 impl Children {
-    /// Makes Ctrl-C and termination signals also end the running child and its descendants.
+    /// Makes Ctrl-C and termination signals also end the running children and their descendants.
     pub fn kill_on_signal(&self) -> Outcome {
         let children = self.clone();
         let end = move || {
-            if let Some(process) = *children.running() {
-                kill_process_group(process);
+            let running = children.running(); // held until the end, so that no other child starts
+            for process in running.iter() {
+                kill_process_group(*process);
             }
             exit(130); // what a shell reports after Ctrl-C
         };
@@ -33,18 +34,18 @@ impl Children {
         let mut child = {
             let mut running = self.running();
             let child = in_new_process_group(command).spawn().map_err(failed)?;
-            *running = Some(child.id());
+            running.insert(child.id());
             child
         };
         let status = child.wait().map_err(failed);
-        *self.running() = None;
+        self.running().remove(&child.id());
         match status? {
             status if status.success() => Ok(()),
             status => Err(format!("`{name}` failed ({status})")),
         }
     }
 
-    fn running(&self) -> MutexGuard<'_, Option<u32>> {
+    fn running(&self) -> MutexGuard<'_, BTreeSet<u32>> {
         self.running.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -8,6 +8,8 @@ mod changes;
 mod children;
 mod make;
 mod markup;
+mod programs;
+mod rebuild;
 mod serve;
 mod settings;
 #[path = "../../../src/cli/open/site.rs"]
@@ -60,7 +62,7 @@ fn run(words: &[&str]) -> Outcome {
     let mut settings =
         Settings::read(root(), profile, asked.release_settings || asked.release, asked.optimize)?;
     match *action {
-        "make" => make::build_page(&settings, &asked.output_folder, &Children::default()),
+        "make" => make::build_page(&settings, &asked.output_folder, &Children::default()).map(drop),
         "serve" => {
             // A release is served from the service worker's cache, so reloading would not show the change.
             settings.auto_reload = !asked.release;
