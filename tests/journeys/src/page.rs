@@ -71,6 +71,8 @@ impl Page {
         };
         let page = Page { client };
         page.set_viewport(1440, 900).await;
+        // In a shared browser, the previous journey's page may have logged errors until its window was closed.
+        page.console_errors().await;
         page.navigate(address).await;
         (driver, page)
     }
