@@ -1,12 +1,12 @@
 # Runs all checks in the container that .ci/run expects: Debian, as root. The workflows weekly and release call it with
-# `installations`, which also tests the ways of installing.
+# `all`, which adds the checks that take too long for every change.
 name: check
 
 on:
   pull_request:
   workflow_call:
     inputs:
-      installations:
+      all:
         type: boolean
         default: false
 
@@ -45,7 +45,7 @@ jobs:
             target
           key: check-${{ hashFiles('Cargo.lock', 'Trunk.toml', 'rust-toolchain.toml') }}
           restore-keys: check-
-      - run: .ci/run ${{ inputs.installations && '--all' || '' }}
+      - run: .ci/run ${{ inputs.all && '--all' || '' }}
 
   # Checks licences, and security advisories from a downloaded database.
   dependencies:

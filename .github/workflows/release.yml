@@ -22,7 +22,7 @@ jobs:
   check:
     uses: ./.github/workflows/check.yml
     with:
-      installations: true
+      all: true
 
   page:
     runs-on: ubuntu-24.04

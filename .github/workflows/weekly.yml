@@ -1,4 +1,4 @@
-# Runs all checks with the installations, and tries the native tests on Windows and macOS.
+# Runs `.ci/run --all`, and tries the native tests on Windows and macOS.
 # The schedule needs a file of its own: GitHub disables a scheduled workflow, with all its other triggers, in a new fork
 # and after 60 days without activity.
 name: weekly
@@ -15,7 +15,7 @@ jobs:
   check:
     uses: ./.github/workflows/check.yml
     with:
-      installations: true
+      all: true
 
   other-systems:
     strategy:

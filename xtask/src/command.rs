@@ -2,10 +2,8 @@
 
 use std::env;
 use std::ffi::OsString;
-use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use std::thread::{self, JoinHandle};
 
 use crate::Outcome;
 
@@ -71,45 +69,6 @@ pub fn replace_process(command: &mut Command) -> Outcome {
     run(command)
 }
 
-/// A background job. Its output goes to a file and is shown when it ends.
-pub struct BackgroundJob {
-    thread: JoinHandle<Outcome>,
-    log_path: PathBuf,
-}
-
-/// Runs commands in sequence in the background, continuing after a failure.
-pub fn run_in_background(commands: Vec<Command>, log_path: &str) -> Outcome<BackgroundJob> {
-    let log_path = root().join(log_path);
-    let folder = log_path.parent().map_or(Ok(()), fs::create_dir_all);
-    let file = folder.and_then(|()| File::create(&log_path));
-    let file = file.map_err(|error| format!("{}: {error}", log_path.display()))?;
-    let ended = thread::spawn(move || {
-        let fails = |mut command: Command| run_logging_to(&file, &mut command).err();
-        let failed: Vec<String> = commands.into_iter().filter_map(fails).collect();
-        if failed.is_empty() { Ok(()) } else { Err(failed.join("\n       ")) }
-    });
-    Ok(BackgroundJob { thread: ended, log_path })
-}
-
-fn run_logging_to(file: &File, command: &mut Command) -> Outcome {
-    let name = describe_command(command);
-    let both = file.try_clone().and_then(|out| Ok((out, file.try_clone()?)));
-    let ended = both.and_then(|(out, err)| command.stdin(Stdio::null()).stdout(out).stderr(err).status());
-    match ended.map_err(|error| format!("{name}: {error}"))? {
-        status if status.success() => Ok(()),
-        status => Err(format!("`{name}` failed ({status})")),
-    }
-}
-
-impl BackgroundJob {
-    /// Waits for the job and prints its output.
-    pub fn wait(self) -> Outcome {
-        let ended = self.thread.join();
-        print!("{}", fs::read_to_string(&self.log_path).unwrap_or_default());
-        ended.unwrap_or_else(|_| Err("a background job panicked".into()))
-    }
-}
-
 /// Returns a command's output, or `None` if it is missing or fails.
 pub fn output_of(command: &mut Command) -> Option<String> {
     let output = command.stdin(Stdio::null()).output().ok()?;
@@ -132,7 +91,7 @@ fn search_path() -> OsString {
 }
 
 /// Formats a command for messages.
-fn describe_command(command: &Command) -> String {
+pub(crate) fn describe_command(command: &Command) -> String {
     let program = Path::new(command.get_program());
     let name = program.file_stem().unwrap_or_default().to_string_lossy();
     command.get_args().fold(name.into_owned(), |line, word| line + " " + &word.to_string_lossy())

@@ -14,7 +14,9 @@ use crate::page::copy;
 
 /// Makes the linker emit relocations, which splitting the data needs. wasm-opt's warning about them is harmless: they
 /// are read from the linker's output and not shipped.
-pub const EMIT_RELOCATIONS_FLAG: &str = "-C link-arg=--emit-relocs";
+pub(crate) fn emit_relocations(build: &mut Command) {
+    build.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", "-C link-arg=--emit-relocs");
+}
 
 pub fn post_process(page: &Path, browser: Outcome<Browser>) -> Outcome {
     join_styles(page)?;

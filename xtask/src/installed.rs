@@ -8,7 +8,8 @@ use std::process::Command;
 use crate::Outcome;
 use crate::browser::Browser;
 use crate::command::{cargo, command, executable_name, output_of, root, run};
-use crate::{journeys, npm, page, release, sources, tools};
+use crate::tools::Profile;
+use crate::{finish, journeys, npm, page, release, sources, tools};
 
 /// The build folder for test installations. It is inside `target/`, so `cargo clean` removes it. It must not be `target/`
 /// itself: cargo takes its git checkout and our sources for one package, and would mix up what it built from them.
@@ -117,11 +118,16 @@ pub fn test_from_crate(browser: &Browser, page: &str) -> Outcome {
 }
 
 /// Checks that Trunk builds a page that opens, from `Trunk.toml`.
-pub fn test_trunk(browser: &Browser) -> Outcome {
+pub fn test_trunk(browser: &Browser, profile: Profile) -> Outcome {
     tools::set_up()?;
     let mut trunk = command("trunk");
     trunk.env("TRUNK_SKIP_VERSION_CHECK", "true").env_remove("NO_COLOR"); // trunk 0.21 refuses NO_COLOR=1
-    run(trunk.args(["build", "--dist", TRUNK_FOLDER]))?;
+    trunk.args(["build", "--dist", TRUNK_FOLDER]);
+    if profile == Profile::Release {
+        // With the flags of our own release build, cargo has nothing to compile again.
+        finish::emit_relocations(trunk.arg("--release"));
+    }
+    run(&mut trunk)?;
     run(journeys::in_chromium(browser, TRUNK_FOLDER)?.arg("the_remaining_code_loads_when_idle"))
 }
 

@@ -33,14 +33,14 @@ const NOT_IN_FIREFOX: [&str; 15] = [
     "stage::no_text",
 ];
 
-/// The journeys that every test run repeats in Firefox: those that depend most on the browser.
-pub(crate) const ALWAYS_IN_FIREFOX: [&str; 7] =
+/// The journeys that `cargo xtask test --all` repeats in Firefox: those that depend most on the browser.
+pub(crate) const MAIN_IN_FIREFOX: [&str; 7] =
     ["free_play::", "release_build::", "embed::", "files::", "notes::", "keyboard::", "gestures::"];
 
-/// The journeys that also run in WebKit.
-const IN_WEBKIT: &str = "free_play::";
+/// The short journey that always runs in Firefox and WebKit too.
+pub(crate) const IN_EVERY_BROWSER: &str = "free_play::";
 
-/// Creates the command for the journeys. They run in sequence, because parallel browsers cause timeouts.
+/// Creates the command for the journeys. They run in sequence, because they may share one browser.
 fn on_page(page: &str) -> Command {
     let mut cargo = tools::cargo_for_own_tools("test");
     cargo.args(["--test", "journeys", "--", "--test-threads", "1"]).env("RAFTARIUM_PAGE", root().join(page));
@@ -63,7 +63,7 @@ pub fn in_firefox(names: &[&str]) -> Outcome<Command> {
 /// gets a virtual display.
 pub fn in_webkit(driver: &Path) -> Command {
     let mut journeys = on_page(RELEASE_FOLDER);
-    journeys.arg(IN_WEBKIT).env("WEBKITDRIVER", driver).env("GDK_BACKEND", "x11");
+    journeys.arg(IN_EVERY_BROWSER).env("WEBKITDRIVER", driver).env("GDK_BACKEND", "x11");
     let mut display = command("xvfb-run");
     display.args(["--auto-servernum", "--server-args=-screen 0 1600x1200x24"]);
     wrap(display, &journeys)

@@ -4,7 +4,8 @@
 //! or shell scripts.
 //!
 //! Read on in this order: [`pins`] says which versions, [`tools`] gets them, [`page`] builds and
-//! serves with the program in `xtask/page`, [`finish`] makes it smaller, [`browser`] finds Chromium, [`test`] and [`long_runs`] test, [`journeys`] drives the page, [`cases`] runs scripts by the folder,
+//! serves with the program in `xtask/page`, [`finish`] makes it smaller, [`browser`] finds Chromium, [`test`] and [`long_runs`] test,
+//! [`sections`] runs the tests as [`job`]s and counts them in a [`tally`], [`journeys`] drives the page, [`cases`] runs scripts by the folder,
 //! [`histories`] judges recorded histories, [`installed`] packs and installs the command line, [`npm`] the library, [`bench`] measures,
 //! [`release`] has the workflows' steps, [`released`] checks against earlier releases, and [`sources`] copies files for that and for packing.
 
@@ -15,6 +16,7 @@ mod command;
 mod finish;
 mod histories;
 mod installed;
+mod job;
 mod journeys;
 mod long_runs;
 mod npm;
@@ -22,12 +24,15 @@ mod page;
 mod pins;
 mod release;
 mod released;
+mod sections;
 mod sources;
+mod tally;
 mod test;
 mod tools;
 
 use std::process::ExitCode;
 
+use browser::Browser;
 use command::root;
 use tools::Profile;
 
@@ -39,10 +44,12 @@ cargo xtask serve [--release] [--port N] [--open]   set up what is missing, buil
 cargo xtask build [--release]                       set up what is missing, build the page into dist/
 cargo xtask build --release --dist FOLDER           the same, into another folder
 cargo xtask test                                    the native tests, which need only Rust
-cargo xtask test --browser [--no-native]            also the WebAssembly tests, the npm package and the journeys, in Chromium, Firefox and WebKit
-cargo xtask test --trunk [--no-native]              also the page built by Trunk
-cargo xtask test --all [--no-native]                also the installations and a rehearsed release
+cargo xtask test --browser [--no-native]            also the lints of JavaScript and CSS, all journeys in Chromium, and one in Firefox and WebKit
+cargo xtask test --trunk [--no-native]              also the release page built by Trunk
+cargo xtask test --all [--no-native]                also the WebAssembly tests, the npm package, more in Firefox, the installations and a rehearsed release
 cargo xtask long-runs                               the random runs and searches of the native tests at their full size, optimised
+cargo xtask long-runs --part                        the part of them that checks every change
+cargo xtask wasm                                    the WebAssembly tests, in Chromium
 cargo xtask firefox                                 all journeys that work in Firefox
 cargo xtask screens [--update]                      compare screenshots with tests/screens, or update them
 cargo xtask lessons                                 render the lessons into dist/
@@ -50,14 +57,15 @@ cargo xtask pictures                                update the pictures in the R
 cargo xtask package                                 pack the command line with the page, for `cargo install`
 cargo xtask npm                                     pack the library for JavaScript into target/npm/
 cargo xtask npm --test                              also lint it, install it elsewhere, and test it in Node and Chromium
-cargo xtask installed                               install the library and the command line in the ways that people do
+cargo xtask npm --lint                              only lint the JavaScript and the stylesheets
+cargo xtask installed [library|crate]               install the library and the command line in the ways that people do, or in one
 cargo xtask released                                type-check the integration tests and `ui` paths of earlier releases
 cargo xtask upgrade [library]                       upgrade a running cluster of the latest release: servers, or the npm package
 cargo xtask release pack [TAG]                      check the tag, try an upgrade, and pack crate, page and npm package into target/release-files/
 cargo xtask release program SYSTEM TARGET           add one system's download, unpack it, and try it
 cargo xtask release publish TAG                     publish those files on GitHub
 cargo xtask release site                            build the site into dist/, without the browser if that fails
-cargo xtask trunk                                   install Trunk, and see that it makes a page that opens
+cargo xtask trunk [--release]                       install Trunk, and see that it makes a page that opens
 cargo xtask setup                                   install what plain `trunk serve` needs, Trunk included
 cargo xtask cases FOLDER                            run the scripts below FOLDER, judged by tests/cases.txt
 cargo xtask histories FOLDER                        judge the recorded histories in FOLDER by its verdicts.json
@@ -74,7 +82,7 @@ fn main() -> ExitCode {
     let words: Vec<String> = std::env::args().skip(1).collect();
     let words: Vec<&str> = words.iter().map(String::as_str).collect();
     match run(&words) {
-        Ok(()) => ExitCode::SUCCESS,
+        Ok(status) => status,
         Err(why) => {
             eprintln!("\nxtask: {why}");
             ExitCode::FAILURE
@@ -82,7 +90,16 @@ fn main() -> ExitCode {
     }
 }
 
-fn run(words: &[&str]) -> Outcome {
+fn run(words: &[&str]) -> Outcome<ExitCode> {
+    let has_passed = match words {
+        // The tests report their own failures, so that their total is the last line.
+        ["test", flags @ ..] => test::run_tiers(&test::Tiers::parse(flags)?),
+        _ => run_task(words).map(|()| true)?,
+    };
+    Ok(if has_passed { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}
+
+fn run_task(words: &[&str]) -> Outcome {
     match words {
         [] | ["help" | "--help" | "-h"] => {
             println!("{USAGE}");
@@ -93,8 +110,9 @@ fn run(words: &[&str]) -> Outcome {
         ["build", "--release"] => page::build(Profile::Release),
         ["build", "--release", "--dist", folder] => page::publish_into(&root().join(folder)),
         ["build-for-tests"] => page::build_release(&root().join(journeys::RELEASE_FOLDER), &[]),
-        ["test", flags @ ..] => test::run_tiers(&test::Tiers::parse(flags)?),
         ["long-runs"] => long_runs::test(),
+        ["long-runs", "--part"] => long_runs::test_part(),
+        ["wasm"] => test::test_wasm(&Browser::find_for_tests()?),
         ["firefox"] => journeys::test_in_firefox(),
         ["screens"] => journeys::compare_screenshots(false),
         ["screens", "--update"] => journeys::compare_screenshots(true),
@@ -102,8 +120,13 @@ fn run(words: &[&str]) -> Outcome {
         ["pictures"] => journeys::take_readme_pictures(),
         ["package"] => installed::package().map(drop),
         ["npm"] => npm::pack().map(drop),
-        ["npm", "--test"] => npm::test(&browser::Browser::find_for_tests()?),
+        ["npm", "--test"] => npm::test(&Browser::find_for_tests()?),
+        ["npm", "--lint"] => npm::lint(),
         ["installed"] => test::test_installation(),
+        ["installed", "library"] => installed::test_library(),
+        ["installed", "crate"] => {
+            installed::test_from_crate(&Browser::find_for_tests()?, journeys::RELEASE_FOLDER)
+        }
         ["released"] => released::check_tests(),
         ["upgrade"] => released::test_upgrade(),
         ["upgrade", "library"] => released::test_library_upgrade(),
@@ -112,7 +135,8 @@ fn run(words: &[&str]) -> Outcome {
         ["release", "program", system, target] => release::build_program(system, target),
         ["release", "publish", tag] => release::publish(tag),
         ["release", "site"] => release::build_site(),
-        ["trunk"] => installed::test_trunk(&browser::Browser::find_for_tests()?),
+        ["trunk"] => installed::test_trunk(&Browser::find_for_tests()?, Profile::Dev),
+        ["trunk", "--release"] => installed::test_trunk(&Browser::find_for_tests()?, Profile::Release),
         ["setup"] => {
             tools::set_up()?;
             tools::print_path_hint();

@@ -74,10 +74,16 @@ fn build_core(folder: &Path) -> Outcome {
     run(shrink.arg(&wasm).arg("--output").arg(&wasm))
 }
 
+/// Lints the package's sources, and the page's scripts and stylesheets.
+pub(crate) fn lint() -> Outcome {
+    install_dependencies("js")?;
+    run(command("npm").args(["run", "--silent", "lint"]).current_dir(root().join("js")))
+}
+
 /// Packs the package, lints its sources, and runs the tests in a project that has installed it.
 pub fn test(browser: &Browser) -> Outcome {
     let packed = pack()?;
-    run(command("npm").args(["run", "--silent", "lint"]).current_dir(root().join("js")))?;
+    lint()?;
     installed::in_empty_folder(|project| {
         install(&packed, project)?;
         for node in nodes() {

@@ -8,8 +8,9 @@ use std::time::SystemTime;
 
 use crate::Outcome;
 use crate::browser::Browser;
-use crate::command::{built_program, cargo, command, replace_process, root, run, run_in_background};
+use crate::command::{built_program, cargo, command, replace_process, root, run};
 use crate::finish;
+use crate::job::Job;
 use crate::pins;
 use crate::tools::{self, Profile};
 
@@ -19,11 +20,25 @@ const PAGE_ARGUMENTS: &str = "--locked --target wasm32-unknown-unknown --bin app
 /// Makes the page's version name its commit.
 pub(crate) const RELEASE_VARIABLES: &[(&str, &str)] = &[("RAFTARIUM_RELEASE", "1")];
 
+/// If this variable is set, the lessons are rendered by the command line of the native tests. That saves compiling a
+/// smaller one.
+pub(crate) const REUSE_COMMAND_LINE: &str = "RAFTARIUM_REUSE_COMMAND_LINE";
+
 const RENDERED_FOLDER: &str = "target/lessons";
 
-/// The folders whose changes make a development build render the lessons again.
-const LESSON_SOURCES: [&str; 4] =
-    ["lessons", "crates/course/src/lesson", "src/cli/lesson", "crates/sim/src/words/languages"];
+/// A file that is as old as the start of the last successful rendering. So a source that changed meanwhile is newer.
+const RENDERED_STAMP: &str = "target/lessons.stamp";
+
+/// The folders and files whose changes make a development build render the lessons again.
+const LESSON_SOURCES: [&str; 7] = [
+    "lessons",
+    "crates/course/src/lesson",
+    "src/cli/lesson",
+    "crates/sim/src/words/languages",
+    "styles/fonts.css",
+    "styles/plain.css",
+    "styles/tokens.css",
+];
 
 /// The options of `cargo xtask serve`.
 pub struct ServeOptions {
@@ -84,13 +99,20 @@ pub fn render_lessons() -> Outcome {
 
 fn render_lessons_into(page: &Path, working: bool) -> Outcome {
     let rendered = root().join(RENDERED_FOLDER);
-    let changed = LESSON_SOURCES.map(|folder| latest_change(&root().join(folder)));
-    if !working || changed.iter().max() >= Some(&latest_change(&rendered)) {
+    let stamp = root().join(RENDERED_STAMP);
+    let changed = LESSON_SOURCES.map(|source| latest_change(&root().join(source)));
+    if !working || !rendered.is_dir() || changed.iter().max() >= Some(&latest_change(&stamp)) {
+        let start = SystemTime::now();
         println!("xtask: Rendering the lessons (about a minute the first time, on two cores)");
+        let _ = fs::remove_file(&stamp);
         let _ = fs::remove_dir_all(&rendered);
-        let mut render = cargo(&["run", "--locked", "--quiet", "--profile", "unoptimised"]);
-        render.args(["--no-default-features", "--features", "cli"]);
+        let mut render = cargo(&["run", "--locked", "--quiet"]);
+        if env::var_os(REUSE_COMMAND_LINE).is_none() {
+            render.args(["--profile", "unoptimised", "--no-default-features", "--features", "cli"]);
+        }
         run(render.args(["--", "lesson", "build", "lessons"]).arg(&rendered))?;
+        let stamped = fs::File::create(&stamp).and_then(|file| file.set_modified(start));
+        stamped.map_err(|error| format!("{RENDERED_STAMP}: {error}"))?;
     }
     copy(&rendered, &page.join("lessons"))
 }
@@ -155,7 +177,7 @@ pub(crate) fn build_release_with(
     let mut make = page_command(&[]);
     if browser.is_ok() {
         make = command(built_program("page"));
-        make.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", finish::EMIT_RELOCATIONS_FLAG);
+        finish::emit_relocations(&mut make);
     }
     make.args(["make", "--release", "--to"]).arg(folder).envs(variables.iter().copied());
     run(add_wasm_opt_argument(&mut make)?)?;
@@ -184,10 +206,10 @@ fn compile_page_and_builder() -> Outcome {
     let jobs = std::thread::available_parallelism().map_or(1, |cores| cores.get().div_ceil(2));
     let mut builder = cargo(&["build", "--locked", "--quiet", "--package", "page", "--jobs"]);
     builder.arg(jobs.to_string());
-    let builder = run_in_background(vec![builder], "target/builder.log")?;
+    let builder = Job::start(vec![builder], "target/builder.log")?;
     // The builder reports errors in the page, and then waits for a change.
     let _ = run(cargo(&["build"]).args(PAGE_ARGUMENTS.split(' ')));
-    builder.wait()
+    builder.watch().outcome()
 }
 
 /// Passes the path of wasm-opt, if it is available.
@@ -207,6 +229,8 @@ fn page_command(arguments: &[&str]) -> Command {
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeSet;
+
     use super::*;
 
     /// Cargo builds a profile in a folder of its name, which would then be published with the lessons.
@@ -218,6 +242,14 @@ mod tests {
 
     #[test]
     fn all_sources_of_the_lessons_exist() {
-        assert_eq!(LESSON_SOURCES.iter().find(|folder| !root().join(folder).is_dir()), None);
+        assert_eq!(LESSON_SOURCES.iter().find(|source| !root().join(source).exists()), None);
+    }
+
+    #[test]
+    fn the_stylesheets_of_the_plain_lessons_are_among_their_sources() {
+        let code = fs::read_to_string(root().join("src/cli/lesson/page.rs")).unwrap();
+        let included = code.split('"').filter_map(|text| text.strip_prefix("../../../"));
+        let listed = LESSON_SOURCES.into_iter().filter(|source| source.starts_with("styles/"));
+        assert_eq!(BTreeSet::from_iter(included), BTreeSet::from_iter(listed));
     }
 }

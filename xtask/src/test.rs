@@ -1,20 +1,19 @@
-//! Runs the tiers of `cargo xtask test` in sections, continuing after a failed one.
+//! The tiers of `cargo xtask test`, and the sections of each.
 
 use std::fs;
 use std::process::Command;
-use std::time::Instant;
 
 use crate::Outcome;
 use crate::browser::{self, Browser};
-use crate::command::{BackgroundJob, built_program, cargo, command, find, root, run, run_in_background};
+use crate::command::{built_program, cargo, command, find, root, run};
 use crate::journeys::{self, AXE, RELEASE_FOLDER};
-use crate::{installed, npm, page, tools};
+use crate::sections::Sections;
+use crate::{installed, page, tools};
 
-/// The seeds for `raftarium fuzz` in every test run.
-const FUZZ_SEEDS: &str = "0..20";
-
-/// The journeys that a second Chromium runs after Firefox, with axe's, so that both finish at about the same time.
-const IN_BACKGROUND: [&str; 5] = ["classroom::", "deployment::", "hostile::", "screens::", "stage::"];
+/// The journeys of the second and the third Chromium. The first runs all others, and all three take about equally long.
+const IN_SECOND: [&str; 7] =
+    [AXE, "classroom::", "first_visit::", "hostile::", "ring::", "screens::", "stage::"];
+const IN_THIRD: [&str; 4] = ["deployment::", "frame::", "touch::", "what_if::"];
 
 /// The tiers to run.
 #[derive(Debug, PartialEq, Eq)]
@@ -22,14 +21,14 @@ pub struct Tiers {
     native: bool,
     browser: bool,
     trunk: bool,
-    installations: bool,
+    all: bool,
 }
 
 impl Tiers {
     pub fn parse(flags: &[&str]) -> Outcome<Tiers> {
         let has = |flag| flags.contains(&flag);
-        let (installations, native) = (has("--all"), !has("--no-native"));
-        let trunk = installations || has("--trunk");
+        let (all, native) = (has("--all"), !has("--no-native"));
+        let trunk = all || has("--trunk");
         let browser = trunk || has("--browser");
         let is_known =
             |flag: &&str| ["--browser", "--no-browser", "--trunk", "--all", "--no-native"].contains(flag);
@@ -39,7 +38,7 @@ impl Tiers {
                 "test takes --browser, --trunk or --all, and with these --no-native; not `{flags}`"
             ));
         }
-        Ok(Tiers { native, browser, trunk, installations })
+        Ok(Tiers { native, browser, trunk, all })
     }
 
     /// Names the tiers that don't run, each with the command that runs it.
@@ -48,10 +47,14 @@ impl Tiers {
             (self.native, "the native tests: `cargo xtask test`"),
             (
                 self.browser,
-                "the WebAssembly tests, the npm package, the journeys and the page builder's tests: `cargo xtask test --browser`",
+                "the journeys, the lints of JavaScript and CSS, and the page builder's tests: `cargo xtask test --browser`",
             ),
             (self.trunk, "building with Trunk: `cargo xtask test --trunk`"),
-            (self.installations, "installing with cargo, and a rehearsed release: `cargo xtask test --all`"),
+            (
+                self.all,
+                "the WebAssembly tests, the npm package, the main journeys in Firefox, the development page, installing \
+                 with cargo, and a rehearsed release: `cargo xtask test --all`",
+            ),
             (false, "the random runs and searches at their full size: `cargo xtask long-runs`"),
             (
                 false,
@@ -63,43 +66,53 @@ impl Tiers {
     }
 }
 
-pub fn run_tiers(tiers: &Tiers) -> Outcome {
-    let browser = tiers.browser.then(Browser::find_for_tests).transpose();
-    let browser = browser.map_err(|why| format!("{why}. Plain `cargo xtask test` needs no browser"))?;
-    let mut sections = Sections { left_out: tiers.left_out(), ..Sections::default() };
-    if tiers.native {
-        test_natively(&mut sections);
-    }
-    if let Some(browser) = &browser {
-        test_in_browsers(&mut sections, browser, tiers)?;
+/// Runs the tiers and prints the summary, which is the last output. Returns whether everything passed.
+pub fn run_tiers(tiers: &Tiers) -> bool {
+    let mut sections = Sections::new(tiers.left_out());
+    if let Err(why) = run_sections(&mut sections, tiers) {
+        sections.fail(why);
     }
     sections.print_summary()
 }
 
-fn test_natively(sections: &mut Sections) {
-    sections.run_section("Compiling the library and its integration tests", || {
-        run(&mut cargo(&["test", "--locked", "--bins", "--examples", "--test", "*", "--no-run"]))
-    });
-    // Real servers mostly wait, and compiling the unit tests leaves a core idle for a while. So all three run at once.
-    let servers =
-        run_in_background(vec![cargo(&["test", "--locked", "--test", "servers"])], "target/servers.log");
-    let others = integration_commands().and_then(|commands| run_in_background(commands, "target/others.log"));
-    sections.run_section("xtask", || run(&mut cargo(&["test", "--locked", "--package", "xtask"])));
-    sections.run_section("Unit tests: core, store, simulator, script, the interface's logic", || {
-        run(&mut cargo(&["unit", "--locked", "--no-fail-fast"]))
-    });
-    sections
-        .run_section("Beside them: scripts, properties, the command line, random worlds", || others?.wait());
-    sections.run_section("Beside them: real servers and the kill tests", || servers?.wait());
+fn run_sections(sections: &mut Sections, tiers: &Tiers) -> Outcome {
+    let browser = tiers.browser.then(Browser::find_for_tests).transpose();
+    let browser = browser.map_err(|why| format!("{why}. Plain `cargo xtask test` needs no browser"))?;
+    if tiers.native {
+        test_natively(sections)?;
+    }
+    match &browser {
+        Some(browser) => test_in_browsers(sections, browser, tiers),
+        None => Ok(()),
+    }
 }
 
-/// Creates the commands for the integration tests without real servers, the example, the doctests and the fuzzer.
+fn test_natively(sections: &mut Sections) -> Outcome {
+    let compile = cargo(&["test", "--locked", "--bins", "--examples", "--test", "*", "--no-run"]);
+    if !sections.run("Compiling the library and its integration tests", vec![compile]) {
+        sections.leave_out("all native tests, because they don't compile");
+        return Ok(());
+    }
+    // Real servers mostly wait, and compiling the unit tests leaves a core idle for a while. So all three run at once.
+    let others = sections.start("Scripts, properties, the command line, doctests", integration_commands()?);
+    let servers = sections
+        .start("Real servers and the kill tests", vec![cargo(&["test", "--locked", "--test", "servers"])]);
+    sections.run("xtask", vec![cargo(&["test", "--locked", "--package", "xtask"])]);
+    sections.run(
+        "Unit tests: core, store, simulator, script, the interface's logic",
+        vec![cargo(&["unit", "--locked", "--no-fail-fast"])],
+    );
+    sections.finish(others);
+    sections.finish(servers);
+    Ok(())
+}
+
+/// Creates the commands for the integration tests without real servers, the example and the doctests.
 fn integration_commands() -> Outcome<Vec<Command>> {
     let mut tests = cargo(&["test", "--locked", "--no-fail-fast", "--bins", "--examples"]);
     tests.args(other_integration_tests()?.iter().flat_map(|name| ["--test", name]));
     tests.args(["--test", "examples"]); // of the core's crate
-    let fuzz = cargo(&["run", "--locked", "--", "fuzz", "--seeds", FUZZ_SEEDS]);
-    Ok(vec![tests, cargo(&["test", "--locked", "--doc"]), fuzz])
+    Ok(vec![tests, cargo(&["test", "--locked", "--no-fail-fast", "--doc"])])
 }
 
 /// Returns the names of the test programs in `tests/`, as cargo finds them, except `servers`.
@@ -115,79 +128,106 @@ fn other_integration_tests() -> Outcome<Vec<String>> {
 fn test_in_browsers(sections: &mut Sections, browser: &Browser, tiers: &Tiers) -> Outcome {
     tools::add_target()?;
     let is_optimized = tools::add_wasm_opt()?.is_some();
-    sections.run_section("The page builder and the other tools", || {
-        tools::build_own_tools()?;
-        run(tools::cargo_for_own_tools("test").args(["--lib", "--bins"]))?;
-        run(tools::cargo_for_own_tools("test").args(["--test", "journeys", "--no-run"]))
-    });
+    sections.run("The page builder and the other tools", tools::build_and_test_own_tools());
+
     // The linker and wasm-opt use one core, so other sections run meanwhile.
-    let page = start_release_build();
-    sections.run_section("Chromium: the WebAssembly build", || run(&mut web_tests(browser)?));
-    if tiers.trunk {
-        sections.run_section("The page, built by Trunk", || installed::test_trunk(browser));
+    let _ = fs::remove_dir_all(root().join(RELEASE_FOLDER));
+    let mut build = xtask(&["build-for-tests"]);
+    if !tiers.all {
+        build.env(page::REUSE_COMMAND_LINE, "1");
     }
-    if tiers.installations {
-        sections.run_section("The library for Rust, in a project of its own", installed::test_library);
-    }
-    sections.run_section("The release page, built in the background", || page?.wait());
-    match find("npm") {
-        Some(_) => {
-            sections.run_section("The npm package: lints, Node, bundlers, examples", || npm::test(browser))
+    let page = sections.start("Building the release page", vec![build]);
+    match (find("npm"), tiers.all) {
+        (None, _) => {
+            sections.leave_out("the lints of JavaScript and CSS, and the npm package, which need npm")
         }
-        None => sections.left_out.push("the npm package, which needs npm on the path"),
+        (Some(_), false) => {
+            _ = sections.run("The lints of JavaScript and CSS", vec![xtask(&["npm", "--lint"])])
+        }
+        (Some(_), true) => {
+            sections.run("The npm package: lints, Node, bundlers, examples", vec![xtask(&["npm", "--test"])]);
+        }
     }
-    test_journeys(sections, browser, is_optimized)?;
-    if tiers.installations {
-        sections.run_section("A release, rehearsed: installed from the packed crate", || {
-            installed::test_from_crate(browser, RELEASE_FOLDER)
-        });
+    if tiers.all {
+        sections.run("Chromium: the WebAssembly build", vec![xtask(&["wasm"])]);
+        sections.run("The development page, built by Trunk", vec![xtask(&["trunk"])]);
+        sections.run("The library for Rust, in a project of its own", vec![xtask(&["installed", "library"])]);
+    }
+    if !sections.finish(page) {
+        sections.leave_out("everything that needs the release page, which couldn't be built");
+        return Ok(());
+    }
+
+    test_journeys(sections, browser, tiers, is_optimized)?;
+    if tiers.all {
+        sections.run(
+            "A release, rehearsed: installed from the packed crate",
+            vec![xtask(&["installed", "crate"])],
+        );
     }
     Ok(())
 }
 
-/// Deletes the previous page, and starts the release build in the background.
-fn start_release_build() -> Outcome<BackgroundJob> {
-    let _ = fs::remove_dir_all(root().join(RELEASE_FOLDER));
-    let mut build = command(built_program("xtask"));
-    build.arg("build-for-tests");
-    run_in_background(vec![build], "target/given.log")
+/// Creates a command for another task of this program. As a process of its own, the task's output can be counted.
+fn xtask(arguments: &[&str]) -> Command {
+    let mut xtask = command(built_program("xtask"));
+    xtask.args(arguments);
+    xtask
 }
 
-/// Runs the journeys on the release page, with its security policy, parts and service worker. A browser is idle much of
-/// the time, so two run in parallel.
-fn test_journeys(sections: &mut Sections, browser: &Browser, is_optimized: bool) -> Outcome {
-    let mut chromium = journeys::in_chromium(browser, RELEASE_FOLDER)?;
-    let mut beside = Vec::new();
-    match browser::has_firefox() {
-        true => beside.push(journeys::in_firefox(&journeys::ALWAYS_IN_FIREFOX)?),
-        false => sections.left_out.push("the journeys in Firefox, which is not on the path"),
-    }
-    match browser::find_webkit_driver() {
-        Some(driver) => beside.push(journeys::in_webkit(&driver)),
-        None => sections
-            .left_out
-            .push("free play in WebKit, which needs Debian's webkit2gtk-driver, xvfb and xauth"),
+/// Runs the journeys on the release page, with its security policy, parts and service worker. A journey often waits for
+/// the simulated time to pass, so several browsers run in parallel.
+fn test_journeys(sections: &mut Sections, browser: &Browser, tiers: &Tiers, is_optimized: bool) -> Outcome {
+    let mut first = journeys::in_chromium(browser, RELEASE_FOLDER)?;
+    journeys::skip(journeys::skip(&mut first, &IN_SECOND), &IN_THIRD);
+    if !is_optimized {
+        sections.leave_out("the size limits, which need wasm-opt");
+        journeys::skip(&mut first, &["bytes"]);
     }
     let mut second = journeys::in_chromium(browser, RELEASE_FOLDER)?;
+    second.args(IN_SECOND);
     match tools::install_axe()? {
-        Some(axe) => _ = second.arg(AXE).env("RAFTARIUM_AXE", axe),
-        None => sections.left_out.push("axe, which needs npm on the path"),
+        Some(axe) => _ = second.env("RAFTARIUM_AXE", axe),
+        None => {
+            sections.leave_out("axe, which needs npm on the path");
+            journeys::skip(&mut second, &[AXE]);
+        }
     }
-    beside.push(journeys::in_one_browser(second.args(IN_BACKGROUND)));
-    journeys::skip(journeys::skip(&mut chromium, &IN_BACKGROUND), &[AXE]);
-    if !is_optimized {
-        sections.left_out.push("the size limits, which need wasm-opt");
-        journeys::skip(&mut chromium, &["bytes"]);
+    let mut third = journeys::in_chromium(browser, RELEASE_FOLDER)?;
+    third.args(IN_THIRD);
+    let others = other_browser_commands(sections, tiers)?;
+
+    let second = sections.start("A second Chromium: journeys", vec![journeys::in_one_browser(&second)]);
+    let third = sections.start("A third Chromium: journeys", vec![journeys::in_one_browser(&third)]);
+    let others = (!others.is_empty()).then(|| sections.start("Firefox and WebKit: journeys", others));
+    sections.run("Chromium: journeys on the release page", vec![journeys::in_one_browser(&first)]);
+    if tiers.trunk {
+        let mut trunk = xtask(&["trunk", "--release"]);
+        trunk.env(page::REUSE_COMMAND_LINE, "1");
+        sections.run("The release page, built by Trunk", vec![trunk]);
     }
-    let beside = run_in_background(beside, "target/beside.log");
-    sections.run_section("Chromium: journeys on the release page", || {
-        run(&mut journeys::in_one_browser(&chromium))
-    });
-    sections.run_section(
-        "Beside them: the main ones in Firefox, free play in WebKit, then a second Chromium",
-        || beside?.wait(),
-    );
+    for started in [others, Some(second), Some(third)].into_iter().flatten() {
+        sections.finish(started);
+    }
     Ok(())
+}
+
+/// Creates the commands for the journeys in Firefox and WebKit, as far as these browsers are installed.
+fn other_browser_commands(sections: &mut Sections, tiers: &Tiers) -> Outcome<Vec<Command>> {
+    let mut commands = Vec::new();
+    let in_firefox: &[&str] =
+        if tiers.all { &journeys::MAIN_IN_FIREFOX } else { &[journeys::IN_EVERY_BROWSER] };
+    match browser::has_firefox() {
+        true => commands.push(journeys::in_firefox(in_firefox)?),
+        false => sections.leave_out("the journeys in Firefox, which is not on the path"),
+    }
+    match browser::find_webkit_driver() {
+        Some(driver) => commands.push(journeys::in_webkit(&driver)),
+        None => {
+            sections.leave_out("free play in WebKit, which needs Debian's webkit2gtk-driver, xvfb and xauth")
+        }
+    }
+    Ok(commands)
 }
 
 /// Tests installing the command line, with the last release page.
@@ -201,53 +241,21 @@ pub fn test_installation() -> Outcome {
     installed::test_from_git(&browser, RELEASE_FOLDER)
 }
 
-/// Creates the command for the WebAssembly tests. It omits `--quiet`, which the runner rejects.
-fn web_tests(browser: &Browser) -> Outcome<Command> {
+/// Runs the WebAssembly tests in Chromium. The command omits `--quiet`, which the runner rejects.
+pub(crate) fn test_wasm(browser: &Browser) -> Outcome {
+    tools::add_target()?;
+    tools::build_own_tools()?;
     let mut cargo = cargo(&["test", "--locked", "--target", "wasm32-unknown-unknown"]);
     cargo.args(["--no-default-features", "--features", "app", "--test", "web"]);
-    // Trunk and Clippy use this profile too, so its dependencies are compiled once.
+    // Trunk uses this profile too, so its dependencies are compiled once.
     cargo.args(["--profile", "page"]);
     // The runner of `.cargo/config.toml` would compile its dependencies again.
     let runner = built_program("runner");
     let runner = runner.strip_prefix(root()).unwrap_or(&runner);
     cargo.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", runner);
     cargo.env("WASM_BINDGEN_TEST_TIMEOUT", "600"); // seconds; it only ends tests that hang
-    browser.configure(&mut cargo).map(|()| cargo)
-}
-
-/// The sections run so far, and their failures.
-#[derive(Default)]
-struct Sections {
-    passed: usize,
-    times: Vec<String>,
-    failed: Vec<String>,
-    left_out: Vec<&'static str>,
-}
-
-impl Sections {
-    fn run_section(&mut self, title: &str, section: impl FnOnce() -> Outcome) {
-        println!("\n== {title}");
-        let start = Instant::now();
-        let outcome = section();
-        self.times.push(format!("{:5} s  {title}", start.elapsed().as_secs()));
-        match outcome {
-            Ok(()) => self.passed += 1,
-            Err(why) => {
-                eprintln!("xtask: {why}");
-                self.failed.push(format!("{title}: {why}"));
-            }
-        }
-    }
-
-    fn print_summary(self) -> Outcome {
-        println!("\n== All sections\n{}", self.times.join("\n"));
-        println!("sections: {} passed, {} failed", self.passed, self.failed.len());
-        println!("\n== Left out\n{}", self.left_out.join("\n"));
-        match self.failed.is_empty() {
-            true => Ok(()),
-            false => Err(self.failed.join("\n       ")),
-        }
-    }
+    browser.configure(&mut cargo)?;
+    run(&mut cargo)
 }
 
 #[cfg(test)]
@@ -280,9 +288,20 @@ mod tests {
         assert!(lines(".ci/run").contains(&command.unwrap()));
     }
 
+    #[test]
+    fn what_a_change_leaves_out_runs_weekly_and_before_a_release() {
+        let read =
+            |name: &str| fs::read_to_string(root().join(format!(".github/workflows/{name}.yml"))).unwrap();
+        assert!(read("check").contains("run: .ci/run ${{ inputs.all && '--all' || '' }}"));
+        for name in ["weekly", "release"] {
+            assert!(read(name).contains("check.yml\n    with:\n      all: true"), "{name}");
+        }
+    }
+
     /// Returns a line for each package in the output of `cargo tree`, with its features.
     fn list_packages(arguments: &[&str]) -> String {
-        let mut tree = cargo(&["tree", "--locked", "--prefix=none", "--no-dedupe", "--format={p} {f}"]);
+        let mut tree =
+            cargo(&["tree", "--locked", "--color=never", "--prefix=none", "--no-dedupe", "--format={p} {f}"]);
         output_of(tree.args(arguments)).unwrap()
     }
 

@@ -55,15 +55,24 @@ fn is_at_least(output: &str, minimum: &str) -> bool {
     output.split_whitespace().any(|word| parse(word) >= parse(minimum))
 }
 
-/// Creates a cargo command for all of our own tools. If each were built alone, cargo would choose other features for
+/// Creates a cargo command for all of our own tools but xtask itself. If each were built alone, cargo would choose other features for
 /// each, and compile the dependencies that they share several times.
 pub fn cargo_for_own_tools(action: &str) -> Command {
-    cargo(&[action, "--locked", "--workspace", "--exclude", "raftarium*"])
+    cargo(&[action, "--locked", "--workspace", "--exclude", "raftarium*", "--exclude", "xtask"])
 }
 
 /// Builds `page`, `split`, `runner`, `bindgen` and the journeys' programs. See [`built_program`].
 pub fn build_own_tools() -> Outcome {
-    run(cargo_for_own_tools("build").args(["--exclude", "xtask"]))
+    run(&mut cargo_for_own_tools("build"))
+}
+
+/// Creates the commands that build our tools, run their unit tests, and compile the journeys.
+pub(crate) fn build_and_test_own_tools() -> Vec<Command> {
+    let mut unit_tests = cargo_for_own_tools("test");
+    unit_tests.args(["--no-fail-fast", "--lib", "--bins"]);
+    let mut journeys = cargo_for_own_tools("test");
+    journeys.args(["--test", "journeys", "--no-run"]);
+    vec![cargo_for_own_tools("build"), unit_tests, journeys]
 }
 
 /// Builds only the programs that make, split and picture a release page.
