@@ -175,7 +175,8 @@ if (typeof WebAssembly === 'undefined') {
     document.getElementById('fonts').media = 'all';
   };
   const isCached = isKept();
-  if (isCached) loadFonts(); // They are cached, so they delay nothing.
+  // Cached fonts delay nothing.
+  if (isCached) loadFonts();
   try {
     const isTranslated = await (globalThis.isTranslated = loadLanguage());
     // A query or fragment can open any view, so it needs all styles.

@@ -33,7 +33,8 @@
       failure.hidden = true;
       reload();
     } else if (failure.hidden && document.readyState !== 'complete') {
-      setTimeout(look, 200); // The network may only be slow.
+      // The network may only be slow.
+      setTimeout(look, 200);
     } else {
       failure.hidden = false;
     }

@@ -4,8 +4,9 @@ const serviceWorker = (() => {
   try {
     return navigator.serviceWorker;
   } catch {
+    // A sandboxed frame may not ask.
     return undefined;
-  } // in a sandboxed frame
+  }
 })();
 
 if (serviceWorker) {
@@ -30,7 +31,8 @@ if (serviceWorker) {
       await serviceWorker.register(new URL('sw.js', document.baseURI));
       await checkForUpdate();
     } catch (error) {
-      console.warn(error); // it works without
+      // The page works without an offline copy.
+      console.warn(error);
     }
   });
 }

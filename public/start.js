@@ -102,7 +102,8 @@ export async function start(js, wasm, later) {
   const compile = (part) =>
     (pending[part] ??= download(later[part - 1], { read: compileResponse }).then((module) => (modules[part] = module)));
   const join = (part) => {
-    const first = { ...app.initSync() }; // the exports of the running instance
+    // The exports of the running instance.
+    const first = { ...app.initSync() };
     const here = first[`here${part}`];
     if (here.value) return;
     if (part > 1) join(part - 1);
@@ -119,7 +120,8 @@ export async function start(js, wasm, later) {
   // Load all parts first in a worker, for a link or a translation (which need most of them), and with a service worker
   // (which synchronous requests bypass).
   const needsAll = typeof document === 'undefined' || location.hash || globalThis.language || isKept();
-  const first = needsAll ? parts : parts.slice(0, location.search ? 1 : 0); // an embedded page needs the second part
+  // An embedded page needs the second part.
+  const first = needsAll ? parts : parts.slice(0, location.search ? 1 : 0);
   const [module] = await Promise.all([download(wasm, { read: compileResponse }), ...first.map(compile)]);
   // The network is idle now, so start on the next part. Its loader reports a failure.
   if (later.length) compile(1).catch(() => {});
