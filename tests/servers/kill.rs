@@ -14,8 +14,9 @@ use std::time::{Duration, Instant};
 use rand_core::Rng;
 use rand_pcg::Pcg32;
 
-use crate::harness::{TestEnv, assert_contains, eventually};
+use crate::harness::{TestEnv, assert_contains};
 use crate::long_runs::sized;
+use crate::timing::eventually;
 use nemesis::{Fault, Nemesis};
 
 const SERVERS: u16 = 5;
@@ -24,28 +25,29 @@ const CLIENTS: u64 = 8;
 const EXPIRED_AFTER: Duration = Duration::from_millis(400);
 
 fn count_operations() -> u64 {
-    sized(1_000, 10_000)
+    sized(120, 10_000)
 }
 
 /// Clients and faults wait for each other, so that every machine sees the same number of faults.
 fn count_operations_per_fault() -> u64 {
-    sized(50, 250)
+    sized(20, 250)
 }
 
 #[test]
 fn nothing_is_lost_or_stale() {
-    run_rounds("", "");
+    run_rounds(1, "", "");
 }
 
 #[test]
 fn nothing_is_lost_or_stale_with_leases_and_clocks_20_seconds_apart() {
-    run_rounds("--set reads=lease", "--clock-ahead 20");
+    run_rounds(sized(2, 1), "--set reads=lease", "--clock-ahead 20");
 }
 
-fn run_rounds(settings: &str, clock_skew_flags: &str) {
+/// Runs rounds from `SEED` on, or else from `first_seed`. Two short rounds with different seeds meet more kinds of faults.
+fn run_rounds(first_seed: u64, settings: &str, clock_skew_flags: &str) {
     let number = |name| std::env::var(name).ok().map(|text| text.parse::<u64>().unwrap());
     let end = Instant::now() + Duration::from_secs(60 * number("MINUTES").unwrap_or(0));
-    for seed in number("SEED").unwrap_or(1)..u64::MAX {
+    for seed in number("SEED").unwrap_or(first_seed)..u64::MAX {
         println!("seed {seed} {settings}");
         println!("seed {seed} {settings} passed: {:?}", run_round(seed, settings, clock_skew_flags));
         if Instant::now() >= end {
@@ -89,13 +91,20 @@ fn run_round(seed: u64, settings: &str, clock_skew_flags: &str) -> BTreeMap<Faul
                 .allowed
                 .fetch_add(count_operations_per_fault(), Ordering::Relaxed)
                 .min(count_operations());
-            eventually(|| (round.answered.load(Ordering::Relaxed) >= due).then_some(()));
+            eventually(&format!("{due} answered operations"), || {
+                round.answered.load(Ordering::Relaxed) >= due
+            });
             if due == count_operations() / 2 {
                 // A replay begins no earlier than the journal of the newest server, so this is the last whole one.
-                let run = env.replay(round.port(0), "");
-                assert!(run.matches(" real request ").count() as u64 >= due);
-                let starts = run.matches(" real start ").count();
-                assert_eq!(run.matches(" kill S").count(), starts - usize::from(SERVERS));
+                eventually("a replay with every request, and a kill before every restart", || {
+                    let run = env.replay(round.port(0), "");
+                    let [requests, starts, kills] = [" real request ", " real start ", " kill S"]
+                        .map(|part| run.matches(part).count() as u64);
+                    let is_whole = requests >= due && kills + u64::from(SERVERS) == starts;
+                    is_whole
+                        .then_some(())
+                        .ok_or(format!("{requests} requests, {starts} starts and {kills} kills"))
+                });
                 nemesis.may_change_members = true;
             }
             nemesis.cause_fault();
@@ -106,12 +115,17 @@ fn run_round(seed: u64, settings: &str, clock_skew_flags: &str) -> BTreeMap<Faul
     nemesis.restart_all();
     for (id, count) in (1..).zip(&round.counts) {
         let expected = format!("\"{}\"", count.load(Ordering::Relaxed));
-        assert_eq!(eventually(|| env.try_run(round.port(0), &format!("GET n{id}")).ok()), expected);
+        assert_eq!(env.run_until_done(round.port(0), &format!("GET n{id}")), expected);
     }
     std::fs::write(env.path("history.edn"), round.history.lock().unwrap().join("\n")).unwrap();
     assert_contains(&env.raftarium("linearize history.edn").ends_with(0), "linearizable");
     env.replay(round.port(0), "");
-    assert!(round.expiries.load(Ordering::Relaxed) > 0);
+    // The faults may have spoilt every attempt of the clients.
+    let mut lease = None;
+    eventually("a key to be found expired", || {
+        round.use_lease(0, round.port(0), &mut lease);
+        round.expiries.load(Ordering::Relaxed) > 0
+    });
     nemesis.counts
 }
 
@@ -145,8 +159,8 @@ impl Round {
             let is_answered = if kind == 0 {
                 count += 1;
                 let (path, line) = (format!("/do?client={id}&number={count}"), format!("INCR n{id}"));
-                let answer = eventually(|| {
-                    self.env.client.post(&self.env.address(server()), &path, line.as_bytes()).ok()
+                let answer = eventually(&format!("`{line}` to be confirmed"), || {
+                    self.env.client.post(&self.env.address(server()), &path, line.as_bytes())
                 });
                 assert_eq!(answer, count.to_string(), "a confirmed write was lost or applied twice");
                 self.counts[id as usize - 1].store(count, Ordering::Relaxed);

@@ -10,7 +10,7 @@ use std::time::SystemTime;
 
 use nix::sys::signal::Signal;
 
-use crate::harness::{PROGRAM, Process, TestEnv, assert_contains, is_under_nohup};
+use crate::harness::{PROGRAM, Process, TestEnv, assert_contains, is_under_nohup, with_env};
 
 /// Starts a cluster without `--dir`, after a command for the shell. Its temporary folder is in `tmp`.
 fn cluster(env: &TestEnv, before: &str) -> Process {
@@ -22,38 +22,44 @@ fn cluster(env: &TestEnv, before: &str) -> Process {
 
 #[test]
 fn a_closed_terminal_leaves_nothing_behind() {
-    let env = TestEnv::new();
-    if is_under_nohup() {
-        return eprintln!("skipped, because the tests run under nohup");
-    }
-    let cluster = cluster(&env, "true");
-    assert_eq!(fs::read_dir(env.path("tmp")).unwrap().count(), 1);
-    cluster.signal(Signal::SIGHUP);
-    cluster.ends_with(0);
-    assert_eq!(fs::read_dir(env.path("tmp")).unwrap().count(), 0);
-    assert!(env.get(1, "/status").unwrap_err().is_unreachable());
+    with_env(|env| {
+        if is_under_nohup() {
+            return eprintln!("skipped, because the tests run under nohup");
+        }
+        let cluster = cluster(env, "true");
+        assert_eq!(fs::read_dir(env.path("tmp")).unwrap().count(), 1);
+        cluster.signal(Signal::SIGHUP);
+        cluster.ends_with(0);
+        assert_eq!(fs::read_dir(env.path("tmp")).unwrap().count(), 0);
+        assert!(env.try_get(1, "/status").unwrap_err().is_unreachable());
+    });
 }
 
 #[test]
 fn under_nohup_a_cluster_outlives_its_terminal() {
-    let env = TestEnv::new();
-    let mut cluster = cluster(&env, "trap '' HUP");
-    cluster.signal(Signal::SIGHUP);
-    // The server hands this to the cluster's own process.
-    assert_eq!(env.run(1, "disk S1 1ms"), "OK");
-    assert!(!cluster.has_ended());
+    with_env(|env| {
+        let mut cluster = cluster(env, "trap '' HUP");
+        cluster.signal(Signal::SIGHUP);
+        // The server hands this to the cluster's own process.
+        assert_eq!(env.run(1, "disk S1 1ms"), "OK");
+        assert!(!cluster.has_ended());
+    });
 }
 
 #[cfg(target_os = "linux")]
 #[test]
 fn no_thread_of_a_background_server_is_stopped_for_writing_to_the_terminal() {
-    let env = TestEnv::new();
-    let _cluster = cluster(&env, "true");
-    for thread in fs::read_dir(format!("/proc/{}/task", env.status(1).pid)).unwrap() {
-        let Ok(status) = fs::read_to_string(thread.unwrap().path().join("status")) else { continue };
-        let blocked = status.lines().find_map(|line| line.strip_prefix("SigBlk:")).unwrap();
-        assert_eq!(u128::from_str_radix(blocked.trim(), 16).unwrap() >> (Signal::SIGTTOU as u32 - 1) & 1, 1);
-    }
+    with_env(|env| {
+        let _cluster = cluster(env, "true");
+        for thread in fs::read_dir(format!("/proc/{}/task", env.status(1).pid)).unwrap() {
+            let Ok(status) = fs::read_to_string(thread.unwrap().path().join("status")) else { continue };
+            let blocked = status.lines().find_map(|line| line.strip_prefix("SigBlk:")).unwrap();
+            assert_eq!(
+                u128::from_str_radix(blocked.trim(), 16).unwrap() >> (Signal::SIGTTOU as u32 - 1) & 1,
+                1
+            );
+        }
+    });
 }
 
 /// Returns the time and the contents of each file in a folder.
@@ -67,30 +73,31 @@ fn files(folder: &Path) -> BTreeMap<OsString, (SystemTime, Vec<u8>)> {
 
 #[test]
 fn recover_leaves_its_source_as_it_is_and_reads_a_read_only_one() {
-    let env = TestEnv::new();
-    let (server, old) = (env.serve(1, "--dir old"), env.path("old"));
-    env.run(1, "SET x 1");
-    assert_contains(&env.raftarium("recover old --dir new").ends_with(2), "in use");
-    drop(server);
-    let before = files(&old);
-    assert_contains(&env.raftarium("recover old --dir new").ends_with(0), "1 key");
-    assert_eq!(Vec::from_iter(files(&env.path("new")).into_keys()), ["disk.redb", "disk.wal", "lock"]);
-    for inside in ["old", "old/new", "./old/../old/a/b", "missing/../old"] {
-        assert_contains(&env.raftarium(&format!("recover old --dir {inside}")).ends_with(2), "outside");
-    }
-    assert!(files(&old) == before);
+    with_env(|env| {
+        let (server, old) = (env.serve(1, "--dir old"), env.path("old"));
+        env.run(1, "SET x 1");
+        assert_contains(&env.raftarium("recover old --dir new").ends_with(2), "in use");
+        drop(server);
+        let before = files(&old);
+        assert_contains(&env.raftarium("recover old --dir new").ends_with(0), "1 key");
+        assert_eq!(Vec::from_iter(files(&env.path("new")).into_keys()), ["disk.redb", "disk.wal", "lock"]);
+        for inside in ["old", "old/new", "./old/../old/a/b", "missing/../old"] {
+            assert_contains(&env.raftarium(&format!("recover old --dir {inside}")).ends_with(2), "outside");
+        }
+        assert!(files(&old) == before);
 
-    fs::remove_file(old.join("lock")).unwrap();
-    let (before, set_mode) =
-        (files(&old), |path, mode| fs::set_permissions(path, Permissions::from_mode(mode)));
-    for name in ["disk.redb", "disk.wal", ""] {
-        set_mode(old.join(name), 0o500).unwrap();
-    }
-    assert_contains(&env.raftarium("recover old --dir second").ends_with(0), "1 key");
-    assert!(files(&old) == before);
-    set_mode(old.clone(), 0o700).unwrap();
+        fs::remove_file(old.join("lock")).unwrap();
+        let (before, set_mode) =
+            (files(&old), |path, mode| fs::set_permissions(path, Permissions::from_mode(mode)));
+        for name in ["disk.redb", "disk.wal", ""] {
+            set_mode(old.join(name), 0o500).unwrap();
+        }
+        assert_contains(&env.raftarium("recover old --dir second").ends_with(0), "1 key");
+        assert!(files(&old) == before);
+        set_mode(old.clone(), 0o700).unwrap();
 
-    fs::remove_file(old.join("disk.wal")).unwrap();
-    File::create(old.join("disk.wal")).unwrap();
-    assert_contains(&env.raftarium("recover old --dir third").ends_with(2), "old is damaged");
+        fs::remove_file(old.join("disk.wal")).unwrap();
+        File::create(old.join("disk.wal")).unwrap();
+        assert_contains(&env.raftarium("recover old --dir third").ends_with(2), "old is damaged");
+    });
 }

@@ -17,4 +17,5 @@ mod protocols;
 mod refusals;
 mod stopping;
 mod stored_data;
+mod timing;
 mod upgrade;

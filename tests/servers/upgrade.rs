@@ -11,7 +11,8 @@ use std::{fs, thread};
 use nix::sys::signal::Signal;
 use raftarium::raft::ServerId;
 
-use crate::harness::{Process, TestEnv, assert_contains, eventually};
+use crate::harness::{Process, assert_contains, with_env};
+use crate::timing::eventually;
 
 const READ: &str = "MULTI GET color; HGET h a; SHAS s m; GET lease; GET brief; GET n EXEC";
 const DATA: &str = "\"blue\"; \"1\"; yes; \"1\"; nil; \"1\"";
@@ -27,112 +28,117 @@ fn the_same_files_of_log_format_2_open() {
 }
 
 fn assert_opens(specimen: &str) {
-    let env = TestEnv::new().unpack(specimen);
-    env.raftarium("run run.raft").ends_with(0);
-    env.raftarium("restore backup --name S4 --dir new4").ends_with(0);
-    (1..=3).for_each(|n| drop(env.raftarium(&format!("recover data/s{n} --dir new{n}")).ends_with(0)));
-    for n in 1..=4 {
-        let _server = env.serve(n, &format!("--dir new{n}"));
-        assert_eq!(env.run(n, READ), DATA);
-    }
+    with_env(|env| {
+        env.unpack(specimen);
+        env.raftarium("run run.raft").ends_with(0);
+        env.raftarium("restore backup --name S4 --dir new4").ends_with(0);
+        (1..=3).for_each(|n| drop(env.raftarium(&format!("recover data/s{n} --dir new{n}")).ends_with(0)));
+        for n in 1..=4 {
+            let _server = env.serve(n, &format!("--dir new{n}"));
+            assert_eq!(env.run(n, READ), DATA);
+        }
+    });
 }
 
 #[test]
 fn the_log_keeps_its_format_until_the_last_member_is_upgraded() {
-    let env = TestEnv::new().unpack("log-1.tar.gz");
-    // S3 still runs the old program, at a new address. Here it only says so, after one start to count.
-    drop(env.serve(3, ""));
-    let mut status: serde_json::Value =
-        serde_json::from_slice(&fs::read(env.path("status.json")).unwrap()).unwrap();
-    status["contacts"]["3"]["address"] = env.address(3).into();
-    status["contacts"]["3"]["starts"] = 2.into();
-    status["contacts"]["3"]["folder"] = env.path("data/s3").canonicalize().unwrap().to_str().into();
-    let old = TcpListener::bind(env.address(3)).unwrap();
-    let (has_leader, body) = (Arc::new(AtomicBool::new(false)), status.to_string());
-    let counts = has_leader.clone();
-    let mock = thread::spawn(move || {
-        let mut asked = 0;
-        while asked < 5 {
-            let mut stream = old.accept().unwrap().0;
-            let lines = BufReader::new(&stream).lines().map_while(Result::ok);
-            let head: Vec<_> = lines.take_while(|it| !it.is_empty()).collect();
-            if head.first().is_some_and(|line| line.starts_with("GET /status")) {
-                asked += u32::from(counts.load(Ordering::Relaxed));
-                let ours = "x-frame-options: DENY\r\nx-content-type-options: nosniff\r\nconnection: close";
-                let _ = write!(
-                    stream,
-                    "HTTP/1.1 200 OK\r\n{ours}\r\ncontent-length: {}\r\n\r\n{body}",
-                    body.len()
-                );
+    with_env(|env| {
+        env.unpack("log-1.tar.gz");
+        // S3 still runs the old program, at a new address. Here it only says so, after one start to count.
+        drop(env.serve(3, ""));
+        let mut status: serde_json::Value =
+            serde_json::from_slice(&fs::read(env.path("status.json")).unwrap()).unwrap();
+        status["contacts"]["3"]["address"] = env.address(3).into();
+        status["contacts"]["3"]["starts"] = 2.into();
+        status["contacts"]["3"]["folder"] = env.path("data/s3").canonicalize().unwrap().to_str().into();
+        let old = TcpListener::bind(env.address(3)).unwrap();
+        let (has_leader, body) = (Arc::new(AtomicBool::new(false)), status.to_string());
+        let counts = has_leader.clone();
+        let mock = thread::spawn(move || {
+            let mut asked = 0;
+            while asked < 5 {
+                let mut stream = old.accept().unwrap().0;
+                let lines = BufReader::new(&stream).lines().map_while(Result::ok);
+                let head: Vec<_> = lines.take_while(|it| !it.is_empty()).collect();
+                if head.first().is_some_and(|line| line.starts_with("GET /status")) {
+                    asked += u32::from(counts.load(Ordering::Relaxed));
+                    let ours =
+                        "x-frame-options: DENY\r\nx-content-type-options: nosniff\r\nconnection: close";
+                    let _ = write!(
+                        stream,
+                        "HTTP/1.1 200 OK\r\n{ours}\r\ncontent-length: {}\r\n\r\n{body}",
+                        body.len()
+                    );
+                }
             }
-        }
-    });
-    let _servers = [env.serve(1, &env.join(3)), env.serve(2, &env.join(1))];
-    env.wait_until_ready(2);
-    has_leader.store(true, Ordering::Relaxed);
-    eventually(|| mock.is_finished().then_some(()));
-    assert_eq!(env.run(2, READ), DATA);
-    assert_eq!(env.status(env.leader(1)).contacts[&ServerId(3)].address, env.address(3));
-    assert_eq!([1, 2].map(|n| env.status(n).log_format), [1, 1]);
+        });
+        let _servers = [env.serve(1, &env.join(3)), env.serve(2, &env.join(1))];
+        env.wait_until_ready(2);
+        has_leader.store(true, Ordering::Relaxed);
+        eventually("the leader to ask the old server five times", || mock.is_finished());
+        assert_eq!(env.run(2, READ), DATA);
+        env.wait_for_status(env.leader(1), "the new address of S3", |it| {
+            it.contacts[&ServerId(3)].address == env.address(3)
+        });
+        assert_eq!([1, 2].map(|n| env.status(n).log_format), [1, 1]);
 
-    let _last = env.serve(3, &env.join(1));
-    eventually(|| (1..=3).all(|n| env.status(n).disks.len() == 3).then_some(()));
-    assert_eq!(env.run(3, READ), DATA);
-    assert_eq!(env.http(3, "POST /do?client=7&number=1", "", "INCR n"), (200, "1\n".into()));
-    // The replay begins in the old journals.
-    assert_contains(&env.replay(1, "expect linearizable"), "SET color blue");
+        let _last = env.serve(3, &env.join(1));
+        (1..=3).for_each(|n| drop(env.wait_for_status(n, "three disks", |it| it.disks.len() == 3)));
+        assert_eq!(env.run(3, READ), DATA);
+        assert_eq!(env.http(3, "POST /do?client=7&number=1", "", "INCR n"), (200, "1\n".into()));
+        // The replay begins in the old journals.
+        assert_contains(&env.replay(1, "expect linearizable"), "SET color blue");
+    });
 }
 
 /// `cargo xtask upgrade` runs this, with the latest release's program in `RAFTARIUM_OLD`.
 #[test]
 #[ignore = "needs an older program"]
 fn a_running_cluster_is_upgraded_one_server_at_a_time() {
-    let (env, program) = (TestEnv::new(), std::env::var("RAFTARIUM_OLD").unwrap());
-    let serve_old = |n: u16, options: &str| {
-        let arguments = format!("serve S{n} --listen {} {options}", env.address(n));
-        env.spawn(Command::new(&program).args(arguments.split_whitespace())).wait_for("listens")
-    };
-    let mut servers = vec![serve_old(1, "--set snapshot-every=40")];
-    servers.extend([2, 3].map(|n| serve_old(n, &env.join(1)).wait_for("has joined")));
-    let mut count = 0;
-    let mut use_every_server = || {
-        for (leader, n) in (1..=3).flat_map(|leader| (1..=3).map(move |n| (leader, n))) {
-            eventually(|| {
-                (env.leader(n) == leader)
-                    .then(String::new)
-                    .or(env.try_run(n, &format!("transfer S{leader}")).ok())
-            });
-            count += 1;
-            let path = format!("/do?client=1&number={count}");
-            assert_eq!(
-                eventually(|| env.client.post(&env.address(n), &path, b"INCR n").ok()),
-                count.to_string()
-            );
-            env.run(n, "SET brief 1 TTL 1us");
-            assert_eq!(env.run(n, "MULTI GET brief; TTL n EXEC"), "nil; none");
-        }
-    };
-    let stop = |server: Process| {
-        server.signal(Signal::SIGTERM);
-        assert!(!server.ends_with(0).contains("differs"));
-    };
-    use_every_server();
-    let old_format = env.status(1).log_format;
-    for n in 1..=3 {
+    with_env(|env| {
+        let program = std::env::var("RAFTARIUM_OLD").unwrap();
+        let serve_old = |n: u16, options: &str| {
+            let arguments = format!("serve S{n} --listen {} {options}", env.address(n));
+            env.spawn(Command::new(&program).args(arguments.split_whitespace())).wait_for("listens")
+        };
+        let mut servers = vec![serve_old(1, "--set snapshot-every=40")];
+        servers.extend([2, 3].map(|n| serve_old(n, &env.join(1)).wait_for("has joined")));
+        let mut count = 0;
+        let mut use_every_server = || {
+            for (leader, n) in (1..=3).flat_map(|leader| (1..=3).map(move |n| (leader, n))) {
+                env.transfer(n, leader);
+                count += 1;
+                let path = format!("/do?client=1&number={count}");
+                assert_eq!(
+                    eventually("a confirmed INCR", || env.client.post(&env.address(n), &path, b"INCR n")),
+                    count.to_string()
+                );
+                env.run(n, "SET brief 1 TTL 1us");
+                assert_eq!(env.run(n, "MULTI GET brief; TTL n EXEC"), "nil; none");
+            }
+        };
+        let stop = |server: Process| {
+            server.signal(Signal::SIGTERM);
+            assert!(!server.ends_with(0).contains("differs"));
+        };
         use_every_server();
-        assert!((1..=3).all(|n| env.status(n).log_format == old_format));
-        (1..=3).for_each(|n| drop(env.replay(n, "expect linearizable")));
-        stop(servers.remove(0));
-        servers.push(env.serve(n, ""));
-        env.wait_until_ready(n);
-    }
-    eventually(|| (1..=3).all(|n| env.status(n).log_format == 2).then_some(()));
-    use_every_server();
-    env.replay(1, "expect linearizable");
-    // An old server can join only if it reads the log's format.
-    let late = serve_old(4, &env.join(1));
-    match old_format {
-        2 => drop(late.wait_for("has joined")),
-        _ => assert_contains(&late.ends_with(2), "later release"),
-    }
+        let old_format = env.status(1).log_format;
+        for n in 1..=3 {
+            use_every_server();
+            assert!((1..=3).all(|n| env.status(n).log_format == old_format));
+            (1..=3).for_each(|n| drop(env.replay(n, "expect linearizable")));
+            stop(servers.remove(0));
+            servers.push(env.serve(n, ""));
+            env.wait_until_ready(n);
+        }
+        (1..=3).for_each(|n| drop(env.wait_for_status(n, "log format 2", |it| it.log_format == 2)));
+        use_every_server();
+        env.replay(1, "expect linearizable");
+        // An old server can join only if it reads the log's format.
+        let late = serve_old(4, &env.join(1));
+        match old_format {
+            2 => drop(late.wait_for("has joined")),
+            _ => assert_contains(&late.ends_with(2), "later release"),
+        }
+    });
 }

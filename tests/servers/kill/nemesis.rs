@@ -10,7 +10,8 @@ use rand_core::Rng;
 use rand_pcg::Pcg32;
 
 use super::{Round, SERVERS};
-use crate::harness::{Process, TestEnv, assert_contains, eventually};
+use crate::harness::{Process, TestEnv, assert_contains};
+use crate::timing::{MAX_WAIT, eventually};
 
 /// A seat's other port is this far from its first one.
 const PORT_STEP: u16 = 10;
@@ -157,7 +158,7 @@ impl<'a> Nemesis<'a> {
     }
 
     fn run(&self, seat: usize, line: &str) {
-        eventually(|| self.env.try_run(self.round.port(seat), line).ok());
+        self.env.run_until_done(self.round.port(seat), line);
     }
 
     fn kill_all(&mut self) {
@@ -181,19 +182,15 @@ impl<'a> Nemesis<'a> {
     fn restore(&mut self, seat: usize) {
         let counts = || self.round.counts.each_ref().map(|count| count.load(Ordering::Relaxed));
         let (before, file) = (counts(), format!("backup{}", self.counts[&Restore]));
-        let backup = eventually(|| {
-            self.env
-                .client
-                .get(&self.env.address(self.round.port(seat)), "/backup", Duration::from_secs(45))
-                .ok()
-        });
+        let address = self.env.address(self.round.port(seat));
+        let backup = eventually("a backup", || self.env.client.get(&address, "/backup", MAX_WAIT));
         let after = counts();
         std::fs::write(self.env.path(&file), backup).unwrap();
         self.env.raftarium(&format!("restore {file} --dir {file}-server")).ends_with(0);
         let _server =
             self.env.try_serve_at(1, SPARE_PORT, &format!("--dir {file}-server")).wait_for("listens");
         for (id, (before, after)) in (1..).zip(before.into_iter().zip(after)) {
-            let count: u64 = self.env.run(SPARE_PORT, &format!("INCR n{id} 0")).parse().unwrap();
+            let count: u64 = self.env.run_until_done(SPARE_PORT, &format!("INCR n{id} 0")).parse().unwrap();
             assert!(
                 (before..=after + 1).contains(&count),
                 "n{id} is {count} in a backup between {before} and {after}"
@@ -204,10 +201,7 @@ impl<'a> Nemesis<'a> {
     fn replace(&mut self, seat: usize) {
         let (old, new, port) = (self.seats[seat].name, self.new_name(), self.round.port(seat));
         let (member, other) = (self.round.port(next(seat)), self.round.port(next(next(seat))));
-        eventually(|| {
-            let _ = self.env.try_run(member, &format!("remove S{old}"));
-            Some(self.env.status(member)).filter(|it| !it.changing && it.voters.iter().all(|id| id.0 != old))
-        });
+        self.env.remove(member, old);
         self.seats[seat].process = self.seats[seat].process.take().map(|it| it.wait_for("was removed"));
         self.stop_politely(seat);
         let wiped = self.env.try_serve_at(old, port, &format!("--dir wiped{old} {}", self.env.join(member)));
@@ -220,7 +214,9 @@ impl<'a> Nemesis<'a> {
             (folder, process)
         };
         let mut machines = Vec::from([(port, member), (SPARE_PORT, other)].map(start));
-        let loser = eventually(|| machines.iter_mut().position(|(_, process)| process.has_ended()));
+        let loser = eventually("one of two machines with the same name to end", || {
+            machines.iter_mut().position(|(_, process)| process.has_ended())
+        });
         assert_contains(&machines.remove(loser).1.ends_with(2), "new name");
         let (folder, winner) = machines.remove(0);
         let process = Some(winner.wait_for("has joined")).filter(|_| loser == 1);
