@@ -115,6 +115,7 @@ fn a_read_in_the_log_leaves_no_answer_behind() {
 }
 
 #[test]
+#[ignore = "needs 4 MB of data; `cargo xtask long-runs` runs it"]
 fn a_join_begins_no_epoch_and_a_checkpoint_holds_the_data_once() {
     const DATA_BYTES: usize = 1000 * 4000;
     let mut cluster = upgraded("");

@@ -69,7 +69,7 @@ fn random_run(seed: u64) -> MemoryCluster {
 #[test]
 fn random_runs_replay_from_every_epoch() {
     let (mut kinds, mut failures) = (BTreeSet::new(), Vec::new());
-    for seed in 0..std::env::var("SEEDS").map_or(sized(2, 60), |seeds| seeds.parse().unwrap()) {
+    for seed in 0..std::env::var("SEEDS").map_or(sized(1, 60), |seeds| seeds.parse().unwrap()) {
         let cluster = random_run(seed);
         let epochs: BTreeSet<_> = cluster.servers.values().flat_map(|server| server.journal.keys()).collect();
         for epoch in epochs {

@@ -112,6 +112,7 @@ fn a_merger_waits_for_every_running_server() {
 }
 
 #[test]
+#[ignore = "needs 4 MB of requests; `cargo xtask long-runs` runs it"]
 fn a_run_is_never_larger_than_a_script_may_be() {
     let mut cluster = elected("");
     let [leader, ..] = roles(&cluster);
@@ -127,7 +128,7 @@ fn a_run_is_never_larger_than_a_script_may_be() {
 fn the_run_of_a_day_begins_at_its_newest_saved_disks() {
     let mut cluster = MemoryCluster::new(3, ClusterInfo::new(1, "").unwrap());
     cluster.kill(ServerId(3), 0);
-    let minutes = sized(30, 24 * 60);
+    let minutes = sized(12, 24 * 60);
     for _ in 0..minutes {
         ask(&mut cluster, ServerId(1), "INCR minutes").unwrap();
         cluster.run(Micros::millis(60_000));
@@ -189,12 +190,13 @@ fn a_forged_saved_state_causes_no_panic() {
 #[test]
 fn large_values_are_compacted_early_so_that_saved_disks_stay_small() {
     let (mut cluster, mut random) = (elected(""), rand_pcg::Pcg32::new(1, 1));
-    for _ in 0..500 {
+    let writes = sized(200, 500);
+    for _ in 0..writes {
         let value: String =
             (0..250).map(|_| format!("{:016x}", rand_core::Rng::next_u64(&mut random))).collect();
         ask(&mut cluster, ServerId(1), &format!("SET x {value}")).unwrap();
     }
-    assert_holds(&(script_from(&cluster, Time(0)) + "expect all snapshot>400"));
+    assert_holds(&(script_from(&cluster, Time(0)) + &format!("expect all snapshot>{}", writes - 100)));
     let (recording, _) = Recording::from_script(&script_from(&cluster, cluster.newest_epoch())).unwrap();
     assert!(recording.setup.saved.iter().all(|saved| saved.bytes.len() < 300_000));
 }

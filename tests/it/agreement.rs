@@ -9,6 +9,8 @@ use raftarium::sim::event::{EventDetail, Outcome};
 use raftarium::sim::statement::{ClientId, Setup, Statement};
 use raftarium::world::Dice;
 
+use crate::long_runs::sized;
+
 const COMMANDS: [&str; 10] = [
     "SET x 1",
     "SET x 2",
@@ -85,7 +87,7 @@ fn replication_settings_do_not_change_answers() {
         "snapshot-every=3 snapshot-chunk=5",
         "snapshot-every=3 snapshot-chunk=5 max-inflight=4",
     ];
-    for seed in 0..10 {
+    for seed in 0..sized(2, 10) {
         let baseline = collect_answers(seed, "", &[]);
         assert!(baseline.len() >= 30, "{baseline:?}");
         for settings in variants {
@@ -96,7 +98,7 @@ fn replication_settings_do_not_change_answers() {
 
 #[test]
 fn a_restart_at_a_quiet_moment_changes_nothing() {
-    for seed in 0..10 {
+    for seed in 0..sized(2, 10) {
         let baseline = collect_answers(seed, "", &[]);
         let follower = ["kill S2", "start S2", "beat S1"];
         let leader = ["kill S1", "start S1", "timeout S1"];
@@ -107,6 +109,7 @@ fn a_restart_at_a_quiet_moment_changes_nothing() {
 }
 
 #[test]
+#[ignore = "needs 100 runs; `cargo xtask long-runs` runs it"]
 fn random_runs_play_as_they_do_in_a_browser() {
     assert_eq!(random_runs::digest(), random_runs::EXPECTED);
 }

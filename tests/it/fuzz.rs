@@ -17,7 +17,7 @@ fn count(report: &str, name: &str) -> u64 {
 
 #[test]
 fn fuzzing_finds_no_fault_and_exercises_everything() {
-    let seeds = sized(20, 300);
+    let seeds = sized(6, 300);
     let (report, status) = fuzz(&format!("--seeds 0..{seeds}"));
     assert_eq!(status, Some(0), "{report}");
     assert!(report.starts_with(&format!("{seeds} seeds, ")), "{report}");
@@ -78,8 +78,8 @@ fn check(rule: &str, seeds: &str, found: &str, shown: &str) {
 #[test]
 fn a_safety_violation_is_found_and_its_script_reproduces_it() {
     check("one-vote-a-term", "0..30", "monotonic", "monotonic is broken");
-    check("session-once", "0..30", "linearizability", "linearizability is broken");
     if is_long_run() {
+        check("session-once", "0..30", "linearizability", "linearizability is broken");
         check("vote-for-fresh-log", "0..30", "leader-completeness", "leader-completeness is broken");
         check("delete-the-whole-tail", "0..100", "log-matching", "log-matching is broken");
     }
@@ -87,7 +87,7 @@ fn a_safety_violation_is_found_and_its_script_reproduces_it() {
 
 #[test]
 fn a_liveness_failure_is_found_and_its_script_reproduces_it() {
-    check("random-timeout", "0..60", "stuck: no leader", "1 failed");
+    check("random-timeout", sized("4..5", "0..60"), "stuck: no leader", "1 failed");
     if is_long_run() {
         check("candidate-yields", "0..60", "stuck", "1 failed");
     }
@@ -153,6 +153,6 @@ fn coverage_gaps_fail_only_with_the_coverage_flag() {
 
 #[test]
 fn unrestricted_fuzzing_finds_no_fault() {
-    let (report, status) = fuzz(&format!("--anything --seeds 0..{} --events 1000", sized(30, 300)));
+    let (report, status) = fuzz(&format!("--anything --seeds 0..{} --events 1000", sized(6, 300)));
     assert_eq!(status, Some(0), "{report}");
 }

@@ -10,7 +10,7 @@ use raftarium::examples::scenarios::SCENARIOS;
 use crate::command_line::raftarium;
 
 /// All that `lesson build` writes, by name.
-static FILES: LazyLock<BTreeMap<String, String>> = LazyLock::new(build_pages);
+pub(crate) static FILES: LazyLock<BTreeMap<String, String>> = LazyLock::new(build_pages);
 
 fn build_pages() -> BTreeMap<String, String> {
     let out = std::env::temp_dir().join(format!("raftarium-pages-{}", std::process::id()));

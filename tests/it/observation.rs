@@ -13,7 +13,7 @@ use raftarium::story::inside::rows::{Outcome, usual_checks};
 use raftarium::story::inside::{CloseUp, questions};
 use raftarium::world::World;
 
-use crate::long_runs::sized;
+use crate::long_runs::{is_long_run, sized};
 
 const STEPS: usize = 600;
 /// Every third run lacks one of these.
@@ -101,7 +101,7 @@ fn compare(close_up: &CloseUp, place: &str) {
 #[test]
 fn watching_changes_nothing_and_the_checks_agree_with_what_the_servers_did() {
     let mut seen = BTreeSet::new();
-    for (seed, player) in (0..sized(30, 300)).filter_map(|seed| Some((seed, play(seed)?))) {
+    for (seed, player) in (0..sized(8, 300)).filter_map(|seed| Some((seed, play(seed)?))) {
         let mut replay = player.replay_up_to(EventId(0));
         for event in player.events() {
             let place = format!("seed {seed}, event {}", event.id.0);
@@ -144,7 +144,7 @@ fn watching_changes_nothing_and_the_checks_agree_with_what_the_servers_did() {
         );
     }
     assert!(
-        seen.len() >= 70 && seen.contains(&(VoteIsFree, "skipped")),
+        seen.len() >= sized(40, 70) && (seen.contains(&(VoteIsFree, "skipped")) || !is_long_run()),
         "only {} outcomes: {seen:?}",
         seen.len()
     );

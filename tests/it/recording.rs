@@ -4,6 +4,7 @@ use std::rc::Rc;
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 
 use proptest::prelude::*;
+use proptest::test_runner::TestRunner;
 
 use raftarium::check::CheckedCluster;
 use raftarium::raft::{ServerId, Time};
@@ -160,11 +161,17 @@ impl Observer for Log {
     }
 }
 
-proptest! {
-    #![proptest_config(ProptestConfig::with_cases(sized(1, 12)))]
+/// Checks a property in a few random runs, and in the long runs in as many as any property test. `proptest!` can't do
+/// that, because there `PROPTEST_CASES` overrides the number that a test chooses.
+fn check_runs<S: Strategy>(inputs: S, check: impl Fn(S::Value) -> Result<(), TestCaseError>) {
+    let usual = ProptestConfig { source_file: Some(file!()), ..ProptestConfig::default() };
+    let mut runner = TestRunner::new(ProptestConfig { cases: sized(2, usual.cases), ..usual });
+    runner.run(&inputs, check).unwrap_or_else(|failure| panic!("{failure}"));
+}
 
-    #[test]
-    fn stepping_back_and_forward_restores_the_state(seed in any::<u64>(), steps in 1..900usize, back in 1..400usize) {
+#[test]
+fn stepping_back_and_forward_restores_the_state() {
+    check_runs((any::<u64>(), 1..900usize, 1..400usize), |(seed, steps, back)| {
         let mut player = random_player(seed, steps);
         let mut pictures = Vec::new();
         for _ in 0..back {
@@ -180,14 +187,14 @@ proptest! {
             prop_assert!(player.step());
             prop_assert_eq!(dump_state(&player), expected);
         }
-    }
+        Ok(())
+    });
+}
 
-    #[test]
-    fn the_state_does_not_depend_on_the_seek_path(
-        seed in any::<u64>(),
-        steps in 1..2_000usize,
-        moments in proptest::collection::vec(0..100u64, 1..6),
-    ) {
+#[test]
+fn the_state_does_not_depend_on_the_seek_path() {
+    let moments = proptest::collection::vec(0..100u64, 1..6);
+    check_runs((any::<u64>(), 1..2_000usize, moments), |(seed, steps, moments)| {
         let mut there = random_player(seed, steps);
         let end = there.now();
         for percent in moments {
@@ -199,35 +206,34 @@ proptest! {
         }
         there.seek(end);
         assert_replays_identically(there);
-    }
+        Ok(())
+    });
+}
 
-    #[test]
-    fn statements_at_any_moment_replay_identically(
-        seed in any::<u64>(),
-        steps in 1..600usize,
-        back in 0..300usize,
-        more in 1..100usize,
-    ) {
+#[test]
+fn statements_at_any_moment_replay_identically() {
+    check_runs((any::<u64>(), 1..600usize, 0..300usize, 1..100usize), |(seed, steps, back, more)| {
         let mut player = random_player(seed, steps);
         for _ in 0..back {
-        player.back();
-    }
+            player.back();
+        }
         let mut world = World::new(seed + 1);
         for _ in 0..more {
             match world.statement(&player.checked().cluster) {
                 Some(statement) => drop(player.act(statement)),
                 None => {
-                player.step();
-            }
+                    player.step();
+                }
             }
         }
         assert_replays_identically(player);
-    }
+        Ok(())
+    });
+}
 
-    #[test]
-    fn a_recording_is_a_script(seed in any::<u64>(), steps in 1..800usize) {
-        check_script_replay(random_player(seed, steps))?;
-    }
+#[test]
+fn a_recording_is_a_script() {
+    check_runs((any::<u64>(), 1..800usize), |(seed, steps)| check_script_replay(random_player(seed, steps)));
 }
 
 /// Checks that the printed script produces the same events.
@@ -306,6 +312,7 @@ fn old_events_are_replayed_exactly() {
 }
 
 #[test]
+#[ignore = "plays ten minutes; `cargo xtask long-runs` runs it"]
 fn the_memory_limit_drops_keyframes_but_seeking_still_works() {
     static BYTES_IN_USE: AtomicUsize = AtomicUsize::new(2);
     let mut player = five_server_player();
@@ -360,6 +367,7 @@ fn turning_points_cover_the_whole_run() {
 }
 
 #[test]
+#[ignore = "plays 70,000 events; `cargo xtask long-runs` runs it"]
 fn a_long_run_is_bounded_and_goes_back_to_its_beginning() {
     let mut player = five_server_player();
     let early = (player.now(), dump_state(&player));

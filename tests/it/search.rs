@@ -52,8 +52,8 @@ fn check(rule: &str, min: usize, seed: u64) {
 #[test]
 fn counterexamples_are_at_most_twice_the_minimum_length() {
     check("majority-elects", 2, 13);
-    check("one-vote-a-term", 4, 17);
     if is_long_run() {
+        check("one-vote-a-term", 4, 17);
         check("vote-for-fresh-log", 6, 17);
         check("commit-own-term", 14, 13);
         check("change-after-own-commit", 12, 5);
@@ -133,8 +133,10 @@ fn a_search_respects_its_limits() {
         first_counterexample(Task { actions: 4, ..task(sized("majority-elects", "one-vote-a-term")) }, 40)
             .unwrap();
     assert!(found.length.events <= 4);
-    let found = first_counterexample(Task { servers: Some(5), ..task("majority-elects") }, 40).unwrap();
-    assert_eq!(found.setup.servers, 5);
+    if is_long_run() {
+        let found = first_counterexample(Task { servers: Some(5), ..task("majority-elects") }, 40).unwrap();
+        assert_eq!(found.setup.servers, 5);
+    }
 }
 
 /// Explores to the end, and gives the shortest run that breaks an invariant.

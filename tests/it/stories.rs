@@ -98,10 +98,10 @@ fn audit_visits(seeds: Range<u64>) {
 // Two tests, so that they run side by side.
 #[test]
 fn nothing_false_is_said_in_600_random_visits() {
-    audit_visits(0..sized(4, 600));
+    audit_visits(0..sized(1, 600));
 }
 
 #[test]
 fn nothing_false_is_said_in_another_600() {
-    audit_visits(600..sized(604, 1_200));
+    audit_visits(600..sized(601, 1_200));
 }

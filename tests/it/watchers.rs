@@ -12,6 +12,8 @@ use raftarium::sim::statement::{ClientId, Setup};
 use raftarium::sim::watch::WatchEvent;
 use raftarium::store::{Bytes, Command, Record, Response, Value};
 
+use crate::long_runs::sized;
+
 /// A revision, a key and the key's new value.
 type Change = (u64, Bytes, Option<Value>);
 
@@ -87,7 +89,7 @@ fn run_with_faults(seed: u64) -> (Vec<Change>, Vec<Change>) {
 
 #[test]
 fn every_change_arrives_once_and_in_order() {
-    for seed in 1..=12 {
+    for seed in 1..=sized(2, 12) {
         let (change, all) = run_with_faults(seed);
         assert!(all.len() > 20, "seed {seed}: {} changes", all.len());
         assert_eq!(change, all, "seed {seed}");

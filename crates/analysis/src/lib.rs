@@ -35,3 +35,7 @@ pub mod histories;
 pub mod puzzle;
 
 mod old_names;
+
+#[path = "../../../tests/common/long_runs.rs"]
+#[cfg(test)]
+mod long_runs;

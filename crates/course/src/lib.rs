@@ -29,3 +29,7 @@ pub mod story;
 pub mod why;
 
 mod old_names;
+
+#[path = "../../../tests/common/long_runs.rs"]
+#[cfg(test)]
+mod long_runs;

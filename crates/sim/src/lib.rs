@@ -46,3 +46,7 @@ pub mod words;
 pub mod world;
 
 mod old_names;
+
+#[path = "../../../tests/common/long_runs.rs"]
+#[cfg(test)]
+mod long_runs;

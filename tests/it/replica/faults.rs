@@ -81,7 +81,7 @@ fn one_node_at_a_time_may_lose_its_state() {
 
 /// Runs a scenario with each seed, and returns their number. The runs must have done some work.
 pub fn for_each_seed(mut run: impl FnMut(u64) -> World) -> usize {
-    let range = std::env::var("REPLICA_SEEDS").unwrap_or_else(|_| sized("0..4", "0..100").into());
+    let range = std::env::var("REPLICA_SEEDS").unwrap_or_else(|_| sized("0..2", "0..100").into());
     let (first, end) = range.split_once("..").expect("REPLICA_SEEDS has the form 0..100");
     let (mut runs, mut successes) = (0, 0);
     for seed in first.parse().unwrap()..end.parse().unwrap() {

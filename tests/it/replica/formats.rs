@@ -11,6 +11,7 @@ use raftarium::replica::{
 };
 
 use super::world::{World, settings};
+use crate::long_runs::sized;
 
 /// Plays a run that has every kind of packet and entry.
 fn varied_run() -> World {
@@ -116,7 +117,8 @@ fn a_later_version_and_an_oversized_packet_are_named() {
 fn nonsense_with_a_right_checksum_causes_no_panic() {
     let run = varied_run();
     let mut accepted = 0;
-    for (mask, id, node) in [(1, "a", 0), (4, "b", 1), (0x7f, "b", 1), (0x80, "c", 2)] {
+    let changes = [(1, "a", 0), (4, "b", 1), (0x7f, "b", 1), (0x80, "c", 2)];
+    for (mask, id, node) in changes.into_iter().take(sized(1, changes.len())) {
         let records: Vec<Record> =
             run.nodes[node].disk.iter().map(|it| Record::from_bytes(it).unwrap()).collect();
         let changed = run.sent.iter().flat_map(|bytes| mutations(bytes, mask)).map(with_checksum);
@@ -131,7 +133,7 @@ fn nonsense_with_a_right_checksum_causes_no_panic() {
             started.into_iter().flatten().for_each(|mut replica| drop(replica.poll(Time(1_000_000))));
         }
     }
-    assert!(accepted > 1000, "only {accepted} packets reached a node");
+    assert!(accepted > sized(100, 1000), "only {accepted} packets reached a node");
 }
 
 #[test]

@@ -111,6 +111,7 @@ fn snapshots_of_a_growing_state_become_rare() {
 }
 
 #[test]
+#[ignore = "passes 16 MiB around; `cargo xtask long-runs` runs it"]
 fn a_command_may_have_the_maximum_size_and_no_more() {
     let mut world = World::running(2, settings(2));
     let (leader, followers) = world.roles();

@@ -6,6 +6,7 @@ use rand_pcg::Pcg32;
 use super::objects::{NEVER, Operation, group_by_object};
 use super::steps::{Action, Step};
 use super::{Verdict, Workload, judge_text, log};
+use crate::long_runs::sized;
 
 /// Applies a call to the values added so far, and returns its answer. `added` is `None` for a read or a dequeue.
 fn apply(workload: Workload, values: &mut Vec<i128>, added: Option<i128>) -> String {
@@ -65,7 +66,8 @@ fn random_history(workload: Workload, random: &mut Pcg32) -> String {
 
 fn compare_with_every_order(workload: Workload) {
     let (mut random, mut counts) = (Pcg32::new(1, 1), [0, 0]);
-    for _ in 0..10_000 {
+    let histories = sized(1_000, 10_000);
+    for _ in 0..histories {
         let text = random_history(workload, &mut random);
         let steps: Vec<Step> = log::read(&text).unwrap().into_iter().flatten().collect();
         let objects = group_by_object(&steps, workload).unwrap();
@@ -74,7 +76,7 @@ fn compare_with_every_order(workload: Workload) {
         assert_eq!(judge_text(&text, 100_000, None).unwrap().verdict, expected, "{text}");
         counts[usize::from(exists)] += 1;
     }
-    assert!(counts.iter().all(|count| *count > 1000), "both verdicts should be common: {counts:?}");
+    assert!(counts.iter().all(|count| *count > histories / 10), "both verdicts should be common: {counts:?}");
 }
 
 #[test]

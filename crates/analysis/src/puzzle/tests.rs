@@ -6,6 +6,7 @@ mod worlds;
 use super::practice::Dice;
 use super::slices::finish;
 use super::*;
+use crate::long_runs::sized;
 use crate::script::{self, Script, run::NoObserver};
 
 fn solve(text: &str) -> Solution {
@@ -71,11 +72,11 @@ fn confirm_random_tables(count: usize, max_terms: usize) {
 
 #[test]
 fn the_core_confirms_every_run() {
-    confirm_random_tables(70, 8);
+    confirm_random_tables(sized(18, 70), 8);
 }
 
 #[test]
-#[ignore = "slow"]
+#[ignore = "slow; `cargo xtask long-runs` runs it"]
 fn the_core_confirms_every_run_of_large_tables() {
     confirm_random_tables(300, table::MAX_TERM);
 }
@@ -83,7 +84,7 @@ fn the_core_confirms_every_run_of_large_tables() {
 #[test]
 fn the_logs_of_random_runs_can_happen() {
     let (mut dice, mut conflicts) = (Dice(2), 0);
-    for seed in 0..90 {
+    for seed in 0..sized(30, 90) {
         let servers = [3, 5, 7][seed % 3];
         let mut text = format!(
             "cluster {servers}\nseed {seed}\nset max-batch=1 loss=15% latency=5..60ms duplicate=10%\n"
@@ -111,7 +112,7 @@ fn the_logs_of_random_runs_can_happen() {
             usize::from(logs.iter().any(|a| logs.iter().any(|b| !a.starts_with(b) && !b.starts_with(a))));
         assert!(matches!(Solution::of(Table::of(logs.clone())).past, Past::Possible(_)), "{logs:?}");
     }
-    assert!(conflicts > 3, "{conflicts}");
+    assert!(conflicts > sized(0, 3), "{conflicts}");
 }
 
 struct FinalLogs(Vec<Log>);
@@ -168,7 +169,7 @@ fn a_wrong_guess_is_shown_failing() {
 #[test]
 fn the_core_refuses_every_flaw() {
     let (mut dice, mut reasons) = (Dice(4), std::collections::BTreeSet::new());
-    for nth in 0..400 {
+    for nth in 0..sized(120, 400) {
         let log = |_| {
             let mut log: Log =
                 (0..1 + dice.below(5)).map(|_| dice.below(5) + usize::from(nth % 4 > 0)).collect();

@@ -1,6 +1,7 @@
 //! A hash or set that keeps growing costs work in proportion to its additions, in the stores, the judge and the player.
 
 use crate::check::Verdict;
+use crate::long_runs::sized;
 use crate::raft::{Micros, Time};
 use crate::recording::Player;
 use crate::script::{self, Line};
@@ -31,8 +32,9 @@ fn grow(command: &str, rounds: usize) {
 
 #[test]
 fn three_times_the_additions_touch_at_most_four_times_the_items() {
-    for command in ["SSET s #", "HSET h #:1", "MULTI SSET s #; HSET h #:1; INCR n EXEC"] {
-        let [few, many] = [150, 450].map(|rounds| work::of(|| grow(command, rounds)));
+    let commands = ["SSET s #", "HSET h #:1", "MULTI SSET s #; HSET h #:1; INCR n EXEC"];
+    for command in commands.into_iter().skip(sized(2, 0)) {
+        let [few, many] = sized([30, 90], [150, 450]).map(|rounds| work::of(|| grow(command, rounds)));
         assert!(many <= 4 * few, "{command}: {few}, then {many}");
     }
 }

@@ -531,10 +531,10 @@ fn the_kill_that_follows_a_removal_does_not_take_over_the_card() {
     assert_eq!(visit.card().title.to_string(), "A read adds nothing to the log");
 }
 
-/// The integration tests play thousands of seeds.
+/// The integration tests play seed 0, and in the long runs 1,200 seeds.
 #[test]
 fn every_sentence_is_true_in_a_few_random_visits() {
-    for seed in 0..30 {
+    for seed in 1..3 {
         audit::play(seed, &mut BTreeSet::new()).unwrap_or_else(|fault| panic!("{fault}"));
     }
 }

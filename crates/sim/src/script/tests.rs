@@ -8,6 +8,7 @@ use super::line::Line;
 use super::names::Names;
 use super::statements::STATEMENTS;
 use super::{LineResult, Session, parse_line, parse_lines, random};
+use crate::long_runs::sized;
 use crate::raft::{Micros, Time};
 use crate::sim::statement::Statement;
 use crate::store::{Command, USAGES};
@@ -321,7 +322,8 @@ fn an_empty_line_has_no_statement() {
 fn no_short_line_of_marks_panics() {
     let marks = ["", ">", "#", " ", "`", ",", ";", "-", ":"];
     let pairs = || marks.iter().flat_map(|one| marks.iter().map(move |other| format!("{one}{other}")));
-    for line in pairs().flat_map(|start| pairs().map(move |end| format!("{start}{end}"))) {
+    for line in pairs().flat_map(|start| pairs().map(move |end| format!("{start}{end}"))).step_by(sized(7, 1))
+    {
         assert!(check_parse_result(&line).is_ok(), "{line:?}");
         assert!(parse_lines(&line).is_ok() || parse_line(&line).is_err(), "{line:?}");
     }

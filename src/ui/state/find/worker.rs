@@ -190,6 +190,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "runs a whole search; `cargo xtask long-runs` runs it"]
     fn search_reports_progress_and_its_result() {
         let mut reports = Vec::new();
         REQUEST.run_search(|| true, |message| reports.push(message));

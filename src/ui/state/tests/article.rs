@@ -55,6 +55,7 @@ fn a_faulty_script_names_its_line() {
 }
 
 #[test]
+#[ignore = "plays 400,000 events; `cargo xtask long-runs` runs it"]
 fn a_script_that_is_too_long_or_too_much_work_is_refused() {
     assert!(notice(&script(&"# comment\n".repeat(7_000))).contains("longer than 64 KiB"));
     for endless in ["run 3600s", "at 3600s kill S1", "step 999999"] {

@@ -388,7 +388,7 @@ fn visit(seed: u64, sent: &mut Vec<Msg>) {
 #[test]
 fn no_sequence_of_messages_from_dialogs_causes_a_panic() {
     let mut failures = Vec::new();
-    for seed in 0..sized(12, 100) {
+    for seed in 0..sized(4, 100) {
         let mut sent = Vec::new();
         if catch_unwind(AssertUnwindSafe(|| visit(seed, &mut sent))).is_err() {
             failures.push(format!(

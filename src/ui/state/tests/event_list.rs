@@ -83,6 +83,7 @@ fn the_list_is_bounded_and_can_be_paged() {
 }
 
 #[test]
+#[ignore = "plays 200 seconds; `cargo xtask long-runs` runs it"]
 fn old_events_are_found_over_several_frames() {
     let mut model = with_event_list();
     update(&mut model, Msg::Try("run 200s".into()));

@@ -93,7 +93,7 @@ fn every_lesson_step_loads_and_its_run_decides_the_answer() {
         panic!("the list did not come")
     };
     let mut asked = 0;
-    for listed in &index.lessons {
+    for listed in index.lessons.iter().step_by(crate::long_runs::sized(5, 1)) {
         let mut model = open(Link::lesson(&listed.id, None));
         for step in 0..listed.steps.len() {
             learn(&mut model, LessonMsg::Step(step));
@@ -123,7 +123,7 @@ fn every_lesson_step_loads_and_its_run_decides_the_answer() {
             }
         }
     }
-    assert!(asked >= 60, "{asked} questions");
+    assert!(asked >= crate::long_runs::sized(10, 60), "{asked} questions");
 }
 
 fn assert_solution_reaches_goal(model: &mut Model, context: &str) {

@@ -29,6 +29,7 @@ fn run_to_end(model: &mut Model) -> usize {
 }
 
 #[test]
+#[ignore = "plays 8,000 lines; `cargo xtask long-runs` runs it"]
 fn batched_script_gives_the_same_recording() {
     let text = long_script(4_000);
     let mut model = opened(&text);
@@ -46,6 +47,7 @@ fn batched_script_gives_the_same_recording() {
 }
 
 #[test]
+#[ignore = "plays 6,000 lines; `cargo xtask long-runs` runs it"]
 fn user_action_stops_a_script_and_it_can_resume() {
     let mut model = opened(&long_script(3_000));
     let lines_run = progress(&model).0;

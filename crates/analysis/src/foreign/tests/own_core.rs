@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 
 use super::judge;
 use crate::foreign::{Hint, Run, Symptom, Verdict};
+use crate::long_runs::sized;
 use crate::raft::message::Message;
 use crate::raft::rules::Rule;
 use crate::raft::{Index, Micros, ServerId, Term};
@@ -356,11 +357,6 @@ fn judge_processes(seed: u64, broken: Option<Rule>) -> Run {
     judge(&writer.style.rename(&files.concat()))
 }
 
-/// Returns `quick` in an ordinary test run, and `full` under `cargo xtask long-runs`.
-fn sized<T>(quick: T, full: T) -> T {
-    if std::env::var_os("RAFTARIUM_LONG_RUNS").is_some() { full } else { quick }
-}
-
 fn check_seeds(seeds: std::ops::Range<u64>) {
     check_runs(seeds, judge_seed);
 }
@@ -388,12 +384,12 @@ fn check_runs(seeds: std::ops::Range<u64>, judge_seed: fn(u64, Option<Rule>) -> 
 
 #[test]
 fn with_all_rules_on_there_is_no_alarm_and_no_hint() {
-    check_seeds(0..sized(20, 500));
+    check_seeds(0..sized(10, 500));
 }
 
 #[test]
 fn with_all_rules_on_there_is_no_alarm_in_further_runs() {
-    check_seeds(500..sized(520, 1_000));
+    check_seeds(500..sized(510, 1_000));
 }
 
 #[test]
@@ -408,7 +404,7 @@ fn the_files_of_processes_raise_no_alarm() {
 }
 
 #[test]
-#[ignore = "takes two minutes"]
+#[ignore = "takes two minutes; `cargo xtask long-runs` runs it"]
 fn the_files_of_processes_raise_no_alarm_in_3000_runs() {
     check_runs(0..3_000, judge_processes);
 }
@@ -446,5 +442,5 @@ fn a_rule_that_is_off_is_named() {
             judge_processes(seed, Some(*rule)).fault.is_some_and(|fault| fault.rule.info().id == *id)
         })
     };
-    assert_eq!(revealed.into_iter().take(sized(4, revealed.len())).filter(is_missed).collect::<Vec<_>>(), []);
+    assert_eq!(revealed.into_iter().take(sized(1, revealed.len())).filter(is_missed).collect::<Vec<_>>(), []);
 }

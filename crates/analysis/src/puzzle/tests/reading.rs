@@ -1,6 +1,7 @@
 //! Tests the forms in which people have their tables.
 
 use super::*;
+use crate::long_runs::sized;
 
 #[test]
 fn one_table_is_read_in_many_forms() {
@@ -306,7 +307,8 @@ fn random_text_is_refused_or_has_a_link_that_reads_back() {
             .split(';')
             .collect();
     let (mut dice, mut read, mut faults) = (Dice(3), 0, Vec::new());
-    for _ in 0..20_000 {
+    let texts = sized(2_000, 20_000);
+    for _ in 0..texts {
         let text: String = (0..dice.below(14)).map(|_| pieces[dice.below(pieces.len())]).collect();
         let Ok(table) = Table::read(&text) else { continue };
         let again = Table::read(&table.to_link()).map(|again| again.to_link());
@@ -316,5 +318,5 @@ fn random_text_is_refused_or_has_a_link_that_reads_back() {
         assert!(!Solution::of(table).answers().is_empty());
         read += 1;
     }
-    assert!(read > 1_000 && faults.is_empty(), "{read}\n{}", faults.join("\n"));
+    assert!(read > texts / 20 && faults.is_empty(), "{read}\n{}", faults.join("\n"));
 }

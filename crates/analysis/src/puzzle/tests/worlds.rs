@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::*;
+use crate::long_runs::sized;
 
 /// Sorted logs.
 type World = Vec<Log>;
@@ -121,11 +122,11 @@ fn kept(
 
 #[test]
 fn small_worlds_agree() {
-    assert!(compare(3, 5, 3) + compare(5, 4, 2) > 5_000);
+    assert!(compare(3, sized(4, 5), 3) + compare(5, sized(3, 4), 2) > sized(500, 5_000));
 }
 
 #[test]
-#[ignore = "slow"]
+#[ignore = "slow; `cargo xtask long-runs` runs it"]
 fn larger_worlds_agree() {
     assert_eq!(compare(3, 7, 3) + compare(4, 4, 3) + compare(5, 5, 2), 109_125);
 }

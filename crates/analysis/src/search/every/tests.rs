@@ -1,5 +1,6 @@
 use super::scope::{Kind, LateMessageKind, Order, setup_script};
 use super::*;
+use crate::long_runs::sized;
 use crate::raft::rules::Rule;
 use crate::script::run::NoObserver;
 use crate::script::{Script, run as run_script};
@@ -24,7 +25,7 @@ fn small_scope(actions: u8, kinds: &[Kind], rule: Option<Rule>) -> Scope {
 
 #[test]
 fn changes_are_safe_with_either_value_of_the_setting() {
-    for way in ["single", "joint"] {
+    for way in ["single", "joint"].into_iter().take(sized(1, 2)) {
         let states = ["careful", "book"].map(|changes| {
             let mut scope = small_scope(3, &[Kind::Cut, Kind::MembershipChange, Kind::Once], None);
             // Only a careful leader accepts this while a change is unfinished.
@@ -52,9 +53,10 @@ fn a_counterexample_is_minimal_and_its_script_passes() {
 
 #[test]
 fn nothing_breaks_while_every_rule_is_kept() {
-    let exploration = explore(small_scope(4, &[Kind::Write, Kind::Read, Kind::Cut, Kind::Crash], None));
+    let exploration =
+        explore(small_scope(sized(3, 4), &[Kind::Write, Kind::Read, Kind::Cut, Kind::Crash], None));
     assert_eq!(exploration.counterexample(), None);
-    assert!(exploration.progress().states > 100, "{:?}", exploration.progress());
+    assert!(exploration.progress().states > sized(30, 100), "{:?}", exploration.progress());
 }
 
 #[test]

@@ -26,8 +26,8 @@ fn split_layout((width, height): (f64, f64), letters: &str) -> Layout {
 fn walls_separate_exactly_the_groups_and_touch_no_server() {
     let many = [format!("a{}", "b".repeat(24)), "ab".repeat(12), "abc".repeat(3)];
     let few = ["ab", "abb", "aba", "abc", "abab", "aabbb", "abbba", "ababa", "abbbb", "abccc", "abcde"];
-    for size in [(896.0, 457.0), (768.0, 300.0), (362.0, 270.0)] {
-        for letters in few.into_iter().chain(many.iter().skip(sized(2, 0)).map(String::as_str)) {
+    for size in [(896.0, 457.0), (768.0, 300.0), (362.0, 270.0)].into_iter().take(sized(1, 3)) {
+        for letters in few.into_iter().chain(many.iter().map(String::as_str)).take(sized(5, usize::MAX)) {
             let Layout { plan, walls, .. } = split_layout(size, letters);
             let servers = || plan.servers.values().map(|place| place.at).zip(letters.chars());
             for (at, group) in servers() {
@@ -47,7 +47,7 @@ fn walls_separate_exactly_the_groups_and_touch_no_server() {
 #[test]
 fn a_client_reaches_its_side_without_crossing_the_wall() {
     for size in [(896.0, 457.0), (390.0, 280.0)] {
-        for letters in ["aabbb", "abbaa", "aabba", "aaabb", "abbba", "abb"] {
+        for letters in ["aabbb", "abbaa", "aabba", "aaabb", "abbba", "abb"].into_iter().step_by(sized(5, 1)) {
             let Layout { plan, walls, floors, .. } = split_layout(size, letters);
             assert_eq!(plan.clients.len(), 2);
             for (client, floor) in plan.clients.values().zip(&floors) {
@@ -69,7 +69,7 @@ fn every_split() -> impl Iterator<Item = (String, Layout)> {
     let splits = [3, 5, 7]
         .into_iter()
         .flat_map(|all| (1..=all / 2).flat_map(move |few| (0..all).map(move |turn| (all, few, turn))));
-    splits.step_by(sized(4, 1)).flat_map(|(all, few, turn): (u16, u16, u16)| {
+    splits.step_by(sized(20, 1)).flat_map(|(all, few, turn): (u16, u16, u16)| {
         STAGES.map(|(width, height, presenting)| {
             let servers: Vec<ServerId> = (1..=all).map(ServerId).collect();
             let (small, large): (Vec<_>, Vec<_>) = servers.iter().partition(|id| (id.0 + turn) % all < few);
@@ -144,7 +144,7 @@ fn candidate_outline(
 #[test]
 fn walls_and_verdicts_keep_clear_of_labels_and_votes() {
     let mut touched = Vec::new();
-    for size in [
+    let sizes = [
         (1300.0, 600.0),
         (980.0, 457.0),
         (870.0, 360.0),
@@ -152,8 +152,10 @@ fn walls_and_verdicts_keep_clear_of_labels_and_votes() {
         (600.0, 380.0),
         (390.0, 264.0),
         (390.0, 228.0),
-    ] {
-        for letters in ["abb", "aba", "aab", "aabbb", "abbaa", "aabba", "aaabb", "abbba", "abbbb"] {
+    ];
+    for size in sizes.into_iter().step_by(sized(3, 1)) {
+        let splits = ["abb", "aba", "aab", "aabbb", "abbaa", "aabba", "aaabb", "abbba", "abbbb"];
+        for letters in splits.into_iter().step_by(sized(5, 1)) {
             let Layout { plan, walls, verdict_boxes, .. } = split_layout(size, letters);
             for (id, place) in &plan.servers {
                 let outline = candidate_outline(place, plan.scale, letters.len());
@@ -189,8 +191,10 @@ fn two_cards_on_the_small_side_leave_its_verdict_visible() {
 #[test]
 fn in_a_split_no_role_lies_on_another_server() {
     let mut touched = Vec::new();
-    for (width, height) in [(580.0, 444.0), (675.0, 461.0), (760.0, 400.0), (870.0, 360.0), (390.0, 264.0)] {
-        for (small, presenting) in [(1, true), (2, true), (3, true), (1, false), (2, false), (3, false)] {
+    let sizes = [(580.0, 444.0), (675.0, 461.0), (760.0, 400.0), (870.0, 360.0), (390.0, 264.0)];
+    let splits = [(1, true), (2, true), (3, true), (1, false), (2, false), (3, false)];
+    for (width, height) in sizes.into_iter().step_by(sized(4, 1)) {
+        for (small, presenting) in splits.into_iter().step_by(sized(4, 1)) {
             let servers: Vec<ServerId> = (1..=5).map(ServerId).collect();
             let groups = vec![servers[..small].to_vec(), servers[small..].to_vec()];
             let size = Size { width, height };
@@ -243,7 +247,7 @@ fn the_count_of_votes_is_inside_a_low_box() {
 fn discs_keep_their_size_in_every_split_on_a_laptop() {
     // The sizes of the ring in a 1280×720 window: beside the console, with all panes open, and in a presented lesson.
     for (width, height, presenting) in [(612.0, 340.0, false), (706.0, 280.0, false), (731.0, 280.0, true)] {
-        for sizes in [
+        let splits = [
             &[1, 8][..],
             &[4, 5],
             &[2, 3, 4],
@@ -253,7 +257,8 @@ fn discs_keep_their_size_in_every_split_on_a_laptop() {
             &[2, 5],
             &[1, 2, 2],
             &[1; 5],
-        ] {
+        ];
+        for sizes in splits.into_iter().take(sized(1, usize::MAX)) {
             let servers: Vec<ServerId> = (1..=sizes.iter().sum::<usize>() as u16).map(ServerId).collect();
             let mut rest = servers.iter().copied();
             let groups = sizes.iter().map(|size| rest.by_ref().take(*size).collect()).collect();
@@ -268,7 +273,7 @@ fn discs_keep_their_size_in_every_split_on_a_laptop() {
 
 #[test]
 fn above_a_phones_logs_messages_have_room_between_the_servers_and_clients_cover_none() {
-    for letters in ["aabbb", "abbba", "abbaa", "aaabb", "abbbb"] {
+    for letters in ["aabbb", "abbba", "abbaa", "aaabb", "abbbb"].into_iter().take(sized(1, usize::MAX)) {
         let Layout { plan, walls, floors, cards, .. } = split_layout((322.0, 175.0), letters);
         assert!(plan.scale.radius >= 18.0, "{letters}: {}", plan.scale.radius);
         for pair in floors.iter().flat_map(|floor| floor.windows(2)) {

@@ -61,7 +61,9 @@ fn list_captions(player: &Player) -> Vec<String> {
 
 #[test]
 fn every_rule_has_a_story_with_one_mistake_that_ends_with_the_harm() {
-    for info in RULES.iter().filter(|info| !list_harms(info.rule).is_empty()) {
+    for info in
+        RULES.iter().filter(|info| !list_harms(info.rule).is_empty()).step_by(crate::long_runs::sized(5, 1))
+    {
         let story = write_story(&read_run(info.rule), info.rule).expect(info.id);
         let player = play(&story.text);
         let captions = list_captions(&player);

@@ -177,7 +177,7 @@ fn every_task_can_be_solved_without_pressing_play() {
     learn(&mut model, LessonMsg::Show);
     let LoadState::Here(index) = model.learning.index.clone() else { panic!("the list did not come") };
     let mut tasks = 0;
-    for listed in &index.lessons {
+    for listed in index.lessons.iter().step_by(crate::long_runs::sized(5, 1)) {
         let mut model = open(Link::lesson(&listed.id, None));
         for step in 0..listed.steps.len() {
             learn(&mut model, LessonMsg::Step(step));
@@ -201,7 +201,7 @@ fn every_task_can_be_solved_without_pressing_play() {
             tasks += 1;
         }
     }
-    assert!(tasks > 15, "{tasks} tasks");
+    assert!(tasks > crate::long_runs::sized(1, 15), "{tasks} tasks");
 }
 
 #[test]

@@ -245,6 +245,7 @@ fn open_own(steps: &[&str], place: &str) -> Model {
 }
 
 #[test]
+#[ignore = "plays 200,000 events; `cargo xtask long-runs` runs it"]
 fn all_lessons_of_a_link_have_one_budget() {
     let steps = "## Long\n```show\ncluster 5\nrun 300s\n```\n";
     assert_eq!(open_own(&[steps], "").notice, None);

@@ -94,10 +94,14 @@ fn no_labels_overlap_and_every_candidate_has_a_count() {
         select_phrases(&std::fs::read_to_string(path).unwrap());
         assert_ne!(phrase!("tally.elected").text(), "elected");
     }
-    let (mut counted, mut is_plain) = (0, false);
+    let (mut counted, mut is_plain, mut pictures) = (0, false, 0);
     visit_moments(|player, moment| {
         is_plain = !is_plain;
         for stage in STAGES {
+            pictures += 1;
+            if pictures % sized(13, 1) != 0 {
+                continue;
+            }
             let (layout, labels) = lay_out(player, stage, is_plain);
             for (nth, label) in labels.iter().enumerate() {
                 let rect = label.place.rect;
@@ -134,7 +138,7 @@ fn no_labels_overlap_and_every_candidate_has_a_count() {
             }
         }
     });
-    assert!(counted > 100, "only {counted} candidates were seen");
+    assert!(counted > sized(5, 100), "only {counted} candidates were seen");
 }
 
 #[test]
