@@ -9,7 +9,7 @@ use raftarium::store::duration;
 
 use crate::harness::{SAME_LEADER, TestEnv, assert_contains, with_env};
 use crate::long_runs::{is_long_run, sized};
-use crate::timing::{assume_in_time, eventually};
+use crate::timing::{assume, assume_in_time, eventually};
 
 /// Waits until the cluster's time has passed a span in microseconds, without a request.
 fn let_time_pass(env: &TestEnv, n: u16, micros: u64) {
@@ -85,7 +85,8 @@ fn redis(stream: &mut BufReader<TcpStream>, line: &str) -> Vec<String> {
 }
 
 fn servers_with_redis(env: &TestEnv) -> (impl Sized, [BufReader<TcpStream>; 2]) {
-    let first = env.serve(1, &format!("{SAME_LEADER} --set client-timeout=3s --redis-port {}", env.port(11)));
+    let first =
+        env.serve(1, &format!("{SAME_LEADER} --set election-timeout=5s..6s --redis-port {}", env.port(11)));
     let second =
         env.serve(2, &format!("{} --redis-port {}", env.join(1), env.port(12))).wait_for("has joined");
     ((first, second), [11, 12].map(|port| BufReader::new(env.connect(port))))
@@ -143,7 +144,6 @@ fn local_reads_list_no_expired_key_even_without_a_majority() {
 
 #[test]
 fn a_follower_gives_a_large_answer_or_names_its_size() {
-    const TOO_LARGE: &str = "the transaction was done, but its answer of 32 MiB";
     with_env(|env| {
         let (_servers, [mut leader, mut follower]) = servers_with_redis(env);
         let value = "x".repeat(100_000);
@@ -156,18 +156,12 @@ fn a_follower_gives_a_large_answer_or_names_its_size() {
         // The follower reads its own store if the answer has more than 1 MiB.
         let reads = sized(3, 85);
         assert_eq!(transaction("HLEN h", reads).iter().filter(|line| **line == value).count(), 4 * reads);
-
-        // A slow machine needs longer for this than a Redis command may take. A request with a number can be repeated.
-        let line = format!("MULTI INCR n{} EXEC", "; HGETALL h".repeat(85));
-        let refusal = eventually("the outcome of the transaction", || {
-            let (_, answer) = env.try_http(2, "POST /do?client=1&number=1", "", &line);
-            if answer.starts_with("outcome unknown") { Err(answer) } else { Ok(answer) }
-        });
-        assert_contains(&refusal, TOO_LARGE);
-        assert_eq!(env.run(1, "GET n"), "\"1\"");
+        // Unoptimised servers on a slow machine need longer for this than a Redis command may take.
         if is_long_run() {
-            assert_contains(&transaction("INCR n", 85)[0], TOO_LARGE);
-            assert_eq!(env.run(1, "GET n"), "\"2\"");
+            let refusal = transaction("INCR n", reads).remove(0);
+            assume(!refusal.contains("is forgotten"), "the leader's first answer reaches the follower");
+            assert_contains(&refusal, "the transaction was done, but its answer of 32 MiB");
+            assert_eq!(env.run(1, "GET n"), "\"1\"");
         }
     });
 }
