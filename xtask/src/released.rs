@@ -1,56 +1,89 @@
 //! Checks today's code against earlier releases: their tests must compile, and their servers and nodes must be upgradable.
 
-use std::fs;
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
+use std::{fs, io};
 
 use crate::command::{cargo, executable_name, root, run};
 use crate::{Outcome, npm, sources};
 
 /// The commits whose programs must keep working, oldest first. CONTRIBUTING.md states the promise.
-const RELEASES: [&str; 5] = [
+const RELEASES: [&str; 6] = [
     "567b522948d2405c8bcac2afd0afd87d4ac91ed8",
     "8ce973d1d81ac1f26096b7efbc73c2343cd3aec6",
     "85a0f56616a4255085e1bed309e2d0a39489bf84",
     "d6ee057d0a3281baa6294eb2adbd34b1458c10f7",
     "4f07cb25901103159b87b79d8cebbed81dbbdc45",
+    "56727aadf22cd5b6768f6902e8e7913b064f5874",
 ];
 
-/// A release's integration tests, as git's pathspecs.
-const TESTS: [&str; 3] = ["tests", ":!tests/journeys", "fuzz/src"];
-/// The other files that a release's tests include. `EARLY_INCLUDES` is for the first three releases, and
-/// `LATER_INCLUDES` for the later ones.
-const EARLY_INCLUDES: &[&str] = &["src/words/languages/english.txt"];
-const LATER_INCLUDES: &[&str] = &["index.html", "public/language.js"];
+/// The code that a release's test programs share.
+const SHARED_CODE: [&str; 2] = ["tests/common", "fuzz/src"];
 
-/// The folder for copies of the sources. Their builds stay out of `target/` itself, because cargo would take a copy and
-/// the checkout for one package.
+/// The program that uses the page's public state.
+const PAGE_PROGRAM: &str = "tests/specimens/program-56727aad/main.rs";
+
+/// The folder for the sources of each release, and for a copy of today's workspace.
 const FOLDER: &str = "target/released";
 
-/// Type-checks the native integration tests of each release, and an import of each of its public `ui` paths, in a copy of
-/// today's workspace.
+/// Type-checks the native integration tests of each release, an import of each of their public `ui` paths, and
+/// [`PAGE_PROGRAM`]. They all become tests of one copy of today's workspace, so that cargo can check them in parallel.
 pub(crate) fn check_tests() -> Outcome {
+    let commits = list_available()?;
     let copy = root().join(FOLDER).join("today");
-    for (nth, commit) in list_available()?.into_iter().enumerate() {
-        println!("xtask: The tests of {commit}");
-        match nth {
-            0 => sources::copy_workspace(&copy)?,
-            _ => remove_tests(&copy).map_err(|error| format!("{}: {error}", copy.display()))?,
+    sources::copy_workspace(&copy)?;
+    let mut tests = declare_test("page-program", &format!("../../../{PAGE_PROGRAM}"));
+    let mut known_sources = BTreeSet::new();
+    let mut list_paths = cargo(&["run", "--locked", "--quiet", "--package", "paths", "--"]);
+    list_paths.arg(copy.join("ui_paths.rs"));
+    for commit in commits {
+        let old = extract(commit)?;
+        list_paths.arg(old.join("src"));
+        for (name, file) in find_tests(&old).map_err(|error| format!("{}: {error}", old.display()))? {
+            // A test that hasn't changed since an earlier release needs no second check.
+            let own_code = [format!("tests/{name}"), format!("tests/{name}.rs")];
+            let code = [&own_code[0], &own_code[1], SHARED_CODE[0], SHARED_CODE[1]];
+            if known_sources.insert(sources::list_hashes(commit, &code)?) {
+                tests += &declare_test(&format!("{}-{name}", &commit[..8]), &format!("../{commit}/{file}"));
+            }
         }
-        let included = if RELEASES[..3].contains(&commit) { EARLY_INCLUDES } else { LATER_INCLUDES };
-        sources::extract(commit, &[&TESTS, included].concat(), &copy)?;
-        write_ui_imports(commit, &copy.join("tests/ui_paths.rs"))?;
-        // Only the imports need the feature `app`. The tests get it too, so that the library is checked only once.
-        let mut check = cargo(&["check", "--locked", "--features", "app", "--test", "*"]);
-        run(check.args(["--target-dir", "../checked"]).current_dir(&copy))?;
     }
-    Ok(())
+    run(&mut list_paths)?;
+    tests += &declare_test("ui-paths", "ui_paths.rs");
+    extend_manifest(&copy.join("Cargo.toml"), &tests)?;
+
+    // Only the page's public items need the feature `app`. The tests get it too, so that the library is checked only once.
+    let mut check = cargo(&["check", "--keep-going", "--features", "app", "--test", "released-*"]);
+    run(check.args(["--target-dir", "../checked"]).current_dir(&copy))
 }
 
-/// Writes a Rust file that imports every public `ui` path of a release. `xtask/paths` finds them in its sources.
-fn write_ui_imports(commit: &str, file: &Path) -> Outcome {
-    let old = root().join(FOLDER).join(commit);
-    sources::extract(commit, &["src/ui.rs", "src/ui"], &old)?;
-    run(cargo(&["run", "--locked", "--quiet", "--package", "paths", "--"]).arg(old.join("src")).arg(file))
+/// Returns the name and the main file of each integration test, by cargo's rules.
+fn find_tests(sources: &Path) -> io::Result<Vec<(String, String)>> {
+    let mut tests = Vec::new();
+    for entry in fs::read_dir(sources.join("tests"))? {
+        let entry = entry?.file_name().to_string_lossy().into_owned();
+        let (name, file) = match entry.strip_suffix(".rs") {
+            Some(name) => (name, format!("tests/{entry}")),
+            None => (entry.as_str(), format!("tests/{entry}/main.rs")),
+        };
+        if sources.join(&file).is_file() {
+            tests.push((name.to_owned(), file));
+        }
+    }
+    Ok(tests)
+}
+
+fn declare_test(name: &str, file: &str) -> String {
+    format!("\n[[test]]\nname = \"released-{name}\"\npath = \"{file}\"\n")
+}
+
+/// Adds tests to the copy's manifest, and changes its version. `.ci/run` lints the checkout in the same build folder, where
+/// cargo would otherwise take the crates of both for the same packages.
+fn extend_manifest(file: &Path, tests: &str) -> Outcome {
+    let manifest = fs::read_to_string(file).map_err(|error| format!("{}: {error}", file.display()))?;
+    let version = manifest.lines().find(|line| line.starts_with("version = "));
+    let manifest = manifest.replacen(version.ok_or("Cargo.toml has no version")?, "version = \"0.0.0\"", 1);
+    fs::write(file, manifest + tests).map_err(|error| format!("{}: {error}", file.display()))
 }
 
 /// Returns the releases whose commits are in this clone, and prints a line for each missing one.
@@ -63,18 +96,6 @@ fn list_available() -> Outcome<Vec<&'static str>> {
         }
     }
     Ok(available)
-}
-
-/// Empties a copy's `tests/`, except for the journeys, which are a member of the workspace.
-fn remove_tests(copy: &Path) -> std::io::Result<()> {
-    for entry in fs::read_dir(copy.join("tests"))? {
-        match entry?.path() {
-            path if path.ends_with("journeys") => {}
-            path if path.is_dir() => fs::remove_dir_all(path)?,
-            path => fs::remove_file(path)?,
-        }
-    }
-    Ok(())
 }
 
 /// Returns whether the latest release is in this repository's history. A copy of the project that began a new git
@@ -90,8 +111,13 @@ fn extract_latest() -> Outcome<PathBuf> {
     if !sources::has_commit(latest)? {
         return Err(format!("this clone lacks the release {latest}; `git fetch --unshallow` gets it"));
     }
-    let old = root().join(FOLDER).join(latest);
-    sources::extract(latest, &["."], &old)?;
+    extract(latest)
+}
+
+/// Extracts a release, and returns its folder.
+fn extract(commit: &str) -> Outcome<PathBuf> {
+    let old = root().join(FOLDER).join(commit);
+    sources::extract(commit, &old)?;
     Ok(old)
 }
 

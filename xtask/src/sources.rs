@@ -39,6 +39,11 @@ pub(crate) fn is_shallow() -> Outcome<bool> {
     Ok(ask_git(&["rev-parse", "--is-shallow-repository"])?.trim() == "true")
 }
 
+/// Lists the hashes of those files and folders that a commit has. Equal lists mean equal contents.
+pub(crate) fn list_hashes(commit: &str, paths: &[&str]) -> Outcome<String> {
+    ask_git(&[&["ls-tree", commit, "--"], paths].concat())
+}
+
 /// Returns git's output, or an error with git's own message.
 fn ask_git(arguments: &[&str]) -> Outcome<String> {
     let output =
@@ -51,9 +56,9 @@ fn ask_git(arguments: &[&str]) -> Outcome<String> {
     }
 }
 
-/// Writes a commit's files that match git's pathspecs into a folder. They get the current time, so cargo sees a change.
-pub(crate) fn extract(commit: &str, pathspecs: &[&str], to: &Path) -> Outcome {
+/// Writes a commit's files into a folder. They get the current time, so cargo sees a change.
+pub(crate) fn extract(commit: &str, to: &Path) -> Outcome {
     fs::create_dir_all(to).map_err(|error| format!("{}: {error}", to.display()))?;
-    run(command("git").args(["archive", "--output"]).arg(to.join("commit.tar")).arg(commit).args(pathspecs))?;
+    run(command("git").args(["archive", "--output"]).arg(to.join("commit.tar")).arg(commit))?;
     run(command("tar").args(["-xmf", "commit.tar"]).current_dir(to))
 }

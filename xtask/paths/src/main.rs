@@ -1,9 +1,9 @@
-//! `paths SRC OUT` reads a release's folder `src`, and writes a Rust file that imports every public path of `ui`.
+//! `paths OUT SRC...` reads the folder `src` of each release, and writes a Rust file that imports every public path of `ui`.
 //!
 //! That covers modules, items, re-exports and the variants of enums. Methods and fields can't be imported. The sources
 //! are parsed and not compiled, because compiling each release would take minutes.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::{env, fs};
 
@@ -27,11 +27,14 @@ struct Scopes<'a> {
 
 fn main() -> Result<(), String> {
     let arguments: Vec<String> = env::args().skip(1).collect();
-    let [sources, out] = &arguments[..] else { return Err("expected: paths SRC OUT".into()) };
-    let paths = list_ui_paths(&|file| {
-        fs::read_to_string(Path::new(sources).join(file))
-            .map_err(|error| format!("{sources}/{file}: {error}"))
-    })?;
+    let [out, releases @ ..] = &arguments[..] else { return Err("expected: paths OUT SRC...".into()) };
+    let mut paths = BTreeSet::new();
+    for sources in releases {
+        paths.extend(list_ui_paths(&|file| {
+            fs::read_to_string(Path::new(sources).join(file))
+                .map_err(|error| format!("{sources}/{file}: {error}"))
+        })?);
+    }
     println!("xtask: {} public paths in `ui`", paths.len());
     let mut program = String::from("#![allow(deprecated, unused_imports)]\n");
     for path in paths {
