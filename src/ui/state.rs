@@ -11,7 +11,7 @@
 //! | `screen` | Derives the layout, opens and closes tools and dialogs, and switches the theme |
 //! | `puzzles` | Shows the log puzzles, and opens their runs as generated lessons |
 //! | `live` | Watches a real cluster |
-//! | `statements` | Passes each statement to `live` or `run`, and reports what changed to the guide, the autosave, the console's transcript and the lesson |
+//! | `commands`, `stage/queue.rs`, `statements` | Lets a command wait for its turn. Passes each statement to `live` or `run`, and reports what changed to the guide, the autosave, the console's transcript and the lesson |
 //! | `picture` | Exports a view as SVG |
 //! | `history` | Chooses between the ring and the History, and keeps the History up to date |
 //! | `find` | Handles the selection, *Why?*, the list of events and the command palette |
@@ -39,6 +39,7 @@
 pub(crate) mod announcements;
 mod article;
 pub mod caption;
+mod commands;
 pub mod console;
 pub mod find;
 pub(crate) mod guide;

@@ -65,7 +65,7 @@ const FEATURES: &[&[&str]] = &[
     &["screen"],
     &["puzzles"],
     &["live"],
-    &["statements"],
+    &["commands", "stage::queue", "statements"],
     &["picture"],
     &["history"],
     &["find"],

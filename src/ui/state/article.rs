@@ -7,8 +7,8 @@ use serde_json::{Value, json};
 use crate::sim::event::{EventDetail, EventId, Outcome};
 use crate::store::{Response, text};
 use crate::ui::base::direction::Direction;
+use crate::ui::state::commands;
 use crate::ui::state::console::command;
-use crate::ui::state::guide;
 use crate::ui::state::lesson::steps;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
@@ -73,7 +73,7 @@ fn run_line(model: &mut Model, line: &str) -> Result<(), String> {
     if !command::run_command_line(model, line) {
         return Err(model.talk.latest_error().unwrap_or_default().into());
     }
-    guide::keep_watching(model);
+    commands::keep_watching(model);
     Ok(())
 }
 

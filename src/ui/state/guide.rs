@@ -7,7 +7,8 @@ use crate::sim::event::Trigger;
 use crate::sim::statement::{Setup, Statement};
 use crate::story::card::Card;
 use crate::story::last_action::{LastAction, MAX_STATEMENTS};
-use crate::story::{self, Action, Offer, Scene, Suggestion, TriedActions};
+use crate::story::{self, Offer, Scene, Suggestion, TriedActions};
+use crate::ui::state::commands::keep_watching;
 use crate::ui::state::lesson;
 use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::lesson::requests::fit_to_task;
@@ -30,15 +31,6 @@ const IDLE_TIME_BEFORE_SUGGESTION: f64 = 25_000_000.0;
 /// A longer frame means that the tab was hidden, which doesn't count as watching.
 const MAX_FRAME_DURATION: f64 = 120_000.0;
 
-/// Runs the action of the Write, Crash or Split button, and resumes playback.
-pub(crate) fn run_button_action(model: &mut Model, action: Action) {
-    model.stage.target.take_if(|_| action == Action::Split);
-    for statement in adapt_offer(model, story::offer(&model.frame.cluster, action)).statements {
-        apply_from_ui(model, statement);
-    }
-    resume(model);
-}
-
 /// Fits a button to the side that the user has chosen, and to a lesson's task.
 pub(crate) fn adapt_offer(model: &Model, offer: Offer) -> Offer {
     let offer = story::write_after(&model.stage.queue, offer);
@@ -55,12 +47,6 @@ pub(crate) fn resume(model: &mut Model) {
         model.screen.close_if_open(Tool::Why);
         screen::close_menu(model);
     }
-}
-
-/// Keeps the headline and the short waits, which a statement from elsewhere ends.
-pub(crate) fn keep_watching(model: &mut Model) {
-    model.guide.statement_event = None;
-    model.guide.shortens_waits = model.learning.link.is_none();
 }
 
 /// Clears the guide's state from the previous run.

@@ -19,9 +19,11 @@ use crate::script::{self, Line};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 use crate::sim::settings::Setting;
+use crate::sim::setup::MAX_SERVERS;
 use crate::sim::statement::Statement;
 use crate::story::sides::{is_gone, sides};
 use crate::story::{self, Action, Scene};
+use crate::ui::state::commands::{self, Manner};
 use crate::ui::state::console::command::{self, page_commands};
 use crate::ui::state::console::editing::{self, Edit};
 use crate::ui::state::console::{mistakes, pasting};
@@ -35,14 +37,17 @@ use crate::ui::state::run::scenario;
 use crate::ui::state::story::{bookmark, find_way_back, go, go_to_stop, resume};
 use crate::ui::state::time::notes;
 use crate::ui::state::types::layout::Tool;
+use crate::ui::state::types::screen::Screen;
 use crate::ui::state::types::stage::{Help, Mistake, StageMsg};
-use crate::ui::state::{guide, lesson, puzzles, statements};
+use crate::ui::state::{guide, lesson, puzzles};
 use crate::ui::state::{inside, screen};
 use crate::words;
 use crate::words::language::phrase;
 
 /// The beginning of the command that stores the visitor's name.
 const NAME_COMMAND: &str = "SET name ";
+/// The number of servers from which adding one has to be typed.
+const MAX_SEATED_SERVERS: usize = 9;
 
 /// Returns the removed servers that the ring leaves out. In a split they would seem to count for a side.
 pub(crate) fn cleared_servers(model: &Model) -> Vec<ServerId> {
@@ -50,6 +55,14 @@ pub(crate) fn cleared_servers(model: &Model) -> Vec<ServerId> {
     let is_cleared =
         |id: &ServerId| model.stage.cleared.contains(id) || is_free_play(model) && !sides(cluster).is_empty();
     cluster.machines.keys().copied().filter(|id| is_gone(cluster, *id)).filter(is_cleared).collect()
+}
+
+/// Returns the server that the seat adds; `None` if there is no room for one.
+pub(crate) fn next_server(model: &Model) -> Option<ServerId> {
+    let next = model.stage.unused_server(&model.frame.cluster);
+    let all = model.frame.cluster.machines.len() + model.stage.waiting_servers().count();
+    let drawn = all - cleared_servers(model).len();
+    (drawn < MAX_SEATED_SERVERS && next.0 <= MAX_SERVERS).then_some(next)
 }
 
 /// Returns the learners that lack a part of the log, each with the percentage that it has.
@@ -103,10 +116,15 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
         StageMsg::Submit => submit(model),
         StageMsg::Run(lines) => run_button(model, &lines),
         StageMsg::AddServer => {
-            let seat = queue::next_server(model);
-            seat.into_iter().for_each(|server| run_line(model, &format!("add {server}")));
+            if let Some(server) = next_server(model) {
+                run_line(model, &format!("add {server}"));
+            }
         }
-        StageMsg::Cancel(statement) => model.stage.queue.retain(|waiting| *waiting != statement),
+        StageMsg::Cancel(statement) => {
+            let unrecorded = queue::describe_unrecorded(&model.stage);
+            model.notice.take_if(|notice| Some(&notice.text) == unrecorded.as_ref());
+            queue::cancel(&mut model.stage, &statement);
+        }
         StageMsg::ClearAway(server) => {
             model.stage.cleared.push(server);
             model.selection = None;
@@ -152,13 +170,18 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
     }
 }
 
-/// Runs the action of one of the three buttons. Presses of *Write* keep their order.
+/// Runs the action of one of the three buttons, and resumes playback.
 pub(crate) fn press_button(model: &mut Model, action: Action) {
-    let offer = guide::adapt_offer(model, story::offer(&model.frame.cluster, action));
-    match offer.statements.first().is_some_and(|first| queue::defer_write(model, first)) {
-        true => guide::resume(model),
-        false => guide::run_button_action(model, action),
+    model.stage.target.take_if(|_| action == Action::Split);
+    // The leader may change while a write waits. In a split, the button has chosen a side.
+    let keeps_server = !commands::can_manage(model) || Scene::of(&model.frame.cluster).is_split();
+    for mut statement in guide::adapt_offer(model, story::offer(&model.frame.cluster, action)).statements {
+        if let Statement::Ask { operation, .. } = &mut statement {
+            operation.at.take_if(|_| !keeps_server);
+        }
+        commands::submit(model, statement, Manner::Managed);
     }
+    guide::resume(model);
 }
 
 fn open_tool(model: &mut Model, tool: Tool) {
@@ -192,9 +215,9 @@ fn run_button(model: &mut Model, lines: &str) {
         }
         match parsed {
             Ok(Some(Line::Act(statement))) if model.learning.link.is_some() => {
-                statements::apply_from_ui(model, statement)
+                commands::submit(model, statement, Manner::Exact)
             }
-            _ => run_line(model, line),
+            _ => _ = run_line(model, line),
         }
     }
 }
@@ -211,12 +234,37 @@ pub(crate) fn before_message(model: &mut Model, msg: &Msg) {
     }
 }
 
+/// Returns whether the field works as a terminal, which prints help and mistakes in the transcript.
+fn prints_transcript(screen: &Screen) -> bool {
+    screen.runs_lines_exactly && screen.tool() == Some(Tool::Commands)
+}
+
+/// Runs several lines as if they were typed one after the other.
+pub(crate) fn paste(model: &mut Model, text: String) {
+    if prints_transcript(&model.screen) {
+        return editing::edit(model, Edit::Paste(text));
+    }
+    pasting::run(model, &text, run_line);
+    model.errands.push(SideEffect::KeepHistory);
+}
+
+/// Runs the line of a button in a tool. It does only what it says, but it doesn't overtake waiting commands.
+pub(crate) fn try_line(model: &mut Model, line: &str) {
+    if model.stage.queue.is_empty() {
+        command::run_command_line(model, line);
+    } else {
+        run_line(model, line);
+    }
+}
+
 /// Runs the line in the field. A mistake stays there, so that it can be corrected.
 fn submit(model: &mut Model) {
-    let prints_transcript = model.screen.runs_lines_exactly && model.screen.tool() == Some(Tool::Commands);
-    if model.talk.input.trim().contains('\n') || prints_transcript {
+    if prints_transcript(&model.screen) {
         model.stage.help = None;
         return editing::edit(model, Edit::Enter);
+    }
+    if model.talk.input.trim().contains('\n') {
+        return paste(model, model.talk.input.trim().into());
     }
     let console = Rc::make_mut(&mut model.talk);
     let line = console.take_input();
@@ -233,26 +281,58 @@ fn submit(model: &mut Model) {
     model.errands.extend([SideEffect::FillLine, SideEffect::KeepHistory]);
 }
 
-fn run_line(model: &mut Model, text: &str) {
+/// Runs a line that was typed, pasted or pressed. Returns whether it succeeded or waits for its turn.
+fn run_line(model: &mut Model, text: &str) -> bool {
     (model.stage.help, model.stage.mistake) = (None, None);
     let text = command::without_slash(text);
-    if page_commands::run(model, text).is_some() {
-        return;
+    let succeeded = page_commands::run(model, text).unwrap_or_else(|| run_script_line(model, text));
+    // The next line of a paste must find the queue as it would after a message of its own.
+    if succeeded {
+        commands::release_due(model);
     }
+    succeeded
+}
+
+fn run_script_line(model: &mut Model, text: &str) -> bool {
     let cluster = &model.frame.cluster;
     let lines = match command::parse(cluster, text) {
         Ok(lines) => lines,
-        Err(error) => return model.stage.mistake = Some(mistakes::of_syntax(cluster, text, &error)),
+        Err(error) => {
+            model.stage.mistake = Some(mistakes::of_syntax(cluster, text, &error));
+            return false;
+        }
     };
-    let is_exact = model.screen.runs_lines_exactly || model.learning.link.is_some();
-    match &lines[..] {
-        [Line::Help(topic)] => open_help(model, topic.as_deref()),
-        [Line::Act(statement)] if !is_exact => match mistakes::of_type(cluster, statement) {
-            Some(mistake) => model.stage.mistake = Some(mistake),
-            None => queue::enter(model, statement.clone(), names_client(text, statement)),
-        },
-        _ => drop(command::run_command_line(model, text)),
+    if let [Line::Help(topic)] = &lines[..] {
+        open_help(model, topic.as_deref());
+        return model.stage.mistake.is_none();
     }
+    let is_exact = model.screen.runs_lines_exactly || model.learning.link.is_some();
+    let Some(statements) = list_managed_statements(lines).filter(|_| !is_exact) else {
+        return command::run_command_line(model, text);
+    };
+    // A request that is under way may still change the type of a key.
+    if !queue::has_open_request(&model.stage, cluster) {
+        model.stage.mistake = statements.iter().find_map(|statement| mistakes::of_type(cluster, statement));
+    }
+    if model.stage.mistake.is_some() {
+        return false;
+    }
+    let mut succeeded = true;
+    for statement in statements {
+        let manner = if names_client(text, &statement) { Manner::Exact } else { Manner::Managed };
+        commands::submit(model, statement, manner);
+        succeeded &= model.heard.refused.is_none();
+    }
+    guide::resume(model);
+    succeeded
+}
+
+/// Returns a line's statements; `None` if it has none, or several that never wait. A line such as `kill S1 S2` is run as
+/// a whole, and so gets one answer.
+fn list_managed_statements(lines: Vec<Line>) -> Option<Vec<Statement>> {
+    let statement_in = |line| if let Line::Act(statement) = line { Some(statement) } else { None };
+    let statements: Vec<Statement> = lines.into_iter().map(statement_in).collect::<Option<_>>()?;
+    (statements.len() == 1 || statements.iter().any(queue::is_change)).then_some(statements)
 }
 
 fn open_help(model: &mut Model, topic: Option<&str>) {

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use crate::facts::ChangeGoal;
 use crate::sim::statement::{Party, Statement};
+use crate::ui::state::commands::{self, Manner};
 use crate::ui::state::console::answer::RequestStatus;
 use crate::ui::state::console::state::line::LineContent;
 use crate::ui::state::live::orders;
@@ -15,6 +16,7 @@ use crate::ui::state::run::apply::{self, Fork, RunChange, refuse};
 use crate::ui::state::run::runs::autosave;
 use crate::ui::state::run::{actions, assignment, branches};
 use crate::ui::state::screen::Dialog;
+use crate::ui::state::stage::queue;
 use crate::ui::state::time::notes;
 use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::types::branches::BranchMsg;
@@ -26,8 +28,10 @@ use crate::words::language::phrase;
 /// Applies the statements that a button or shortcut stands for, or says why there are none.
 pub(crate) fn perform(model: &mut Model, action: UserAction) {
     model.screen.dialog.take_if(|dialog| *dialog == Dialog::Menu);
+    // A shortcut does only what it says, but it doesn't overtake waiting commands.
+    let manner = if model.stage.queue.is_empty() { Manner::Exact } else { Manner::Managed };
     match actions::statements(model, action) {
-        Ok(statements) => statements.into_iter().for_each(|statement| apply_from_ui(model, statement)),
+        Ok(statements) => statements.into_iter().for_each(|it| commands::submit(model, it, manner)),
         Err(why) => {
             Rc::make_mut(&mut model.talk).append(model.now, LineContent::Remark(why.into()));
             model.telling.refuse(model.now, why);
@@ -38,9 +42,11 @@ pub(crate) fn perform(model: &mut Model, action: UserAction) {
 /// Applies a statement from a button or gesture, and echoes it in the console.
 pub(crate) fn apply_from_ui(model: &mut Model, statement: Statement) {
     let text = statement.to_string();
+    let line = model.talk.total_lines();
     model.heard = LastStatement { asker: model.heard.asker, ..LastStatement::since(&model.player) };
     Rc::make_mut(&mut model.talk).append(model.now, LineContent::Clicked(text));
-    apply_statement(model, statement);
+    apply_statement(model, statement.clone());
+    Rc::make_mut(&mut model.talk).record_command(line, Some(statement));
 }
 
 /// Applies a statement to the real cluster if the page shows one live, and else to the simulated one.
@@ -86,6 +92,9 @@ pub(crate) fn simulate(model: &mut Model, statement: Statement) {
     {
         announce_fork(model, &statement, &fork);
     }
+    if matches!(statement, Statement::Note(_)) {
+        model.notice = queue::describe_unrecorded(&model.stage).map(|text| Notice { text, offer: None });
+    }
     update_transcript(model, &statement);
     sync_with_player(model);
     lesson::sync::after_action(model, &statement, before);
@@ -115,7 +124,8 @@ fn record_statement(model: &mut Model, statement: &Statement) {
     }
     model.guide.situation = None;
     model.stretch.take_if(|stretch| stretch.kind == StretchKind::Story);
-    (model.guide.shortens_waits, model.guide.has_only_auto_write) = (false, false);
+    model.guide.shortens_waits &= matches!(statement, Statement::Note(_));
+    model.guide.has_only_auto_write = false;
     model.guide.statement_event = model.player.events().last().map(|event| event.id);
     if let Some(open) = &mut model.guide.scenario {
         // The visitor may have gone back in time, and interfered earlier than before.

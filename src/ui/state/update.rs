@@ -8,7 +8,7 @@ use crate::sim::event::EventId;
 use crate::ui::base::clock;
 use crate::ui::base::direction::Direction;
 use crate::ui::base::selection::Selection;
-use crate::ui::state::console::{command, editing, script_runner};
+use crate::ui::state::console::{editing, script_runner};
 use crate::ui::state::find::event_list::{self, EventList};
 use crate::ui::state::find::palette::ChosenAction;
 use crate::ui::state::find::selection::{
@@ -34,7 +34,9 @@ use crate::ui::state::types::live::LiveMsg;
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::presenter::PresenterMsg;
 use crate::ui::state::types::stage::StageMsg;
-use crate::ui::state::{article, guide, history, inside, navigation, puzzles, stage, story, typing};
+use crate::ui::state::{
+    article, commands, guide, history, inside, navigation, puzzles, stage, story, typing,
+};
 use crate::why::Subject;
 
 /// Applies a message and returns whether to re-render. If only time has passed, animations move without a
@@ -197,7 +199,7 @@ fn apply_message(model: &mut Model, msg: Msg) {
         }
     }
 
-    stage::queue::run_due(model);
+    commands::release_due(model);
     if model.live.is_some() {
         tracking::sync(model);
     }
@@ -262,12 +264,13 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::Still(still) => model.playback.still = still,
         Msg::Say(statement) => apply_from_ui(model, statement),
         Msg::Do(user_action) => perform(model, user_action),
-        Msg::Try(line) => drop(command::run_command_line(model, &line)),
+        Msg::Try(line) => stage::try_line(model, &line),
         Msg::Select(Some(Selection::Server(id))) if lesson::answers::press_server(model, id) => {}
         Msg::Select(selection) => select(model, selection),
         Msg::SelectNth(place) => select_nth(model, place),
         Msg::SelectNext(kind) => select_next(model, kind),
         Msg::Grasp(held) => model.playback.held = held,
+        Msg::Edit(editing::Edit::Paste(text)) => stage::paste(model, text),
         Msg::Edit(edit) => editing::edit(model, edit),
         Msg::GoToCommand => screen::go_to_command(model),
         Msg::Palette(change) => apply_palette_input(model, change),

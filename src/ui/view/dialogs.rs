@@ -10,7 +10,7 @@ use crate::ui::state::keys::{ACTIONS, Group, SELECT_SERVER_HELP, label};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::screen::Dialog;
-use crate::ui::state::stage::network;
+use crate::ui::state::stage::{network, queue};
 use crate::ui::state::types::layout::Sheet;
 use crate::ui::state::types::stage::StageMsg;
 use crate::ui::view::button::button;
@@ -99,9 +99,12 @@ fn content(sheet: Sheet, dialog: Dialog, model: &Model, send: &Callback<Msg>) ->
         Sheet::Share => {
             let has_own_link = model.learning.link.is_some() || model.guide.unmodified_scenario().is_some();
             let exports = share::exports(dialog == Dialog::Picture, send);
+            let waiting = queue::describe_unrecorded(&model.stage)
+                .filter(|_| !model.sharing.of_lesson)
+                .map(|text| html! { <div class="share"><p><b>{ text }</b></p></div> });
             (
                 phrase!("top.share"),
-                html! { <>{ share::view(&model.sharing, has_own_link, send) }{ exports }</> },
+                html! { <>{ for waiting }{ share::view(&model.sharing, has_own_link, send) }{ exports }</> },
             )
         }
     };

@@ -5,7 +5,7 @@ pub mod page_commands;
 use std::rc::Rc;
 
 use crate::raft::{Micros, Time};
-use crate::recording::Moment;
+use crate::recording::{Moment, Player};
 use crate::script::line::{Condition, DEFAULT_TIME_LIMIT};
 use crate::script::line_error::{Cause, LineError, Vocabulary};
 use crate::script::parse::parse_lines_with_cause;
@@ -13,6 +13,7 @@ use crate::script::{self, Line, Names};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Given, Setup, Statement};
 use crate::ui::base::clock;
+use crate::ui::state::commands::{self, Manner};
 use crate::ui::state::console::mistakes;
 use crate::ui::state::console::state::line::{ErrorSpan, LineContent};
 use crate::ui::state::find::palette;
@@ -20,7 +21,6 @@ use crate::ui::state::lesson;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::{assignment, branches, starting_logs};
-use crate::ui::state::statements::apply_statement;
 use crate::ui::state::time::seek::{pause_to_look, seek_towards, sync_with_player};
 use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::stage::{Mistake, StageMsg};
@@ -29,44 +29,62 @@ use crate::words::language::phrase;
 pub use crate::ui::state::types::last_statement::LastStatement;
 use crate::ui::state::types::last_statement::MAX_STATEMENT_EVENTS;
 
-/// Runs a line or prints its error. Returns whether it succeeded.
+/// Runs a line exactly as it is written, or prints its error. Returns whether it succeeded.
 pub fn run_command_line(model: &mut Model, text: &str) -> bool {
     let text = without_slash(text);
     if let Some(succeeded) = page_commands::run(model, text) {
         return succeeded;
     }
-    let lines_before = model.talk.total_lines();
     match parse(&model.player.checked().cluster, text) {
-        Ok(lines) if lines.is_empty() => {}
-        Ok(lines) => {
-            print_line(model, LineContent::Typed { text: text.into(), fault: None });
-            for mut line in lines {
-                lesson::requests::fit_typed(
-                    &model.learning,
-                    &model.player.checked().cluster,
-                    text,
-                    &mut line,
-                );
-                let mistake = if let Line::Act(it) = &line {
-                    mistakes::of_type(&model.frame.cluster, it)
-                } else {
-                    None
-                };
-                execute(model, line);
-                mistake
-                    .and_then(describe_correction)
-                    .into_iter()
-                    .for_each(|it| print_line(model, LineContent::Remark(it)));
-            }
-            script::hint(text).into_iter().for_each(|hint| print_line(model, LineContent::Remark(hint)));
-        }
+        Ok(lines) => lines.is_empty() || run_parsed(model, text, lines),
         Err(error) => {
+            let number = model.talk.total_lines();
             let fault = ErrorSpan { column: error.column, length: error.length };
             print_line(model, LineContent::Typed { text: text.into(), fault: Some(fault) });
             report_mistake(model, text, error);
+            Rc::make_mut(&mut model.talk).record_command(number, None);
+            false
         }
     }
-    model.talk.has_no_error_since(lines_before)
+}
+
+/// Runs the lines that `text` stands for, and returns whether they succeeded.
+fn run_parsed(model: &mut Model, text: &str, mut lines: Vec<Line>) -> bool {
+    // The commands that run before this line's statement also come before it in the transcript.
+    if let [Line::At { time, line: Some(_), .. }] = lines[..] {
+        commands::release_until(model, time);
+    }
+    let number = model.talk.total_lines();
+    print_line(model, LineContent::Typed { text: text.into(), fault: None });
+    for line in &mut lines {
+        lesson::requests::fit_typed(&model.learning, &model.player.checked().cluster, text, line);
+        let mistake =
+            if let Line::Act(it) = line { mistakes::of_type(&model.frame.cluster, it) } else { None };
+        execute(model, line.clone());
+        if let Some(correction) = mistake.and_then(describe_correction) {
+            print_line(model, LineContent::Remark(correction));
+        }
+    }
+    script::hint(text).into_iter().for_each(|hint| print_line(model, LineContent::Remark(hint)));
+    let succeeded = model.talk.has_succeeded(number);
+    // A line that only lets time pass needs no answer, because the clock shows the result.
+    let passes_time = matches!(
+        lines[..],
+        [Line::Run(_) | Line::RunUntil { .. } | Line::Step(_) | Line::At { line: None, .. }]
+    );
+    if !(passes_time && succeeded) {
+        Rc::make_mut(&mut model.talk).record_command(number, find_only_statement(&lines));
+    }
+    succeeded
+}
+
+/// Returns the statement of a line; `None` unless it has exactly one.
+fn find_only_statement(lines: &[Line]) -> Option<Statement> {
+    match lines {
+        [Line::Act(statement)] => Some(statement.clone()),
+        [Line::At { line: Some(line), .. }] => find_only_statement(std::slice::from_ref(line)),
+        _ => None,
+    }
 }
 
 /// Prints the line that the user probably meant. If there is no such line, prints the parser's error message. For an
@@ -109,7 +127,7 @@ fn execute(model: &mut Model, line: Line) {
         model.heard = LastStatement { asker: model.heard.asker, ..LastStatement::since(&model.player) };
     }
     match line {
-        Line::Act(statement) => apply_statement(model, statement),
+        Line::Act(statement) => commands::submit(model, statement, Manner::Scripted),
         Line::Run(_) | Line::RunUntil { .. } | Line::At { .. } if model.is_live() => {
             print_line(model, LineContent::Refused(phrase!("console.real_time").text().into()))
         }
@@ -137,8 +155,8 @@ fn execute(model: &mut Model, line: Line) {
         Line::Case(_) => drop(start_new_run(model, setup_for_new_run(model))),
         Line::Given(given) => set_initial_state(model, given),
         Line::Saved(_) => print_line(model, LineContent::Refused(phrase!("console.real_run").text().into())),
-        Line::Expect(condition) => expect(model, &condition),
-        Line::Help(topic) => help(model, topic.as_deref()),
+        Line::Expect(condition) => print_line(model, expect(&model.heard, &model.player, &condition)),
+        Line::Help(topic) => print_line(model, help(topic.as_deref())),
     }
 }
 
@@ -147,6 +165,7 @@ pub(super) fn print_line(model: &mut Model, words: LineContent) {
 }
 
 fn go_to(model: &mut Model, time: Time) {
+    commands::release_until(model, time);
     seek_towards(model, Moment::end_of(time));
     model.telling.allow_replacement();
     sync_with_player(model);
@@ -156,6 +175,7 @@ fn step(model: &mut Model, events: u64) {
     pause_to_look(model);
     let mut left = events.min(MAX_STATEMENT_EVENTS);
     while left > 0 && model.player.step() {
+        commands::release_due(model);
         left -= 1;
     }
     sync_with_player(model);
@@ -167,6 +187,7 @@ fn run_until(model: &mut Model, condition: &Condition, within: Micros) {
     let mut found = model.heard.check(&model.player, condition);
     while found.is_err() && left > 0 && model.player.next_at().is_some_and(|at| at <= end) {
         model.player.step();
+        commands::release_due(model);
         left -= 1;
         found = model.heard.check(&model.player, condition);
     }
@@ -177,12 +198,11 @@ fn run_until(model: &mut Model, condition: &Condition, within: Micros) {
     }
 }
 
-fn expect(model: &mut Model, condition: &Condition) {
-    let words = match model.heard.check(&model.player, condition) {
+fn expect(heard: &LastStatement, player: &Player, condition: &Condition) -> LineContent {
+    match heard.check(player, condition) {
         Ok(()) => LineContent::Remark(phrase!("console.holds").text().into()),
         Err(found) => LineContent::Refused(phrase!("console.fails", found = found).to_string()),
-    };
-    print_line(model, words);
+    }
 }
 
 /// Restarts the run with the given initial state for one server. If time has passed in the run, and no lesson or script
@@ -241,16 +261,15 @@ fn start_new_run(model: &mut Model, setup: Setup) -> bool {
     true
 }
 
-fn help(model: &mut Model, topic: Option<&str>) {
-    let words = match script::help(topic.filter(|topic| !page_commands::is_page_topic(topic))) {
+fn help(topic: Option<&str>) -> LineContent {
+    match script::help(topic.filter(|topic| !page_commands::is_page_topic(topic))) {
         Ok(_) if topic.is_some_and(page_commands::is_page_topic) => {
             LineContent::Help(page_commands::PAGE_HELP.into())
         }
         Ok(text) if topic.is_none() => LineContent::Help(format!("{text}\n\n{}", page_commands::PAGE_HELP)),
         Ok(text) => LineContent::Help(text),
         Err(text) => LineContent::Refused(text),
-    };
-    print_line(model, words);
+    }
 }
 
 /// Returns the servers and clients that a statement may name.

@@ -3,9 +3,11 @@
 use std::rc::Rc;
 
 use crate::script::{self, KnownNames};
+use crate::sim::cluster::Cluster;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::console::command::{self, page_commands};
 use crate::ui::state::console::pasting;
+use crate::ui::state::console::state::ConsoleState;
 use crate::ui::state::console::suggestions::Suggestions;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
@@ -14,30 +16,31 @@ use crate::words;
 
 pub use crate::ui::state::types::editing::Edit;
 
-/// Applies an edit to the command line.
+/// Applies an edit to the command line. Lines that it runs are run exactly as they are written.
 pub fn edit(model: &mut Model, edit: Edit) {
+    let cluster = &model.frame.cluster;
     let console = Rc::make_mut(&mut model.talk);
     match edit {
         Edit::Type(text) => {
             console.type_in(text);
-            update_suggestions(model);
+            update_suggestions(console, cluster);
         }
         Edit::Enter => match console.offers.chosen {
-            Some(index) => accept_suggestion(model, index),
+            Some(index) => accept_suggestion(console, cluster, &mut model.errands, index),
             None => submit(model),
         },
         Edit::Walk(direction) if console.arrow_selects_suggestion(direction) => {
             console.offers.choose(direction)
         }
         Edit::Walk(direction) => console.recall(direction),
-        Edit::Complete => complete(model),
-        Edit::Take(index) => accept_suggestion(model, index),
+        Edit::Complete => complete(console, cluster, &mut model.errands),
+        Edit::Take(index) => accept_suggestion(console, cluster, &mut model.errands, index),
         Edit::Close => console.offers = Suggestions::default(),
         Edit::Search => console.offers = Suggestions::of_history(&console.input, &console.history),
         Edit::Paste(text) => run_text(model, &text),
         Edit::Draft(text) => {
             console.type_in(text);
-            update_suggestions(model);
+            update_suggestions(console, cluster);
             go_to_command(model);
         }
         Edit::Hear(text) => {
@@ -54,11 +57,10 @@ pub fn edit(model: &mut Model, edit: Edit) {
 }
 
 /// Recomputes the suggestions for the current input.
-fn update_suggestions(model: &mut Model) {
-    let cluster = &model.frame.cluster;
-    let line = &model.talk.input;
-    let offers = if model.talk.offers.of_history {
-        Suggestions::of_history(line, &model.talk.history)
+fn update_suggestions(console: &mut ConsoleState, cluster: &Cluster) {
+    let line = &console.input;
+    console.offers = if console.offers.of_history {
+        Suggestions::of_history(line, &console.history)
     } else if line.trim().is_empty() || line.contains('\n') {
         Suggestions::default()
     } else {
@@ -69,36 +71,38 @@ fn update_suggestions(model: &mut Model) {
         completion.words.extend(own);
         Suggestions::of_words(line, completion.start, completion.words)
     };
-    Rc::make_mut(&mut model.talk).offers = offers;
 }
 
-fn accept_suggestion(model: &mut Model, index: usize) {
-    let console = Rc::make_mut(&mut model.talk);
+fn accept_suggestion(
+    console: &mut ConsoleState,
+    cluster: &Cluster,
+    effects: &mut Vec<SideEffect>,
+    index: usize,
+) {
     if let Some(line) = console.offers.apply(&console.input, index) {
         let of_history = console.offers.of_history;
         console.type_in(line);
         console.offers = Suggestions::default();
         if !of_history {
-            update_suggestions(model);
+            update_suggestions(console, cluster);
         }
     }
-    model.errands.push(SideEffect::FocusCommand);
+    effects.push(SideEffect::FocusCommand);
 }
 
 /// Completes the last word as far as it is unambiguous, or else selects the first suggestion.
-fn complete(model: &mut Model) {
+fn complete(console: &mut ConsoleState, cluster: &Cluster, effects: &mut Vec<SideEffect>) {
     // The suggestions may be stale, because the run continues while the user types.
-    if model.talk.offers.chosen.is_none() {
-        update_suggestions(model);
+    if console.offers.chosen.is_none() {
+        update_suggestions(console, cluster);
     }
-    let console = Rc::make_mut(&mut model.talk);
     match (console.offers.chosen, console.offers.words.len()) {
-        (Some(index), _) => accept_suggestion(model, index),
-        (None, 1) => accept_suggestion(model, 0),
+        (Some(index), _) => accept_suggestion(console, cluster, effects, index),
+        (None, 1) => accept_suggestion(console, cluster, effects, 0),
         (None, _) => match console.offers.extend_by_common_prefix(&console.input) {
             Some(longer) => {
                 console.type_in(longer);
-                update_suggestions(model);
+                update_suggestions(console, cluster);
             }
             None => console.offers.choose(Direction::Onward),
         },
@@ -115,6 +119,6 @@ fn submit(model: &mut Model) {
 }
 
 fn run_text(model: &mut Model, text: &str) {
-    pasting::run(model, text, |model, line| _ = command::run_command_line(model, line));
+    pasting::run(model, text, command::run_command_line);
     model.errands.push(SideEffect::KeepHistory);
 }

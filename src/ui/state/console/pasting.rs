@@ -1,11 +1,11 @@
-//! Runs what was typed or pasted into the command line. Every line is checked before the first one runs.
+//! Runs what was typed or pasted into the command line. A text of which a line is wrong changes nothing.
 
 use std::rc::Rc;
 
-use crate::script::line_error::LineError;
+use crate::script::Line;
 use crate::script::parse::parse_lines_with_cause;
 use crate::script::paste::{self, Paste, PastedLine, Problem};
-use crate::script::{Line, Names};
+use crate::sim::cluster::Cluster;
 use crate::store::text::cut;
 use crate::ui::state::console::command::{self, page_commands, print_line};
 use crate::ui::state::console::mistakes;
@@ -19,54 +19,49 @@ use crate::words::language::{phrase, translate};
 /// The number of characters of a line that a message repeats.
 const MAX_LINE_LETTERS: usize = 32;
 
-/// Runs a text from the command line. A single command on a single line is left to `run_line`. If the text is refused,
-/// it stays on the command line.
+/// Runs one line, and returns whether it succeeded. If it didn't, the stage's mistake or else the transcript says why.
+type LineRunner = fn(&mut Model, &str) -> bool;
+
+/// Runs a text from the command line, each of its lines with `run_line`. If the text is refused, it stays on the command
+/// line.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn run(model: &mut Model, text: &str, run_line: fn(&mut Model, &str)) {
+pub(crate) fn run(model: &mut Model, text: &str, run_line: LineRunner) {
     let text = text.trim_end();
     model.stage.mistake = None;
     Rc::make_mut(&mut model.talk).take_input();
     match paste::read(command::without_slash(text)) {
         Ok(Paste { lines, .. }) if lines.len() <= 1 && !text.contains('\n') => {
-            run_line(model, lines.first().map_or("", |line| &line.text))
+            run_line(model, lines.first().map_or("", |line| &line.text));
         }
-        Ok(paste) => match check_lines(model, &paste.lines) {
-            Ok(()) => run_lines(model, text, &paste),
+        Ok(paste) => match check_syntax(&model.frame.cluster, &paste.lines) {
+            Ok(()) => run_lines(model, text, &paste, run_line),
             Err(problem) => refuse(model, text, problem),
         },
         Err(problem) => refuse(model, text, problem),
     }
 }
 
-/// Checks that every line parses, and names only servers and clients that exist by then.
-fn check_lines(model: &Model, lines: &[PastedLine]) -> Result<(), Problem> {
-    let cluster = &model.player.checked().cluster;
-    let mut names = Some(command::known_names(cluster));
+/// Checks that every line parses.
+fn check_syntax(cluster: &Cluster, lines: &[PastedLine]) -> Result<(), Problem> {
     for PastedLine { number, text } in lines {
         let text = command::without_slash(text);
-        let problem = |Mistake { offer, reason }| Problem { number: *number, reason, offer };
-        match page_commands::check(text) {
-            Some(Err(usage)) => return Err(problem(Mistake { offer: None, reason: usage.into() })),
-            // The page's own commands can move through time, to where other servers exist.
-            Some(Ok(())) => names = None,
-            None => check_line(text, &mut names)
-                .map_err(|error| problem(mistakes::of_syntax(cluster, text, &error)))?,
+        let mistake = match page_commands::check(text) {
+            Some(checked) => checked.err().map(|usage| Mistake { offer: None, reason: usage.into() }),
+            None => parse_lines_with_cause(text).err().map(|it| mistakes::of_syntax(cluster, text, &it)),
+        };
+        if let Some(Mistake { offer, reason }) = mistake {
+            return Err(Problem { number: *number, reason, offer });
         }
     }
     Ok(())
 }
 
-/// Checks a line, and adds the servers and clients that it creates to `names`, which is `None` if they aren't known.
-fn check_line(text: &str, names: &mut Option<Names>) -> Result<(), LineError> {
-    for line in parse_lines_with_cause(text)? {
-        if let Line::Cluster(servers) = line {
-            *names = Some(Names::of_cluster(servers));
-        } else if let Some(names) = names {
-            names.check(&line, text)?;
-            names.learn(&line);
-        }
-    }
-    Ok(())
+/// Returns the mistake of a line that names an unknown server or client. Which ones exist depends on the lines before
+/// it, and on the commands that were waiting, so this is checked just before the line runs.
+fn find_unknown_name(cluster: &Cluster, text: &str) -> Option<Mistake> {
+    let text = command::without_slash(text);
+    let error = command::parse(cluster, text).err().filter(|_| page_commands::check(text).is_none())?;
+    Some(mistakes::of_syntax(cluster, text, &error))
 }
 
 fn refuse(model: &mut Model, text: &str, Problem { number, reason, offer }: Problem) {
@@ -88,23 +83,30 @@ fn keep(model: &mut Model, text: String, mistake: Mistake) {
     model.errands.push(SideEffect::FillLine);
 }
 
-/// Runs checked lines. If the cluster refuses a statement, everything is taken back. If another line fails, such as an
-/// `expect`, the run stays where it failed, and that line and the rest go back on the command line.
-fn run_lines(model: &mut Model, text: &str, Paste { lines, answers }: &Paste) {
+/// Runs lines that parse. If a line names an unknown server or client, or the cluster refuses a statement, everything is
+/// taken back. If another line fails, such as an `expect`, the run stays where it failed, and that line and the rest go
+/// back on the command line.
+fn run_lines(model: &mut Model, text: &str, Paste { lines, answers }: &Paste, run_line: LineRunner) {
     let before = model.clone();
     for (index, line) in lines.iter().enumerate() {
         Rc::make_mut(&mut model.talk).add_to_history(&line.text);
         let is_expected =
             lines.get(index + 1).is_some_and(|next| next.text.eq_ignore_ascii_case("expect refused"));
-        if command::run_command_line(model, &line.text) || is_expected && model.heard.refused.is_some() {
+        let unknown_name = find_unknown_name(&model.player.checked().cluster, &line.text);
+        if unknown_name.is_none()
+            && (run_line(model, &line.text) || is_expected && model.heard.refused.is_some())
+        {
             continue;
         }
-        if !is_statement(&line.text) {
+        let mistake = unknown_name.or_else(|| model.stage.mistake.take());
+        if mistake.is_none() && !is_statement(&line.text) {
             return stop(model, &lines[index..], text.lines().count());
         }
-        let reason = model.talk.latest_error().unwrap_or_default().into();
+        let refusal =
+            || Mistake { offer: None, reason: model.talk.latest_error().unwrap_or_default().into() };
+        let Mistake { offer, reason } = mistake.unwrap_or_else(refusal);
         take_back(model, before);
-        return refuse(model, text, Problem { number: line.number, reason, offer: None });
+        return refuse(model, text, Problem { number: line.number, reason, offer });
     }
     if lines.len() != 1 {
         print_line(model, LineContent::Remark(phrase!("console.ran", n = lines.len()).to_string()));

@@ -1,6 +1,9 @@
 //! The console's state: its transcript, the current input and the input history.
 
+pub(crate) mod issued;
 pub(crate) mod line;
+
+use std::rc::Rc;
 
 pub use crate::ui::state::console::state::line::{ErrorSpan, Line, LineContent, sync};
 
@@ -10,6 +13,7 @@ use crate::sim::event::EventId;
 use crate::sim::statement::ClientId;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::console::answer::{self, RequestStatus};
+use crate::ui::state::console::state::issued::CommandRecord;
 use crate::ui::state::console::suggestions::Suggestions;
 
 /// Maximum length of the transcript. Older lines are dropped.
@@ -33,6 +37,10 @@ pub struct ConsoleState {
     pub history: Vec<String>,
     /// The latest event at the playhead.
     event: EventId,
+    /// The open run's commands that have an answer under the field, in the order of their lines.
+    commands: Vec<Rc<CommandRecord>>,
+    /// The number of the first line that belongs to the open run.
+    first_line_of_run: usize,
     /// Index of the history line shown in the input, or `None` for new text.
     history_index: Option<usize>,
     /// The input as it was before the user started browsing the history.
@@ -59,6 +67,8 @@ impl ConsoleState {
         let is_statement =
             |line: &mut Line| matches!(line.words, LineContent::Typed { .. } | LineContent::Clicked(_));
         drop(self.lines.pop_if(|line| line.at == now && is_statement(line)));
+        let end = self.total_lines();
+        self.commands.retain(|command| command.line < end);
     }
 
     /// Links the latest statement to the event that it caused.
@@ -91,6 +101,8 @@ impl ConsoleState {
     /// Detaches the transcript from its run when another run opens. The lines stay but lose their times.
     pub fn begin(&mut self) {
         self.event = EventId(0);
+        self.commands.clear();
+        self.first_line_of_run = self.total_lines();
         for line in &mut self.lines {
             (line.at, line.event, line.later) = (Time(0), EventId(0), false);
             match &mut line.words {

@@ -2,6 +2,8 @@
 //!
 //! Links, files, lessons and scenarios never get here: each opens a run of its own, which ends the tracking.
 
+use std::rc::Rc;
+
 use crate::live::order::Order;
 use crate::sim::statement::Statement;
 use crate::ui::base::clock;
@@ -79,6 +81,7 @@ pub(super) fn on_reply(model: &mut Model, statement: Statement, reply: Reply) ->
             return Some([statement].into_iter().chain(rest).collect());
         }
         Reply::Done(answer) => {
+            Rc::make_mut(&mut model.talk).record_real_reply(&statement, &answer);
             let is_sentence = matches!(Order::of(&statement), Some(Order::Process(..)));
             live.answer = if is_sentence { answer } else { format!("{statement} → {answer}") };
             if is_live {
@@ -87,6 +90,7 @@ pub(super) fn on_reply(model: &mut Model, statement: Statement, reply: Reply) ->
             LineContent::Remark(live.answer.clone())
         }
         Reply::Failed(why) | Reply::OnlySimulated(why) => {
+            Rc::make_mut(&mut model.talk).record_real_reply(&statement, &why);
             live.answer = format!("{statement} → {why}");
             LineContent::Refused(live.answer.clone())
         }

@@ -4,8 +4,6 @@
 pub use crate::ui::legacy::single_statement::{statement, statement_for_server};
 pub use crate::ui::state::run::action_list::has_slow_clock;
 
-use crate::raft::ServerId;
-use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Ends, Party, Statement};
 use crate::ui::base::selection::Selection;
 use crate::ui::state::model::Model;
@@ -22,7 +20,8 @@ pub(crate) fn statements(model: &Model, action: UserAction) -> Result<Vec<Statem
         UserAction::Heal if !cluster.network.any_cut() => return Err(phrase!("keys.no_cut").text()),
         UserAction::Heal => return Ok(vec![Statement::Heal(None)]),
         UserAction::AddServer => {
-            return Ok(vec![Statement::Add { server: next_server(cluster), learner: false, at: None }]);
+            let server = model.stage.unused_server(cluster);
+            return Ok(vec![Statement::Add { server, learner: false, at: None }]);
         }
         UserAction::SetX => return Ok(vec![NextSetCommand::of(model).statement()]),
         UserAction::CutOrCopy => phrase!("keys.no_link"),
@@ -42,10 +41,6 @@ pub(crate) fn statements(model: &Model, action: UserAction) -> Result<Vec<Statem
     // Return the statements even if the action is disabled: when they are refused, the refusal tells the user why.
     let mut listed = model.selection.into_iter().flat_map(|it| action_list::of_selection(cluster, it));
     listed.find(|it| it.key == Some(action)).map(|it| it.statements).ok_or(missing.text())
-}
-
-fn next_server(cluster: &Cluster) -> ServerId {
-    ServerId(cluster.machines.keys().last().map_or(1, |id| id.0 + 1))
 }
 
 /// Returns the link or message after the selected one, wrapping around.

@@ -16,6 +16,7 @@ use crate::ui::base::clock;
 use crate::ui::state::console::state::line::LineContent;
 use crate::ui::state::model::Model;
 use crate::ui::state::run::branches::undo::{load_state, redo, undo};
+use crate::ui::state::run::notes;
 use crate::ui::state::run::runs::autosave;
 
 pub use crate::ui::state::types::branches::{Branch, BranchMsg, Branches};
@@ -24,16 +25,18 @@ use crate::words::language::{phrase, translate};
 
 /// Applies a user action to the branches.
 pub fn change(model: &mut Model, fork: BranchMsg) {
-    // A waiting command was meant for the version of the run that is being left.
-    if matches!(fork, BranchMsg::Undo | BranchMsg::Redo | BranchMsg::Open(_)) {
-        model.stage.queue.clear();
-    }
+    let leaves_version = matches!(fork, BranchMsg::Undo | BranchMsg::Redo | BranchMsg::Open(_));
+    let left = (leaves_version && !model.stage.queue.is_empty()).then(|| model.player.recording().clone());
     match fork {
         BranchMsg::Undo => undo(model),
         BranchMsg::Redo => redo(model),
         BranchMsg::Open(id) => open(model, id),
         BranchMsg::Name(id, name) => rename(model, id, name.trim()),
         BranchMsg::Delete(id) => delete(model, id),
+    }
+    // A waiting command was meant for the version of the run that was left.
+    if left.is_some_and(|left| !notes::are_only_difference(&left, model.player.recording())) {
+        model.stage.queue.clear();
     }
 }
 

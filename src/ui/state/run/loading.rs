@@ -42,14 +42,12 @@ pub(crate) fn open_recording(model: &mut Model, kept: SavedRun, origin: Origin) 
         let said = |event: &&Event| matches!(&event.trigger, Trigger::Act(said) if **said == act.statement);
         let since = &known[known.partition_point(|event| event.at < act.at)..];
         talk.append(act.at, LineContent::Clicked(act.statement.to_string()));
-        // If the event is no longer in memory, the line's time is precise enough.
-        talk.link_to_event(
-            since
-                .iter()
-                .take_while(|event| event.at == act.at)
-                .find(said)
-                .map_or(EventId(0), |event| event.id),
-        );
+        let event = since.iter().take_while(|event| event.at == act.at).find(said).map(|event| event.id);
+        // If the event is no longer in memory, the line's time is precise enough, but its answer can't be found.
+        talk.link_to_event(event.unwrap_or(EventId(0)));
+        if event.is_some() {
+            talk.record_command(talk.total_lines() - 1, Some(act.statement.clone()));
+        }
     }
     // The statements after the playhead are marked as still to come.
     line::sync(&mut model.talk, &model.frame, model.now);

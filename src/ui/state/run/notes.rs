@@ -1,5 +1,7 @@
 //! The user's notes. They are stored in the recording but do not change what happens after them.
 
+use std::rc::Rc;
+
 use crate::raft::Time;
 use crate::recording::{Moment, Recording};
 use crate::sim::event::EventId;
@@ -11,6 +13,7 @@ use crate::ui::state::run::branches;
 use crate::ui::state::run::runs::autosave;
 use crate::ui::state::time::seek::{rebuild_timeline, sync_with_player};
 use crate::ui::state::types::branches::BranchMsg;
+use crate::ui::state::types::last_statement::last_event_id;
 
 /// Inserts a note into the recording at the playhead.
 ///
@@ -18,7 +21,9 @@ use crate::ui::state::types::branches::BranchMsg;
 ///
 /// If the player refuses the note.
 pub(crate) fn insert(model: &mut Model, text: &str) -> Result<(), Refused> {
+    let before = last_event_id(&model.player);
     model.player.note(text)?;
+    Rc::make_mut(&mut model.talk).renumber_after(before, 1);
     let here = model.player.moment();
     refresh_after_renumbering(model, here);
     Ok(())
@@ -35,6 +40,7 @@ pub(crate) fn delete(model: &mut Model, event: EventId) {
     if was_removed {
         now.after = now.after.map(|after| if at == now.at && count <= after { after - 1 } else { after });
         model.telling = CaptionState::default();
+        Rc::make_mut(&mut model.talk).renumber_after(EventId(event.0.saturating_sub(1)), -1);
     } else {
         branches::discard_step(model);
     }
@@ -44,6 +50,15 @@ pub(crate) fn delete(model: &mut Model, event: EventId) {
     if was_removed {
         branches::record_playhead(model);
     }
+}
+
+/// Returns whether two recordings differ, but only in their notes.
+pub(crate) fn are_only_difference(one: &Recording, other: &Recording) -> bool {
+    let without_notes = |run: &Recording| -> Vec<_> {
+        let acts = run.acts.iter().filter(|act| !matches!(act.statement, Statement::Note(_)));
+        acts.map(|act| (act.at, act.statement.clone())).collect()
+    };
+    one != other && one.setup == other.setup && without_notes(one) == without_notes(other)
 }
 
 /// Returns the branch that has the run's story, and the time at which the open branch left that story; `None` if the

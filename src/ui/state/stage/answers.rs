@@ -1,7 +1,6 @@
 //! The answers under the stage's field: what became of the latest commands, as of the playhead.
 
 use crate::facts::{self, ChangeGoal, ChangeState};
-use crate::script::{self, Line};
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventId;
@@ -10,6 +9,7 @@ use crate::store::{Bytes, Command, Kind, shown};
 use crate::story::Scene;
 use crate::story::answers::{self, AnswerState};
 use crate::story::sides::is_gone;
+use crate::ui::state::console::state::issued::IssuedCommand;
 use crate::ui::state::console::state::line::{self, LineContent};
 use crate::ui::state::model::Model;
 use crate::ui::state::stage::{mistakes, queue};
@@ -51,13 +51,9 @@ pub(crate) struct Answer {
 /// that is pending, has failed or was interrupted is moved up to second place, so that it stays in sight.
 pub(crate) fn latest(model: &Model) -> Vec<Answer> {
     let waiting = model.stage.queue.iter().rev().map(|statement| waiting(&model.frame.cluster, statement));
-    let lines = &model.talk.lines;
-    // The lines of an earlier run have no event.
-    let is_current =
-        |nth: &usize| !lines[*nth].later && !lines[*nth].undone && lines[*nth].event > EventId(0);
-    let run = (0..lines.len()).rev().filter(is_current);
-    let run =
-        run.filter(|nth| !completes_removal(&lines[..=*nth])).filter_map(|nth| answer(model, &lines[nth..]));
+    let commands = model.talk.issued_commands();
+    let run = (0..commands.len()).rev().filter(|nth| !is_automatic(&commands[*nth], &commands[..*nth]));
+    let run = run.map(|nth| answer(&model.frame.cluster, &commands[nth], commands.get(nth + 1)));
     // Crashes and cuts don't push a write out of sight: they are how it gets lost.
     let mut requests = 0;
     let is_recent = |answer: &Answer| {
@@ -80,14 +76,21 @@ pub(crate) fn latest(model: &Model) -> Vec<Answer> {
     answers
 }
 
-/// Returns whether the last line switches off a server that was just removed. The answer to `remove` covers it.
-fn completes_removal(lines: &[line::Line]) -> bool {
-    let Some((last, earlier)) = lines.split_last() else { return false };
-    let LineContent::Clicked(text) = &last.words else { return false };
-    let Some(server) = text.strip_prefix("kill ") else { return false };
-    let commands = earlier.iter().rev().filter_map(command_in).take(MAX_RECENT_COMMANDS);
-    let mut verbs = commands.filter_map(|command| command.strip_suffix(server));
-    verbs.next() == Some("remove ")
+/// Returns whether the page has issued a command by itself: a client's timeout, or the `kill` that the answer to `remove`
+/// covers. A reopened run doesn't say who issued its statements, so this goes by the statements alone.
+fn is_automatic(command: &IssuedCommand, earlier: &[IssuedCommand]) -> bool {
+    if !matches!(command.line.words, LineContent::Clicked(_)) {
+        return false;
+    }
+    let Some(Statement::Kill(killed)) = command.statement else {
+        return matches!(command.statement, Some(Statement::Timeout(Party::Client(_))));
+    };
+    let was_removed = |command: &IssuedCommand| match command.statement? {
+        Statement::Remove { server, .. } if server == killed => Some(true),
+        Statement::Start(server) | Statement::Kill(server) if server == killed => Some(false),
+        _ => None,
+    };
+    earlier.iter().rev().take(MAX_RECENT_COMMANDS).find_map(was_removed) == Some(true)
 }
 
 fn waiting(cluster: &Cluster, statement: &Statement) -> Answer {
@@ -129,59 +132,28 @@ fn key_of(statement: &Statement) -> Bytes {
     }
 }
 
-/// Returns the answer to the first line, which the following ones contain; `None` if it is no command.
-fn answer(model: &Model, lines: &[line::Line]) -> Option<Answer> {
-    let (first, later) = lines.split_first()?;
-    let typed = command_in(first)?;
-    let statement = match script::parse_line(typed) {
-        // Ignore client timeouts that the page issued by itself. After a reload, they are listed as if the user had
-        // clicked them.
-        Ok(Some(Line::Act(Statement::Timeout(Party::Client(_)))))
-            if matches!(first.words, LineContent::Clicked(_)) =>
-        {
-            return None;
-        }
-        Ok(Some(Line::Act(statement))) => Some(statement),
-        Ok(Some(Line::At { line: Some(line), .. })) => {
-            if let Line::Act(statement) = *line {
-                Some(statement)
-            } else {
-                None
-            }
-        }
-        // Scripts pass time with these, and the clock shows the result.
-        Ok(Some(Line::At { line: None, .. } | Line::Run(_))) => return None,
-        Ok(Some(Line::RunUntil { .. } | Line::Step(_)))
-            if later.first().is_none_or(|next| command_in(next).is_some()) =>
-        {
-            return None;
-        }
-        _ => None,
-    };
-    let command = statement.as_ref().map_or_else(|| shown::line(typed), without_client);
-    let key = statement.as_ref().map(key_of).unwrap_or_default();
-    let cluster = &model.frame.cluster;
-    let own = later.iter().take_while(|line| command_in(line).is_none());
-    let outcome = real_outcome(cluster, statement.as_ref(), later)
-        .or_else(|| own.clone().find_map(|line| request_or_refusal(cluster, line)))
-        .or_else(|| reopened_request(cluster, statement.as_ref()?, first.event))
-        .or_else(|| change(cluster, statement.as_ref()?, first.event))
+/// Returns the answer to a command. `next` is the command after it, or `None` for the latest.
+fn answer(cluster: &Cluster, command: &IssuedCommand, next: Option<&IssuedCommand>) -> Answer {
+    let IssuedCommand { line, replies, statement, .. } = *command;
+    let outcome = real_outcome(cluster, command)
+        .or_else(|| replies.iter().find_map(|line| request_or_refusal(cluster, line)))
+        .or_else(|| reopened_request(cluster, statement?, line.event))
+        .or_else(|| change(cluster, statement?, line.event))
         .or_else(|| lasting_loss(cluster).filter(|_| matches!(statement, Some(Statement::Heal(None)))))
-        .or_else(|| own.clone().find_map(remark).filter(|_| statement.is_none()));
-    let next = later.iter().find(|line| !line.later && !line.undone && command_in(line).is_some());
+        .or_else(|| replies.iter().find_map(remark).filter(|_| statement.is_none()));
     let was_interrupted = statement.zip(next).is_some_and(|(statement, next)| {
-        let write = find_call(cluster, &statement, first.event)
+        let write = find_call(cluster, statement, line.event)
             .filter(|(_, call)| !call.operation.command.reads_only());
         write.is_some_and(|(_, call)| {
-            call.is_unknown() || call.end.as_ref().is_none_or(|end| end.event >= next.event)
+            call.is_unknown() || call.end.as_ref().is_none_or(|end| end.event > next.line.event)
         })
     });
-    Some(Answer {
-        command,
-        key,
+    Answer {
+        command: statement.map_or_else(|| shown::line(text_of(line)), without_client),
+        key: statement.map(key_of).unwrap_or_default(),
         was_interrupted,
         ..outcome.unwrap_or_else(|| result(phrase!("result.done")))
-    })
+    }
 }
 
 /// Returns the answer to `heal` if the network is still set to lose messages, with a button that stops the loss; `None`
@@ -195,14 +167,15 @@ fn lasting_loss(cluster: &Cluster) -> Option<Answer> {
     })
 }
 
-fn command_in(line: &line::Line) -> Option<&str> {
+/// Returns a command as it was entered; empty for any other line.
+fn text_of(line: &line::Line) -> &str {
     match &line.words {
-        LineContent::Typed { text, .. } | LineContent::Clicked(text) | LineContent::Asked(text) => Some(text),
+        LineContent::Typed { text, .. } | LineContent::Clicked(text) | LineContent::Asked(text) => text,
         LineContent::Answer { .. }
         | LineContent::Refused(_)
         | LineContent::Error(_)
         | LineContent::Help(_)
-        | LineContent::Remark(_) => None,
+        | LineContent::Remark(_) => "",
     }
 }
 
@@ -219,16 +192,11 @@ fn remark(line: &line::Line) -> Option<Answer> {
     Some(Answer { detail: text.clone(), ..Answer::default() })
 }
 
-/// Finds what real servers answered to a request. The transcript gets that later, as `SET x 1 → OK`.
-fn real_outcome(cluster: &Cluster, statement: Option<&Statement>, later: &[line::Line]) -> Option<Answer> {
-    let request = statement.filter(|it| cluster.is_replay() && matches!(it, Statement::Ask { .. }))?;
-    let prefix = format!("{request} → ");
-    let reply = later.iter().find_map(|line| match &line.words {
-        LineContent::Remark(text) | LineContent::Refused(text) => text.strip_prefix(&prefix),
-        _ => None,
-    });
+/// Returns what real servers answered to a request; `None` for other commands, and in a simulation.
+fn real_outcome(cluster: &Cluster, command: &IssuedCommand) -> Option<Answer> {
     let answered = |reply: &str| Answer { result: reply.into(), ..Answer::default() };
-    Some(reply.map_or_else(|| pending(phrase!("result.none")), answered))
+    (cluster.is_replay() && matches!(command.statement, Some(Statement::Ask { .. })))
+        .then(|| command.real_reply.map_or_else(|| pending(phrase!("result.none")), answered))
 }
 
 /// Describes a request of a run that was opened from a file, whose transcript has no answers.

@@ -137,12 +137,12 @@ fn a_write_that_hangs_holds_up_no_other_and_is_never_repeated() {
     for seconds_before_healing in [0, 40] {
         let mut model = settled();
         update(&mut model, Msg::Act(Action::Split));
-        while queue::other_target(&model).is_none() {
+        while queue::other_target(&model.stage, &model.frame.cluster).is_none() {
             watch(&mut model, 1);
         }
         update(&mut model, Msg::Stage(StageMsg::Target(ServerId(1))));
         enter(&mut model, "SET x 2");
-        let other = queue::other_target(&model).unwrap();
+        let other = queue::other_target(&model.stage, &model.frame.cluster).unwrap();
         update(&mut model, Msg::Stage(StageMsg::Target(other)));
         enter(&mut model, "SET x 3");
         await_reply(&mut model, "SET x 3 → OK. Saved. [GET x]");
@@ -205,10 +205,10 @@ fn a_removed_server_is_left_out_while_the_network_is_split() {
 fn the_write_button_goes_to_the_chosen_side() {
     let mut model = settled();
     update(&mut model, Msg::Act(Action::Split));
-    while queue::other_target(&model).is_none() {
+    while queue::other_target(&model.stage, &model.frame.cluster).is_none() {
         watch(&mut model, 1);
     }
-    let new_leader = queue::target(&model).unwrap();
+    let new_leader = queue::target(&model.stage, &model.frame.cluster).unwrap();
     for (value, leader) in [(1, new_leader), (2, ServerId(1)), (3, ServerId(1))] {
         update(&mut model, Msg::Stage(StageMsg::Target(leader)));
         update(&mut model, Msg::Act(Action::Write));
@@ -233,16 +233,6 @@ fn run_exactly_remove_does_only_what_it_says() {
     enter(&mut model, "remove S3");
     watch(&mut model, 30);
     assert_eq!(statements(&model), ["remove S3"]);
-}
-
-#[test]
-fn nothing_leaves_the_queue_in_the_past() {
-    let mut model = settled();
-    let before = model.now;
-    watch(&mut model, 2);
-    ["kill S1", "SET x 1"].iter().for_each(|line| enter(&mut model, line));
-    update(&mut model, Msg::Seek(before));
-    assert_eq!((statements(&model), model.stage.queue.len()), (vec!["kill S1".into()], 1));
 }
 
 #[test]

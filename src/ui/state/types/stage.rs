@@ -3,7 +3,9 @@
 use std::rc::Rc;
 
 use crate::raft::{ServerId, Time};
+use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
+use crate::story::turning::stops::Position;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::types::inside::InsideMsg;
 use crate::ui::state::types::layout::{Section, Shelf, Tool};
@@ -11,11 +13,14 @@ use crate::ui::state::types::log_editor::{LogEditor, LogEditorMsg};
 use crate::ui::state::types::playlist::PlaylistMsg;
 use crate::ui::state::types::screen::LanguageChoice;
 
-/// What the stage remembers besides the run. Its answers are read from the console's transcript.
+/// What the stage remembers besides the run. The console keeps the commands that have run.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Stage {
     /// The commands that wait for a leader or for another change, oldest first. They aren't in the run yet.
     pub queue: Vec<Statement>,
+    /// Where in the past the latest waiting command was entered; `None` if it was entered in the present. From there on,
+    /// a command that is due starts a new branch.
+    pub branches_after: Option<Position>,
     /// The servers to switch off once their removal is saved.
     pub leaving: Vec<ServerId>,
     /// The end of a run that was opened from storage or a link; `None` once it plays on from there. A recording doesn't
@@ -33,6 +38,27 @@ pub(crate) struct Stage {
     pub target: Option<ServerId>,
     /// The state of the tool *Edit the logs*; `None` until it is opened.
     pub log_editor: Option<Rc<LogEditor>>,
+}
+
+impl Stage {
+    /// Returns whether the stage has nothing left to run.
+    pub fn is_idle(&self) -> bool {
+        self.queue.is_empty() && self.leaving.is_empty() && self.reopened_at.is_none()
+    }
+
+    /// Returns the servers that wait to be added, in order.
+    pub fn waiting_servers(&self) -> impl Iterator<Item = ServerId> {
+        self.queue.iter().filter_map(|statement| match statement {
+            Statement::Add { server, .. } => Some(*server),
+            _ => None,
+        })
+    }
+
+    /// Returns the id after those of all servers that exist or wait in line.
+    pub fn unused_server(&self, cluster: &Cluster) -> ServerId {
+        let all = cluster.machines.keys().copied().chain(self.waiting_servers());
+        ServerId(all.max().map_or(1, |last| last.0 + 1))
+    }
 }
 
 /// A line that can't be run.

@@ -6,7 +6,7 @@ use crate::raft::ServerId;
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::stage::{network, queue};
+use crate::ui::state::stage::{self, network};
 use crate::ui::state::types::stage::StageMsg;
 use crate::ui::view::button::send_on_click;
 use crate::words::language::phrase;
@@ -16,8 +16,8 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     if !network::is_offered(model) || model.shows_puzzles() {
         return Html::default();
     }
-    let waiting: Vec<ServerId> = queue::waiting_servers(model).collect();
-    let is_full = queue::next_server(model).is_none();
+    let waiting: Vec<ServerId> = model.stage.waiting_servers().collect();
+    let is_full = stage::next_server(model).is_none();
     let add = if is_full { StageMsg::Define(phrase!("seat.full").to_string()) } else { StageMsg::AddServer };
     let label = match waiting.len() {
         0 => phrase!("seat.add"),

@@ -44,8 +44,8 @@ const MAX_OFFERED_KEY_LETTERS: usize = 10;
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let has_tool = model.screen.tool() == Some(Tool::Commands);
     let client = model.learning.task().map(|_| model.learning.at.outlook.client.unwrap_or(ClientId(1)));
-    let targets = queue::target(model)
-        .zip(queue::other_target(model))
+    let targets = queue::target(&model.stage, &model.frame.cluster)
+        .zip(queue::other_target(&model.stage, &model.frame.cluster))
         .filter(|_| model.learning.link.is_none() && !model.screen.runs_lines_exactly);
     let example = |(nth, (label, command)): (usize, &(&str, &'static str))| {
         example(label, command, tab_index(nth), send)
@@ -220,7 +220,7 @@ pub(crate) fn help(help: &Help, model: &Model, send: &Callback<Msg>) -> Html {
 }
 
 fn overview(model: &Model, send: &Callback<Msg>) -> Html {
-    let add = format!("add [{}]", queue::unused_server(model));
+    let add = format!("add [{}]", model.stage.unused_server(&model.frame.cluster));
     let topics: [(_, &[&str]); 5] = [
         (phrase!("help.values"), &["SET name [Ada]", "GET [name]", "DEL [name]"]),
         (phrase!("help.hashes"), &["HSET pet [kind:cat]", "HGETALL [pet]"]),

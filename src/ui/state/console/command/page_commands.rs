@@ -22,6 +22,16 @@ use crate::ui::state::time::seek;
 
 /// Runs a page command and returns whether it succeeded, or `None` if the line is not a page command.
 pub(crate) fn run(model: &mut Model, text: &str) -> Option<bool> {
+    let succeeded = execute(model, text)?;
+    // The line is looked for only now, because `undo` replaces the transcript.
+    let console = Rc::make_mut(&mut model.talk);
+    if let Some(index) = console.lines.iter().rposition(|line| matches!(line.words, LineContent::Asked(_))) {
+        console.record_command(console.gone + index, None);
+    }
+    Some(succeeded)
+}
+
+fn execute(model: &mut Model, text: &str) -> Option<bool> {
     let (word, rest) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
     let is_playing = model.playback.playing;
     match (word.to_ascii_lowercase().as_str(), rest) {
@@ -172,6 +182,6 @@ pub(crate) const PAGE_HELP: &str = "On this page
   Tab  Completes a word; where there are several, the arrows choose, and Tab or Enter takes one.
   ↑ ↓  Bring back what was typed, in earlier visits too.
   Ctrl R  Searches what was typed.
-  Enter  Says the line. Shift Enter begins another; several lines, pasted or typed, are run as a script.
+  Enter  Says the line. Shift Enter begins another; several lines, pasted or typed, are run one after the other.
   Ctrl K  Finds every action, statement, setting, rule, run and moment. On a Mac, ⌘ K.
   ?  Shows all keys.";

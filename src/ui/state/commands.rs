@@ -1,0 +1,133 @@
+//! The one path of a command, whether it was typed, pasted, pressed or sent by an article.
+//!
+//! A managed command may have to wait in the stage's queue. Whatever lets time pass must therefore call [`release_due`].
+
+use crate::raft::{ServerId, Time};
+use crate::sim::statement::{ReadMode, Statement};
+use crate::story;
+use crate::ui::state::model::Model;
+use crate::ui::state::stage::queue;
+use crate::ui::state::statements::{apply_from_ui, apply_statement};
+use crate::ui::state::time::seek::sync_with_player;
+use crate::ui::state::types::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
+
+/// How a statement is run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Manner {
+    /// The page chooses the client and the leader, lets the statement wait for its turn, and switches a removed server
+    /// off. Where [`can_manage`] is false, this is the same as `Exact`.
+    Managed,
+    /// At once, and as it is written.
+    Exact,
+    /// Like `Exact`, for a statement of a line that the transcript already shows.
+    Scripted,
+}
+
+/// Runs a statement, or queues it.
+pub(crate) fn submit(model: &mut Model, statement: Statement, manner: Manner) {
+    match manner {
+        Manner::Managed if can_manage(model) => send_or_queue(model, statement),
+        Manner::Managed | Manner::Exact => apply_from_ui(model, statement),
+        Manner::Scripted => apply_statement(model, statement),
+    }
+}
+
+/// Returns false in a lesson, which counts every statement as an action, and for real servers, which choose the client
+/// and find the leader themselves.
+pub(crate) fn can_manage(model: &Model) -> bool {
+    model.learning.link.is_none() && !model.player.checked().cluster.is_replay()
+}
+
+fn send_or_queue(model: &mut Model, statement: Statement) {
+    if queue::is_due(&model.stage, &model.player.checked().cluster, &statement) {
+        send(model, statement.clone());
+        // The cluster hasn't settled as long as that lets another command go.
+        while matches!(statement, Statement::Settle(_)) && release_due(model) {
+            send(model, statement.clone());
+        }
+        return;
+    }
+    // `expect reply` must not take an earlier request's reply for that of a waiting one.
+    let asker = model.heard.asker.filter(|_| queue::is_change(&statement));
+    model.heard = LastStatement { asker, ..LastStatement::since(&model.player) };
+    model.stage.branches_after = (!is_present(model)).then(|| model.player.time_and_event_count());
+    if !(queue::is_change(&statement) && model.stage.queue.contains(&statement)) {
+        model.stage.queue.push(statement);
+    }
+}
+
+/// Runs a managed statement whose turn has come.
+fn send(model: &mut Model, mut statement: Statement) {
+    let cluster = &model.player.checked().cluster;
+    if let Statement::Ask { client, operation } = &mut statement {
+        *client = story::idle_client(cluster);
+        // A client never repeats a request that names its server.
+        if operation.how == ReadMode::AsSet {
+            operation.at = operation.at.or(queue::target(&model.stage, cluster));
+        }
+    }
+    let mut leaving = None;
+    if let Statement::Remove { server, .. } = &mut statement {
+        *server = cluster.leader().filter(|_| *server == ServerId::LEADER).unwrap_or(*server);
+        leaving = Some(*server);
+    }
+    apply_from_ui(model, statement);
+    if model.heard.refused.is_none() {
+        model.stage.leaving.extend(leaving);
+        model.stage.branches_after = None;
+    }
+}
+
+/// Runs all waiting commands that are due, and switches off removed servers. Returns whether it ran a statement.
+pub(crate) fn release_due(model: &mut Model) -> bool {
+    if model.stage.is_idle() || !may_release(model) {
+        return false;
+    }
+    let LastStatement { after, refused, .. } = model.heard.clone();
+    let mut has_run = false;
+    while let Some(statement) = queue::take_due(&mut model.stage, &model.player.checked().cluster) {
+        sync_with_player(model);
+        send(model, statement);
+        has_run = true;
+    }
+    if has_run {
+        // `expect` and `run until` still ask about the line that the user entered last.
+        model.heard = LastStatement { after, refused, asker: model.heard.asker };
+        keep_watching(model);
+    }
+    has_run
+}
+
+/// Returns whether waiting commands may run at the playhead. In the past they would start a new branch, which the user
+/// wants only if they entered a command there, or if the run is a prepared scenario or situation.
+fn may_release(model: &Model) -> bool {
+    let is_wanted = model.stage.branches_after.is_some_and(|it| it <= model.player.time_and_event_count());
+    model.goal.is_none() && (is_present(model) || is_wanted || model.guide.is_prepared())
+}
+
+/// Returns whether nothing is recorded after the playhead, not even in the same microsecond.
+fn is_present(model: &Model) -> bool {
+    let player = &model.player;
+    player.now() >= model.latest && player.executed_statement_count() == player.recording().acts.len()
+}
+
+/// Plays towards `end` one event at a time for as long as commands wait, so that each runs as soon as it is due.
+pub(crate) fn release_until(model: &mut Model, end: Time) {
+    if model.stage.is_idle() || model.goal.is_some() {
+        return;
+    }
+    for _ in 0..MAX_STATEMENT_EVENTS {
+        if model.stage.is_idle() || model.player.next_at().is_none_or(|at| at > end) {
+            break;
+        }
+        model.player.step();
+        release_due(model);
+    }
+    sync_with_player(model);
+}
+
+/// Keeps the headline and the short waits, which a statement from elsewhere ends.
+pub(crate) fn keep_watching(model: &mut Model) {
+    model.guide.statement_event = None;
+    model.guide.shortens_waits = model.learning.link.is_none();
+}
