@@ -3,6 +3,7 @@
 mod article;
 pub(crate) mod assignment;
 pub(crate) mod branches;
+mod commands;
 mod dialogs;
 pub(crate) mod editing;
 pub(crate) mod event_list;
