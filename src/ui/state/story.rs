@@ -4,14 +4,16 @@
 //! waits there, and a second press arrives at once. A lesson plays its steps with the same kind of stretch.
 
 pub(crate) mod bookmark;
+pub(crate) mod waiting_press;
 
 use crate::raft::{Micros, Time};
-use crate::story::turning::stops::{self, Position};
+use crate::story::turning::stops::{self, Outcome, Position};
 use crate::ui::base::direction::Direction;
 use crate::ui::state::find::search;
 use crate::ui::state::model::Model;
 use crate::ui::state::run::notes::{find_story, open_story};
 use crate::ui::state::run::runs::playlist;
+use crate::ui::state::time::stop_search::PressKind;
 use crate::ui::state::time::{notes, seek};
 use crate::ui::state::types::stretch::{Stretch, StretchKind, is_note};
 
@@ -29,12 +31,18 @@ pub(crate) fn go(model: &mut Model, direction: Direction) {
         go_to_caption(model, direction);
         return;
     }
+    let outcome = seek::search_stop(model, direction, PressKind::Story);
+    let found = match &outcome {
+        Outcome::Unfinished => return,
+        Outcome::Settled => None,
+        Outcome::Found(stop) => Some(stop.position),
+    };
     if let Some(left_at) = find_way_back(model) {
         let returns = match direction {
-            Direction::Back => stops::previous(&model.player).position.0 <= left_at,
-            Direction::Onward => stops::next(&model.player).is_none() || only_repeats(model),
+            Direction::Back => found.is_none_or(|(at, _)| at <= left_at),
+            Direction::Onward => found.is_none() || only_repeats(model),
         };
-        return if returns { resume(model) } else { go_to_automatic_stop(model, direction) };
+        return if returns { resume(model) } else { go_to_outcome(model, direction, outcome) };
     }
     let is_at_end = match direction {
         Direction::Back => model.player.events().is_empty(),
@@ -42,11 +50,11 @@ pub(crate) fn go(model: &mut Model, direction: Direction) {
         Direction::Onward => {
             model.playlist.recorded_until.is_some_and(|end| model.now >= end)
                 && stops::last(&model.player).is_none()
-                || stops::next(&model.player).is_none()
+                || found.is_none()
         }
     };
     if !(is_at_end && playlist::open_neighbour(model, direction)) {
-        go_to_automatic_stop(model, direction);
+        go_to_outcome(model, direction, outcome);
     }
 }
 
@@ -89,15 +97,18 @@ fn go_to_caption(model: &mut Model, direction: Direction) {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn go_to_automatic_stop(model: &mut Model, direction: Direction) {
     seek::finish_seek(model);
-    if direction == Direction::Onward {
-        if arrive_at_once(model) {
-            return;
-        }
-        if let Some(stop) = stops::next(&model.player) {
-            return play_to(model, stop.position, stop.sentence);
-        }
+    if direction == Direction::Onward && arrive_at_once(model) {
+        return;
     }
-    seek::go_to_turning_point(model, direction);
+    let outcome = seek::search_stop(model, direction, PressKind::TurningPoint);
+    go_to_outcome(model, direction, outcome);
+}
+
+fn go_to_outcome(model: &mut Model, direction: Direction, outcome: Outcome) {
+    match (outcome, direction) {
+        (Outcome::Found(stop), Direction::Onward) => play_to(model, stop.position, stop.sentence),
+        (outcome, _) => seek::jump_to_outcome(model, outcome),
+    }
 }
 
 /// Jumps to the caption of this number, counted from 1, or to the beginning for 0.

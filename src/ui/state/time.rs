@@ -9,6 +9,7 @@ pub(crate) mod ring_frame;
 pub(crate) mod room;
 pub(crate) mod scrubbing;
 pub(crate) mod seek;
+pub(crate) mod stop_search;
 pub mod throttled_frame;
 pub(crate) mod viewport;
 

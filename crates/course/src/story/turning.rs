@@ -12,17 +12,11 @@ use crate::raft::log::Payload;
 use crate::raft::message::Message;
 use crate::raft::note::{CommittedBy, Denial, Note};
 use crate::raft::server::{Effect, Role};
-use crate::recording::Player;
 use crate::sim::cluster::Cluster;
-use crate::sim::event::{Event, EventDetail, EventId, Trigger};
+use crate::sim::event::{Event, EventDetail, Trigger};
 use crate::sim::machine::Machine;
 use crate::sim::packet::Body;
 use crate::sim::statement::{Party, Statement};
-
-/// The maximum number of events that a search for a turning point looks at, and the number of events by which a
-/// backward search steps back before each replay.
-const MAX_SEARCHED_EVENTS: u64 = 20_000;
-const EVENTS_PER_REPLAY: u64 = 256;
 
 /// Returns whether a server's note makes its event a turning point.
 pub fn is_turning_note(server: ServerId, note: &Note) -> bool {
@@ -117,28 +111,4 @@ fn is_vote_request(message: &Message) -> bool {
 
 fn is_vote_answer(message: &Message) -> bool {
     matches!(message, Message::RequestVoteReply(_) | Message::PreVoteReply(_))
-}
-
-/// Returns the latest turning point before the player's current position; `None` if there is none.
-fn find_previous(player: &Player) -> Option<EventId> {
-    let latest = player.events().last()?;
-    // If the latest event happened just now, skip it, or going back from a turning point would stay there. If time has
-    // passed since that event, the search includes it.
-    let start = latest.id.0 - u64::from(latest.at == player.now());
-    let mut end = start;
-    while end > 0 && start - end < MAX_SEARCHED_EVENTS {
-        let first = EventId(end.saturating_sub(EVENTS_PER_REPLAY));
-        let (mut replay, mut found) = (player.replay_from(first..=first), None);
-        let last = EventId(std::mem::replace(&mut end, replay.last_event().0));
-        replay.run(player, last, &mut |event, checked| {
-            found = Some(event.id).filter(|_| is_turning_point(event, checked)).or(found);
-            true
-        });
-        if found.is_some() {
-            return found;
-        }
-    }
-    // The search gives up after `MAX_SEARCHED_EVENTS` events. For the time before those, use the turning points that
-    // the timeline has recorded, which are only the most important ones.
-    player.timeline().turns_before(EventId(end + 1)).next().map(|turn| turn.event)
 }

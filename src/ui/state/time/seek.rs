@@ -7,7 +7,7 @@ use crate::recording::timeline::Category;
 use crate::recording::{Moment, Player};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, EventId};
-use crate::story::turning::stops::{self, Position, moment_of};
+use crate::story::turning::stops::{Outcome, Position, moment_of};
 use crate::ui::base::clock;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::console::state;
@@ -16,6 +16,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::time::lost::{LostMark, list_current_losses, lost_in};
 use crate::ui::state::time::origins;
+use crate::ui::state::time::stop_search::{PressKind, StopSearch, WaitingPress};
 use crate::words::language::phrase;
 
 /// The moment before the first event, even if that is at time zero.
@@ -120,15 +121,39 @@ pub(crate) fn step(model: &mut Model, direction: Direction) {
 
 /// Jumps to the next or previous automatic stop.
 pub(crate) fn go_to_turning_point(model: &mut Model, direction: Direction) {
+    finish_seek(model);
+    let outcome = search_stop(model, direction, PressKind::TurningPoint);
+    jump_to_outcome(model, outcome);
+}
+
+/// Searches for the next or previous automatic stop. An unfinished search pauses playback, and the press is repeated in
+/// each frame until the search has finished.
+pub(crate) fn search_stop(model: &mut Model, direction: Direction, kind: PressKind) -> Outcome {
+    let waiting = model.guide.waiting_press.take().map(|press| press.search);
+    let begun = waiting.filter(|search| search.direction == direction && search.is_for(&model.player));
+    let is_new = begun.is_none();
+    let mut search = begun.unwrap_or_else(|| StopSearch::new(&model.player, direction));
+    let outcome = search.advance();
+    match outcome {
+        Outcome::Found(_) => search.hand_over(&mut model.player),
+        Outcome::Settled => {}
+        Outcome::Unfinished => model.guide.waiting_press = Some(WaitingPress { search, kind }),
+    }
+    if is_new && outcome == Outcome::Unfinished {
+        pause_to_look(model);
+        model.telling.remark(model.now, phrase!("stops.searching").to_string());
+    }
+    outcome
+}
+
+/// Jumps to the stop that a search has found, or reports that there is none.
+pub(crate) fn jump_to_outcome(model: &mut Model, outcome: Outcome) {
     prepare_seek(model);
-    let stop = match direction {
-        Direction::Onward => stops::next(&model.player),
-        Direction::Back => Some(stops::previous(&model.player)),
-    };
-    match stop {
-        None => report_failure(model, phrase!("stops.settled").to_string()),
-        Some(stop) if moment_of(stop.position) == BEGINNING => go_to_start(model),
-        Some(stop) => go_to_stop(model, stop.position, stop.sentence),
+    match outcome {
+        Outcome::Unfinished => {}
+        Outcome::Settled => report_failure(model, phrase!("stops.settled").to_string()),
+        Outcome::Found(stop) if moment_of(stop.position) == BEGINNING => go_to_start(model),
+        Outcome::Found(stop) => go_to_stop(model, stop.position, stop.sentence),
     }
 }
 

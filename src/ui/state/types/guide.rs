@@ -5,6 +5,7 @@ use crate::examples::scenarios::Scenario;
 use crate::sim::event::EventId;
 use crate::story::TriedActions;
 use crate::story::turning::stops::Position;
+use crate::ui::state::time::stop_search::WaitingPress;
 
 /// The state behind the three buttons, the scenarios and the suggestions.
 #[derive(Clone, Debug, Default)]
@@ -27,6 +28,8 @@ pub(crate) struct Guide {
     pub ending_edition: Option<u32>,
     /// The sentence of the automatic stop to which *Next* is playing; `None` for other stops.
     pub upcoming_sentence: Option<String>,
+    /// The press whose automatic stop is still being searched for, if any.
+    pub waiting_press: Option<WaitingPress>,
     /// The event of the latest statement, which the caption confirms. `None` after the Write, Crash and Split buttons.
     pub statement_event: Option<EventId>,
     /// The scenario that the address names.

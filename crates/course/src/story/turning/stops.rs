@@ -3,10 +3,12 @@
 //! These are its turning points, vote requests and snapshots halfway through their flight, a read that waits, a repeat
 //! that is recognised, and finally the settled cluster.
 
-use super::{MAX_SEARCHED_EVENTS, find_previous, is_turning_point, is_vote_request};
+mod search;
+
+use super::{is_turning_point, is_vote_request};
+use crate::raft::Time;
 use crate::raft::message::Message;
 use crate::raft::note::{CommittedBy, Note};
-use crate::raft::{Micros, Time};
 use crate::recording::{Moment, Player};
 use crate::sim::event::{Event, EventDetail, Trigger};
 use crate::sim::packet::Packet;
@@ -14,11 +16,13 @@ use crate::sim::statement::{Party, Statement};
 use crate::story::caption::describe_event;
 use crate::words;
 use crate::words::language::phrase;
+use search::Scan;
 
-/// How long nothing may change after the last statement before a cluster counts as settled.
-const MAX_QUIET_TIME: Micros = Micros::millis(10_000);
-/// A cluster that has this many stops after its last statement is taken never to settle.
+pub use search::{Outcome, Search};
+
+/// A cluster that has this many stops or events after its last statement is taken never to settle.
 const MAX_STOPS_TO_SETTLE: usize = 40;
+const MAX_EVENTS_TO_SETTLE: usize = 200_000;
 
 /// A time, and the number of events that have happened at that time. Unlike a [`Moment`], positions can be ordered.
 pub type Position = (Time, u32);
@@ -37,27 +41,22 @@ pub fn moment_of((at, events): Position) -> Moment {
 }
 
 /// Returns the first stop after the player's position; `None` if the cluster has settled.
+///
+/// This plays all events on the way, however many there are. A page that must stay responsive uses a [`Search`].
 pub fn next(player: &Player) -> Option<AutomaticStop> {
-    play_to_next(&mut player.clone())
+    finish(Search::for_next(player))
 }
 
-/// Returns the last stop before the player's position, or else the beginning.
+/// Returns the last stop before the player's position, or else the beginning. Like [`next`], it has no limit.
 pub fn previous(player: &Player) -> AutomaticStop {
-    let here = player.time_and_event_count();
-    let mut replay = player.clone();
-    let mut latest = AutomaticStop { position: (Time(0), 0), sentence: None };
-    match find_previous(player) {
-        Some(event) => {
-            replay.seek_event(event);
-            replay.back();
-        }
-        None => replay.go_to(moment_of(latest.position)),
+    finish(Search::for_previous(player)).expect("the beginning is a stop")
+}
+
+fn finish(mut search: Search) -> Option<AutomaticStop> {
+    match search.advance(u64::MAX) {
+        Outcome::Found(stop) => Some(stop),
+        Outcome::Settled | Outcome::Unfinished => None,
     }
-    // Searching forwards makes going back the exact opposite of going on.
-    while let Some(stop) = play_to_next(&mut replay).filter(|stop| stop.position < here) {
-        latest = stop;
-    }
-    latest
 }
 
 /// Returns the position at which the cluster settles after the run's last statement; `None` if it never does, for
@@ -67,44 +66,31 @@ pub fn last(player: &Player) -> Option<Position> {
     let statement = player.recording().acts.iter().next_back();
     let mut position = statement.map_or((Time(0), 0), |act| (act.at, act.nth + 1));
     replay.go_to(moment_of(position));
-    for _ in 0..MAX_STOPS_TO_SETTLE {
-        match play_to_next(&mut replay) {
-            Some(stop) if stop.sentence.is_some() => position = stop.position,
-            Some(settled) => return Some(settled.position),
-            None => return Some(position),
+    let mut scan = Scan::new(&replay);
+    let mut stops = 0;
+    for _ in 0..MAX_EVENTS_TO_SETTLE {
+        match scan.step(&mut replay) {
+            Outcome::Unfinished => {}
+            Outcome::Settled => return Some(position),
+            Outcome::Found(settled) if settled.sentence.is_none() => return Some(settled.position),
+            Outcome::Found(_) if stops + 1 == MAX_STOPS_TO_SETTLE => return None,
+            Outcome::Found(stop) => {
+                position = stop.position;
+                scan = Scan::new(&replay);
+                stops += 1;
+            }
         }
     }
     None
 }
 
-/// Plays to the next stop and returns it. The player ends up beyond the last stop, because only then is it known to be
-/// the last.
-fn play_to_next(player: &mut Player) -> Option<AutomaticStop> {
-    let last_statement = player.recording().acts.iter().next_back().map_or(Time(0), |act| act.at);
-    let end = player.now().max(last_statement) + MAX_QUIET_TIME;
-    let mut last_change = None;
-    for _ in 0..MAX_SEARCHED_EVENTS {
-        let Some(next_event) = player.next_at().filter(|at| *at <= end) else { break };
-        if let Some(flight) = next_flight(player).filter(|stop| stop.position.0 <= next_event) {
-            player.go_to(moment_of(flight.position));
-            return Some(flight);
-        }
-        player.step();
-        let position = player.time_and_event_count();
-        let (event, before) = player.events().split_last()?;
-        let cluster = &player.checked().cluster;
-        let sentence = describe_decisive_detail(event).or_else(|| {
-            is_turning_point(event, player.checked())
-                .then(|| describe_event(cluster, before, event, true).text)
-        });
-        if sentence.is_some() {
-            return Some(AutomaticStop { position, sentence });
-        }
-        if changes_state(event) {
-            last_change = Some(position);
-        }
-    }
-    last_change.map(|position| AutomaticStop { position, sentence: None })
+/// Describes the player's latest event; `None` if that event is no stop.
+fn describe_stop(player: &Player) -> Option<String> {
+    let (event, before) = player.events().split_last()?;
+    let checked = player.checked();
+    describe_decisive_detail(event).or_else(|| {
+        is_turning_point(event, checked).then(|| describe_event(&checked.cluster, before, event, true).text)
+    })
 }
 
 /// Returns the next stop that shows messages which are in flight now. Messages that were sent together share a stop.
@@ -231,6 +217,33 @@ mod tests {
             let (stops, _) = play(script);
             assert_eq!(stops.iter().filter(|stop| stop.contains(words)).count(), 1, "{words}: {stops:#?}");
         }
+    }
+
+    #[test]
+    fn an_interrupted_search_finds_the_same_stops() {
+        let finish_in_steps = |mut search: Search| loop {
+            match search.advance(1) {
+                Outcome::Unfinished => {}
+                Outcome::Found(stop) => return Some(stop),
+                Outcome::Settled => return None,
+            }
+        };
+        let script = "cluster 3\ntimeout S1\nrun 4s\nSET x 1\nrun 1s\nkill S1";
+        let mut player = Player::open(Recording::of_text(script).unwrap().0).unwrap();
+        while let Some(stop) = finish_in_steps(Search::for_next(&player)) {
+            assert_eq!(next(&player).as_ref(), Some(&stop));
+            let before = player.time_and_event_count();
+            player.go_to(moment_of(stop.position));
+            assert_eq!(finish_in_steps(Search::for_previous(&player)).unwrap().position, before);
+        }
+        assert_eq!(last(&player), Some(player.time_and_event_count()));
+    }
+
+    #[test]
+    fn a_fault_after_two_quiet_minutes_is_the_next_stop() {
+        let (stops, _) = play("cluster 5\ntimeout S1\nrun 120s\nkill S1\nrun 1s");
+        let crash = stops.iter().position(|stop| stop.contains("S1 crashes")).expect("the crash is a stop");
+        assert!(stops[crash - 1].contains("saved entry 1"), "{stops:#?}");
     }
 
     #[test]

@@ -1,0 +1,72 @@
+//! Spreads the search for a distant automatic stop over several frames.
+
+use crate::recording::Player;
+use crate::story::turning::stops::{Outcome, Search, moment_of};
+use crate::ui::base::direction::Direction;
+
+/// Events that a press searches at once. Lower in tests, which are not optimized.
+const MAX_SYNCHRONOUS_EVENTS: u64 = if cfg!(test) { 5_000 } else { 40_000 };
+/// Events that each later frame searches.
+const EVENTS_PER_FRAME: u64 = if cfg!(test) { 1_000 } else { 4_000 };
+
+/// A search for the stop next to a player's position. The player stays where it is meanwhile.
+#[derive(Clone, Debug)]
+pub(crate) struct StopSearch {
+    pub direction: Direction,
+    search: Search,
+    /// The edition of the run that is searched.
+    edition: u32,
+    /// Whether the search has needed more than one frame.
+    is_long: bool,
+}
+
+impl StopSearch {
+    pub fn new(player: &Player, direction: Direction) -> StopSearch {
+        let search = match direction {
+            Direction::Onward => Search::for_next(player),
+            Direction::Back => Search::for_previous(player),
+        };
+        StopSearch { direction, search, edition: player.edition(), is_long: false }
+    }
+
+    /// Returns whether the player still has the run and the position from which the search began.
+    pub fn is_for(&self, player: &Player) -> bool {
+        self.edition == player.edition() && self.search.origin() == player.time_and_event_count()
+    }
+
+    /// Does one frame's work.
+    pub fn advance(&mut self) -> Outcome {
+        let outcome =
+            self.search.advance(if self.is_long { EVENTS_PER_FRAME } else { MAX_SYNCHRONOUS_EVENTS });
+        self.is_long |= outcome == Outcome::Unfinished;
+        outcome
+    }
+
+    /// Gives the player what a long search has simulated, so that going to the stop needn't simulate it again. The
+    /// player keeps its position.
+    pub fn hand_over(self, player: &mut Player) {
+        let origin = self.search.origin();
+        let copy = self.search.into_player();
+        let knows_more = copy.timeline().last() > player.timeline().last();
+        // The copy may have met a task's goal that the player has yet to reach.
+        if self.is_long && knows_more && !player.is_waiting() && copy.recording() == player.recording() {
+            *player = copy;
+            player.go_to(moment_of(origin));
+        }
+    }
+}
+
+/// A press that waits for its stop to be found.
+#[derive(Clone, Debug)]
+pub(crate) struct WaitingPress {
+    pub search: StopSearch,
+    pub kind: PressKind,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum PressKind {
+    /// *Next* or *Back*, which may also end a "what if" or go on with the playlist.
+    Story,
+    /// A request for a turning point, which stays in the run.
+    TurningPoint,
+}
