@@ -429,7 +429,10 @@ fn tick(model: &mut Model, wall: f64) {
         return;
     }
     if model.comparison_shown().is_some() {
-        return compare_runs::advance(model, wall);
+        return model.beside.iter_mut().for_each(|both| Rc::make_mut(both).advance(wall, &model.playback));
+    }
+    if model.guide.waiting_press.is_some() {
+        return story::waiting_press::repeat(model);
     }
     if let Some(goal) = model.goal {
         model.playback.playing = false;

@@ -1,24 +1,26 @@
 //! Compares the open run with another branch, or with a copy that has a different setting, rule or seed.
 
+pub(crate) mod bookmark;
+mod captions;
 mod clock;
 
 use std::mem::discriminant;
 use std::rc::Rc;
 
 use crate::compare::{self};
+use crate::raft::Micros;
 use crate::raft::rules::Rule;
-use crate::raft::{Micros, Time};
 use crate::recording::Recording;
 use crate::script::{self, Line};
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::ui::state::model::Model;
-use crate::ui::state::types::compare_runs::ComparedView;
+use crate::ui::state::types::compare_runs::{ComparedStop, ComparedView, OtherRun};
 use crate::ui::state::types::screen::Dialog;
 use crate::words;
 use crate::words::language::phrase;
 
-pub(crate) use crate::ui::state::run::compare_runs::clock::{advance, intercept};
+pub(crate) use crate::ui::state::run::compare_runs::clock::intercept;
 pub use crate::ui::state::types::compare_runs::{CompareMsg, RunComparison};
 
 const MAX_COMPARED_EVENTS: usize = 300_000;
@@ -28,24 +30,25 @@ const MIN_AFTERMATH: Micros = Micros::millis(1_000);
 
 /// Applies a user action to the comparison.
 pub fn update(model: &mut Model, msg: CompareMsg) {
-    match msg {
-        CompareMsg::Branch(id) => {
-            let Some(branch) = model.branches.get(id) else { return };
-            let (name, run, latest) = (branch.name.clone(), branch.run.clone(), branch.latest);
-            start_comparison(model, [model.branches.name().into(), name], &run, latest);
+    let other = match msg {
+        CompareMsg::Branch(id) => OtherRun::Branch(id),
+        CompareMsg::With(line) => OtherRun::Changed(line.trim().into()),
+        CompareMsg::Step(_) | CompareMsg::Seek(_) | CompareMsg::First => {
+            return model.beside.iter_mut().for_each(|both| Rc::make_mut(both).move_playhead(&msg));
         }
-        CompareMsg::With(line) => {
-            let changed = with_change(model.player.recording(), line.trim());
-            match changed {
-                Ok(run) => {
-                    let names = [phrase!("compare.without"), phrase!("compare.with", line = line.trim())];
-                    start_comparison(model, names.map(|name| name.to_string()), &run, model.latest);
-                }
-                Err(why) => model.said_beside = why,
-            }
-        }
-        CompareMsg::Step(_) | CompareMsg::Seek(_) | CompareMsg::First => clock::move_playhead(model, &msg),
+    };
+    match compare(model, other) {
+        Ok(Some(both)) => show(model, both),
+        Ok(None) => {}
+        Err(why) => model.said_beside = why,
     }
+}
+
+fn show(model: &mut Model, both: RunComparison) {
+    model.playback.playing = false;
+    model.beside = Some(Rc::new(both));
+    model.said_beside.clear();
+    model.screen.dialog = Some(Dialog::Beside);
 }
 
 /// Returns a copy of the recording with `line` applied to its setup.
@@ -105,42 +108,52 @@ fn remove_rules(statement: &mut Statement, mended: &[Rule]) -> bool {
     !rules.is_empty()
 }
 
-fn start_comparison(model: &mut Model, names: [String; 2], other: &Recording, latest: Time) {
+/// Compares the open run with another, and goes to their first difference. Returns `None` if there is no such branch.
+fn compare(model: &Model, other: OtherRun) -> Result<Option<RunComparison>, String> {
     let own = model.player.recording();
-    let last_statement = own.acts.iter().chain(other.acts.iter()).map(|act| act.at).max().unwrap_or_default();
+    let (names, run, latest) = match &other {
+        OtherRun::Branch(id) => {
+            let Some(branch) = model.branches.get(*id) else { return Ok(None) };
+            ([model.branches.name().into(), branch.name.clone()], (*branch.run).clone(), branch.latest)
+        }
+        OtherRun::Changed(line) => {
+            let names = [phrase!("compare.without"), phrase!("compare.with", line = line.as_str())];
+            (names.map(|name| name.to_string()), with_change(own, line)?, model.latest)
+        }
+    };
+    let last_statement = own.acts.iter().chain(run.acts.iter()).map(|act| act.at).max().unwrap_or_default();
     let until = match own.is_real() {
         true => model.latest.min(latest),
         false => model.latest.max(latest).max(last_statement + MIN_AFTERMATH),
     };
-    let found = compare::recordings((own, until), (other, until), MAX_COMPARED_EVENTS);
+    let comparison = compare::recordings((own, until), (&run, until), MAX_COMPARED_EVENTS)
+        .map_err(|why| why.to_string())?;
+    let modified = [own, &run].map(broken_rules_label);
     let mut beside = model.player.clone();
-    let players = beside.switch_recording(other.clone()).map(|()| [model.player.clone(), beside]);
-    match (found, players) {
-        (Ok(comparison), Ok(players)) => {
-            let at = comparison.first.as_ref().map_or(model.now, |first| first.at);
-            let mut beside = RunComparison {
-                names,
-                players,
-                end: model.latest.max(latest).max(until),
-                until,
-                at,
-                comparison,
-                pictures: Default::default(),
-                view: if model.shows_history() { ComparedView::Histories } else { ComparedView::Rings },
-                leg: None,
-                plays_on: false,
-                edition: 0,
-                told: Default::default(),
-                modified: [own, other].map(broken_rules_label),
-            };
-            beside.seek(at);
-            model.playback.playing = false;
-            model.beside = Some(Rc::new(beside));
-            model.said_beside.clear();
-            model.screen.dialog = Some(Dialog::Beside);
-        }
-        (Err(why), _) | (_, Err(why)) => model.said_beside = why.to_string(),
-    }
+    beside.switch_recording(run).map_err(|why| why.to_string())?;
+    let at = comparison.first.as_ref().map_or(model.now, |first| first.at);
+    let mut both = RunComparison {
+        names,
+        players: [model.player.clone(), beside],
+        other,
+        end: model.latest.max(latest).max(until),
+        until,
+        at,
+        comparison,
+        pictures: Default::default(),
+        view: if model.shows_history() { ComparedView::Histories } else { ComparedView::Rings },
+        stop: ComparedStop::Beginning,
+        searches: None,
+        leg: None,
+        plays_on: false,
+        edition: 0,
+        told: Default::default(),
+        modified,
+    };
+    // The end of that time would be after its captions.
+    let caption = captions::find_first_at(&model.player, at);
+    both.arrive(caption.map_or(ComparedStop::at(at), ComparedStop::Caption));
+    Ok(Some(both))
 }
 
 /// Returns a label naming the rules that are off at any point in the run.

@@ -2,12 +2,14 @@
 
 use std::rc::Rc;
 
+use serde::{Deserialize, Serialize};
+
 use crate::compare::Comparison;
 use crate::raft::Time;
 use crate::recording::Player;
-use crate::story::turning::stops::AutomaticStop;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::time::picture::parts::Picture;
+use crate::ui::state::time::stop_search::StopSearch;
 use crate::ui::state::types::stretch::Stretch;
 
 /// Two runs that are shown at the same time.
@@ -15,6 +17,8 @@ use crate::ui::state::types::stretch::Stretch;
 pub struct RunComparison {
     pub names: [String; 2],
     pub(crate) players: [Player; 2],
+    /// Where the second run comes from.
+    pub(crate) other: OtherRun,
     /// The end of the longer run.
     pub end: Time,
     /// The time up to which results are counted.
@@ -26,6 +30,10 @@ pub struct RunComparison {
     pub pictures: [Rc<Picture>; 2],
     /// What is shown of the runs.
     pub(crate) view: ComparedView,
+    /// Where the runs wait, or where they last waited.
+    pub(crate) stop: ComparedStop,
+    /// Each run's search for its nearest automatic stop; `None` unless one of them needs further frames.
+    pub(crate) searches: Option<Box<[StopSearch; 2]>>,
     /// The way to the next stop; `None` while both runs wait.
     pub(crate) leg: Option<Leg>,
     /// Whether playback goes on after each stop.
@@ -38,7 +46,34 @@ pub struct RunComparison {
     pub modified: [Option<String>; 2],
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// The run with which the open run is compared.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) enum OtherRun {
+    /// The branch with this id.
+    Branch(u32),
+    /// A copy that has this setting, rule or seed from its start.
+    Changed(String),
+}
+
+/// A place at which both runs wait.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) enum ComparedStop {
+    /// Before the first event.
+    Beginning,
+    /// Just after the caption of this number, counted from 0.
+    Caption(usize),
+    /// After all events at a time. A run that has an automatic stop at that time shows the stop's sentence.
+    Time { at: Time, sentences: [Option<String>; 2] },
+}
+
+impl ComparedStop {
+    /// Returns the stop at a time, without sentences.
+    pub fn at(at: Time) -> ComparedStop {
+        ComparedStop::Time { at, sentences: [None, None] }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum ComparedView {
     Rings,
     Histories,
@@ -52,13 +87,12 @@ pub(crate) struct Leg {
     /// The index of the run that has the stop. It plays the stretch, and the other run keeps to its clock.
     pub side: usize,
     pub stretch: Stretch,
-    /// Each run's own next stop; `None` if it has settled.
-    pub stops: [Option<AutomaticStop>; 2],
+    pub stop: ComparedStop,
 }
 
 impl RunComparison {
     pub(crate) fn is_moving(&self) -> bool {
-        self.leg.is_some() || self.plays_on
+        self.leg.is_some() || self.searches.is_some() || self.plays_on
     }
 }
 

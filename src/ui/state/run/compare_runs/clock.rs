@@ -2,16 +2,18 @@
 
 use std::rc::Rc;
 
+use super::captions;
 use crate::raft::Time;
 use crate::recording::Player;
 use crate::story::narrate_run;
-use crate::story::turning::stops::{self, AutomaticStop, moment_of};
+use crate::story::turning::stops::{AutomaticStop, Outcome, Position, moment_of};
 use crate::ui::base::direction::Direction;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::time::notes;
 use crate::ui::state::time::playback::Playback;
-use crate::ui::state::types::compare_runs::{CompareMsg, ComparedView, Leg, RunComparison};
+use crate::ui::state::time::stop_search::StopSearch;
+use crate::ui::state::types::compare_runs::{CompareMsg, ComparedStop, ComparedView, Leg, RunComparison};
 use crate::ui::state::types::last_statement::last_event_id;
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::screen::Rail;
@@ -23,16 +25,11 @@ use crate::words::language::scenario_text;
 pub(crate) fn intercept(model: &mut Model, msg: &Msg) -> bool {
     let Some(both) = model.beside.as_mut().map(Rc::make_mut) else { return false };
     if let Msg::Page(direction) = msg {
-        both.plays_on = false;
-        match direction {
-            Direction::Onward => both.go_on(&model.playback),
-            Direction::Back => both.go_back(),
-        }
+        both.turn(*direction, &model.playback);
     } else if let Msg::Step(direction) = msg {
-        move_playhead(model, &CompareMsg::Step(*direction));
+        both.move_playhead(&CompareMsg::Step(*direction));
     } else if matches!(msg, Msg::PlayOrPause) {
-        both.plays_on = !both.is_moving();
-        both.seek(both.at);
+        both.play_or_pause();
     } else if matches!(msg, Msg::Toggle(Pane::History)) {
         both.toggle(ComparedView::Histories);
     } else if matches!(msg, Msg::Rail(Rail::Figures)) {
@@ -43,106 +40,178 @@ pub(crate) fn intercept(model: &mut Model, msg: &Msg) -> bool {
     true
 }
 
-/// Plays both runs on for `wall` microseconds of real time.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn advance(model: &mut Model, wall: f64) {
-    let Some(both) = model.beside.as_mut().map(Rc::make_mut) else { return };
-    let before = both.players.each_ref().map(last_event_id);
-    let Some(Leg { side, stretch, .. }) = &mut both.leg else {
-        if both.plays_on {
-            both.go_on(&model.playback);
-        }
-        return;
-    };
-    if stretch.advance(&mut both.players[*side], Some(wall), model.playback.slowdown()) {
-        return both.go_on(&model.playback);
-    }
-    both.at = both.players[*side].now();
-    both.players[1 - *side].run_to(both.at);
-    if before != both.players.each_ref().map(last_event_id) {
-        both.describe();
-    }
+/// A stop, and its position in the run that leads the way there.
+struct Destination {
+    stop: ComparedStop,
+    side: usize,
+    position: Position,
 }
 
-pub(super) fn move_playhead(model: &mut Model, msg: &CompareMsg) {
-    let Some(both) = model.beside.as_mut().map(Rc::make_mut) else { return };
-    let at = match msg {
-        CompareMsg::Seek(at) => *at,
-        CompareMsg::First => both.comparison.first.as_ref().map_or(both.end, |first| first.at),
-        CompareMsg::Step(Direction::Onward) => {
-            both.players.iter().filter_map(Player::next_at).min().unwrap_or(both.end)
-        }
-        CompareMsg::Step(Direction::Back) => {
-            let times = both.players.iter().flat_map(Player::events).map(|event| event.at);
-            times.filter(|at| *at < both.at).max().unwrap_or_default()
-        }
-        CompareMsg::Branch(_) | CompareMsg::With(_) => return,
-    };
-    if both.view == ComparedView::Results {
-        both.view = ComparedView::Rings;
+impl Destination {
+    fn of_first_run(stop: ComparedStop, position: Position) -> Destination {
+        Destination { stop, side: 0, position }
     }
-    both.plays_on = false;
-    both.seek(at.min(both.end));
 }
 
 impl RunComparison {
-    /// Jumps to a time, after all events at that time.
-    pub(super) fn seek(&mut self, at: Time) {
-        self.at = at;
-        self.leg = None;
-        self.players.iter_mut().for_each(|player| player.seek(at));
+    /// Handles *Next* and *Back*. *Next* plays to the next stop, or arrives there if the runs are on their way.
+    pub(crate) fn turn(&mut self, direction: Direction, playback: &Playback) {
+        self.plays_on = false;
+        match (self.leg.take(), direction) {
+            (Some(leg), Direction::Onward) => self.arrive(leg.stop),
+            (_, _) => self.head_for_stop(direction, playback),
+        }
+    }
+
+    /// Plays both runs on for `wall` microseconds of real time.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(crate) fn advance(&mut self, wall: f64, playback: &Playback) {
+        let before = self.players.each_ref().map(last_event_id);
+        let Some(Leg { side, stretch, stop }) = &mut self.leg else {
+            let searched = self.searches.as_ref().map(|searches| searches[0].direction);
+            if let Some(direction) = searched.or(self.plays_on.then_some(Direction::Onward)) {
+                self.head_for_stop(direction, playback);
+            }
+            return;
+        };
+        if stretch.advance(&mut self.players[*side], Some(wall), playback.slowdown()) {
+            let stop = stop.clone();
+            return self.arrive(stop);
+        }
+        self.at = self.players[*side].now();
+        let other = &mut self.players[1 - *side];
+        match stop {
+            ComparedStop::Caption(number) => captions::play_towards(other, *number, self.at),
+            ComparedStop::Beginning | ComparedStop::Time { .. } => other.run_to(self.at),
+        }
+        if before != self.players.each_ref().map(last_event_id) {
+            self.describe();
+        }
+    }
+
+    fn play_or_pause(&mut self) {
+        self.plays_on = !self.is_moving();
+        self.searches = None;
+        if self.leg.take().is_some() {
+            self.stop = ComparedStop::at(self.at);
+        }
         self.describe();
     }
 
-    /// Starts to play to the next stop, or arrives there if the runs are on their way.
-    fn go_on(&mut self, playback: &Playback) {
-        if let Some(Leg { stretch, stops, .. }) = self.leg.take() {
-            return self.arrive(stretch.end.0, stops);
+    pub(super) fn move_playhead(&mut self, msg: &CompareMsg) {
+        let at = match msg {
+            CompareMsg::Seek(at) => *at,
+            CompareMsg::First => self.comparison.first.as_ref().map_or(self.end, |first| first.at),
+            CompareMsg::Step(Direction::Onward) => {
+                self.players.iter().filter_map(Player::next_at).min().unwrap_or(self.end)
+            }
+            CompareMsg::Step(Direction::Back) => {
+                let times = self.players.iter().flat_map(Player::events).map(|event| event.at);
+                times.filter(|at| *at < self.at).max().unwrap_or_default()
+            }
+            CompareMsg::Branch(_) | CompareMsg::With(_) => return,
+        };
+        if self.view == ComparedView::Results {
+            self.view = ComparedView::Rings;
         }
-        let stops = self.find_stops(Direction::Onward);
+        self.plays_on = false;
+        self.arrive(ComparedStop::at(at));
+    }
+
+    /// Starts to play to the next stop, or jumps to the previous one. If the first run has captions, only those are stops.
+    fn head_for_stop(&mut self, direction: Direction, playback: &Playback) {
+        let has_captions = notes::in_run(&self.players[0]).next().is_some();
+        let found = if has_captions {
+            Some(self.find_caption(direction))
+        } else {
+            self.find_automatic_stop(direction)
+        };
+        let Some(Destination { stop, side, position }) = found else { return };
+        let jumps = direction == Direction::Back || playback.still && !self.plays_on || self.at >= self.end;
+        let stretch =
+            if jumps { None } else { Stretch::to_stop(&self.players[side], position, playback.slowdown()) };
+        match stretch {
+            Some(stretch) => self.leg = Some(Leg { side, stretch, stop }),
+            None => self.arrive(stop),
+        }
+    }
+
+    /// Returns the nearest caption, or else the end or the beginning.
+    fn find_caption(&self, direction: Direction) -> Destination {
+        let player = &self.players[0];
+        let caption = captions::find_neighbour(player, direction)
+            .and_then(|number| Some((number, notes::in_run(player).nth(number)?.0)));
+        match (caption, direction) {
+            (Some((number, position)), _) => {
+                Destination::of_first_run(ComparedStop::Caption(number), position)
+            }
+            (None, Direction::Onward) => Destination::of_first_run(ComparedStop::at(self.end), (self.end, 0)),
+            (None, Direction::Back) => Destination::of_first_run(ComparedStop::Beginning, (Time(0), 0)),
+        }
+    }
+
+    /// Returns the nearest automatic stop of either run, or else the end; `None` if the search needs further frames.
+    fn find_automatic_stop(&mut self, direction: Direction) -> Option<Destination> {
+        let stops = self.search_stops(direction)?;
         let end = (self.end, 0);
         let positions = stops.each_ref().map(|stop| stop.as_ref().map_or(end, |it| it.position.min(end)));
-        let side = usize::from(positions[1] < positions[0]);
-        let jumps = playback.still && !self.plays_on || self.at >= self.end;
-        match Stretch::to_stop(&self.players[side], positions[side], playback.slowdown()).filter(|_| !jumps) {
-            Some(stretch) => self.leg = Some(Leg { side, stretch, stops }),
-            None => self.arrive(positions[side].0, stops),
+        let side = usize::from(match direction {
+            Direction::Onward => positions[1] < positions[0],
+            Direction::Back => positions[1] > positions[0],
+        });
+        let at = positions[side].0;
+        let sentences = stops.map(|stop| stop.filter(|it| it.position.0 == at)?.sentence);
+        Some(Destination { stop: ComparedStop::Time { at, sentences }, side, position: positions[side] })
+    }
+
+    /// Searches for one frame. Returns each run's nearest automatic stop, if it has one, once both searches have finished.
+    fn search_stops(&mut self, direction: Direction) -> Option<[Option<AutomaticStop>; 2]> {
+        let begun = self.searches.take().filter(|searches| searches[0].direction == direction);
+        if begun.is_none() && direction == Direction::Back {
+            // The clock can't tell apart the automatic stops that have the same time, so all of them are left together.
+            self.players.iter_mut().for_each(|player| player.go_to(moment_of((self.at, 0))));
         }
+        let begin = || Box::new(self.players.each_ref().map(|player| StopSearch::new(player, direction)));
+        let mut searches = begun.unwrap_or_else(begin);
+        let outcomes = searches.each_mut().map(StopSearch::advance);
+        if outcomes.contains(&Outcome::Unfinished) {
+            self.searches = Some(searches);
+            return None;
+        }
+        for (search, player) in (*searches).into_iter().zip(&mut self.players) {
+            search.hand_over(player);
+        }
+        Some(outcomes.map(|outcome| if let Outcome::Found(stop) = outcome { Some(stop) } else { None }))
     }
 
-    fn go_back(&mut self) {
-        // The clock can't tell apart the stops that have the same time, so all of them are left together.
-        self.players.iter_mut().for_each(|player| player.go_to(moment_of((self.at, 0))));
-        let stops = self.find_stops(Direction::Back);
-        self.arrive(stops.iter().flatten().map(|stop| stop.position.0).max().unwrap_or_default(), stops);
-    }
-
-    /// Returns each run's nearest stop. If the first run has captions, only those are stops.
-    fn find_stops(&self, direction: Direction) -> [Option<AutomaticStop>; 2] {
-        let mut captions = notes::in_run(&self.players[0]).peekable();
-        let caption = match (direction, captions.peek()) {
-            (Direction::Onward, None) => return self.players.each_ref().map(stops::next),
-            (Direction::Back, None) => return self.players.each_ref().map(stops::previous).map(Some),
-            (Direction::Onward, Some(_)) => captions.find(|((at, _), _)| *at > self.at),
-            (Direction::Back, Some(_)) => captions.rfind(|((at, _), _)| *at < self.at),
-        };
-        [
-            caption.map(|(position, text)| AutomaticStop {
-                position,
-                sentence: Some(scenario_text(text).into()),
-            }),
-            None,
-        ]
-    }
-
-    /// Jumps to a time. A run whose stop is at that time shows the stop's sentence.
-    fn arrive(&mut self, at: Time, stops: [Option<AutomaticStop>; 2]) {
-        self.seek(at);
-        self.plays_on &= at < self.end;
-        for (told, stop) in self.told.iter_mut().zip(stops) {
-            if let Some(sentence) =
-                stop.filter(|it| it.position.0 == at && !self.plays_on).and_then(|it| it.sentence)
-            {
+    /// Jumps to a stop, and shows its sentences unless playback goes on. A caption that doesn't exist is ignored.
+    pub(super) fn arrive(&mut self, stop: ComparedStop) {
+        let mut shown = [None, None];
+        match &stop {
+            ComparedStop::Beginning => {
+                self.at = Time(0);
+                self.players.iter_mut().for_each(|player| player.go_to(moment_of((self.at, 0))));
+            }
+            ComparedStop::Caption(number) => {
+                let Some(((at, _), text)) = notes::in_run(&self.players[0]).nth(*number) else { return };
+                self.at = at;
+                // The caption may not hold for the other run.
+                shown[0] = Some(scenario_text(text).to_string());
+                self.players.iter_mut().for_each(|player| captions::go_to(player, *number, at));
+            }
+            ComparedStop::Time { at, sentences } => {
+                self.at = self.end.min(*at);
+                shown.clone_from(sentences);
+                self.players.iter_mut().for_each(|player| player.seek(self.at));
+            }
+        }
+        self.stop = stop;
+        self.leg = None;
+        self.searches = None;
+        self.plays_on &= self.at < self.end;
+        self.describe();
+        for (told, sentence) in self.told.iter_mut().zip(shown) {
+            if let Some(sentence) = sentence.filter(|_| !self.plays_on) {
                 *told = sentence;
             }
         }

@@ -1,0 +1,30 @@
+//! Keeps a comparison over a reload: what is compared, the stop and the view.
+
+use serde::{Deserialize, Serialize};
+
+use crate::ui::state::model::Model;
+use crate::ui::state::types::compare_runs::{ComparedStop, ComparedView, OtherRun, RunComparison};
+
+/// A comparison without its runs, which come from the open run and its branches.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct ComparisonBookmark {
+    other: OtherRun,
+    stop: ComparedStop,
+    view: ComparedView,
+}
+
+/// Returns the comparison's bookmark. If the runs are on their way to a stop, the bookmark names that stop.
+pub(crate) fn write(both: &RunComparison) -> ComparisonBookmark {
+    let stop = both.leg.as_ref().map_or(&both.stop, |leg| &leg.stop);
+    ComparisonBookmark { other: both.other.clone(), stop: stop.clone(), view: both.view }
+}
+
+/// Opens a comparison again, after the run and its branches have been reopened. If the other run doesn't exist, nothing
+/// opens. If the stop doesn't exist, the comparison opens where a new one would.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn restore(model: &mut Model, bookmark: &ComparisonBookmark) {
+    let Ok(Some(mut both)) = super::compare(model, bookmark.other.clone()) else { return };
+    both.view = bookmark.view;
+    both.arrive(bookmark.stop.clone());
+    super::show(model, both);
+}
