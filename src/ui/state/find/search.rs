@@ -5,6 +5,7 @@
 mod captions;
 mod found_run;
 mod harm;
+mod mistake_caption;
 mod mistakes;
 mod staging;
 #[cfg(test)]
@@ -12,7 +13,6 @@ mod tests;
 
 use std::rc::Rc;
 
-use crate::raft::ServerId;
 use crate::raft::rules::Rule;
 use crate::recording::Recording;
 use crate::ui::state::find::worker::{SearchRequest, WorkerReport, list_harms};
@@ -22,7 +22,6 @@ use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::runs::{self, RunsMsg};
 use crate::ui::state::time::{notes, seek};
 use crate::ui::state::types::layout::Tool;
-use crate::ui::state::types::search::Mistake;
 use crate::words::language::phrase;
 use found_run::FoundRun;
 
@@ -98,13 +97,12 @@ fn open_result(model: &mut Model) {
     };
     let name = phrase!("found.name", rule = rule.id().to_string()).to_string();
     let story = Recording::of_text(&best.text).ok().and_then(|(found, _)| write_story(&found, rule));
-    let text = story.as_ref().map_or(&best.text, |story| &story.text).clone();
+    let text = story.as_ref().unwrap_or(&best.text).clone();
     runs::change(model, RunsMsg::Opened { name, text: Ok(text) });
     let opened = model.runs.trouble.is_none();
     match story {
         _ if !opened => {}
-        Some(story) => {
-            Rc::make_mut(&mut model.searching).mistake = story.mistake;
+        Some(_) => {
             model.screen.close_if_open(Tool::Rules);
             notes::open_at_first(model);
         }
@@ -118,51 +116,23 @@ fn open_result(model: &mut Model) {
     model.errands.push(SideEffect::EndSearch);
 }
 
-/// A found run with captions.
-struct Story {
-    /// The run in the recording format.
-    text: String,
-    mistake: Option<Mistake>,
-}
-
-/// Turns a found run into a story; `None` if the run does its harm only while no time passes between its steps.
-fn write_story(found: &Recording, rule: Rule) -> Option<Story> {
+/// Returns a found run with captions, in the recording format; `None` if the run does its harm only while no time passes
+/// between its steps.
+fn write_story(found: &Recording, rule: Rule) -> Option<String> {
     let run = list_harms(rule).into_iter().rev().find_map(|harm| FoundRun::of(found, harm))?;
     let captions = captions::write(&run, rule)?;
     let player = staging::record(&run, &captions)?;
-    let mistake = captions.into_iter().find_map(|it| Some(Mistake { server: it.culprit?, caption: it.text }));
-    Some(Story { text: player.recording().to_script(player.now()), mistake })
+    Some(player.recording().to_script(player.now()))
 }
 
 /// Opens the close-up at the caption where the missing rule would have stepped in, and closes it at the story's other captions.
 /// Captions are counted from 1.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn on_arrival(model: &mut Model, note_number: usize) {
-    let Some((position, server)) = find_mistake(model) else { return };
+    let Some((position, server)) = mistake_caption::find(&model.player) else { return };
     if position + 1 == note_number {
         inside::open_at_last_input(model, server);
     } else {
         model.screen.close_if_open(Tool::Inside);
     }
-}
-
-/// Returns the position of the caption about the decisive mistake, and the server that makes the mistake. The caption is
-/// found by its text, because the user may have added captions or opened another run.
-fn find_mistake(model: &Model) -> Option<(usize, ServerId)> {
-    let texts = notes::texts(model);
-    let find = |sentence: &str| texts.iter().position(|text| text.contains(sentence));
-    if let Some(Mistake { server, caption }) = &model.searching.mistake
-        && let Some(position) = find(caption)
-    {
-        return Some((position, *server));
-    }
-    // A story from a link or a saved run has only its captions to go by.
-    for rule in model.player.recording().ever_broken().broken() {
-        for server in model.frame.cluster.machines.keys() {
-            if let Some(position) = find(&captions::write_mistake_sentence(rule, (*server).into())?) {
-                return Some((position, *server));
-            }
-        }
-    }
-    None
 }

@@ -66,7 +66,10 @@ fn result_opens_as_a_story_with_a_close_up_of_the_mistake() {
     assert!(!model.frame.cluster.rules.keep(Rule::MajorityElects), "it is marked as modified Raft");
     assert_eq!((notes::slide(&model).number, model.screen.tool()), (1, None));
     let mut reopened = new_model();
-    let text = Ok(crate::ui::state::run::saved_run::write(&model));
+    // The story was written in another language than the one in which it is read.
+    let spanish = "Aquí habría intervenido la regla: ";
+    let text = Ok(saved_run::write(&model).replace("Here the rule would have stepped in: ", spanish));
+    assert!(text.as_ref().is_ok_and(|text: &String| text.contains(spanish)));
     update(
         &mut reopened,
         Msg::Runs(crate::ui::state::run::runs::RunsMsg::Opened { name: "Demo".into(), text }),

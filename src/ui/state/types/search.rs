@@ -1,6 +1,5 @@
 //! The state and messages of the search for a run that fails without a rule.
 
-use crate::raft::ServerId;
 use crate::raft::rules::Rule;
 use crate::ui::state::find::worker::{BestRun, WorkerReport};
 
@@ -26,15 +25,6 @@ pub struct SearchState {
     pub latest: Option<(Rule, SearchStatus)>,
     /// Number of searches so far. It is also the seed, so each search tries different runs.
     pub(crate) searches: u64,
-    /// The decisive mistake in the run that was found last; `None` if there is no such run, or if a client makes the mistake.
-    pub(crate) mistake: Option<Mistake>,
-}
-
-/// The stop of a found run at which a server does what the missing rule forbids.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Mistake {
-    pub server: ServerId,
-    pub caption: String,
 }
 
 /// The status of a search. Every count of runs is the number tried.
@@ -84,15 +74,7 @@ pub enum SearchMsg {
 
 impl Default for SearchState {
     fn default() -> SearchState {
-        SearchState {
-            filter: String::new(),
-            servers: 0,
-            events: 40,
-            runs: 20_000,
-            latest: None,
-            searches: 0,
-            mistake: None,
-        }
+        SearchState { filter: String::new(), servers: 0, events: 40, runs: 20_000, latest: None, searches: 0 }
     }
 }
 

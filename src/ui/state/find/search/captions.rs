@@ -23,13 +23,11 @@ pub(super) struct Caption {
     /// The number of steps before the caption.
     pub played_steps: usize,
     pub text: String,
-    /// The server that makes the decisive mistake here; `None` at other captions, or if a client makes the mistake.
-    pub culprit: Option<ServerId>,
 }
 
 impl Caption {
     fn new(played_steps: usize, text: String) -> Caption {
-        Caption { played_steps, text, culprit: None }
+        Caption { played_steps, text }
     }
 }
 
@@ -67,13 +65,7 @@ fn write_mistake(rule: Rule, step: usize, event: &Event) -> Option<Caption> {
     });
     let who =
         find_actor(event).map(Party::from).or(client).or(event.sent().next().map(|packet| packet.from))?;
-    let text = write_mistake_sentence(rule, who)?;
-    let culprit = if let Party::Server(server) = who { Some(server) } else { None };
-    Some(Caption { played_steps: step + 1, text, culprit })
-}
-
-pub(super) fn write_mistake_sentence(rule: Rule, who: Party) -> Option<String> {
-    Some(phrase!("found.mistake", mistake = describe_mistake(rule, who)?).to_string())
+    Some(Caption::new(step + 1, phrase!("found.mistake", mistake = describe_mistake(rule, who)?).to_string()))
 }
 
 /// Joins neighbouring captions as long as they stay short. A joined caption comes after the last of its steps.

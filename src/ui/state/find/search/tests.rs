@@ -1,14 +1,15 @@
 //! Tests the story of every rule that can be searched for. Searching would take minutes, so the runs come from the rules' scripts.
 
 use super::*;
-use crate::raft::Micros;
 use crate::raft::note::Note;
 use crate::raft::rules::RULES;
+use crate::raft::{Micros, ServerId};
 use crate::recording::Player;
 use crate::sim::event::{Event, Trigger};
 use crate::sim::packet::Pattern;
 use crate::sim::settings::Setting;
-use crate::sim::statement::Statement;
+use crate::sim::statement::{Setup, Statement};
+use crate::words::language::Language;
 
 const HOUR: Micros = Micros::millis(3_600_000);
 
@@ -65,14 +66,19 @@ fn every_rule_has_a_story_with_one_mistake_that_ends_with_the_harm() {
         RULES.iter().filter(|info| !list_harms(info.rule).is_empty()).step_by(crate::long_runs::sized(5, 1))
     {
         let story = write_story(&read_run(info.rule), info.rule).expect(info.id);
-        let player = play(&story.text);
+        let player = play(&story);
         let captions = list_captions(&player);
         assert_eq!(
             captions.iter().filter(|it| it.contains("would have stepped in")).count(),
             1,
             "{captions:?}"
         );
-        assert_eq!(story.mistake.is_none(), info.rule == Rule::UnknownIsNotFailed, "{}", info.id);
+        let mistake = mistake_caption::find(&player);
+        assert_eq!(mistake.is_none(), info.rule == Rule::UnknownIsNotFailed, "{}", info.id);
+        if let Some((position, server)) = mistake {
+            let sentence = mistakes::describe_mistake(info.rule, server.into()).unwrap().to_string();
+            assert!(captions[position].contains(&sentence), "{sentence}: {captions:?}");
+        }
         assert!(
             list_harms(info.rule).iter().any(|harm| player.checked().witness.violated(*harm)),
             "{}",
@@ -92,7 +98,7 @@ fn the_mistake_is_the_vote_that_a_crash_erases_and_not_the_first_or_the_last_vot
     );
     let story = write_story(found.recording(), Rule::PersistVote).unwrap();
     assert_eq!(
-        list_captions(&play(&story.text))[1..],
+        list_captions(&play(&story))[1..],
         [
             "S1 asks for votes in term 1.",
             "S3 votes for S1 in term 1. Here the rule would have stepped in: S3 puts off writing its vote to disk, so a crash can erase the vote.",
@@ -110,9 +116,31 @@ fn a_lost_write_is_named_without_a_lifetime_that_plays_no_part() {
          timeout S2\ndeliver S2 -> S3\ndeliver S3 -> S2",
     );
     let story = write_story(found.recording(), Rule::MajorityCommits).unwrap();
-    assert!(
-        story.text.contains("The write SET x 1 is lost! S2 leads term 2 without entry 1"),
-        "{}",
-        story.text
-    );
+    assert!(story.contains("The write SET x 1 is lost! S2 leads term 2 without entry 1"), "{story}");
+}
+
+/// Returns English and each translation of the course.
+fn read_languages() -> Vec<Language> {
+    let folders = std::fs::read_dir(format!("{}/lessons/languages", env!("CARGO_MANIFEST_DIR"))).unwrap();
+    let files = folders.map(|folder| std::fs::read_to_string(folder.unwrap().path().join("phrases.txt")));
+    let translations = files.map(|text| Language::translation(&text.unwrap()).unwrap());
+    translations.chain([Language::english().clone()]).collect()
+}
+
+#[test]
+fn the_mistake_is_found_whatever_language_and_words_its_story_was_written_in() {
+    let server = ServerId(12);
+    let clauses = RULES.iter().filter_map(|info| mistakes::describe_mistake(info.rule, server.into()));
+    let sentences: Vec<_> = clauses.map(|clause| phrase!("found.mistake", mistake = clause)).collect();
+    for language in read_languages() {
+        for (sentence, has_paper_words) in sentences.iter().flat_map(|it| [(it, false), (it, true)]) {
+            let caption = format!("S3 crashes. {}", language.render_in_words(sentence, has_paper_words));
+            let mut player = Player::new(Setup::default()).unwrap();
+            player.act(Statement::Note("S1 is not to blame.".into())).unwrap();
+            player.act(Statement::Note(caption.clone())).unwrap();
+            assert_eq!(mistake_caption::find(&player), None, "no rule is off");
+            player.act(Statement::Break(vec![Rule::OneVoteATerm])).unwrap();
+            assert_eq!(mistake_caption::find(&player), Some((1, server)), "add to `OPENINGS`: {caption}");
+        }
+    }
 }
