@@ -5,7 +5,7 @@ pub(crate) mod read;
 use std::collections::BTreeMap;
 
 pub use crate::ui::state::lesson::data::read::{definitions, index, lesson, passage, sheet};
-use crate::ui::state::lesson::progress::Progress;
+use crate::ui::state::lesson::progress::{Progress, StepOutcome};
 
 pub use crate::lesson::data::{AnswerMethod, Ask, Choice, Dial, Lesson, Part, Sheet, Step, Task};
 
@@ -39,6 +39,29 @@ pub struct IndexEntry {
 }
 
 impl Index {
+    /// Returns the lesson and step at which a learner continues: the step that they left. If they have solved that step
+    /// and it ends its lesson, it is the next step that they never opened. `None` if no such step is left.
+    pub(crate) fn step_to_continue(&self, progress: &Progress) -> Option<(&IndexEntry, &str)> {
+        let all: Vec<(&IndexEntry, &str)> =
+            self.lessons.iter().flat_map(|it| it.steps.iter().map(move |step| (it, step.as_str()))).collect();
+        let outcome = |nth: usize| progress.of(&all[nth].0.id, all[nth].1);
+        let is_unfinished = |nth: usize| outcome(nth) == Some(StepOutcome::Seen);
+        let ends_lesson = |nth: usize| all[nth].0.steps.last().is_some_and(|last| last == all[nth].1);
+        let find_unseen = |from: usize| (from..all.len()).chain(0..from).find(|nth| outcome(*nth).is_none());
+        let left =
+            all.iter().position(|(lesson, step)| progress.left_at() == Some((lesson.id.as_str(), *step)));
+        let position = match left {
+            Some(left) if is_unfinished(left) || !ends_lesson(left) => left,
+            Some(left) => find_unseen(left)?,
+            // The learner has most likely left at the step before the first that they never opened.
+            None => {
+                let unseen = find_unseen(0)?;
+                unseen.checked_sub(1).filter(|it| is_unfinished(*it) && !ends_lesson(*it)).unwrap_or(unseen)
+            }
+        };
+        Some(all[position])
+    }
+
     /// Returns the challenge for `day` among those whose lesson is finished, preferably one that breaks a rule. If there
     /// is none, it is the first lesson's.
     pub(crate) fn fitting_challenge(&self, day: u32, progress: &Progress) -> Option<&IndexEntry> {

@@ -5,6 +5,7 @@
 //! step 02-leader-election nobody-leads-yet right
 //! reviewed 02-leader-election why-a-majority
 //! solved elect-s3 1 elect-s3.AQ…
+//! left 02-leader-election make-one-lead
 //! ```
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -23,6 +24,8 @@ pub struct Progress {
     solved: BTreeMap<String, (usize, String)>,
     /// Missed questions that were answered correctly when they were asked again.
     reviewed: BTreeSet<(String, String)>,
+    /// The lesson and step that were open last; `None` if that isn't known, as in the progress of earlier releases.
+    left_at: Option<(String, String)>,
 }
 
 /// The outcome of a step.
@@ -46,6 +49,16 @@ impl Progress {
         if *known == StepOutcome::Seen {
             *known = mark;
         }
+    }
+
+    /// Returns the lesson and step that were open last, if that is known.
+    pub(crate) fn left_at(&self) -> Option<(&str, &str)> {
+        self.left_at.as_ref().map(|(lesson, step)| (lesson.as_str(), step.as_str()))
+    }
+
+    /// Records the step at which the learner will continue.
+    pub(crate) fn leave_at(&mut self, lesson: &str, step: &str) {
+        self.left_at = Some((lesson.into(), step.into()));
     }
 
     /// Records a solution, if it takes fewer actions than the best so far.
@@ -97,10 +110,12 @@ impl Progress {
         let solved =
             self.solved.iter().map(|(id, (actions, code))| format!("solved {id} {actions} {code}\n"));
         let reviewed = self.reviewed.iter().map(|(lesson, step)| format!("reviewed {lesson} {step}\n"));
-        format!("{FILE_HEADER}\n{}", steps.chain(reviewed).chain(solved).collect::<String>())
+        let left = self.left_at().map(|(lesson, step)| format!("left {lesson} {step}\n"));
+        format!("{FILE_HEADER}\n{}", steps.chain(reviewed).chain(solved).chain(left).collect::<String>())
     }
 
-    /// Merges a progress file, skipping lines that it cannot read.
+    /// Merges a progress file, skipping lines that it cannot read. The file's last step counts only if this progress
+    /// has none.
     ///
     /// # Errors
     /// If the text is not a progress file.
@@ -115,6 +130,7 @@ impl Progress {
                     mark.into_iter().for_each(|(mark, _)| self.note(lesson, step, *mark));
                 }
                 ["reviewed", lesson, step] => self.mark_reviewed(lesson, step),
+                ["left", lesson, step] if self.left_at.is_none() => self.leave_at(lesson, step),
                 ["solved", id, actions, code] => {
                     actions.parse().into_iter().for_each(|actions| self.solve(id, actions, code.into()));
                 }
@@ -135,6 +151,7 @@ mod tests {
         here.note("a", "one", StepOutcome::Seen);
         here.note("a", "two", StepOutcome::Wrong);
         here.solve("elect-s3", 3, "elect-s3.AA".into());
+        here.leave_at("a", "two");
         let mut back = Progress::default();
         back.take(&here.write()).unwrap();
         assert_eq!(back, here);
@@ -143,7 +160,9 @@ mod tests {
         other.note("a", "one", StepOutcome::Right);
         other.note("a", "two", StepOutcome::Right);
         other.solve("elect-s3", 1, "elect-s3.BB".into());
+        other.leave_at("a", "one");
         here.take(&other.write()).unwrap();
+        assert_eq!(here.left_at(), Some(("a", "two")), "saving merges what was stored before");
         assert_eq!(here.of("a", "one"), Some(StepOutcome::Right));
         assert_eq!(here.of("a", "two"), Some(StepOutcome::Wrong), "the first prediction counts");
         assert_eq!(here.solution("elect-s3"), Some(&(1, "elect-s3.BB".to_string())));

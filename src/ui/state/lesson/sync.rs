@@ -33,6 +33,7 @@ pub fn sync_step(model: &mut Model) {
 /// Not inlined, so that a first visit needn't load it.
 #[inline(never)]
 fn sync_staged_step(model: &mut Model, is_over: bool) {
+    remember_step(model);
     evidence::hide_earlier_losses(model);
     if is_over && !model.learning.at.shown {
         evidence::caption_stop(model);
@@ -52,6 +53,18 @@ fn sync_staged_step(model: &mut Model, is_over: bool) {
     let unmet = if is_over && !model.playback.playing { unmet_goals(model) } else { Vec::new() };
     if model.learning.at.unmet_goals != unmet {
         state_mut(model).at.unmet_goals = unmet;
+    }
+}
+
+/// Saves the open step as the one at which the course continues. A review or a puzzle's run is no part of the course.
+fn remember_step(model: &mut Model) {
+    let learning = &model.learning;
+    let (Some(lesson), Some(step)) = (learning.lesson.clone(), learning.step()) else { return };
+    let is_known = learning.progress.left_at() == Some((lesson.id.as_str(), step.id.as_str()));
+    if !(is_known || learning.is_review || learning.is_generated()) {
+        let step = step.id.clone();
+        state_mut(model).progress.leave_at(&lesson.id, &step);
+        save(model);
     }
 }
 

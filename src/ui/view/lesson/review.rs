@@ -65,21 +65,19 @@ fn review_offer(learning: &LessonState) -> Option<Offer> {
     })
 }
 
-/// Offers the first step of the course that was never opened.
+/// Offers the step at which the learner left the course.
 fn next_step(learning: &LessonState) -> Option<Offer> {
     let LoadState::Here(index) = &learning.index else { return None };
-    index.lessons.iter().find_map(|lesson| {
-        let step = lesson.steps.iter().find(|step| learning.progress.of(&lesson.id, step).is_none())?;
-        let label = if learning.progress.is_empty() {
-            phrase!("course.start_here").text()
-        } else {
-            phrase!("course.continue_course").text()
-        };
-        Some(Offer {
-            label,
-            text: lesson.title.clone().into(),
-            msg: LessonMsg::Open(Link::lesson(&lesson.id, Some(step))),
-        })
+    let (lesson, step) = index.step_to_continue(&learning.progress)?;
+    let label = if learning.progress.is_empty() {
+        phrase!("course.start_here").text()
+    } else {
+        phrase!("course.continue_course").text()
+    };
+    Some(Offer {
+        label,
+        text: lesson.title.clone().into(),
+        msg: LessonMsg::Open(Link::lesson(&lesson.id, Some(step))),
     })
 }
 

@@ -44,6 +44,50 @@ fn a_missed_question_returns_with_other_names_until_it_is_answered_correctly() {
     assert!(third.learning.step().unwrap().html.contains("S2 voted for S1"), "the lesson keeps its names");
 }
 
+/// Returns the address of the step that *Continue the course* opens in a later visit.
+fn continuation(progress: String) -> String {
+    let model = visit(progress, 1);
+    let index = data::index(&files()["index.json"]).unwrap();
+    let (lesson, step) = index.step_to_continue(&model.learning.progress).unwrap();
+    format!("{} {step}", lesson.id)
+}
+
+#[test]
+fn the_course_continues_at_the_step_that_was_left() {
+    let mut model = lesson("nobody-leads-yet");
+    for (step, id) in [(2, "why-a-majority"), (1, "a-candidate-asks-for-votes")] {
+        update(&mut model, Msg::Learn(LessonMsg::Step(step)));
+        let saved = model.errands.iter().rev().find_map(|effect| {
+            if let SideEffect::Learn(LessonEffect::Keep(text)) = effect { Some(text.clone()) } else { None }
+        });
+        assert_eq!(continuation(saved.unwrap()), format!("02-leader-election {id}"));
+    }
+
+    let mut later = visit(model.learning.progress.write() + "step 03-split-votes question-2 wrong\n", 1);
+    learn(&mut later, LessonMsg::OpenReview);
+    assert!(later.learning.is_asking());
+    let after_review = continuation(later.learning.progress.write());
+    assert_eq!(after_review, "02-leader-election a-candidate-asks-for-votes");
+}
+
+#[test]
+fn the_course_continues_after_a_solved_lesson_and_from_older_progress() {
+    let index = data::index(&files()["index.json"]).unwrap();
+    let name = |lesson: usize, step: usize| {
+        format!("{} {}", index.lessons[lesson].id, index.lessons[lesson].steps[step])
+    };
+    let last = name(1, index.lessons[1].steps.len() - 1);
+    for (lines, expected) in [
+        (String::new(), name(0, 0)),
+        (format!("step {last} seen\nleft {last}"), last.clone()),
+        (format!("step {last} right\nleft {last}"), name(2, 0)),
+        (format!("step {} seen\nstep {} seen", name(0, 0), name(0, 1)), name(0, 1)),
+        (format!("step {} right\nleft gone a", name(0, 0)), name(0, 1)),
+    ] {
+        assert_eq!(continuation(format!("{FILE_HEADER}\n{lines}")), expected, "{lines}");
+    }
+}
+
 #[test]
 fn questions_that_no_longer_exist_are_passed_over() {
     let steps =
