@@ -82,7 +82,7 @@ pub fn startup_input() -> StartupInput {
             theme: theme
                 .or_else(|| load_setting(THEME_KEY))
                 .map_or(Theme::System, |theme| Theme::named(&theme)),
-            letters: load_setting(LETTER_SHORTCUTS_KEY).is_none_or(|letters| letters != OFF),
+            letters: load_letter_shortcuts(),
         },
         dark_system: matches_media(DARK_THEME_QUERY),
         history: load_setting(INPUT_HISTORY_KEY)
@@ -286,6 +286,29 @@ fn save_setting(name: &str, value: &str) {
     storage::set(name, &serde_json::Value::from(value).to_string());
 }
 
+/// Returns the key of an event as the shortcuts name it; `None` if a control, an input method or the browser takes the key.
+pub(crate) fn read_key(event: &KeyboardEvent) -> Option<KeyPress> {
+    if event.default_prevented() || is_for_input_method(event) {
+        return None;
+    }
+    let (alt, control) = (event.alt_key(), event.ctrl_key());
+    let physical = PhysicalKey {
+        code: &event.code(),
+        number: event.key_code(),
+        has_shift: event.shift_key(),
+        has_alt: alt,
+    };
+    let key = keys::normalise(event.key(), physical)?;
+    // Windows reports AltGr as Ctrl and Alt.
+    let (command, letters) = (control && !alt || event.meta_key(), are_letter_shortcuts_on());
+    Some(KeyPress { key, shift: event.shift_key(), command, on: focus_of(event), letters })
+}
+
+/// Returns whether the visitor allows single letters as shortcuts, according to the saved preferences.
+pub(crate) fn load_letter_shortcuts() -> bool {
+    load_setting(LETTER_SHORTCUTS_KEY).is_none_or(|letters| letters != OFF)
+}
+
 /// Installs the global event listeners. `on_close` is called when the page is closed.
 pub fn listen(send: &Callback<Msg>, on_close: Callback<()>) -> Vec<EventListener> {
     let still = send.reform(|()| Msg::Still(matches_media(REDUCED_MOTION_QUERY)));
@@ -295,20 +318,7 @@ pub fn listen(send: &Callback<Msg>, on_close: Callback<()>) -> Vec<EventListener
     let send = send.clone();
     let pressed = move |event: &Event| {
         let event: &KeyboardEvent = event.unchecked_ref();
-        if event.default_prevented() || is_for_input_method(event) {
-            return;
-        }
-        let (alt, control) = (event.alt_key(), event.ctrl_key());
-        let physical = PhysicalKey {
-            code: &event.code(),
-            number: event.key_code(),
-            has_shift: event.shift_key(),
-            has_alt: alt,
-        };
-        let Some(key) = keys::normalise(event.key(), physical) else { return };
-        // Windows reports AltGr as Ctrl and Alt.
-        let (command, letters) = (control && !alt || event.meta_key(), are_letter_shortcuts_on());
-        let press = KeyPress { key, shift: event.shift_key(), command, on: focus_of(event), letters };
+        let Some(press) = read_key(event) else { return };
         let shortcut = presentation::message_for(&press, event).or_else(|| keys::message_for(&press));
         // What Escape closes depends on the focus. A key that is held down must not close one thing after another.
         let is_escape = matches!(shortcut, Some(Msg::Escape)) && !event.repeat();

@@ -26,6 +26,9 @@ struct Focused {
     name: String,
     /// Innermost first.
     ancestors: Vec<Element>,
+    /// Whether the element had the focus only during a click. The focus doesn't return to such a button, because Space
+    /// would press the button instead of playing.
+    was_only_clicked: bool,
 }
 
 #[derive(Default)]
@@ -42,7 +45,7 @@ struct FocusState {
 /// Tracks the focus so that it can be restored.
 pub struct FocusTracker {
     state: Rc<RefCell<FocusState>>,
-    _listeners: [EventListener; 4],
+    _listeners: [EventListener; 5],
 }
 
 impl FocusTracker {
@@ -64,6 +67,7 @@ impl FocusTracker {
             listen("focusout", |state, _| state.lost_focus = true),
             // A click moves the focus on purpose, so do not restore it.
             listen("pointerdown", |state, _| (state.focused, state.is_pointing) = (None, true)),
+            listen("mouseup", |state, _| state.on_mouse_up()),
             listen("keydown", |state, _| state.is_pointing = false),
         ];
         FocusTracker { state, _listeners: listeners }
@@ -119,13 +123,22 @@ fn move_focus(successor: &HtmlElement, is_pointing: bool) {
 }
 
 impl FocusState {
+    /// Notices a button that has given up the focus when the mouse went down.
+    fn on_mouse_up(&mut self) {
+        if let Some(focused) = &mut self.focused {
+            focused.was_only_clicked = document().active_element().as_ref() != Some(&*focused.element);
+        }
+    }
+
     fn on_focus_in(&mut self, event: &Event) {
         let Some(element) = event.target().and_then(|target| target.dyn_into::<HtmlElement>().ok()) else {
             return;
         };
         let (now, before) = (Focused::new(element), self.focused.take());
         match (now.is_temporary(), before) {
-            (true, Some(before)) if !before.is_temporary() => self.return_to = Some(before),
+            (true, Some(before)) if !before.is_temporary() && !before.was_only_clicked => {
+                self.return_to = Some(before)
+            }
             (false, _) => self.return_to = None,
             _ => {}
         }
@@ -144,7 +157,7 @@ impl Focused {
             next = ancestor.parent_element().filter(|_| !is_tool(&ancestor));
             ancestors.push(ancestor);
         }
-        Focused { name: label_of(&element), element, ancestors }
+        Focused { name: label_of(&element), element, ancestors, was_only_clicked: false }
     }
 
     /// Returns whether the focus should go back afterwards, as from a dialog or the command line.

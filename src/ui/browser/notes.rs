@@ -12,8 +12,8 @@ use web_sys::{BroadcastChannel, MessageEvent, Window};
 use yew::Callback;
 
 use crate::ui::browser::storage;
-use crate::ui::state::lesson::LessonState;
-use crate::ui::state::lesson::presenter::{PresenterMsg, SpeakerNotes};
+use crate::ui::state::lesson::presenter::SpeakerNotes;
+use crate::ui::state::lesson::{LessonState, notes_keys};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::words::language::phrase;
@@ -120,7 +120,7 @@ impl NotesSender {
     fn connect(name: &str, send: &Callback<Msg>) -> Option<NotesSender> {
         let send = send.clone();
         let on_message = Callback::from(move |text: String| {
-            PresenterMsg::read(&text).into_iter().for_each(|msg| send.emit(Msg::Notes(msg)));
+            notes_keys::message_for_word(&text).into_iter().for_each(|msg| send.emit(msg));
         });
         Some(NotesSender { channel: Channel::open(name, on_message)?, last_sent: None })
     }

@@ -18,12 +18,13 @@ const BOOKMARK_KEY: &str = "stop";
 pub(super) fn message_for(press: &KeyPress, event: &KeyboardEvent) -> Option<Msg> {
     let exists = |selector| matches!(document().query_selector(selector), Ok(Some(_)));
     if exists("dialog[open].comparison") {
-        let on = if exists("dialog input:focus") { Focus::Slider } else { Focus::Page };
-        let msg = keys::message_while_presenting(&KeyPress { on, letters: false, ..press.clone() }, false);
-        return msg
-            .or_else(|| (press.key == " " && !exists("dialog button:focus")).then_some(Msg::PlayOrPause));
+        let controls = [("dialog input:focus", Focus::Slider), ("dialog button:focus", Focus::Button)];
+        let on =
+            controls.into_iter().find(|(selector, _)| exists(selector)).map_or(Focus::Page, |(_, on)| on);
+        return keys::message_in_comparison(&KeyPress { on, ..press.clone() });
     }
-    if !exists("[data-mode=present]") {
+    // A comparison can be blanked outside the presenter view too.
+    if !exists("[data-mode=present], button.blank") {
         return None;
     }
     let text = Reflect::get(event.target()?.as_ref(), &"value".into()).ok()?.as_string().unwrap_or_default();

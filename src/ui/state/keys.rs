@@ -230,6 +230,13 @@ pub(crate) fn message_while_presenting(press: &KeyPress, has_text: bool) -> Opti
     Some(if press.shift { Msg::Step(direction) } else { Msg::Page(direction) })
 }
 
+/// Returns what a key does in a comparison, which has the presenter view's keys although it is a dialog. `press.on` is the
+/// kind of the control that has the focus.
+pub(crate) fn message_in_comparison(press: &KeyPress) -> Option<Msg> {
+    let plays = press.key == " " && press.on != Focus::Button;
+    message_while_presenting(press, false).or(plays.then_some(Msg::PlayOrPause))
+}
+
 /// The key that was pressed, whichever character the keyboard's layout gives it.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct PhysicalKey<'a> {

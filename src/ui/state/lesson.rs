@@ -16,6 +16,7 @@ mod evidence;
 pub(crate) mod homework;
 pub mod link;
 pub(crate) mod loading;
+pub(crate) mod notes_keys;
 pub(crate) mod opening;
 mod outlook;
 pub mod place;

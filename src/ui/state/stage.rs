@@ -113,7 +113,12 @@ fn needs_timers(cluster: &Cluster) -> bool {
 /// Handles an action on the stage.
 pub(crate) fn update(model: &mut Model, msg: StageMsg) {
     match msg {
-        StageMsg::Submit => submit(model),
+        StageMsg::Submit => {
+            submit(model);
+            // A clicker's keys would otherwise type into the field. A mistake stays there to be corrected.
+            let releases_field = model.screen.present && model.talk.input.is_empty();
+            model.errands.extend(releases_field.then_some(SideEffect::LeaveLine));
+        }
         StageMsg::Run(lines) => run_button(model, &lines),
         StageMsg::AddServer => {
             if let Some(server) = next_server(model) {

@@ -19,7 +19,8 @@ const MAX_PAUSE: f64 = 500.0;
 pub(crate) fn press(model: &mut Model, press: &KeyPress, now: f64, run_shortcut: fn(&mut Model, Msg)) {
     let key = &press.key;
     model.live.iter_mut().for_each(|live| live.outbox.waited = 0.0);
-    let presented = keys::message_while_presenting(press, false).filter(|_| model.screen.present);
+    let has_clicker = model.screen.present || model.is_blank;
+    let presented = keys::message_while_presenting(press, false).filter(|_| has_clicker);
     match (model.last_key.take(), presented.or_else(|| keys::message_for(press))) {
         (Some(LastKey::Typed { at }), _) if now - at <= MAX_PAUSE => type_text(model, key, now),
         (Some(LastKey::Shortcut { letter, at, before }), _)

@@ -1,5 +1,7 @@
 //! The lecturer's second window: the speaker's notes, the next step and a clock.
 
+use std::rc::Rc;
+
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_timers::callback::Interval;
 use js_sys::Date;
@@ -8,13 +10,16 @@ use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
 use crate::ui::browser::notes::{CLOSED_MESSAGE, Channel, MARK};
+use crate::ui::browser::{load_letter_shortcuts, read_key};
+use crate::ui::state::keys::KeyPress;
+use crate::ui::state::lesson::notes_keys;
 use crate::ui::state::lesson::presenter::{PresenterMsg, SpeakerNotes};
 use crate::words::language::phrase;
 use crate::words::with_gap;
 
 /// The window's root component.
 pub struct Notes {
-    channel: Option<Channel>,
+    channel: Option<Rc<Channel>>,
     /// The current notes, or `None` until the presentation has sent any.
     current_notes: Option<SpeakerNotes>,
     /// Whether the presentation was closed.
@@ -29,7 +34,7 @@ pub struct Notes {
 pub enum NotesMsg {
     /// The presentation sent this text.
     Heard(String),
-    /// A key or button was pressed.
+    /// A button was pressed.
     Wish(PresenterMsg),
     /// A second has passed.
     Second,
@@ -45,18 +50,16 @@ impl Component for Notes {
         let window = web_sys::window().expect("the page has a window");
         let hash = window.location().hash().unwrap_or_default();
         let channel =
-            Channel::open(hash.strip_prefix(MARK).unwrap_or_default(), ctx.link().callback(NotesMsg::Heard));
+            Channel::open(hash.strip_prefix(MARK).unwrap_or_default(), ctx.link().callback(NotesMsg::Heard))
+                .map(Rc::new);
         channel.iter().for_each(|channel| channel.send(PresenterMsg::Tell.word()));
         let link = ctx.link().clone();
-        let pressed = ctx.link().callback(NotesMsg::Wish);
+        let sender = channel.clone();
         let keys = EventListener::new_with_options(
             &window,
             "keydown",
             EventListenerOptions::enable_prevent_default(),
-            move |event| {
-                let event: &KeyboardEvent = event.unchecked_ref();
-                request_for_key(event).into_iter().for_each(|msg| pressed.emit(msg));
-            },
+            move |event| sender.iter().for_each(|channel| pass_on_key(event.unchecked_ref(), channel)),
         );
         let second = Interval::new(1_000, move || link.send_message(NotesMsg::Second));
         let now = Date::now();
@@ -169,18 +172,15 @@ fn format_clock(seconds: u64) -> String {
     format!("{}:{:02}", seconds / 60, seconds % 60)
 }
 
-/// Maps a clicker's and the presentation's keys to requests. Space and Enter are left to the focused button.
-fn request_for_key(event: &KeyboardEvent) -> Option<PresenterMsg> {
-    if event.ctrl_key() || event.alt_key() || event.meta_key() {
-        return None;
+/// Sends a key to the presentation, if the key has a meaning there.
+fn pass_on_key(event: &KeyboardEvent, channel: &Channel) {
+    // A key that is held down must not close one thing after another.
+    let press = read_key(event).filter(|press| !(event.repeat() && press.key == "Escape"));
+    let press = press.map(|press| KeyPress { letters: load_letter_shortcuts(), ..press });
+    if let Some(word) = press.as_ref().and_then(notes_keys::word_for_key) {
+        event.prevent_default();
+        channel.send(word);
     }
-    let msg = match &*event.key().to_lowercase() {
-        "pagedown" | "n" | "arrowright" => PresenterMsg::Next,
-        "pageup" | "arrowleft" => PresenterMsg::Back,
-        _ => return None,
-    };
-    event.prevent_default();
-    Some(msg)
 }
 
 #[cfg(test)]

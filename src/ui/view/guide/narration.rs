@@ -2,7 +2,7 @@
 //!
 //! A text that is too long scrolls. *Next* then says *Read on* and turns the page, so a clicker reaches all of the text.
 
-use gloo_events::EventListener;
+use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -103,7 +103,8 @@ fn use_list<M: Clone + 'static>(stops: &Stops<M>, send: &Callback<M>) -> Html {
     use_effect_with(*is_open, move |is_open| {
         let listeners = is_open.then(|| {
             scroll_into_view(CURRENT_STOP_ID);
-            ["pointerdown", "focusin"].map(|name| close_from_outside(name, setter.clone()))
+            let outside = ["pointerdown", "focusin"].map(|name| close_from_outside(name, setter.clone()));
+            (outside, close_on_escape(setter))
         });
         move || drop(listeners)
     });
@@ -113,16 +114,9 @@ fn use_list<M: Clone + 'static>(stops: &Stops<M>, send: &Callback<M>) -> Html {
         msg
     });
     let handle = is_open.clone();
-    let onkeydown = move |event: KeyboardEvent| {
-        if *handle && event.key() == "Escape" {
-            event.prevent_default();
-            handle.set(false);
-        }
-    };
-    let handle = is_open.clone();
     let has_list = !(stops.list.is_empty() && stops.extras.is_empty());
     html! {
-        <div class="place" {onkeydown}>
+        <div class="place">
             <button class="btn plain" disabled={!has_list} aria-expanded={is_open.to_string()} onclick={move |_| handle.set(!*handle)}>
                 if let Some((current, all)) = stops.position { <b>{ format!("{current} / {all} ") }</b> }
                 <span>{ &stops.title }</span>
@@ -142,6 +136,18 @@ fn use_list<M: Clone + 'static>(stops: &Stops<M>, send: &Callback<M>) -> Html {
 fn close_from_outside(event_name: &'static str, is_open: UseStateSetter<bool>) -> EventListener {
     EventListener::new(&document(), event_name, move |event| {
         if event.target_dyn_into::<Element>().and_then(|it| it.closest(".place").ok()?).is_none() {
+            is_open.set(false);
+        }
+    })
+}
+
+/// Listens on the document, because after a click nothing has the focus. The page's own listener is on the window, so it
+/// comes later, and ignores a key whose default has been prevented.
+fn close_on_escape(is_open: UseStateSetter<bool>) -> EventListener {
+    let options = EventListenerOptions::enable_prevent_default();
+    EventListener::new_with_options(&document(), "keydown", options, move |event| {
+        if event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "Escape") {
+            event.prevent_default();
             is_open.set(false);
         }
     })

@@ -37,6 +37,41 @@ fn more_focuses_its_actions_and_escape_closes_one_thing_at_a_time() {
     });
 }
 
+#[test]
+fn the_keys_work_after_a_command_a_caption_and_the_list_of_stops() {
+    journey("keys after clicks", async |page: Page| {
+        page.wait_for_text("Healthy.").await;
+        for name in ["Pause", "Menu"] {
+            page.click_button(name).await;
+        }
+        page.wait_until("document.querySelector('dialog[open]')").await;
+        page.click_button("Add a caption").await;
+        page.wait_until("document.querySelector('.note-line input:focus')").await;
+        page.type_text("one").await;
+        for key in ["Enter", "Escape", "Escape"] {
+            page.press_key(key).await;
+        }
+        page.wait_until("!document.querySelector('.note-line') && document.querySelector('.app.paused')")
+            .await;
+        page.press_key("Space").await;
+        page.wait_until("!document.querySelector('.app.paused, dialog[open], .note-line')").await;
+
+        page.click_button("Present").await;
+        page.open_stops().await;
+        page.wait_until("document.querySelector('.stop-list')").await;
+        page.press_key("Escape").await;
+        page.wait_until("!document.querySelector('.stop-list')").await;
+        assert_eq!(page.count("[data-mode=present]").await, 1);
+
+        page.press_key("/").await;
+        page.wait_until("document.activeElement.matches('textarea')").await;
+        page.enter_line("SET a 1").await;
+        page.wait_until("!document.activeElement.matches('textarea')").await;
+        page.press_key("b").await;
+        page.wait_until("document.querySelector('button.blank')").await;
+    });
+}
+
 /// Checks that Tab reaches every focusable element and that nothing traps the focus.
 async fn every_control_is_reached_with_tab(page: &Page) {
     page.press_key("Space").await;

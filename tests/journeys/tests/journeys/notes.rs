@@ -45,5 +45,16 @@ fn the_notes_stay_in_step_with_the_lesson() {
         wait_for_step(&page, "A candidate asks for votes").await;
         page.switch_to_window(1).await;
         wait_for_title(&page, "A candidate asks for votes").await;
+        page.press_key("ArrowDown").await;
+        wait_for_title(&page, "Why a majority").await;
+        for (key, screen) in [
+            ("b", "document.querySelector('button.blank')"),
+            (".", "!document.querySelector('button.blank')"),
+        ] {
+            page.switch_to_window(1).await;
+            page.press_key(key).await;
+            page.switch_to_window(0).await;
+            page.wait_until(screen).await;
+        }
     });
 }

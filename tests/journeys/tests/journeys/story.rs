@@ -65,5 +65,9 @@ fn a_comparison_has_two_large_rings_that_a_clicker_moves() {
         assert_eq!(page.eval::<Vec<String>>(SMALL_TEXTS, vec![]).await, [""; 0]);
         page.eval::<()>("document.querySelector('.beside > .row [aria-pressed]').click()", vec![]).await;
         page.wait_until("document.querySelectorAll('.beside-lanes > svg').length === 2").await;
+        for shown in ["button.blank", "dialog[open] .beside-lanes"] {
+            page.press_key("b").await;
+            page.wait_until(&format!("document.querySelector('{shown}')")).await;
+        }
     });
 }
