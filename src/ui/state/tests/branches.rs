@@ -16,7 +16,7 @@ fn fork(model: &mut Model, fork: BranchMsg) {
 }
 
 /// Builds a run with two branches: in one the leader crashes, in the other it is isolated a little earlier.
-fn model_with_two_branches() -> (Model, ServerId) {
+pub(super) fn model_with_two_branches() -> (Model, ServerId) {
     let (mut model, leader) = with_a_leader();
     let before = model.now;
     command::run_command_line(&mut model, "run 100ms");

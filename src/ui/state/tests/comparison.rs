@@ -1,0 +1,145 @@
+//! Tests that a comparison has the stops of the single run, and that a reload keeps it.
+
+use super::*;
+use crate::examples::scenarios::SCENARIOS;
+use crate::recording::Player;
+use crate::sim::event::Trigger;
+use crate::ui::state::run::compare_runs::{CompareMsg, RunComparison, bookmark};
+use crate::ui::state::run::runs::RunsMsg;
+use crate::ui::state::time::notes;
+use crate::ui::state::types::panes::Pane;
+
+const NEXT: Msg = Msg::Page(Direction::Onward);
+const BACK: Msg = Msg::Page(Direction::Back);
+
+/// Captions share their time with each other, with faults, and with a `settle` whose length depends on the settings.
+const CROWDED: &str = "cluster 3\nset timers=off\nnote \"a\"\ntimeout S1\nsettle\nnote \"b\"\nnote \"c\"\nkill S3\n\
+                       run 50ms\nSET x 1\nrun 100ms\nnote \"d\"\nkill S2\nnote \"e\"\nkill S1";
+
+fn open_scenario(id: &'static str) -> Model {
+    let mut model = new_model();
+    update(&mut model, Msg::Runs(RunsMsg::Scenario(id)));
+    model
+}
+
+fn open_script(script: &str) -> Model {
+    let mut model = new_model();
+    update(&mut model, Msg::Runs(RunsMsg::Begin { name: None, script: script.into(), play: false }));
+    model
+}
+
+fn compare(model: &mut Model, change: &str) {
+    update(model, Msg::Beside(CompareMsg::With(change.into())));
+    assert_eq!(model.said_beside, "");
+}
+
+fn shown(model: &Model) -> &RunComparison {
+    model.comparison_shown().expect("the comparison is open")
+}
+
+/// Returns the text of the caption that is the player's latest event.
+fn latest_caption(player: &Player) -> Option<String> {
+    let Trigger::Act(statement) = &player.events().last()?.trigger else { return None };
+    if let Statement::Note(text) = &**statement { Some(text.clone()) } else { None }
+}
+
+/// Goes through all captions in both directions, and checks each against the single run.
+fn check_captions(mut model: Model, change: &str) {
+    let mut single = model.clone();
+    let count = notes::in_run(&model.player).count();
+    update(&mut model, Msg::Still(true));
+    compare(&mut model, change);
+    for msg in [Msg::Beside(CompareMsg::Seek(Time(0))), BACK, BACK] {
+        update(&mut model, msg);
+    }
+    let forwards = (1..=count).map(|number| (NEXT, Some(number)));
+    let backwards = (1..=count).rev().map(|number| (BACK, Some(number)));
+    for (press, number) in forwards.chain([(NEXT, None)]).chain(backwards) {
+        update(&mut model, press);
+        let both = shown(&model);
+        let Some(number) = number else {
+            assert_eq!(both.at, both.end);
+            continue;
+        };
+        notes::go_to_number(&mut single, number);
+        let context = format!("{}, caption {number}", single.runs.name);
+        assert_eq!(Some(&both.told[0]), notes::slide(&single).text.as_ref(), "{context}");
+        assert_eq!(both.players[0].events().last(), single.player.events().last(), "{context}");
+        assert_eq!(latest_caption(&both.players[1]), latest_caption(&single.player), "{context}");
+        assert_eq!(both.players.each_ref().map(Player::now), [single.now; 2], "{context}");
+    }
+}
+
+#[test]
+fn a_comparison_visits_every_caption_of_every_scenario() {
+    for scenario in SCENARIOS {
+        check_captions(open_scenario(scenario.id), "break commit-own-term");
+    }
+}
+
+#[test]
+fn a_caption_is_found_in_a_run_that_has_more_or_fewer_events_at_its_time() {
+    for change in ["prevote=on", "noop=off"] {
+        check_captions(open_script(CROWDED), change);
+    }
+}
+
+#[test]
+fn neither_playing_nor_pausing_takes_a_run_past_its_next_caption() {
+    let mut model = open_script(CROWDED);
+    compare(&mut model, "prevote=on");
+    assert_eq!(shown(&model).told[0], "a", "the runs differ from that time on");
+    for caption in ["b", "c", "d", "e"] {
+        for msg in [NEXT, Msg::PlayOrPause, NEXT] {
+            update(&mut model, msg);
+        }
+        let mut furthest = 0;
+        while shown(&model).is_moving() {
+            furthest = furthest.max(shown(&model).players[1].executed_statement_count());
+            update(&mut model, Msg::Tick(100_000.0));
+        }
+        assert_eq!(shown(&model).told[0], caption);
+        assert!(furthest <= shown(&model).players[1].executed_statement_count(), "{caption}");
+    }
+}
+
+#[test]
+fn a_reload_keeps_the_comparison_at_its_stop_and_view() {
+    let (branched, _) = branches::model_with_two_branches();
+    for (mut model, request) in [
+        (open_script(CROWDED), CompareMsg::With("prevote=on".into())),
+        (open_script("cluster 3\nrun 1s"), CompareMsg::With("seed 7".into())),
+        (branched, CompareMsg::Branch(0)),
+    ] {
+        let mut reloaded = model.clone();
+        for msg in [Msg::Beside(request), Msg::Toggle(Pane::History), NEXT, NEXT, NEXT] {
+            update(&mut model, msg);
+        }
+        // The reload comes while the runs are on their way.
+        let text = serde_json::to_string(&bookmark::write(shown(&model))).unwrap();
+        update(&mut model, NEXT);
+        bookmark::restore(&mut reloaded, &serde_json::from_str(&text).unwrap());
+        let [before, after] = [&model, &reloaded].map(shown).map(|both| {
+            (&both.names, &both.told, both.view, both.players.each_ref().map(Player::time_and_event_count))
+        });
+        assert_eq!(after, before);
+    }
+}
+
+#[test]
+fn a_damaged_bookmark_opens_what_it_can() {
+    let seed = r#"{"Changed":"seed 7"}"#;
+    let end_of_time = format!(r#"{{"Time":{{"at":{},"sentences":[null,null]}}}}"#, u64::MAX);
+    for (other, stop, opens) in [
+        (r#"{"Branch":9}"#, r#""Beginning""#, false),
+        (r#"{"Changed":"kill S1"}"#, r#""Beginning""#, false),
+        (seed, r#"{"Caption":99}"#, true),
+        (seed, &end_of_time, true),
+    ] {
+        let mut model = open_script(CROWDED);
+        let text = format!(r#"{{"other":{other},"stop":{stop},"view":"Rings"}}"#);
+        bookmark::restore(&mut model, &serde_json::from_str(&text).unwrap());
+        assert_eq!(model.comparison_shown().map(|both| both.at <= both.end), opens.then_some(true), "{text}");
+        assert_eq!(model.said_beside, "");
+    }
+}
