@@ -10,7 +10,7 @@ const page = document.documentElement;
 
 // An idle visitor's first write needs the last part of the WebAssembly, so the cluster waits for it before that.
 const MAX_MILLIS_WITHOUT_LAST_PART = 8000;
-const REPEATED_EVENTS = ['click', 'pointerdown', 'pointerup', 'keydown', 'input', 'hashchange'];
+const REPEATED_EVENTS = ['click', 'pointerdown', 'pointerup', 'keydown', 'input', 'popstate', 'hashchange'];
 const DROPPED_EVENTS = [
   'mousedown',
   'pointermove',
@@ -72,7 +72,7 @@ async function loadStyles() {
 
 // After a panic, keep events away from the app. These listeners are registered first, so they run before the app's.
 const broken = () => 'broken' in page.dataset;
-for (const type of ['keydown', 'mousedown', 'pointerdown', 'pagehide', 'beforeunload', 'hashchange']) {
+for (const type of ['keydown', 'mousedown', 'pointerdown', 'pagehide', 'beforeunload', 'popstate', 'hashchange']) {
   addEventListener(
     type,
     (event) => {

@@ -1,6 +1,6 @@
 //! The browser layer: runs the model's side effects and turns global DOM events into messages.
 
-mod address;
+pub(crate) mod address;
 #[doc(hidden)] // internal
 pub mod addresses;
 mod announcer;
@@ -115,9 +115,8 @@ fn save_words(screen: &Screen) {
     if let Ok(url) = window().location().href().and_then(|address| web_sys::Url::new(&address)) {
         url.search_params().delete("words");
         // A sandboxed iframe may refuse, which is harmless.
-        let _ = window()
-            .history()
-            .and_then(|it| it.replace_state_with_url(&JsValue::NULL, "", Some(&url.href())));
+        let _ =
+            window().history().and_then(|it| it.replace_state_with_url(&it.state()?, "", Some(&url.href())));
     }
 }
 
@@ -148,12 +147,6 @@ pub(crate) fn is_for_input_method(event: &KeyboardEvent) -> bool {
 
 fn current_fragment() -> String {
     window().location().hash().unwrap_or_default()
-}
-
-/// Returns the fragment that a `hashchange` led to. The page may have rewritten its address since then.
-fn new_fragment(event: &Event) -> Option<String> {
-    let address = Reflect::get(event, &"newURL".into()).ok()?.as_string()?;
-    Some(address[address.find('#')?..].to_owned()).filter(|fragment| fragment != "#")
 }
 
 fn matches_media(query: &str) -> bool {
@@ -344,16 +337,12 @@ pub fn listen(send: &Callback<Msg>, on_close: Callback<()>) -> Vec<EventListener
         let list = window().match_media(query).ok().flatten();
         listeners.extend(list.map(|list| EventListener::new(&list, "change", move |_| report.emit(()))));
     }
-    let linked = {
-        let send = keeper.clone();
-        move |event: &Event| send.emit(Msg::Linked(new_fragment(event).unwrap_or_else(current_fragment)))
-    };
     let folder = keeper.clone();
     listeners.push(on_window("folder", move |event| {
         let report = Reflect::get(event, &"detail".into()).ok().and_then(|report| report.as_string());
         report.into_iter().for_each(|report| folder.emit(Msg::Draft(PreviewMsg::Read(report))));
     }));
-    listeners.push(on_window("hashchange", linked));
+    listeners.extend(address::listen(&keeper));
     listeners.extend(listen_for_dropped_files(&keeper));
     listeners
 }

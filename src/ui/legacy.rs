@@ -2,6 +2,7 @@
 //!
 //! The page uses none of it. An item that has moved here is re-exported at its earlier path.
 
+pub(crate) mod adapter;
 pub(crate) mod context_menu;
 pub mod history;
 pub(crate) mod labelled_server;

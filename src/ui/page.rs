@@ -38,7 +38,7 @@ use crate::ui::base::selection::Selection;
 use crate::ui::browser::live::Subscription;
 use crate::ui::browser::notes::NotesSender;
 use crate::ui::browser::worker::WorkerHandle;
-use crate::ui::browser::{self, focus, presentation};
+use crate::ui::browser::{self, address, focus, presentation};
 use crate::ui::draw::glyph::definitions;
 use crate::ui::draw::motion::{DisplayTime, Motion};
 use crate::ui::page::frames::FrameScheduler;
@@ -51,10 +51,10 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect, UserAction};
 use crate::ui::state::picture::cells;
 use crate::ui::state::run::runs;
+use crate::ui::state::screen::panes;
 use crate::ui::state::time::ring_frame::RingFrame;
 use crate::ui::state::types::live::{LiveMsg, Tracking};
-use crate::ui::state::types::stage::StageMsg;
-use crate::ui::state::update::update;
+use crate::ui::state::update::apply;
 use crate::ui::state::{inside, story};
 use crate::ui::view;
 use crate::ui::view::guide::narration;
@@ -154,7 +154,9 @@ impl Component for App {
         let send = ctx.link().callback(AppMsg::Send);
         let link = ctx.link().clone();
         let left = Callback::from(move |()| link.get_component().iter().for_each(|app| app.leave()));
-        let mut model = Model::new(browser::startup_input());
+        let input = browser::startup_input();
+        let memory = presentation::take_tab_memory().filter(|_| !input.embedded);
+        let mut model = Model::start(input, Some(address::choose_first_place()), memory.as_ref());
         model.screen.wants_paper_words = browser::wants_paper_words();
         select_paper_words(model.screen.wants_paper_words);
         if let Some(server) = browser::requested_close_up() {
@@ -163,9 +165,6 @@ impl Component for App {
         }
         if !model.screen.embedded && !model.runs.kept.is_empty() {
             presentation::load_playlist(&mut model);
-        }
-        if let Some(bookmark) = presentation::take_bookmark().filter(|_| !model.screen.embedded) {
-            update(&mut model, Msg::Stage(StageMsg::Restore(bookmark)));
         }
         model.stopwatch = browser::live::page_time_ms;
         model.set_memory_limit(Bound { taken: browser::wasm_memory_bytes, most: 62_000_000 });
@@ -236,14 +235,15 @@ impl Component for App {
                 return false;
             }
             AppMsg::Send(msg) => {
+                self.model.screen.is_small = address::is_screen_small();
                 let passed = self.frames.catch_up();
-                changed = passed.is_some_and(|wall| update(&mut self.model, Msg::Tick(wall)));
+                changed = passed.is_some_and(|wall| apply(&mut self.model, Msg::Tick(wall)));
                 msg
             }
         };
         let passes = matches!(msg, Msg::Tick(_) | Msg::Drag(_) | Msg::Live(LiveMsg::More(_)));
         let is_asked = matches!(msg, Msg::Notes(presenter::PresenterMsg::Tell));
-        changed |= update(&mut self.model, msg);
+        changed |= apply(&mut self.model, msg);
         // While a lesson loads, its words aren't known yet.
         if self.model.learning.link.is_none()
             || self.model.learning.lesson.is_some()
@@ -258,6 +258,9 @@ impl Component for App {
         changed = self.update_ring(is_moving, changed);
         if let Some(notes_sender) = &mut self.notes_sender {
             notes_sender.send_state(&self.model, is_asked);
+        }
+        for change in self.model.visit.take_history_changes() {
+            address::change_history(change);
         }
         self.model.article.outbox.drain(..).for_each(|message| browser::article::post(&message));
         panic_backup::refresh(&self.model);
@@ -288,7 +291,7 @@ impl Component for App {
         html! {
             <ContextProvider<Motion> context={self.motion.clone()}>
             // Components keep their texts until their properties change, so other words need new components.
-            <><div key={words} {class} data-panel={self.model.screen.panel.name()} data-words={words} data-view={view} data-live={self.outer_regions.live_state}>
+            <><div key={words} {class} data-panel={panes::find_panel(&self.model).name()} data-words={words} data-view={view} data-live={self.outer_regions.live_state}>
                 { definitions() }
                 { self.outer_regions.header.clone() }
                     { self.stage() }
@@ -340,7 +343,7 @@ impl App {
         if runs::needs_saving(&self.model) {
             browser::run(SideEffect::KeepRun, &self.model, &self.send);
         }
-        presentation::save_bookmark(&self.model);
+        presentation::save_tab_memory(&self.model);
         self.notes_sender.iter().for_each(NotesSender::leave);
     }
 

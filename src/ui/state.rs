@@ -4,7 +4,7 @@
 //!
 //! | feature | what it does |
 //! |---|---|
-//! | `model` | Holds the model, and answers simple questions about it |
+//! | `model`, `visit` | Holds the model, with the open activity and the places that the visitor has left |
 //! | `time` | Plays and seeks, and keeps the History's scroll position and level of detail |
 //! | `run`, with `run/runs/autosave.rs` | Changes the run: statements, notes, branches, undo and saving |
 //! | `lesson` | Plays lessons, challenges and lecture plans. `lesson/preview.rs` opens other people's lessons, which are untrusted |
@@ -17,12 +17,13 @@
 //! | `find` | Handles the selection, *Why?*, the list of events and the command palette |
 //! | `console` | Runs typed lines and scripts |
 //! | `run/runs`, `run/scenario`, `run/sharing` | Opens saved runs, files, scenarios and links. A link may hold a script or lead to a lesson |
-//! | `navigation` | Handles the browser's Back and Forward buttons |
 //! | `find/search` | Looks for a run that fails without a rule, and opens that run |
-//! | `story` | Plays from stop to stop for *Next* and *Back*, and keeps the stop through a reload |
+//! | `story` | Plays a run from stop to stop, and leads back from a "what if" |
 //! | `guide` | Handles the three buttons, and the prompts for a new visitor |
 //! | `stops` | Lists the stops of whatever the guide narrates, with the messages of its controls |
 //! | `stage`, `article` | Handles the first screen's command field and menus, and the requests of an article that embeds the page |
+//! | `next` | Decides what *Next* and *Back* do in each activity |
+//! | the files in `visit/` | Changes the activity, and handles the address, the browser's Back button and a reload |
 //! | `pace`, `startup`, `typing` | Does what concerns all features: asks for frames, creates a fresh model or run, and handles keys that are typed outside a field |
 //! | `update` | Calls the handler of each message |
 //!
@@ -33,8 +34,8 @@
 //! `live::update` do. To name a type of a later feature, import the type from `types`.
 //!
 //! `tests/it/layering.rs` enforces this order, and refuses an import cycle of more than 20 files. The test sees only
-//! imports, so it misses calls of `Model`'s methods. For example, `Model::begin_with` is defined in `startup`, because
-//! it resets every feature for another run, but earlier features call it.
+//! imports, so it misses calls of `Model`'s methods. Two such methods concern every feature, and earlier features
+//! call them: `Model::go` changes the activity, and `Model::load_run` replaces the run within an activity.
 
 pub(crate) mod announcements;
 mod article;
@@ -51,7 +52,7 @@ pub mod lesson;
 pub(crate) mod live;
 pub mod model;
 pub mod msg;
-mod navigation;
+mod next;
 pub mod notice;
 mod pace;
 pub mod picture;
@@ -69,3 +70,4 @@ pub mod time;
 pub mod types;
 pub(crate) mod typing;
 pub mod update;
+pub(crate) mod visit;

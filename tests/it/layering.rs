@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use regex::Regex;
+
 use crate::sources::{source_folder_of, source_folders};
 
 /// The top-level modules, and the other modules that each may use.
@@ -57,7 +59,7 @@ const UI_LAYERS: &[(&str, &[&str])] = &[
 /// The features of `ui/state` in their order, each with its modules. A module belongs to the longest name that it is
 /// in. A feature may use only itself and earlier ones.
 const FEATURES: &[&[&str]] = &[
-    &["model"],
+    &["model", "visit"],
     &["time"],
     &["inside"],
     &["run", "run::runs::autosave"],
@@ -71,12 +73,20 @@ const FEATURES: &[&[&str]] = &[
     &["find"],
     &["console"],
     &["run::runs", "run::scenario", "run::sharing"],
-    &["navigation"],
     &["find::search"],
     &["story"],
     &["guide"],
     &["stops"],
     &["stage", "article"],
+    &["next"],
+    &[
+        "visit::address",
+        "visit::bookmark",
+        "visit::first_bookmark",
+        "visit::moves",
+        "visit::reload",
+        "visit::visitor",
+    ],
     &["pace", "startup", "typing"],
     &["update"],
 ];
@@ -232,6 +242,57 @@ fn state_types_do_not_depend_on_the_model() {
     }
 }
 
+/// The fields are public, so the compiler can't protect them.
+#[test]
+fn only_playback_starts_and_stops_time() {
+    for (file, text) in files_of_the_page().filter(|(file, _)| !file.ends_with("time/playback.rs")) {
+        let assigned =
+            ["playback.playing", "playback.stop"].into_iter().find(|field| is_changed(&text, field));
+        assert_eq!(assigned, None, "{}: use a method of `Playback`", file.display());
+    }
+}
+
+#[test]
+fn changes_of_a_field_are_found_in_every_spelling() {
+    for code in [
+        "a.b = 1;",
+        "a.b |= c;",
+        "a.b &= c;",
+        "(x, a.b) = (1, 2);",
+        "(a.b, x) =\n(1, 2);",
+        "take(&mut m.a.b)",
+    ] {
+        assert!(is_changed(code, "a.b"), "{code}");
+    }
+    for code in ["a.b == 1", "x = a.b;", "f(a.b, x) == 1", "a.bc = 1;", "if a.b { x = 1; }", "_ if a.b => x"]
+    {
+        assert!(!is_changed(code, "a.b"), "{code}");
+    }
+}
+
+#[test]
+fn the_page_leaves_earlier_layouts_and_addresses_to_the_adapter() {
+    // Each name, and the files that receive it from programs of earlier releases.
+    let names: [(&str, &[&str]); 10] = [
+        ("update::update;", &[]),
+        ("Model::new(", &[]),
+        ("screen.panel", &[]),
+        ("screen.mirrored", &[]),
+        ("screen.rail", &["screen/panes.rs"]),
+        ("Msg::Panel(", &["state/update.rs"]),
+        ("Msg::Rail(", &["state/update.rs", "state/puzzles.rs", "compare_runs/clock.rs"]),
+        ("Msg::StartOver", &["state/update.rs", "run/assignment.rs"]),
+        ("PushAddress", &["state/msg.rs", "ui/browser.rs"]),
+        ("Effect::Address", &["ui/browser.rs", "browser/lessons.rs"]),
+    ];
+    for (file, text) in files_of_the_page() {
+        for (name, receivers) in names {
+            let may_use = receivers.iter().any(|receiver| file.ends_with(receiver));
+            assert!(may_use || !text.contains(name), "{}: {name}", file.display());
+        }
+    }
+}
+
 #[test]
 fn ui_logic_does_not_depend_on_the_browser() {
     for (file, text) in files_of("ui/state").into_iter().chain(files_of("ui/base")) {
@@ -261,6 +322,22 @@ fn the_checker_counts_its_own_majorities() {
     for (file, text) in files_of("check") {
         assert!(!text.contains("Quorum"), "{}: the checker must not reuse the core's code", file.display());
     }
+}
+
+/// Returns the files of the user interface, without those that only programs of earlier releases use.
+fn files_of_the_page() -> impl Iterator<Item = (PathBuf, String)> {
+    UI_LAYERS.iter().flat_map(|(layer, _)| files_of(&format!("ui/{layer}")))
+}
+
+/// Returns whether code assigns a field or borrows it mutably. `field` is the end of the field's path.
+fn is_changed(code: &str, field: &str) -> bool {
+    if !code.contains(field) {
+        return false;
+    }
+    let path = field.replace('.', r"\.");
+    let assignment =
+        format!(r"{path} [|&^+-]?= |(?m)^\s*\([\w., ]*{path}\b[\w., ]*\) =\s|&mut [\w.]*{path}\b");
+    Regex::new(&assignment).unwrap().is_match(code)
 }
 
 /// Returns the position in [`FEATURES`] of a module of `ui::state`.

@@ -1,10 +1,106 @@
-//! Decides which changes of the address get an entry in the browser's history.
+//! Reads and changes the browser's history. `state/visit/address.rs` decides what the history should have.
 
+use std::cell::Cell;
+use std::rc::Rc;
+
+use gloo_events::EventListener;
+use js_sys::Reflect;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, Event, HtmlElement, MouseEvent};
+use yew::Callback;
 
-use crate::ui::browser::{current_fragment, is_within, window, with_element};
+use crate::ui::browser::{current_fragment, is_within, matches_media, on_window, window, with_element};
 use crate::ui::state::lesson::link::Link;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::types::activity::{HistoryChange, HistoryEntry, PlaceId};
+use crate::ui::state::types::stage::StageMsg;
+
+/// The windows in which `styles/frame.css` gives a tool the room of the picture's controls, the logs and the data.
+const SMALL_SCREEN_QUERY: &str =
+    "(width < 39em) or (height < 34.5em) or ((width < 58em) and (height < 52em))";
+/// The property of `history.state` that has our entry, as JSON.
+const ENTRY_PROPERTY: &str = "entry";
+
+pub(crate) fn is_screen_small() -> bool {
+    matches_media(SMALL_SCREEN_QUERY)
+}
+
+/// Returns an id that no place of an earlier page in this tab has, because their entries may still be in the history.
+pub(crate) fn choose_first_place() -> PlaceId {
+    PlaceId(js_sys::Date::now() as u64)
+}
+
+/// Returns what the page has stored in the current entry; `None` if it has stored nothing there.
+pub(super) fn current_entry() -> Option<HistoryEntry> {
+    let state = window().history().and_then(|history| history.state()).ok()?;
+    serde_json::from_str(&Reflect::get(&state, &ENTRY_PROPERTY.into()).ok()?.as_string()?).ok()
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn change_history(change: HistoryChange) {
+    let Ok(history) = window().history() else { return };
+    let state = |entry: HistoryEntry| {
+        let state = js_sys::Object::new();
+        // An entry always serializes, and a new object takes any property.
+        let _ = Reflect::set(
+            &state,
+            &ENTRY_PROPERTY.into(),
+            &serde_json::to_string(&entry).unwrap_or_default().into(),
+        );
+        state
+    };
+    // A sandboxed iframe may refuse, which is harmless.
+    let _ = match change {
+        HistoryChange::Push(entry, fragment) => {
+            history.push_state_with_url(&state(entry), "", fragment.map(to_url).as_deref())
+        }
+        HistoryChange::Replace(entry, fragment) => {
+            history.replace_state_with_url(&state(entry), "", fragment.map(to_url).as_deref())
+        }
+        HistoryChange::SkipBack => history.back(),
+        HistoryChange::SkipForward => history.forward(),
+    };
+}
+
+/// Returns the relative URL with this fragment. Without a fragment, that is the page's own address.
+pub(super) fn to_url(fragment: String) -> String {
+    if fragment.is_empty() {
+        format!("./{}", window().location().search().unwrap_or_default())
+    } else {
+        fragment
+    }
+}
+
+/// Reports each entry that the browser goes to. Back and Forward cause `popstate`, and then `hashchange` too if the
+/// fragment differs. A link causes both, but its entry isn't marked yet.
+pub(super) fn listen(send: &Callback<Msg>) -> [EventListener; 2] {
+    let reported = Rc::new(Cell::new(None));
+    let on_entry = {
+        let (send, reported) = (send.clone(), reported.clone());
+        move |_: &Event| {
+            let entry = current_entry();
+            reported.set(entry.map(|_| current_fragment()));
+            if entry.is_some() {
+                send.emit(Msg::Stage(StageMsg::Arrive(current_fragment(), entry)));
+            }
+        }
+    };
+    let send = send.clone();
+    let on_fragment = move |event: &Event| {
+        let fragment = new_fragment(event).unwrap_or_else(current_fragment);
+        if reported.take().as_ref() != Some(&fragment) {
+            send.emit(Msg::Stage(StageMsg::Arrive(fragment, None)));
+        }
+    };
+    [on_window("popstate", on_entry), on_window("hashchange", on_fragment)]
+}
+
+/// Returns the fragment that a `hashchange` led to. The page may have rewritten its address since then.
+fn new_fragment(event: &Event) -> Option<String> {
+    let address = Reflect::get(event, &"newURL".into()).ok()?.as_string()?;
+    let fragment = address.find('#').map_or("", |start| &address[start..]);
+    Some(if fragment == "#" { String::new() } else { fragment.into() })
+}
 
 /// Adds an entry to the browser's history, unless the address has this fragment already.
 pub(super) fn push(fragment: &str) {
@@ -43,4 +139,13 @@ fn clicked_fragment(event: &Event) -> Option<String> {
     }
     let target = click.target()?.dyn_into::<Element>().ok()?;
     target.closest("a[href^='#']:not([target])").ok()??.get_attribute("href")
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn the_query_for_small_screens_is_the_frames() {
+        let frame = include_str!("../../../styles/frame.css");
+        assert!(frame.contains(&format!("@media {} {{", super::SMALL_SCREEN_QUERY)));
+    }
 }

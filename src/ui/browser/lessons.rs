@@ -6,7 +6,7 @@ use web_sys::File;
 use yew::Callback;
 
 use crate::ui::browser::fetching::{download_text, read};
-use crate::ui::browser::{language, storage};
+use crate::ui::browser::{address, language, storage};
 use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::lesson::progress::Progress;
 use crate::ui::state::lesson::update::LessonMsg;
@@ -34,12 +34,8 @@ pub fn run(effect: LessonEffect, send: &Callback<Msg>) {
         }
         LessonEffect::Keep(text) => save_progress(&text),
         LessonEffect::Address(fragment) => {
-            let window = web_sys::window();
-            // Without a fragment, use the page's own address. That also works in a frame.
-            let query = || window.as_ref().and_then(|window| window.location().search().ok());
-            let whole = format!("./{}", query().unwrap_or_default());
-            let address = if fragment.is_empty() { &whole } else { &fragment };
-            let history = window.as_ref().and_then(|window| window.history().ok());
+            let address = &address::to_url(fragment);
+            let history = web_sys::window().and_then(|window| window.history().ok());
             // It fails only where a page has no address, as in a test.
             let _ = history.map(|history| history.replace_state_with_url(&JsValue::NULL, "", Some(address)));
         }

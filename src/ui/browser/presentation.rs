@@ -1,13 +1,13 @@
-//! The browser's part of a presentation: a clicker's keys, the stored playlist, and the stop that survives a reload.
+//! The browser's part of a presentation: a clicker's keys, the stored playlist, and what a tab keeps over a reload.
 
 use js_sys::Reflect;
 use web_sys::KeyboardEvent;
 
-use crate::ui::browser::{current_fragment, document, storage, window};
+use crate::ui::browser::{address, current_fragment, document, storage, window};
 use crate::ui::state::keys::{self, Focus, KeyPress};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::story::bookmark;
+use crate::ui::state::visit::reload::{self, TabMemory};
 
 /// The key of the playlist, which has one run's name on each line.
 const PLAYLIST_KEY: &str = "playlist";
@@ -46,25 +46,28 @@ pub(crate) fn save_playlist(model: &Model) {
     storage::set(PLAYLIST_KEY, &model.playlist.names.join("\n"));
 }
 
-/// Remembers the stop as the page closes.
-pub(crate) fn save_bookmark(model: &Model) {
-    if bookmark::is_needed(model) {
-        storage::set_in_tab(BOOKMARK_KEY, &format!("{}\n{}", current_fragment(), bookmark::write(model)));
+/// Remembers the open place and the way back as the page closes.
+pub(crate) fn save_tab_memory(model: &Model) {
+    if let Some(text) = reload::write(model) {
+        storage::set_in_tab(BOOKMARK_KEY, &format!("{}\n{text}", current_fragment()));
     }
 }
 
-/// Returns the bookmark if the page has been reloaded, and forgets it in any case.
-pub(crate) fn take_bookmark() -> Option<String> {
+/// Returns what the tab stored when the page last closed. Forgets it, so that it can't make the page fail twice.
+pub(crate) fn take_tab_memory() -> Option<TabMemory> {
     storage::get_in_tab(BOOKMARK_KEY)
         .filter(|stored| !stored.is_empty())
-        .and_then(|stored| accept_bookmark(&stored))
+        .and_then(|stored| read_tab_memory(&stored))
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn accept_bookmark(stored: &str) -> Option<String> {
+fn read_tab_memory(stored: &str) -> Option<TabMemory> {
     storage::set_in_tab(BOOKMARK_KEY, "");
     let navigation = window().performance()?.get_entries_by_type("navigation").get(0);
     let is_reload = Reflect::get(&navigation, &"type".into()).ok()? == "reload";
-    let (fragment, bookmark) = stored.split_once('\n')?;
-    (is_reload && fragment == current_fragment()).then(|| bookmark.into())
+    let (fragment, text) = stored.split_once('\n')?;
+    let entry = address::current_entry();
+    let has_same_address = fragment == current_fragment();
+    // A marked entry means that the visitor has come back from another site, which is like a reload.
+    (is_reload || entry.is_some()).then(|| TabMemory { text: text.into(), has_same_address, entry })
 }

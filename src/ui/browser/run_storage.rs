@@ -55,9 +55,21 @@ fn load_run(name: &str) -> Option<String> {
     storage::get(&format!("{RUN_KEY_PREFIX}{name}")).filter(|text| !text.is_empty())
 }
 
-/// Saves a run that the user has just closed.
+/// Saves a run that the user has just closed. If another tab has changed that run meanwhile, this copy gets a new name.
 pub(crate) fn save_closed(name: &str, text: &str, model: &Model, send: &Callback<Msg>) {
-    send.emit(Msg::Runs(RunsMsg::Kept(store_run(name, text, model))));
+    let seen = model.visit.find_seen(name);
+    let free_name = seen.map_or_else(
+        || name.into(),
+        |seen| {
+            Runs { name: name.into(), kept: all(), seen: seen.clone(), ..Runs::default() }
+                .place(load_run(name).as_deref())
+        },
+    );
+    let kept = store_run(&free_name, text, model);
+    if let Some(seen) = seen.filter(|_| kept.is_ok() && free_name == name) {
+        seen.set(Some(hash_text(text)));
+    }
+    send.emit(Msg::Runs(RunsMsg::Kept(kept)));
 }
 
 /// Loads and opens a saved run.

@@ -8,6 +8,7 @@ use crate::ui::page::App;
 use crate::ui::state::lesson::{LessonMsg, answers, requests};
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::set_button::NextSetCommand;
+use crate::ui::state::time::notes;
 use crate::ui::state::types::layout::{Host, Narrator, Picture, Tool};
 use crate::ui::state::{guide, lesson, live, stage};
 use crate::ui::view::action_buttons::{self, ActionButtons};
@@ -233,7 +234,7 @@ impl App {
             Picture::History => view::diagram::holdings::view(&model.frame, quiz),
             Picture::Ring | Picture::Logs => html! {
                 <div class="logs" onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
-                    if lesson::subject::of(model).has_terms || model.guide.shows_notes && is_modified(&model.frame.cluster) { <LogsWithTerms ..logs /> } else { <Logs ..logs /> }
+                    if lesson::subject::of(model).has_terms || notes::are_told(model) && is_modified(&model.frame.cluster) { <LogsWithTerms ..logs /> } else { <Logs ..logs /> }
                 </div>
             },
         }

@@ -14,6 +14,8 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::run::assignment;
 use crate::ui::state::screen::Theme;
+use crate::ui::state::story;
+use crate::ui::state::time::playback::Pause;
 use crate::ui::state::time::{notes, seek};
 use crate::ui::state::types::article::ArticleMsg;
 
@@ -30,7 +32,7 @@ pub(crate) fn update(model: &mut Model, request: ArticleMsg) {
         ArticleMsg::Play | ArticleMsg::Pause if model.playback.playing != (request == ArticleMsg::Play) => {
             seek::play_or_pause(model);
         }
-        ArticleMsg::Pause => model.playback.choose_pause(),
+        ArticleMsg::Pause => model.playback.pause(Pause::Chosen),
         ArticleMsg::Play => {}
         ArticleMsg::Theme(name) => {
             model.screen.look.theme = Theme::named(&name);
@@ -42,7 +44,7 @@ pub(crate) fn update(model: &mut Model, request: ArticleMsg) {
 /// Passes Page Down or Page Up on to the article if no note or step is left in that direction. Returns whether it did.
 pub(crate) fn pass_page_key(model: &mut Model, direction: Direction) -> bool {
     let (is_used, key) = match (direction, model.learning.link.is_some()) {
-        _ if !model.screen.embedded => return false,
+        _ if !model.screen.embedded || story::find_way_back(model).is_some() => return false,
         (Direction::Onward, true) => (steps::has_more(model), "PageDown"),
         (Direction::Back, true) => {
             (model.learning.at.step > 0 || model.learning.plan.is_some_and(|it| it.position > 0), "PageUp")

@@ -102,7 +102,7 @@ pub(crate) fn release_due(model: &mut Model) -> bool {
 /// wants only if they entered a command there, or if the run is a prepared scenario or situation.
 fn may_release(model: &Model) -> bool {
     let is_wanted = model.stage.branches_after.is_some_and(|it| it <= model.player.time_and_event_count());
-    model.goal.is_none() && (is_present(model) || is_wanted || model.guide.is_prepared())
+    model.goal.is_none() && (is_present(model) || is_wanted || model.is_prepared())
 }
 
 /// Returns whether nothing is recorded after the playhead, not even in the same microsecond.
@@ -111,7 +111,8 @@ fn is_present(model: &Model) -> bool {
     player.now() >= model.latest && player.executed_statement_count() == player.recording().acts.len()
 }
 
-/// Plays towards `end` one event at a time for as long as commands wait, so that each runs as soon as it is due.
+/// Plays towards `end` one event at a time for as long as commands wait, so that each runs as soon as it is due. The
+/// caller must then sync the model with the player.
 pub(crate) fn release_until(model: &mut Model, end: Time) {
     if model.stage.is_idle() || model.goal.is_some() {
         return;
@@ -123,7 +124,6 @@ pub(crate) fn release_until(model: &mut Model, end: Time) {
         model.player.step();
         release_due(model);
     }
-    sync_with_player(model);
 }
 
 /// Keeps the headline and the short waits, which a statement from elsewhere ends.

@@ -7,22 +7,19 @@ use crate::sim::event::Trigger;
 use crate::sim::statement::{Setup, Statement};
 use crate::story::card::Card;
 use crate::story::last_action::{LastAction, MAX_STATEMENTS};
-use crate::story::{self, Offer, Scene, Suggestion, TriedActions};
+use crate::story::{self, Offer, Scene, Suggestion};
 use crate::ui::state::commands::keep_watching;
-use crate::ui::state::lesson;
-use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::lesson::requests::fit_to_task;
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::{Msg, SideEffect};
-use crate::ui::state::notice::Notice;
-use crate::ui::state::run::runs::{self, RunsMsg};
+use crate::ui::state::msg::SideEffect;
+use crate::ui::state::run::runs::{self, NewPace};
 use crate::ui::state::screen::{self};
 use crate::ui::state::statements::apply_from_ui;
 use crate::ui::state::time::notes;
-use crate::ui::state::types::guide::Guide;
-use crate::ui::state::types::layout::{Sheet, Tool};
+use crate::ui::state::time::playback::Pause;
+use crate::ui::state::types::activity::Activity;
+use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::stretch::is_note;
-use crate::words::language::phrase;
 
 /// Idle microseconds after which a client writes.
 const IDLE_TIME_BEFORE_WRITE: f64 = 10_000_000.0;
@@ -49,43 +46,22 @@ pub(crate) fn resume(model: &mut Model) {
     }
 }
 
-/// Clears the guide's state from the previous run.
-pub(crate) fn reset(model: &mut Model) {
-    let Guide { tried, scenario, .. } = std::mem::take(&mut model.guide);
-    model.guide.tried = TriedActions { latest: None, ..tried };
-    if let Some(open) = scenario {
-        model.playback.stop = open.speed_before;
-        model.errands.push(SideEffect::DropAddress(open.scenario.fragment()));
-    }
-}
-
-/// Leaves any lesson or scenario and starts a fresh cluster. The previous run stays among the saved runs.
+/// Opens a fresh cluster, as on a first visit. The previous run stays among the saved runs.
 ///
-/// If `servers` is `None`, the cluster has as many servers as the open run began with. After a scenario, a situation, a
-/// counterexample or a run of real servers, it has the default number.
-pub(crate) fn start_over(model: &mut Model, servers: Option<u16>) {
-    model.screen.dialog = None;
-    if !runs::may_leave(model) {
-        // The storage is full or forbidden, so the visitor has to choose.
-        let discard = Msg::Runs(RunsMsg::Forget(model.runs.name.clone()));
-        model.notice = Some(Notice::new(model.runs.said.clone(), phrase!("notice.discard").text(), discard));
-        return;
-    }
-    lesson::opening::leave(model);
-    let (run, usual) = (model.player.recording(), Model::first_setup());
-    let is_counterexample = notes::exist(model) && run.ever_broken().are_modified();
-    let is_own = !is_counterexample
-        && model.guide.scenario.is_none()
-        && model.guide.situation.is_none()
-        && !run.is_real();
+/// If `servers` is `None`, the cluster has as many servers as the open run began with. Outside free play, and after a
+/// run of real servers, it has the default number.
+pub(crate) fn start_over(model: &mut Model, servers: Option<u16>, pace: NewPace) {
+    let run = model.player.recording();
+    let usual = Model::first_setup();
+    let is_own = model.activity() == Activity::FreePlay && !run.is_real();
     let servers = servers.unwrap_or(if is_own { run.setup.servers } else { usual.servers });
-    runs::start_new_run(model, Setup { servers, ..usual });
-    model.screen.close_if_open(Tool::Settings);
-    Rc::make_mut(&mut model.talk).take_input();
-    model.errands.push(SideEffect::FillLine);
-    model.guide.tried.actions.clear();
-    model.guide.idle_time = Some(0.0);
-    model.errands.extend([SideEffect::Learn(LessonEffect::Address(String::new())), SideEffect::OpenNoRun]);
+    if runs::start_new_run(model, Setup { servers, ..usual }, pace) {
+        model.guide.idle_time = Some(0.0);
+        model.errands.push(SideEffect::OpenNoRun);
+    } else {
+        // The dialog would hide the notice that says why.
+        model.screen.dialog = None;
+    }
 }
 
 /// Shows the short answer to *Why?*. A simulated run waits meanwhile, so that the answer can be read.
@@ -93,7 +69,7 @@ pub(crate) fn explain(model: &mut Model) {
     model.asked = None;
     model.screen.open_tool(Tool::Why);
     if !model.is_live() {
-        model.is_paused_by_explanation |= std::mem::take(&mut model.playback.playing);
+        model.playback.pause(Pause::Why);
     }
 }
 
@@ -112,7 +88,7 @@ pub(crate) fn awaits_play(model: &Model) -> bool {
     let has_acted = model.now >= model.latest
         && model.player.events().last().is_none_or(|event| is_action(&event.trigger))
         && model.player.next_at().is_some();
-    model.playback.is_pause_chosen && (has_acted || !model.stage.queue.is_empty())
+    model.playback.is_pause_chosen() && (has_acted || !model.stage.queue.is_empty())
 }
 
 /// Returns the card about the user's last action before the playhead; `None` if there was none.
@@ -126,8 +102,10 @@ pub(crate) fn card(model: &Model, next: &Suggestion) -> Option<Card> {
         return Some(Card::of(cluster, &LastAction::of_button(cluster, model.guide.tried.latest?), next));
     }
     let acts = &model.player.recording().acts;
-    // Neither the page's first write nor a scenario's script is the user's doing.
-    let scripted = model.guide.scenario.as_ref().and_then(|open| open.changed_after);
+    // Neither the page's first write nor a story's script is the user's doing.
+    let story = notes::find_what_if(model).and_then(|(branch, _)| model.branches.get(branch));
+    let scripted =
+        story.map(|story| story.run.acts.iter().zip(acts.iter()).take_while(|(a, b)| a == b).count());
     let first = scripted.unwrap_or_else(|| usize::from(begins_with_idle_write(model)));
     let executed = first..model.player.executed_statement_count();
     let latest = executed.rev().take(MAX_STATEMENTS).filter_map(|position| acts.get(position));
@@ -187,11 +165,10 @@ fn shorten_waits(model: &mut Model) {
 pub(crate) fn sync(model: &mut Model) {
     // Real servers don't pause. With them, a pause never counts as chosen, so that the next action resumes playback.
     let is_real = model.live.is_some() && model.player.recording().is_real();
-    let Model { guide, playback, screen, .. } = model;
-    if screen.sheet() != Some(Sheet::Share) {
-        playback.playing |= std::mem::take(&mut guide.resumes_after_sharing);
+    let Model { guide, playback, .. } = model;
+    if is_real {
+        playback.forget_choice();
     }
-    playback.is_pause_chosen &= !playback.playing && !is_real;
     guide.shows_events &= !playback.playing;
     playback.fast_forwards &= guide.shortens_waits;
     if !playback.is_scenario || !playback.playing {
@@ -218,7 +195,7 @@ pub(crate) fn shows_headline(model: &Model) -> bool {
     let is_expert =
         (model.learning.link.is_some() && !is_untouched) || model.frame.cluster.rules.are_modified();
     let is_echo = shown.event.is_some() && shown.event == model.guide.statement_event;
-    let is_alarm = shown.broken && model.guide.unmodified_scenario().is_none();
+    let is_alarm = shown.broken && model.unmodified_scenario().is_none();
     // The sentence about an event might answer a lesson's question.
     (model.learning.is_asking() && !is_remark)
         || !(is_expert || model.guide.shows_events || is_remark || is_echo || is_alarm)

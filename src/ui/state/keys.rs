@@ -12,10 +12,11 @@ use crate::ui::state::types::branches::BranchMsg;
 use crate::ui::state::types::editing::Edit;
 use crate::ui::state::types::event_list::EventListMsg;
 use crate::ui::state::types::explain::ExplainMsg;
+use crate::ui::state::types::layout::{Section, Tool};
 use crate::ui::state::types::lesson::LessonMsg;
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::runs::RunsMsg;
-use crate::ui::state::types::screen::{Dialog, Rail};
+use crate::ui::state::types::screen::Dialog;
 use crate::ui::state::types::sharing::ShareMsg;
 use crate::ui::state::types::stage::StageMsg;
 
@@ -153,20 +154,20 @@ pub const ACTIONS: &[Action] = &[
     action(Screen, "Appearance and shortcuts", &[], Msg::Show(Dialog::Look)),
     action(Screen, "Hide or show the tool", &["\\"], Msg::Fold),
     action(Screen, "Close or deselect", &["Escape"], Msg::Escape),
-    action(Screen, "Show the console", &[], Msg::Rail(Rail::Console)),
+    action(Screen, "Show the console", &[], Msg::Stage(StageMsg::OpenTool(Tool::Commands))),
     action(Screen, "Show or hide the history", &["v"], Msg::Toggle(Pane::History)),
     action(Screen, "Show or hide Inside, the inspector", &[], Msg::Toggle(Pane::Inspector)),
     action(Screen, "Show or hide the legend", &[], Msg::Toggle(Pane::Legend)),
     action(Screen, "All scenarios", &[], Msg::Show(Dialog::Scenarios)),
-    action(Screen, "Start over", &[], Msg::StartOver),
+    action(Screen, "Start over", &[], Msg::Stage(StageMsg::OpeningScreen)),
     action(Clusters, "Health: term, leader, majority and invariants", &[], Msg::Show(Dialog::Health)),
     action(Clusters, "Why? The cause of repeated elections, or of a write that hangs", &[], Msg::Explain),
-    action(Screen, "Show the events", &[], Msg::Rail(Rail::Events)),
-    action(Screen, "Show the faults", &[], Msg::Rail(Rail::Faults)),
-    action(Screen, "Show the settings", &[], Msg::Rail(Rail::Settings)),
-    action(Screen, "Show the figures", &[], Msg::Rail(Rail::Figures)),
-    action(Screen, "Show the rules", &[], Msg::Rail(Rail::Rules)),
-    action(Screen, "Show the clients", &[], Msg::Rail(Rail::Clients)),
+    action(Screen, "Show the events", &[], Msg::Stage(StageMsg::OpenTool(Tool::Events))),
+    action(Screen, "Show the faults", &[], Msg::Stage(StageMsg::OpenSection(Section::Faults))),
+    action(Screen, "Show the settings", &[], Msg::Stage(StageMsg::OpenSection(Section::AllSettings))),
+    action(Screen, "Show the figures", &[], Msg::Stage(StageMsg::OpenTool(Tool::Figures))),
+    action(Screen, "Show the rules", &[], Msg::Stage(StageMsg::OpenTool(Tool::Rules))),
+    action(Screen, "Show the clients", &[], Msg::Stage(StageMsg::OpenSection(Section::Clients))),
     action(Screen, "Open a run or a file; name, export, import", &[], Msg::Show(Dialog::Runs)),
     action(Screen, "New run", &[], Msg::Runs(RunsMsg::New)),
     action(Screen, "New run of another size, with clients or a seed", &[], Msg::Show(Dialog::NewRun)),

@@ -40,8 +40,8 @@ use std::rc::Rc;
 
 pub use crate::ui::state::lesson::loading::LoadState;
 pub(crate) use crate::ui::state::lesson::loading::reload;
+pub(crate) use crate::ui::state::lesson::opening::request_index;
 pub use crate::ui::state::lesson::opening::{on_run_replaced, open};
-pub(crate) use crate::ui::state::lesson::opening::{reload_course, request_index};
 pub use crate::ui::state::lesson::place::{AnswerState, SolutionState, StepState};
 pub(crate) use crate::ui::state::lesson::progress_file::import_opened_file;
 pub use crate::ui::state::lesson::update::{LessonMsg, update};

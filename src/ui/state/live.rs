@@ -21,8 +21,8 @@ use crate::ui::state::lesson::preview;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
+use crate::ui::state::types::activity::{Activity, Move};
 use crate::ui::state::types::branches::BranchMsg;
-use crate::ui::state::types::layout::Sheet;
 use crate::ui::state::types::live::{Connection, Live, LiveMsg, Tracking};
 use crate::words::language::phrase;
 
@@ -36,6 +36,9 @@ pub(crate) fn open(model: &mut Model) {
         return warn(model, phrase!("live.embedded_page").text().into());
     }
     preview::close(model);
+    if model.activity() != Activity::Live && !model.go(Move::Open(Activity::Live)) {
+        return;
+    }
     if model.live.is_none() {
         model.live = Some(Box::default());
         model.errands.push(SideEffect::Connect { after_millis: 0 });
@@ -63,6 +66,9 @@ pub(crate) fn update(model: &mut Model, msg: LiveMsg) -> Option<Handover> {
         LiveMsg::Differs(why) => report_difference(model, &why),
         LiveMsg::Disconnected { is_busy: false } if live.connection == Connection::Opening => {
             model.live = None;
+            if model.activity() == Activity::Live {
+                model.go(Move::Abandon);
+            }
             let text = phrase!("link.no_servers").text();
             warn(model, text.into());
         }
@@ -85,17 +91,9 @@ pub(crate) fn update(model: &mut Model, msg: LiveMsg) -> Option<Handover> {
 #[inline(never)]
 pub(crate) fn intercept(model: &mut Model, msg: &Msg) -> bool {
     let has_ordered = model.live.as_ref().is_some_and(|live| !live.answer.is_empty());
-    let is_only_paused =
-        !model.playback.playing && model.now == model.latest && model.playback.slowdown() == 1;
-    let wants_present = matches!(msg, Msg::Latest) || matches!(msg, Msg::PlayOrPause) && is_only_paused;
-    let is_live = model.is_live();
-    let Some(live) = &mut model.live else { return false };
-    let is_sharing = model.screen.sheet() == Some(Sheet::Share);
-    if !is_sharing {
-        live.was_live_before_sharing = is_live;
-    }
-    let ends_sharing = is_sharing && matches!(msg, Msg::CloseDialog) && live.was_live_before_sharing;
-    if (wants_present || ends_sharing) && tracking::shows_real_run(model) {
+    let wants_present = matches!(msg, Msg::Latest)
+        || matches!(msg, Msg::PlayOrPause) && !model.playback.playing && was_at_present(model);
+    if wants_present && tracking::shows_real_run(model) {
         tracking::start(model);
     } else if matches!(msg, Msg::Fork(BranchMsg::Undo)) && has_ordered && model.is_live() {
         warn(model, phrase!("live.what_real_servers_did").text().into());
@@ -103,6 +101,19 @@ pub(crate) fn intercept(model: &mut Model, msg: &Msg) -> bool {
         return false;
     }
     true
+}
+
+/// Returns whether the playhead is where a pause of the live view has left it.
+fn was_at_present(model: &Model) -> bool {
+    model.now == model.latest && model.playback.slowdown() == 1
+}
+
+/// Goes to the cluster's present if a dialog that has paused the live view is closed.
+#[inline(never)]
+pub(crate) fn catch_up(model: &mut Model) {
+    if was_at_present(model) && tracking::shows_real_run(model) {
+        tracking::start(model);
+    }
 }
 
 /// Replaces a suggestion that would leave the real servers for a simulation.

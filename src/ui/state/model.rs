@@ -41,6 +41,7 @@ use crate::ui::state::types::search::SearchState;
 use crate::ui::state::types::sharing::Sharing;
 use crate::ui::state::types::stage::Stage;
 use crate::ui::state::types::stretch::Stretch;
+use crate::ui::state::visit::Visit;
 
 /// The state of the whole interface.
 #[derive(Clone)]
@@ -74,8 +75,6 @@ pub struct Model {
     pub pointed: Option<Selection>,
     /// The open answer to "Why?", if there is one.
     pub asked: Option<Rc<OpenExplanation>>,
-    /// Whether the run is paused only because that answer is open.
-    pub(crate) is_paused_by_explanation: bool,
     /// The steps of each client operation.
     pub trails: operation_log::SharedOperationLog,
     /// The latest comparison of the four read modes.
@@ -124,6 +123,8 @@ pub struct Model {
     pub runs: Runs,
     /// Side effects for the browser layer to run, in order.
     pub errands: Vec<SideEffect>,
+    /// What the visitor is doing, and where they have been.
+    pub(crate) visit: Visit,
     pub(crate) guide: Guide,
     pub(crate) playlist: Playlist,
     /// Whether a clicker's key has blanked the presenter view.

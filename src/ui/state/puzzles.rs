@@ -1,4 +1,4 @@
-//! Log puzzles in the page: a table in place of the run, with two addresses. A run is watched as a generated lesson.
+//! Log puzzles in the page: a typed table or a numbered puzzle. A run is watched as a generated lesson.
 
 use std::pin::pin;
 use std::rc::Rc;
@@ -10,18 +10,18 @@ use crate::recording::link::locks::Lock;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::keys;
 use crate::ui::state::lesson::data::{Lesson, Part, Step};
-use crate::ui::state::lesson::effects::LessonEffect;
-use crate::ui::state::lesson::presenter::PresenterMsg;
-use crate::ui::state::lesson::{self, LessonMsg, opening, steps};
+use crate::ui::state::lesson::{self, LessonMsg, steps};
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::{Msg, SideEffect};
+use crate::ui::state::msg::Msg;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::assignment;
 use crate::ui::state::screen::Dialog;
+use crate::ui::state::time::playback::Pause;
+use crate::ui::state::types::activity::{Activity, Move};
+use crate::ui::state::types::bookmark::PuzzleBookmark;
 use crate::ui::state::types::puzzles::{
     Disclosure, LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, PuzzleMsg, Puzzles,
 };
-use crate::ui::state::types::runs::RunsMsg;
 use crate::ui::state::types::stage::StageMsg;
 use crate::words::language::{Slot, phrase};
 
@@ -49,14 +49,13 @@ pub(crate) fn open(model: &mut Model, fragment: &str) -> bool {
             }
         }
         (_, Ok(number)) => practise(number),
-        (_, Err(_)) => {
-            model.notice = (!value.is_empty())
-                .then(|| Notice { text: phrase!("puzzle.no_number").to_string(), offer: None });
-            practise(1)
-        }
+        (_, Err(_)) => practise(1),
     };
-    assignment::lock(model, assignment::parse_locks(fragment));
     show(model, mode);
+    if name == PUZZLE_FRAGMENT && !value.is_empty() && value.parse::<u32>().is_err() {
+        model.notice = Some(Notice { text: phrase!("puzzle.no_number").to_string(), offer: None });
+    }
+    assignment::lock(model, assignment::parse_locks(fragment));
     true
 }
 
@@ -69,15 +68,63 @@ fn split_fragment(fragment: &str) -> Option<(&str, &str)> {
 
 /// Shows a table. If it is open already, it keeps its text and the answer that was given.
 fn show(model: &mut Model, mode: Mode) {
-    let was_playing = model.puzzles.as_ref().map_or(model.playback.playing, |open| open.was_playing);
-    let new = Puzzles { mode, unsolved: None, question: 0, progress: Disclosure::Hidden, was_playing };
+    let new = Puzzles {
+        mode,
+        unsolved: None,
+        question: 0,
+        progress: Disclosure::Hidden,
+        guess: None,
+        watched: None,
+    };
     let has_error = matches!(new.mode, Mode::Own { error: Some(_), .. });
-    if has_error || model.puzzles.as_ref().is_none_or(|open| open.fragment() != new.fragment()) {
+    let is_open = !has_error && model.puzzles.as_ref().is_some_and(|open| open.fragment() == new.fragment());
+    if is_open {
+        lesson::update(model, LessonMsg::Leave);
+        model.screen.dialog = None;
+    } else if model.go(Move::Open(Activity::Puzzles)) {
         model.puzzles = Some(Rc::new(new));
+        model.playback.pause(Pause::Waiting);
     }
-    lesson::update(model, LessonMsg::Leave);
-    model.screen.close_tool();
-    (model.playback.playing, model.screen.dialog) = (false, None);
+}
+
+impl Puzzles {
+    /// Describes what the address doesn't. `step` is the open step of the run that is being watched, if any.
+    pub fn bookmark(&self, step: usize) -> PuzzleBookmark {
+        let (text, picked) = match &self.mode {
+            Mode::Own { text, .. } => (Some(text.clone()), Vec::new()),
+            Mode::Practice { picked, .. } => (None, picked.clone()),
+        };
+        let watched = self.watched.map(|run| (run, step));
+        PuzzleBookmark {
+            text,
+            question: self.question,
+            progress: self.progress,
+            picked,
+            guess: self.guess.clone(),
+            watched,
+        }
+    }
+}
+
+/// Returns to a bookmark of the table that has just been opened from its address.
+pub(crate) fn restore(model: &mut Model, bookmark: &PuzzleBookmark) {
+    let Some(open) = model.puzzles.as_mut().map(Rc::make_mut) else { return };
+    bookmark.text.iter().for_each(|text| retype(open, text.clone()));
+    let servers = open.solution().table.logs.len();
+    match &mut open.mode {
+        Mode::Own { answers, .. } => open.question = bookmark.question.min(answers.len().saturating_sub(1)),
+        Mode::Practice { picked, puzzle, feedback, .. } => {
+            *picked = bookmark.picked.iter().copied().filter(|server| *server < servers).collect();
+            let is_answered = bookmark.progress != Disclosure::Hidden;
+            *feedback = is_answered.then(|| Rc::new(puzzle.judge(bookmark.guess.as_ref())));
+        }
+    }
+    open.progress = bookmark.progress;
+    open.guess.clone_from(&bookmark.guess);
+    if let Some((run, step)) = bookmark.watched {
+        watch(model, run);
+        steps::open_step(model, step);
+    }
 }
 
 fn practise(number: u32) -> Mode {
@@ -115,17 +162,10 @@ fn accept(open: &mut Puzzles, solution: Solution) {
 pub(crate) fn update(model: &mut Model, msg: PuzzleMsg) {
     let is_locked = model.locks.has(Lock::Solutions);
     match (msg, model.puzzles.as_mut().map(Rc::make_mut)) {
-        (PuzzleMsg::Show, _) => {
-            model.errands.push(SideEffect::PushAddress(assignment::append_locks(LOGS_FRAGMENT, model.locks)));
-            open(model, LOGS_FRAGMENT);
-        }
+        (PuzzleMsg::Show, _) => _ = open(model, LOGS_FRAGMENT),
         (_, None) => {}
         (PuzzleMsg::Answer(_) | PuzzleMsg::Watch(_), _) if is_locked => {}
-        (PuzzleMsg::Type(text), Some(open)) => {
-            retype(open, text);
-            let address = assignment::append_locks(&open.fragment(), model.locks);
-            model.errands.push(SideEffect::Learn(LessonEffect::Address(address)));
-        }
+        (PuzzleMsg::Type(text), Some(open)) => retype(open, text),
         (PuzzleMsg::Solved(solution), Some(open)) => accept(open, *solution),
         (PuzzleMsg::Pick(server), Some(open)) => {
             if let Mode::Practice { picked, .. } = &mut open.mode {
@@ -137,6 +177,7 @@ pub(crate) fn update(model: &mut Model, msg: PuzzleMsg) {
         }
         (PuzzleMsg::Answer(guess), Some(open)) => {
             open.progress = Disclosure::Revealed;
+            open.guess.clone_from(&guess);
             let Mode::Practice { puzzle, feedback, .. } = &mut open.mode else { return };
             if let Some(name) = feedback.insert(Rc::new(puzzle.judge(guess.as_ref()))).misconception {
                 lesson::update(model, LessonMsg::Explain("misconceptions", name.into()));
@@ -156,7 +197,7 @@ fn watch(model: &mut Model, run: Run) {
     let Some(open) = model.puzzles.as_mut().map(Rc::make_mut) else { return };
     let Some(chapters) = open.solution().chapters(run) else { return };
     open.progress = Disclosure::Played;
-    let address = format!("{}&watch", assignment::append_locks(&open.fragment(), model.locks));
+    let watched = Puzzles { watched: Some(run), ..open.clone() };
     // The core has its own names for the servers.
     let table = &open.solution().table;
     let pair = |server| phrase!("puzzle.run.label", label = table.name(server), s = name(server));
@@ -184,37 +225,18 @@ fn watch(model: &mut Model, run: Run) {
         intro: String::new(),
         steps: chapters.into_iter().enumerate().map(step).collect(),
     };
-    if opening::set_own_run_aside(model) {
-        model.errands.push(SideEffect::PushAddress(address));
+    if model.go(Move::Open(Activity::Course)) {
+        model.puzzles = Some(Rc::new(watched));
         Rc::make_mut(&mut model.learning).lesson = Some(Rc::new(lesson));
         steps::open_step(model, 1);
     }
 }
 
-/// Sees each message while the puzzles are open, and returns whether it is dealt with. Shortcuts must not reach the run
-/// that they cover. A message that opens another view closes them.
+/// Sees each message while a table is shown, and returns whether it is dealt with. The table has no run, so shortcuts
+/// about time do nothing, and a message that needs a cluster returns to the visitor's own run first.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn intercept(model: &mut Model, msg: &Msg) -> bool {
-    let is_shown = model.shows_puzzles();
     match msg {
-        Msg::Linked(fragment) if split_fragment(fragment).is_some() => return false,
-        // The link that skips the header.
-        Msg::Linked(fragment) if fragment == "#play" => return false,
-        Msg::Linked(_) => close(model),
-        Msg::StartOver
-        | Msg::Learn(
-            LessonMsg::Open(_) | LessonMsg::OpenDaily | LessonMsg::OpenReview | LessonMsg::ShowResults(_),
-        )
-        | Msg::Runs(
-            RunsMsg::New
-            | RunsMsg::Begin { .. }
-            | RunsMsg::Scenario(_)
-            | RunsMsg::Open(_)
-            | RunsMsg::Opened { .. },
-        ) => {
-            close(model);
-        }
-        _ if !is_shown => return false,
         Msg::Show(Dialog::NewRun | Dialog::Branches | Dialog::Health)
         | Msg::Explain
         | Msg::Rail(_)
@@ -222,13 +244,13 @@ pub(crate) fn intercept(model: &mut Model, msg: &Msg) -> bool {
         | Msg::Say(_)
         | Msg::Do(_)
         | Msg::Remedy(_)
-        | Msg::Stage(StageMsg::ShowNetwork | StageMsg::EditLogs | StageMsg::OpenTool(_))
-        | Msg::Try(_) => close(model),
-        Msg::Page(Direction::Onward) | Msg::Learn(LessonMsg::Next) | Msg::Notes(PresenterMsg::Next) => {
-            advance(model)
-        }
-        Msg::Page(Direction::Back) | Msg::Learn(LessonMsg::Back) | Msg::Notes(PresenterMsg::Back) => {
-            go_back(model)
+        | Msg::Stage(
+            StageMsg::ShowNetwork | StageMsg::EditLogs | StageMsg::OpenTool(_) | StageMsg::OpenSection(_),
+        )
+        | Msg::Try(_) => {
+            model.go(Move::Home);
+            model.screen.close_library();
+            false
         }
         Msg::Key { press, .. } => {
             let is_ours = |msg: &Msg| {
@@ -240,24 +262,27 @@ pub(crate) fn intercept(model: &mut Model, msg: &Msg) -> bool {
                         | Msg::Learn(LessonMsg::Next | LessonMsg::Back)
                 )
             };
-            return !keys::message_for(press).as_ref().is_some_and(is_ours);
+            !keys::message_for(press).as_ref().is_some_and(is_ours)
         }
-        Msg::PlayOrPause | Msg::Step(_) | Msg::Turn(_) | Msg::Start | Msg::Latest | Msg::Fork(_) => {}
-        _ => return false,
+        Msg::Learn(LessonMsg::Next) => {
+            advance(model);
+            true
+        }
+        Msg::Learn(LessonMsg::Back) => {
+            go_back(model);
+            true
+        }
+        Msg::PlayOrPause | Msg::Step(_) | Msg::Turn(_) | Msg::Start | Msg::Latest | Msg::Fork(_) => true,
+        _ => false,
     }
-    model.puzzles.is_some()
 }
 
-pub(crate) fn close(model: &mut Model) {
-    let effects = model.errands.len();
-    lesson::update(model, LessonMsg::Leave);
-    // The browser may have gone to another address already.
-    let later = model.errands.split_off(effects);
-    model
-        .errands
-        .extend(later.into_iter().filter(|it| !matches!(it, SideEffect::Learn(LessonEffect::Address(_)))));
-    model.errands.extend([LOGS_FRAGMENT, PUZZLE_FRAGMENT].map(|it| SideEffect::DropAddress(it.into())));
-    model.playback.playing = model.puzzles.take().is_some_and(|open| open.was_playing);
+/// Handles *Next* and *Back*.
+pub(crate) fn turn(model: &mut Model, direction: Direction) {
+    match direction {
+        Direction::Onward => advance(model),
+        Direction::Back => go_back(model),
+    }
 }
 
 /// Does the next thing for a clicker: reveals the answer, plays it, or asks the next question.
@@ -278,7 +303,7 @@ fn advance(model: &mut Model) {
         (Disclosure::Hidden | Disclosure::Revealed, Some(run), _) if !is_locked => watch(model, run),
         (_, _, Mode::Practice { number, .. }) => {
             let next = number.saturating_add(1);
-            go_to_puzzle(model, next);
+            show(model, practise(next));
         }
         (_, _, Mode::Own { .. }) => update(model, PuzzleMsg::Onward),
     }
@@ -292,14 +317,8 @@ fn go_back(model: &mut Model) {
         Mode::Own { .. } => open.question = open.question.saturating_sub(usize::from(was_hidden)),
         Mode::Practice { number, .. } if was_hidden => {
             let before = number.saturating_sub(1).max(1);
-            go_to_puzzle(model, before);
+            show(model, practise(before));
         }
         Mode::Practice { feedback, .. } => *feedback = None,
     }
-}
-
-fn go_to_puzzle(model: &mut Model, number: u32) {
-    let address = assignment::append_locks(&format!("{PUZZLE_FRAGMENT}={number}"), model.locks);
-    model.errands.push(SideEffect::PushAddress(address));
-    show(model, practise(number));
 }

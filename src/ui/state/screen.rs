@@ -9,6 +9,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::run::runs::autosave;
 use crate::ui::state::time::notes;
+use crate::ui::state::time::playback::Pause;
 use crate::ui::state::types::compare_runs::RunComparison;
 use crate::ui::state::types::layout::{Host, Layout, Narrator, Picture, Section, Sheet, Shelf, Tool};
 use crate::ui::state::types::press::Focus;
@@ -99,7 +100,7 @@ pub(crate) fn sync(model: &mut Model) {
     if model.screen.tool() != Some(Tool::Why) {
         model.asked = None;
         model.selection.take_if(|it| matches!(it, Selection::Event(_)));
-        model.playback.playing |= std::mem::take(&mut model.is_paused_by_explanation);
+        model.playback.lift(Pause::Why);
     }
     if model.stage.log_editor.is_none() {
         model.screen.close_if_open(Tool::Editor);
@@ -167,7 +168,10 @@ pub(crate) fn report_unsaved_picture(model: &mut Model, why: &str) {
 pub(crate) fn toggle_presenting(model: &mut Model) {
     model.screen.dialog = None;
     // The captions stay when the presentation ends, so that the stop stays too.
-    model.guide.shows_notes |= model.learning.link.is_none() && notes::are_told(model);
+    if notes::are_told(model) {
+        notes::tell(model);
+    }
+    model.guide.extends_demo = false;
     model.screen.set_presenting(!model.screen.present);
     model.errands.push(SideEffect::Paint);
 }

@@ -32,14 +32,15 @@ use crate::ui::state::lesson::requests::names_client;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
-use crate::ui::state::run::runs::playlist;
+use crate::ui::state::run::runs::{NewPace, playlist};
 use crate::ui::state::run::scenario;
-use crate::ui::state::story::{bookmark, find_way_back, go, go_to_stop, resume};
+use crate::ui::state::story::{find_way_back, go, go_to_stop, resume};
 use crate::ui::state::time::notes;
+use crate::ui::state::types::activity::Move;
 use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::screen::Screen;
 use crate::ui::state::types::stage::{Help, Mistake, StageMsg};
-use crate::ui::state::{guide, lesson, puzzles};
+use crate::ui::state::{guide, lesson};
 use crate::ui::state::{inside, screen};
 use crate::words;
 use crate::words::language::phrase;
@@ -77,7 +78,7 @@ pub(crate) fn filling_servers(model: &Model) -> Vec<(ServerId, u64)> {
 
 /// Returns whether the stage shows the user's own run, outside lessons, scenarios and embeds.
 pub(crate) fn is_free_play(model: &Model) -> bool {
-    network::is_offered(model) && model.guide.unmodified_scenario().is_none()
+    network::is_offered(model) && model.unmodified_scenario().is_none()
 }
 
 /// Returns the button for a user's own run in which nothing new would happen: it is in the past, or its timers are off.
@@ -86,10 +87,11 @@ pub(crate) fn way_on(model: &Model) -> Option<(&'static str, Msg)> {
     let (learning, cluster) = (&model.learning, &model.frame.cluster);
     let has_lines_left = model.stepping.as_ref().is_some_and(|script| script.next().is_some());
     let is_led = notes::are_told(model) || has_lines_left;
-    if is_led || model.screen.embedded || model.live.is_some() {
-        None
-    } else if find_way_back(model).is_some() {
+    // A lesson has that button in its own text.
+    if find_way_back(model).is_some() && learning.link.is_none() && !model.screen.embedded {
         Some((phrase!("stops.resume").text(), Msg::Stage(StageMsg::ResumeStory)))
+    } else if is_led || model.screen.embedded || model.live.is_some() {
+        None
     } else if model.now < model.latest && learning.link.is_none() {
         Some((phrase!("stage.back_to_now").text(), Msg::Latest))
     } else {
@@ -154,17 +156,18 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
         StageMsg::SwitchExactness => model.screen.runs_lines_exactly ^= true,
         StageMsg::GoToStop(number) => go_to_stop(model, number),
         StageMsg::Playlist(msg) => playlist::update(model, msg),
-        StageMsg::ResumeStory => resume(model),
+        StageMsg::ResumeStory | StageMsg::BackToScenario => resume(model),
         StageMsg::Blank => model.is_blank ^= true,
-        StageMsg::Restore(text) => bookmark::restore(model, &text),
-        StageMsg::LeaveCourse if model.shows_puzzles() => puzzles::close(model),
+        StageMsg::OpeningScreen => guide::start_over(model, None, NewPace::Usual),
+        // `update` handles this message.
+        StageMsg::Arrive(..) => {}
+        StageMsg::LeaveCourse if model.shows_puzzles() => _ = model.go(Move::Leave),
         StageMsg::LeaveCourse => lesson::opening::leave(model),
-        StageMsg::FreshCluster(servers) => guide::start_over(model, Some(servers)),
+        StageMsg::FreshCluster(servers) => guide::start_over(model, Some(servers), NewPace::AsBefore),
         StageMsg::EditLogs => log_editor::open(model),
         StageMsg::LogEditor(msg) => log_editor::update(model, msg),
         StageMsg::Step(direction) => go(model, direction),
-        StageMsg::OpenEnding(id) => scenario::visit_ending(model, id),
-        StageMsg::BackToScenario => scenario::take_back_changes(model),
+        StageMsg::OpenEnding(id) => scenario::open_ending(model, id),
         StageMsg::Define(text) => model.notice = Some(Notice { text, offer: None }),
         StageMsg::Languages(languages) => {
             model.screen.languages = languages;

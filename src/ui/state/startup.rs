@@ -1,4 +1,4 @@
-//! Creates the model when the page loads, and resets it when another run opens.
+//! Creates the model when the page loads, and resets it when another run replaces the open one.
 
 use std::rc::Rc;
 
@@ -6,19 +6,20 @@ use crate::lesson::view::View;
 use crate::recording::Player;
 use crate::recording::link::locks::Locks;
 use crate::sim::statement::{Refused, Setup};
+use crate::story::TriedActions;
 use crate::ui::state::caption::CaptionState;
 use crate::ui::state::console::state::ConsoleState;
 use crate::ui::state::find::event_list::found::EventMatches;
 use crate::ui::state::find::operation_log;
 use crate::ui::state::find::reads::Comparison;
 use crate::ui::state::model::{Model, StartupInput};
-use crate::ui::state::run::{runs, sharing};
-use crate::ui::state::screen::panes;
-use crate::ui::state::time::playback::Playback;
+use crate::ui::state::run::runs;
+use crate::ui::state::time::playback::{DEFAULT_SPEED, Playback};
 use crate::ui::state::time::throttled_frame::ThrottledFrame;
 use crate::ui::state::time::vertical::VerticalHistory;
 use crate::ui::state::time::viewport::Viewport;
 use crate::ui::state::time::window::Window;
+use crate::ui::state::types::activity::{Activity, Move, PlaceId};
 use crate::ui::state::types::article::Article;
 use crate::ui::state::types::branches::Branches;
 use crate::ui::state::types::guide::Guide;
@@ -30,28 +31,73 @@ use crate::ui::state::types::live::Tracking;
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::playlist::Playlist;
 use crate::ui::state::types::runs::Runs;
-use crate::ui::state::types::screen::Screen;
+use crate::ui::state::types::screen::{Preferences, Screen};
 use crate::ui::state::types::sharing::Sharing;
 use crate::ui::state::types::stage::Stage;
-use crate::ui::state::{guide, history, inside, lesson, navigation};
+use crate::ui::state::visit::reload::{self, TabMemory};
+use crate::ui::state::visit::{Visit, address};
+use crate::ui::state::{history, inside, lesson};
 
 impl Model {
-    /// Creates the model. It opens the run in the URL or the last saved one, or else a new cluster of five
-    /// servers.
-    pub fn new(remembered: StartupInput) -> Model {
+    /// Creates the model as the page loads. It opens the place that the tab remembers, or else the URL, or else the last
+    /// saved run, or else a new cluster of five servers.
+    ///
+    /// The places of this visit get ids from `first_place` on. It is `None` if the browser's history keeps only addresses.
+    pub(crate) fn start(
+        input: StartupInput,
+        first_place: Option<PlaceId>,
+        memory: Option<&TabMemory>,
+    ) -> Model {
+        let mut model = Model::blank();
+        model.visit = Visit::new(first_place);
+        model.playback.still = input.still;
+        model.talk = Rc::new(ConsoleState::new(input.history));
+        model.learning = Rc::new(LessonState::new(&input.progress));
+        model.screen = Screen::new(input.look, input.dark_system);
+        model.screen.embedded = input.embedded;
+        model.runs.kept = input.runs;
+        if memory.is_some_and(|memory| reload::restore(&mut model, memory)) {
+            address::accept(&mut model);
+        } else {
+            model.guide.idle_time = input.fragment.is_empty().then_some(0.0);
+            input.panes.iter().find_map(Pane::tool).into_iter().for_each(|tool| model.screen.open_tool(tool));
+            let kept = std::mem::take(&mut model.runs.kept);
+            runs::resume(&mut model, kept, input.left_open);
+            if !input.fragment.is_empty() {
+                address::open_first(&mut model, &input.fragment, input.returns);
+            }
+            memory.into_iter().for_each(|memory| reload::restore_first_version(&mut model, memory));
+            if input.panes.has(Pane::History) {
+                model.show_requested_history();
+            }
+        }
+        history::sync(&mut model, None);
+        inside::sync(&mut model, None);
+        model
+    }
+
+    fn show_requested_history(&mut self) {
+        self.screen.open.set(Pane::History, true);
+        // Act as if a lesson had already chosen the ring. The History then stays until the lesson chooses another view.
+        if self.learning.link.is_some() {
+            self.screen.lesson_view = Some(View::Ring);
+        }
+    }
+
+    /// Creates a model with a fresh cluster, and with nothing that belongs to a visitor.
+    pub(crate) fn blank() -> Model {
         let player = Player::new(Model::first_setup()).expect("a fresh cluster can always be had");
         let frame = player.frame();
         let mut model = Model {
-            playback: Playback::new(&player, remembered.still),
+            playback: Playback::new(&player, false),
             telling: CaptionState::default(),
-            talk: Rc::new(ConsoleState::new(remembered.history)),
+            talk: Rc::default(),
             heard: LastStatement::default(),
             selection: None,
             listing: Rc::default(),
             found: EventMatches::default(),
             pointed: None,
             asked: None,
-            is_paused_by_explanation: false,
             lost: Rc::default(),
             trails: operation_log::SharedOperationLog::default(),
             comparison: Rc::new(Comparison { key: "x".into(), ..Comparison::default() }),
@@ -65,7 +111,7 @@ impl Model {
             said_beside: String::new(),
             sharing: Sharing::default(),
             locks: Locks::default(),
-            learning: Rc::new(LessonState::new(&remembered.progress)),
+            learning: Rc::default(),
             drafts: None,
             stretch: None,
             stepping: None,
@@ -75,10 +121,11 @@ impl Model {
             hand_moved: false,
             is_large: false,
             told_of_origin: false,
-            screen: Screen::new(remembered.look, remembered.dark_system),
+            screen: Screen::new(Preferences::default(), false),
             runs: Runs::default(),
             errands: Vec::new(),
-            guide: Guide { idle_time: remembered.fragment.is_empty().then_some(0.0), ..Guide::default() },
+            visit: Visit::default(),
+            guide: Guide::default(),
             playlist: Playlist::default(),
             is_blank: false,
             stage: Stage::default(),
@@ -94,26 +141,7 @@ impl Model {
             frame,
             player,
         };
-        model.screen.embedded = remembered.embedded;
-        model.screen.open = remembered.panes;
-        panes::read_fields(&mut model);
         model.telling.update(&model.frame, &[], true);
-        runs::resume(&mut model, remembered.runs, remembered.left_open);
-        match remembered.returns {
-            true => sharing::reopen_after_reload(&mut model, &remembered.fragment),
-            false if remembered.fragment.is_empty() => {}
-            false => sharing::open(&mut model, &remembered.fragment),
-        }
-        navigation::remember_address(&mut model, &remembered.fragment);
-        model.branches.clear_undo_stack();
-        // If the URL asks for the History, act as if the lesson had already chosen the ring. The History then stays
-        // open until the lesson chooses a different view.
-        if remembered.panes.has(Pane::History) && model.learning.link.is_some() {
-            model.screen.lesson_view = Some(View::Ring);
-        }
-        history::sync(&mut model, None);
-        inside::sync(&mut model, None);
-        panes::write_fields(&mut model);
         model
     }
 
@@ -129,6 +157,14 @@ impl Model {
 
     /// Replaces the run with `player`'s and resets everything that is derived from it.
     pub fn begin_with(&mut self, player: Player) {
+        if matches!(self.activity(), Activity::Story(_) | Activity::Live) {
+            self.go(Move::Become(Activity::FreePlay));
+        }
+        self.load_run(player);
+    }
+
+    /// Like [`Model::begin_with`], for a run that belongs to the open activity, such as the run of a lesson's next step.
+    pub(crate) fn load_run(&mut self, player: Player) {
         let bound = self.player.bound();
         let leaves_real_run = self.player.recording().is_real();
         self.player = player;
@@ -137,10 +173,10 @@ impl Model {
         }
         bound.into_iter().for_each(|bound| self.player.set_memory_limit(bound));
         lesson::on_run_replaced(self);
-        guide::reset(self);
+        let tried = TriedActions { latest: None, ..std::mem::take(&mut self.guide.tried) };
+        self.guide = Guide { tried, awaits_search: self.guide.awaits_search, ..Guide::default() };
         // The answer was about the previous run.
         self.screen.close_if_open(Tool::Why);
-        self.is_paused_by_explanation = false;
         self.stage = Stage::default();
         self.playlist.recorded_until = None;
         self.inside.valid_at = None;
@@ -149,13 +185,9 @@ impl Model {
         self.stepping = None;
         (self.beside, self.notice, self.goal, self.is_large) = (None, None, None, false);
         self.frame = self.player.frame();
-        let Playback { stop, is_pause_chosen, .. } = self.playback;
-        self.playback = Playback::new(&self.player, self.playback.still);
-        if is_pause_chosen {
-            self.playback.choose_pause();
-        }
-        if !leaves_real_run {
-            self.playback.stop = stop;
+        self.playback.restart(&self.player);
+        if leaves_real_run {
+            self.playback.choose_speed(DEFAULT_SPEED);
         }
         self.telling = CaptionState::default();
         self.telling.update(&self.frame, &[], true);

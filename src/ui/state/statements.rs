@@ -19,6 +19,7 @@ use crate::ui::state::screen::Dialog;
 use crate::ui::state::stage::queue;
 use crate::ui::state::time::notes;
 use crate::ui::state::time::seek::sync_with_player;
+use crate::ui::state::types::activity::{Activity, Move, Story};
 use crate::ui::state::types::branches::BranchMsg;
 use crate::ui::state::types::last_statement::{LastStatement, last_event_id};
 use crate::ui::state::types::stretch::StretchKind;
@@ -69,6 +70,7 @@ pub(crate) fn are_allowed(model: &Model, statements: &[Statement]) -> bool {
 
 /// Applies a statement to the simulated run, and brings the other features up to date.
 pub(crate) fn simulate(model: &mut Model, statement: Statement) {
+    let was_told = notes::are_told(model);
     let RunChange { before, fork } = match apply::simulate(model, &statement) {
         Ok(change) => change,
         Err(why) => {
@@ -82,14 +84,10 @@ pub(crate) fn simulate(model: &mut Model, statement: Statement) {
         model.playback.end_fast_forward();
     }
     // The guide comes first, because it knows whether a scenario or an untouched run is now worth saving.
-    let was_prepared = model.guide.is_prepared();
-    record_statement(model, &statement);
+    record_statement(model, &statement, was_told && fork.is_some());
     autosave::schedule_save(model);
-    // Don't announce a new branch in a scenario, a situation or a presented demo. The user hasn't gone back in time there,
-    // but has acted before the prepared events were played.
-    if let Some(fork) =
-        fork.filter(|_| !(was_prepared || model.screen.present && model.guide.has_left_script))
-    {
+    // A "what if" needs no notice about its branch. The user hasn't gone back in time, and the story offers its way back.
+    if let Some(fork) = fork.filter(|_| !was_told) {
         announce_fork(model, &statement, &fork);
     }
     if matches!(statement, Statement::Note(_)) {
@@ -113,25 +111,25 @@ fn offer_to_break_rule(model: &mut Model, statement: Statement) {
     }
 }
 
-/// Updates the guide after a statement from the user.
-fn record_statement(model: &mut Model, statement: &Statement) {
+/// Updates the guide after a statement from the user. `is_what_if` says whether the statement has left a story.
+fn record_statement(model: &mut Model, statement: &Statement, is_what_if: bool) {
     model.guide.tried.record(statement);
     if matches!(statement, Statement::Note(_)) {
-        model.guide.has_left_script = false;
-    } else {
-        model.guide.has_left_script |= notes::are_told(model);
-        model.guide.shows_notes = false;
+        model.guide.extends_demo =
+            model.player.executed_statement_count() == model.player.recording().acts.len();
+        if model.activity().is_built_in_story() {
+            model.go(Move::Become(Activity::Story(Story::Demo)));
+        }
+    } else if is_what_if {
+        notes::tell(model);
+    } else if notes::are_told(model) {
+        // The visitor is recording, and needs the card rather than the latest caption.
+        model.end_story();
     }
-    model.guide.situation = None;
     model.stretch.take_if(|stretch| stretch.kind == StretchKind::Story);
     model.guide.shortens_waits &= matches!(statement, Statement::Note(_));
     model.guide.has_only_auto_write = false;
     model.guide.statement_event = model.player.events().last().map(|event| event.id);
-    if let Some(open) = &mut model.guide.scenario {
-        // The visitor may have gone back in time, and interfered earlier than before.
-        let before = model.player.executed_statement_count().saturating_sub(1);
-        open.changed_after = Some(open.changed_after.map_or(before, |earlier| earlier.min(before)));
-    }
 }
 
 /// Says that a statement has opened a branch, and offers to undo it.

@@ -8,6 +8,7 @@ use crate::ui::base::direction::Direction;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::time::notes;
+use crate::ui::state::types::activity::{Activity, Story};
 use crate::ui::state::types::event_list::EventListMsg;
 use crate::ui::state::types::lesson::LessonMsg;
 use crate::ui::state::types::puzzles::{Disclosure, Mode, Puzzles};
@@ -39,7 +40,7 @@ pub(crate) fn of_notes(model: &Model) -> (Stops<Msg>, String) {
     let slide = notes::slide(model);
     let mut stops = untitled(Msg::LeaveScenario);
     // Our own stories introduce themselves at their beginning. Other runs start at their first caption.
-    let first = usize::from(!model.guide.is_prepared());
+    let first = usize::from(!model.is_prepared());
     stops.position = Some((slide.number + 1 - first, slide.count + 1 - first));
     let titles = [phrase!("stops.beginning").to_string()].into_iter().chain(notes::texts(model));
     for (number, title) in titles.enumerate().skip(first) {
@@ -51,13 +52,13 @@ pub(crate) fn of_notes(model: &Model) -> (Stops<Msg>, String) {
     let has_earlier = slide.number > first || notes::find(model, Direction::Back).is_some();
     stops.back = stops.back.only_if(has_earlier || has_neighbour(Direction::Back));
     stops.next = stops.next.only_if(!is_last || has_neighbour(Direction::Onward));
-    if let Some(scenario) = model.guide.unmodified_scenario() {
+    if let Some(scenario) = model.unmodified_scenario() {
         add_scenario(&mut stops, scenario);
         if is_last {
             stops.next =
                 if model.screen.embedded { stops.extras[0].clone() } else { after_scenario(scenario) };
         }
-    } else if let Some(example) = model.guide.situation {
+    } else if let Activity::Story(Story::Situation(example)) = model.activity() {
         add_situation(&mut stops, example);
     } else {
         add_own_run(&mut stops, model);
@@ -143,7 +144,7 @@ pub(crate) fn of_script(script: &ScriptRunner) -> Stops<Msg> {
     stops.leave.label = phrase!("script.close").text();
     stops.back = stops.back.only_if(script.said > 0);
     stops.extras.push(Control::new(phrase!("script.again").text(), Msg::Lines(ScriptMsg::Again)));
-    stops.next = Control::new(phrase!("script.next").text(), Msg::Lines(ScriptMsg::Next))
+    stops.next = Control::new(phrase!("script.next").text(), Msg::Page(Direction::Onward))
         .only_if(script.next().is_some() && !script.goes);
     if let Some((cases, current)) = &script.cases {
         stops.title = phrase!(

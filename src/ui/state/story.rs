@@ -2,19 +2,24 @@
 //!
 //! The stops are the run's captions, or automatic ones if it has none. *Next* plays a [`Stretch`] to the next stop and
 //! waits there, and a second press arrives at once. A lesson plays its steps with the same kind of stretch.
+//!
+//! An action during a story, or in a lesson's step without a task, begins a *"what if"*. Its stops are the automatic ones,
+//! and after the last of them *Next* returns to the stop at which the visitor acted.
 
-pub(crate) mod bookmark;
 pub(crate) mod waiting_press;
 
 use crate::raft::{Micros, Time};
 use crate::story::turning::stops::{self, Outcome, Position};
 use crate::ui::base::direction::Direction;
 use crate::ui::state::find::search;
+use crate::ui::state::lesson::{self, LessonMsg};
 use crate::ui::state::model::Model;
-use crate::ui::state::run::notes::{find_story, open_story};
+use crate::ui::state::run::notes::open_story;
 use crate::ui::state::run::runs::playlist;
+use crate::ui::state::time::playback::Pause;
 use crate::ui::state::time::stop_search::PressKind;
 use crate::ui::state::time::{notes, seek};
+use crate::ui::state::types::activity::{Activity, Move, Story};
 use crate::ui::state::types::stretch::{Stretch, StretchKind, is_note};
 
 /// For how many election timeouts *Next* shows a "what if" that never settles, before it returns to the story.
@@ -27,7 +32,8 @@ pub(crate) fn go(model: &mut Model, direction: Direction) {
         return;
     }
     seek::finish_seek(model);
-    if notes::exist(model) && !model.guide.has_left_script {
+    model.guide.extends_demo &= direction == Direction::Onward;
+    if notes::exist(model) && notes::find_story(model).is_none() && find_way_back(model).is_none() {
         go_to_caption(model, direction);
         return;
     }
@@ -66,15 +72,25 @@ fn only_repeats(model: &Model) -> bool {
     model.now >= shown_until && stops::last(&model.player).is_none()
 }
 
-/// Returns the time at which the user left the story for a "what if"; `None` if there is no story to return to. A changed
-/// scenario has its own way back.
+/// Returns the time at which the visitor left a story or a lesson's step; `None` unless they are in a "what if".
 pub(crate) fn find_way_back(model: &Model) -> Option<Time> {
-    let has_left = model.guide.has_left_script && model.guide.scenario.is_none();
-    has_left.then(|| find_story(model)).flatten().map(|(_, at)| at)
+    let at = &model.learning.at;
+    match model.activity() {
+        Activity::Course => at.away.then(|| at.left_at.map_or(Time(0), |(time, _)| time)),
+        Activity::FreePlay | Activity::Story(_) | Activity::Puzzles | Activity::Live => {
+            notes::find_what_if(model).map(|(_, time)| time)
+        }
+    }
 }
 
 /// Returns from a "what if" to the stop at which it began. The "what if" stays as a branch.
 pub(crate) fn resume(model: &mut Model) {
+    if find_way_back(model).is_none() {
+        return;
+    }
+    if model.activity() == Activity::Course {
+        return lesson::update(model, LessonMsg::ComeBack);
+    }
     open_story(model);
     model.notice = None;
     notes::show_as_story(model);
@@ -83,12 +99,14 @@ pub(crate) fn resume(model: &mut Model) {
 
 fn go_to_caption(model: &mut Model, direction: Direction) {
     // An article has sized its embed for what the embed showed at first.
-    model.guide.shows_notes |= !model.screen.embedded;
+    if !model.screen.embedded {
+        notes::tell(model);
+    }
     notes::update_ending(model);
     match (notes::find(model, direction), direction) {
         (Some(position), Direction::Onward) => play_to(model, position, None),
         (Some(position), Direction::Back) => arrive(model, position, None),
-        (None, Direction::Back) if model.guide.is_prepared() => go_to_stop(model, 0),
+        (None, Direction::Back) if model.is_prepared() => go_to_stop(model, 0),
         (None, _) => _ = playlist::open_neighbour(model, direction),
     }
 }
@@ -111,11 +129,19 @@ fn go_to_outcome(model: &mut Model, direction: Direction, outcome: Outcome) {
     }
 }
 
+/// Goes to the latest moment. Outside the presenter view, the author of a demo goes on recording there.
+pub(crate) fn go_to_end(model: &mut Model) {
+    seek::go_to_latest(model);
+    model.guide.extends_demo |= model.activity().is_own() && !model.screen.present;
+}
+
 /// Jumps to the caption of this number, counted from 1, or to the beginning for 0.
 pub(crate) fn go_to_stop(model: &mut Model, number: usize) {
     model.screen.dialog = None;
-    model.guide.has_left_script = false;
-    model.guide.shows_notes |= !model.screen.embedded;
+    model.guide.extends_demo = false;
+    if !model.screen.embedded {
+        notes::tell(model);
+    }
     notes::go_to_number(model, number);
     on_caption(model);
 }
@@ -133,7 +159,7 @@ fn play_to(model: &mut Model, position: Position, sentence: Option<String>) {
     // Shortening a wait adds a statement, which would move the stop.
     model.guide.shortens_waits = false;
     model.playback.reading_time_left = 0.0;
-    model.playback.playing = true;
+    model.playback.play();
     model.viewport.is_panned = false;
     model.telling.allow_replacement();
 }
@@ -173,21 +199,13 @@ pub(crate) fn sync(model: &mut Model) {
     if is_under_way(model) && !model.playback.is_advancing() {
         model.stretch = None;
     }
-    if model.guide.has_left_script {
-        notice_undo(model);
+    // The visitor has captioned a "what if", or has deleted the story's own branch.
+    if model.activity().is_built_in_story() && !model.is_prepared() && notes::are_told(model) {
+        model.go(Move::Become(Activity::Story(Story::Demo)));
     }
-    model.playback.is_scenario = model.learning.link.is_none() && notes::are_told(model);
+    model.playback.is_scenario = notes::are_told(model);
     if model.playback.is_scenario {
         sync_captions(model);
-    }
-}
-
-/// Shows the captions again once the user is back on their branch, before one of them.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-fn notice_undo(model: &mut Model) {
-    if notes::find(model, Direction::Onward).is_some() && find_story(model).is_none() {
-        model.guide.has_left_script = false;
-        model.guide.shows_notes = !model.screen.embedded;
     }
 }
 
@@ -196,9 +214,10 @@ fn sync_captions(model: &mut Model) {
     notes::update_ending(model);
     if std::mem::take(&mut model.playback.has_reached_note) {
         on_caption(model);
-        let is_last = model.guide.scenario.is_none() && notes::find(model, Direction::Onward).is_none();
+        let is_last =
+            model.activity().scenario().is_none() && notes::find(model, Direction::Onward).is_none();
         if model.screen.present || is_last {
-            model.playback.choose_pause();
+            model.playback.pause(Pause::Chosen);
         }
     }
 }

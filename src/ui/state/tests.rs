@@ -3,8 +3,8 @@
 mod article;
 pub(crate) mod assignment;
 pub(crate) mod branches;
-mod commands;
 mod clicker;
+mod commands;
 mod comparison;
 mod dialogs;
 pub(crate) mod editing;

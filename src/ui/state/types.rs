@@ -1,6 +1,8 @@
 //! The data types of the model and its messages. No function here takes a model.
 
+pub(crate) mod activity;
 pub(crate) mod article;
+pub(crate) mod bookmark;
 pub mod branches;
 pub mod compare_runs;
 pub mod editing;

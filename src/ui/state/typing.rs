@@ -6,7 +6,6 @@ use crate::script::{self, KnownNames};
 use crate::ui::state::console::command::page_commands;
 use crate::ui::state::console::editing::{self, Edit};
 use crate::ui::state::keys::{self, KeyPress};
-use crate::ui::state::lesson::steps;
 use crate::ui::state::live::orders;
 use crate::ui::state::model::{LastKey, Model};
 use crate::ui::state::msg::{Msg, SideEffect};
@@ -69,7 +68,7 @@ fn undo_shortcut(model: &mut Model, before: Model) {
     model.trails = Default::default();
     model.trails.0.borrow_mut().sync(model.player.events());
     model.errands.extend([SideEffect::Paint, SideEffect::KeepLook]);
-    steps::update_address(model);
+    model.visit.keep_browser_of(after.visit);
     runs::schedule_save(model);
     if was_saved && !runs::needs_saving(model) {
         model.errands.push(SideEffect::ForgetRun(after.runs.name));

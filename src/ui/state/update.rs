@@ -26,29 +26,34 @@ use crate::ui::state::run::scenario;
 use crate::ui::state::run::{assignment, branches, compare_runs, origins, runs, sharing};
 use crate::ui::state::screen::{self, Dialog, panes};
 use crate::ui::state::statements::{self, apply_from_ui, perform};
+use crate::ui::state::time::playback::Pause;
 use crate::ui::state::time::scrubbing;
 use crate::ui::state::time::seek::{self, continue_seek, sync_with_player};
 use crate::ui::state::types::inside::InsideMsg;
-use crate::ui::state::types::layout::Narrator;
+use crate::ui::state::types::layout::Sheet;
 use crate::ui::state::types::live::LiveMsg;
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::presenter::PresenterMsg;
 use crate::ui::state::types::stage::StageMsg;
-use crate::ui::state::{
-    article, commands, guide, history, inside, navigation, puzzles, stage, story, typing,
-};
+use crate::ui::state::visit::{address, reload};
+use crate::ui::state::{article, commands, guide, history, inside, next, puzzles, stage, story, typing};
 use crate::why::Subject;
+
+#[doc(hidden)]
+pub use crate::ui::legacy::adapter::update;
 
 /// Applies a message and returns whether to re-render. If only time has passed, animations move without a
 /// render.
-pub fn update(model: &mut Model, msg: Msg) -> bool {
+pub(crate) fn apply(model: &mut Model, msg: Msg) -> bool {
     let (frame, told) = (model.frame.clone(), model.reading.told.clone());
     let (saved_panes, scene) = (model.screen.panes_to_save(), model.viewport.scene.clone());
     let effects = model.errands.len();
     let countdown = countdown_step(model);
-    panes::read_fields(model);
+    let may_change_address = !is_passive(&msg);
     let mut needs_full_render = change(model, msg);
-    panes::write_fields(model);
+    if may_change_address || model.visit.has_moved() {
+        address::sync(model);
+    }
     if model.live.is_some() {
         orders::send_next(model);
         // Side effects run after a render.
@@ -92,6 +97,9 @@ fn change(model: &mut Model, msg: Msg) -> bool {
     }
     let msg = match msg {
         Msg::Key { press, .. } if press.key == "Escape" => screen::message_for_escape(model, press.on),
+        Msg::Notes(PresenterMsg::Next) => Msg::Page(Direction::Onward),
+        Msg::Notes(PresenterMsg::Back) => Msg::Page(Direction::Back),
+        Msg::Notes(PresenterMsg::PlayOrPause) => Msg::PlayOrPause,
         msg => msg,
     };
     // The class must see a picture before it changes.
@@ -166,10 +174,12 @@ impl PartialEq for RenderKey {
 }
 
 fn apply_message(model: &mut Model, msg: Msg) {
-    if is_from_visitor(&msg) {
-        navigation::before_message(model, &msg);
+    if let Msg::Linked(fragment) | Msg::Stage(StageMsg::Arrive(fragment, _)) = &msg {
+        let entry = if let Msg::Stage(StageMsg::Arrive(_, entry)) = &msg { *entry } else { None };
+        model.guide.idle_time = None;
+        address::arrive(model, fragment, entry);
     }
-    if model.puzzles.is_some() && puzzles::intercept(model, &msg) {
+    if model.shows_puzzles() && puzzles::intercept(model, &msg) {
         return sync_views(model, None);
     }
     if changes_time_or_run(&msg) && script_runner::is_running(model) {
@@ -190,7 +200,6 @@ fn apply_message(model: &mut Model, msg: Msg) {
         history::sync(model, None);
     }
     stage::before_message(model, &msg);
-    model.is_paused_by_explanation &= !(is_seek(&msg) || matches!(msg, Msg::PlayOrPause | Msg::Page(_)));
 
     if !(model.live.is_some() && live::intercept(model, &msg)) {
         match wall {
@@ -199,10 +208,15 @@ fn apply_message(model: &mut Model, msg: Msg) {
         }
     }
 
+    if model.screen.sheet() != Some(Sheet::Share) && model.playback.lift(Pause::Share) && model.live.is_some()
+    {
+        live::catch_up(model);
+    }
     commands::release_due(model);
     if model.live.is_some() {
         tracking::sync(model);
     }
+    reload::finish(model);
     sync_views(model, wall);
 }
 
@@ -214,7 +228,7 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::Step(direction) => seek::step(model, direction),
         Msg::Turn(direction) => story::go_to_automatic_stop(model, direction),
         Msg::Start => seek::go_to_start(model),
-        Msg::Latest => seek::go_to_latest(model),
+        Msg::Latest => story::go_to_end(model),
         Msg::Seek(time) => seek::seek(model, time),
         Msg::GoTo(place) => seek::go_to(model, place),
         Msg::BeforeViolation => seek::go_before_violation(model),
@@ -248,17 +262,21 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::Fork(fork) => branches::change(model, fork),
         Msg::Beside(request) => compare_runs::update(model, request),
         Msg::Share(share) => sharing::update(model, share),
-        Msg::Linked(fragment) => navigation::open_address(model, &fragment),
+        // `apply_message` has already handled this message.
+        Msg::Linked(_) => {}
         Msg::Learn(LessonMsg::Leave) => lesson::opening::return_to_list(model),
         Msg::Learn(learn) => update_course(model, |model| lesson::update(model, learn)),
-        Msg::Page(direction) => on_page_key(model, direction),
+        Msg::Page(direction) => {
+            if let Some(msg) = next::turn(model, direction) {
+                apply_unless_locked(model, msg);
+            }
+        }
         Msg::Lines(lines) => script_runner::update(model, lines),
         Msg::Draft(draft) => update_course(model, |model| preview::update(model, draft)),
         Msg::OpenNotes => model.errands.push(SideEffect::OpenNotes),
         Msg::NoNotes(text) => model.notice = Some(Notice { text, offer: None }),
-        Msg::Notes(PresenterMsg::Next) => on_page_key(model, Direction::Onward),
-        Msg::Notes(PresenterMsg::Back) => on_page_key(model, Direction::Back),
-        Msg::Notes(request) => request.msg().into_iter().for_each(|msg| apply_message(model, msg)),
+        // `change` has translated all but the window's request for the notes, which the page answers.
+        Msg::Notes(_) => {}
         Msg::Assignment => assignment::show_locks(model),
         Msg::Dismiss => model.notice = None,
         Msg::Still(still) => model.playback.still = still,
@@ -305,7 +323,7 @@ fn dispatch(model: &mut Model, msg: Msg) {
             screen::escape(model);
         }
         Msg::Act(action) => stage::press_button(model, action),
-        Msg::StartOver => guide::start_over(model, None),
+        Msg::StartOver => guide::start_over(model, None, runs::NewPace::AsBefore),
         Msg::LeaveScenario => scenario::leave(model),
         Msg::SkipToNote => story::go(model, Direction::Onward),
         Msg::Explain => guide::explain(model),
@@ -398,6 +416,13 @@ fn is_from_visitor(msg: &Msg) -> bool {
     !is_reply && !matches!(msg, Msg::Tick(_) | Msg::Measured { .. } | Msg::DarkSystem(_) | Msg::Still(_))
 }
 
+/// Returns whether the message only reports the time, the pointer or the window.
+fn is_passive(msg: &Msg) -> bool {
+    let is_pointer =
+        matches!(msg, Msg::PointAt(_) | Msg::Hover { .. } | Msg::Drag(_) | Msg::Grasp(_) | Msg::Part(_));
+    is_pointer || matches!(msg, Msg::Tick(_) | Msg::Measured { .. } | Msg::Live(LiveMsg::More(_)))
+}
+
 /// Returns whether the message goes to another moment.
 fn is_seek(msg: &Msg) -> bool {
     matches!(
@@ -435,7 +460,7 @@ fn tick(model: &mut Model, wall: f64) {
         return story::waiting_press::repeat(model);
     }
     if let Some(goal) = model.goal {
-        model.playback.playing = false;
+        model.playback.pause(Pause::Waiting);
         return continue_seek(model, goal);
     }
     if script_runner::is_running(model) {
@@ -456,29 +481,6 @@ fn tick(model: &mut Model, wall: f64) {
         model.telling.age(wall);
         guide::tick(model, wall);
         sync_with_player(model);
-    }
-}
-
-/// Handles Page Up and Page Down: moves through the lesson's steps, or else through the run's stops, or a script's lines.
-fn on_page_key(model: &mut Model, direction: Direction) {
-    // A lesson or a story keeps the clicker, unless the class is guessing.
-    let is_told = !matches!(model.layout().narrator, None | Some(Narrator::Card)) || model.screen.embedded;
-    if inside::current(model).is_some() && (model.inside.guesses_first || !is_told) {
-        return inside::update(model, InsideMsg::Step(direction));
-    }
-    if article::pass_page_key(model, direction) {
-        return;
-    }
-    let has_line = model.stepping.as_ref().is_some_and(|script| script.next().is_some() && !script.goes);
-    match (model.learning.link.is_some(), direction) {
-        (true, Direction::Onward) => lesson::update(model, LessonMsg::Next),
-        (true, Direction::Back) => lesson::update(model, LessonMsg::Back),
-        // Nothing comes after the present of real servers.
-        (false, Direction::Onward) if model.is_live() => {}
-        (false, Direction::Onward) if has_line && model.now >= model.latest => {
-            script_runner::update(model, script_runner::ScriptMsg::Next);
-        }
-        (false, _) => story::go(model, direction),
     }
 }
 

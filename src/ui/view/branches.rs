@@ -11,8 +11,15 @@ use crate::words::language::phrase;
 
 /// Renders the dialog's content.
 pub fn view(branches: &Branches, send: &Callback<Msg>) -> Html {
+    draw(branches, (false, false), send)
+}
+
+/// Like [`view`]. `moves` says whether Undo and Redo can lead to another place when the run has no step for them.
+pub(crate) fn draw(branches: &Branches, moves: (bool, bool), send: &Callback<Msg>) -> Html {
     let fork = |fork: BranchMsg| send.reform(move |_: MouseEvent| Msg::Fork(fork.clone()));
-    let (can_undo, can_redo) = branches.can_undo_and_redo();
+    let steps = branches.can_undo_and_redo();
+    let can_undo = steps.0 || moves.0;
+    let can_redo = steps.1 || moves.1;
     html! {
         <div class="branches">
             <div class="row first">

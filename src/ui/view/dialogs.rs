@@ -97,7 +97,7 @@ fn content(sheet: Sheet, dialog: Dialog, model: &Model, send: &Callback<Msg>) ->
         ),
         Sheet::Comparison => return compare_runs::view(model.beside.as_deref(), send),
         Sheet::Share => {
-            let has_own_link = model.learning.link.is_some() || model.guide.unmodified_scenario().is_some();
+            let has_own_link = model.learning.link.is_some() || model.unmodified_scenario().is_some();
             let exports = share::exports(dialog == Dialog::Picture, send);
             let waiting = queue::describe_unrecorded(&model.stage)
                 .filter(|_| !model.sharing.of_lesson)

@@ -9,6 +9,7 @@ use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::sharing::ShareMsg;
 use crate::ui::state::screen::Dialog;
+use crate::ui::state::types::stage::StageMsg;
 use crate::ui::view::button::{button, icon_button, send_on_click};
 use crate::words;
 use crate::words::language::{phrase, translate};
@@ -51,7 +52,7 @@ pub fn Header(props: &Props) -> Html {
                 <span>{ translate(&props.run) }</span>if !props.kept { { " " }{ phrase!("top.unsaved").text() } }{ " ▾" }
             </button>
             if props.assigned { { button("btn assigned", phrase!("top.assignment").text(), Msg::Assignment, send) } }
-            { button("btn plain", phrase!("top.start_over").text(), Msg::StartOver, send) }
+            { button("btn plain", phrase!("top.start_over").text(), Msg::Stage(StageMsg::OpeningScreen), send) }
             { button("btn plain", phrase!("top.scenarios").text(), Msg::Show(Dialog::Scenarios), send) }
             { button("btn plain", phrase!("top.learn").text(), Msg::Learn(LessonMsg::Show), send) }
             { button("btn plain spare", phrase!("top.present").text(), Msg::Present, send) }

@@ -32,7 +32,6 @@ use crate::ui::state::lesson::{LessonState, loading, show, steps};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::stops;
-use crate::ui::state::types::stops::Control;
 use crate::ui::view::guide::narrate;
 use crate::ui::view::puzzles;
 use crate::words::language::{phrase, scenario_text, translate};
@@ -113,11 +112,7 @@ pub(crate) fn OpenLesson(
         }
         None => slots(props, action_buttons, is_told),
     };
-    let mut stops = stops::lesson::of(learning, props.showing);
-    // While presenting, Next shows the answer instead of skipping the step.
-    if *is_presented && stops.is_unfinished {
-        stops.next = Control::new(phrase!("dock.next").text(), Msg::Learn(LessonMsg::Next));
-    }
+    let stops = stops::lesson::of(learning, props.showing, *is_presented);
     let sender = send.clone();
     html! {
         <div class="lesson" onclick={move |event| links::handle_click(&event, &sender)}>
@@ -196,7 +191,7 @@ fn experiment(props: &Props, action_buttons: &Html) -> Html {
         <>
             <p><b>{ phrase!("lesson.youre_experimenting").text() }</b></p>
             { action_buttons.clone() }
-            <p class="row">{ button(&props.send, "primary", phrase!("lesson.come_back").text(), LessonMsg::ComeBack) }</p>
+            <p class="row">{ button(&props.send, "primary", phrase!("stops.resume").text(), LessonMsg::ComeBack) }</p>
             <p class="facts">{ phrase!("lesson.run_yours").text() }</p>
         </>
     }

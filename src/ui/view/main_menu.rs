@@ -18,7 +18,7 @@ use crate::words::language::phrase;
 pub(crate) fn view(dialog: Dialog, look: Preferences, can_edit_logs: bool, send: &Callback<Msg>) -> Html {
     let library = |shelf| Msg::Stage(StageMsg::OpenLibrary(shelf));
     let actions = [
-        (phrase!("top.start_over"), Msg::StartOver),
+        (phrase!("top.start_over"), Msg::Stage(StageMsg::OpeningScreen)),
         (phrase!("top.scenarios"), library(Shelf::Scenarios)),
         (phrase!("top.learn"), library(Shelf::Lessons)),
         (phrase!("top.present"), Msg::Present),

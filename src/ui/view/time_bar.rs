@@ -24,7 +24,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let layout = model.layout();
     let playback = &model.playback;
     let has_run = layout.picture != Picture::Puzzle;
-    let is_own_run = model.learning.link.is_none() && !model.guide.is_prepared() && model.live.is_none();
+    let is_own_run = model.learning.link.is_none() && !model.is_prepared() && model.live.is_none();
     let offers_caption = !playback.playing && is_own_run && has_run && layout.host == Host::Page;
     let shows_whole_run = !playback.playing || layout.picture == Picture::History || model.screen.has_strip;
     html! {

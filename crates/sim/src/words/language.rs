@@ -26,7 +26,9 @@ use std::sync::LazyLock;
 use crate::raft::rules::Rule;
 
 /// The names of phrases that were removed from English. A translation that still has these phrases stays valid.
-const RETIRED_PHRASES: [&str; 99] = [
+const RETIRED_PHRASES: [&str; 101] = [
+    "fault.scenario",
+    "lesson.come_back",
     "message.turning_point",
     "notes.title",
     "task.youve_left",

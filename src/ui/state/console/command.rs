@@ -51,8 +51,11 @@ pub fn run_command_line(model: &mut Model, text: &str) -> bool {
 /// Runs the lines that `text` stands for, and returns whether they succeeded.
 fn run_parsed(model: &mut Model, text: &str, mut lines: Vec<Line>) -> bool {
     // The commands that run before this line's statement also come before it in the transcript.
-    if let [Line::At { time, line: Some(_), .. }] = lines[..] {
+    if let [Line::At { time, line: Some(_), .. }] = lines[..]
+        && !model.stage.is_idle()
+    {
         commands::release_until(model, time);
+        sync_with_player(model);
     }
     let number = model.talk.total_lines();
     print_line(model, LineContent::Typed { text: text.into(), fault: None });

@@ -5,7 +5,7 @@
 
 use std::rc::Rc;
 
-use crate::recording::Recording;
+use crate::recording::{Player, Recording};
 use crate::script::Script;
 use crate::ui::state::console::command;
 use crate::ui::state::model::Model;
@@ -13,6 +13,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::branches;
 use crate::ui::state::run::runs::autosave;
+use crate::ui::state::time::playback::Pause;
 use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::types::search::with_separators;
 
@@ -46,14 +47,15 @@ pub fn update(model: &mut Model, lines: ScriptMsg) {
             if branches::replace_run(model, again).is_err() {
                 return;
             }
-            model.playback.playing = false;
+            model.playback.pause(Pause::Waiting);
             model.stepping =
                 Some(Rc::new(ScriptRunner { said: 0, failed: None, goes: false, ..(*stepping).clone() }));
         }
         ScriptMsg::Case(place) => {
             let Some((cases, _)) = &stepping.cases else { return };
             // This cannot fail, because the whole file was parsed when it was opened.
-            let _ = branches::replace_run(model, |model| open_script_case(model, &cases.text, place));
+            let Ok(case) = read_case(&cases.text, place) else { return };
+            let _ = branches::replace_run(model, |model| open_case(model, case));
         }
         ScriptMsg::Next if model.goal.is_some() => {} // Wait until the current seek has finished.
         ScriptMsg::Next => drop(run_next_line(model)),
@@ -61,8 +63,8 @@ pub fn update(model: &mut Model, lines: ScriptMsg) {
     }
 }
 
-/// Opens a script and runs its case number `case_index` line by line.
-pub(crate) fn open_script_case(model: &mut Model, text: &str, case_index: usize) -> Result<(), String> {
+/// Reads the case number `case_index` of a script, and checks its set-up.
+pub(crate) fn read_case(text: &str, case_index: usize) -> Result<ScriptRunner, String> {
     let script = Script::parse(text).map_err(|_| "it is no script".to_string())?;
     let lines = script.cases.get(case_index).map_or(&[][..], |case| &case.lines);
     let mut beginning = Recording::default();
@@ -72,18 +74,22 @@ pub(crate) fn open_script_case(model: &mut Model, text: &str, case_index: usize)
     };
     let first =
         (0..lines.len()).find(|case_index| !begins(&mut beginning, *case_index)).unwrap_or(lines.len());
-    model.begin(beginning.setup).map_err(|refused| refused.to_string())?;
-    Rc::make_mut(&mut model.talk).clear();
-    model.playback.playing = false;
-    let setup = model.player.recording().setup.clone();
+    Player::new(beginning.setup.clone()).map_err(|refused| refused.to_string())?;
     let said: Vec<(usize, String)> =
         sources.skip(first).map(|source| (source.number, source.text.clone())).collect();
     let names: Vec<String> = script.cases.iter().filter_map(|case| case.name.clone()).collect();
     let cases = (names.len() > 1).then(|| (Rc::new(Cases { names, text: text.into() }), case_index));
+    Ok(ScriptRunner { cases, ..ScriptRunner::of(beginning.setup, said) })
+}
+
+/// Replaces the run with the script's cluster, and runs the script line by line.
+pub(crate) fn open_case(model: &mut Model, script: ScriptRunner) -> Result<(), String> {
+    model.begin(script.setup.clone()).map_err(|refused| refused.to_string())?;
+    Rc::make_mut(&mut model.talk).clear();
+    model.playback.pause(Pause::Waiting);
     // A script that only sets the cluster up has no lines to step through.
-    match said.is_empty() && cases.is_none() {
-        true => model.stepping = None,
-        false => open_and_run(model, ScriptRunner { cases, ..ScriptRunner::of(setup, said) }),
+    if !script.lines.is_empty() || script.cases.is_some() {
+        open_and_run(model, script);
     }
     Ok(())
 }
@@ -152,7 +158,7 @@ fn run_next_line(model: &mut Model) -> bool {
     let Some(stepping) = model.stepping.as_mut().map(Rc::make_mut) else { return false };
     let Some((number, line)) = stepping.lines.clone().get(stepping.said).cloned() else { return false };
     stepping.said += 1;
-    model.playback.playing = false;
+    model.playback.pause(Pause::Waiting);
     let succeeded = command::run_command_line(model, &line);
     let next = model.stepping.as_ref().and_then(|script| script.next()).map(|(_, next)| next.trim());
     let is_expected = model.heard.refused.is_some() && next == Some("expect refused");

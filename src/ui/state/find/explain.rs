@@ -12,6 +12,7 @@ use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::branches;
 use crate::ui::state::run::runs::autosave;
 use crate::ui::state::statements;
+use crate::ui::state::time::playback::Pause;
 use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::types::layout::Tool;
 use crate::why::{self, Subject};
@@ -72,12 +73,11 @@ fn show_explanation(model: &mut Model, subject: Subject) {
     let event = why.event.and_then(|id| why::find(events, id));
     let news = event
         .map_or_else(Vec::new, |event| event.news.iter().map(|news| words::sentence(news).text).collect());
-    model.is_paused_by_explanation |= model.playback.playing;
     model.asked = Some(Rc::new(OpenExplanation { why, news }));
     if let Subject::Event(id) = subject {
         model.selection = Some(Selection::Event(id));
     }
-    model.playback.playing = false;
+    model.playback.pause(Pause::Why);
     model.screen.open_tool(Tool::Why);
 }
 
@@ -91,7 +91,7 @@ fn close(model: &mut Model) {
 
 /// Seeks to an event while keeping the answer open.
 fn seek_to_cause(model: &mut Model, event: EventId) {
-    model.playback.playing = false;
+    model.playback.pause(Pause::Why);
     let asked = model.asked.clone();
     model.player.seek_event(event);
     sync_with_player(model);
@@ -105,10 +105,9 @@ fn replay_without_rule(model: &mut Model, rule: Rule) {
     if rule.info().breaks.is_none() {
         return model.telling.refuse(model.now, &format!("{} cannot be switched off.", rule.id()));
     }
-    model.is_paused_by_explanation = false;
+    model.playback.pause(Pause::Waiting);
     model.screen.close_tool();
     if model.player.recording().is_real() {
-        model.playback.playing = false;
         model.player.seek_event(EventId(event.0.saturating_sub(1)));
         sync_with_player(model);
         return statements::apply_from_ui(model, Statement::Break(vec![rule]));
@@ -117,7 +116,8 @@ fn replay_without_rule(model: &mut Model, rule: Rule) {
     if !autosave::branch_off(model, &format!("without {}", rule.id())) {
         return;
     }
-    model.playback.playing = false;
+    // The captions no longer hold without the rule.
+    model.end_story();
     branches::push_step(model);
     model.player.seek_event(EventId(event.0.saturating_sub(1)));
     if let Err(refused) = model.player.insert_statement(Statement::Break(vec![rule])) {

@@ -16,7 +16,7 @@ use crate::ui::base::direction::Direction;
 use crate::ui::state::lesson;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
-use crate::ui::state::screen::{self, Dialog, Rail};
+use crate::ui::state::screen::{self, Dialog};
 use crate::ui::state::types::stage::StageMsg;
 
 pub use crate::ui::state::types::palette::PaletteMsg;
@@ -99,8 +99,8 @@ pub(crate) fn apply_input(model: &mut Model, change: PaletteMsg) -> Option<Chose
             }
             // Move the focus into a panel that was opened from the keyboard.
             let focus = match item.does {
-                Msg::Rail(Rail::Console) => Some(SideEffect::FocusCommand),
-                Msg::Rail(_) | Msg::Show(Dialog::Branches | Dialog::NewRun | Dialog::Health) => {
+                Msg::Stage(StageMsg::OpenSection(_))
+                | Msg::Show(Dialog::Branches | Dialog::NewRun | Dialog::Health) => {
                     Some(SideEffect::FocusRail)
                 }
                 _ => None,

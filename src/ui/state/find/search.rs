@@ -63,6 +63,7 @@ fn start_search(model: &mut Model, rule: Rule) {
     };
     model.errands.push(SideEffect::Search(order));
     model.screen.open_tool(Tool::Rules);
+    model.guide.awaits_search = true;
 }
 
 fn on_worker_message(model: &mut Model, message: Option<WorkerReport>) {
@@ -75,7 +76,9 @@ fn on_worker_message(model: &mut Model, message: Option<WorkerReport>) {
         Some(WorkerReport::Over(tried)) => {
             *runs = tried;
             match best {
-                Some(_) => return open_result(model),
+                Some(_) if model.guide.awaits_search => return open_result(model),
+                // The visitor has gone elsewhere, so the result waits in the tool *Rules*.
+                Some(best) => *status = SearchStatus::Waits { runs: tried, best: best.clone() },
                 None => *status = SearchStatus::Nothing(tried),
             }
             model.errands.push(SideEffect::EndSearch);
@@ -103,7 +106,6 @@ fn open_result(model: &mut Model) {
     match story {
         _ if !opened => {}
         Some(_) => {
-            model.screen.close_if_open(Tool::Rules);
             notes::open_at_first(model);
         }
         None => seek::go_before_violation(model),

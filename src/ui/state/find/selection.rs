@@ -39,7 +39,6 @@ fn set_hovered(model: &mut Model, item: Option<Selection>) -> bool {
 /// Selects an item. Selecting a message pauses the run, because the message would soon be gone.
 pub(crate) fn select(model: &mut Model, selection: Option<Selection>) {
     if matches!(selection, Some(Selection::Message(_))) {
-        model.is_paused_by_explanation = false;
         seek::pause_to_look(model);
     }
     if let Some(Selection::Event(id)) = selection {

@@ -1,9 +1,11 @@
-//! Keeps the stop within a step over a reload: the cue point, the answer, and whether the solution was played.
+//! Keeps the stop within a step over a reload: the cue point, the answer, the solution and the learner's actions.
 
 use crate::story::turning::stops::moment_of;
+use crate::ui::state::lesson::data::Part;
 use crate::ui::state::lesson::place::{AnswerState, SolutionState};
-use crate::ui::state::lesson::{show, state_mut, steps};
+use crate::ui::state::lesson::{show, state_mut, steps, sync};
 use crate::ui::state::model::Model;
+use crate::ui::state::run::saved_run;
 use crate::ui::state::time::seek;
 use crate::ui::state::types::lesson::StepBookmark;
 
@@ -11,13 +13,13 @@ use crate::ui::state::types::lesson::StepBookmark;
 pub(crate) fn write(model: &Model) -> Option<StepBookmark> {
     let learning = &model.learning;
     // A review has other names for its servers than the step at its address.
-    let link = learning.link.as_ref().filter(|_| !learning.is_review && !learning.is_generated())?;
+    let link = learning.link.as_ref().filter(|_| !learning.is_review)?;
     let at = &learning.at;
     let choice = match at.answer {
         AnswerState::Open => None,
         AnswerState::Given(choice) | AnswerState::Told(choice, _) => choice,
     };
-    // The learner's own actions aren't kept, so positions after them mean nothing.
+    // After the learner's own actions, their run has the position.
     let is_in_stretch = !at.away && at.actions == 0 && show::is_under_way(model);
     Some(StepBookmark {
         fragment: link.fragment(),
@@ -30,45 +32,53 @@ pub(crate) fn write(model: &Model) -> Option<StepBookmark> {
         has_played_solution: at.solution == SolutionState::Played,
         position: is_in_stretch.then(|| model.player.time_and_event_count()),
         is_playing: is_in_stretch && model.playback.playing,
+        is_away: at.away,
+        left_at: at.left_at,
     })
 }
 
-/// Returns to a stop, as soon as its lesson or challenge has loaded.
-pub(crate) fn restore(model: &mut Model, bookmark: StepBookmark) {
-    state_mut(model).bookmark = Some(bookmark);
-    restore_if_loaded(model);
-}
-
-/// Returns to the stop that waits for its files, unless the learner has gone elsewhere meanwhile.
-pub(super) fn restore_if_loaded(model: &mut Model) {
-    if model.learning.bookmark.is_none()
-        || !model.learning.is_staged()
-        || steps::pending_file(&model.learning).is_some()
-    {
-        return;
-    }
-    let learning = state_mut(model);
-    let fragment = learning.link.as_ref().map(|link| link.fragment());
-    if let Some(bookmark) = learning.bookmark.take().filter(|it| Some(&it.fragment) == fragment.as_ref()) {
-        open_stop(model, bookmark);
-    }
-}
-
-fn open_stop(model: &mut Model, bookmark: StepBookmark) {
+/// Returns to a stop in the step that has just loaded.
+pub(crate) fn restore(model: &mut Model, bookmark: &StepBookmark) {
+    let choices = match model.learning.step().map(|step| &step.part) {
+        Some(Part::Ask(ask)) => ask.choices.len(),
+        Some(Part::Read | Part::Do(_) | Part::Challenge(_)) | None => 0,
+    };
     let at = &mut state_mut(model).at;
     if bookmark.is_answered {
-        at.answer = AnswerState::Given(bookmark.choice);
+        at.answer = AnswerState::Given(bookmark.choice.filter(|choice| *choice < choices));
     }
     if bookmark.has_played_solution {
         at.solution = SolutionState::Played;
     }
-    at.typed = bookmark.typed;
+    at.typed.clone_from(&bookmark.typed);
     at.pressed_server = bookmark.pressed_server;
-    at.picked = bookmark.picked.map(|picked| picked.into_iter().collect());
+    at.picked = bookmark.picked.as_ref().map(|picked| picked.iter().copied().collect());
+    at.left_at = bookmark.left_at;
     at.hints = bookmark.hints;
     steps::load_step_run(model, bookmark.position.is_some());
     if let Some(position) = bookmark.position {
         seek::go_to_event(model, moment_of(position));
-        model.playback.playing = bookmark.is_playing;
+        if bookmark.is_playing {
+            model.playback.play();
+        }
     }
+}
+
+/// Puts the learner's actions back into the run of a task that has just been restored. `text` is the saved run.
+pub(crate) fn restore_attempt(model: &mut Model, text: &str) {
+    let Ok(attempt) = saved_run::read(text) else { return };
+    let task = model.player.recording();
+    let shared = task.acts.iter().zip(attempt.recording.acts.iter()).take_while(|(a, b)| a == b).count();
+    // The lesson may have been edited since, and the actions would then mean something else.
+    let is_same_task = task.setup == attempt.recording.setup && shared == task.acts.len();
+    if !is_same_task || model.player.switch_recording(attempt.recording).is_err() {
+        return;
+    }
+    // The goal counts only from the end of the set-up.
+    show::finish(model);
+    model.player.wait_for(Vec::new());
+    sync::sync_step(model);
+    seek::restore_playhead(model, attempt.now, attempt.end);
+    model.branches = attempt.branches;
+    seek::sync_with_player(model);
 }

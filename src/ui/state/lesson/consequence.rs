@@ -14,6 +14,7 @@ use crate::ui::state::lesson::show::{self, Stretch};
 use crate::ui::state::lesson::stage::Moment;
 use crate::ui::state::lesson::sync::count_actions;
 use crate::ui::state::model::Model;
+use crate::ui::state::time::playback::Pause;
 use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::types::stretch::StretchKind;
 
@@ -155,7 +156,7 @@ fn play(model: &mut Model, shows: StretchKind, events: &[Event], end: Moment, re
     }
     let slowed = model.playback.slowdown();
     model.stretch = Some(Stretch { end, kind: shows, ..stretch }.paced(model.player.now(), events, slowed));
-    model.playback.playing = true;
+    model.playback.play();
 }
 
 /// Simulates a copy of the run until the awaited effect, or until the goal if that comes soon after. Returns the events
@@ -187,7 +188,7 @@ fn play_ahead(player: &Player, answer: AwaitedEffect, goal: Option<&Task>) -> (V
 /// Returns whether a challenge stays paused: its timers are off, or its solution takes further actions at this moment.
 /// With timers on, a client's request always gets its answer.
 fn stays_paused(model: &Model, answer: AwaitedEffect) -> bool {
-    if model.playback.is_pause_chosen {
+    if model.playback.is_pause_chosen() {
         return true;
     }
     let Some(sheet) = model.learning.sheet.as_ref().filter(|_| model.learning.is_staged()) else {
@@ -214,7 +215,7 @@ pub(crate) fn prepare_for_action(model: &mut Model) {
     match model.stretch.take() {
         Some(stretch) if stretch.kind == StretchKind::ActionEffect => {
             model.stretch = Some(stretch.cut_at(model.player.time_and_event_count()));
-            model.playback.playing = false;
+            model.playback.pause(Pause::Waiting);
         }
         stretch => {
             model.stretch = stretch;

@@ -3,17 +3,16 @@
 //! The list of challenges is kept only in the address. The learner's progress says which of them are solved.
 
 use crate::ui::state::lesson::link::{Link, print_homework, read_homework};
-use crate::ui::state::lesson::state_mut;
+use crate::ui::state::lesson::opening;
 use crate::ui::state::model::Model;
 use crate::ui::state::types::lesson::LessonState;
 
-/// Begins the homework that a link names. A link to any other lesson or challenge ends the homework.
-pub(crate) fn begin(model: &mut Model, fragment: &str) {
-    let learning = state_mut(model);
-    learning.homework = read_homework(fragment);
-    if !learning.homework.is_empty() {
-        learning.plan = None;
-    }
+/// Opens a link, and begins the homework that its fragment names. A link to any other lesson or challenge ends the
+/// homework.
+pub(crate) fn open_link(model: &mut Model, link: Link, fragment: &str) {
+    let homework = read_homework(fragment);
+    let plan = model.learning.plan.filter(|_| homework.is_empty());
+    opening::open_with_route(model, link, plan, homework);
 }
 
 /// Returns the link to the whole homework; `None` if the open challenge isn't part of any homework.

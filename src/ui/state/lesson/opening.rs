@@ -1,16 +1,15 @@
-//! Opening and leaving lessons. The learner's own run is put aside meanwhile.
+//! Opens and leaves lessons, and lets the learner take over a step's run.
 
-use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::lesson::link::Link;
-use crate::ui::state::lesson::loading::{LoadState, fetch, reload};
+use crate::ui::state::lesson::loading::{LoadState, fetch};
 use crate::ui::state::lesson::place::StepState;
 use crate::ui::state::lesson::{LessonState, state_mut, steps};
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::SideEffect;
-use crate::ui::state::notice::Notice;
-use crate::ui::state::run::assignment;
 use crate::ui::state::run::runs::autosave;
+use crate::ui::state::time::playback::Pause;
+use crate::ui::state::types::activity::{Activity, Move};
 use crate::ui::state::types::layout::Shelf;
+use crate::ui::state::types::plan::Plan;
 use crate::words::language::phrase;
 
 /// The fragment of the list of lessons.
@@ -41,14 +40,39 @@ pub(crate) fn request_index(model: &mut Model) {
     }
 }
 
-/// Leaves the lesson and reloads the course.
-pub(crate) fn reload_course(model: &mut Model) {
-    leave(model);
-    reload(model);
+/// Opens what a link leads to. The run that is open now is kept, to come back to. A plan or homework goes on.
+pub fn open(model: &mut Model, link: Link) {
+    open_with_route(model, link, model.learning.plan, model.learning.homework.clone());
 }
 
-/// Opens what a link leads to. The run that is open now is kept, to come back to.
-pub fn open(model: &mut Model, link: Link) {
+/// Opens a link as a part of this plan or homework. Returns `false`, with a notice, if the open run can't be left.
+pub(crate) fn open_with_route(
+    model: &mut Model,
+    link: Link,
+    plan: Option<Plan>,
+    homework: Vec<String>,
+) -> bool {
+    let learning = &model.learning;
+    let minutes = |plan: Option<Plan>| plan.map(|plan| plan.minutes);
+    let is_open = !learning.is_review
+        && learning.link.as_ref().is_some_and(|open| open.file == link.file)
+        && minutes(learning.plan) == minutes(plan)
+        && learning.homework == homework;
+    if !is_open {
+        if !model.go(Move::Open(Activity::Course)) {
+            return false;
+        }
+        model.playback.pause(Pause::Waiting);
+        let learning = state_mut(model);
+        learning.plan = plan;
+        learning.homework = homework;
+    }
+    go_on_to(model, link);
+    true
+}
+
+/// Goes to another step, lesson or challenge within the open activity.
+pub(crate) fn go_on_to(model: &mut Model, link: Link) {
     request_index(model);
     model.screen.dialog = None;
     let here =
@@ -57,62 +81,23 @@ pub fn open(model: &mut Model, link: Link) {
         let step = link.find_step(lesson).unwrap_or(0);
         return steps::open_step(model, step);
     }
-    if set_own_run_aside(model) {
-        state_mut(model).link = Some(link.clone());
-        fetch(model, &link.file);
-    }
-}
-
-/// Puts the learner's own run aside and clears the panel. Returns `false`, with a notice, if that run would be lost.
-pub(crate) fn set_own_run_aside(model: &mut Model) -> bool {
-    if !autosave::may_leave(model) {
-        model.notice = Some(Notice { text: model.runs.said.clone(), offer: None });
-        return false;
-    }
-    save_own_run(model);
     model.screen.make_room_for_text();
     model.stretch = None;
     let learning = state_mut(model);
     (learning.lesson, learning.sheet, learning.trouble, learning.aside) = (None, None, None, None);
-    (learning.listed, learning.at) = (false, StepState::default());
-    (learning.results, learning.is_review) = (None, false);
-    true
+    learning.at = StepState::default();
+    learning.is_review = false;
+    learning.link = Some(link.clone());
+    fetch(model, &link.file);
 }
 
-/// Saves the open run, to restore it when the lesson is left.
-fn save_own_run(model: &mut Model) {
-    if model.learning.own_run.is_some() {
-        return;
-    }
-    let before = autosave::set_aside(model);
-    state_mut(model).own_run = Some(before);
-}
-
-/// Closes the lesson, and restores the learner's own run.
+/// Closes the lesson or the table of result codes, and returns to the place before.
 pub(crate) fn leave(model: &mut Model) {
-    if model.learning.link.is_none() && model.learning.results.is_none() {
-        return;
+    if model.activity() == Activity::Course {
+        model.go(Move::Leave);
     }
-    let before = {
-        let learning = state_mut(model);
-        (learning.link, learning.lesson, learning.sheet) = (None, None, None);
-        (learning.trouble, learning.aside, learning.at) = (None, None, StepState::default());
-        (learning.results, learning.is_review) = (None, false);
-        learning.plan = None;
-        learning.homework.clear();
-        learning.own_run.take()
-    };
-    model.stretch = None;
-    // An assignment's locks stay in the address, so that they survive a reload.
-    let list = match model.drafts.as_ref().and_then(|drafts| drafts.received_link.as_ref()) {
-        _ if let Some(puzzles) = &model.puzzles => assignment::append_locks(&puzzles.fragment(), model.locks),
-        Some(parcel) => assignment::append_locks(parcel, model.locks),
-        None if model.locks.is_empty() => String::new(),
-        None => assignment::append_locks(LESSONS_FRAGMENT, model.locks),
-    };
-    model.errands.push(SideEffect::Learn(LessonEffect::Address(list)));
-    if let Some((name, text)) = before {
-        autosave::restore(model, name, &text);
+    if model.learning.results.is_some() {
+        state_mut(model).results = None;
     }
 }
 
@@ -135,13 +120,23 @@ fn adopted_run_name(learning: &LessonState) -> String {
     }
 }
 
+/// Remembers the stop to which the learner returns if they take over the step's run now.
+pub(crate) fn mark_stop(model: &mut Model) {
+    if model.learning.is_staged() {
+        state_mut(model).at.left_at = Some(model.player.time_and_event_count());
+    }
+}
+
 /// Makes the step's run the learner's own: names it and saves it.
 pub(crate) fn adopt_run(model: &mut Model) {
     if !model.learning.is_staged() {
         return;
     }
     state_mut(model).at.away = true;
-    (model.playback.playing, model.stretch) = (false, None);
+    // In front of a class, the "what if" waits for Next, so that everybody can predict what happens.
+    let is_presented = model.screen.present || model.learning.plan.is_some();
+    model.playback.pause(if is_presented { Pause::Chosen } else { Pause::Waiting });
+    model.stretch = None;
     model.player.wait_for(Vec::new());
     model.runs.name = model.runs.unique_name(&adopted_run_name(&model.learning));
     model.runs.seen.set(None);

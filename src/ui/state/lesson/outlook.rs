@@ -4,13 +4,14 @@ use crate::lesson::means::default_client;
 use crate::ui::state::lesson::place::{Outlook, SolutionState};
 use crate::ui::state::lesson::{controls, state_mut};
 use crate::ui::state::model::Model;
+use crate::ui::state::time::playback::Pause;
 use crate::words::language::phrase;
 
 /// Updates the outlook once the step's own playback is over.
 pub(super) fn sync_outlook(model: &mut Model, is_over: bool) {
     let is_clock_off = !model.player.checked().cluster.settings.timers;
     if is_clock_off && is_over && model.playback.playing && model.player.next_at().is_none() {
-        model.playback.playing = false;
+        model.playback.pause(Pause::Waiting);
         model.telling.remark(model.now, phrase!("clock.off").to_string());
     }
     let outlook = Outlook { is_clock_off, ..assess(model).unwrap_or_default() };

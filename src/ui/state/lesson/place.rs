@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::lesson::Grade;
-use crate::raft::ServerId;
+use crate::raft::{ServerId, Time};
 use crate::sim::statement::{ClientId, Statement};
 
 /// The open step, and what the learner has done in it.
@@ -37,6 +37,8 @@ pub struct StepState {
     pub reached: Option<Result<(Grade, Option<String>), String>>,
     /// Whether the learner has left the step's run for one of their own.
     pub away: bool,
+    /// The position in the step's run at which the learner left it; `None` for the step's end.
+    pub(crate) left_at: Option<(Time, u32)>,
     /// The number of recorded statements before the learner's first action.
     pub(crate) setup_statement_count: usize,
     /// The revision of the run in which the goal was last reached.

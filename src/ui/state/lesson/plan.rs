@@ -1,7 +1,7 @@
 //! Plays a lecture plan: *Next* and *Back* go through its steps only, whichever lessons they are in.
 
 use crate::ui::state::lesson::link::Link;
-use crate::ui::state::lesson::{open, preview, state_mut};
+use crate::ui::state::lesson::{opening, preview};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::types::plan::Plan;
@@ -9,10 +9,11 @@ use crate::ui::state::types::plan::Plan;
 /// Presents a plan from its first stop, or from the step that the address names.
 pub(crate) fn begin(model: &mut Model, plan: Plan, step: Option<Link>) {
     preview::close(model);
-    state_mut(model).plan = Some(plan);
-    model.screen.set_presenting(true);
-    model.errands.push(SideEffect::Paint);
-    step.or(plan.stop(0)).into_iter().for_each(|link| open(model, link));
+    let Some(link) = step.or(plan.stop(0)) else { return };
+    if opening::open_with_route(model, link, Some(plan), Vec::new()) {
+        model.screen.set_presenting(true);
+        model.errands.push(SideEffect::Paint);
+    }
 }
 
 /// Returns the stop after the open step, or `None` at the end.

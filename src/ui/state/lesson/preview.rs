@@ -11,12 +11,12 @@ use serde_json::{Value, json};
 use crate::lesson::course::Files;
 use crate::lesson::parcel;
 use crate::ui::state::lesson;
-use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::lesson::link::Link;
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::notice::Notice;
+use crate::ui::state::types::activity::{Activity, Move};
 use crate::words::language::phrase;
 
 pub use crate::ui::state::types::lesson_preview::{LessonPreview, PreviewMsg};
@@ -35,14 +35,16 @@ pub fn update(model: &mut Model, draft: PreviewMsg) {
 
 /// Returns to the course, if other lessons are open.
 pub(crate) fn close(model: &mut Model) {
-    let Some(drafts) = model.drafts.take() else { return };
+    if model.drafts.is_none() {
+        return;
+    }
+    lesson::opening::leave(model);
+    model.visit.unload_lessons();
+    model.drafts = None;
     let learning = lesson::state_mut(model);
     learning.progress = learning.course_progress.take().unwrap_or_default();
     model.errands.push(SideEffect::CloseDrafts);
-    lesson::reload_course(model);
-    if drafts.received_link.is_some() {
-        model.errands.push(SideEffect::Learn(LessonEffect::Address(String::new())));
-    }
+    lesson::reload(model);
 }
 
 /// Opens a lesson that was handed out, at `step` if there is one.
@@ -52,7 +54,8 @@ pub(crate) fn close(model: &mut Model) {
 pub(crate) fn receive(model: &mut Model, texts: Files, step: Option<Link>) -> Result<(), &'static str> {
     if model.drafts.as_ref().is_none_or(|drafts| drafts.received_link.is_none() || drafts.texts != texts) {
         let received_link = Some(parcel::encode(&texts)?);
-        lesson::update(model, LessonMsg::Leave);
+        model.go(Move::Home);
+        model.visit.unload_lessons();
         model.errands.extend([SideEffect::CloseDrafts, SideEffect::Judge(json!([texts, {}]).to_string())]);
         *begin(model) = LessonPreview { texts, received_link, ..LessonPreview::default() };
         lesson::reload(model);
@@ -73,7 +76,13 @@ pub(crate) fn link_to_share(model: &Model) -> Option<Result<String, &'static str
 
 /// Puts real servers and the course's progress out of reach, and returns the drafts.
 fn begin(model: &mut Model) -> &mut LessonPreview {
+    if model.activity() == Activity::Live {
+        model.go(Move::Become(Activity::FreePlay));
+    }
     model.live = None;
+    if model.drafts.is_none() {
+        model.visit.unload_lessons();
+    }
     let learning = lesson::state_mut(model);
     if learning.course_progress.is_none() {
         learning.course_progress = Some(std::mem::take(&mut learning.progress));

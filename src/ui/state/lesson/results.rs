@@ -5,11 +5,9 @@ use std::rc::Rc;
 use crate::lesson::data::ALL_CHALLENGES;
 use crate::lesson::pasted::{Submission, submissions};
 use crate::lesson::verdict::verify_code;
-use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::lesson::loading::{LoadState, fetch};
 use crate::ui::state::lesson::{opening, state_mut};
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::SideEffect;
 use crate::ui::state::types::layout::Shelf;
 use crate::ui::state::types::lesson::Results;
 
@@ -21,7 +19,6 @@ const CODES_PER_BATCH: usize = 10;
 pub(crate) fn show(model: &mut Model, text: Option<String>) {
     if model.learning.results.is_none() {
         opening::leave(model);
-        model.errands.push(SideEffect::Learn(LessonEffect::Address(VERIFY_FRAGMENT.into())));
     }
     opening::request_index(model);
     model.screen.open_library(Shelf::Teaching);

@@ -8,6 +8,7 @@ use crate::ui::state::lesson::loading::fetch;
 use crate::ui::state::lesson::renaming::rename_servers;
 use crate::ui::state::lesson::{opening, state_mut, steps};
 use crate::ui::state::model::Model;
+use crate::ui::state::types::activity::{Activity, Move};
 use crate::ui::state::types::lesson::Review;
 
 /// Loads the review question and the challenge for `day`. The missed questions rotate daily.
@@ -48,7 +49,7 @@ pub(crate) fn prepare_review(model: &mut Model, file: &str, text: Option<&str>) 
 
 pub(crate) fn open_review(model: &mut Model) {
     let Some(Review { lesson, step }) = model.learning.review_state.review.clone() else { return };
-    if opening::set_own_run_aside(model) {
+    if model.go(Move::Open(Activity::Course)) {
         state_mut(model).lesson = Some(lesson);
         steps::open_step(model, step);
         state_mut(model).is_review = true;
@@ -66,6 +67,8 @@ pub(crate) fn open_daily_if_wanted(model: &mut Model) {
     let daily = model.learning.daily_challenge().filter(|_| model.learning.review_state.wants_daily);
     if let Some(link) = daily.map(|listed| Link::challenge(&listed.id)) {
         state_mut(model).review_state.wants_daily = false;
+        // The list was open only while it loaded, so Back shouldn't lead there.
+        model.screen.close_library();
         opening::open(model, link);
     }
 }

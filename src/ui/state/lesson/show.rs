@@ -4,6 +4,7 @@ use crate::recording::Player;
 use crate::sim::event::Event;
 use crate::ui::state::lesson::stage::Moment;
 use crate::ui::state::model::Model;
+use crate::ui::state::time::playback::Pause;
 use crate::ui::state::time::seek::sync_with_player;
 pub use crate::ui::state::types::stretch::Stretch;
 use crate::ui::state::types::stretch::{self, step_towards};
@@ -26,7 +27,9 @@ pub fn advance(model: &mut Model, wall: f64) -> bool {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn play_on(model: &mut Model, wall: Option<f64>) {
     let Some(stretch) = &mut model.stretch else { return };
-    model.playback.playing &= !stretch.advance(&mut model.player, wall, model.playback.slowdown());
+    if stretch.advance(&mut model.player, wall, model.playback.slowdown()) {
+        model.playback.pause(Pause::Waiting);
+    }
     sync_with_player(model);
     if !model.playback.playing {
         // The picture stays now, so its caption must not be one that was only waiting to be read.
@@ -38,7 +41,7 @@ pub(crate) fn play_on(model: &mut Model, wall: Option<f64>) {
 pub fn finish(model: &mut Model) {
     if let Some(end) = model.stretch.as_ref().map(|stretch| stretch.end) {
         play_to(&mut model.player, end);
-        model.playback.playing = false;
+        model.playback.pause(Pause::Waiting);
         sync_with_player(model);
     }
 }

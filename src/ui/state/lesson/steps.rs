@@ -7,11 +7,11 @@ use crate::recording::Player;
 use crate::recording::link::locks::Lock;
 use crate::story::turning::stops::moment_of;
 use crate::ui::base::direction::Direction;
+use crate::ui::state::lesson::answers;
 use crate::ui::state::lesson::data::{self, Lesson, Part, Sheet};
-use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::lesson::link::Link;
 use crate::ui::state::lesson::loading::{LoadState, fetch};
-use crate::ui::state::lesson::opening::{adopt_run, leave, open, show_list};
+use crate::ui::state::lesson::opening::{adopt_run, go_on_to, leave, mark_stop, show_list};
 use crate::ui::state::lesson::place::{AnswerState, SolutionState, StepState};
 use crate::ui::state::lesson::progress::StepOutcome;
 use crate::ui::state::lesson::progress_file::save;
@@ -19,11 +19,11 @@ use crate::ui::state::lesson::show::{self, Stretch};
 use crate::ui::state::lesson::stage::{self, StagedRun};
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::lesson::{LessonState, plan, state_mut};
-use crate::ui::state::lesson::{answers, bookmark, homework};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
-use crate::ui::state::run::assignment;
 use crate::ui::state::run::runs::autosave;
+use crate::ui::state::run::saved_run;
+use crate::ui::state::time::playback::Pause;
 use crate::ui::state::time::{notes, seek};
 
 /// Handles a message for the open lesson or challenge.
@@ -35,11 +35,11 @@ pub fn step(model: &mut Model, learn: LessonMsg) {
         LessonMsg::Back
             if (model.screen.present || model.learning.plan.is_some()) && go_back_within_step(model) => {}
         LessonMsg::Next if let Some(plan) = model.learning.plan => {
-            plan::next_stop(plan).into_iter().for_each(|link| open(model, link));
+            plan::next_stop(plan).into_iter().for_each(|link| go_on_to(model, link));
         }
         LessonMsg::Back if let Some(plan) = model.learning.plan => {
             let stop = plan::previous_stop(plan, model.learning.link.as_ref());
-            stop.into_iter().for_each(|link| open(model, link));
+            stop.into_iter().for_each(|link| go_on_to(model, link));
         }
         LessonMsg::Next if model.learning.is_review || model.learning.is_generated() && !has_more(model) => {
             leave(model)
@@ -61,7 +61,10 @@ pub fn step(model: &mut Model, learn: LessonMsg) {
         LessonMsg::Number(text) => answers::type_number(model, &text),
         LessonMsg::Solution => show_or_play_solution(model),
         LessonMsg::Again => restart(model),
-        LessonMsg::TakeOver => adopt_run(model),
+        LessonMsg::TakeOver => {
+            mark_stop(model);
+            adopt_run(model);
+        }
         LessonMsg::ComeBack => return_to_step(model),
         // `update` handles these.
         LessonMsg::Show
@@ -98,7 +101,7 @@ fn advance_within_step(model: &mut Model) -> bool {
         model.learning.task().is_some() && at.reached.is_none() && at.solution != SolutionState::Played;
     match show::is_under_way(model) {
         true if model.playback.playing => show::play_on(model, None),
-        true => model.playback.playing = true,
+        true => model.playback.play(),
         false if asks && model.learning.at.answer == AnswerState::Open => reveal_answer(model),
         false if is_unsolved && !model.locks.has(Lock::Solutions) => {
             state_mut(model).at.solution = SolutionState::Played;
@@ -148,7 +151,7 @@ fn go_to_next_step(model: &mut Model) {
     let Some(lesson) = &learning.lesson else { return };
     match (learning.at.step + 1 < lesson.steps.len(), next_lesson(learning)) {
         (true, _) => open_step(model, learning.at.step + 1),
-        (false, Some(id)) => open(model, Link::lesson(&id, None)),
+        (false, Some(id)) => go_on_to(model, Link::lesson(&id, None)),
         (false, None) => {}
     }
 }
@@ -172,9 +175,8 @@ pub fn on_loaded(model: &mut Model, file: &str, text: Result<String, String>) {
         true => data::lesson(&text).map(|lesson| begin_lesson(model, lesson, &link)),
         false => data::sheet(&text).map(|sheet| begin_challenge(model, sheet)),
     });
-    match read {
-        Ok(()) => bookmark::restore_if_loaded(model),
-        Err(why) => state_mut(model).trouble = Some(why),
+    if let Err(why) = read {
+        state_mut(model).trouble = Some(why);
     }
 }
 
@@ -199,7 +201,7 @@ fn begin_lesson(model: &mut Model, lesson: Lesson, link: &Link) {
 fn begin_challenge(model: &mut Model, sheet: Sheet) {
     state_mut(model).sheet = Some(Rc::new(sheet));
     load_step_run(model, true);
-    update_address(model);
+    keep_plan_position(state_mut(model));
 }
 
 /// Opens a step of the current lesson.
@@ -209,7 +211,7 @@ pub fn open_step(model: &mut Model, step: usize) {
     };
     if model.learning.is_review {
         // The other steps need the servers' original names.
-        return open(model, Link::lesson(&lesson.id, Some(&lesson.steps[step].id)));
+        return go_on_to(model, Link::lesson(&lesson.id, Some(&lesson.steps[step].id)));
     }
     let learning = state_mut(model);
     (learning.at, learning.sheet) = (StepState { step, ..StepState::default() }, None);
@@ -220,32 +222,25 @@ pub fn open_step(model: &mut Model, step: usize) {
         learning.progress.note(&lesson.id, &here.id, StepOutcome::Seen);
         save(model);
     }
-    update_address(model);
+    keep_plan_position(state_mut(model));
     load_step_run(model, true);
     if let Part::Challenge(id) = &here.part {
         fetch(model, &Link::challenge(id).file);
     }
 }
 
-/// Puts the step's link into the address bar, and keeps a plan's position.
-pub(crate) fn update_address(model: &mut Model) {
-    let learning = state_mut(model);
-    let Some(link) = learning.link.clone().filter(|_| !learning.is_generated()) else { return };
-    learning.plan.iter_mut().for_each(|plan| plan.move_to(&link));
-    let plan = learning.plan.map(|plan| format!("#plan={}", plan.minutes));
-    let parcel = model.drafts.as_ref().and_then(|drafts| drafts.received_link.clone());
-    let fragment = parcel
-        .or(plan)
-        .or_else(|| homework::fragment(&model.learning))
-        .map_or_else(|| link.fragment(), |first| link.append_to(&first));
-    let address = assignment::append_locks(&fragment, model.locks);
-    model.errands.push(SideEffect::Learn(LessonEffect::Address(address)));
+/// Moves the plan to the open step, if that step is one of the plan's stops.
+fn keep_plan_position(learning: &mut LessonState) {
+    if let (Some(plan), Some(link)) = (&mut learning.plan, &learning.link) {
+        plan.move_to(link);
+    }
 }
 
 /// Loads the step's run, and either plays its stretch or skips to the end.
 pub(super) fn load_step_run(model: &mut Model, play: bool) {
     match build_step_run(&model.learning).and_then(|staged| open_staged_run(model, &staged)) {
-        Ok(()) if play => model.playback.playing = show::is_under_way(model),
+        Ok(()) if play && show::is_under_way(model) => model.playback.play(),
+        Ok(()) if play => {}
         Ok(()) => show::finish(model),
         Err(why) => state_mut(model).trouble = Some(why),
     }
@@ -283,7 +278,7 @@ fn build_step_run(learning: &LessonState) -> Result<StagedRun, String> {
 
 fn open_staged_run(model: &mut Model, staged: &StagedRun) -> Result<(), String> {
     let player = Player::open(staged.recording.clone()).map_err(|refused| refused.to_string())?;
-    model.begin_with(player);
+    model.load_run(player);
     // The console's output belongs to the previous run.
     Rc::make_mut(&mut model.talk).clear();
     model.playback.end_fast_forward();
@@ -292,7 +287,8 @@ fn open_staged_run(model: &mut Model, staged: &StagedRun) -> Result<(), String> 
     let (slowed, events) = (model.playback.slowdown(), show::preview_events(&model.player, staged.end));
     let stretch = Stretch::of(staged, slowed).paced(staged.begin.0, &events, slowed);
     seek::sync_with_player(model);
-    (model.playback.playing, model.playback.is_pause_chosen) = (false, false);
+    model.playback.pause(Pause::Waiting);
+    model.playback.forget_choice();
     model.stretch = Some(stretch);
     let first = staged.recording.acts.len();
     let mut at_end = model.player.clone();
@@ -339,10 +335,17 @@ fn return_to_step(model: &mut Model) {
     if !model.learning.at.away {
         return;
     }
-    autosave::set_aside(model);
+    if autosave::needs_saving(model) {
+        model.errands.retain(|effect| *effect != SideEffect::KeepRun);
+        autosave::save_closed_run(model, &saved_run::write(model));
+    }
     let at = &mut state_mut(model).at;
+    let stop = at.left_at.take();
     if let AnswerState::Told(chosen, _) = at.answer {
         at.answer = AnswerState::Given(chosen);
     }
     load_step_run(model, false);
+    if let Some(stop) = stop.filter(|stop| *stop < model.player.time_and_event_count()) {
+        seek::go_to_event(model, moment_of(stop));
+    }
 }

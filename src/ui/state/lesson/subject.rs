@@ -19,7 +19,7 @@ pub(crate) struct Subject {
 
 /// Returns the subject of what is open.
 pub(crate) fn of(model: &Model) -> Subject {
-    let is_free = model.learning.link.is_none() && model.guide.scenario.is_none();
+    let is_free = model.learning.link.is_none() && model.activity().scenario().is_none();
     if is_free { FREE_PLAY } else { find(model) }
 }
 
@@ -28,7 +28,7 @@ const FREE_PLAY: Subject = Subject { has_data: true, has_terms: false };
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn find(model: &Model) -> Subject {
     let learning = &model.learning;
-    let scenario = model.guide.scenario.as_ref().map(|open| open.scenario);
+    let scenario = model.activity().scenario();
     let texts = match (&learning.sheet, &learning.lesson, scenario) {
         (Some(sheet), ..) if learning.is_staged() => texts_of_task(&sheet.task),
         (None, Some(lesson), _) if learning.is_staged() => {
@@ -39,7 +39,7 @@ fn find(model: &Model) -> Subject {
         (_, _, Some(scenario)) => {
             let has =
                 |word| scenario.script.lines().any(|line| line.contains("note ") && line.contains(word));
-            let has_data = has(" data ") || model.guide.unmodified_scenario().is_none();
+            let has_data = has(" data ") || model.unmodified_scenario().is_none();
             return Subject { has_data, has_terms: has(" term") };
         }
         _ => return FREE_PLAY,

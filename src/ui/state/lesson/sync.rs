@@ -8,12 +8,13 @@ use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
 use crate::ui::state::find::event_list::kind::note_of;
 use crate::ui::state::lesson::data::Part;
-use crate::ui::state::lesson::opening::adopt_run;
+use crate::ui::state::lesson::opening::{adopt_run, mark_stop};
 use crate::ui::state::lesson::place::{AnswerState, SolutionState};
 use crate::ui::state::lesson::progress::StepOutcome;
 use crate::ui::state::lesson::progress_file::save;
 use crate::ui::state::lesson::{LessonState, answers, consequence, evidence, outlook, state_mut};
 use crate::ui::state::model::Model;
+use crate::ui::state::time::playback::Pause;
 
 /// Updates the step's state from the run.
 pub fn sync_step(model: &mut Model) {
@@ -133,7 +134,7 @@ fn record_success(model: &mut Model) {
         model.screen.close_tool();
     }
     let graded = grade(model);
-    model.playback.playing = false;
+    model.playback.pause(Pause::Waiting);
     let edition = model.player.edition();
     let at = &mut state_mut(model).at;
     (at.reached, at.goal_reached_revision) = (Some(graded.clone()), edition);
@@ -191,6 +192,8 @@ pub fn before_action(model: &mut Model, statement: &Statement) -> Result<(), Str
     check_allowed(model, statement)?;
     if model.learning.task().is_some() {
         consequence::prepare_for_action(model);
+    } else {
+        mark_stop(model);
     }
     Ok(())
 }

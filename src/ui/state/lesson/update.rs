@@ -39,8 +39,10 @@ pub fn update(model: &mut Model, learn: LessonMsg) {
         LessonMsg::OpenDaily => review::open_daily(model),
         LessonMsg::ShowResults(text) => results::show(model, text),
         LessonMsg::JudgeNext => results::judge_next(model),
-        LessonMsg::Next if let Some(link) = homework::next(&model.learning) => opening::open(model, link),
-        LessonMsg::Back if let Some(link) = homework::previous(&model.learning) => opening::open(model, link),
+        LessonMsg::Next if let Some(link) = homework::next(&model.learning) => opening::go_on_to(model, link),
+        LessonMsg::Back if let Some(link) = homework::previous(&model.learning) => {
+            opening::go_on_to(model, link)
+        }
         LessonMsg::Next
         | LessonMsg::Back
         | LessonMsg::Step(_)

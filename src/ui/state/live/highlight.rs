@@ -12,6 +12,7 @@ use crate::sim::event::{Event, EventDetail, EventId, Outcome, Trigger};
 use crate::sim::statement::Statement;
 use crate::store::text;
 use crate::ui::state::model::Model;
+use crate::ui::state::time::playback::Pause;
 use crate::ui::state::time::seek::{self, sync_with_player};
 use crate::ui::state::types::live::{Highlight, HighlightKind};
 use crate::why;
@@ -109,7 +110,7 @@ pub(super) fn replay(model: &mut Model) {
     model.playback.slow_down_by_at_most(MAX_REPLAY / (ended - began).0.max(1));
     (model.selection, model.asked) = (None, None);
     seek::seek(model, Time(began.0.saturating_sub(OPENING_PAUSE / u64::from(model.playback.slowdown()))));
-    model.playback.playing = true;
+    model.playback.play();
     model.live.iter_mut().for_each(|live| live.replays_highlight = true);
 }
 
@@ -133,7 +134,8 @@ pub(super) fn explain(model: &mut Model) -> Option<EventId> {
 
 fn show_end(model: &mut Model, highlight: &Highlight) {
     model.live.iter_mut().for_each(|live| live.replays_highlight = false);
-    (model.playback.playing, model.guide.shows_events) = (false, true);
+    model.playback.pause(Pause::Waiting);
+    model.guide.shows_events = true;
     model.player.seek_event(highlight.event);
     sync_with_player(model);
     model.telling.show_event(highlight.event, model.player.events(), &model.frame);

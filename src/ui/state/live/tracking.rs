@@ -6,9 +6,7 @@ use std::rc::Rc;
 use crate::raft::{Micros, Time};
 use crate::recording::{Feed, Player};
 use crate::sim::real::RealEvent;
-use crate::ui::state::lesson;
-use crate::ui::state::lesson::effects::LessonEffect;
-use crate::ui::state::live::{FRAGMENT, highlight, report_difference, warn};
+use crate::ui::state::live::{highlight, report_difference, warn};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
@@ -16,6 +14,7 @@ use crate::ui::state::run::branches::{self, BranchMsg};
 use crate::ui::state::run::runs::autosave;
 use crate::ui::state::time::playback::REAL_TIME;
 use crate::ui::state::time::seek::sync_with_player;
+use crate::ui::state::types::activity::{Activity, Move};
 use crate::ui::state::types::branches::UndoStep;
 use crate::ui::state::types::live::{Connection, Live, Loading, Tracking};
 use crate::words::language::phrase;
@@ -113,7 +112,11 @@ pub(super) fn start(model: &mut Model) {
     if !autosave::may_leave(model) {
         return warn(model, model.runs.said.clone());
     }
-    lesson::opening::leave(model);
+    if is_of_this_cluster(model) {
+        model.go(Move::Become(Activity::Live));
+    } else if model.activity() != Activity::Live {
+        model.go(Move::Open(Activity::Live));
+    }
     if let Some(root) = model.branches.all.first().filter(|_| is_of_this_cluster(model)) {
         branches::change(model, BranchMsg::Open(root.id));
     }
@@ -123,8 +126,9 @@ pub(super) fn start(model: &mut Model) {
         model.playback.choose_speed(REAL_TIME);
     }
     (model.goal, model.stepping, model.asked, model.notice, model.selection) = Default::default();
-    (model.playback.playing, model.screen.dialog, model.guide.idle_time) = (true, None, None);
-    model.errands.push(SideEffect::Learn(LessonEffect::Address(FRAGMENT.into())));
+    model.playback.play();
+    model.screen.dialog = None;
+    model.guide.idle_time = None;
     let Some(live) = &mut model.live else { return };
     live.tracking = if is_continued { Tracking::At(model.player.now()) } else { Tracking::Soon };
     (live.answer, live.replays_highlight) = (String::new(), false);
@@ -184,7 +188,7 @@ fn show_loaded(model: &mut Model, player: Player) {
     let is_worth_keeping = !before.branches.is_empty() || autosave::needs_saving(model);
     let kept = (model.notice.take(), model.selection, model.guide.tried.clone());
     let mut branches = take(&mut model.branches);
-    model.begin_with(player);
+    model.load_run(player);
     if was_real {
         (model.notice, model.selection, model.guide.tried) = (kept.0, kept.1, kept.2);
     } else {

@@ -9,6 +9,7 @@ use crate::ui::state::console::state::line::LineContent;
 use crate::ui::state::model::Model;
 use crate::ui::state::run::runs::autosave;
 use crate::ui::state::run::{branches, notes};
+use crate::ui::state::time::notes::are_told;
 use crate::ui::state::time::seek::{finish_seek, sync_with_player};
 use crate::ui::state::types::last_statement::last_event_id;
 
@@ -44,11 +45,12 @@ pub(crate) fn simulate(model: &mut Model, statement: &Statement) -> Result<RunCh
         return Err("only real servers write `real` lines".into());
     }
     let is_note = matches!(statement, Statement::Note(_));
+    let has_script = model.stepping.is_some();
+    // A story stays as it was prepared, even at its end, unless the visitor is recording it.
+    let leaves_story = are_told(model) && !model.guide.extends_demo;
     let forks = !is_note
-        && (was_real && model.stepping.is_none()
+        && ((was_real || leaves_story) && !has_script
             || model.now < model.latest
-// A demo stays as it was prepared, even at its end.
-|| model.screen.present && model.playback.is_scenario && model.stepping.is_none()
             || has_simultaneous_statement_ahead(model));
     branches::push_step(model);
     let before = last_event_id(&model.player);

@@ -104,7 +104,7 @@ fn forbidding_lock(msg: &Msg) -> Option<Lock> {
         | Msg::Stage(
             StageMsg::FreshCluster(_)
             | StageMsg::OpenEnding(_)
-            | StageMsg::BackToScenario
+            | StageMsg::OpeningScreen
             | StageMsg::EditLogs
             | StageMsg::OpenTool(Tool::Editor)
             | StageMsg::LogEditor(_)

@@ -15,6 +15,7 @@ use crate::script::{self, Line};
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::ui::state::model::Model;
+use crate::ui::state::time::playback::Pause;
 use crate::ui::state::types::compare_runs::{ComparedStop, ComparedView, OtherRun};
 use crate::ui::state::types::screen::Dialog;
 use crate::words;
@@ -45,7 +46,7 @@ pub fn update(model: &mut Model, msg: CompareMsg) {
 }
 
 fn show(model: &mut Model, both: RunComparison) {
-    model.playback.playing = false;
+    model.playback.pause(Pause::Waiting);
     model.beside = Some(Rc::new(both));
     model.said_beside.clear();
     model.screen.dialog = Some(Dialog::Beside);

@@ -10,6 +10,7 @@ use crate::ui::state::console::state::line::{self, LineContent};
 use crate::ui::state::model::Model;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::saved_run::SavedRun;
+use crate::ui::state::time::playback::Pause;
 use crate::ui::state::time::seek::{restore_playhead, sync_with_player};
 use crate::words::language::{phrase, translate};
 
@@ -25,10 +26,10 @@ pub(crate) fn open_saved_run(model: &mut Model, kept: SavedRun, text: &str) -> R
 pub(crate) fn open_recording(model: &mut Model, kept: SavedRun, origin: Origin) -> Result<(), String> {
     let mut player = Player::open(kept.recording).map_err(|refused| refused.to_string())?;
     player.set_origin(origin);
-    model.begin_with(player);
+    model.load_run(player);
     Rc::make_mut(&mut model.talk).clear();
-    model.playback.playing = false;
-    model.playback.stop = kept.stop.unwrap_or(model.playback.stop);
+    model.playback.pause(Pause::Waiting);
+    kept.stop.into_iter().for_each(|stop| model.playback.choose_speed(stop));
     restore_playhead(model, kept.now, kept.end);
     sync_with_player(model);
     model.stage.reopened_at = Some(kept.end);

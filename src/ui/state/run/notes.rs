@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use crate::raft::Time;
 use crate::recording::{Moment, Recording};
 use crate::sim::event::EventId;
 use crate::sim::statement::{Refused, Statement};
@@ -11,6 +10,8 @@ use crate::ui::state::caption::CaptionState;
 use crate::ui::state::model::Model;
 use crate::ui::state::run::branches;
 use crate::ui::state::run::runs::autosave;
+use crate::ui::state::time::notes::find_story;
+use crate::ui::state::time::playback::Pause;
 use crate::ui::state::time::seek::{rebuild_timeline, sync_with_player};
 use crate::ui::state::types::branches::BranchMsg;
 use crate::ui::state::types::last_statement::last_event_id;
@@ -31,7 +32,7 @@ pub(crate) fn insert(model: &mut Model, text: &str) -> Result<(), Refused> {
 
 /// Deletes a note.
 pub(crate) fn delete(model: &mut Model, event: EventId) {
-    model.playback.playing = false;
+    model.playback.pause(Pause::Waiting);
     branches::push_step(model);
     let mut now = model.player.moment();
     model.player.seek_event(event);
@@ -59,29 +60,6 @@ pub(crate) fn are_only_difference(one: &Recording, other: &Recording) -> bool {
         acts.map(|act| (act.at, act.statement.clone())).collect()
     };
     one != other && one.setup == other.setup && without_notes(one) == without_notes(other)
-}
-
-/// Returns the branch that has the run's story, and the time at which the open branch left that story; `None` if the
-/// open branch is the story. A branch without a caption of its own is a "what if", and its parent has the story.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn find_story(model: &Model) -> Option<(u32, Time)> {
-    let notes = |run: &Recording| -> Vec<_> {
-        run.acts.iter().filter(|act| matches!(act.statement, Statement::Note(_))).cloned().collect()
-    };
-    let mut branch = model.branches.get(model.branches.open)?;
-    let mut own = notes(model.player.recording());
-    let mut story = None;
-    for _ in model.branches.all.iter() {
-        let Some((id, at)) = branch.left else { break };
-        branch = model.branches.get(id)?;
-        let inherited = notes(&branch.run);
-        if inherited.is_empty() || !inherited.starts_with(&own) {
-            break;
-        }
-        own = inherited;
-        story = Some((id, at));
-    }
-    story
 }
 
 /// Leaves a "what if" for the branch with the story, where the user left that branch.

@@ -12,12 +12,15 @@ pub use crate::ui::state::run::runs::autosave::{branch_off, needs_saving, schedu
 pub use crate::ui::state::run::runs::opening::resume;
 
 use crate::export::{self, Form};
+use crate::recording::Player;
 use crate::sim::statement::Setup;
 use crate::ui::state::console::state::line::LineContent;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::runs::opening::{on_text_loaded, start_from_script};
-use crate::ui::state::run::{branches, scenario};
+use crate::ui::state::run::scenario;
+use crate::ui::state::time::playback::Pause;
+use crate::ui::state::types::activity::{Activity, Move};
 use crate::words::language::{phrase, translate};
 
 pub use crate::ui::state::types::runs::{Runs, RunsMsg, SavedRunInfo, TextHash, hash_text};
@@ -35,11 +38,11 @@ pub fn change(model: &mut Model, change: RunsMsg) {
             print_line(model, LineContent::Remark(status.clone()));
             model.runs.said = status;
         }
-        RunsMsg::New => start_new_run(model, Model::first_setup()),
+        RunsMsg::New => _ = start_new_run(model, Model::first_setup(), NewPace::AsBefore),
         RunsMsg::Begin { name, script, play } => {
             start_from_script(model, name, &script, play);
         }
-        RunsMsg::Scenario(id) => scenario::visit(model, id),
+        RunsMsg::Scenario(id) => _ = scenario::open(model, id),
         RunsMsg::Name(name) => rename(model, name.trim()),
         RunsMsg::Open(name) => {
             if may_leave(model) {
@@ -86,19 +89,39 @@ fn on_saved(model: &mut Model, kept: Result<Vec<SavedRunInfo>, String>) {
     }
 }
 
-/// Starts a run under a new name. Does nothing if the open run couldn't be saved, because that run would be lost.
-pub(crate) fn start_new_run(model: &mut Model, setup: Setup) {
-    if !may_leave(model) {
-        return;
+/// How a new cluster begins to play.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum NewPace {
+    /// It plays at the usual speed, as on a first visit.
+    Usual,
+    /// It keeps the speed of the visitor's own run, and a pause that they have chosen there.
+    AsBefore,
+}
+
+/// Opens free play with a fresh cluster, under a new name. Returns `false` if the open run can't be left.
+pub(crate) fn open_free_play(model: &mut Model, pace: NewPace) -> bool {
+    let before = model.playback.clone();
+    let keeps_pace =
+        pace == NewPace::AsBefore && model.activity().is_own() && !model.player.recording().is_real();
+    let has_opened = model.go(Move::Open(Activity::FreePlay));
+    if has_opened && keeps_pace {
+        model.playback.choose_speed(before.stop);
+        if before.is_pause_chosen() {
+            model.playback.pause(Pause::Chosen);
+        }
     }
-    let name = model.runs.new_name();
-    if branches::replace_run(model, |model| model.begin(setup)).is_ok() {
-        model.runs.said = format!("{name} has begun. It is saved as soon as you do something.");
-        model.runs.name = name;
-        model.runs.seen.set(None);
-        model.runs.is_too_large = false;
-        Rc::make_mut(&mut model.talk).clear();
+    has_opened
+}
+
+/// Starts a run under a new name. Returns `false` if the set-up is invalid, or if the open run would be lost.
+pub(crate) fn start_new_run(model: &mut Model, setup: Setup, pace: NewPace) -> bool {
+    let Ok(player) = Player::new(setup) else { return false };
+    let has_opened = open_free_play(model, pace);
+    if has_opened {
+        model.load_run(player);
+        model.runs.said = format!("{} has begun. It is saved as soon as you do something.", model.runs.name);
     }
+    has_opened
 }
 
 fn rename(model: &mut Model, name: &str) {
@@ -118,8 +141,13 @@ fn delete(model: &mut Model, name: String) {
     model.runs.said = format!("{name} is deleted.");
     model.playlist.remove(&name);
     if name == model.runs.name {
+        let dialog = model.screen.dialog;
         model.runs.trouble = None;
-        start_new_run(model, Model::first_setup());
+        start_new_run(model, Model::first_setup(), NewPace::AsBefore);
+        model
+            .errands
+            .retain(|effect| !matches!(effect, SideEffect::KeepText { name: saved, .. } if *saved == name));
+        model.screen.dialog = dialog;
     }
     let had_no_room = model.runs.trouble.is_some();
     model.errands.push(SideEffect::ForgetRun(name));

@@ -8,7 +8,7 @@ use crate::script::run::{NoObserver, Report, run_case_within};
 use crate::script::{Error, Script};
 use crate::words::language::{phrase, translate};
 
-const PREFIX: &str = "#script=";
+pub(super) const PREFIX: &str = "#script=";
 /// The script is run before anything is shown, so its length and its work are limited.
 const MAX_SCRIPT_BYTES: usize = 64 << 10;
 const MAX_EVENTS: u64 = 100_000;

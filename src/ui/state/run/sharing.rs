@@ -4,7 +4,7 @@ use crate::lesson::course::Files;
 use crate::lesson::parcel;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::recording::link::{Link, Options, View, check_size, has_link};
-use crate::recording::{Digest, Moment, Origin};
+use crate::recording::{Digest, Moment, Origin, Player};
 use crate::sim::event::EventId;
 use crate::ui::state::find::highlight;
 use crate::ui::state::find::selection::select;
@@ -19,12 +19,14 @@ use crate::ui::state::msg::SideEffect;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::puzzles;
 use crate::ui::state::run::embed::SIZES;
+use crate::ui::state::run::runs::{self, NewPace};
 use crate::ui::state::run::saved_run::SavedRun;
 use crate::ui::state::run::script_link::{self, ScriptLink};
-use crate::ui::state::run::{assignment, branches, loading, runs, scenario};
+use crate::ui::state::run::{assignment, loading, scenario};
 use crate::ui::state::screen::Dialog;
 use crate::ui::state::time::notes;
-use crate::ui::state::time::playback::SPEEDS;
+use crate::ui::state::time::playback::{Pause, SPEEDS};
+use crate::ui::state::types::activity::Move;
 use crate::ui::state::types::plan::Plan;
 use crate::words::language::phrase;
 
@@ -69,11 +71,10 @@ pub(crate) fn describe_copy(done: bool) -> &'static str {
 }
 
 fn show_dialog(model: &mut Model, locks: Locks) {
-    model.guide.resumes_after_sharing |= model.playback.playing && !model.is_live();
-    model.playback.playing = false;
+    model.playback.pause(Pause::Share);
     let options = Options { locks, ..Options::default() };
     let of_lesson =
-        model.learning.is_staged() || model.shows_puzzles() || model.guide.unmodified_scenario().is_some();
+        model.learning.is_staged() || model.shows_puzzles() || model.unmodified_scenario().is_some();
     let size = model.sharing.size;
     model.sharing = Sharing {
         here: notes::slide(model).count == 0 || model.learning.is_staged(),
@@ -98,7 +99,7 @@ fn update_link(model: &mut Model) {
         own.clone().and_then(Result::ok).or_else(|| model.learning.link.as_ref().map(Goal::fragment));
     let lesson = model.puzzles.as_ref().map(|puzzles| puzzles.fragment()).or(lesson);
     let lesson = lesson::homework::fragment(&model.learning).or(lesson);
-    let named = lesson.or_else(|| model.guide.unmodified_scenario().map(|scenario| scenario.fragment()));
+    let named = lesson.or_else(|| model.unmodified_scenario().map(|scenario| scenario.fragment()));
     model.sharing.fragment = match named.filter(|_| model.sharing.of_lesson) {
         Some(fragment) => assignment::append_locks(&fragment, model.sharing.options.locks),
         None => run_fragment(model),
@@ -146,8 +147,7 @@ fn capture_view(model: &Model) -> View {
 
 /// Restores the view stored in a link, ignoring items that do not exist.
 fn restore_view(model: &mut Model, view: &View) {
-    let stop = SPEEDS.iter().position(|stop| Some(*stop) == view.slowed);
-    model.playback.stop = stop.unwrap_or(model.playback.stop);
+    view.slowed.into_iter().for_each(|slowdown| model.playback.choose_slowdown(slowdown));
     if let Some(event) = view.told {
         model.telling.show_event(EventId(event), model.player.events(), &model.frame);
     }
@@ -169,6 +169,7 @@ pub fn open(model: &mut Model, fragment: &str) {
         return live::open(model);
     }
     if fragment.split('&').next() == Some(LESSONS_FRAGMENT) {
+        model.go(Move::Home);
         lesson::update(model, LessonMsg::Show);
         return assignment::lock(model, assignment::parse_locks(fragment));
     }
@@ -190,8 +191,7 @@ pub fn open(model: &mut Model, fragment: &str) {
         return lesson::update(model, learn);
     }
     if let Some(link) = Goal::read(fragment) {
-        lesson::homework::begin(model, fragment);
-        lesson::open(model, link);
+        lesson::homework::open_link(model, link, fragment);
         return assignment::lock(model, assignment::parse_locks(fragment));
     }
     if let Some(script) = script_link::read(fragment) {
@@ -207,6 +207,11 @@ pub fn open(model: &mut Model, fragment: &str) {
     }
 }
 
+/// Returns whether a fragment holds a whole run or a script.
+pub(crate) fn has_run(fragment: &str) -> bool {
+    has_link(fragment) || fragment.starts_with(script_link::PREFIX)
+}
+
 /// Opens a lesson that was handed out, with the step and the locks that its fragment names.
 pub(crate) fn open_own_lesson(model: &mut Model, files: Result<Files, &'static str>, fragment: &str) {
     match files.and_then(|files| preview::receive(model, files, Goal::read(fragment))) {
@@ -218,15 +223,11 @@ pub(crate) fn open_own_lesson(model: &mut Model, files: Result<Files, &'static s
 fn open_script(model: &mut Model, script: ScriptLink) -> Result<(), String> {
     let ScriptLink { recording, end, slowdown, warning } = script;
     let kept = SavedRun { recording, end, now: Moment::default(), branches: Default::default(), stop: None };
-    if !runs::may_leave(model) {
-        return Err(model.runs.said.clone());
-    }
-    branches::replace_run(model, |model| loading::open_recording(model, kept, Origin::current()))?;
-    model.runs.name = model.runs.unique_name(phrase!("share.script").text());
+    open_run(model, kept, Origin::current(), phrase!("share.script").text())?;
     // In a script, `remove` does only what it says.
     model.stage.reopened_at = None;
     model.playback.slow_down_by_at_most(slowdown);
-    model.playback.playing = true;
+    model.playback.play();
     warning.into_iter().for_each(|why| show_error(model, why));
     Ok(())
 }
@@ -238,26 +239,33 @@ fn open_link(
     name: Option<String>,
 ) {
     let kept = SavedRun { recording, end, now, branches: Default::default(), stop: None };
-    if !runs::may_leave(model) {
-        let why = model.runs.said.clone();
+    if let Err(why) =
+        open_run(model, kept, origin, name.as_deref().unwrap_or(phrase!("share.shared_run").text()))
+    {
         return show_error(model, why);
     }
-    match branches::replace_run(model, |model| loading::open_recording(model, kept, origin)) {
-        Ok(()) => {
-            model.runs.name =
-                model.runs.unique_name(name.as_deref().unwrap_or(phrase!("share.shared_run").text()));
-            model.screen.dialog = None;
-            let has_notes = notes::exist(model);
-            if has_notes {
-                notes::show_as_story(model);
-            }
-            restore_view(model, &view);
-            model.playback.playing = options.playing;
-            model.guide.shows_events = !options.playing && !has_notes && view.told.is_some();
-            apply_options(model, options);
-        }
-        Err(why) => show_error(model, phrase!("share.unplayable", why = why.to_string()).to_string()),
+    let has_notes = notes::exist(model);
+    if has_notes {
+        notes::show_as_story(model);
     }
+    restore_view(model, &view);
+    if options.playing {
+        model.playback.play();
+    }
+    model.guide.shows_events = !options.playing && !has_notes && view.told.is_some();
+    apply_options(model, options);
+}
+
+/// Opens the run of a link, paused. On an error, the open run stays.
+fn open_run(model: &mut Model, run: SavedRun, origin: Origin, name: &str) -> Result<(), String> {
+    let describe = |why: String| phrase!("share.unplayable", why = why).to_string();
+    Player::new(run.recording.setup.clone()).map_err(|refused| describe(refused.to_string()))?;
+    if !runs::open_free_play(model, NewPace::Usual) {
+        return Err(model.runs.said.clone());
+    }
+    loading::open_recording(model, run, origin).map_err(describe)?;
+    model.runs.name = model.runs.unique_name(name);
+    Ok(())
 }
 
 /// Handles a link after a reload. The user's saved run is already open, so only the link's options are
@@ -272,7 +280,7 @@ pub fn reopen_after_reload(model: &mut Model, fragment: &str) {
 fn apply_options(model: &mut Model, options: Options) {
     let screen = &mut model.screen;
     screen.embedded |= options.embedded;
-    screen.set_presenting(options.presenting);
+    screen.set_presenting(screen.present || options.presenting);
     screen.has_strip |= options.embedded;
     screen.folded |= options.without_console;
     model.errands.push(SideEffect::Paint);

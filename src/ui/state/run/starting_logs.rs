@@ -1,7 +1,5 @@
 //! Starts a new run from the present logs, after the user has changed some of them.
 
-use std::rc::Rc;
-
 use crate::puzzle::{Table, find_earliest_term};
 use crate::raft::log::{Log, Payload};
 use crate::raft::{Index, ServerId, Term};
@@ -14,9 +12,11 @@ use crate::story::sides::is_gone;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::notice::Notice;
-use crate::ui::state::run::branches::{self, BranchMsg};
+use crate::ui::state::run::branches::BranchMsg;
 use crate::ui::state::run::runs::autosave;
+use crate::ui::state::time::playback::Pause;
 use crate::ui::state::time::seek::sync_with_player;
+use crate::ui::state::types::activity::{Activity, Move};
 use crate::ui::state::types::log_editor::StartingLogs;
 use crate::words::language::{phrase, translate};
 
@@ -141,18 +141,11 @@ pub(crate) fn start(model: &mut Model, setup: Setup, down: &[usize]) -> Result<(
         true => phrase!("editor.started.kept", name = translate(&model.runs.name)),
         false => phrase!("editor.started"),
     };
-    branches::replace_run(model, |model| {
-        if !autosave::may_leave(model) {
-            return Err(model.runs.said.clone());
-        }
-        autosave::set_aside(model);
-        model.begin_with(player);
-        Ok(())
-    })?;
-    model.runs.name = model.runs.new_name();
-    model.runs.seen.set(None);
-    Rc::make_mut(&mut model.talk).clear();
-    model.playback.choose_pause();
+    if !model.go(Move::Open(Activity::FreePlay)) {
+        return Err(model.runs.said.clone());
+    }
+    model.load_run(player);
+    model.playback.pause(Pause::Chosen);
     sync_with_player(model);
     model.notice = Some(Notice::new(text.to_string(), "Undo", Msg::Fork(BranchMsg::Undo)));
     autosave::schedule_save(model);

@@ -4,7 +4,7 @@ use crate::ui::state::lesson::{self, LessonMsg};
 use crate::ui::state::model::Model;
 use crate::ui::state::screen::{self, Panel, Rail};
 use crate::ui::state::types::layout::{Section, Shelf, Tool};
-use crate::ui::state::types::panes::{Pane, Panes};
+use crate::ui::state::types::panes::Pane;
 
 pub(crate) fn toggle(model: &mut Model, pane: Pane) {
     match pane.tool() {
@@ -22,7 +22,7 @@ pub(crate) fn close(model: &mut Model, pane: Pane) {
     }
     if pane == Pane::History {
         model.screen.open.set(pane, false);
-    } else if open_pane(model).is_some_and(|(open, _)| open == pane) {
+    } else if find_open(model).is_some_and(|(open, _)| open == pane) {
         screen::close_tool(model);
     }
 }
@@ -56,38 +56,18 @@ pub(crate) fn open_panel(model: &mut Model, panel: Panel) {
     }
 }
 
-/// Opens the tool that the public fields ask for, if they have changed since [`write_fields`]. Of several panes, the
-/// first one opens.
-pub(crate) fn read_fields(model: &mut Model) {
-    let (rail, before) = model.screen.mirrored;
-    let open = model.screen.open;
-    let is_new = |pane: &Pane| !before.has(*pane) || *pane == Pane::Console && rail != model.screen.rail;
-    match open.iter().filter(is_new).find_map(Pane::tool) {
-        Some(Tool::Commands) => open_rail(model, model.screen.rail),
-        Some(tool) => model.screen.open_tool(tool),
-        None if before.iter().any(|pane| pane != Pane::History && !open.has(pane)) => {
-            model.screen.close_tool()
-        }
-        None => {}
+/// Returns the panel that corresponds to the open tool, lesson or picture.
+pub(crate) fn find_panel(model: &Model) -> Panel {
+    match find_open(model) {
+        Some((_, Some(Rail::Learn))) => Panel::Learn,
+        Some((pane, _)) => Panel::of(pane),
+        None if model.shows_history() => Panel::History,
+        None => Panel::Logs,
     }
-}
-
-/// Describes the open tool in the public fields.
-pub(crate) fn write_fields(model: &mut Model) {
-    let mut open = Panes::default();
-    open.set(Pane::History, model.screen.open.has(Pane::History));
-    model.screen.panel = if model.shows_history() { Panel::History } else { Panel::Logs };
-    if let Some((pane, rail)) = open_pane(model) {
-        open.set(pane, true);
-        model.screen.rail = rail.unwrap_or(model.screen.rail);
-        model.screen.panel = if rail == Some(Rail::Learn) { Panel::Learn } else { Panel::of(pane) };
-    }
-    model.screen.open = open;
-    model.screen.mirrored = (model.screen.rail, open);
 }
 
 /// Returns the pane that corresponds to the open tool or lesson, and the pane's tab if it has tabs.
-fn open_pane(model: &Model) -> Option<(Pane, Option<Rail>)> {
+pub(crate) fn find_open(model: &Model) -> Option<(Pane, Option<Rail>)> {
     let screen = &model.screen;
     let rail = match screen.tool() {
         _ if matches!(screen.shelf(), Some(Shelf::Lessons | Shelf::Challenges | Shelf::Teaching)) => {

@@ -14,7 +14,7 @@ use crate::sim::settings::{Setting, Settings};
 use crate::sim::statement::{Ends, Setup, Statement};
 use crate::ui::state::model::Model;
 use crate::ui::state::stage::network::{self, Choice, custom_links, link_values, set_everywhere};
-use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::time::notes;
 use crate::words::language::{Phrase, Slot, phrase};
 
 /// The write time with which the search stops disks.
@@ -23,11 +23,10 @@ const NEVER: Micros = Micros::millis(3_600_000);
 /// The description of a fault, and the statements that undo the fault.
 type Fault = (Phrase, Vec<Statement>);
 
-/// Returns a button for each fault or changed setting, and a button that takes back the user's changes to a scenario.
-/// Returns no buttons while an unchanged scenario or a script is open, because those explain their faults themselves.
+/// Returns a button for each fault or changed setting.
+/// Returns no buttons while a story or a script is open, because those explain their faults themselves.
 pub(crate) fn list(model: &Model) -> Vec<Choice> {
-    let is_narrated =
-        model.guide.unmodified_scenario().is_some() || model.guide.shows_notes || model.stepping.is_some();
+    let is_narrated = notes::are_told(model) || model.stepping.is_some();
     let run = model.player.recording();
     let is_fresh = run.acts.is_empty() && run.setup == Model::first_setup();
     if is_narrated || is_fresh || run.is_real() || !network::is_offered(model) {
@@ -45,10 +44,7 @@ fn find(model: &Model) -> Vec<Choice> {
         .chain(links(cluster))
         .chain(machines(cluster))
         .chain(others(cluster));
-    let way_back =
-        || Choice::of_message(model, phrase!("fault.scenario").to_string(), StageMsg::BackToScenario);
-    let faults = faults.map(|(text, undo)| Choice::of_statements(model, text.to_string(), &undo));
-    model.guide.scenario.is_some().then(way_back).into_iter().chain(faults).collect()
+    faults.map(|(text, undo)| Choice::of_statements(model, text.to_string(), &undo)).collect()
 }
 
 /// Returns the changed settings as faults: one fault for each setting that *Network and size* offers, and

@@ -15,7 +15,7 @@ use crate::words::language::{Phrase, phrase};
 
 /// Opens the editor with the present logs, unless a lesson's run is open.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn open(model: &mut Model) {
+pub(crate) fn open(model: &mut Model) {
     model.screen.dialog = None;
     if !network::is_offered(model) {
         return model.notice = Some(Notice { text: phrase!("editor.in_lesson").to_string(), offer: None });
@@ -91,14 +91,14 @@ fn start(model: &mut Model, editor: &LogEditor) {
     if editor.error.is_some() {
         return;
     }
-    if model.puzzles.is_some() {
-        puzzles::close(model);
-    }
     let setup = starting_logs::setup(model, &editor.logs, None);
     if let Err(why) = starting_logs::start(model, setup, &editor.logs.table.down) {
-        let error = Some(phrase!("open.cannot_begin", why = why).to_string());
-        model.stage.log_editor = Some(Rc::new(LogEditor { error, ..editor.clone() }));
-        model.screen.open_tool(Tool::Editor);
+        let text = phrase!("open.cannot_begin", why = why).to_string();
+        if model.shows_puzzles() {
+            model.notice = Some(Notice { text, offer: None });
+        } else {
+            model.stage.log_editor = Some(Rc::new(LogEditor { error: Some(text), ..editor.clone() }));
+        }
     }
 }
 

@@ -153,13 +153,11 @@ pub(crate) fn describe_unrecorded(stage: &Stage) -> Option<String> {
 }
 
 /// Returns the waiting commands as lines for [`restore_waiting`], oldest first.
-#[allow(dead_code)]
 pub(crate) fn write_waiting(stage: &Stage) -> Vec<String> {
     stage.queue.iter().map(Statement::to_string).collect()
 }
 
 /// Lets the commands of [`write_waiting`] wait again, after their run has been reopened. Ignores damaged lines.
-#[allow(dead_code)]
 pub(crate) fn restore_waiting(model: &mut Model, lines: &[String]) {
     let read = |line: &String| match script::parse_line(line) {
         Ok(Some(Line::Act(statement))) if is_request(&statement) || is_change(&statement) => Some(statement),

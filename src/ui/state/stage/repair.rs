@@ -46,5 +46,5 @@ pub(super) fn replay_by_entry(model: &mut Model) {
     model.player.seek_event(EventId(jump.0 - 1));
     sync_with_player(model);
     apply_from_ui(model, Statement::Set(vec![Setting::BackUp(BackUp::Entry)]));
-    model.playback.playing = true;
+    model.playback.play();
 }

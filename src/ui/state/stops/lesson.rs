@@ -1,5 +1,6 @@
 //! Lists the steps of the open lesson, challenge or lecture plan as stops.
 
+use crate::ui::base::direction::Direction;
 use crate::ui::state::lesson::data::Part;
 use crate::ui::state::lesson::link::Link;
 use crate::ui::state::lesson::progress::StepOutcome;
@@ -10,7 +11,7 @@ use crate::ui::state::types::stops::{Control, Stop, Stops};
 use crate::words::language::{Phrase, phrase};
 
 /// Returns the stops. `is_playing` says whether the step is still playing its part of the run.
-pub(crate) fn of(learning: &LessonState, is_playing: bool) -> Stops<Msg> {
+pub(crate) fn of(learning: &LessonState, is_playing: bool, is_presented: bool) -> Stops<Msg> {
     let mut stops = super::untitled(Msg::Stage(StageMsg::LeaveCourse));
     stops.title = title(learning);
     stops.list = list(learning);
@@ -26,6 +27,13 @@ pub(crate) fn of(learning: &LessonState, is_playing: bool) -> Stops<Msg> {
     }
     if let Some(position) = learning.homework_position() {
         list_homework(&mut stops, learning, position);
+    }
+    // While presenting, Next shows the rest of the step and its answer. In a "what if", it goes from stop to stop.
+    if learning.at.away || is_presented && (stops.is_unfinished || is_playing) {
+        stops.next = turn(&phrase!("dock.next"), Direction::Onward);
+    }
+    if learning.at.away {
+        stops.back = turn(&phrase!("dock.back"), Direction::Back);
     }
     stops
 }
@@ -54,6 +62,10 @@ fn control(label: &Phrase, msg: LessonMsg) -> Control<Msg> {
     Control::new(label.text(), Msg::Learn(msg))
 }
 
+fn turn(label: &Phrase, direction: Direction) -> Control<Msg> {
+    Control::new(label.text(), Msg::Page(direction))
+}
+
 fn is_done(learning: &LessonState) -> bool {
     match learning.step().map(|step| &step.part) {
         Some(Part::Read) => true,
@@ -68,7 +80,7 @@ fn next(learning: &LessonState, is_playing: bool) -> Control<Msg> {
         return if learning.has_ended_plan() {
             finish
         } else {
-            control(&phrase!("dock.next"), LessonMsg::Next)
+            turn(&phrase!("dock.next"), Direction::Onward)
         };
     }
     let Some(lesson) = &learning.lesson else {
@@ -80,9 +92,9 @@ fn next(learning: &LessonState, is_playing: bool) -> Control<Msg> {
     } else if learning.is_review {
         control(&phrase!("lesson.done"), LessonMsg::Leave)
     } else if learning.at.step + 1 < lesson.steps.len() {
-        control(
+        turn(
             &if is_done(learning) { phrase!("dock.next") } else { phrase!("lesson.skip_step") },
-            LessonMsg::Next,
+            Direction::Onward,
         )
     } else if learning.is_generated() {
         control(&phrase!("puzzle.back"), LessonMsg::Leave)

@@ -49,8 +49,9 @@ fn check_captions(mut model: Model, change: &str) {
     let count = notes::in_run(&model.player).count();
     update(&mut model, Msg::Still(true));
     compare(&mut model, change);
-    for msg in [Msg::Beside(CompareMsg::Seek(Time(0))), BACK, BACK] {
-        update(&mut model, msg);
+    update(&mut model, Msg::Beside(CompareMsg::Seek(Time(0))));
+    for _ in 0..=count {
+        update(&mut model, BACK);
     }
     let forwards = (1..=count).map(|number| (NEXT, Some(number)));
     let backwards = (1..=count).rev().map(|number| (BACK, Some(number)));

@@ -44,7 +44,7 @@ fn next_and_back_cross_a_long_wait_over_several_frames() {
 
     update(&mut model, Msg::Turn(Direction::Back));
     assert_eq!(model.now, CRASH_TIME);
-    assert_eq!(wait(&mut model), jumped.player.time_and_event_count());
+    assert_eq!(wait(&mut model), wait(&mut jumped));
 }
 
 #[test]

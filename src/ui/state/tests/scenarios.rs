@@ -40,10 +40,10 @@ fn the_back_button_returns_to_the_run_before() {
     update(&mut model, Msg::Runs(RunsMsg::Scenario("slow-disk")));
     assert!(model.errands.contains(&SideEffect::PushAddress("#scenario=slow-disk".into())));
     update(&mut model, Msg::Linked("#scenario=crash).".into()));
-    assert_eq!(model.guide.unmodified_scenario().map(|scenario| scenario.id), Some("crash"));
+    assert_eq!(model.unmodified_scenario().map(|scenario| scenario.id), Some("crash"));
     update(&mut model, Msg::Linked(String::new()));
     assert_eq!((statements(&model), model.runs.name.as_str()), (vec!["kill S1".into()], "Run 1"));
-    assert_eq!((model.guide.unmodified_scenario(), model.playback.slowdown()), (None, 100));
+    assert_eq!((model.unmodified_scenario(), model.playback.slowdown()), (None, 100));
 }
 
 #[test]
@@ -51,7 +51,7 @@ fn a_changed_scenario_is_the_visitors_own_run() {
     let mut model = open_fragment("#scenario=crash");
     watch(&mut model, 3);
     update(&mut model, Msg::Act(Action::Split));
-    assert!(model.guide.unmodified_scenario().is_none() && model.errands.contains(&SideEffect::KeepRun));
+    assert!(model.unmodified_scenario().is_none() && model.errands.contains(&SideEffect::KeepRun));
 }
 
 #[test]
@@ -77,7 +77,7 @@ fn without_notes_the_clicker_goes_to_turning_points() {
 #[test]
 fn a_changed_scenario_has_a_way_back_and_its_script_is_not_the_users_doing() {
     use crate::ui::base::direction::Direction;
-    use crate::ui::state::{guide, stage::faults};
+    use crate::ui::state::{guide, stage};
     let mut model = open_fragment("#scenario=figure-8");
     model.playback.still = true;
     for _ in 0..5 {
@@ -86,12 +86,12 @@ fn a_changed_scenario_has_a_way_back_and_its_script_is_not_the_users_doing() {
     let (step, next) = (slide(&model), crate::story::next(&model.frame.cluster, &model.guide.tried));
     update(&mut model, Msg::Act(Action::Start));
     assert!(guide::card(&model, &next).is_some());
-    update(&mut model, Msg::Page(Direction::Back));
+    update(&mut model, Msg::Step(Direction::Back));
     assert_eq!(guide::card(&model, &next), None);
-    let way_back = faults::list(&model).remove(0).msg.unwrap();
+    let (_, way_back) = stage::way_on(&model).unwrap();
     update(&mut model, way_back);
     assert_eq!((slide(&model), model.playback.playing), (step, false));
-    assert!(model.guide.unmodified_scenario().is_some());
+    assert!(model.unmodified_scenario().is_some());
 }
 
 #[test]

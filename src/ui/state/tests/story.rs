@@ -8,7 +8,6 @@ use crate::ui::state::run::compare_runs::CompareMsg;
 use crate::ui::state::run::runs::{RunsMsg, SavedRunInfo};
 use crate::ui::state::run::saved_run;
 use crate::ui::state::run::sharing::ShareMsg;
-use crate::ui::state::story::bookmark;
 use crate::ui::state::time::notes::slide;
 use crate::ui::state::types::branches::BranchMsg;
 use crate::ui::state::types::event_list::EventListMsg;
@@ -34,7 +33,7 @@ fn play_to_stop(model: &mut Model) -> Vec<Vec<&'static str>> {
 }
 
 /// Returns a saved run with two captions, after which the leader crashes.
-fn demo() -> String {
+pub(super) fn demo() -> String {
     let mut model = new_model();
     for line in ["run 1s", "note \"one\"", "SET x 1", "run 1s", "note \"two\"", "kill S1"] {
         command::run_command_line(&mut model, line);
@@ -153,23 +152,15 @@ fn while_presenting_the_arrows_are_the_clickers_unless_a_text_needs_them() {
 }
 
 #[test]
-fn blanking_escape_and_a_reload_keep_the_stop() {
+fn blanking_and_escape_keep_the_stop() {
     let scenario = Msg::Runs(RunsMsg::Scenario("crash"));
-    for (open, fragment) in
-        [(scenario, "#scenario=crash"), (stops::open_situation(&EXAMPLES[0]), ""), (open_demo(), "")]
-    {
+    for open in [scenario, stops::open_situation(&EXAMPLES[0]), open_demo()] {
         let mut model = opened(open);
         update(&mut model, Msg::Present);
         play_to_stop(&mut model);
         play_to_stop(&mut model);
         let state = |it: &Model| (slide(it), it.now, it.playback.playing, it.layout().narrator);
         let stop = state(&model);
-
-        let left_open = (!model.guide.is_prepared()).then(|| ("Demo".into(), saved_run::write(&model)));
-        let mut reloaded =
-            Model::new(StartupInput { fragment: fragment.into(), left_open, ..StartupInput::default() });
-        update(&mut reloaded, Msg::Stage(StageMsg::Restore(bookmark::write(&model))));
-        assert_eq!((state(&reloaded), reloaded.screen.present), (stop.clone(), true));
 
         for (name, is_blank) in [("b", true), ("b", false), (".", true), (".", false), ("Escape", false)] {
             update(&mut model, Msg::Key { press: key(name, Focus::Page), at: 0.0 });
@@ -228,6 +219,7 @@ fn a_what_if_leaves_the_demo_as_it_was_and_has_ways_back() {
     let prepared = (place(&model), statements(&model));
     update(&mut model, Msg::Stage(StageMsg::Run("kill S1\nSET y 2".into())));
     assert!(model.layout().narrator.is_none() && !model.stage.queue.is_empty());
+    model.runs.kept.push(SavedRunInfo { name: model.runs.name.clone(), size: 1, modified: false });
     let reopen =
         Msg::Runs(RunsMsg::Opened { name: model.runs.name.clone(), text: Ok(saved_run::write(&model)) });
     for way_back in [stage::way_on(&model).unwrap().1, BACK, NEXT, Msg::Fork(BranchMsg::Undo), reopen] {

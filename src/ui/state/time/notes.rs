@@ -2,12 +2,14 @@
 
 use std::rc::Rc;
 
-use crate::recording::{Player, Timed};
+use crate::raft::Time;
+use crate::recording::{Player, Recording, Timed};
 use crate::sim::statement::Statement;
 use crate::story::turning::stops::{self, Position, moment_of};
 use crate::ui::base::direction::Direction;
 use crate::ui::state::model::Model;
 use crate::ui::state::time::seek;
+use crate::ui::state::types::activity::{Activity, Move, Story};
 use crate::words::language::{phrase, scenario_text};
 
 /// The playhead's position among the run's captions.
@@ -50,8 +52,9 @@ pub(crate) fn update_ending(model: &mut Model) {
     let run = model.player.recording();
     let ends_with_note =
         run.acts.iter().next_back().is_some_and(|act| matches!(act.statement, Statement::Note(_)));
-    let is_complete = model.guide.is_prepared()
-        || model.screen.embedded || model.learning.is_staged()
+    let is_complete = model.is_prepared()
+        || model.screen.embedded
+        || model.learning.is_staged()
         || run.is_real()
         // Replaying such a run would block the page.
         || model.player.timeline().until() < model.latest
@@ -102,15 +105,58 @@ pub(crate) fn open_at_first(model: &mut Model) {
 pub(crate) fn show_as_story(model: &mut Model) {
     Rc::make_mut(&mut model.talk).clear();
     model.screen.make_room_for_text();
-    model.guide.shows_notes = true;
+    tell(model);
     update_ending(model);
 }
 
-/// Returns whether the guide shows the run's captions. While presenting, it does so for any run that has captions.
+/// Makes free play a demo, so that the guide shows its captions.
+pub(crate) fn tell(model: &mut Model) {
+    if model.activity() == Activity::FreePlay {
+        model.go(Move::Become(Activity::Story(Story::Demo)));
+    }
+}
+
+/// Returns whether the run is a story. While presenting, any simulated run with captions is one.
+fn is_story(model: &Model) -> bool {
+    match model.activity() {
+        Activity::Story(Story::Scenario(_) | Story::Situation(_)) => true,
+        Activity::Story(Story::Demo) => exist(model) || find_story(model).is_some(),
+        Activity::FreePlay => model.screen.present && !model.player.recording().is_real() && exist(model),
+        Activity::Course | Activity::Puzzles | Activity::Live => false,
+    }
+}
+
+/// Returns whether the guide shows the run's captions.
 pub(crate) fn are_told(model: &Model) -> bool {
-    let guide = &model.guide;
-    let is_presented = model.screen.present && !guide.has_left_script && !model.player.recording().is_real();
-    guide.is_prepared() || (guide.shows_notes || is_presented) && exist(model)
+    is_story(model) && find_story(model).is_none()
+}
+
+/// Returns the story's branch and the time at which the visitor left it; `None` unless they are in a "what if".
+pub(crate) fn find_what_if(model: &Model) -> Option<(u32, Time)> {
+    is_story(model).then(|| find_story(model)).flatten()
+}
+
+/// Returns the branch that has the run's story, and the time at which the open branch left that story; `None` if the
+/// open branch is the story. A branch without a caption of its own is a "what if", and its parent has the story.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn find_story(model: &Model) -> Option<(u32, Time)> {
+    fn notes(run: &Recording) -> Vec<&Timed> {
+        run.acts.iter().filter(|act| matches!(act.statement, Statement::Note(_))).collect()
+    }
+    let mut branch = model.branches.get(model.branches.open)?;
+    let mut own = notes(model.player.recording());
+    let mut story = None;
+    for _ in model.branches.all.iter() {
+        let Some((id, at)) = branch.left else { break };
+        branch = model.branches.get(id)?;
+        let inherited = notes(&branch.run);
+        if inherited.is_empty() || !inherited.starts_with(&own) {
+            break;
+        }
+        own = inherited;
+        story = Some((id, at));
+    }
+    story
 }
 
 /// Returns the text of each caption, in the page's language.

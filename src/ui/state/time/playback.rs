@@ -2,6 +2,8 @@
 //! and during quiet periods. It never jumps.
 //!
 //! The pace is recomputed from the player's state after every event.
+//!
+//! Only this module starts and stops time, and it knows why time is stopped: see [`Pause`].
 
 use crate::raft::{Micros, Time};
 use crate::recording::Player;
@@ -40,6 +42,7 @@ const FAST_FORWARD_FACTOR: f64 = 4.0;
 /// Whether time moves, and how fast.
 #[derive(Clone, Debug)]
 pub struct Playback {
+    /// Whether time moves. A program may assign it. A pause without a reason counts as one that the page has made.
     pub playing: bool,
     /// Whether time waits temporarily, for example while a message is dragged.
     pub held: bool,
@@ -63,11 +66,25 @@ pub struct Playback {
     pub(crate) reading_time_left: f64,
     /// Whether playback is sped up until an election timer fires.
     pub(crate) fast_forwards: bool,
-    /// Whether the user chose to pause, by pausing or stepping. Such a pause ends only when the user asks to play. A
-    /// pause that the page made by itself, such as after opening a saved run, also ends with the next action on the
-    /// stage.
-    pub(crate) is_pause_chosen: bool,
+    /// Why time is stopped. They mean nothing while `playing` is true.
+    reasons: Reasons,
 }
+
+/// A reason why time is stopped. Time goes on when the last reason is lifted, or when the visitor presses *Play*.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Pause {
+    /// The visitor has paused or stepped. Only *Play* and *Next* end this pause.
+    Chosen,
+    /// The page has stopped, for example after opening a saved run. The visitor's next action ends this pause.
+    Waiting,
+    /// The answer to *Why?* is open.
+    Why,
+    /// The dialog *Share* is open.
+    Share,
+}
+
+/// For each [`Pause`], whether it applies.
+type Reasons = [bool; 4];
 
 /// How fast time passes at this moment, and why.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -102,18 +119,74 @@ impl Playback {
             has_reached_note: false,
             reading_time_left: 0.0,
             fast_forwards: false,
-            is_pause_chosen: false,
+            reasons: Reasons::default(),
         }
     }
 
-    /// Pauses until the user asks to play.
-    pub(crate) fn choose_pause(&mut self) {
-        (self.playing, self.is_pause_chosen) = (false, true);
+    /// Prepares for another run in the same activity. Keeps the speed, and a pause that the visitor has chosen.
+    pub(crate) fn restart(&mut self, player: &Player) {
+        let is_pause_chosen = self.is_pause_chosen();
+        *self = Playback { stop: self.stop, ..Playback::new(player, self.still) };
+        if is_pause_chosen {
+            self.pause(Pause::Chosen);
+        }
+    }
+
+    /// Plays, whatever has stopped time.
+    pub(crate) fn play(&mut self) {
+        self.playing = true;
+        self.reasons = Reasons::default();
+    }
+
+    pub(crate) fn pause(&mut self, reason: Pause) {
+        self.adopt_assignment();
+        self.playing = false;
+        self.reasons[reason as usize] = true;
+    }
+
+    /// Removes a reason, and plays if it was the last one. Returns whether time has started.
+    pub(crate) fn lift(&mut self, reason: Pause) -> bool {
+        self.adopt_assignment();
+        let was_last =
+            std::mem::take(&mut self.reasons[reason as usize]) && self.reasons == Reasons::default();
+        self.playing |= was_last;
+        was_last
+    }
+
+    /// Lets the visitor's next action end a pause that they have chosen.
+    pub(crate) fn forget_choice(&mut self) {
+        if self.is_pause_chosen() {
+            self.reasons[Pause::Chosen as usize] = false;
+            self.reasons[Pause::Waiting as usize] = true;
+        }
+    }
+
+    pub(crate) fn is_pause_chosen(&self) -> bool {
+        !self.playing && self.reasons[Pause::Chosen as usize]
+    }
+
+    /// Returns whether time moves, or will move once *Why?* and *Share* are closed.
+    pub(crate) fn plays_without_panels(&self) -> bool {
+        let mut copy = self.clone();
+        copy.lift(Pause::Why);
+        copy.lift(Pause::Share);
+        copy.playing
+    }
+
+    /// Makes the reasons agree with `playing`, which a program may have assigned.
+    fn adopt_assignment(&mut self) {
+        if self.playing {
+            self.reasons = Reasons::default();
+        } else if self.reasons == Reasons::default() {
+            self.reasons[Pause::Waiting as usize] = true;
+        }
     }
 
     /// Plays, unless the user has chosen to pause.
     pub(crate) fn resume(&mut self) {
-        self.playing |= !self.is_pause_chosen;
+        if !self.is_pause_chosen() {
+            self.play();
+        }
     }
 
     /// Returns whether time is advancing.
@@ -142,6 +215,13 @@ impl Playback {
     /// Selects one of [`SPEEDS`], or the last one if `stop` is too large.
     pub(crate) fn choose_speed(&mut self, stop: usize) {
         (self.stop, self.extra_slowdown) = (stop.min(REAL_TIME), 1);
+    }
+
+    /// Selects the speed with this slowdown factor. Does nothing if there is none.
+    pub(crate) fn choose_slowdown(&mut self, slowdown: u32) {
+        if let Some(stop) = SPEEDS.iter().position(|speed| *speed == slowdown) {
+            self.choose_speed(stop);
+        }
     }
 
     /// Selects the slowest speed whose slowdown factor is at most `max`, which may be slower than all of [`SPEEDS`].
@@ -182,7 +262,7 @@ impl Playback {
             self.advance_smoothly(player, wall, violations);
         }
         if violation_count(player) > violations && !self.is_scenario {
-            self.playing = false;
+            self.pause(Pause::Waiting);
         }
     }
 

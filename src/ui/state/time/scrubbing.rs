@@ -6,6 +6,7 @@ use crate::raft::Time;
 use crate::sim::event::EventId;
 use crate::ui::base::selection::Selection;
 use crate::ui::state::model::Model;
+use crate::ui::state::time::playback::Pause;
 use crate::ui::state::time::seek::{self, sync_with_player};
 use crate::ui::state::time::viewport::{Gesture, Press};
 
@@ -145,12 +146,14 @@ fn seek_to_position(model: &mut Model, x: f64) {
         Some(Place::At(time)) => seek::seek(model, time),
         None => {}
     }
-    (model.guide.shows_events, model.is_paused_by_explanation, model.viewport.is_panned) =
-        (true, false, false);
+    model.guide.shows_events = true;
+    model.viewport.is_panned = false;
 }
 
 fn seek_event(model: &mut Model, event: EventId) {
-    (model.playback.playing, model.goal, model.guide.shows_events) = (false, None, true);
+    model.playback.pause(Pause::Waiting);
+    model.goal = None;
+    model.guide.shows_events = true;
     model.player.seek_event(event);
     sync_with_player(model);
     seek::show_current_caption(model);

@@ -16,6 +16,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::time::lost::{LostMark, list_current_losses, lost_in};
 use crate::ui::state::time::origins;
+use crate::ui::state::time::playback::Pause;
 use crate::ui::state::time::stop_search::{PressKind, StopSearch, WaitingPress};
 use crate::words::language::phrase;
 
@@ -84,11 +85,12 @@ pub(crate) fn finish_seek(model: &mut Model) {
 /// Toggles playback.
 pub(crate) fn play_or_pause(model: &mut Model) {
     model.goal = model.dragged_to();
-    model.playback.playing = !model.playback.playing;
-    model.playback.is_pause_chosen = !model.playback.playing;
-    if !model.playback.playing {
-        model.telling.on_pause(&model.frame, model.player.events());
-    } else if !model.frame.cluster.settings.timers && model.player.next_at().is_none() && !model.is_live() {
+    if model.playback.playing {
+        model.playback.pause(Pause::Chosen);
+        return model.telling.on_pause(&model.frame, model.player.events());
+    }
+    model.playback.play();
+    if !model.frame.cluster.settings.timers && model.player.next_at().is_none() && !model.is_live() {
         model.telling.remark(model.now, phrase!("clock.off").to_string());
     }
 }
@@ -96,8 +98,7 @@ pub(crate) fn play_or_pause(model: &mut Model) {
 /// Pauses because the user wants to look at a moment. In a lesson this doesn't count as a pause that the user chose, so
 /// the next action still plays on to show its effect.
 pub(crate) fn pause_to_look(model: &mut Model) {
-    model.playback.playing = false;
-    model.playback.is_pause_chosen |= model.learning.link.is_none();
+    model.playback.pause(if model.learning.link.is_none() { Pause::Chosen } else { Pause::Waiting });
 }
 
 /// Pauses and ends any unfinished seek.

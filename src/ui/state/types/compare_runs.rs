@@ -46,6 +46,14 @@ pub struct RunComparison {
     pub modified: [Option<String>; 2],
 }
 
+/// A comparison without its runs, which come from the open run and its branches.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct ComparisonBookmark {
+    pub other: OtherRun,
+    pub stop: ComparedStop,
+    pub view: ComparedView,
+}
+
 /// The run with which the open run is compared.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) enum OtherRun {

@@ -38,8 +38,6 @@ pub struct LessonState {
     pub progress: Progress,
     /// The outcome of the last import of progress.
     pub said: String,
-    /// The name and text of the learner's own run, which is restored after the lesson.
-    pub(crate) own_run: Option<(String, String)>,
     pub(crate) review_state: ReviewState,
     /// Whether the open lesson is only there to ask a missed question again.
     pub(crate) is_review: bool,
@@ -55,8 +53,6 @@ pub struct LessonState {
     pub(crate) is_own_course: bool,
     /// The progress in the course, while other lessons are open. Their names may be the same as ours.
     pub(crate) course_progress: Option<Progress>,
-    /// The stop to return to after a reload, until its lesson or challenge has loaded.
-    pub(crate) bookmark: Option<StepBookmark>,
 }
 
 /// The stop within a step, as far as the step's address doesn't name it.
@@ -75,6 +71,12 @@ pub(crate) struct StepBookmark {
     /// The position in the step's stretch; `None` for its end.
     pub position: Option<Moment>,
     pub is_playing: bool,
+    /// Whether the learner had taken over the step's run.
+    #[serde(default)]
+    pub is_away: bool,
+    /// The position at which they took it over.
+    #[serde(default)]
+    pub left_at: Option<Moment>,
 }
 
 /// What a returning learner is offered.

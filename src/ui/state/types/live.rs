@@ -58,8 +58,6 @@ pub(crate) struct Live {
     pub replays_highlight: bool,
     /// A difference between the replay and the servers that waits to be shown until the run is loaded.
     pub early_difference: Option<String>,
-    /// Whether the page was live when the Share dialog opened, which pauses it.
-    pub was_live_before_sharing: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

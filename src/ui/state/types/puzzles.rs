@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use serde::{Deserialize, Serialize};
+
 use crate::puzzle::{Answer, Feedback, Guess, Puzzle, Run, Solution, Table};
 
 /// How the addresses of a typed table and of a numbered puzzle begin.
@@ -17,8 +19,10 @@ pub(crate) struct Puzzles {
     /// The question that is presented, and how far.
     pub question: usize,
     pub progress: Disclosure,
-    /// Whether the run behind the puzzles was playing when they opened.
-    pub was_playing: bool,
+    /// The answer to a numbered puzzle; `None` until it is given, and if the solution was shown without a guess.
+    pub guess: Option<Guess>,
+    /// The run that is being watched; `None` while the table is shown.
+    pub watched: Option<Run>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -31,7 +35,7 @@ pub(crate) enum Mode {
 }
 
 /// How much of an answer has been shown.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Disclosure {
     Hidden,
     Revealed,

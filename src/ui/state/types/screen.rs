@@ -55,23 +55,10 @@ pub struct Screen {
     pub(crate) wants_paper_words: bool,
     /// Whether the visitor has switched them off in a lesson that chose them.
     pub(crate) overrules_lessons: bool,
-    /// The fragment of the last address that was no lesson, scenario or puzzle.
-    pub(crate) home_fragment: String,
-    /// `None` if the visit began in the open lesson or scenario.
-    pub(crate) home: Option<Home>,
+    /// Whether the screen is so small that a tool takes the room of the picture's controls, the logs and the data.
+    pub(crate) is_small: bool,
     /// The site's languages; empty until the palette has been opened.
     pub(crate) languages: Vec<LanguageChoice>,
-}
-
-/// What the page showed before the visitor opened a lesson or a scenario.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Home {
-    pub tool: Option<Tool>,
-    /// The library's open tab; `None` if the library was closed.
-    pub shelf: Option<Shelf>,
-    pub is_presenting: bool,
-    /// Whether the run had changes that are worth saving.
-    pub has_own_run: bool,
 }
 
 /// A language of the site.
@@ -198,10 +185,23 @@ impl Screen {
             has_strip: false,
             wants_paper_words: false,
             overrules_lessons: false,
-            home_fragment: String::new(),
-            home: None,
+            is_small: false,
             languages: Vec::new(),
         }
+    }
+
+    /// Takes over what belongs to the visitor or the browser from the screen of another activity.
+    pub(crate) fn keep_choices_of(&mut self, other: &Screen) {
+        self.look = other.look;
+        self.dark_system = other.dark_system;
+        self.present = other.present;
+        self.embedded = other.embedded;
+        self.runs_lines_exactly = other.runs_lines_exactly;
+        self.has_strip = other.has_strip;
+        self.wants_paper_words = other.wants_paper_words;
+        self.overrules_lessons = other.overrules_lessons;
+        self.is_small = other.is_small;
+        self.languages.clone_from(&other.languages);
     }
 
     pub(crate) fn tool(&self) -> Option<Tool> {
@@ -260,6 +260,12 @@ impl Screen {
     pub(crate) fn open_library(&mut self, shelf: Shelf) {
         self.shelf = shelf;
         self.dialog = Some(if shelf == Shelf::Runs { Dialog::Runs } else { Dialog::Scenarios });
+    }
+
+    pub(crate) fn close_library(&mut self) {
+        if self.shelf().is_some() {
+            self.dialog = None;
+        }
     }
 
     /// Closes the tool and the dialog, so that a new lesson, scenario or situation begins in full sight.

@@ -7,6 +7,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
 use crate::story::turning::stops::Position;
 use crate::ui::base::direction::Direction;
+use crate::ui::state::types::activity::HistoryEntry;
 use crate::ui::state::types::inside::InsideMsg;
 use crate::ui::state::types::layout::{Section, Shelf, Tool};
 use crate::ui::state::types::log_editor::{LogEditor, LogEditorMsg};
@@ -158,7 +159,10 @@ pub enum StageMsg {
     /// Blanks the presenter view, or shows it again.
     #[doc(hidden)] // internal
     Blank,
-    /// Returns to the stop that was open before a reload.
+    /// Starts over with the playing cluster of a first visit.
     #[doc(hidden)] // internal
-    Restore(String),
+    OpeningScreen,
+    /// The browser has gone to this fragment, and to this entry of its history. A link has no entry yet.
+    #[doc(hidden)] // internal
+    Arrive(String, Option<HistoryEntry>),
 }

@@ -17,7 +17,6 @@ use crate::ui::state::console::editing::Edit;
 use crate::ui::state::console::state::ConsoleState;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::screen::Rail;
 use crate::ui::state::stage::answers::{self, Answer};
 use crate::ui::state::stage::queue;
 use crate::ui::state::types::layout::Tool;
@@ -176,7 +175,7 @@ fn answer(
             if let Some((label, msg)) = offer {
                 { button("offer", &name_offer(label, msg, key, keys), Msg::Stage(msg.clone()), send) }
             } else if is_long {
-                { button("link-button", &phrase!("field.more").to_string(), Msg::Rail(Rail::Console), send) }
+                { button("link-button", &phrase!("field.more").to_string(), Msg::Stage(StageMsg::OpenTool(Tool::Commands)), send) }
             }
         </p>
     }

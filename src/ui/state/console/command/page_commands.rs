@@ -18,6 +18,7 @@ use crate::ui::state::run::action_list;
 use crate::ui::state::run::branches::{self, BranchMsg};
 use crate::ui::state::screen::{self, Dialog};
 use crate::ui::state::statements;
+use crate::ui::state::time::playback::Pause;
 use crate::ui::state::time::seek;
 
 /// Runs a page command and returns whether it succeeded, or `None` if the line is not a page command.
@@ -45,7 +46,7 @@ fn execute(model: &mut Model, text: &str) -> Option<bool> {
         ("undo", "") => branches::change(model, BranchMsg::Undo),
         ("redo", "") => branches::change(model, BranchMsg::Redo),
         ("play", "") if is_playing => {}
-        ("pause" | "stop", "") if !is_playing => model.playback.choose_pause(),
+        ("pause" | "stop", "") if !is_playing => model.playback.pause(Pause::Chosen),
         ("play" | "pause" | "stop", "") => seek::play_or_pause(model),
         ("?", "") => screen::open_dialog(model, Dialog::Keys),
         ("exit" | "quit", "") => {

@@ -1,12 +1,14 @@
 //! Undo and redo for statements, notes, branches and replaced runs. Each step is a snapshot of the whole run,
-//! including its branches and the playhead.
+//! including its branches and the playhead. When no step is left, Undo returns to the place before the run was opened.
 
 use std::rc::Rc;
 
 use crate::ui::state::model::Model;
 use crate::ui::state::run::branches::remark;
 use crate::ui::state::run::runs::autosave;
+use crate::ui::state::time::playback::Pause;
 use crate::ui::state::time::seek::{restore_playhead, sync_with_player};
+use crate::ui::state::types::activity::Move;
 
 use crate::ui::state::types::branches::{MAX_UNDO_STEPS, UndoStep};
 use crate::ui::state::types::live::Tracking;
@@ -49,6 +51,7 @@ pub fn push_step(model: &mut Model) {
         return;
     }
     let state = UndoStep::of(model);
+    model.visit.forget_redo();
     let branches = &mut model.branches;
     branches.redo_stack.clear();
     branches.undo_stack.push(state);
@@ -81,7 +84,10 @@ pub fn replace_run<T, E>(model: &mut Model, begin: impl FnOnce(&mut Model) -> Re
 
 pub(crate) fn undo(model: &mut Model) {
     let Some(state) = model.branches.undo_stack.pop() else {
-        return remark(model, "There is nothing to undo.".into());
+        if !model.go(Move::Undo) {
+            remark(model, "There is nothing to undo.".into());
+        }
+        return;
     };
     let now = inverse_step(&state, UndoStep::of(model));
     model.branches.redo_stack.push(now);
@@ -89,6 +95,9 @@ pub(crate) fn undo(model: &mut Model) {
 }
 
 pub(crate) fn redo(model: &mut Model) {
+    if model.branches.redo_stack.is_empty() && model.go(Move::Redo) {
+        return;
+    }
     let Some(state) = model.branches.redo_stack.pop() else {
         return remark(model, "There is nothing to redo.".into());
     };
@@ -118,7 +127,7 @@ fn restore(model: &mut Model, state: UndoStep) {
 
 /// Loads the recording, console and playhead from `state`, and resets the views.
 pub(crate) fn load_state(model: &mut Model, state: &UndoStep) {
-    model.playback.playing = false;
+    model.playback.pause(Pause::Waiting);
     model.notice = None;
     if let Some(live) = &mut model.live {
         live.tracking = Tracking::Off;

@@ -1,17 +1,7 @@
 //! Keeps a comparison over a reload: what is compared, the stop and the view.
 
-use serde::{Deserialize, Serialize};
-
 use crate::ui::state::model::Model;
-use crate::ui::state::types::compare_runs::{ComparedStop, ComparedView, OtherRun, RunComparison};
-
-/// A comparison without its runs, which come from the open run and its branches.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct ComparisonBookmark {
-    other: OtherRun,
-    stop: ComparedStop,
-    view: ComparedView,
-}
+use crate::ui::state::types::compare_runs::{ComparisonBookmark, RunComparison};
 
 /// Returns the comparison's bookmark. If the runs are on their way to a stop, the bookmark names that stop.
 pub(crate) fn write(both: &RunComparison) -> ComparisonBookmark {

@@ -3,7 +3,7 @@
 use crate::recording::Recording;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
-use crate::ui::state::run::{loading, saved_run};
+use crate::ui::state::run::saved_run;
 use crate::ui::state::types::runs::{SavedRunInfo, hash_text};
 
 /// Real runs grow by megabytes, and would crowd all other runs out of the browser's storage.
@@ -21,14 +21,15 @@ pub fn schedule_save(model: &mut Model) {
 /// Returns whether the run has changes worth saving. A lesson's run is not saved until the user takes it
 /// over.
 pub fn needs_saving(model: &Model) -> bool {
-    !model.learning.is_staged() && is_touched(model)
+    let is_loading_lesson = model.learning.link.is_some() && !model.learning.at.away;
+    !model.learning.is_staged() && !is_loading_lesson && is_touched(model)
 }
 
 fn is_touched(model: &Model) -> bool {
     let recording = model.player.recording();
     let is_changed = recording.acts.len() > usize::from(model.guide.has_only_auto_write)
         || recording.setup != Model::first_setup();
-    is_changed && !model.guide.is_prepared() && is_storable(model)
+    is_changed && !model.is_prepared() && is_storable(model)
 }
 
 /// Returns false for a real run that is large or may still grow. It can only be saved as a file.
@@ -59,29 +60,26 @@ pub fn branch_off(model: &mut Model, how: &str) -> bool {
         model.telling.refuse(model.now, &model.runs.said.clone());
         return false;
     }
-    let (name, text) = (model.runs.name.clone(), saved_run::write(model));
-    model.runs.kept.retain(|kept| kept.name != name);
-    let modified = saved_run::is_modified(&text);
-    model.runs.kept.push(SavedRunInfo { name: name.clone(), size: text.len(), modified });
+    let name = model.runs.name.clone();
+    model.runs.seen.set(None);
+    save_closed_run(model, &saved_run::write(model));
     model.runs.name = model.runs.unique_name(&format!("{name} {how}"));
-    model.errands.push(SideEffect::KeepText { name, text });
     true
 }
 
-/// Sets the run aside while another one is shown, saving it if it has changed. Returns its name and text.
-pub(crate) fn set_aside(model: &mut Model) -> (String, String) {
-    let (name, text) = (model.runs.name.clone(), saved_run::write(model));
-    if is_touched(model) {
-        model.errands.push(SideEffect::KeepText { name: name.clone(), text: text.clone() });
+/// Saves the open run's text, because another run is about to take its place.
+pub(crate) fn save_closed_run(model: &mut Model, text: &str) {
+    if model.runs.seen.get() == Some(hash_text(text)) {
+        return;
     }
-    (name, text)
-}
-
-/// Reopens a run that [`set_aside`] returned.
-pub(crate) fn restore(model: &mut Model, name: String, text: &str) {
-    // We serialized this text ourselves, so it should always open.
-    if saved_run::read(text).is_ok_and(|kept| loading::open_saved_run(model, kept, text).is_ok()) {
-        model.runs.name = name;
-        model.runs.seen.set(Some(hash_text(text)));
-    }
+    let name = model.runs.name.clone();
+    // The browser reports the new list only later, and the next run must not take this name meanwhile.
+    model.runs.kept.retain(|kept| kept.name != name);
+    model.runs.kept.push(SavedRunInfo {
+        name: name.clone(),
+        size: text.len(),
+        modified: saved_run::is_modified(text),
+    });
+    model.runs.kept.sort();
+    model.errands.push(SideEffect::KeepText { name, text: text.into() });
 }

@@ -2,20 +2,22 @@
 
 use crate::examples::EXAMPLES;
 use crate::lesson::parcel;
-use crate::recording::ReadError;
 use crate::recording::link::is_link;
-use crate::ui::state::console::script_runner::open_script_case;
+use crate::recording::{Player, ReadError};
+use crate::ui::state::console::script_runner::{self, ScriptRunner};
 use crate::ui::state::console::state::line::LineContent;
 use crate::ui::state::lesson;
 use crate::ui::state::lesson::progress::Progress;
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::{Msg, SideEffect};
+use crate::ui::state::msg::Msg;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::notes::open_story;
 use crate::ui::state::run::runs::autosave::{may_leave, schedule_save};
-use crate::ui::state::run::runs::{RunsMsg, SavedRunInfo, hash_text, playlist, print_line};
-use crate::ui::state::run::saved_run::{self, LoadError};
-use crate::ui::state::run::{branches, loading, scenario, sharing};
+use crate::ui::state::run::runs::{
+    NewPace, RunsMsg, SavedRunInfo, hash_text, open_free_play, playlist, print_line,
+};
+use crate::ui::state::run::saved_run::{self, LoadError, SavedRun};
+use crate::ui::state::run::{loading, scenario, sharing};
 use crate::ui::state::time::notes;
 use crate::words::language::phrase;
 use crate::words::with_gap;
@@ -25,7 +27,7 @@ pub fn resume(model: &mut Model, kept: Vec<SavedRunInfo>, left: Option<(String, 
     model.runs.kept = kept;
     model.runs.name = model.runs.new_name();
     let Some((name, text)) = left else { return };
-    match open(model, &text) {
+    match read(&text).and_then(|content| open(model, content, &text)) {
         Ok(()) => {
             model.runs.name = name;
             model.runs.seen.set(Some(hash_text(&text)));
@@ -40,38 +42,37 @@ pub fn resume(model: &mut Model, kept: Vec<SavedRunInfo>, left: Option<(String, 
     }
 }
 
-/// Starts a new run from a script, such as an example's.
+/// Starts a new run from a script, such as an example's. Without a name, the script comes from the form for a new run.
 pub(crate) fn start_from_script(model: &mut Model, name: Option<String>, script: &str, play: bool) {
-    if !may_leave(model) {
-        return;
-    }
-    let is_new_run = name.is_none();
-    if !is_new_run {
-        leave_lesson(model);
-    }
-    let name = name.map_or_else(|| model.runs.new_name(), |name| model.runs.unique_name(&name));
-    let begin = |model: &mut Model| match EXAMPLES.iter().find(|example| example.script == script) {
-        Some(example) => {
-            scenario::open_situation(model, example);
-            Ok(())
-        }
-        None => open_script_case(model, script, 0),
-    };
-    match branches::replace_run(model, begin) {
-        Ok(()) => {
-            model.runs.said = format!("{name} has begun.");
-            model.runs.name = name;
-            // Close the finished script of a new run: the user chose the settings in a dialog, and has never seen the
-            // script that was made from them.
-            model.stepping.take_if(|script| is_new_run && script.next().is_none());
-            model.playback.playing = play && !model.playback.is_pause_chosen;
-            model.screen.make_room_for_text();
-            schedule_save(model);
-        }
-        Err(why) => {
+    let has_opened = match EXAMPLES.iter().find(|example| example.script == script) {
+        Some(example) => scenario::open_situation(model, example, name.as_deref().unwrap_or(example.title)),
+        None => open_script(model, name, script).unwrap_or_else(|why| {
             model.runs.said = phrase!("open.cannot_begin", why = why).to_string();
+            false
+        }),
+    };
+    if has_opened {
+        model.runs.said = format!("{} has begun.", model.runs.name);
+        if play {
+            model.playback.resume();
         }
+        schedule_save(model);
     }
+}
+
+/// Opens a script as a new run. Returns `false` if the open run can't be left.
+fn open_script(model: &mut Model, name: Option<String>, script: &str) -> Result<bool, String> {
+    let script = script_runner::read_case(script, 0)?;
+    if !open_free_play(model, if name.is_none() { NewPace::AsBefore } else { NewPace::Usual }) {
+        return Ok(false);
+    }
+    script_runner::open_case(model, script)?;
+    match name {
+        Some(name) => model.runs.name = model.runs.unique_name(&name),
+        // The user chose the settings in a form, and has never seen the script that was made from them.
+        None => drop(model.stepping.take_if(|script| script.next().is_none())),
+    }
+    Ok(true)
 }
 
 /// Opens a text that was read from storage or a file: a run, a link, a lesson or lesson progress.
@@ -96,40 +97,37 @@ pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String,
         ));
         return;
     }
-    if kept {
-        leave_lesson(model);
-    }
-    let begun =
-        |text: String| branches::replace_run(model, |model| open(model, &text)).map(|()| hash_text(&text));
-    match text.and_then(begun) {
-        Ok(seen) => {
-            model.runs.seen.set(Some(seen));
-            let own = name.strip_suffix(".raft").unwrap_or(name);
-            model.runs.name = if kept { name.into() } else { model.runs.unique_name(own) };
-            model.runs.said = format!("{} is open.", model.runs.name);
-            model.screen.dialog = None;
-            if model.stepping.is_none() {
-                open_story(model);
-                notes::open_at_first(model);
-            }
-            playlist::on_opened(model);
-            schedule_save(model);
-        }
-        Err(why) => {
-            let why = why.trim_end_matches(['.', '?']);
-            model.runs.said = format!("{name} cannot be opened: {why}. Your run is unchanged.");
-            model.notice = Some(Notice { text: model.runs.said.clone(), offer: None });
-            print_line(model, LineContent::Refused(model.runs.said.clone()));
-        }
+    if let Err(why) = text.and_then(|text| open_text(model, name, &text, kept)) {
+        let why = why.trim_end_matches(['.', '?']);
+        model.runs.said = format!("{name} cannot be opened: {why}. Your run is unchanged.");
+        model.notice = Some(Notice { text: model.runs.said.clone(), offer: None });
+        print_line(model, LineContent::Refused(model.runs.said.clone()));
     }
 }
 
-/// Leaves the open lesson, so that the next run gets the clicker. The browser's Back button returns to the lesson.
-fn leave_lesson(model: &mut Model) {
-    if model.learning.link.is_some() {
-        model.errands.push(SideEffect::PushAddress("#".into()));
-        lesson::opening::leave(model);
+/// Opens the text of a saved run, or with `is_saved` false the text of a file. On an error, the model is unchanged.
+fn open_text(model: &mut Model, name: &str, text: &str, is_saved: bool) -> Result<(), String> {
+    let arrival = model.playlist.arrival.take();
+    let content = read(text)?;
+    if !open_free_play(model, NewPace::Usual) {
+        return Ok(());
     }
+    open(model, content, text)?;
+    model.runs.seen.set(Some(hash_text(text)));
+    if is_saved {
+        model.runs.name = name.into();
+        model.visit.take_over(name);
+    } else {
+        model.runs.name = model.runs.unique_name(name.strip_suffix(".raft").unwrap_or(name));
+    }
+    model.runs.said = format!("{} is open.", model.runs.name);
+    if model.stepping.is_none() {
+        open_story(model);
+        notes::open_at_first(model);
+    }
+    arrival.into_iter().for_each(|direction| playlist::on_opened(model, direction));
+    schedule_save(model);
+    Ok(())
 }
 
 /// Shows a warning about a file in the console, and after any notice that opening it caused.
@@ -142,16 +140,35 @@ pub(crate) fn warn(model: &mut Model, text: String) {
     }
 }
 
-/// Opens a text as a run. On an error, the model is unchanged.
-fn open(model: &mut Model, text: &str) -> Result<(), String> {
+/// What a text has turned out to be.
+enum Content {
+    Run(Box<SavedRun>),
+    Script(Box<ScriptRunner>),
+}
+
+/// Reads a text as a run or as a script, and checks that its cluster can be set up.
+fn read(text: &str) -> Result<Content, String> {
     match saved_run::read(text) {
-        Ok(kept) => loading::open_saved_run(model, kept, text),
+        Ok(run) => {
+            Player::new(run.recording.setup.clone()).map_err(|refused| refused.to_string())?;
+            Ok(Content::Run(Box::new(run)))
+        }
         Err(LoadError::CutShort) => Err(phrase!("open.cut_short").text().into()),
         Err(LoadError::NoText) => Err(phrase!("open.no_text").text().into()),
         Err(LoadError::Newer(why)) => Err(phrase!("open.newer", why = why.to_string()).to_string()),
         Err(LoadError::Unread(ReadError::NoScript(why))) => {
             Err(phrase!("open.unknown", why = why.to_string()).to_string())
         }
-        Err(LoadError::Unread(ReadError::OnlyScript(_))) => open_script_case(model, text, 0),
+        Err(LoadError::Unread(ReadError::OnlyScript(_))) => {
+            Ok(Content::Script(Box::new(script_runner::read_case(text, 0)?)))
+        }
+    }
+}
+
+/// Replaces the run with what [`read`] has found in `text`.
+fn open(model: &mut Model, content: Content, text: &str) -> Result<(), String> {
+    match content {
+        Content::Run(run) => loading::open_saved_run(model, *run, text),
+        Content::Script(script) => script_runner::open_case(model, *script),
     }
 }

@@ -53,8 +53,7 @@ fn open(model: &mut Model, position: usize, direction: Direction) -> bool {
 }
 
 /// Goes to the first stop of a run that the clicker has opened, or to its last stop if the clicker went back.
-pub(super) fn on_opened(model: &mut Model) {
-    let Some(direction) = model.playlist.arrival.take() else { return };
+pub(super) fn on_opened(model: &mut Model, direction: Direction) {
     model.playlist.recorded_until = Some(model.latest);
     let count = notes::slide(model).count;
     match direction {

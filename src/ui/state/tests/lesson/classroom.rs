@@ -9,6 +9,7 @@ use crate::ui::state::run::sharing::ShareMsg;
 use crate::ui::state::stage::way_on;
 use crate::ui::state::time::notes;
 use crate::ui::state::types::plan::Plan;
+use crate::ui::state::visit::address;
 
 /// Has the name of one of ours, and a challenge whose name leads to another address.
 const OWN_LESSON: &str = "---\ntitle: Mine\nminutes: 5 # about\nquestion: Who?\n---\n## First\nA [term](glossary:term).\n\
@@ -28,12 +29,6 @@ fn send(model: &mut Model, msg: Msg) -> Vec<SideEffect> {
         }
     }
     all
-}
-
-fn last_address(effects: Vec<SideEffect>) -> String {
-    let address =
-        |effect| if let SideEffect::Learn(LessonEffect::Address(it)) = effect { Some(it) } else { None };
-    effects.into_iter().filter_map(address).next_back().expect("it is set")
 }
 
 /// Presses a key while the command field has the focus.
@@ -86,7 +81,11 @@ fn page_down_visits_every_stop_of_a_plan_and_solves_its_tasks() {
         assert_eq!(last.plan.unwrap().position, position);
         assert!(!last.is_asking() && (last.task().is_none() || last.at.reached.is_some()), "{stop:?}");
     }
-    assert_eq!(model.learning.link.as_ref(), stops.last());
+    assert_eq!(
+        (&model.learning.link, model.screen.present),
+        (&None, false),
+        "the last press finishes the plan"
+    );
 }
 
 #[test]
@@ -106,7 +105,8 @@ fn a_presenter_who_improvises_gets_the_field_and_the_timers() {
 fn a_plan_survives_a_reload_and_a_detour() {
     let (mut model, stops) = (new_model(), stops(45));
     let address = stops[5].append_to("#plan=45");
-    assert_eq!(last_address(send(&mut model, Msg::Linked(address.clone()))), address);
+    send(&mut model, Msg::Linked(address.clone()));
+    assert_eq!(address::derive(&model), address);
     send(&mut model, Msg::Linked("#lesson=03-split-votes".into()));
     for stop in [&stops[5], &stops[4]] {
         press_in_field(&mut model, "PageUp");
@@ -127,7 +127,8 @@ fn a_lesson_arrives_in_a_link_or_a_file_and_can_be_passed_on() {
     for arrival in [Msg::Linked(own_link()), file("01-one-server.md", OWN_LESSON), file("a.txt", &own_link())]
     {
         let mut model = new_model();
-        let address = last_address(send(&mut model, arrival));
+        send(&mut model, arrival);
+        let address = address::derive(&model);
         assert_eq!(address, own_link() + "&lesson=01-one-server&step=first");
         assert_eq!(
             (&*model.learning.lesson.as_ref().unwrap().title, model.frame.cluster.machines.len()),
@@ -173,7 +174,7 @@ fn a_link_to_a_run_with_notes_opens_at_the_first_one() {
     reader.playback.still = true;
     send(&mut reader, Msg::Linked(model.sharing.fragment));
     for text in ["one", "two"] {
-        assert_eq!((notes::slide(&reader).text.as_deref(), reader.guide.shows_notes), (Some(text), true));
+        assert_eq!((notes::slide(&reader).text.as_deref(), notes::are_told(&reader)), (Some(text), true));
         press_in_field(&mut reader, "PageDown");
     }
 }
@@ -203,35 +204,6 @@ fn the_clicker_submits_the_servers_that_are_picked() {
         assert_eq!(model.learning.at.answer, AnswerState::Told(choice, vec![false, false, true]));
         assert_eq!(model.learning.at.picked.is_some(), choice.is_some(), "an empty pick is no answer");
     }
-}
-
-#[test]
-fn a_reload_keeps_each_stop_of_a_lesson() {
-    use crate::ui::state::story::bookmark;
-    use crate::ui::state::types::stage::StageMsg;
-    let stop = |it: &Model| {
-        let at = &it.learning.at;
-        let answer = (at.answer.clone(), at.picked.clone(), at.solution, at.reached.is_some());
-        (at.step, it.player.time_and_event_count(), at.remark.clone(), answer, it.playback.playing)
-    };
-    let mut seen = Vec::new();
-    for id in ["02-leader-election", "08-repairing-logs"] {
-        let mut model = open(Link::lesson(id, None));
-        model.screen.set_presenting(true);
-        while model.learning.link.as_ref().is_some_and(|link| link.file == id) {
-            play_until(&mut model, |model| !model.playback.playing);
-            learn(&mut model, LessonMsg::Pick(ServerId(4)));
-            let fragment = model.learning.link.as_ref().unwrap().fragment();
-            let mut reloaded = Model::new(StartupInput { fragment, ..StartupInput::default() });
-            send(&mut reloaded, Msg::Stage(StageMsg::Restore(bookmark::write(&model))));
-            assert_eq!(stop(&reloaded), stop(&model), "{id}");
-            seen.push((lesson::show::is_under_way(&model), model.learning.at.clone()));
-            press_in_field(&mut model, "PageDown");
-        }
-    }
-    assert!(seen.iter().any(|(is_under_way, at)| *is_under_way && at.remark.is_some()), "a cue point");
-    assert!(seen.iter().any(|(_, at)| matches!(at.answer, AnswerState::Told(..)) && at.picked.is_some()));
-    assert!(seen.iter().any(|(_, at)| at.solution == SolutionState::Played));
 }
 
 fn open_own(steps: &[&str], place: &str) -> Model {

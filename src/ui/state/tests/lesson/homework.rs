@@ -15,7 +15,7 @@ fn open_address(fragment: &str) -> Model {
 }
 
 fn press_next(model: &mut Model) -> Option<usize> {
-    let msg = stops::lesson::of(&model.learning, false).next.msg?;
+    let msg = stops::lesson::of(&model.learning, false, false).next.msg?;
     update(model, msg);
     serve_requested_files(model);
     model.learning.homework_position()
@@ -41,8 +41,7 @@ fn the_address_and_a_shared_link_keep_the_homework() {
     let address = format!("{LINK}&challenge=vote-for-both&locks=hints");
     let mut model = open_address(&address);
     assert_eq!(model.learning.homework_position(), Some(1));
-    lesson::steps::update_address(&mut model);
-    assert!(model.errands.contains(&SideEffect::Learn(LessonEffect::Address(address))));
+    assert_eq!(crate::ui::state::visit::address::derive(&model), address);
     update(&mut model, Msg::Share(ShareMsg::Show));
     assert_eq!(model.sharing.fragment, LINK);
 }

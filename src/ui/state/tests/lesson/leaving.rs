@@ -51,7 +51,6 @@ fn back_returns_to_the_rail_from_before_and_forward_opens_the_address_again() {
     for rail in [None, Some(Rail::Learn), Some(Rail::Settings)] {
         for (msg, address) in [
             (Msg::Learn(LessonMsg::Open(Link::challenge("elect-s3"))), "#challenge=elect-s3"),
-            (Msg::Learn(LessonMsg::ShowResults(None)), "#verify"),
             (Msg::Runs(RunsMsg::Scenario("crash")), "#scenario=crash"),
         ] {
             let mut model = new_model();

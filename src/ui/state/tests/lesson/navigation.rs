@@ -99,7 +99,7 @@ fn locks_stay_in_force_in_the_list() {
     serve_requested_files(&mut model);
     update(&mut model, Msg::Learn(LessonMsg::Leave));
     let list = "#lessons&locks=solutions".to_string();
-    assert!(model.errands.contains(&SideEffect::Learn(LessonEffect::Address(list.clone()))));
+    assert!(model.errands.contains(&SideEffect::PushAddress(list.clone())));
     let again = Model::new(StartupInput { fragment: list, ..StartupInput::default() });
     assert_eq!((again.locks, again.screen.rail), (model.locks, Rail::Learn));
 }

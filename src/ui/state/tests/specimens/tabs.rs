@@ -13,8 +13,8 @@ use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::runs::RunsMsg;
 use crate::ui::state::tests::lesson::serve_requested_files;
-use crate::ui::state::types::stage::StageMsg;
 use crate::ui::state::update::update;
+use crate::ui::state::visit::reload::TabMemory;
 
 /// The number of times that *Back* may be pressed to leave a short "what if".
 const MAX_PRESSES: usize = 5;
@@ -28,7 +28,7 @@ fn reload(name: &str) -> Model {
     let in_tab = |key: &str| tab["sessionStorage"][format!("raftarium:/:{key}")].as_str()?.split_once('\n');
     let open_run =
         in_tab("here").and_then(|(_, name)| Some((name.into(), local(&format!("run.{name}"))?.into())));
-    let mut model = Model::new(StartupInput {
+    let input = StartupInput {
         fragment: tab["address"].as_str().unwrap().into(),
         progress: local("progress").unwrap_or_default().into(),
         returns: open_run.is_some(),
@@ -36,10 +36,10 @@ fn reload(name: &str) -> Model {
         // With reduced motion, Next jumps to its stop.
         still: true,
         ..StartupInput::default()
-    });
-    if let Some((_, bookmark)) = in_tab("stop") {
-        update(&mut model, Msg::Stage(StageMsg::Restore(bookmark.into())));
-    }
+    };
+    let memory =
+        in_tab("stop").map(|(_, text)| TabMemory { text: text.into(), has_same_address: true, entry: None });
+    let mut model = Model::start(input, None, memory.as_ref());
     serve_requested_files(&mut model);
     model
 }

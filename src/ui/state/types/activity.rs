@@ -1,0 +1,90 @@
+//! What a visitor can be doing, and the moves from one activity to another.
+
+use serde::{Deserialize, Serialize};
+
+use crate::examples::Example;
+use crate::examples::scenarios::Scenario;
+
+/// What the visitor is doing. The activity's own state, such as the open lesson, is in its feature's part of the model.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(crate) enum Activity {
+    /// The visitor's own run, with or without a script.
+    #[default]
+    FreePlay,
+    Story(Story),
+    /// A lesson, a challenge, a lecture plan, homework, or the run that shows a puzzle's answer.
+    Course,
+    Puzzles,
+    /// Real servers.
+    Live,
+}
+
+/// A run whose captions the guide shows.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Story {
+    Scenario(&'static Scenario),
+    Situation(&'static Example),
+    /// A run that the visitor has captioned, found with the search, or opened from a link or a file.
+    Demo,
+}
+
+impl Activity {
+    /// Returns whether the run is the visitor's own, rather than one that the page provides.
+    pub fn is_own(self) -> bool {
+        matches!(self, Activity::FreePlay | Activity::Story(Story::Demo))
+    }
+
+    /// Returns whether the activity is a scenario or a situation.
+    pub fn is_built_in_story(self) -> bool {
+        matches!(self, Activity::Story(Story::Scenario(_) | Story::Situation(_)))
+    }
+
+    pub fn scenario(self) -> Option<&'static Scenario> {
+        if let Activity::Story(Story::Scenario(scenario)) = self { Some(scenario) } else { None }
+    }
+}
+
+/// Identifies a place: one activity from the moment when it was opened. Opening a scenario twice makes two places.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(crate) struct PlaceId(pub u64);
+
+/// A change of what the visitor is doing.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Move {
+    /// Goes to a new place with a fresh cluster. The caller then loads the activity's run, lesson or puzzle.
+    Open(Activity),
+    /// Returns to the place from which the activity was opened.
+    Leave,
+    /// Like `Leave`, for an activity that has failed to open. The browser's Back button doesn't lead there again.
+    Abandon,
+    /// Returns to the visitor's latest own run, unless an own run is open.
+    Home,
+    /// Returns to a place that was left.
+    Return(PlaceId),
+    /// Takes back the opening of a run.
+    Undo,
+    /// Takes back the latest `Undo`.
+    Redo,
+    /// Stays at the same place, which is now another activity. For example, a scenario that gets a caption becomes a demo.
+    Become(Activity),
+}
+
+/// What the page stores in an entry of the browser's history.
+#[doc(hidden)] // internal
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct HistoryEntry {
+    pub(crate) place: PlaceId,
+    /// Whether the entry was added for a *cover*: a dialog, or a tool that takes the picture's room on a small screen.
+    /// The place's ordinary entry comes right before it.
+    pub(crate) is_cover: bool,
+}
+
+/// A change that the browser layer makes to the browser's history. An address of `None` keeps the current address.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum HistoryChange {
+    Push(HistoryEntry, Option<String>),
+    Replace(HistoryEntry, Option<String>),
+    /// Goes one entry further back, because the entry that the visitor has reached shows nothing new.
+    SkipBack,
+    SkipForward,
+}
