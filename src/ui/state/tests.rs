@@ -1,5 +1,6 @@
 //! Tests of the model, which run without a browser.
 
+mod activities;
 mod article;
 pub(crate) mod assignment;
 pub(crate) mod branches;

@@ -1,4 +1,4 @@
-//! The browser's Back and Forward buttons.
+//! The browser's Back and Forward buttons, and a reload.
 
 use journeys::{Page, journey};
 
@@ -30,6 +30,33 @@ fn back_leaves_a_lesson_and_forward_returns_to_its_step() {
         page.eval::<()>("history.forward()", vec![]).await;
         page.wait_for_text("9 / 9").await;
         assert_eq!(page.address().await, step);
+    });
+}
+
+#[test]
+fn back_closes_a_dialog_first_and_restores_a_what_if_even_after_a_reload() {
+    journey("Back after a reload", async |page: Page| {
+        page.wait_for_text("Healthy.").await;
+        page.run_palette_command("Two leaders, one truth").await;
+        page.wait_until("location.hash === '#scenario=split-brain'").await;
+        page.run_command("kill S5").await;
+        page.wait_for_text("Back to the story").await;
+        page.click_button("Menu").await;
+        page.wait_until("document.querySelector('dialog[open]')").await;
+        page.eval::<()>("history.back()", vec![]).await;
+        page.wait_until("!document.querySelector('dialog[open]')").await;
+        page.wait_for_text("Back to the story").await;
+
+        // This dialog is closed by its button, so it costs no press of Back.
+        page.eval::<()>("location.hash = '#lesson=01-one-server'", vec![]).await;
+        page.wait_for_text("1 / 9").await;
+        page.click_button("Menu").await;
+        page.click_button("Close").await;
+        page.eval::<()>("document.body.replaceChildren(); location.reload()", vec![]).await;
+        page.wait_for_text("1 / 9").await;
+        page.eval::<()>("history.back()", vec![]).await;
+        page.click_button("Back to the story").await;
+        page.wait_until("location.hash === '#scenario=split-brain' && document.querySelector('.note')").await;
     });
 }
 
