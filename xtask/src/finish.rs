@@ -20,8 +20,8 @@ pub(crate) fn emit_relocations(build: &mut Command) {
 
 pub fn post_process(page: &Path, browser: Outcome<Browser>) -> Outcome {
     join_styles(page)?;
-    for script in
-        ["boot.js", "start.js", "offline.js", "guard.js", "translation.js"].map(|name| page.join(name))
+    for script in ["boot.js", "start.js", "offline.js", "guard.js", "translation.js", "folder.js"]
+        .map(|name| page.join(name))
     {
         write(&script, &strip_script(&read(&script)?))?;
     }

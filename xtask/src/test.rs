@@ -195,6 +195,11 @@ fn test_journeys(sections: &mut Sections, browser: &Browser, tiers: &Tiers, is_o
     }
     let mut third = journeys::in_chromium(browser, RELEASE_FOLDER)?;
     third.args(IN_THIRD);
+    if tiers.all {
+        for journeys in [&mut first, &mut second, &mut third] {
+            journeys.env("RAFTARIUM_LONG_RUNS", "1");
+        }
+    }
     let others = other_browser_commands(sections, tiers)?;
 
     let second = sections.start("A second Chromium: journeys", vec![journeys::in_one_browser(&second)]);

@@ -28,6 +28,11 @@ use std::time::Duration;
 /// A journey that takes longer than this is considered hung.
 const TIMEOUT: Duration = Duration::from_secs(600);
 
+/// Returns `all` under `cargo xtask test --all`, and otherwise `few`. It is for journeys that repeat one check many times.
+pub fn sized<T>(few: T, all: T) -> T {
+    if std::env::var_os("RAFTARIUM_LONG_RUNS").is_some() { all } else { few }
+}
+
 /// Runs a journey in a new window. Any error in the browser's console fails it, including a violation of the
 /// content security policy.
 pub fn journey<F, Body>(name: &str, body: F)

@@ -124,7 +124,8 @@ fn the_back_row_can_read_every_step_of_every_lesson_and_scenario() {
         let places = [scenarios.into(), list_steps()].concat();
         assert!(places.len() > 170, "{}", places.len());
         let mut faults = Vec::new();
-        for (place, title) in places {
+        let (scenarios, steps) = places.split_at(SCENARIOS.len());
+        for (place, title) in scenarios.iter().chain(steps.iter().step_by(journeys::sized(3, 1))) {
             let (looks, found): (usize, Vec<String>) =
                 page.eval_async(VISIT_STEP, vec![json!(place), json!(title)]).await;
             assert!(looks > 3 || !title.is_empty(), "{place} had {looks} notes");

@@ -1,6 +1,6 @@
 //! Ring, logs and explanation are in sight together in every mode, in the windows that browsers really have.
 
-use journeys::{Page, Screen, THEMES, journey, long_journey};
+use journeys::{Page, Screen, THEMES, journey, long_journey, sized};
 use serde_json::json;
 
 const TOUR: &str = concat!(include_str!("frame/faults.js"), include_str!("frame/tour.js"));
@@ -41,11 +41,10 @@ fn nothing_is_clipped_covered_or_out_of_sight_in_any_mode_or_window() {
     long_journey("the frame", async |page: Page| {
         let address = page.address().await;
         let projector = Screen { presenter_view: true, ..window((1280, 720), false) };
-        let touched = [(820, 1100), (390, 664), (750, 342)].map(|size| window(size, true));
+        let main = [window((1366, 650), false), projector, window((390, 664), true)];
+        let others = [window((1920, 950), false), window((820, 1100), true), window((750, 342), true)];
         let mut faults = Vec::new();
-        for screen in
-            [window((1366, 650), false), window((1920, 950), false), projector].iter().chain(&touched)
-        {
+        for screen in main.iter().chain(&others[..sized(0, others.len())]) {
             faults.extend(tour(&page, &address, screen, EVERYTHING).await);
         }
         // A laptop at 200 % and at 400 %.

@@ -136,8 +136,9 @@ const parts = {
   },
   async tools() {
     for (const state of ['in free play', 'in a scenario']) {
-      for (let nth = 0; nth < 11; nth++) {
+      for (let nth = 0, tools = 1; nth < tools; nth++) {
         await openFromMenu(2, nth);
+        tools = find('.tool-head select').length;
         await (nth === 0 ? lookAtBothViews : look)(`${find('.tool').dataset.tool} ${state}`);
       }
       await press('.swap');
