@@ -66,16 +66,22 @@ impl Page {
         self.wait_for("the page", async |page| (page.count(".run-name").await == 1).then_some(())).await;
     }
 
-    /// Opens the recorded run, and waits until nothing moves any more.
+    /// Opens the recorded run, with Commands where there is room, and waits until nothing moves any more.
     pub async fn open_run(&self, screen: &Screen) {
+        self.import(&sample_run_path()).await;
         if !screen.phone {
             self.open_tool("Commands").await;
         }
-        self.open_file(&sample_run_path(), screen).await;
+        self.settle_on(screen).await;
     }
 
     /// Imports a run from a file, paused at its saved position.
     pub async fn open_file(&self, file: &Path, screen: &Screen) {
+        self.import(file).await;
+        self.settle_on(screen).await;
+    }
+
+    async fn import(&self, file: &Path) {
         let file = file.canonicalize().unwrap_or_else(|error| panic!("{}: {error}", file.display()));
         let _: Value = self.eval(OPEN_RUNS, vec![]).await;
         let field = self.client().find(Locator::Css("#import")).await.expect("runs can be imported");
@@ -90,6 +96,9 @@ impl Page {
         if self.count("dialog[open]").await > 0 {
             self.send_shortcut("Escape").await;
         }
+    }
+
+    async fn settle_on(&self, screen: &Screen) {
         if screen.presenter_view {
             self.send_shortcut("p").await;
         }

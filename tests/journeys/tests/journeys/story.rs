@@ -18,8 +18,8 @@ async fn wait_for_caption(page: &Page, text: &str) {
 fn two_demos_play_by_the_arrow_keys_and_survive_a_reload() {
     journey("a playlist", async |page: Page| {
         page.wait_for_text("Healthy.").await;
-        page.click_button("Pause").await;
         for captions in [["one", "two"], ["three", "four"]] {
+            page.click_button("Pause").await;
             for caption in captions {
                 page.run_command("run 500ms").await;
                 page.click_button("Add caption").await;
