@@ -134,7 +134,11 @@ fn use_at_random(tab: &mut Tab, seed: u64) {
         };
         let before = tab.clone();
         tab.send(msg);
-        if tab.place() != before.place() || tab.model.screen.sheet() != before.model.screen.sheet() {
+        // A comparison covers the buttons that would start the run under it.
+        let is_out_of_reach = tab.model.comparison_shown().is_some() && tab.model.playback.playing;
+        let has_left =
+            tab.place() != before.place() || tab.model.screen.sheet() != before.model.screen.sheet();
+        if is_out_of_reach || has_left {
             *tab = before;
         }
     }
