@@ -6,9 +6,11 @@
 //! redb rounds a value up to a power of two, and writes a large one twice. So once the log has format 2, a large record
 //! is kept in parts. Its row then has version 2 and only gives their number, and an older program names that version.
 
+use std::cell::Cell;
 use std::fmt::Display;
 use std::fs::{self, File, TryLockError};
 use std::path::{Path, PathBuf};
+use std::sync::Once;
 use std::time::Duration;
 use std::{io, panic, thread};
 
@@ -151,17 +153,31 @@ pub struct Storage {
     recent: Vec<Write>,
 }
 
+/// Catches a panic without printing it. The panics of other threads are still printed.
+fn catch_quietly<T>(work: impl FnOnce() -> T + panic::UnwindSafe) -> thread::Result<T> {
+    thread_local!(static IS_QUIET: Cell<bool> = const { Cell::new(false) });
+    static INSTALL_HOOK: Once = Once::new();
+    INSTALL_HOOK.call_once(|| {
+        let print = panic::take_hook();
+        panic::set_hook(Box::new(move |info| {
+            if !IS_QUIET.get() {
+                print(info);
+            }
+        }));
+    });
+    IS_QUIET.set(true);
+    let result = panic::catch_unwind(work);
+    IS_QUIET.set(false);
+    result
+}
+
 impl Storage {
-    /// Reads the disk in a folder. Call it before other threads run, because it silences panics meanwhile.
+    /// Reads the disk in a folder.
     pub fn open(folder: &Folder) -> Result<Storage, String> {
         let file = Folder::disk_file(&folder.path);
         File::options().write(true).open(&file).map_err(|error| write_failed(&file, error))?;
         // redb panics on some kinds of damage.
-        let hook = panic::take_hook();
-        panic::set_hook(Box::new(|_| {}));
-        let opened = panic::catch_unwind(|| Storage::read(&file));
-        panic::set_hook(hook);
-        let (mut storage, format) = opened
+        let (mut storage, format) = catch_quietly(|| Storage::read(&file))
             .unwrap_or_else(|_| Err("its structure is broken".into()))
             .map_err(|error| match error.downcast_ref() {
                 Some(redb::DatabaseError::Storage(redb::StorageError::Io(io)))
