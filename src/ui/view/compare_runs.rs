@@ -17,8 +17,9 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::run::compare_runs::{CompareMsg, HISTORY_SIZE, RunComparison};
 use crate::ui::state::types::compare_runs::ComparedView;
 use crate::ui::state::types::last_statement::last_event_id;
+use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::panes::Pane;
-use crate::ui::state::types::screen::Rail;
+use crate::ui::state::types::stage::StageMsg;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::logs::Logs;
 use crate::ui::view::ring::Ring;
@@ -70,7 +71,7 @@ fn controls(beside: &RunComparison, send: &Callback<Msg>) -> Html {
             <input type="range" aria-label={phrase!("stage.time").text()} min="0" max={(beside.end.0 / 1_000).to_string()}
                 value={(beside.at.0 / 1_000).to_string()} aria-valuetext={clock::seconds(beside.at)} oninput={seek} />
             { switch(phrase!("dock.history").text(), ComparedView::Histories, Msg::Toggle(Pane::History)) }
-            { switch(phrase!("compare.results").text(), ComparedView::Results, Msg::Rail(Rail::Figures)) }
+            { switch(phrase!("compare.results").text(), ComparedView::Results, Msg::Stage(StageMsg::OpenTool(Tool::Figures))) }
             { button("btn", phrase!("dialog.close").text(), Msg::CloseDialog, send) }
         </div>
     }

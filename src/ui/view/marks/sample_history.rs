@@ -7,7 +7,7 @@ use crate::diagram::{Level, draw_events};
 use crate::sim::event::EventId;
 use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::msg::Msg;
-use crate::ui::state::update::update;
+use crate::ui::state::update::apply;
 
 /// The script of the run.
 const SCRIPT: [&str; 17] = [
@@ -44,10 +44,10 @@ pub fn view(level: Level) -> Html {
 }
 
 fn sample_run() -> Model {
-    let mut model = Model::new(StartupInput::default());
-    update(&mut model, Msg::PlayOrPause);
+    let mut model = Model::start(StartupInput::default(), None, None);
+    apply(&mut model, Msg::PlayOrPause);
     for line in SCRIPT {
-        update(&mut model, Msg::Try(line.into()));
+        apply(&mut model, Msg::Try(line.into()));
     }
     model
 }

@@ -15,8 +15,10 @@ use crate::ui::state::time::playback::Playback;
 use crate::ui::state::time::stop_search::StopSearch;
 use crate::ui::state::types::compare_runs::{CompareMsg, ComparedStop, ComparedView, Leg, RunComparison};
 use crate::ui::state::types::last_statement::last_event_id;
+use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::screen::Rail;
+use crate::ui::state::types::stage::StageMsg;
 use crate::ui::state::types::stretch::Stretch;
 use crate::words::language::scenario_text;
 
@@ -32,7 +34,7 @@ pub(crate) fn intercept(model: &mut Model, msg: &Msg) -> bool {
         both.play_or_pause();
     } else if matches!(msg, Msg::Toggle(Pane::History)) {
         both.toggle(ComparedView::Histories);
-    } else if matches!(msg, Msg::Rail(Rail::Figures)) {
+    } else if matches!(msg, Msg::Stage(StageMsg::OpenTool(Tool::Figures)) | Msg::Rail(Rail::Figures)) {
         both.toggle(ComparedView::Results);
     } else {
         return false;
