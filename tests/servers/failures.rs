@@ -143,7 +143,7 @@ fn the_others_go_on_when_the_founder_loses_its_folder_and_founds_a_second_cluste
         env.remove(2, 1);
         env.replay(2, "expect S2 holds x=1");
         drop(stranger);
-        assert_contains(&env.try_serve(1, &env.join(2)).is_refused_by_others(), "Leave --join out");
+        assert_contains(&env.try_serve(1, &env.join(2)).ends_refused_by_others(), "Leave --join out");
     });
 }
 

@@ -104,7 +104,7 @@ impl Process {
 
     /// Returns the output of a server that must not start because of what other servers tell it.
     #[track_caller]
-    pub fn is_refused_by_others(mut self) -> String {
+    pub fn ends_refused_by_others(mut self) -> String {
         // A starting server waits only briefly for them.
         let has_started = self.output_up_to("listens on").contains("listens on");
         assume(!has_started, &format!("the others' answers keep {} from starting", self.name));

@@ -80,7 +80,7 @@ fn a_copy_of_a_folder_is_refused() {
         servers[2].as_ref().unwrap().signal(Signal::SIGSTOP);
         env.copy_folder("data/s3", "copy");
         servers[2].as_ref().unwrap().signal(Signal::SIGCONT);
-        let refusal = || env.try_serve_at(3, 4, "--dir copy").is_refused_by_others();
+        let refusal = || env.try_serve_at(3, 4, "--dir copy").ends_refused_by_others();
         env.wait_until_ready(3);
         assert_contains(&refusal(), "is a copy of S3's folder");
 
