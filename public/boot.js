@@ -13,6 +13,7 @@ const MAX_MILLIS_WITHOUT_LAST_PART = 8000;
 const REPEATED_EVENTS = ['click', 'pointerdown', 'pointerup', 'keydown', 'input', 'popstate', 'hashchange'];
 const DROPPED_EVENTS = [
   'mousedown',
+  'mouseup',
   'pointermove',
   'pointerover',
   'dblclick',

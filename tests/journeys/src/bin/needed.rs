@@ -92,7 +92,7 @@ const COLLECT_COVERAGE: &str = "const [begins, frames, after, done] = arguments;
     }
     for (const element of document.querySelectorAll('.log-rows, .sheet, .history, .output'))
         element.dispatchEvent(new Event('scroll'));
-    for (const type of ['resize', 'blur', 'focus']) dispatchEvent(new Event(type));
+    for (const type of ['resize', 'blur', 'focus', 'mouseup']) dispatchEvent(new Event(type));
     document.dispatchEvent(new Event('visibilitychange'));
     let left = frames;
     await until(() => begins ? --left < 0 : time() >= since + after);
