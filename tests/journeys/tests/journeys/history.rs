@@ -99,7 +99,10 @@ fn a_key_switches_the_view_and_the_next_visit_begins_with_the_ring() {
         .await;
         // An earlier release saved the History as an open pane.
         page.eval::<()>("localStorage.setItem('panes', 'history')", vec![]).await;
-        page.navigate(&page.address().await).await;
+        // Opening the same address again would be a reload, which keeps the view.
+        let address = page.address().await;
+        page.navigate("about:blank").await;
+        page.navigate(&address).await;
         page.wait_for("the ring", async |page| {
             (page.count("[data-view=ring] .field").await == 1).then_some(())
         })

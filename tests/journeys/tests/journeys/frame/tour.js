@@ -138,6 +138,7 @@ const parts = {
     for (const state of ['in free play', 'in a scenario']) {
       for (let nth = 0, tools = 1; nth < tools; nth++) {
         await openFromMenu(2, nth);
+        await until(() => find('.tool-head select') && !find('dialog[open]'));
         tools = find('.tool-head select').length;
         await (nth === 0 ? lookAtBothViews : look)(`${find('.tool').dataset.tool} ${state}`);
       }
