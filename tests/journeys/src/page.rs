@@ -373,7 +373,8 @@ fn capabilities(wasm: bool) -> Capabilities {
         // The driver knows where its browser is.
         Browser::WebKit => Capabilities::new(),
     };
-    settings.insert("timeouts".into(), json!({ "script": WAIT_TIMEOUT.as_millis() as u64 }));
+    // One script may look at dozens of layouts.
+    settings.insert("timeouts".into(), json!({ "script": 3 * WAIT_TIMEOUT.as_millis() as u64 }));
     settings
 }
 

@@ -16,8 +16,11 @@ async function look() {
 }
 
 async function pressAndLook() {
+    const read = () => `${document.querySelector('.place b')?.textContent} ${has('.paused')}`, before = read();
     document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'PageDown', code: 'PageDown', bubbles: true, cancelable: true }));
     await nextFrame();
+    // A busy page may be drawn some frames late, and one press too many would open the next scenario.
+    for (let frame = 0; !title && frame < MAX_FRAMES && read() === before; frame++) await nextFrame();
     await look();
 }
 

@@ -58,8 +58,10 @@ async function enter(...lines) {
 }
 
 async function open(fragment, selector) {
-  location.hash = fragment;
-  await new Promise((resolve) => addEventListener('hashchange', resolve, { once: true }));
+  if (location.hash !== `#${fragment}`) {
+    location.hash = fragment;
+    await new Promise((resolve) => addEventListener('hashchange', resolve, { once: true }));
+  }
   await until(() => find(selector) && !find('.guide .loading'));
 }
 
@@ -101,9 +103,17 @@ async function openFromMenu(grid, nth) {
   await press(`.main-menu > .menu-grid:nth-of-type(${grid + 1}) button`, nth);
 }
 
-async function goToNextStop() {
+// A busy page may be drawn some frames late, and one press too many would open the next scenario.
+async function pressNext() {
+  const read = () => `${find('.place b').textContent} ${Boolean(find('.paused'))}`;
+  const before = read();
   await pressKey('PageDown');
-  if (!find('.paused')) await pressKey('PageDown');
+  for (let frame = 0; frame < MAX_FRAMES && read() === before; frame++) await nextFrame();
+}
+
+async function goToNextStop() {
+  await pressNext();
+  if (!find('.paused')) await pressNext();
 }
 
 async function lookAtStops(state) {
