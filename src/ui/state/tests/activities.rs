@@ -132,13 +132,15 @@ fn use_at_random(tab: &mut Tab, seed: u64) {
             8 => Msg::Tick(90_000.0),
             _ => NEXT,
         };
+        // A comparison and a puzzle hide the run, with its buttons and its command field.
+        let is_run_hidden =
+            tab.model.comparison_shown().is_some() || tab.model.activity() == Activity::Puzzles;
+        if is_run_hidden && matches!(msg, Msg::Act(_) | Msg::Stage(StageMsg::Run(_))) {
+            continue;
+        }
         let before = tab.clone();
         tab.send(msg);
-        // A comparison covers the buttons that would start the run under it.
-        let is_out_of_reach = tab.model.comparison_shown().is_some() && tab.model.playback.playing;
-        let has_left =
-            tab.place() != before.place() || tab.model.screen.sheet() != before.model.screen.sheet();
-        if is_out_of_reach || has_left {
+        if tab.place() != before.place() || tab.model.screen.sheet() != before.model.screen.sheet() {
             *tab = before;
         }
     }
