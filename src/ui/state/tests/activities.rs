@@ -132,10 +132,14 @@ fn use_at_random(tab: &mut Tab, seed: u64) {
             8 => Msg::Tick(90_000.0),
             _ => NEXT,
         };
-        // A comparison and a puzzle hide the run, with its buttons and its command field.
-        let is_run_hidden =
-            tab.model.comparison_shown().is_some() || tab.model.activity() == Activity::Puzzles;
-        if is_run_hidden && matches!(msg, Msg::Act(_) | Msg::Stage(StageMsg::Run(_))) {
+        // A comparison hides the run's buttons and its command field. A puzzle also hides the controls of time.
+        let is_puzzle = tab.model.activity() == Activity::Puzzles;
+        let is_hidden = match msg {
+            Msg::Act(_) | Msg::Stage(StageMsg::Run(_)) => is_puzzle || tab.model.comparison_shown().is_some(),
+            Msg::Speed(_) | Msg::PlayOrPause => is_puzzle,
+            _ => false,
+        };
+        if is_hidden {
             continue;
         }
         let before = tab.clone();

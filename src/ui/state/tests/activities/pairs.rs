@@ -90,9 +90,18 @@ fn a_reload_restores_every_activity_and_the_way_back() {
     for (name, mut tab) in
         (0..sized(2, 12)).flat_map(list_used_tabs).filter(|(name, _)| *name != "real servers")
     {
-        // A reload arrives where Next was going.
         let mut reloaded = tab.clone();
         reloaded.reload();
+        // A step in which the learner has only let time pass reopens where its own animation ends.
+        let (at, now) = (&tab.model.learning.at, tab.model.player.time_and_event_count().0);
+        let is_untouched = tab.model.activity() == Activity::Course && at.actions == 0 && !at.away;
+        if is_untouched
+            && !show::is_under_way(&tab.model)
+            && now > reloaded.model.player.time_and_event_count().0
+        {
+            continue;
+        }
+        // A reload arrives where Next was going.
         if crate::ui::state::story::arrive_at_once(&mut tab.model) {
             tab.send(Msg::Dismiss);
         }
