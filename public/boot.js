@@ -97,7 +97,7 @@ document.getElementById('broken-fresh').addEventListener('click', () => {
 // moving; inside the app it would freeze the page.
 function deferClicks(loadLastPart) {
   const defer = (event) => {
-    const button = event.target.closest('.act, .scenario-card');
+    const button = event.target.closest('.act');
     if (!button) return;
     event.stopImmediatePropagation();
     if (button.hasAttribute('aria-busy')) return;

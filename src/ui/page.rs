@@ -127,7 +127,7 @@ enum RegionGroup {
     Logs,
     /// The playback controls, and the strip that shows the whole run.
     Timeline,
-    /// Header, health line, buttons, guide, tool and dialog.
+    /// Top bar, second line, buttons, guide, tool and dialog.
     Panels,
 }
 
@@ -419,6 +419,9 @@ impl App {
     #[inline(never)]
     fn draw_due_regions(&mut self, in_parts: bool) -> bool {
         let edition = Some(self.model.reading.edition);
+        if self.outer_regions.story.line.is_due(&self.model) {
+            self.outer_regions.revisions[RegionGroup::Panels as usize] = None;
+        }
         let mut due = vec![RegionGroup::Logs, RegionGroup::Timeline, RegionGroup::Panels];
         due.retain(|part| self.outer_regions.revisions[*part as usize] != edition);
         let now = self.frames.played_until();
@@ -448,7 +451,7 @@ impl App {
                         Banner::of(&self.model).map(|banner| banner.showing.name());
                 }
                 RegionGroup::Panels => {
-                    self.outer_regions.header = self.header();
+                    self.outer_regions.header = view::header::view(&self.model, &self.send);
                     self.outer_regions.story = self.story();
                     self.outer_regions.picture_controls = self.picture_controls();
                     self.outer_regions.tool = self.tool();

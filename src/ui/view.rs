@@ -46,6 +46,7 @@ pub mod runs;
 pub mod save_picture;
 pub(crate) mod scenarios;
 pub mod script_runner;
+pub(crate) mod second_line;
 pub mod share;
 pub(crate) mod stage;
 pub(crate) mod time_bar;

@@ -15,7 +15,7 @@ const ENGLISH: &str = include_str!("../../crates/sim/src/words/languages/english
 /// The modules that draw the stage, its bars and the lessons, or choose their words, each with its submodules.
 const STAGE: &str = "story ui/base ui/draw/glyph ui/page/regions ui/state/announcements ui/state/caption ui/state/guide
     ui/state/stage ui/state/run/actions ui/state/run/scenario ui/state/run/zone ui/view/action_buttons ui/view/caption
-    ui/view/guide ui/view/health ui/view/notice ui/view/ring ui/view/scenarios ui/view/stage ui/view/why
+    ui/view/guide ui/view/health ui/view/second_line ui/view/notice ui/view/ring ui/view/scenarios ui/view/stage ui/view/why
     lesson/describe lesson/too_late ui/state/live/banner ui/view/about ui/view/dialogs ui/view/time_bar ui/view/tool ui/view/library ui/view/main_menu ui/view/header
     ui/view/legend ui/view/live ui/view/preferences ui/view/transport ui/view/lesson/aside ui/view/lesson/ask
     ui/state/stops ui/view/lesson/list ui/view/lesson/review ui/view/diagram/tools ui/view/lesson/task

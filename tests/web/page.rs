@@ -172,7 +172,7 @@ async fn modified_raft_is_marked_on_the_page_and_in_the_window() {
     assert_eq!((document().title(), page.all(".is-modified").len()), ("Raftarium".to_string(), 0));
     page.type_in("break commit-own-term").await;
     page.type_in("step").await; // The sentence about that event says it too.
-    assert_eq!(page.text(".health .modified"), "Modified Raft without commit-own-term");
+    assert_eq!(page.text(".status .modified"), "Modified Raft without commit-own-term");
     assert_eq!(page.text(".app").to_lowercase().matches("modified raft").count(), 1);
     assert_eq!(
         (document().title(), page.all(".is-modified").len()),
@@ -227,12 +227,12 @@ async fn a_run_survives_a_reload() {
     page.type_in("run 2s").await;
     page.press("x").await;
     page.type_in("kill S2").await;
-    let (clock, state) = (page.text(".clock"), page.text(".health"));
+    let (clock, state) = (page.text(".clock"), page.text(".status .out-of-sight"));
     page.unmount();
 
     let page = Page::open().await;
-    assert_eq!((page.text(".clock"), page.text(".health")), (clock, state));
-    assert_eq!(page.text(".run-name span"), "Run 1");
+    assert_eq!((page.text(".clock"), page.text(".status .out-of-sight")), (clock, state));
+    assert_eq!(page.all("[data-run='Run 1']").len(), 1);
     assert!(page.all(".output .clicked").len() >= 3);
     page.unmount();
 }
@@ -254,11 +254,11 @@ async fn an_unreadable_saved_run_is_reported_and_kept() {
 }
 
 #[wasm_bindgen_test]
-async fn the_caption_shows_its_time_only_while_paused() {
+async fn the_caption_describes_single_events_only_while_stepping() {
     let page = Page::new().await;
     page.press("ArrowRight").await;
-    assert_eq!(page.text(".caption time"), page.text(".clock"));
+    assert_eq!(page.all(".caption.is-event").len(), 1);
     page.press(" ").await;
-    assert_eq!(page.text(".caption time"), "");
+    assert_eq!(page.all(".caption.is-event").len(), 0);
     page.unmount();
 }

@@ -41,6 +41,8 @@ mod outsiders;
 mod portrait;
 mod scene;
 #[doc(hidden)] // internal
+pub mod second_line;
+#[doc(hidden)] // internal
 pub mod sides;
 #[doc(hidden)] // internal
 pub mod tallies;

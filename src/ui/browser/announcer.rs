@@ -10,9 +10,8 @@ use web_sys::HtmlElement;
 use crate::ui::browser::document;
 use crate::ui::state::announcements::Announcements;
 
-/// CSS selector for the lines to announce. A `.row` holds only buttons. The card about the last action is left for
-/// reading: it repeats the headline and the answer, and speaking it takes much longer than the action.
-const LINE_SELECTOR: &str = "[data-announce] :is(h2, h3, p, li, tr, pre):not(.row, li *, [role=option], [data-quiet], [data-quiet] *, .action-card *)";
+/// CSS selector for the lines to announce. A `.row` holds only buttons.
+const LINE_SELECTOR: &str = "[data-announce] :is(h2, h3, p, li, tr, pre):not(.row, li *, [role=option], [data-quiet], [data-quiet] *)";
 /// Milliseconds between two checks. Text that is replaced sooner is never announced.
 const POLL_INTERVAL_MS: u32 = 450;
 /// The number of checks after which the region is emptied, so that the page doesn't contain its text twice.

@@ -61,7 +61,6 @@ impl OutlineIcon {
     pub const WALL: OutlineIcon =
         OutlineIcon("M3 5h18v14H3zM3 9.7h18M3 14.3h18M12 5v4.7M7.5 9.7v4.6M16.5 9.7v4.6M12 14.3V19");
     pub const JOINED: OutlineIcon = OutlineIcon("M3 12h18M8 8v8M16 8v8");
-    pub const HEALTHY: OutlineIcon = OutlineIcon("M3 12a9 9 0 1 0 18 0a9 9 0 1 0-18 0M8 12.5l2.7 2.7L16 9.5");
     pub const WARNING: OutlineIcon = OutlineIcon("M12 3.5L22 20H2zM12 10v4M12 17v.1");
     pub const QUESTION: OutlineIcon =
         OutlineIcon("M3 12a9 9 0 1 0 18 0a9 9 0 1 0-18 0M9.5 10a2.5 2.5 0 1 1 2.5 2.5v1M12 17v.1");

@@ -5,19 +5,20 @@ use yew::prelude::*;
 use crate::story::{self, Action};
 use crate::ui::base::moment::Moment;
 use crate::ui::page::App;
+use crate::ui::state::guide::second_line::{self, ShownLine};
 use crate::ui::state::lesson::{LessonMsg, answers, requests};
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::set_button::NextSetCommand;
 use crate::ui::state::time::notes;
 use crate::ui::state::types::layout::{Host, Narrator, Picture, Tool};
-use crate::ui::state::{guide, lesson, live, stage};
-use crate::ui::view::action_buttons::{self, ActionButtons};
+use crate::ui::state::{guide, lesson, stage};
+use crate::ui::view::action_buttons::{self, ActionButtons, Seat};
 use crate::ui::view::caption::Caption;
-use crate::ui::view::header::{Header, is_modified};
+use crate::ui::view::header::is_modified;
 use crate::ui::view::logs::{self, Logs, LogsWithTerms};
 use crate::ui::view::ring::{FreePlay, Ring};
-use crate::ui::view::stage::{corner, data, field, mark_pointed_key, menu, status};
-use crate::ui::view::{self, health, notice};
+use crate::ui::view::stage::{data, field, mark_pointed_key, menu};
+use crate::ui::view::{self, notice};
 use crate::words::language::current::has_paper_words;
 use crate::words::language::phrase;
 
@@ -30,7 +31,7 @@ pub(super) struct Story {
     headline: AttrValue,
     is_troubled: bool,
     is_your_turn: bool,
-    health: Html,
+    pub(super) line: ShownLine,
     status: Html,
     action_buttons: Html,
     guide: Html,
@@ -50,7 +51,8 @@ impl App {
         let narrator = match layout.narrator {
             None => "tells-nothing",
             Some(Narrator::Card) => "tells-card",
-            Some(Narrator::Notes | Narrator::Script) => "tells-notes",
+            Some(Narrator::Notes) => "tells-notes",
+            Some(Narrator::Script) => "tells-lines",
             Some(Narrator::Lesson) => "tells-lesson",
             Some(Narrator::Puzzle) => "tells-puzzle",
         };
@@ -58,6 +60,9 @@ impl App {
         let is_lesson = layout.narrator == Some(Narrator::Lesson);
         let told = &model.reading.told;
         let is_refusal = told.at.is_some() && told.event.is_none();
+        let is_broken = second_line::has_alarm(model);
+        let awaits_play = !model.learning.is_asking() && guide::awaits_play(model);
+        let is_story = layout.narrator == Some(Narrator::Notes);
         let classes = [
             ("app", true),
             ("frame", true),
@@ -71,7 +76,10 @@ impl App {
             ("is-bare", layout.host != Host::Page),
             ("embedded", layout.host == Host::Embedded),
             ("about-data", is_lesson && lesson::subject::of(model).has_data),
-            ("needs-headline", is_refusal || !model.frame.violations.is_empty() || model.learning.at.away),
+            ("needs-headline", is_refusal || is_broken || awaits_play || model.learning.at.away),
+            ("has-remark", is_story && (is_broken || awaits_play || !guide::shows_headline(model))),
+            ("has-steps", !matches!(layout.narrator, None | Some(Narrator::Card))),
+            ("awaits-play", awaits_play),
             ("has-notice", model.notice.is_some()),
             ("is-modified", is_modified(cluster)),
             ("quiz", model.learning.is_asking()),
@@ -80,16 +88,6 @@ impl App {
             ("paused", !model.playback.playing),
         ];
         classes.into_iter().filter(|(_, applies)| *applies).map(|(class, _)| class).collect()
-    }
-
-    pub(super) fn header(&self) -> Html {
-        let model = &self.model;
-        let has_other_runs = model.runs.kept.iter().any(|run| run.name != model.runs.name);
-        let plain = model.learning.link.is_some() || model.shows_puzzles() || !has_other_runs;
-        html! {
-            <Header moment={self.moment()} assigned={!model.locks.is_empty()} run={model.runs.name.clone()} {plain}
-                kept={model.runs.trouble.is_none()} send={self.send.clone()} />
-        }
     }
 
     /// Draws the open tool and the notice.
@@ -109,26 +107,25 @@ impl App {
         html! {
             <>
                 if model.has_menu() && !model.shows_puzzles() { { menu::view(model, &self.send) } }
-                <div class="picture-controls">
-                    { corner::view(model, &self.send) }
-                    if model.shows_history() { { view::diagram::tools::view(model.viewport.level, &self.send) } }
-                </div>
+                if model.shows_history() {
+                    <div class="picture-controls">{ view::diagram::tools::view(model.viewport.level, &self.send) }</div>
+                }
             </>
         }
     }
 
-    /// Draws the cluster's health summary, the action buttons and the guide below them.
+    /// Draws the line under the headline, the action buttons and the guide.
     pub(super) fn story(&self) -> Story {
         let (model, send, frame) = (&self.model, &self.send, &self.model.frame);
         let telling = story::narrate_run(&frame.cluster, &frame.violations, model.player.events());
         let narrator = model.layout().narrator;
-        let is_guided = narrator == Some(Narrator::Card) && !is_modified(&frame.cluster);
+        let (next, card) = guide::advise(model).map_or((None, None), |(next, card)| (Some(next), card));
+        let wanted = second_line::choose(model, &telling, card.as_ref());
+        let line = self.outer_regions.story.line.update(model, wanted, card.as_ref());
+        // The tour goes on only when the line about this moment is there to be read.
+        let is_reading = line.is_overtaken && model.playback.playing;
         let next =
-            is_guided.then(|| live::adapt_suggestion(model, story::next(&frame.cluster, &model.guide.tried)));
-        let card = next.as_ref().and_then(|next| guide::card(model, next));
-        let next = next
-            .map(|next| next.step)
-            .filter(|_| !card.as_ref().is_some_and(|card| card.has_primary_button()));
+            next.filter(|_| !is_reading && !card.as_ref().is_some_and(|card| card.has_primary_button()));
         let offers = story::offers(&frame.cluster).map(|offer| guide::adapt_offer(model, offer));
         let side =
             story::describe_side(&frame.cluster, &offers[0]).map(|side| AttrValue::from(side.to_string()));
@@ -136,16 +133,11 @@ impl App {
         let crash = (offers[1].action == Action::Start && !has_own_buttons)
             .then(|| story::offer(&frame.cluster, Action::Crash))
             .filter(|crash| story::describe_revival(crash).is_none());
-        let action_buttons = html! { <ActionButtons {offers} {crash} {side} {next} send={send.clone()} /> };
+        let action_buttons = html! { <ActionButtons {offers} {crash} {side} {next} seat={Seat::of(model)} send={send.clone()} /> };
         Story {
-            health: health::line(
-                (!model.learning.is_asking()).then_some(&telling),
-                frame,
-                model.learning.is_for_beginners(),
-                send,
-            ),
-            status: status::view(model, send),
-            guide: view::guide::view(model, card.as_ref(), &action_buttons, send),
+            status: view::second_line::view(model, &line.line, &telling, card.as_ref(), send),
+            line,
+            guide: view::guide::view(model, &action_buttons, send),
             action_buttons: if has_own_buttons { Html::default() } else { action_buttons },
             is_your_turn: card.as_ref().is_some_and(|card| card.is_your_turn),
             is_troubled: !telling.is_healthy,
@@ -197,7 +189,7 @@ impl App {
                                 <Caption told={model.reading.told.clone()} headline={guide::shows_headline(model).then(|| story.headline.clone())}
                                     troubled={story.is_troubled} {quiet} playing={model.playback.playing} send={send.clone()} />
                             }
-                            <div class="status">{ story.health.clone() }{ story.status.clone() }</div>
+                            { story.status.clone() }
                         </section>
                         <div class="cluster" oncontextmenu={menu::expand_on_right_click(send)}>
                             if model.viewport.scene.is_some() { { view::diagram::view(model, send) } } else {

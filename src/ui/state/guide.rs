@@ -1,5 +1,7 @@
 //! Guides a new visitor: the Write, Crash and Split buttons, the short answer to *Why?*, and prompts when idle.
 
+pub(crate) mod second_line;
+
 use std::rc::Rc;
 
 use crate::raft::ServerId;
@@ -7,9 +9,10 @@ use crate::sim::event::Trigger;
 use crate::sim::statement::{Setup, Statement};
 use crate::story::card::Card;
 use crate::story::last_action::{LastAction, MAX_STATEMENTS};
-use crate::story::{self, Offer, Scene, Suggestion};
+use crate::story::{self, Offer, Scene, Step, Suggestion};
 use crate::ui::state::commands::keep_watching;
 use crate::ui::state::lesson::requests::fit_to_task;
+use crate::ui::state::live;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::runs::{self, NewPace};
@@ -18,7 +21,7 @@ use crate::ui::state::statements::apply_from_ui;
 use crate::ui::state::time::notes;
 use crate::ui::state::time::playback::Pause;
 use crate::ui::state::types::activity::Activity;
-use crate::ui::state::types::layout::Tool;
+use crate::ui::state::types::layout::{Narrator, Tool};
 use crate::ui::state::types::stretch::is_note;
 
 /// Idle microseconds after which a client writes.
@@ -89,6 +92,16 @@ pub(crate) fn awaits_play(model: &Model) -> bool {
         && model.player.events().last().is_none_or(|event| is_action(&event.trigger))
         && model.player.next_at().is_some();
     model.playback.is_pause_chosen() && (has_acted || !model.stage.queue.is_empty())
+}
+
+/// Returns the tour's next step and the card about the user's last action; `None` where the page doesn't guide.
+pub(crate) fn advise(model: &Model) -> Option<(Step, Option<Card>)> {
+    let cluster = &model.frame.cluster;
+    if model.layout().narrator != Some(Narrator::Card) || cluster.rules.are_modified() {
+        return None;
+    }
+    let next = live::adapt_suggestion(model, story::next(cluster, &model.guide.tried));
+    Some((next.step, card(model, &next)))
 }
 
 /// Returns the card about the user's last action before the playhead; `None` if there was none.

@@ -34,7 +34,7 @@ use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::runs::{NewPace, playlist};
 use crate::ui::state::run::scenario;
-use crate::ui::state::story::{find_way_back, go, go_to_stop, resume};
+use crate::ui::state::story::{go, go_to_stop, resume};
 use crate::ui::state::time::notes;
 use crate::ui::state::types::activity::Move;
 use crate::ui::state::types::layout::Tool;
@@ -87,10 +87,7 @@ pub(crate) fn way_on(model: &Model) -> Option<(&'static str, Msg)> {
     let (learning, cluster) = (&model.learning, &model.frame.cluster);
     let has_lines_left = model.stepping.as_ref().is_some_and(|script| script.next().is_some());
     let is_led = notes::are_told(model) || has_lines_left;
-    // A lesson has that button in its own text.
-    if find_way_back(model).is_some() && learning.link.is_none() && !model.screen.embedded {
-        Some((phrase!("stops.resume").text(), Msg::Stage(StageMsg::ResumeStory)))
-    } else if is_led || model.screen.embedded || model.live.is_some() {
+    if is_led || model.screen.embedded || model.live.is_some() {
         None
     } else if model.now < model.latest && learning.link.is_none() {
         Some((phrase!("stage.back_to_now").text(), Msg::Latest))

@@ -1,15 +1,19 @@
 //! Lists the stops of whatever the guide narrates.
 
+pub(crate) mod heading;
 pub(crate) mod lesson;
 
 use crate::examples::Example;
 use crate::examples::scenarios::{FIGURE_8_ENDINGS, SCENARIOS, Scenario};
+use crate::recording::link::locks::{Lock, Locks};
 use crate::ui::base::direction::Direction;
+use crate::ui::state::lesson::show;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::time::notes;
 use crate::ui::state::types::activity::{Activity, Story};
 use crate::ui::state::types::event_list::EventListMsg;
+use crate::ui::state::types::layout::Narrator;
 use crate::ui::state::types::lesson::LessonMsg;
 use crate::ui::state::types::puzzles::{Disclosure, Mode, Puzzles};
 use crate::ui::state::types::runs::RunsMsg;
@@ -19,6 +23,21 @@ use crate::ui::state::types::stops::{Control, Stop, Stops};
 use crate::ui::state::types::stretch::is_note;
 use crate::words::language::{phrase, scenario_text, translate};
 use crate::words::with_gap;
+
+/// Returns the stops of the open activity; `None` in free play and in a story's "what if".
+pub(crate) fn current(model: &Model) -> Option<Stops<Msg>> {
+    match model.layout().narrator? {
+        Narrator::Card => None,
+        Narrator::Notes => Some(of_notes(model).0),
+        Narrator::Script => model.stepping.as_deref().map(of_script),
+        Narrator::Lesson => {
+            Some(lesson::of(&model.learning, show::is_under_way(model), model.screen.present))
+        }
+        Narrator::Puzzle => model.puzzles.as_ref().map(|puzzles| {
+            of_puzzles(puzzles, shows_all_answers(puzzles, model.screen.present, model.locks))
+        }),
+    }
+}
 
 /// Returns an empty list, with controls that do what a clicker does.
 fn untitled(leave: Msg) -> Stops<Msg> {
@@ -165,6 +184,11 @@ pub(crate) fn of_script(script: &ScriptRunner) -> Stops<Msg> {
         }
     }
     stops
+}
+
+/// Returns whether all answers are shown at once: for a typed table, unless it is presented or locked.
+pub(crate) fn shows_all_answers(puzzles: &Puzzles, is_presented: bool, locks: Locks) -> bool {
+    matches!(puzzles.mode, Mode::Own { .. }) && !is_presented && !locks.has(Lock::Solutions)
 }
 
 /// Returns the controls of the log puzzles. With `shows_all_answers`, there are no questions to go through.

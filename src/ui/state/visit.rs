@@ -20,7 +20,7 @@ use std::rc::Rc;
 use crate::examples::scenarios::Scenario;
 use crate::ui::state::model::Model;
 use crate::ui::state::types::activity::{Activity, HistoryChange, HistoryEntry, PlaceId};
-use crate::ui::state::types::bookmark::Bookmark;
+use crate::ui::state::types::bookmark::{Bookmark, Kind};
 use crate::ui::state::types::runs::TextHash;
 use crate::ui::state::types::screen::Dialog;
 
@@ -101,6 +101,11 @@ impl Visit {
     pub fn keep_browser_of(&mut self, later: Visit) {
         self.bar = later.bar;
         self.latest_id = later.latest_id;
+    }
+
+    /// Returns the kind of place to which *Leave* returns; `None` if that place is forgotten, or the visit began here.
+    pub fn way_back(&self) -> Option<&Kind> {
+        self.find(self.here.came_from?).map(|left| &left.bookmark.kind)
     }
 
     /// Returns the place to which Undo leads once the run has no steps left; `None` if it leads nowhere.

@@ -1,11 +1,15 @@
-//! The three buttons under the ring: write, crash and split, or their opposites.
+//! The row of buttons under the ring: write, crash and split, or their opposites, and then *Add a server* and
+//! *Network and size*.
 
 use yew::prelude::*;
 
 use crate::raft::ServerId;
 use crate::story::{Action, Offer, Step, describe_revival};
 use crate::ui::draw::icons::OutlineIcon;
+use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
+use crate::ui::state::stage::{self, network};
+use crate::ui::state::types::stage::StageMsg;
 use crate::ui::view::button::{button, send_on_click};
 use crate::words::language::phrase;
 use crate::words::with_gap;
@@ -20,7 +24,26 @@ pub(crate) struct Props {
     pub side: Option<AttrValue>,
     /// The best next step, whose button is black; `None` if nothing is suggested.
     pub next: Option<Step>,
+    /// `None` where the cluster's size can't be changed.
+    pub seat: Option<Seat>,
     pub send: Callback<Msg>,
+}
+
+/// The button that adds a server.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Seat {
+    /// The servers that wait for their turn to join.
+    waiting: Vec<ServerId>,
+    is_full: bool,
+}
+
+impl Seat {
+    pub fn of(model: &Model) -> Option<Seat> {
+        network::is_offered(model).then(|| Seat {
+            waiting: model.stage.waiting_servers().collect(),
+            is_full: stage::next_server(model).is_none(),
+        })
+    }
 }
 
 /// Draws the three buttons.
@@ -50,7 +73,27 @@ pub(crate) fn ActionButtons(props: &Props) -> Html {
             { act(first) }
             <div class={props.crash.is_some().then_some("pair")}>{ act(second) }if let Some(crash) = &props.crash { { act(crash) } }</div>
             { act(third) }
+            if let Some(seat) = &props.seat { { size_buttons(seat, &props.send) } }
         </div>
+    }
+}
+
+/// Draws the two buttons that end the row. They keep their places, whatever happens to the cluster.
+fn size_buttons(Seat { waiting, is_full }: &Seat, send: &Callback<Msg>) -> Html {
+    let add = if *is_full { StageMsg::Define(phrase!("seat.full").to_string()) } else { StageMsg::AddServer };
+    let label = match waiting.len() {
+        0 => phrase!("seat.add"),
+        1 => phrase!("seat.next"),
+        all => phrase!("seat.more", n = all - 1),
+    };
+    html! {
+        <>
+            <button class="seat" aria-label={phrase!("seat.add").text()} onclick={send_on_click(Msg::Stage(add), send)}>
+                if let Some(next) = waiting.first() { <b>{ next.to_string() }</b>{ " " } }
+                <span>{ label.to_string() }</span>
+            </button>
+            { button("network-control", phrase!("network.title").text(), Msg::Stage(StageMsg::ShowNetwork), send) }
+        </>
     }
 }
 

@@ -4,13 +4,11 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::ui::base::clock;
 use crate::ui::state::caption::CaptionText;
 use crate::ui::state::find::explain::ExplainMsg;
 use crate::ui::state::msg::Msg;
 use crate::ui::view::button::button;
-use crate::words::language::current::has_paper_words;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 /// A sentence with more characters is set in smaller type, so that it fits into the same space.
 const MAX_LARGE_LENGTH: usize = 66;
@@ -46,17 +44,15 @@ pub fn Caption(props: &Props) -> Html {
     let why = if id.is_none() || props.troubled { Msg::Explain } else { Msg::Ask(ExplainMsg::Told) };
     let class = classes!(
         "caption",
+        event.map(|_| "is-event"),
         is_broken.then_some("broken"),
         (text.len() > MAX_LARGE_LENGTH).then_some("long"),
         (is_broken && text.len() > MAX_BROKEN_LENGTH).then_some("longest")
     );
     let is_announced = !props.quiet && (headline.is_some() || !props.playing);
-    // The caption and the clock update at different rates, so show the event's time only while paused.
-    let time = event.filter(|_| !props.playing).and_then(|told| told.at).map(clock::seconds);
     html! {
         <div {class} data-announce={is_announced.then_some("")} data-event={id.map(|event| event.0.to_string())}>
             <p class="told">{ text }</p>
-            <small><time>{ time.unwrap_or_default() }</time>{ " " }{ translate(event.and_then(|told| told.section).filter(|_| has_paper_words()).unwrap_or_default()) }</small>
             if is_broken { { button("btn before", phrase!("stage.before").text(), Msg::BeforeViolation, send) } }
             { button("btn why-button", phrase!("stage.why").text(), why, send) }
         </div>

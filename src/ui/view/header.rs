@@ -1,4 +1,8 @@
-//! The header: the tagline, the run's name, and buttons for scenarios, lessons and sharing.
+//! The top bar: the page's name or the open activity, what isn't normal, the most used links, and the menu.
+
+mod conditions;
+pub(crate) mod place;
+mod popover;
 
 use yew::prelude::*;
 
@@ -6,11 +10,18 @@ use crate::sim::cluster::Cluster;
 use crate::ui::base::moment::Moment;
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::lesson::update::LessonMsg;
+use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::sharing::ShareMsg;
 use crate::ui::state::screen::Dialog;
+use crate::ui::state::stage::faults;
+use crate::ui::state::stops::heading::{self, Heading};
+use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::types::stops::Control;
 use crate::ui::view::button::{button, icon_button, send_on_click};
+use crate::ui::view::header::place::Place;
+use crate::ui::view::tool;
 use crate::words;
 use crate::words::language::{phrase, translate};
 
@@ -23,7 +34,7 @@ pub struct Props {
     pub kept: bool,
     /// Whether an assignment locks something.
     pub assigned: bool,
-    /// Whether the name of the run is hidden, because it would mean nothing to a newcomer.
+    /// Has no effect.
     #[prop_or_default]
     pub plain: bool,
     pub send: Callback<Msg>,
@@ -37,28 +48,90 @@ impl PartialEq for Props {
     }
 }
 
-/// Draws the header.
+/// Draws the top bar of free play.
 #[component]
 pub fn Header(props: &Props) -> Html {
-    let send = &props.send;
-    use_effect_with(is_modified(&props.moment.cluster), |modified| set_title(*modified));
+    let unsaved = (!props.kept).then(|| props.run.clone());
     html! {
         <header class="top">
+            { name() }
+            <Links {unsaved} is_assigned={props.assigned} is_modified={is_modified(&props.moment.cluster)} send={props.send.clone()} />
+        </header>
+    }
+}
+
+/// Draws the top bar of any activity.
+pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
+    let heading = heading::of(model);
+    let faults = faults::list(model);
+    let is_modified = is_modified(&model.frame.cluster);
+    let unsaved = model.runs.trouble.is_some().then(|| model.runs.name.clone());
+    let has_chip = is_modified || !faults.is_empty();
+    html! {
+        <header class={classes!("top", heading.is_some().then_some("has-activity"), has_chip.then_some("has-chip"))} data-run={model.runs.name.clone()}>
+            { name() }
+            if model.layout().tool == Some(Tool::Commands) { { commands_heading(send) } }
+            if let Some(heading) = heading { { activity(heading, send) } }
+            if !faults.is_empty() { { conditions::view(faults, send) } } else if is_modified { { modified_tag() } }
+            <Links {unsaved} is_assigned={!model.locks.is_empty()} {is_modified} send={send.clone()} />
+        </header>
+    }
+}
+
+fn name() -> Html {
+    html! {
+        <>
             <a class="btn skip" href="#play">{ phrase!("top.skip_play").text() }</a>
             <h1>{ "Raftarium" }</h1>
-            <p class="purpose">{ phrase!("stage.purpose").to_string() }</p>
-            <button class={classes!("run-name", (!props.kept).then_some("unkept"))} hidden={props.plain && props.kept}
-                title={phrase!("top.open_rename").text()} onclick={send_on_click(Msg::Show(Dialog::Runs), send)}>
-                <span>{ translate(&props.run) }</span>if !props.kept { { " " }{ phrase!("top.unsaved").text() } }{ " ▾" }
-            </button>
-            if props.assigned { { button("btn assigned", phrase!("top.assignment").text(), Msg::Assignment, send) } }
-            { button("btn plain", phrase!("top.start_over").text(), Msg::Stage(StageMsg::OpeningScreen), send) }
-            { button("btn plain", phrase!("top.scenarios").text(), Msg::Show(Dialog::Scenarios), send) }
-            { button("btn plain", phrase!("top.learn").text(), Msg::Learn(LessonMsg::Show), send) }
+            <p class="purpose">{ phrase!("stage.purpose").text() }</p>
+        </>
+    }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn activity(Heading { stops, destination, is_what_if }: Heading, send: &Callback<Msg>) -> Html {
+    let detour = is_what_if.then(|| phrase!("top.what_if").text());
+    html! { <Place<Msg> {stops} {destination} {detour} send={send.clone()} /> }
+}
+
+/// Draws the heading for a phone, where *Commands* fills the screen.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn commands_heading(send: &Callback<Msg>) -> Html {
+    let close = Control::new(phrase!("dialog.close").text(), Msg::Stage(StageMsg::CloseDialog));
+    html! { <div class="tool-heading">{ place::way_back(&close, close.label, send) }<b>{ tool::name(Tool::Commands) }</b></div> }
+}
+
+#[derive(Properties, PartialEq)]
+struct LinksProps {
+    /// The name of a run that should be saved and couldn't be.
+    unsaved: Option<String>,
+    is_assigned: bool,
+    is_modified: bool,
+    send: Callback<Msg>,
+}
+
+/// Draws the buttons at the bar's right end. The menu also has all those that a narrow bar leaves out.
+#[component]
+fn Links(LinksProps { unsaved, is_assigned, is_modified, send }: &LinksProps) -> Html {
+    use_effect_with(*is_modified, |modified| set_title(*modified));
+    html! {
+        <>
+            if let Some(run) = unsaved {
+                <button class="run-name unkept" title={phrase!("top.open_rename").text()} onclick={send_on_click(Msg::Show(Dialog::Runs), send)}>
+                    <span>{ translate(run) }</span>{ " " }{ phrase!("top.unsaved").text() }
+                </button>
+            }
+            if *is_assigned { { button("btn assigned", phrase!("top.assignment").text(), Msg::Assignment, send) } }
+            { button("btn plain link start-over", phrase!("top.start_over").text(), Msg::Stage(StageMsg::OpeningScreen), send) }
+            { button("btn plain link", phrase!("top.scenarios").text(), Msg::Show(Dialog::Scenarios), send) }
+            { button("btn plain link", phrase!("top.learn").text(), Msg::Learn(LessonMsg::Show), send) }
             { button("btn plain spare", phrase!("top.present").text(), Msg::Present, send) }
             { button("btn plain spare", phrase!("top.share").text(), Msg::Share(ShareMsg::Show), send) }
             { icon_button("btn plain spare", OutlineIcon::SEARCH.view(), phrase!("top.search").text(), Msg::Show(Dialog::Palette), send) }
-        </header>
+            <button class="btn plain open-menu" aria-label={phrase!("top.menu").text()} onclick={send_on_click(Msg::Show(Dialog::Menu), send)}>
+                { OutlineIcon::MENU.view() }<span>{ phrase!("top.menu").text() }</span>
+            </button>
+        </>
     }
 }
 
@@ -67,7 +140,7 @@ pub fn is_modified(cluster: &Cluster) -> bool {
     cluster.rules.are_modified()
 }
 
-/// Draws a tag that is visible while a rule is off, for dialogs that cover the health line.
+/// Draws a tag that is visible while a rule is off, for the top bar and for dialogs that cover it.
 pub fn modified_tag() -> Html {
     html! { <span class="modified modified-tag">{ phrase!("top.modified_raft").text() }</span> }
 }

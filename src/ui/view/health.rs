@@ -1,4 +1,4 @@
-//! The health of the cluster: one line under the sentence on top, and the details that open when it is pressed.
+//! The details of the cluster's health, which a press on the line under the headline opens.
 
 use yew::prelude::*;
 
@@ -8,54 +8,11 @@ use crate::raft::{Term, quorum};
 use crate::recording::Frame;
 use crate::script::settings::changed_settings;
 use crate::sim::cluster::Cluster;
-use crate::story::Narration;
-use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::screen::Dialog;
 use crate::ui::view::button::send_on_click;
 use crate::ui::view::console::sentence;
-use crate::ui::view::header::{modified_tag, rules_off};
 use crate::words;
-use crate::words::gap_after;
 use crate::words::language::{Phrase, phrase, translate};
-
-/// Draws the health line. `narration` is `None` while a lesson asks a question that the line might answer.
-/// A beginner isn't given the ids of the rules that are off.
-pub(crate) fn line(
-    narration: Option<&Narration>,
-    frame: &Frame,
-    is_for_beginners: bool,
-    send: &Callback<Msg>,
-) -> Html {
-    let (icon, verdict, meaning) = match narration {
-        None => (
-            OutlineIcon::QUESTION,
-            phrase!("story.question.verdict").to_string(),
-            phrase!("story.question.means").to_string(),
-        ),
-        Some(Narration { verdict, meaning, is_healthy, .. }) => {
-            let icon = if *is_healthy { OutlineIcon::HEALTHY } else { OutlineIcon::WARNING };
-            (icon, verdict.clone(), meaning.clone())
-        }
-    };
-    let (tag, meaning) = match is_for_beginners && frame.cluster.rules.are_modified() {
-        true if narration.is_some() => (modified_tag(), phrase!("health.rules.some").to_string()),
-        true => (modified_tag(), meaning),
-        false => (rules_off(&frame.cluster), meaning),
-    };
-    let broken = frame.violations.first().map(|violation| violation.invariant);
-    let alarm = broken.filter(|_| narration.is_some());
-    html! {
-        <>
-            <button class={classes!("health", alarm.map(|_| "broken"))} data-verdict={broken.map_or("safe", Invariant::id)}
-                title={phrase!("health.show").to_string()} disabled={narration.is_none()} onclick={send_on_click(Msg::Show(Dialog::Health), send)}>
-                { icon.view() }
-                <span>{ tag }<b>{ &verdict }</b>{ gap_after(&verdict) }<span>{ sentence(&meaning) }</span></span>
-            </button>
-            <span class="out-of-sight" role="alert">{ alarm.map_or("", |_| verdict.as_str()) }</span>
-        </>
-    }
-}
 
 /// Draws the details: who leads, what was changed, and each guarantee with its state.
 pub(crate) fn details(frame: &Frame, send: &Callback<Msg>) -> Html {

@@ -27,6 +27,7 @@ use crate::foreign::{Corrections, MAX_PAGE_BYTES, Run, seconds};
 use crate::ui::base::term::HUES;
 use crate::ui::draw::icons::{self, OutlineIcon};
 use crate::ui::view::guide::narration::Narration;
+use crate::ui::view::header::place::Place;
 
 /// The time between steps while playing, in milliseconds.
 const STEP_MS: u32 = 350;
@@ -199,10 +200,12 @@ impl Component for Viewer {
     fn view(&self, ctx: &Context<Viewer>) -> Html {
         let (Props { name, run }, link, now) = (ctx.props(), ctx.link(), self.now);
         let scene = run.scene(now, self.pages);
+        let stops = stops::of(run, now, self.opening);
         let class = classes!(
             "frame",
             "is-bare",
-            "tells-notes",
+            "tells-lines",
+            "has-steps",
             self.shows_why.then_some("has-tool"),
             self.prefers_logs.then_some("prefers-logs")
         );
@@ -212,16 +215,19 @@ impl Component for Viewer {
                 <dialog ref={self.dialog.clone()} class="message-log" aria-labelledby="log-title" onclose={|_| close()}
                     data-line={run.log.steps[now].line.to_string()}>
                     <div class={classes!(class, "needs-headline", self.shows_history.then_some("has-history"), format!("rows-{}", scene.servers.len().clamp(3, 7)))}>
+                        <div class="top has-activity">
+                            <Place<ViewerMsg> stops={stops.clone()} destination={stops.leave.label} send={link.callback(|msg| msg)} />
+                        </div>
                         <div class="now">
                             <div class="caption">
                                 <p class="told">{ why::summary(run) }</p>
                                 <button class="btn why-button" aria-pressed={self.shows_why.to_string()} onclick={link.callback(|_| ViewerMsg::ToggleWhy)}>{ "Why?" }</button>
                             </div>
-                            <div class="status"><h2 id="log-title" tabindex="-1" autofocus=true>{ name }</h2><p>{ "This log stays in your browser." }</p></div>
+                            <div class="status"><h2 id="log-title" tabindex="-1" autofocus=true>{ name }</h2><p class="second-line">{ "This log stays in your browser." }</p></div>
                         </div>
                         { self.picture(ctx, &scene) }
                         <div class="guide">
-                            <Narration<ViewerMsg> stops={stops::of(run, now, self.opening)} read_on="Read on" send={link.callback(|msg| msg)}>{ caption(run, now) }</Narration<ViewerMsg>>
+                            <Narration<ViewerMsg> stops={stops.clone()} read_on="Read on" send={link.callback(|msg| msg)}>{ caption(run, now) }</Narration<ViewerMsg>>
                         </div>
                         <div class="sidebar">if self.shows_why { { self.tool(ctx) } }</div>
                         <div class="time">{ self.transport(ctx) }</div>

@@ -37,7 +37,6 @@ pub fn view(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <div class="overview">
             { slider(model, send) }
-            <span aria-hidden="true"><b>{ phrase!("history.whole_run").text() }</b>{ "0 s" }</span>
             <svg aria-hidden="true" viewBox={format!("{left} 0 {} 16", (right - left).max(1.0))} preserveAspectRatio="none" onpointerdown={pressed} onpointermove={dragged} onpointerup={released.clone()} onpointercancel={released}>
                 <g>{ for overview.reigns.iter().enumerate().map(reign) }</g>
                 { marks("overview-fault", &overview.faults) }
@@ -45,7 +44,6 @@ pub fn view(model: &Model, send: &Callback<Msg>) -> Html {
                 if let Some([from, to]) = seen { <rect class="overview-seen" x={from.to_string()} y="0.75" width={(to - from).max(4.0).to_string()} height="14.5" rx="3" /> }
                 <path class="overview-now" d={format!("M{:.1} 0v16", place(model.now.0 as f64))} />
             </svg>
-            <span class="overview-end" aria-hidden="true">{ clock::seconds_with_one_decimal(model.latest) }</span>
         </div>
     }
 }

@@ -50,10 +50,10 @@ impl Props {
         }
     }
 
-    /// Returns all answers, if they are shown at once: for a typed table, unless it is presented or locked.
+    /// Returns all answers, if they are shown at once.
     fn all_answers(&self) -> Option<&[Answer]> {
         let Mode::Own { answers, .. } = &self.puzzles.mode else { return None };
-        (!self.is_presented && !self.locks.has(Lock::Solutions)).then_some(answers)
+        stops::shows_all_answers(&self.puzzles, self.is_presented, self.locks).then_some(answers)
     }
 
     /// Returns the answer to the current question; `None` while it is hidden.

@@ -6,13 +6,9 @@ use crate::examples::scenarios::{SCENARIOS, Scenario};
 use crate::examples::{EXAMPLES, Example};
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::runs::RunsMsg;
-use crate::ui::state::screen::Dialog;
 use crate::ui::state::stops::{describe_scenario, open_situation};
-use crate::ui::view::button::{button, send_on_click};
+use crate::ui::view::button::send_on_click;
 use crate::words::language::{phrase, scenario_text, translate};
-
-/// The scenarios on the first screen. They show what the Write, Crash and Split buttons can't.
-const FEATURED: [&str; 3] = ["six-hour-outage", "stale-read", "slow-disk"];
 
 /// A server in a picture: its centre, its hue, and whether it wears a crown.
 type Disc = (u8, u8, &'static str, bool);
@@ -37,27 +33,6 @@ const PICTURES: [(&str, &[Disc]); SCENARIOS.len()] = [
     ("M42 12h34v11H42zM42 28h34v11H42zM42 44h34v11H42zM82 7L37 60", &[(20, 38, "hue-2", true)]),
 ];
 
-/// The properties of [`Featured`].
-#[derive(Properties, PartialEq)]
-pub(crate) struct Props {
-    pub send: Callback<Msg>,
-}
-
-/// Draws the three cards of the first screen.
-#[component]
-pub(crate) fn Featured(props: &Props) -> Html {
-    html! {
-        <>
-            <p class="purpose">{ phrase!("stage.purpose").text() }</p>
-            <div class="guide-head">
-                <h2>{ phrase!("scenarios.featured").text() }</h2>
-                { button("link-button", phrase!("scenarios.all").text(), Msg::Show(Dialog::Scenarios), &props.send) }
-            </div>
-            { cards(|scenario| FEATURED.contains(&scenario.id), &props.send) }
-        </>
-    }
-}
-
 /// Draws all scenarios, and after them the situations, which open paused.
 pub(crate) fn all(send: &Callback<Msg>) -> Html {
     let situation = |example: &Example| {
@@ -69,15 +44,15 @@ pub(crate) fn all(send: &Callback<Msg>) -> Html {
     };
     html! {
         <>
-            { cards(|_| true, send) }
+            { cards(send) }
             <h3>{ phrase!("new_run.start_from").text() }</h3>
             <div class="scenario-cards">{ for EXAMPLES.iter().map(situation) }</div>
         </>
     }
 }
 
-/// Draws a card for each wanted scenario.
-fn cards(is_wanted: fn(&Scenario) -> bool, send: &Callback<Msg>) -> Html {
+/// Draws a card for each scenario.
+fn cards(send: &Callback<Msg>) -> Html {
     let card = |(scenario, (lines, discs)): (&'static Scenario, (&'static str, &[Disc]))| {
         html! {
             <button class="scenario-card" onclick={send_on_click(Msg::Runs(RunsMsg::Scenario(scenario.id)), send)}>
@@ -86,8 +61,7 @@ fn cards(is_wanted: fn(&Scenario) -> bool, send: &Callback<Msg>) -> Html {
             </button>
         }
     };
-    let wanted = SCENARIOS.iter().zip(PICTURES).filter(|(scenario, _)| is_wanted(scenario));
-    html! { <div class="scenario-cards">{ for wanted.map(card) }</div> }
+    html! { <div class="scenario-cards">{ for SCENARIOS.iter().zip(PICTURES).map(card) }</div> }
 }
 
 fn disc(&(x, y, hue, leads): &Disc) -> Html {

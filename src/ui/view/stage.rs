@@ -1,10 +1,8 @@
-//! The parts of the stage around the ring: the command field, the data, the status line, the seat and the menus.
+//! The parts of the stage around the ring: the command field, the data and the menus.
 
-pub(crate) mod corner;
 pub(crate) mod data;
 pub(crate) mod field;
 pub(crate) mod menu;
-pub(crate) mod status;
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};

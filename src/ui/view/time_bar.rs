@@ -1,11 +1,10 @@
-//! The bar at the bottom: playback, the whole run, the most used tools and the menu.
+//! The bar at the bottom: playback, the whole run and the most used tools. The guide puts *Back* and *Next* at its end.
 //!
 //! Every mode has this bar, so it also says whether the servers are real.
 
 use yew::prelude::*;
 
 use crate::ui::draw::icons::{self, OutlineIcon};
-use crate::ui::state::guide;
 use crate::ui::state::keys::tooltip;
 use crate::ui::state::live::banner::Banner;
 use crate::ui::state::model::Model;
@@ -36,7 +35,6 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
                     { clock_and_slowdown(model.now, model.pace(), (playback.stop, playback.slowdown()), send) }
                 }
                 if has_run && shows_whole_run { { overview::view(model, send) } }
-                if has_run && guide::awaits_play(model) { <div class="play-hint" data-announce=""><p>{ phrase!("time.awaits_play").text() }</p></div> }
                 if offers_caption { { caption_button(send) } }
                 <Dock {layout} send={send.clone()} />
                 if layout.host == Host::Embedded { { embed::full_page_link() } }
@@ -79,18 +77,16 @@ fn Dock(Props { layout, send }: &Props) -> Html {
     html! {
         <div class="dock">
             if has_run {
-                { item("btn plain", OutlineIcon::HISTORY, phrase!("dock.history").text(), Some(layout.picture == Picture::History), Msg::Toggle(Pane::History)) }
+                { item("btn plain open-history", OutlineIcon::HISTORY, phrase!("dock.history").text(), Some(layout.picture == Picture::History), Msg::Toggle(Pane::History)) }
             }
             if has_run && layout.host == Host::Page {
-                { toggle("btn plain", OutlineIcon::CONSOLE, Tool::Commands) }
+                { toggle("btn plain open-commands", OutlineIcon::CONSOLE, Tool::Commands) }
                 { toggle("btn plain spare", OutlineIcon::INSPECTOR, Tool::Inside) }
-                { toggle("btn plain spare", OutlineIcon::LEGEND, Tool::Legend) }
-            }
-            if layout.host == Host::Presenting { { words_switch("btn plain spare", send) } }
-            if layout.host != Host::Embedded {
-                { item("btn plain", OutlineIcon::MENU, phrase!("top.menu").text(), None, Msg::Show(Dialog::Menu)) }
+                { toggle("btn plain spare open-legend", OutlineIcon::LEGEND, Tool::Legend) }
             }
             if layout.host == Host::Presenting {
+                { words_switch("btn plain spare", send) }
+                { item("btn plain", OutlineIcon::MENU, phrase!("top.menu").text(), None, Msg::Show(Dialog::Menu)) }
                 <div class="out-of-sight" data-announce=""><p>{ phrase!("dock.presenting").text() }</p></div>
                 { icon_button("btn plain", icons::close(), phrase!("dock.end_presenting").text(), Msg::Present, send) }
             }

@@ -15,6 +15,7 @@ use crate::ui::base::ids::OPEN_TAB_ID;
 use crate::ui::base::moment::Moment;
 use crate::ui::browser::document;
 use crate::ui::draw::icons::{self, OutlineIcon};
+use crate::ui::state::guide;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::stage::network;
@@ -25,6 +26,7 @@ use crate::ui::view::clients::Clients;
 use crate::ui::view::console::{Transcript, sentence};
 use crate::ui::view::figures::Figures;
 use crate::ui::view::rules::Rules;
+use crate::ui::view::second_line;
 use crate::ui::view::stage::{data, field};
 use crate::ui::view::{branches, diagram, health, legend, why};
 use crate::words::language::{phrase, translate};
@@ -150,7 +152,8 @@ fn explanation(model: &Model, send: &Callback<Msg>) -> Html {
     let health = fold(Section::Health, phrase!("dialog.health_cluster").text(), model, send, || {
         health::details(frame, send)
     });
-    html! { <>{ answer }{ health }</> }
+    let card = guide::advise(model).and_then(|(_, card)| card);
+    html! { <>{ for card.iter().map(second_line::card) }{ answer }{ health }</> }
 }
 
 fn events(model: &Model, send: &Callback<Msg>) -> Html {

@@ -265,14 +265,14 @@ impl Page {
         let find = "const name = arguments[0];
         const button = (within, text) => [...document.querySelectorAll(`${within} button`)].find(it => it.textContent === text);
         if (document.querySelector(`.tool[aria-label='${name}']`)) return true;
-        (button('.main-menu', name) ?? button('.dock', name) ?? button('.dock', 'Menu'))?.click();
+        (button('.main-menu', name) ?? button('.dock', name) ?? document.querySelector('.open-menu'))?.click();
         return false";
         self.wait_until("'whole' in document.documentElement.dataset").await;
         self.wait_for(name, async |page| page.eval::<bool>(find, vec![json!(name)]).await.then_some(()))
             .await;
     }
 
-    /// Opens the guide's list of stops.
+    /// Opens the list of stops.
     pub async fn open_stops(&self) {
         self.click(Locator::Css(".place > [aria-expanded=false]")).await;
     }

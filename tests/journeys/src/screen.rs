@@ -33,9 +33,6 @@ pub fn sample_run_path() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../screens/run.raft")
 }
 
-/// A script that opens the Runs dialog in any layout.
-const OPEN_RUNS: &str = "document.querySelector('.run-name').click()";
-
 impl Page {
     /// Emulates a screen and a system theme.
     pub async fn emulate_screen(&self, screen: &Screen, theme: &str) {
@@ -63,7 +60,7 @@ impl Page {
         self.navigate(beside.expect("an address").as_str()).await;
         let _: Value = self.eval("localStorage.clear()", vec![]).await;
         self.navigate(&address).await;
-        self.wait_for("the page", async |page| (page.count(".run-name").await == 1).then_some(())).await;
+        self.wait_for("the page", async |page| (page.count(".open-menu").await == 1).then_some(())).await;
     }
 
     /// Opens the recorded run, with Commands where there is room, and waits until nothing moves any more.
@@ -81,18 +78,26 @@ impl Page {
         self.settle_on(screen).await;
     }
 
+    /// Opens the list of saved runs through the menu, in any layout.
+    pub async fn open_runs(&self) {
+        let entry = "[...document.querySelectorAll('.main-menu button')].find(it => it.textContent.startsWith('Saved runs'))";
+        let press = format!("({entry} ?? document.querySelector('.open-menu'))?.click()");
+        self.wait_until(&format!("document.querySelector('#import') ?? {press}")).await;
+    }
+
+    /// Returns the name of the open run.
+    pub async fn run_name(&self) -> String {
+        self.eval("return document.querySelector('[data-run]').dataset.run", vec![]).await
+    }
+
     async fn import(&self, file: &Path) {
         let file = file.canonicalize().unwrap_or_else(|error| panic!("{}: {error}", file.display()));
-        let _: Value = self.eval(OPEN_RUNS, vec![]).await;
+        self.open_runs().await;
         let field = self.client().find(Locator::Css("#import")).await.expect("runs can be imported");
         field.send_keys(&file.to_string_lossy()).await.expect("it takes a file");
         let name = file.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-        self.wait_for("the imported run", async |page| {
-            let open: String =
-                page.eval("return document.querySelector('.run-name').innerText", vec![]).await;
-            open.contains(&name).then_some(())
-        })
-        .await;
+        self.wait_for("the imported run", async |page| page.run_name().await.contains(&name).then_some(()))
+            .await;
         if self.count("dialog[open]").await > 0 {
             self.send_shortcut("Escape").await;
         }

@@ -19,7 +19,7 @@ mod visitor;
 
 use std::collections::BTreeSet;
 
-use super::card::{Card, MilestoneState};
+use super::card::Card;
 use super::headline::headline;
 use super::health::describe_health;
 use super::last_action::{LastAction, MAX_STATEMENTS};
@@ -274,7 +274,7 @@ impl Moment<'_> {
         let mut phrases = vec![&self.headline, &self.verdict, &self.meaning];
         if let Some(card) = &self.card {
             phrases.extend([&card.title, &card.text, &card.status]);
-            phrases.extend(card.milestones.iter().flatten().flat_map(|step| [&step.name, &step.detail]));
+            phrases.extend(card.line());
             phrases.extend(card.buttons.iter().map(|button| &button.label));
         }
         let slots = phrases.iter().copied().flat_map(|phrase| &phrase.slots);
@@ -322,7 +322,7 @@ fn check_card(moment: &Moment) -> Result<(), String> {
     let Some(card) = moment.card.as_ref().filter(|_| moment.is_card_new) else { return Ok(()) };
     let limits =
         [(&card.title, MAX_TITLE_CHARS), (&card.text, MAX_TEXT_CHARS), (&card.status, 2 * MAX_LINE_CHARS)];
-    for (phrase, limit) in limits.into_iter().chain(card.next.iter().map(|next| (next, MAX_LINE_CHARS))) {
+    for (phrase, limit) in limits.into_iter().chain(card.line().map(|line| (line, MAX_TEXT_CHARS))) {
         require(phrase.to_string().chars().count() <= limit, || format!("too long: {phrase}"))?;
     }
     let is_about_write = card.title.name.starts_with("card.write");
@@ -330,14 +330,6 @@ fn check_card(moment: &Moment) -> Result<(), String> {
     let black =
         card.buttons.iter().filter(|button| button.is_primary).count() + usize::from(card.is_your_turn);
     require(black == usize::from(card.has_primary_button()), || format!("{black} black buttons"))?;
-    if let Some([_, second, _]) =
-        card.milestones.as_ref().filter(|[first, ..]| first.name.name == "card.step.copied")
-    {
-        let is_marked_saved = second.state == MilestoneState::Done;
-        require(is_marked_saved == (second.name.name == "card.step.saved"), || {
-            format!("wrong mark: {second:?}")
-        })?;
-    }
     card.buttons.iter().try_for_each(|button| {
         let done = moment.facts.cluster.clone().act(&button.statement);
         done.map_err(|why| format!("\"{}\" is refused: {why}", button.label))

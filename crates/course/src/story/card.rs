@@ -1,5 +1,5 @@
-//! The card under the three buttons. It speaks of the user's last action: on the left why, and on the right how far it
-//! has come or what to do next.
+//! What the page says about the user's last action. One sentence becomes the line under the headline, and *Why?* begins
+//! with the whole card.
 
 mod changes;
 mod network;
@@ -23,41 +23,33 @@ use crate::words::language::{Phrase, Slot, phrase};
 /// The number of entries at the end of a log that are read to find the previous term.
 const MAX_READ_ENTRIES: usize = 64;
 
-/// What the card shows.
-///
-/// A phone shows only `status`, `next` and `buttons`, so these make sense without the rest.
+/// The explanation of an action.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[doc(hidden)] // internal
 pub struct Card {
     pub title: Phrase,
-    /// The reason behind the title, in two lines.
+    /// The reason behind the title. It makes sense without the title.
     pub text: Phrase,
     /// How far the action has come, in one sentence.
     pub status: Phrase,
-    /// The same in three steps, which replace `status` where there is room.
-    pub milestones: Option<[Milestone; 3]>,
-    /// The next step of the tour.
-    pub next: Option<Phrase>,
     pub buttons: Vec<CardButton>,
-    /// Whether the tour has ended, so that an invitation to play replaces `status`.
+    /// Whether the tour has ended, so that the page offers the scenarios and the course.
     pub is_your_turn: bool,
+    /// When the user acted.
+    pub since: Time,
+    line: Line,
 }
 
-/// One step of an action, such as *Copied* `into 3 of 5 logs`.
+/// Which sentence a card gives to the line under the headline.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[doc(hidden)] // internal
-pub struct Milestone {
-    pub name: Phrase,
-    pub detail: Phrase,
-    pub state: MilestoneState,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[doc(hidden)] // internal
-pub enum MilestoneState {
-    Done,
-    UnderWay,
-    Later,
+enum Line {
+    Text,
+    /// The status, for an outcome that neither the headline nor the picture shows.
+    Status,
+    /// The answer to a question that a newcomer has at this moment, such as why there is a leader.
+    Answer(Phrase),
+    /// None, because the card only says what the headline has said.
+    Nothing,
 }
 
 /// A button that runs one statement.
@@ -100,8 +92,7 @@ impl Card {
                 phrase!("card.write", needed = now.scene.majority_size()),
                 phrase!("card.rule"),
                 now.describe_leader(),
-            )
-            .with_next_step(&now),
+            ),
         };
         let may_elect =
             matches!(action.kind, ActionKind::Stop(_) | ActionKind::Cut(_) | ActionKind::Transfer(..));
@@ -117,17 +108,27 @@ impl Card {
         let is_about_network =
             matches!(action.kind, ActionKind::Heal { .. } | ActionKind::Other(Statement::Set(_), _));
         if is_about_network && cluster.settings.link.loss.0 > 0 {
-            card = Card { next: None, is_your_turn: false, status: now.describe_leader(), ..card }
+            card = Card { is_your_turn: false, status: now.describe_leader(), ..card }
                 .with_button(phrase!("card.stop_loss"), Statement::Set(vec![Setting::Loss(Share(0))]));
         }
         // The cure stays one press away, whatever the user does meanwhile.
         let lacks_cure = |id: &ServerId| card.buttons.iter().all(|it| it.statement != Statement::Kill(*id));
         if let Some(removed) = facts::disturber(cluster).filter(lacks_cure) {
-            (card.next, card.buttons) = (None, Vec::new());
+            (card.is_your_turn, card.buttons) = (false, Vec::new());
             card = card
                 .with_primary_button(phrase!("card.switch_off.named", s = removed), Statement::Kill(removed));
         }
-        card
+        Card { since: action.at, ..card }
+    }
+
+    /// Returns the sentence for the line under the headline; `None` if the card adds nothing to the headline.
+    pub fn line(&self) -> Option<&Phrase> {
+        match &self.line {
+            Line::Text => Some(&self.text),
+            Line::Status => Some(&self.status),
+            Line::Answer(answer) => Some(answer),
+            Line::Nothing => None,
+        }
     }
 
     /// Returns whether the card has the best next step, so that none of the three buttons is highlighted.
@@ -136,7 +137,15 @@ impl Card {
     }
 
     fn new(title: Phrase, text: Phrase, status: Phrase) -> Card {
-        Card { title, text, status, milestones: None, next: None, buttons: Vec::new(), is_your_turn: false }
+        Card {
+            title,
+            text,
+            status,
+            buttons: Vec::new(),
+            is_your_turn: false,
+            since: Time(0),
+            line: Line::Text,
+        }
     }
 
     fn with_button(mut self, label: Phrase, statement: Statement) -> Card {
@@ -149,28 +158,13 @@ impl Card {
         self
     }
 
-    /// Adds the tour's next step, if it has one.
-    fn with_next_step(mut self, now: &Situation) -> Card {
-        let is_in_tour = matches!(now.next.step, Step::Act(_) | Step::Wait);
-        self.next = is_in_tour.then(|| phrase!("card.next", step = &now.next.text));
-        self
+    fn with_line(self, line: Line) -> Card {
+        Card { line, ..self }
     }
 
-    /// Adds the tour's next step or, at its end, the invitation to play.
-    fn with_next_step_or_your_turn(self, now: &Situation) -> Card {
-        Card { is_your_turn: now.is_your_turn(), ..self.with_next_step(now) }
-    }
-}
-
-impl Milestone {
-    /// Creates three milestones, of which the first `done` are done and the next one is under way.
-    fn in_order(done: usize, texts: [(Phrase, Phrase); 3]) -> [Milestone; 3] {
-        let mut states = std::iter::repeat_n(MilestoneState::Done, done).chain([MilestoneState::UnderWay]);
-        texts.map(|(name, detail)| Milestone {
-            name,
-            detail,
-            state: states.next().unwrap_or(MilestoneState::Later),
-        })
+    /// Adds the invitation to go on, if the tour has ended.
+    fn with_invitation(self, now: &Situation) -> Card {
+        Card { is_your_turn: now.is_your_turn(), ..self }
     }
 }
 

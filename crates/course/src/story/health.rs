@@ -1,6 +1,6 @@
-//! The health line: a verdict in a few words, and what it means for a client that wants to write.
+//! The cluster's health: a verdict in a few words, and what it means for a client that wants to write.
 //!
-//! The line promises that a write will be saved only if [`Scene::will_save`] is true, and says that a write won't be
+//! The text promises that a write will be saved only if [`Scene::will_save`] is true, and says that a write won't be
 //! saved only if [`Scene::is_stuck`] is true. Otherwise it says which majority a write needs.
 
 use super::scene::{Scene, name_servers};
@@ -44,6 +44,23 @@ pub(super) fn describe_health(cluster: &Cluster, scene: &Scene) -> (Phrase, Phra
     }
 }
 
+/// Describes what is wrong although neither the headline nor the picture shows it; `None` if there is nothing. A slow
+/// disk or link doesn't count, because the picture has a mark for it.
+pub(super) fn describe_hidden_trouble(cluster: &Cluster, scene: &Scene) -> Option<(Phrase, Phrase)> {
+    if cluster.has_lost_committed_entry()
+        || cluster.rules.are_modified()
+        || facts::disturber(cluster).is_some()
+    {
+        return Some(describe_health(cluster, scene));
+    }
+    let doubt = Doubt::of(cluster).filter(|doubt| !matches!(doubt, Doubt::Disk(_) | Doubt::SlowLinks));
+    doubt
+        .map(|doubt| describe_doubt(scene, doubt))
+        .or_else(|| describe_missing_entry(cluster))
+        .or_else(|| describe_unsafe_setting(cluster))
+        .or_else(|| describe_impatient_clients(cluster))
+}
+
 /// Returns a verdict that names the `doubt`, such as lost messages, and a sentence that explains it. Neither promises
 /// that a write will be saved.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
@@ -77,7 +94,7 @@ fn describe_need(scene: &Scene) -> Phrase {
 
 /// Says how many voters are needed to save a write. This sentence is true in every state, so it is used wherever a
 /// forecast would be uncertain.
-fn describe_majority(scene: &Scene) -> Phrase {
+pub(super) fn describe_majority(scene: &Scene) -> Phrase {
     scene.unless_changing(phrase!("story.takes", needed = scene.majority_size(), voters = scene.voters.len()))
 }
 

@@ -99,15 +99,11 @@ impl Visit {
         Card::of(self.cluster(), &action, &next(self.cluster(), &TriedActions::of(&self.events)))
     }
 
-    /// Returns the card's title, and then its steps or its status, and its buttons.
+    /// Returns the card's title, and then its status and its buttons.
     fn read_card(&self) -> String {
         let card = self.card();
-        let progress = match &card.milestones {
-            Some(steps) => steps.iter().map(|step| format!("{} {}", step.name, step.detail)).collect(),
-            None => vec![card.status.to_string()],
-        };
         let buttons = card.buttons.iter().map(|button| format!("[{}]", button.label));
-        [vec![card.title.to_string()], progress, buttons.collect()].concat().join(" / ")
+        [vec![card.title.to_string(), card.status.to_string()], buttons.collect()].concat().join(" / ")
     }
 
     #[track_caller]
@@ -417,17 +413,12 @@ fn a_write_whose_leader_crashes_is_not_sent_again_without_a_press() {
 }
 
 #[test]
-fn the_card_counts_copies_receipts_and_data_for_any_write() {
+fn the_card_counts_the_receipts_of_any_write() {
     let mut visit = at_rest();
     visit.enter("HSET pet kind:cat");
-    visit.wait_for_card(
-        "A write is saved at 3 receipts / Copied into 5 of 5 logs / Saving 2 receipts, needs 3 / Applied nowhere yet",
-    );
+    visit.wait_for_card("A write is saved at 3 receipts / HSET pet is not saved yet: 2 receipts, needs 3.");
     assert_eq!(narrate(visit.cluster()).headline, "All have a copy of HSET pet. S1 waits for receipts.");
-    visit.wait_for_card(
-        "First the log, then the data / Copied into 5 of 5 logs / Saved more than half sent receipts / \
-         Applied to the data on 5 of 5 servers",
-    );
+    visit.wait_for_card("First the log, then the data / HSET pet is saved.");
     visit.enter("HGETALL pet");
     visit.wait_for_card(
         "A read adds nothing to the log / S1 checked that it still leads, and answered from its data.",
@@ -443,7 +434,7 @@ fn the_card_counts_copies_receipts_and_data_for_any_write() {
 #[test]
 fn the_card_speaks_of_each_fault() {
     let cases = [
-        ("kill S4", "S4 is down. Four are enough / S1 leads, and can save. / [Start S4]"),
+        ("kill S4", "S4 is down. Four are enough / S1 leads, and can save."),
         ("pause S4", "S4 is paused. Its messages wait / S1 leads, and can save. / [Resume S4]"),
         ("kill S1", "One leader puts all writes in one order / Nobody leads right now."),
         ("cut S3 - S4", "S3 and S4 can't talk / Both still hear the leader."),
@@ -486,9 +477,7 @@ fn a_new_server_joins_copies_and_votes() {
     let narration = narrate(visit.cluster());
     assert_eq!(narration.headline, "S6 is catching up. S1 sends it the log.");
     assert_eq!(narration.meaning, "S6 has no vote yet, so saving still takes 3 of 5 servers.");
-    visit.wait_for_card(
-        "S6 starts empty / S6 joins without a vote / S6 copies the leader's log / S6 votes like the others",
-    );
+    visit.wait_for_card("S6 starts empty / S6 has caught up, and votes.");
     visit.enter("transfer S6");
     visit.wait_for(|cluster| cluster.leader() == Some(ServerId(6)));
     assert!(visit.read_card().starts_with("S1 hands over to S6 / "), "{}", visit.read_card());
@@ -504,7 +493,7 @@ fn a_removed_server_topples_leaders_until_it_is_switched_off_or_ignored() {
         visit.enter("kill S3");
         assert_eq!(
             visit.read_card(),
-            "S3 is removed, and switched off / What if S3 keeps running? / [Switch it on and see]"
+            "S3 is removed, and switched off / Switching S3 off is our job, not Raft’s. What if it keeps running? / [Switch it on and see]"
         );
         visit.press_on_card("Switch it on and see");
         visit.wait_for_card(
@@ -589,7 +578,7 @@ fn the_card_speaks_of_all_links_of_a_leader_that_cannot_hear() {
         "S1 can’t hear the other servers / S1 leads, but too few servers can answer it."
     );
     assert!(visit.card().text.to_string().starts_with("The followers still get the messages of S1"));
-    assert_eq!(visit.card().next.unwrap().to_string(), "Next: Heal the network.");
+    assert_eq!(next(visit.cluster(), &TriedActions::default()).text, "Heal the network.");
 }
 
 #[test]

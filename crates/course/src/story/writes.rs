@@ -180,7 +180,7 @@ fn describe_copies(cluster: &Cluster, scene: &Scene, write: &Trace) -> Phrase {
 }
 
 /// Returns whether a write's client still waits, and its request or an answer is in flight.
-pub(super) fn is_in_flight(cluster: &Cluster, write: &Trace) -> bool {
+fn is_in_flight(cluster: &Cluster, write: &Trace) -> bool {
     write.call.end.is_none() && has_message_in_flight(cluster, write.client)
 }
 

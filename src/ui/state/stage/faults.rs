@@ -23,7 +23,7 @@ const NEVER: Micros = Micros::millis(3_600_000);
 /// The description of a fault, and the statements that undo the fault.
 type Fault = (Phrase, Vec<Statement>);
 
-/// Returns a button for each fault or changed setting.
+/// Returns a button for each fault, and then for each changed setting.
 /// Returns no buttons while a story or a script is open, because those explain their faults themselves.
 pub(crate) fn list(model: &Model) -> Vec<Choice> {
     let is_narrated = notes::are_told(model) || model.stepping.is_some();
@@ -39,11 +39,11 @@ pub(crate) fn list(model: &Model) -> Vec<Choice> {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn find(model: &Model) -> Vec<Choice> {
     let cluster = &model.frame.cluster;
-    let faults = settings(cluster, &model.player.recording().setup)
+    let faults = others(cluster)
         .into_iter()
-        .chain(links(cluster))
         .chain(machines(cluster))
-        .chain(others(cluster));
+        .chain(links(cluster))
+        .chain(settings(cluster, &model.player.recording().setup));
     faults.map(|(text, undo)| Choice::of_statements(model, text.to_string(), &undo)).collect()
 }
 
@@ -108,7 +108,7 @@ fn links(cluster: &Cluster) -> Option<Fault> {
         .collect();
     links.sort_by_key(|link| (link.from, link.to));
     links.dedup();
-    let names = Slot::list(links.iter().map(|link| format!("{} – {}", link.from, link.to)));
+    let names = Slot::list(links.iter().map(|link| format!("{}\u{a0}–\u{a0}{}", link.from, link.to)));
     let undo = links.iter().map(|link| Statement::Link(*link, common.into())).collect();
     (!links.is_empty()).then(|| (phrase!("fault.links", links = names), undo))
 }

@@ -80,7 +80,10 @@ fn the_suggested_actions_finish_within_ninety_seconds() {
     let last = card(&model).unwrap();
     assert!(last.is_your_turn && last.text.to_string().starts_with("x = 2 is gone."), "{last:?}");
     run_lines(&mut model, &["SET name Ada", "run 1s"]);
-    assert!(card(&model).is_some_and(|card| !card.is_your_turn && card.milestones.is_some()));
+    assert!(
+        card(&model)
+            .is_some_and(|card| !card.is_your_turn && card.status.to_string() == "name = Ada is saved.")
+    );
 }
 
 #[test]

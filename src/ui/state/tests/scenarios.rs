@@ -5,6 +5,7 @@ use crate::examples::scenarios::SCENARIOS;
 use crate::story::Action;
 use crate::ui::state::run::runs::{self, RunsMsg};
 use crate::ui::state::run::sharing::ShareMsg;
+use crate::ui::state::stops::heading;
 use crate::ui::state::time::notes::slide;
 
 /// How long a step of a scenario may stand, with the time to read its note.
@@ -77,7 +78,7 @@ fn without_notes_the_clicker_goes_to_turning_points() {
 #[test]
 fn a_changed_scenario_has_a_way_back_and_its_script_is_not_the_users_doing() {
     use crate::ui::base::direction::Direction;
-    use crate::ui::state::{guide, stage};
+    use crate::ui::state::guide;
     let mut model = open_fragment("#scenario=figure-8");
     model.playback.still = true;
     for _ in 0..5 {
@@ -88,7 +89,7 @@ fn a_changed_scenario_has_a_way_back_and_its_script_is_not_the_users_doing() {
     assert!(guide::card(&model, &next).is_some());
     update(&mut model, Msg::Step(Direction::Back));
     assert_eq!(guide::card(&model, &next), None);
-    let (_, way_back) = stage::way_on(&model).unwrap();
+    let way_back = heading::of(&model).unwrap().stops.leave.msg.unwrap();
     update(&mut model, way_back);
     assert_eq!((slide(&model), model.playback.playing), (step, false));
     assert!(model.unmodified_scenario().is_some());

@@ -8,12 +8,13 @@ use crate::ui::state::run::compare_runs::CompareMsg;
 use crate::ui::state::run::runs::{RunsMsg, SavedRunInfo};
 use crate::ui::state::run::saved_run;
 use crate::ui::state::run::sharing::ShareMsg;
+use crate::ui::state::stops;
+use crate::ui::state::stops::heading;
 use crate::ui::state::time::notes::slide;
 use crate::ui::state::types::branches::BranchMsg;
 use crate::ui::state::types::event_list::EventListMsg;
 use crate::ui::state::types::playlist::PlaylistMsg;
 use crate::ui::state::types::stage::StageMsg;
-use crate::ui::state::{stage, stops};
 
 const NEXT: Msg = Msg::Page(Direction::Onward);
 const BACK: Msg = Msg::Page(Direction::Back);
@@ -222,7 +223,13 @@ fn a_what_if_leaves_the_demo_as_it_was_and_has_ways_back() {
     model.runs.kept.push(SavedRunInfo { name: model.runs.name.clone(), size: 1, modified: false });
     let reopen =
         Msg::Runs(RunsMsg::Opened { name: model.runs.name.clone(), text: Ok(saved_run::write(&model)) });
-    for way_back in [stage::way_on(&model).unwrap().1, BACK, NEXT, Msg::Fork(BranchMsg::Undo), reopen] {
+    for way_back in [
+        heading::of(&model).unwrap().stops.leave.msg.unwrap(),
+        BACK,
+        NEXT,
+        Msg::Fork(BranchMsg::Undo),
+        reopen,
+    ] {
         let mut model = model.clone();
         let presses = if way_back == NEXT { 40 } else { 1 };
         let has_returned = (0..presses).any(|_| {

@@ -1,23 +1,19 @@
-//! The text of one stop, above the four controls that every narration has: Leave, the list of stops, Back and Next.
+//! The text of one stop, with Back and Next. The top bar has the list of stops and the way back.
 //!
 //! A text that is too long scrolls. *Next* then says *Read on* and turns the page, so a clicker reaches all of the text.
 
-use gloo_events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::ui::browser::document;
-use crate::ui::draw::auto_scroll::scroll_into_view;
-use crate::ui::draw::icons::{self, OutlineIcon};
-use crate::ui::state::types::stops::{Control, Stop, Stops};
+use crate::ui::state::types::stops::{Control, Stops};
 use crate::ui::view::stage::use_measure;
 
 /// The height of the padding under a text, in pixels. If no more than this is out of sight, the text has been read.
 const MAX_HIDDEN_PADDING: i32 = 7;
 /// The height that stays in sight when the page is turned, in pixels, so that no line is skipped.
 const PAGE_OVERLAP: i32 = 26;
-const CURRENT_STOP_ID: &str = "current-stop";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props<M: PartialEq> {
@@ -57,16 +53,12 @@ pub(crate) fn Narration<M: Clone + PartialEq + 'static>(props: &Props<M>) -> Htm
             send,
         ),
     };
-    let list = use_list(stops, send);
-    let leave = on_press(&stops.leave, send);
     html! {
         <>
             <div class={classes!("guide-text", is_unread.then_some("unread"))} ref={window} {onscroll} role="group" aria-label={stops.title.clone()} tabindex="0" data-announce="">
                 <div ref={text}>{ children.clone() }</div>
             </div>
             <div class="guide-controls">
-                <button class="btn plain leave" aria-label={stops.leave.label} title={stops.leave.label} disabled={leave.is_none()} onclick={leave}>{ icons::close() }</button>
-                { list }
                 { draw_control("btn back", &stops.back, send) }
                 { next }
             </div>
@@ -95,82 +87,19 @@ fn turn_page(window: &Element) {
     );
 }
 
-/// Draws the button that names the current stop, and the list that it opens.
-#[hook]
-fn use_list<M: Clone + 'static>(stops: &Stops<M>, send: &Callback<M>) -> Html {
-    let is_open = use_state_eq(|| false);
-    let setter = is_open.setter();
-    use_effect_with(*is_open, move |is_open| {
-        let listeners = is_open.then(|| {
-            scroll_into_view(CURRENT_STOP_ID);
-            let outside = ["pointerdown", "focusin"].map(|name| close_from_outside(name, setter.clone()));
-            (outside, close_on_escape(setter))
-        });
-        move || drop(listeners)
-    });
-    let setter = is_open.setter();
-    let choose = send.reform(move |msg| {
-        setter.set(false);
-        msg
-    });
-    let handle = is_open.clone();
-    let has_list = !(stops.list.is_empty() && stops.extras.is_empty());
-    html! {
-        <div class="place">
-            <button class="btn plain" disabled={!has_list} aria-expanded={is_open.to_string()} onclick={move |_| handle.set(!*handle)}>
-                if let Some((current, all)) = stops.position { <b>{ format!("{current} / {all} ") }</b> }
-                <span>{ &stops.title }</span>
-                if has_list { { OutlineIcon::CHEVRON.view() } }
-            </button>
-            if *is_open {
-                <div class="stop-list" role="group" aria-label={stops.title.clone()}>
-                    <p><b>{ &stops.title }</b>{ " " }{ &stops.summary }</p>
-                    <ol>{ for stops.list.iter().map(|stop| draw_stop(stop, &choose)) }</ol>
-                    <div class="row">{ for stops.extras.iter().chain([&stops.leave]).map(|extra| draw_control("btn", extra, &choose)) }</div>
-                </div>
-            }
-        </div>
-    }
-}
-
-fn close_from_outside(event_name: &'static str, is_open: UseStateSetter<bool>) -> EventListener {
-    EventListener::new(&document(), event_name, move |event| {
-        if event.target_dyn_into::<Element>().and_then(|it| it.closest(".place").ok()?).is_none() {
-            is_open.set(false);
-        }
-    })
-}
-
-/// Listens on the document, because after a click nothing has the focus. The page's own listener is on the window, so it
-/// comes later, and ignores a key whose default has been prevented.
-fn close_on_escape(is_open: UseStateSetter<bool>) -> EventListener {
-    let options = EventListenerOptions::enable_prevent_default();
-    EventListener::new_with_options(&document(), "keydown", options, move |event| {
-        if event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "Escape") {
-            event.prevent_default();
-            is_open.set(false);
-        }
-    })
-}
-
-fn draw_stop<M: Clone + 'static>(stop: &Stop<M>, send: &Callback<M>) -> Html {
-    let (sign, words) = stop.result;
-    let msg = stop.open.clone();
-    html! {
-        <li>
-            <button id={stop.is_current.then_some(CURRENT_STOP_ID)} aria-current={stop.is_current.then_some("step")} onclick={send.reform(move |_| msg.clone())}>
-                <span>{ &stop.title }</span><i aria-hidden="true">{ sign }</i><span class="out-of-sight">{ words }</span>
-            </button>
-        </li>
-    }
-}
-
-fn on_press<M: Clone + 'static>(control: &Control<M>, send: &Callback<M>) -> Option<Callback<MouseEvent>> {
+pub(crate) fn on_press<M: Clone + 'static>(
+    control: &Control<M>,
+    send: &Callback<M>,
+) -> Option<Callback<MouseEvent>> {
     let msg = control.msg.clone()?;
     Some(send.reform(move |_| msg.clone()))
 }
 
-fn draw_control<M: Clone + 'static>(class: &'static str, control: &Control<M>, send: &Callback<M>) -> Html {
+pub(crate) fn draw_control<M: Clone + 'static>(
+    class: &'static str,
+    control: &Control<M>,
+    send: &Callback<M>,
+) -> Html {
     draw_button(class, control.label, on_press(control, send))
 }
 

@@ -44,8 +44,11 @@ pub(super) fn all(model: &Model) -> String {
     let frame = &model.frame;
     let events = model.player.events();
     let narration = story::narrate_run(&frame.cluster, &frame.violations, events);
+    let advice = guide::advise(model).and_then(|(_, card)| card);
+    let second_line = guide::second_line::choose(model, &narration, advice.as_ref());
     [
         section("headline", [narration.headline]),
+        section("line", [second_line.text]),
         section("status", [format!("{} {}", narration.verdict, narration.meaning)]),
         section("event", [model.telling.told.text.clone()]),
         section("card", card(model)),
@@ -88,8 +91,10 @@ fn card(model: &Model) -> Vec<String> {
     let next = story::next(&model.frame.cluster, &model.guide.tried);
     let Some(card) = guide::card(model, &next) else { return Vec::new() };
     let buttons = card.buttons.iter().map(|button| format!("[{}]", button.label));
-    let progress = [card.status].into_iter().chain(card.next).map(|it| it.to_string());
-    vec![format!("{}: {}", card.title, card.text), join(progress.chain(buttons), " ")]
+    vec![
+        format!("{}: {}", card.title, card.text),
+        join([card.status.to_string()].into_iter().chain(buttons), " "),
+    ]
 }
 
 fn field(model: &Model) -> Vec<String> {

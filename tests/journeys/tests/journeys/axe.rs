@@ -167,15 +167,17 @@ async fn check_first_screen(page: &Page, screen: &Screen) -> Vec<String> {
     page.wait_for_text("Healthy.").await;
     page.click_button("Pause").await;
     // Where the messages are depends on the moment of the pause.
-    let around_the_ring = ".top, .now, .seat, .acts, .logs, .command, .data, .guide, .time";
+    let around_the_ring = ".top, .now, .acts, .logs, .command, .data, .guide, .time";
     let mut violations =
         violations_in(page, around_the_ring, &format!("{}, the first screen", screen.name)).await;
-    for button in ["Split the network", "One slow disk"] {
+    for buttons in [&["Split the network"][..], &["Scenarios", "One slow disk"]] {
         page.click_button("Play").await;
-        page.click_button("Start over").await;
-        page.click_button(button).await;
+        for button in buttons {
+            page.click_button(button).await;
+        }
         page.click_button("Pause").await;
-        violations.extend(violations_in(page, around_the_ring, &format!("{}, {button}", screen.name)).await);
+        violations
+            .extend(violations_in(page, around_the_ring, &format!("{}, {buttons:?}", screen.name)).await);
     }
     violations
 }

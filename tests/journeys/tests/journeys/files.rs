@@ -31,11 +31,8 @@ async fn expect_notice(page: &Page, words: &str) {
         text.contains(words).then_some(())
     })
     .await;
-    page.wait_for("the run that was open", async |page| {
-        let run: String = page.eval("return document.querySelector('.run-name').innerText", vec![]).await;
-        run.contains("Mine").then_some(())
-    })
-    .await;
+    page.wait_for("the run that was open", async |page| page.run_name().await.contains("Mine").then_some(()))
+        .await;
     assert!(page.console_text().await.contains("SET x 1"), "{words}: what was said stands there");
     page.click_button("Dismiss").await;
 }
@@ -49,7 +46,7 @@ fn invalid_files_get_a_notice_and_the_run_stays_open() {
     journey("what is no run", async |page: Page| {
         page.wait_for("a leader", async |page| page.leader().await).await;
         page.run_command("SET x 1").await;
-        let _: Value = page.eval("document.querySelector('.run-name').click()", vec![]).await;
+        page.open_runs().await;
         page.wait_for("its name", async |page| (page.count("#run-name").await == 1).then_some(())).await;
         let _: Value = page.eval(RENAME, vec![]).await;
 
@@ -121,14 +118,14 @@ fn the_page_stays_responsive_while_opening_a_huge_script() {
 const NOTE_DOWNLOAD: &str = "const create = URL.createObjectURL;
     let type;
     URL.createObjectURL = blob => (type = blob.type, create(blob));
-    HTMLAnchorElement.prototype.click = function () { document.body.dataset.saved = `${this.download} ${type}`; };
-    document.querySelector('.run-name').click()";
+    HTMLAnchorElement.prototype.click = function () { document.body.dataset.saved = `${this.download} ${type}`; }";
 
 #[test]
 fn any_file_can_be_chosen_and_a_download_states_its_type() {
     journey("files on a phone", async |page: Page| {
-        page.wait_until("document.querySelector('[data-whole] .run-name')").await;
+        page.wait_until("document.querySelector('[data-whole] .open-menu')").await;
         page.eval::<()>(NOTE_DOWNLOAD, vec![]).await;
+        page.open_runs().await;
         page.wait_until("document.querySelector('#import:not([accept])')").await;
         page.eval::<()>("document.querySelector('#import ~ button').click()", vec![]).await;
         page.wait_until("document.body.dataset.saved?.endsWith('.raft application/octet-stream')").await;

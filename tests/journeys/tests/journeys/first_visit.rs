@@ -1,6 +1,6 @@
 //! A first visit: the three buttons, scenarios, typing anywhere, and the presenter view.
 
-use journeys::{Page, journey};
+use journeys::{Page, Screen, THEMES, journey};
 
 const RING_BOUNDS: &str = "return JSON.stringify(document.querySelector('.field').getBoundingClientRect())";
 
@@ -10,15 +10,15 @@ fn the_three_action_buttons_work_without_moving_the_ring() {
         page.wait_for_text("Healthy.").await;
         page.send_shortcut("]").await;
         assert_eq!(page.count(".tool, .history").await, 0);
-        assert_eq!(page.count(".scenario-card").await, 3);
+        assert_eq!(page.count(".guide, .conditions").await, 0);
         let ring: String = page.eval(RING_BOUNDS, vec![]).await;
         for (button, result) in [
-            ("Write x = 1", "x = 1 is saved."),
+            ("Write x = 1", "A write is saved once a majority"),
             ("Crash the leader", "S1 is down."),
-            ("Split the network", "Two leaders, but only one can save"),
-            ("Write x = 2", "x = 2 is not saved"),
-            ("Write x = 3", "x = 3 is saved."),
-            ("Heal the network", "watch what can go wrong"),
+            ("Split the network", "Only the side with"),
+            ("Write x = 2", "an old leader does no harm"),
+            ("Write x = 3", "In a split, only a majority can save."),
+            ("Heal the network", "Take the course"),
         ] {
             page.click_button(button).await;
             page.wait_for_text(result).await;
@@ -26,6 +26,41 @@ fn the_three_action_buttons_work_without_moving_the_ring() {
         }
         page.open_tool("Legend").await;
         assert_eq!(page.eval::<String>(RING_BOUNDS, vec![]).await, ring, "with a tool");
+    });
+}
+
+/// Returns the line under the headline, if all of it is in sight above the ring.
+const WHOLE_SECOND_LINE: &str = "const line = document.querySelector('.health');
+    const isWhole = [...line.children].every(it => it.scrollHeight <= it.clientHeight + 2)
+        && line.getBoundingClientRect().bottom <= document.querySelector('.cluster').getBoundingClientRect().top + 2;
+    return isWhole ? line.innerText : ''";
+
+#[test]
+fn on_a_phone_the_black_buttons_lead_past_the_answers_to_a_newcomers_questions() {
+    journey("the guided path", async |page: Page| {
+        let phone = Screen { name: "phone", size: (390, 664), phone: true, presenter_view: false };
+        page.emulate_screen(&phone, THEMES[0]).await;
+        page.wait_for_text("Healthy.").await;
+        page.send_shortcut("]").await;
+        for (answer, button) in [
+            ("See how Raft keeps data the same", "Write x = 1"),
+            ("A write is saved once a majority", "Crash the leader"),
+            ("One leader puts all writes in one order.", "Start S1 again"),
+            ("Why 5 servers? Any 2 can fail", "Split the network"),
+            ("Only one side can have that many", "Write x = 2"),
+            ("That is why an old leader does no harm.", "Write x = 3"),
+            ("In a split, only a majority can save.", "Heal the network"),
+            ("x = 2 is gone. It was never saved", "Watch a scenario"),
+        ] {
+            let black = "document.querySelector(':is(.acts, .next-steps) .primary')";
+            page.wait_until(&format!("{black}?.innerText.startsWith('{button}')")).await;
+            page.wait_for(answer, async |page| {
+                page.eval::<String>(WHOLE_SECOND_LINE, vec![]).await.contains(answer).then_some(())
+            })
+            .await;
+            page.tap(black).await;
+        }
+        page.wait_until("document.querySelector('dialog[open] .scenario-card')").await;
     });
 }
 

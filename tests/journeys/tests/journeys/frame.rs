@@ -41,7 +41,8 @@ fn nothing_is_clipped_covered_or_out_of_sight_in_any_mode_or_window() {
     long_journey("the frame", async |page: Page| {
         let address = page.address().await;
         let projector = Screen { presenter_view: true, ..window((1280, 720), false) };
-        let main = [window((1366, 650), false), projector, window((390, 664), true)];
+        let main =
+            [window((1366, 650), false), projector, window((390, 664), true), window((375, 553), true)];
         let others = [window((1920, 950), false), window((820, 1100), true), window((750, 342), true)];
         let mut faults = Vec::new();
         for screen in main.iter().chain(&others[..sized(0, others.len())]) {

@@ -28,7 +28,7 @@ fn a_write_survives_the_leaders_crash_and_the_clock_shows_whole_digits() {
     journey("free play", async |page: Page| {
         let first = page.wait_for("a leader", async |page| page.leader().await).await;
         page.click_button("Write x = 1").await;
-        page.wait_for_text("x = 1 is saved.").await;
+        page.wait_for_text("A write is saved once a majority").await;
         let before_crash = read_clock(&page).await;
 
         page.click_button("Crash the leader").await;

@@ -9,7 +9,7 @@ const MARKUP: &str = "<img src=x onerror=alert(1)><script>alert(2)</script>";
 /// Imports a text as a run file, once the file input exists.
 const OPEN_FILE: &str = "const [name, text] = arguments;
     const field = document.querySelector('#import');
-    if (!field) { document.querySelector('.run-name').click(); return false; }
+    if (!field) return false;
     const files = new DataTransfer();
     files.items.add(new File([text], name));
     field.files = files.files;
@@ -81,6 +81,7 @@ fn invalid_files_are_refused() {
             ("nested.json", &nested),
             ("huge.raft", &huge),
         ] {
+            page.open_runs().await;
             page.wait_for("the field for a file", async |page| {
                 page.eval::<bool>(OPEN_FILE, vec![json!(name), json!(text)]).await.then_some(())
             })

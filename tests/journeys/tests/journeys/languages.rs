@@ -44,7 +44,7 @@ async fn press(page: &Page, selector: &str) {
     page.eval_async::<()>(script, vec![json!(selector)]).await;
 }
 
-const MENU_BUTTON: &str = ".dock > button:last-child";
+const MENU_BUTTON: &str = ".open-menu";
 
 /// Collects the English that a page shows.
 struct Reader {
@@ -111,7 +111,7 @@ fn no_english_is_left_in_free_play_and_the_dialogs() {
         reader.look().await;
         assert!(reader.found.remove("Forgotten"), "English must be noticed");
         page.eval::<()>("document.querySelector('.purpose').lastChild.remove()", vec![]).await;
-        reader.press(".dock button:nth-last-child(2)").await;
+        reader.press(".open-legend").await;
         for line in [
             "pause",
             "run 1s",

@@ -40,12 +40,12 @@ fn back_closes_a_dialog_first_and_restores_a_what_if_even_after_a_reload() {
         page.run_palette_command("Two leaders, one truth").await;
         page.wait_until("location.hash === '#scenario=split-brain'").await;
         page.run_command("kill S5").await;
-        page.wait_for_text("Back to the story").await;
+        page.wait_for_text("Back to the scenario").await;
         page.click_button("Menu").await;
         page.wait_until("document.querySelector('dialog[open]')").await;
         page.eval::<()>("history.back()", vec![]).await;
         page.wait_until("!document.querySelector('dialog[open]')").await;
-        page.wait_for_text("Back to the story").await;
+        page.wait_for_text("Back to the scenario").await;
 
         // This dialog is closed by its button, so it costs no press of Back.
         page.eval::<()>("location.hash = '#lesson=01-one-server'", vec![]).await;
@@ -55,7 +55,7 @@ fn back_closes_a_dialog_first_and_restores_a_what_if_even_after_a_reload() {
         page.eval::<()>("document.body.replaceChildren(); location.reload()", vec![]).await;
         page.wait_for_text("1 / 9").await;
         page.eval::<()>("history.back()", vec![]).await;
-        page.click_button("Back to the story").await;
+        page.click_button("Back to the scenario").await;
         page.wait_until("location.hash === '#scenario=split-brain' && document.querySelector('.note')").await;
     });
 }

@@ -31,8 +31,8 @@ fn results_are_announced_and_tab_skips_flying_messages() {
             -1
         );
         let all = wait_for_announcement(&page, "x = 1 is saved.").await;
-        assert!(!all.contains("not saved yet") && !all.contains("All scenarios"), "{all}");
-        assert!(!all.contains("First the log, then the data"), "{all}");
+        assert!(!all.contains("not saved yet") && !all.contains("See how Raft"), "{all}");
+        assert!(!all.contains("Each server copies"), "{all}");
         page.click_button("Present").await;
         page.click_button("Crash the leader").await;
         wait_for_announcement(&page, "Servers that hear it").await;

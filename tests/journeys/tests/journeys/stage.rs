@@ -147,7 +147,7 @@ fn a_long_verdict_is_whole_in_spanish() {
         }
         page.wait_for_text("Se rompió una garantía.").await;
         let is_whole = "const ring = document.querySelector('.field').getBoundingClientRect();
-            return [...document.querySelectorAll('.told, .health > span')].map(it => it.scrollWidth <= it.clientWidth
+            return [...document.querySelectorAll('.told, .health > :first-child')].map(it => it.scrollWidth <= it.clientWidth
                 && it.scrollHeight <= it.clientHeight + 2 && it.getBoundingClientRect().bottom <= ring.top)";
         assert_eq!(page.eval::<Vec<bool>>(is_whole, vec![]).await, [true; 2]);
     });

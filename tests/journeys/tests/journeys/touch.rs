@@ -45,9 +45,8 @@ fn one_press_reaches_the_field_and_its_answer_and_the_data_stay_above_the_keyboa
         page.emulate_phone().await;
         page.wait_for_text("Healthy.").await;
         page.tap_button("Write x = 1").await;
-        page.wait_for_text("x = 1 is saved.").await;
+        page.wait_for_text("A write is saved once a majority").await;
 
-        page.wait_for_text("First the log, then the data").await;
         page.tap_button("Commands").await;
         page.tap_button("SET name Ada").await;
         page.tap_button("Send").await;
@@ -129,10 +128,10 @@ async fn a_rule_is_switched_off(page: &Page) {
     page.tap_button("Rules").await;
     let before: f64 = page.eval(SERVER_TOP, vec![]).await;
     page.tap("document.querySelector('#rule-one-vote-a-term')").await;
-    page.wait_for("the mark", async |page| {
-        page.text().await.contains("Rule off: one-vote-a-term").then_some(())
-    })
-    .await;
+    page.tap("document.querySelector('.conditions > .btn')").await;
+    page.wait_until("document.querySelector('.not-normal')?.innerText.includes('Rule off: one-vote-a-term')")
+        .await;
+    page.tap("document.querySelector('.conditions > .btn')").await;
     assert_eq!(page.eval::<f64>(SERVER_TOP, vec![]).await, before);
     page.tap_button("Switch all on").await;
     page.wait_for("no mark", async |page| (!page.title().await.contains("Modified Raft")).then_some(()))

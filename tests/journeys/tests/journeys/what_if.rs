@@ -119,7 +119,7 @@ fn a_leader_that_crashes_after_reaching_one_follower_takes_seven_presses() {
 }
 
 #[test]
-fn a_late_vote_request_takes_eight_presses() {
+fn a_late_vote_request_takes_nine_presses() {
     journey("a late vote request", async |page: Page| {
         let visitor = Visitor::arrive(page).await;
         visitor.press(&["S2", "Time out"]).await;
@@ -129,14 +129,14 @@ fn a_late_vote_request_takes_eight_presses() {
         visitor.see_entries("S3", 2).await;
         visitor.press(&["S3", "Time out"]).await;
         visitor.see("S4", "follower", 3).await;
-        visitor.press(&["Undo: 1 message is held"]).await;
+        visitor.press(&["1 message is held", "Undo: 1 message is held"]).await;
         let refusal = ".message[data-kind=RequestVoteReply][data-from=S4][data-to=S2]";
         visitor
             .page
             .wait_for("the answer", async |page| (page.count(refusal).await == 1).then_some(()))
             .await;
         visitor.see("S4", "follower", 3).await;
-        assert_eq!(visitor.count(), 8);
+        assert_eq!(visitor.count(), 9);
     });
 }
 
@@ -150,7 +150,7 @@ fn a_lost_reply_takes_four_presses() {
         visitor.press(&["Drop"]).await;
         visitor.page.wait_for_text("drop m").await;
         visitor.press(&["Play"]).await;
-        visitor.page.wait_for_text("x = 1 is saved").await;
+        visitor.page.wait_for_text("A write is saved once a majority").await;
         assert_eq!(visitor.count(), 4);
     });
 }
@@ -172,12 +172,14 @@ fn on_a_phone_the_network_the_size_and_the_logs_are_a_few_presses_away() {
     journey("network and size", async |page: Page| {
         page.set_viewport(390, 844).await;
         let visitor = Visitor::arrive(page).await;
-        visitor.press(&["Network and size", "S2", "S4", "Split off"]).await;
+        visitor.press(&["Menu", "Network and size", "S2", "S4", "Split off"]).await;
         visitor.page.wait_for_text("S2 and S4 are cut off").await;
-        visitor.press(&["Network and size", "30 %", "Undo: 30 % of messages get lost"]).await;
+        visitor.press(&["Menu", "Network and size", "30 %"]).await;
+        visitor.click("document.querySelector('.conditions > .btn')").await;
+        visitor.press(&["Undo: 30 % of messages get lost"]).await;
         visitor
             .page
-            .wait_for("no fault", async |page| (page.count(".not-normal").await == 0).then_some(()))
+            .wait_for("no fault", async |page| (page.count(".conditions").await == 0).then_some(()))
             .await;
         visitor.press(&["3"]).await;
         visitor
@@ -186,7 +188,7 @@ fn on_a_phone_the_network_the_size_and_the_logs_are_a_few_presses_away() {
             .await;
 
         visitor.see_entries("S3", 1).await;
-        visitor.press(&["Network and size", "Edit the logs"]).await;
+        visitor.press(&["Menu", "Network and size", "Edit the logs"]).await;
         visitor.page.wait_for_text("These logs can happen").await;
         visitor.press(&["3", "S2, entry 2: none", "S3, entry 3: none", "1", "S3, entry 2: term 3"]).await;
         visitor.page.wait_for_text("These logs can't happen").await;

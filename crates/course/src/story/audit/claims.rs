@@ -12,13 +12,6 @@ use crate::words::language::{Phrase, Slot};
 /// The phrases that are true of every cluster, or that only name a button or a step.
 const GENERAL: &[&str] = &[
     "card.add.again",
-    "card.add.copies",
-    "card.add.copies.detail",
-    "card.add.joins.detail",
-    "card.add.votes",
-    "card.add.votes.done",
-    "card.add.votes.later",
-    "card.add.votes.unsaved",
     "card.by_entry.text",
     "card.by_term.text",
     "card.change",
@@ -43,29 +36,21 @@ const GENERAL: &[&str] = &[
     "card.saved",
     "card.saved.apart.text",
     "card.saved.text",
-    "card.start",
-    "card.saving.joint",
     "card.started.snapshot",
     "card.started.text",
     "card.stop_loss",
     "card.write.joint.text",
-    "card.step.applied",
-    "card.step.copied",
     "card.switch_off",
     "card.switch_on",
     "card.term.text",
     "card.topples.text",
-    "card.transfer.asks",
-    "card.transfer.asks.detail",
-    "card.transfer.copies.detail",
-    "card.transfer.leads",
-    "card.transfer.leads.detail",
     "card.transfer.text",
     "card.try_again",
+    "card.why.leader",
+    "card.why.saved",
     "card.with_retries",
     "card.timed_out.text",
     "card.repeat.text",
-    "card.nowhere",
     "card.other",
     "card.send_again",
     "count.servers",
@@ -125,7 +110,7 @@ fn about_leader(facts: &Facts, slots: &Slots) -> Option<bool> {
         "story.leads.alone" => facts.can_save(s) && facts.voters == [s],
         "story.leads.stuck" => facts.leader() == Some(s) && !facts.can_save(s),
         "story.apart.means" | "story.links.means" => facts.can_save(s),
-        "story.apart.old" => is_stale(s),
+        "story.apart.old" | "card.why.old_leader" => is_stale(s),
         "card.won" => facts.leader() == Some(s),
         "card.won.other" => facts.leader() == Some(s) && s != slots.server("other"),
         "story.hands_over" => hands_over(s) == Some(slots.server("to")),
@@ -199,6 +184,7 @@ fn about_faults(facts: &Facts, slots: &Slots) -> Option<bool> {
                 && !facts.has_disturber()
                 && facts.running.iter().filter(|it| it.is_leader() && facts.is_member(it.id)).count() <= 1
         }
+        "card.why.size" => is_quorum_right() && running == needed + slots.number("n") && !has_cuts(),
         "story.spare.none" => running <= needed,
         "story.spare.pair" | "card.removed.pair" => facts.voters.len() == 2,
         "story.spare.more" => running > needed && !has_cuts(),
@@ -349,7 +335,6 @@ fn about_members(facts: &Facts, slots: &Slots) -> Option<bool> {
             let with_it = facts.voters.iter().filter(|id| **id != s).count() + 1;
             (slots.number("needed"), slots.number("voters")) == (with_it / 2 + 1, with_it)
         }
-        "card.add.joins" => facts.is_member(s),
         "card.add.copying" => facts.learners.contains(&s) && is_joining(s),
         "card.add.saving" => facts.voters.contains(&s) && (!has_saved_vote() || is_between_steps()),
         "card.add.done" => facts.voters.contains(&s) && has_saved_vote(),
@@ -376,15 +361,10 @@ pub(super) fn about_request(facts: &Facts, request: &Request, slots: &Slots) -> 
     let has_copy = |id| facts.copy_on(id, request).is_some();
     let has_applied = |id| request.applied_on.contains(&id);
     let all_receipts = || facts.running.iter().filter_map(|server| facts.receipts(server.id, request));
-    let is_with_leader = || facts.running.iter().any(|server| server.is_leader() && has_copy(server.id));
-    let is_count_right = |has_it: &dyn Fn(ServerId) -> bool| {
-        (n, slots.number("all"))
-            == (facts.members().filter(|id| has_it(*id)).count(), facts.members().count())
-    };
     let (outcome, answerer) = request.end.as_ref().map_or((None, None), |(outcome, by)| (Some(outcome), *by));
     let is_answered = matches!(outcome, Some(Outcome::Answered(_)));
     Some(match slots.0.name {
-        "story.saved" | "card.step.saved" | "card.saved.receipts" => is_saved,
+        "story.saved" => is_saved,
         "story.tells" => {
             is_saved
                 && !matches!(request.end, Some((Outcome::Answered(Response::Error(_)), _)))
@@ -404,11 +384,7 @@ pub(super) fn about_request(facts: &Facts, request: &Request, slots: &Slots) -> 
         "card.saving.recount" => is_unsaved && all_receipts().any(|(got, needed)| got >= needed),
         "card.write" => needed == facts.needed() || all_receipts().any(|receipts| receipts.1 == needed),
         "card.write.text" => facts.receipts(s, request).is_some_and(|receipts| receipts.1 == needed),
-        "card.write.pending" | "card.write.receipts" | "card.step.saving" | "story.unknown" => is_unsaved,
-        "card.saving.older" => is_with_leader() && all_receipts().next().is_none(),
-        "card.saving.no_leader" => !is_with_leader(),
-        "card.copies" => is_count_right(&has_copy),
-        "card.applied" => is_count_right(&has_applied),
+        "card.write.pending" | "card.write.receipts" | "story.unknown" => is_unsaved,
         "story.on_its_way" => is_unsaved && facts.is_travelling(request),
         "story.asks_in_vain" => {
             is_unsaved && request.asked == s && !facts.cluster.machines[&s].is_responsive()

@@ -1,6 +1,6 @@
 //! The cards for adding a server, removing one, and handing the leadership over.
 
-use super::{Card, Milestone, Situation, spell};
+use super::{Card, Line, Situation, spell};
 use crate::facts::{
     self, ChangeGoal, ChangeRequest, ChangeState, Election, Standing, leadership, running_server,
 };
@@ -18,28 +18,17 @@ pub(super) fn added(now: &Situation, request: &ChangeRequest, id: ServerId, is_n
     let voters = now.scene.voters.len() + usize::from(!is_voter);
     let title = if is_new { phrase!("card.add", s = id) } else { phrase!("card.add.again", s = id) };
     let text = phrase!("card.add.text", s = id, needed = majority(voters), voters = voters);
-    let (done, status) = match request.state {
-        ChangeState::Done => (3, phrase!("card.add.done", s = id)),
-        ChangeState::Saving if is_voter => (2, phrase!("card.add.saving", s = id)),
+    let status = match request.state {
+        ChangeState::Done => phrase!("card.add.done", s = id),
+        ChangeState::Saving if is_voter => phrase!("card.add.saving", s = id),
         ChangeState::Preparing if now.scene.leader == Some(request.leader) => {
-            (1, phrase!("card.add.copying", s = id))
+            phrase!("card.add.copying", s = id)
         }
         ChangeState::Preparing | ChangeState::Saving | ChangeState::Undoing | ChangeState::NotDone(_) => {
             return card_with_outcome(title, text, now, request);
         }
     };
-    // A configuration applies as soon as it is in the log, so the vote counts before it is committed.
-    let vote = match done {
-        3 => phrase!("card.add.votes.done"),
-        2 => phrase!("card.add.votes.unsaved"),
-        _ => phrase!("card.add.votes.later"),
-    };
-    let steps = [
-        (phrase!("card.add.joins", s = id), phrase!("card.add.joins.detail")),
-        (phrase!("card.add.copies", s = id), phrase!("card.add.copies.detail")),
-        (phrase!("card.add.votes", s = id), vote),
-    ];
-    Card { milestones: Some(Milestone::in_order(done, steps)), ..Card::new(title, text, status) }
+    Card::new(title, text, status)
 }
 
 /// Builds the card for `remove`, and for whatever is done to the removed server later.
@@ -70,6 +59,7 @@ fn switched_off_card(now: &Situation, id: ServerId) -> Card {
         return card;
     }
     Card { status: phrase!("card.removed.status", s = id), ..card }
+        .with_line(Line::Status)
         .with_button(phrase!("card.switch_on"), Statement::Start(id))
 }
 
@@ -121,24 +111,18 @@ fn still_running_card(now: &Situation, id: ServerId) -> Card {
 pub(super) fn handed_over(now: &Situation, request: &ChangeRequest, to: ServerId) -> Card {
     let title = phrase!("card.transfer", s = request.leader, to = to);
     let text = phrase!("card.transfer.text", to = to);
-    let transfer = leadership(now.cluster, request.leader).and_then(|leader| leader.transfer);
-    let (done, status) = match (request.state, transfer) {
-        (ChangeState::Done, _) if now.scene.leader == Some(to) => (3, phrase!("card.won", s = to)),
-        (ChangeState::Preparing, Some(transfer)) => (usize::from(transfer.ordered), now.describe_leader()),
-        (ChangeState::Preparing, None) if Election::of(now.cluster, to) == Some(Election::Open) => {
-            (1, phrase!("story.asks", s = to))
+    let has_let_go = leadership(now.cluster, request.leader).is_none_or(|leader| leader.transfer.is_none());
+    let status = match request.state {
+        ChangeState::Done if now.scene.leader == Some(to) => phrase!("card.won", s = to),
+        ChangeState::Preparing if has_let_go && Election::of(now.cluster, to) == Some(Election::Open) => {
+            phrase!("story.asks", s = to)
         }
-        (ChangeState::NotDone(_), _) => return card_with_outcome(title, text, now, request),
-        (ChangeState::Preparing | ChangeState::Saving | ChangeState::Undoing | ChangeState::Done, _) => {
-            return Card::new(title, text, now.describe_leader());
+        ChangeState::NotDone(_) => return card_with_outcome(title, text, now, request),
+        ChangeState::Preparing | ChangeState::Saving | ChangeState::Undoing | ChangeState::Done => {
+            now.describe_leader()
         }
     };
-    let steps = [
-        (phrase!("card.add.copies", s = to), phrase!("card.transfer.copies.detail")),
-        (phrase!("card.transfer.asks", s = to), phrase!("card.transfer.asks.detail")),
-        (phrase!("card.transfer.leads", s = to), phrase!("card.transfer.leads.detail")),
-    ];
-    Card { milestones: Some(Milestone::in_order(done, steps)), ..Card::new(title, text, status) }
+    Card::new(title, text, status)
 }
 
 /// Builds the card for a change of members that has no card of its own.
@@ -182,7 +166,11 @@ fn card_with_outcome(title: Phrase, text: Phrase, now: &Situation, request: &Cha
                 }
                 ChangeGoal::Handover(to) => phrase!("card.failed.handover", to = to, why = why),
             };
-            return offer_to_try_again(Card::new(title, text, status), now, &request.goal);
+            return offer_to_try_again(
+                Card::new(title, text, status).with_line(Line::Status),
+                now,
+                &request.goal,
+            );
         }
     };
     Card::new(title, text, status)

@@ -1,7 +1,7 @@
 //! The cards for cut, slow and healed links.
 
 use super::requests::offer_to_send_again;
-use super::{Card, Situation};
+use super::{Card, Line, Situation};
 use crate::facts::{Trace, WriteState, running_server};
 use crate::raft::{ServerId, Time};
 use crate::story::last_action::ServerLink;
@@ -11,15 +11,14 @@ use crate::words::language::{Phrase, phrase};
 
 /// Builds the card for a cut link or, if `link` is `None`, a partition.
 pub(super) fn cut(now: &Situation, link: Option<ServerLink>) -> Card {
-    let card = match link {
+    match link {
         _ if now.scene.is_split() => split_card(now),
         Some(link) => link_card(now, link),
         None if now.cluster.network.any_cut() => {
             Card::new(phrase!("card.cut.some"), phrase!("card.cut.text"), now.describe_leader())
         }
-        None => return healed(now, None, now.since),
-    };
-    card.with_next_step(now)
+        None => healed(now, None, now.since),
+    }
 }
 
 /// Builds the card for one cut link. If a server has lost all its links in one direction, the card speaks of them all,
@@ -56,11 +55,8 @@ fn split_card(now: &Situation) -> Card {
             Some((new, old)) => (phrase!("idea.split.two"), phrase!("card.split.two", s = new, old = old)),
             None => (phrase!("idea.split"), now.describe_leader()),
         };
-    Card::new(
-        title,
-        scene.unless_changing(phrase!("card.split.text", needed = needed, voters = voters)),
-        status,
-    )
+    let text = scene.unless_changing(phrase!("card.split.text", needed = needed, voters = voters));
+    Card::new(title, text.clone(), status).with_line(Line::Answer(text))
 }
 
 /// Says what a cut link means for its two servers; `None` unless both are running members with a leader.
@@ -88,7 +84,7 @@ pub(super) fn slowed(now: &Situation, ServerLink { from, to, .. }: ServerLink) -
 pub(super) fn healed(now: &Situation, link: Option<ServerLink>, cut_at: Time) -> Card {
     if let Some(ServerLink { from, to, .. }) = link.filter(|_| now.cluster.network.any_cut()) {
         let title = phrase!("card.heal.link", a = from, b = to);
-        return Card::new(title, phrase!("card.cut.text"), now.describe_leader()).with_next_step(now);
+        return Card::new(title, phrase!("card.cut.text"), now.describe_leader());
     }
     let (text, status) = match now.settled_leader() {
         None => (phrase!("card.heal.vote"), now.describe_leader()),
@@ -99,10 +95,12 @@ pub(super) fn healed(now: &Situation, link: Option<ServerLink>, cut_at: Time) ->
             (phrase!("card.heal.stays", s = leader), phrase!("card.heal.stays.status", s = leader))
         }
     };
-    let card = Card::new(phrase!("idea.heal"), text, status).with_next_step_or_your_turn(now);
+    let card = Card::new(phrase!("idea.heal"), text, status).with_invitation(now);
     let writes = unsaved_writes(now, cut_at);
     let Some(write) = writes.first() else { return card };
-    let card = Card { text: describe_outcome(now.cluster, &now.scene, write), ..card };
+    // The line stays for a while, so it gives the write's outcome only when that is final.
+    let line = if write.state == WriteState::Lost { Line::Text } else { Line::Answer(card.text.clone()) };
+    let card = Card { text: describe_outcome(now.cluster, &now.scene, write), line, ..card };
     match write.state {
         WriteState::Lost => {
             let status = match writes.iter().filter(|other| other.state == WriteState::Lost).count() - 1 {

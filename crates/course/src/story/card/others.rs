@@ -1,7 +1,7 @@
 //! The fallback card, for statements that have no card of their own. The card says what the statement did.
 
 use super::requests::card_for_lost_answer;
-use super::{Card, Situation};
+use super::{Card, Line, Situation};
 use crate::raft::options::BackUp;
 use crate::sim::event::Event;
 use crate::sim::settings::Setting;
@@ -24,12 +24,14 @@ pub(super) fn card(now: &Situation, statement: &Statement, event: Option<&Event>
     }
     let fits = |caption: &String| words::count_letters(caption) <= MAX_TEXT_LETTERS;
     let caption = |event| words::caption_phrase(&[], event).0.in_selected_words().to_string();
-    let (title, text) = explain_setting(statement).unwrap_or_else(|| {
+    let explanation = explain_setting(statement);
+    let line = if explanation.is_some() { Line::Text } else { Line::Nothing };
+    let (title, text) = explanation.unwrap_or_else(|| {
         let did = event.map(caption).filter(fits).unwrap_or_else(|| words::act(statement).text);
         (name_action(statement), phrase!("card.did", what = did))
     });
     let status = describe_election(now, statement).unwrap_or_else(|| now.describe_leader());
-    Card::new(title, text, status).with_next_step(now)
+    Card::new(title, text, status).with_line(line)
 }
 
 /// Returns the card of the latest write, if the user interfered with messages while it was under way, and the write has

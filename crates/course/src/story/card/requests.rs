@@ -1,7 +1,7 @@
 //! The cards for a write and for a read.
 
-use super::{Card, Milestone, MilestoneState, Situation};
-use crate::facts::{Reply, Trace, WriteState, leadership, running_server};
+use super::{Card, Line, Situation};
+use crate::facts::{Reply, Trace, WriteState, running_server};
 use crate::raft::ServerId;
 use crate::sim::client::Call;
 use crate::sim::settings::Reads;
@@ -10,7 +10,7 @@ use crate::store::Command;
 use crate::story::answers::describe_missing_result;
 use crate::story::news::{describe_old_value, describe_repeat};
 use crate::story::scene::name_servers;
-use crate::story::writes::{describe_outcome, describe_uncopied, is_in_flight, recent_writes};
+use crate::story::writes::{describe_outcome, describe_uncopied, recent_writes};
 use crate::story::{Step, idle_client};
 use crate::words;
 use crate::words::language::{Phrase, phrase};
@@ -76,20 +76,14 @@ fn pending_card(now: &Situation, write: &Trace) -> Card {
             true => describe_uncopied(now.cluster, write),
             false => phrase!("card.write.pending", what = what),
         };
-        let has_leader = write.holders().iter().any(|id| leadership(now.cluster, *id).is_some());
-        let waits = if has_leader { phrase!("card.saving.older") } else { phrase!("card.saving.no_leader") };
-        // Three empty steps say less than the sentence about where the write is.
-        let is_told_in_steps = !write.holders().is_empty() || is_in_flight(now.cluster, write);
-        let milestones = is_told_in_steps.then(|| milestones(now, write, waits));
-        return Card { milestones, ..Card::new(title, phrase!("card.rule"), status) };
+        return Card::new(title, phrase!("card.rule"), status);
     };
     if got.is_joint {
-        let card = Card::new(
+        return Card::new(
             phrase!("card.write.joint"),
             phrase!("card.write.joint.text"),
             phrase!("card.write.pending", what = what),
         );
-        return Card { milestones: Some(milestones(now, write, phrase!("card.saving.joint"))), ..card };
     }
     let count = match got.are_too_few() {
         true => phrase!("card.saving.receipts", n = got.count, needed = got.needed),
@@ -98,13 +92,12 @@ fn pending_card(now: &Situation, write: &Trace) -> Card {
     let card = Card::new(
         phrase!("card.write", needed = got.needed),
         phrase!("card.write.text", s = got.leader, needed = got.needed),
-        phrase!("card.write.receipts", what = what, receipts = count.clone()),
+        phrase!("card.write.receipts", what = what, receipts = count),
     );
-    let can_get_more = now.scene.working_leader() == Some(got.leader)
-        || reachable(now, got.leader).iter().filter(|id| now.scene.voters.contains(id)).count() > got.count;
-    match !can_get_more && is_from_tour(write) && matches!(now.next.step, Step::Act(_)) {
-        true => card.with_next_step(now),
-        false => Card { milestones: Some(milestones(now, write, count)), ..card },
+    let reached = reachable(now, got.leader).iter().filter(|id| now.scene.voters.contains(id)).count();
+    match now.scene.old_leader == Some(got.leader) && reached < got.needed && got.are_too_few() {
+        true => card.with_line(Line::Answer(phrase!("card.why.old_leader", s = got.leader))),
+        false => card,
     }
 }
 
@@ -112,7 +105,9 @@ fn saved_card(now: &Situation, write: &Trace) -> Card {
     let leader = now.scene.working_leader();
     let reached = leader.into_iter().flat_map(|leader| reachable(now, leader));
     let waiting: Vec<ServerId> = reached.filter(|id| !write.is_applied_on(now.cluster, *id)).collect();
-    let (title, text) = describe_other_side(now, write).unwrap_or_else(|| match &waiting[..] {
+    let other_side = describe_other_side(now, write);
+    let is_apart = other_side.is_some();
+    let (title, text) = other_side.unwrap_or_else(|| match &waiting[..] {
         [] => (phrase!("card.saved"), phrase!("card.saved.text")),
         servers => {
             let text = phrase!("card.saved.soon", servers = name_servers(servers), n = servers.len());
@@ -122,17 +117,17 @@ fn saved_card(now: &Situation, write: &Trace) -> Card {
     if write.has_failed() {
         return Card::new(title, phrase!("card.failed.text"), phrase!("card.failed", what = write.label()));
     }
-    let card = Card::new(title, text, phrase!("story.saved", what = write.label()));
-    if is_from_tour(write) && waiting.is_empty() {
-        let is_first =
-            matches!(&write.call.operation.command, Command::Set { value, .. } if **value == *b"1");
-        let guided = card.clone().with_next_step_or_your_turn(now);
-        if guided.next.is_some() || guided.is_your_turn && is_first {
-            return guided;
+    // The line stays for a while, so it doesn't name the servers that are about to apply the write.
+    let line = if is_apart { Line::Text } else { Line::Answer(phrase!("card.saved.text")) };
+    let card = Card::new(title, text, phrase!("story.saved", what = write.label())).with_line(line);
+    let Some(value) = value_from_tour(write) else { return card };
+    match now.next.step {
+        Step::Act(_) | Step::Wait if !now.scene.is_split() && !now.scene.is_joint() => {
+            card.with_line(Line::Answer(phrase!("card.why.saved")))
         }
+        Step::Watch(_) | Step::Learn if waiting.is_empty() && value == b"1" => card.with_invitation(now),
+        Step::Act(_) | Step::Wait | Step::Watch(_) | Step::Learn => card,
     }
-    let milestones = write.committed_at.map(|_| milestones(now, write, phrase!("card.saved.receipts")));
-    Card { milestones, ..card }
 }
 
 /// Returns a title and a text if running voters lack a saved write because they are cut off.
@@ -160,37 +155,6 @@ fn describe_other_side(now: &Situation, write: &Trace) -> Option<(Phrase, Phrase
     Some((phrase!("card.saved.apart", servers = name_servers(&apart)), text))
 }
 
-/// Returns the steps *Copied*, *Saved* and *Applied*. `receipts` is the detail of the second.
-fn milestones(now: &Situation, write: &Trace, receipts: Phrase) -> [Milestone; 3] {
-    use MilestoneState::{Done, Later, UnderWay};
-    let members = members(now);
-    let step = |name, detail: fn(usize, usize) -> Phrase, has_it: &dyn Fn(ServerId) -> bool| {
-        let count = members.iter().filter(|id| has_it(**id)).count();
-        let is_complete = members.iter().all(|id| has_it(*id) || running_server(now.cluster, *id).is_none());
-        let state = match count {
-            0 => Later,
-            _ if is_complete => Done,
-            _ => UnderWay,
-        };
-        let detail = if count == 0 { phrase!("card.nowhere") } else { detail(count, members.len()) };
-        Milestone { name, detail, state }
-    };
-    let (name, state) = match write.state {
-        WriteState::Saved => (phrase!("card.step.saved"), Done),
-        _ if write.holders().is_empty() => (phrase!("card.step.saving"), Later),
-        WriteState::Pending | WriteState::Lost | WriteState::Refused => {
-            (phrase!("card.step.saving"), UnderWay)
-        }
-    };
-    let copies = |n: usize, all: usize| phrase!("card.copies", n = n, all = all);
-    let applied = |n: usize, all: usize| phrase!("card.applied", n = n, all = all);
-    [
-        step(phrase!("card.step.copied"), copies, &|id| write.is_copied_to(id)),
-        Milestone { name, detail: receipts, state },
-        step(phrase!("card.step.applied"), applied, &|id| write.is_applied_on(now.cluster, id)),
-    ]
-}
-
 fn read_card(now: &Situation, client: ClientId, call: &Call) -> Card {
     let mode = Some(call.read_mode).filter(|_| call.operation.how == ReadMode::AsSet);
     let (title, text) = match mode {
@@ -200,22 +164,27 @@ fn read_card(now: &Situation, client: ClientId, call: &Call) -> Card {
     };
     // A client that has asked several servers remembers the one that answered.
     let answerer = now.cluster.clients.get(&client).map_or(call.asked, |client| client.believes);
+    if let (Reply::Answered(..), Some(status)) = (Reply::of(call), describe_old_value(call)) {
+        return Card::new(title, text, status).with_line(Line::Status);
+    }
     let status = match Reply::of(call) {
         Reply::Awaited => phrase!("card.read.waits", s = call.asked),
-        Reply::Answered(..) => describe_old_value(call).unwrap_or_else(|| match mode == Some(Reads::Index) {
+        Reply::Answered(..) => match mode == Some(Reads::Index) {
             true => phrase!("card.read.checked", s = answerer),
             false => phrase!("card.read.answered", s = answerer),
-        }),
+        },
         Reply::NotLeader | Reply::Busy | Reply::TimedOut(_) | Reply::ServerUnsure => {
-            return offer_to_send_again(Card::new(title, text, describe_missing_result(call)), now, call);
+            let card = Card::new(title, text, describe_missing_result(call)).with_line(Line::Status);
+            return offer_to_send_again(card, now, call);
         }
     };
     Card::new(title, text, status)
 }
 
-/// Returns whether a write is of the kind that the Write button makes.
-fn is_from_tour(write: &Trace) -> bool {
-    matches!(&write.call.operation.command, Command::Set { key, .. } if **key == *b"x")
+/// Returns the value of a write of the kind that the Write button makes; `None` for any other write.
+fn value_from_tour<'a>(write: &Trace<'a>) -> Option<&'a [u8]> {
+    let Command::Set { key, value, .. } = &write.call.operation.command else { return None };
+    (**key == *b"x").then(|| &**value)
 }
 
 /// Returns the voters and learners.

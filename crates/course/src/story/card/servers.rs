@@ -1,6 +1,7 @@
 //! The cards for a server that crashes, pauses or comes back.
 
-use super::{Card, Situation, spell};
+use super::{Card, Line, Situation, spell};
+use crate::facts::prospects::Doubt;
 use crate::facts::running_server;
 use crate::raft::ServerId;
 use crate::sim::statement::Statement;
@@ -18,13 +19,7 @@ pub(super) fn stopped(now: &Situation, id: ServerId) -> Card {
         }
         (false, false) => crash_card(now, id),
     };
-    if is_paused {
-        card.with_button(phrase!("card.resume", s = id), Statement::Resume(id))
-    } else if needs_election || machine.is_none_or(|machine| machine.disk.wiped || machine.host.is_some()) {
-        card.with_next_step(now)
-    } else {
-        card.with_button(phrase!("card.start", s = id), Statement::Start(id))
-    }
+    if is_paused { card.with_button(phrase!("card.resume", s = id), Statement::Resume(id)) } else { card }
 }
 
 /// Returns whether a stopped server led or wanted to lead, and no leader of its term works now.
@@ -35,13 +30,13 @@ fn is_replaced_leader(now: &Situation, id: ServerId) -> bool {
 }
 
 fn election_card(now: &Situation) -> Card {
-    let status = match now.settled_leader() {
-        Some(leader) => phrase!("card.won", s = leader),
-        None => now.describe_leader(),
+    let (status, line) = match now.settled_leader() {
+        Some(leader) => (phrase!("card.won", s = leader), Line::Answer(phrase!("card.why.leader"))),
+        None => (now.describe_leader(), Line::Text),
     };
     let has_timers = now.cluster.settings.timers;
     let text = if has_timers { phrase!("card.election.text") } else { phrase!("card.election.no_timers") };
-    Card::new(phrase!("card.election"), text, status)
+    Card::new(phrase!("card.election"), text, status).with_line(line)
 }
 
 fn crash_card(now: &Situation, id: ServerId) -> Card {
@@ -68,13 +63,26 @@ pub(super) fn started(now: &Situation, id: Option<ServerId>) -> Card {
     let status = id.map_or_else(|| now.describe_leader(), |id| describe_catching_up(now, id));
     let has_snapshot = now.cluster.machines.values().any(|machine| machine.disk.durable.snapshot.is_some());
     let text = if has_snapshot { phrase!("card.started.snapshot") } else { phrase!("card.started.text") };
-    Card::new(phrase!("idea.start"), text, status).with_next_step_or_your_turn(now)
+    let line = explain_size(now).map_or(Line::Text, Line::Answer);
+    Card::new(phrase!("idea.start"), text, status).with_line(line).with_invitation(now)
+}
+
+/// Says why the cluster has this many servers, once all of them work again; `None` before, and if none may fail.
+fn explain_size(now: &Situation) -> Option<Phrase> {
+    let scene = &now.scene;
+    let (voters, needed) = (scene.voters.len(), scene.majority_size());
+    let is_whole = now.settled_leader().is_some()
+        && scene.running_voters() == voters
+        && scene.voters.iter().all(|id| now.has_caught_up(*id))
+        && !now.cluster.network.any_cut()
+        && Doubt::of(now.cluster).is_none();
+    (is_whole && !scene.is_joint() && voters > needed)
+        .then(|| phrase!("card.why.size", voters = voters, n = voters - needed, needed = needed))
 }
 
 /// Builds the card for the end of a pause.
 pub(super) fn resumed(now: &Situation, id: ServerId) -> Card {
     Card::new(phrase!("card.resumed", s = id), phrase!("card.resumed.text"), describe_catching_up(now, id))
-        .with_next_step(now)
 }
 
 fn describe_catching_up(now: &Situation, id: ServerId) -> Phrase {

@@ -3,9 +3,9 @@ const REGIONS =
   '.top, .now, .cluster, .picture-controls, .stage > .acts, .guide, .logs, .command, .sidebar > .data, .tool, .notice, .time';
 // These texts may end in an ellipsis, because a press shows all of them.
 const ABRIDGED =
-  '.health, .place, .brief-data, .replies, .act small, .run-name, .pace, .live-bar, .logs header, .data header, .sheet, .holdings, #log-title';
+  '.health.broken, .tells-notes .told, .place, .brief-data, .replies, .act small, .run-name, .pace, .live-bar, .logs header, .data header, .sheet, .holdings, #log-title';
 // These are drawn by other means, or only for screen readers.
-const NOT_TEXT = '.out-of-sight, .skip, .reels, .play, .has-milestones, .history, .ring, svg, select, textarea';
+const NOT_TEXT = '.out-of-sight, .skip, .reels, .play, .history, .ring, svg, select, textarea';
 const MIN_ROW_HEIGHT = 16,
   MIN_DISC_WIDTH = 24;
 
@@ -52,7 +52,8 @@ function* textFaults(region, minSize) {
     range.selectNode(texts.currentNode);
     const text = `"${data.slice(0, 30)}" in ${nameOf(region)}`;
     if (parseFloat(getComputedStyle(element).fontSize) < minSize - 0.1) yield `${text} is too small`;
-    if (!element.closest(ABRIDGED) && isClipped(boxOf(range), element, region)) yield `${text} is clipped`;
+    if (!element.closest(ABRIDGED) && isClipped(boxOf(range), element, element.closest('.guide-controls') ?? region))
+      yield `${text} is clipped`;
   }
 }
 
@@ -104,7 +105,9 @@ function findFrameFaults(mayScroll = false) {
   const regions = shown(REGIONS, frame);
   const window = { left: 0, right: innerWidth, top: -scrollY, bottom: mayScroll ? Infinity : innerHeight };
   const minSize = document.documentElement.dataset.mode === 'present' && innerWidth >= 1280 ? 18 : 12;
-  const faults = [...overlapsAmong(regions), ...pictureFaults(frame), ...(mayScroll ? [] : guideFaults(frame))];
+  // A story's caption is in the headline's region.
+  const apart = regions.filter((it) => !it.matches('.tells-notes .guide'));
+  const faults = [...overlapsAmong(apart), ...pictureFaults(frame), ...(mayScroll ? [] : guideFaults(frame))];
   faults.push(...ringFaults(frame));
   for (const region of regions) {
     if (!fits(boxOf(region), window)) faults.push(`${nameOf(region)} leaves the window`);
@@ -112,7 +115,7 @@ function findFrameFaults(mayScroll = false) {
   }
   faults.push(
     ...overlapsAmong(
-      shown(':is(.top, .time, .picture-controls, .guide-controls, .stage > .acts) button, .clock', frame),
+      shown(':is(.top, .now, .time, .picture-controls, .guide-controls, .stage > .acts) button, .clock', frame),
     ),
   );
   return [...new Set(faults)];

@@ -22,7 +22,7 @@ const STEPS = {
   'a slider': 'lesson=03-split-votes&step=turn-the-dial',
   'a challenge': 'challenge=elect-s3',
 };
-const FIXED_CONTROLS = '.guide-controls > button, .dock button, .play';
+const FIXED_CONTROLS = '.guide-controls > button, .dock button, .play, .open-menu, .seat';
 const MAX_FRAMES = 8;
 
 const find = (selector) => document.querySelector(selector);
@@ -65,14 +65,16 @@ async function open(fragment, selector) {
   await until(() => find(selector) && !find('.guide .loading'));
 }
 
-// Beside the ring, the controls are on the same pixels in every narration and at every stop. Only the close-up
-// makes the ring's column narrower.
+// Beside the ring, the controls are on the same pixels in every state of a narration, and of free play. Only the
+// close-up makes the ring's column narrower.
 function* movedControls() {
   if (mayScroll || find('.has-history, .tells-puzzle, .has-inside')) return;
-  for (const [nth, control] of shown(FIXED_CONTROLS, document).reverse().entries()) {
+  const narrator = find('.frame').className.match(/tells-\w+/);
+  for (const control of shown(FIXED_CONTROLS, document)) {
+    const key = `${narrator} ${control.matches('.dock *') ? control.textContent : control.className.replace(/ primary| plain/, '')}`;
     const { x, y, width } = boxOf(control);
-    if (!places.has(nth)) places.set(nth, [x, y, width]);
-    if ([x, y, width].some((value, at) => Math.abs(value - places.get(nth)[at]) > 1))
+    if (!places.has(key)) places.set(key, [x, y, width]);
+    if ([x, y, width].some((value, at) => Math.abs(value - places.get(key)[at]) > 1))
       yield `"${control.className}" has moved`;
   }
 }
@@ -99,7 +101,7 @@ async function lookAtBothViews(state) {
 }
 
 async function openFromMenu(grid, nth) {
-  await press('.dock button:not([aria-pressed], [role], [title])');
+  await press('.open-menu');
   await press(`.main-menu > .menu-grid:nth-of-type(${grid + 1}) button`, nth);
 }
 

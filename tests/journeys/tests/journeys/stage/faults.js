@@ -48,7 +48,7 @@ whole.forEach((one, nth) => whole.slice(nth + 1).forEach(other => {
     if (one.node !== other.node && touch(one.box, other.box)) faults.push(`"${one.text}" is crossed by "${other.text}"`);
 }));
 
-const exposed = whole.filter(it => it.element.closest('.ring, .seat') && !it.element.matches(ON_A_SHAPE));
+const exposed = whole.filter(it => it.element.closest('.ring') && !it.element.matches(ON_A_SHAPE));
 for (const line of document.querySelectorAll(LINES)) {
     if (!line.checkVisibility() || getComputedStyle(line).display === 'none') continue;
     const points = [], length = line.getTotalLength(), matrix = line.getScreenCTM();

@@ -1,0 +1,55 @@
+//! The one chip for everything that isn't normal. Its list names each thing in full, with a button that undoes it.
+
+use yew::prelude::*;
+
+use super::popover::use_popover;
+use crate::ui::draw::icons::OutlineIcon;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::stage::network::Choice;
+use crate::ui::view::button::send_on_click;
+use crate::words::language::phrase;
+
+/// The chip names the first condition only if that name has at most this many bytes. Otherwise it counts.
+const MAX_NAME_LENGTH: usize = 36;
+
+#[derive(Properties, PartialEq)]
+struct Props {
+    faults: Vec<Choice>,
+    send: Callback<Msg>,
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn view(faults: Vec<Choice>, send: &Callback<Msg>) -> Html {
+    html! { <Conditions {faults} send={send.clone()} /> }
+}
+
+#[component]
+fn Conditions(Props { faults, send }: &Props) -> Html {
+    let is_open = use_popover(".conditions");
+    let handle = is_open.clone();
+    let count = phrase!("fault.count", n = faults.len()).to_string();
+    let name = match &faults[..] {
+        [only] if only.label.len() <= MAX_NAME_LENGTH => only.label.clone(),
+        [first, rest @ ..] if first.label.len() <= MAX_NAME_LENGTH => {
+            format!("{} · +{}", first.label, rest.len())
+        }
+        _ => count.clone(),
+    };
+    let row = |Choice { label, msg, .. }: &Choice| {
+        html! {
+            <li key={label.as_str()}>
+                <span>{ label }</span>
+                <button class="btn" aria-label={phrase!("fault.undo", what = label.clone()).to_string()} disabled={msg.is_none()}
+                    onclick={msg.clone().map(|msg| send_on_click(msg, send))}>{ phrase!("fault.undo.short").text() }</button>
+            </li>
+        }
+    };
+    html! {
+        <div class="conditions" role="group" aria-label={phrase!("fault.title").text()}>
+            <button class="btn" title={phrase!("fault.title").text()} aria-expanded={is_open.to_string()} onclick={move |_| handle.set(!*handle)}>
+                { OutlineIcon::WARNING.view() }<span>{ name }</span><small>{ count }</small><b>{ faults.len() }</b>
+            </button>
+            if *is_open { <ul class="not-normal">{ for faults.iter().map(row) }</ul> }
+        </div>
+    }
+}

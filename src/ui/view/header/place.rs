@@ -1,0 +1,86 @@
+//! The way back and the activity's name, which opens the list of its stops.
+
+use yew::prelude::*;
+
+use super::popover::use_popover;
+use crate::ui::draw::auto_scroll::scroll_into_view;
+use crate::ui::draw::icons::OutlineIcon;
+use crate::ui::state::types::stops::{Control, Stop, Stops};
+use crate::ui::view::guide::narration::{draw_control, on_press};
+
+const CURRENT_STOP_ID: &str = "current-stop";
+
+#[derive(Properties, PartialEq)]
+pub(crate) struct Props<M: PartialEq> {
+    pub stops: Stops<M>,
+    /// The way back in a word or two.
+    pub destination: &'static str,
+    /// What is shown instead of the stop's number, such as `what if`.
+    #[prop_or_default]
+    pub detour: Option<&'static str>,
+    pub send: Callback<M>,
+}
+
+#[component]
+pub(crate) fn Place<M: Clone + PartialEq + 'static>(props: &Props<M>) -> Html {
+    let Props { stops, destination, detour, send } = props;
+    let is_open = use_popover(".place");
+    use_effect_with(*is_open, |is_open| {
+        if *is_open {
+            scroll_into_view(CURRENT_STOP_ID);
+        }
+    });
+    let setter = is_open.setter();
+    let choose = send.reform(move |msg| {
+        setter.set(false);
+        msg
+    });
+    let handle = is_open.clone();
+    let has_list = !(stops.list.is_empty() && stops.extras.is_empty());
+    let position = stops.position.map(|(current, all)| format!("{current} / {all}"));
+    html! {
+        <div class={classes!("activity", detour.map(|_| "is-detour"))}>
+            { way_back(&stops.leave, destination, send) }
+            <div class="place">
+                <button class="btn plain" disabled={!has_list} aria-expanded={has_list.then(|| is_open.to_string())} onclick={move |_| handle.set(!*handle)}>
+                    <span>{ &stops.title }</span>
+                    if let Some(position) = detour.map(String::from).or(position) { { " " }<b>{ position }</b> }
+                    if has_list { { OutlineIcon::CHEVRON.view() } }
+                </button>
+                if *is_open {
+                    <div class="stop-list" role="group" aria-label={stops.title.clone()}>
+                        <p><b>{ &stops.title }</b>{ " " }{ &stops.summary }</p>
+                        <ol>{ for stops.list.iter().map(|stop| draw_stop(stop, &choose)) }</ol>
+                        <div class="row">{ for stops.extras.iter().chain([&stops.leave]).map(|extra| draw_control("btn", extra, &choose)) }</div>
+                    </div>
+                }
+            </div>
+        </div>
+    }
+}
+
+/// Draws the arrow that leads back. A narrow bar shows `destination` instead of the control's label.
+pub(super) fn way_back<M: Clone + 'static>(
+    leave: &Control<M>,
+    destination: &'static str,
+    send: &Callback<M>,
+) -> Html {
+    let onclick = on_press(leave, send);
+    html! {
+        <button class="btn plain leave" aria-label={leave.label} disabled={onclick.is_none()} {onclick}>
+            { OutlineIcon::CHEVRON.view() }<span>{ leave.label }</span><small>{ destination }</small>
+        </button>
+    }
+}
+
+fn draw_stop<M: Clone + 'static>(stop: &Stop<M>, send: &Callback<M>) -> Html {
+    let (sign, words) = stop.result;
+    let msg = stop.open.clone();
+    html! {
+        <li>
+            <button id={stop.is_current.then_some(CURRENT_STOP_ID)} aria-current={stop.is_current.then_some("step")} onclick={send.reform(move |_| msg.clone())}>
+                <span>{ &stop.title }</span><i aria-hidden="true">{ sign }</i><span class="out-of-sight">{ words }</span>
+            </button>
+        </li>
+    }
+}

@@ -1,0 +1,107 @@
+//! The quiet line under the headline, and the buttons beside it. A press on the line opens the cluster's health.
+
+use yew::prelude::*;
+
+use crate::check::invariants::Invariant;
+use crate::story::Narration;
+use crate::story::card::{Card, CardButton};
+use crate::story::second_line::{SecondLine, Topic};
+use crate::ui::state::model::Model;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::screen::Dialog;
+use crate::ui::state::stage::{self, repair};
+use crate::ui::state::types::activity::Activity;
+use crate::ui::state::types::layout::Narrator;
+use crate::ui::state::types::lesson::LessonMsg;
+use crate::ui::state::types::stage::StageMsg;
+use crate::ui::view::button::{button, send_on_click};
+use crate::ui::view::console::sentence;
+use crate::ui::view::header::rules_off;
+use crate::ui::view::lesson::review;
+use crate::words::language::phrase;
+
+/// A line with more bytes is set in smaller type where room is short.
+const MAX_LARGE_LENGTH: usize = 108;
+
+/// Draws the line. Screen readers also get the verdict on the cluster's health, which others see in the picture.
+pub(crate) fn view(
+    model: &Model,
+    SecondLine { topic, text }: &SecondLine,
+    narration: &Narration,
+    card: Option<&Card>,
+    send: &Callback<Msg>,
+) -> Html {
+    let broken = model.frame.violations.first().map(|violation| violation.invariant);
+    let is_alarm = *topic == Topic::BrokenGuarantee;
+    let is_opening = card.is_none()
+        && *topic == Topic::Health
+        && model.guide.is_untouched()
+        && model.activity() == Activity::FreePlay
+        && model.layout().narrator == Some(Narrator::Card);
+    let offers = offers(model, card, is_opening, send);
+    let class = classes!(
+        "status",
+        is_opening.then_some("is-opening"),
+        (text.len() > MAX_LARGE_LENGTH || !offers.is_empty()).then_some("long")
+    );
+    let has_verdict = !model.learning.is_asking() && !text.starts_with(&narration.verdict);
+    html! {
+        <div {class} data-announce={(*topic == Topic::Pause).then_some("")}>
+            <span class="out-of-sight">
+                if !model.learning.is_for_beginners() { { rules_off(&model.frame.cluster) }{ " " } }
+                if has_verdict { { &narration.verdict } }
+            </span>
+            <p class="second-line">
+                <button class={classes!("health", is_alarm.then_some("broken"))} data-verdict={broken.map_or("safe", Invariant::id)}
+                    title={phrase!("health.show").text()} disabled={text.is_empty()} onclick={send_on_click(Msg::Show(Dialog::Health), send)}>
+                    <span>{ sentence(text) }</span>
+                    if is_opening { <span class="purpose">{ phrase!("idea.title", title = phrase!("stage.purpose")).to_string() }</span> }
+                </button>
+            </p>
+            <div class="next-steps">{ for offers }</div>
+            <span class="out-of-sight" role="alert">{ if is_alarm { narration.verdict.as_str() } else { "" } }</span>
+        </div>
+    }
+}
+
+/// Returns the buttons beside the line, the most useful first. A narrow line has room for two.
+fn offers(model: &Model, card: Option<&Card>, is_opening: bool, send: &Callback<Msg>) -> Vec<Html> {
+    let mut offers = Vec::new();
+    if let Some((label, msg)) = stage::way_on(model) {
+        offers.push(button("btn primary way-on", label, msg, send));
+    }
+    if repair::is_offered(model) {
+        let label = phrase!("stage.repair_by_entry").text();
+        offers.push(button("btn repair-offer", label, Msg::Stage(StageMsg::RepairByEntry), send));
+    }
+    match card {
+        // A card's buttons act on the cluster, which would replace the rest of the run.
+        _ if model.now < model.latest => {}
+        Some(card) if card.is_your_turn && offers.is_empty() => offers.extend([
+            button("btn primary", phrase!("card.turn.watch").text(), Msg::Show(Dialog::Scenarios), send),
+            button("btn", phrase!("card.turn.learn").text(), Msg::Learn(LessonMsg::Show), send),
+            button("btn", phrase!("card.turn.name").text(), Msg::Stage(StageMsg::AskName), send),
+        ]),
+        Some(card) if card.is_your_turn => {}
+        Some(card) => offers.extend(card.buttons.iter().map(|it| remedy(it, send))),
+        None if is_opening => offers.extend(review::view(&model.learning, send)),
+        None => {}
+    }
+    offers
+}
+
+fn remedy(CardButton { label, statement, is_primary }: &CardButton, send: &Callback<Msg>) -> Html {
+    let class = if *is_primary { "btn primary" } else { "btn" };
+    button(class, &label.to_string(), Msg::Remedy(vec![statement.clone()]), send)
+}
+
+/// Draws the whole card about the user's last action, with which *Why?* begins.
+pub(crate) fn card(card: &Card) -> Html {
+    html! {
+        <div class="cause action-card">
+            <p><b>{ phrase!("idea.title", title = card.title.clone()).to_string() }</b></p>
+            <p>{ card.text.to_string() }</p>
+            <p>{ card.status.to_string() }</p>
+        </div>
+    }
+}
