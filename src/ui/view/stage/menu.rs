@@ -110,7 +110,6 @@ fn place(area: &NodeRef, menu: &NodeRef, pressed: Selection) -> Option<()> {
             Point { x: it.x() + it.width() / 2.0 - field.x(), y: it.y() + it.height() / 2.0 - field.y() };
         Rect { center, size: Size { width: it.width(), height: it.height() } }
     };
-    let all = find_all(".hit[data-server]");
     let party = |name: String| format!(".hit:is([data-server={name}], [data-client={name}])");
     let selector = match pressed {
         Selection::Server(id) | Selection::Entry(id, _) => party(id.to_string()),
@@ -120,15 +119,12 @@ fn place(area: &NodeRef, menu: &NodeRef, pressed: Selection) -> Option<()> {
         Selection::Event(_) => return None,
     };
     let pressed: Vec<Rect> = find_all(&selector).iter().map(rect_of).collect();
-    let discs: Vec<Rect> = all
-        .iter()
-        .chain(find_all(".message:not(.quiet) .form").iter().take(MAX_AVOIDED_MESSAGES))
-        .map(rect_of)
-        .collect();
+    let discs: Vec<Rect> = find_all(".hit[data-server]").iter().map(rect_of).collect();
     let size = Size { width: field.width(), height: field.height() };
-    let buttons: Vec<Rect> =
-        find_all(".act, .guide, .tool, .ring-corner button").iter().map(rect_of).collect();
-    let placed = popup::place(rect_of(&menu.cast()?).size, size, &pressed, &discs, &buttons);
+    let mut others = find_all(".act, .seat, .network-control, .why-button, .guide, .tool");
+    others.extend(find_all(".message:not(.quiet) .form").into_iter().take(MAX_AVOIDED_MESSAGES));
+    let others: Vec<Rect> = others.iter().map(rect_of).collect();
+    let placed = popup::place(rect_of(&menu.cast()?).size, size, &pressed, &discs, &others);
     let corner = placed.corner();
     AnimatedStyle::of(menu, "--x")?.set(format!("{}px", px(corner.x)));
     AnimatedStyle::of(menu, "--y")?.set(format!("{}px", px(corner.y)));
