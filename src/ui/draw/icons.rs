@@ -68,6 +68,9 @@ impl OutlineIcon {
     pub const HISTORY: OutlineIcon = OutlineIcon("M3 4h18v16H3zM3 13h18M6 16.5h7");
     pub const INSPECTOR: OutlineIcon = OutlineIcon("M3 4h18v16H3zM14.5 4v16M17 8h1.5M17 11h1.5");
     pub const LEGEND: OutlineIcon = OutlineIcon("M3 5h4v4H3zM3 15h4v4H3zM11 7h10M11 17h10");
+    pub const WATCH: OutlineIcon = OutlineIcon("M7 4l13 8-13 8z");
+    pub const BOOK: OutlineIcon =
+        OutlineIcon("M12 6C9 4 6 4 3 5v14c3-1 6-1 9 1 3-2 6-2 9-1V5c-3-1-6-1-9 1v14");
     pub const LOGS: OutlineIcon = OutlineIcon("M3 5h18v14H3zM3 12h18M9 5v14M15 5v14");
     pub const PAUSE: OutlineIcon = OutlineIcon("M9 5v14M15 5v14");
     pub const SCISSORS: OutlineIcon = OutlineIcon(

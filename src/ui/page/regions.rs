@@ -73,6 +73,8 @@ impl App {
             ("has-tool", layout.tool.is_some()),
             ("has-inside", layout.tool == Some(Tool::Inside)),
             ("has-commands", layout.tool == Some(Tool::Commands)),
+            ("has-transcript", field::shows_transcript(model)),
+            ("folds-logs", lesson::subject::folds_logs(&model.learning)),
             ("is-bare", layout.host != Host::Page),
             ("embedded", layout.host == Host::Embedded),
             ("about-data", is_lesson && lesson::subject::of(model).has_data),
@@ -226,6 +228,7 @@ impl App {
             Picture::History => view::diagram::holdings::view(&model.frame, quiz),
             Picture::Ring | Picture::Logs => html! {
                 <div class="logs" onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
+                    if lesson::subject::folds_logs(&model.learning) { { view::lesson::folded_logs::view(&model.frame.cluster, &self.send) } }
                     if lesson::subject::of(model).has_terms || notes::are_told(model) && is_modified(&model.frame.cluster) { <LogsWithTerms ..logs /> } else { <Logs ..logs /> }
                 </div>
             },

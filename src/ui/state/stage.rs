@@ -150,6 +150,7 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
         StageMsg::OpenLibrary(shelf) => screen::open_library(model, shelf),
         StageMsg::Inside(msg) => inside::update(model, msg),
         StageMsg::SwapPicture => model.screen.prefers_logs ^= true,
+        StageMsg::UnfoldLogs => Rc::make_mut(&mut model.learning).at.shows_logs = true,
         StageMsg::SwitchExactness => model.screen.runs_lines_exactly ^= true,
         StageMsg::GoToStop(number) => go_to_stop(model, number),
         StageMsg::Playlist(msg) => playlist::update(model, msg),

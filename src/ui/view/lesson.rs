@@ -7,6 +7,7 @@ pub(crate) mod ask;
 mod controls;
 mod dial;
 pub(crate) mod drafts;
+pub(crate) mod folded_logs;
 mod homework;
 pub(crate) mod links;
 pub(crate) mod list;
@@ -33,6 +34,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::stops;
 use crate::ui::view::guide::narrate;
+use crate::ui::view::guide::narration::measure_page;
 use crate::ui::view::puzzles;
 use crate::words::language::{phrase, scenario_text, translate};
 
@@ -145,7 +147,13 @@ fn slots(props: &Props, action_buttons: &Html, is_told: bool) -> Html {
         (Some(Part::Read | Part::Do(_)) | None, _) => (None, Html::default()),
     };
     let key = learning.link.as_ref().map(|link| link.fragment()).unwrap_or_default();
-    let class = classes!("slots", exercise.is_some().then_some("has-exercise"), is_told.then_some("is-told"));
+    let has_question = !at.away && matches!(learning.step().map(|step| &step.part), Some(Part::Ask(_)));
+    let class = classes!(
+        "slots",
+        exercise.is_some().then_some("has-exercise"),
+        has_question.then_some("has-question"),
+        is_told.then_some("is-told")
+    );
     html! {
         <><div {key} {class} data-playing={props.showing.then_some("")}>
             <div class="lesson-text">{ text_of_step(learning) }{ text_of_challenge(learning) }</div>
@@ -214,7 +222,7 @@ fn plan_summary() -> Html {
 fn reveal_feedback() -> Option<()> {
     let feedback: HtmlElement = document().get_element_by_id(VERDICT_ID)?.dyn_into().ok()?;
     let guide = feedback.offset_parent()?;
-    let fits_first_page = feedback.offset_top() + feedback.offset_height() <= guide.client_height();
+    let fits_first_page = feedback.offset_top() + feedback.offset_height() <= measure_page(&guide);
     guide.set_scroll_top(if fits_first_page { 0 } else { feedback.offset_top() });
     Some(())
 }

@@ -1,40 +1,65 @@
-//! The menu: wording and language, every tool, what the top bar may have no room for, and the preferences.
+//! The menu, ranked: four verbs, five places that most visitors want, and everything else folded.
 
 mod languages;
 
 use yew::prelude::*;
 
+use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::msg::{Msg, UserAction};
 use crate::ui::state::screen::{Dialog, Preferences};
 use crate::ui::state::types::event_list::EventListMsg;
 use crate::ui::state::types::layout::{Shelf, Tool};
+use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::sharing::ShareMsg;
 use crate::ui::state::types::stage::StageMsg;
-use crate::ui::view::button::{button, words_switch};
+use crate::ui::view::button::{button, send_on_click, words_switch};
 use crate::ui::view::{about, preferences, tool};
-use crate::words::language::phrase;
+use crate::words::language::{Phrase, phrase};
+
+/// An entry that says what it is for.
+struct Entry {
+    /// The value of the attribute `data-opens`.
+    id: &'static str,
+    name: &'static str,
+    description: &'static str,
+    /// The messages that a press sends, in order.
+    messages: Vec<Msg>,
+}
+
+impl Entry {
+    fn new(id: &'static str, name: Phrase, description: Phrase, msg: Msg) -> Entry {
+        Entry { id, name: name.text(), description: description.text(), messages: vec![msg] }
+    }
+
+    fn of_tool(tool: Tool) -> Entry {
+        let name = if tool == Tool::Settings { phrase!("network.title").text() } else { tool::name(tool) };
+        let messages = vec![Msg::Stage(StageMsg::OpenTool(tool))];
+        Entry { id: tool.id(), name, description: describe_tool(tool).text(), messages }
+    }
+
+    fn view(self, icon: Option<OutlineIcon>, send: &Callback<Msg>) -> Html {
+        let Entry { id, name, description, messages } = self;
+        let send = send.clone();
+        let onclick = move |_| messages.iter().for_each(|msg| send.emit(msg.clone()));
+        html! {
+            <button class="described" data-opens={id} {onclick}>
+                { for icon.map(OutlineIcon::view) }<span><b>{ name }</b>{ " " }<small>{ description }</small></span>
+            </button>
+        }
+    }
+}
 
 /// Draws the menu. If `dialog` names the preferences or *About*, that part is unfolded.
 pub(crate) fn view(dialog: Dialog, look: Preferences, can_edit_logs: bool, send: &Callback<Msg>) -> Html {
-    let library = |shelf| Msg::Stage(StageMsg::OpenLibrary(shelf));
-    let actions = [
-        (phrase!("top.start_over"), Msg::Stage(StageMsg::OpeningScreen)),
-        (phrase!("top.scenarios"), library(Shelf::Scenarios)),
-        (phrase!("top.learn"), library(Shelf::Lessons)),
-        (phrase!("top.present"), Msg::Present),
-        (phrase!("top.share"), Msg::Share(ShareMsg::Show)),
-        (phrase!("top.search"), Msg::Show(Dialog::Palette)),
-        (phrase!("top.saved_runs"), library(Shelf::Runs)),
-        (phrase!("seat.add"), Msg::Do(UserAction::AddServer)),
-        (phrase!("captions.add"), Msg::List(EventListMsg::Write)),
-    ];
-    let tools = Tool::ALL.into_iter().filter(|tool| can_edit_logs || *tool != Tool::Editor);
+    // The menu itself takes the focus, or else Enter would press *Start over*.
     html! {
-        <div class="main-menu">
-            <div class="wording">{ words_switch("btn", send) }<languages::Languages /></div>
-            <div class="menu-grid">{ for actions.into_iter().map(|(label, msg)| button("btn", label.text(), msg, send)) }</div>
-            <h3>{ phrase!("tool.all").text() }</h3>
-            <div class="menu-grid">{ for tools.map(|it| button("btn", tool::name(it), Msg::Stage(StageMsg::OpenTool(it)), send)) }</div>
+        <div class="main-menu" tabindex="-1" autofocus={dialog == Dialog::Menu}>
+            { verbs(send) }
+            <div class="places">{ for list_places().map(|(icon, entry)| entry.view(Some(icon), send)) }</div>
+            <details class="more-tools">
+                <summary>{ phrase!("main_menu.more").text() }</summary>
+                <>{ for list_further_entries(can_edit_logs).into_iter().map(|entry| entry.view(None, send)) }</>
+            </details>
             <details open={dialog == Dialog::Look}>
                 <summary autofocus={dialog == Dialog::Look}>{ phrase!("top.appearance_shortcuts").text() }</summary>
                 { preferences::view(look, send) }
@@ -44,6 +69,82 @@ pub(crate) fn view(dialog: Dialog, look: Preferences, can_edit_logs: bool, send:
                 <summary autofocus={dialog == Dialog::About}>{ phrase!("top.about_raftarium").text() }</summary>
                 { about::view() }
             </details>
+            <div class="wording">{ words_switch("btn", send) }<languages::Languages /></div>
         </div>
+    }
+}
+
+fn verbs(send: &Callback<Msg>) -> Html {
+    let verb = |id: &'static str, name: Phrase, msg| {
+        html! { <button class="btn" data-opens={id} onclick={send_on_click(msg, send)}>{ name.text() }</button> }
+    };
+    html! {
+        <div class="verbs">
+            { verb("start-over", phrase!("top.start_over"), Msg::Stage(StageMsg::OpeningScreen)) }
+            { verb("share", phrase!("top.share"), Msg::Share(ShareMsg::Show)) }
+            { verb("present", phrase!("top.present"), Msg::Present) }
+            { verb("search", phrase!("top.search"), Msg::Show(Dialog::Palette)) }
+        </div>
+    }
+}
+
+fn open_library(shelf: Shelf) -> Msg {
+    Msg::Stage(StageMsg::OpenLibrary(shelf))
+}
+
+fn list_places() -> [(OutlineIcon, Entry); 5] {
+    let scenarios = open_library(Shelf::Scenarios);
+    let scenarios =
+        Entry::new("scenarios", phrase!("top.scenarios"), phrase!("main_menu.scenarios"), scenarios);
+    let learn =
+        Entry::new("learn", phrase!("top.learn"), phrase!("main_menu.learn"), open_library(Shelf::Lessons));
+    [
+        (OutlineIcon::WATCH, scenarios),
+        (OutlineIcon::BOOK, learn),
+        (OutlineIcon::SLIDERS, Entry::of_tool(Tool::Settings)),
+        (OutlineIcon::INSPECTOR, Entry::of_tool(Tool::Inside)),
+        (OutlineIcon::LEGEND, Entry::of_tool(Tool::Legend)),
+    ]
+}
+
+/// Returns the entries under *More tools*. They include every tool that isn't one of the five places.
+fn list_further_entries(can_edit_logs: bool) -> Vec<Entry> {
+    let mut history =
+        Entry::new("history", phrase!("dock.history"), phrase!("main_menu.history"), Msg::CloseDialog);
+    history.messages.push(Msg::Toggle(Pane::History));
+    let mut entries = vec![history];
+    let places = list_places();
+    for tool in Tool::ALL {
+        let is_place = places.iter().any(|(_, place)| place.id == tool.id());
+        if !is_place && (can_edit_logs || tool != Tool::Editor) {
+            entries.push(Entry::of_tool(tool));
+        }
+    }
+    entries.extend([
+        Entry::new("add", phrase!("seat.add"), phrase!("main_menu.add"), Msg::Do(UserAction::AddServer)),
+        Entry::new(
+            "caption",
+            phrase!("captions.add"),
+            phrase!("main_menu.caption"),
+            Msg::List(EventListMsg::Write),
+        ),
+        Entry::new("runs", phrase!("top.saved_runs"), phrase!("main_menu.runs"), open_library(Shelf::Runs)),
+    ]);
+    entries
+}
+
+fn describe_tool(tool: Tool) -> Phrase {
+    match tool {
+        Tool::Commands => phrase!("main_menu.commands"),
+        Tool::Inside => phrase!("main_menu.inside"),
+        Tool::Why => phrase!("main_menu.why"),
+        Tool::Events => phrase!("main_menu.events"),
+        Tool::Settings => phrase!("main_menu.settings"),
+        Tool::Rules => phrase!("main_menu.rules"),
+        Tool::Figures => phrase!("main_menu.figures"),
+        Tool::Branches => phrase!("main_menu.branches"),
+        Tool::Editor => phrase!("main_menu.editor"),
+        Tool::Data => phrase!("main_menu.data"),
+        Tool::Legend => phrase!("main_menu.legend"),
     }
 }

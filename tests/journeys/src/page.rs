@@ -263,13 +263,19 @@ impl Page {
     /// Opens a tool through the menu, by its English name, unless it is open.
     pub async fn open_tool(&self, name: &str) {
         let find = "const name = arguments[0];
-        const button = (within, text) => [...document.querySelectorAll(`${within} button`)].find(it => it.textContent === text);
+        const named = (selector, text) => [...document.querySelectorAll(selector)].find(it => it.textContent === text);
+        const entry = named('.main-menu button b', name === 'Settings' ? 'Network and size' : name);
         if (document.querySelector(`.tool[aria-label='${name}']`)) return true;
-        (button('.main-menu', name) ?? button('.dock', name) ?? document.querySelector('.open-menu'))?.click();
+        (entry ?? named('.dock button', name) ?? document.querySelector('.open-menu'))?.click();
         return false";
         self.wait_until("'whole' in document.documentElement.dataset").await;
         self.wait_for(name, async |page| page.eval::<bool>(find, vec![json!(name)]).await.then_some(()))
             .await;
+    }
+
+    /// Unfolds *More tools* in the open menu.
+    pub async fn open_more_tools(&self) {
+        self.click(Locator::Css(".more-tools:not([open]) summary")).await;
     }
 
     /// Opens the list of stops.

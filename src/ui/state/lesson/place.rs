@@ -28,6 +28,8 @@ pub struct StepState {
     pub(crate) unmet_goals: Vec<usize>,
     /// What the panel says about the run as it is now.
     pub(crate) outlook: Outlook,
+    /// Whether a phone shows the logs in full, because the step needs them or the learner has unfolded them.
+    pub(crate) shows_logs: bool,
     /// How many hints are shown.
     pub hints: usize,
     pub solution: SolutionState,

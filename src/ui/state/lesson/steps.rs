@@ -18,7 +18,7 @@ use crate::ui::state::lesson::progress_file::save;
 use crate::ui::state::lesson::show::{self, Stretch};
 use crate::ui::state::lesson::stage::{self, StagedRun};
 use crate::ui::state::lesson::update::LessonMsg;
-use crate::ui::state::lesson::{LessonState, plan, state_mut};
+use crate::ui::state::lesson::{LessonState, plan, state_mut, subject};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::runs::autosave;
@@ -294,6 +294,7 @@ fn open_staged_run(model: &mut Model, staged: &StagedRun) -> Result<(), String> 
     let mut at_end = model.player.clone();
     show::play_to(&mut at_end, staged.end);
     let learning = state_mut(model);
+    learning.at.shows_logs |= subject::needs_logs(learning, &at_end.checked().cluster);
     learning.at.servers = at_end.checked().cluster.machines.keys().copied().collect();
     (learning.at.away, learning.at.shown, learning.at.setup_statement_count, learning.at.reached) =
         (false, false, first, None);

@@ -2,13 +2,21 @@
 //! language.
 
 use crate::lesson::Goal;
+use crate::raft::Index;
+use crate::raft::log::Log;
+use crate::sim::cluster::Cluster;
+use crate::sim::machine::Machine;
+use crate::ui::state::lesson::LessonState;
 use crate::ui::state::lesson::data::{Part, Step, Task};
+use crate::ui::state::lesson::place::AnswerState;
 use crate::ui::state::model::Model;
 
 /// What scripts and conditions contain if they are about the data.
 const DATA_WORDS: [&str; 6] = ["holds ", "lacks ", "GET ", "INCR ", "agree", "applied"];
 /// What conditions contain if they are about the logs.
 const LOG_WORDS: [&str; 5] = [" log", " last", " first", " snapshot", " commit"];
+/// What scripts contain if they add entries to the logs.
+const WRITE_WORDS: [&str; 6] = ["SET ", "DEL ", "INCR ", "CAS ", "add S", "remove S"];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Subject {
@@ -78,4 +86,51 @@ pub(super) fn is_about_logs(step: &Step) -> bool {
             step.show.lines().rfind(|line| line.starts_with("expect ")).is_some_and(is_match)
         }
     }
+}
+
+/// What one line can say about the logs of all servers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum LogSummary {
+    Empty,
+    /// All logs begin at the same index, and end with the same entry at this index.
+    Equal(Index),
+    Different,
+}
+
+pub(crate) fn summarize_logs(cluster: &Cluster) -> LogSummary {
+    let ends = |log: &Log| (log.first_index(), log.last_index(), log.last_term());
+    let mut all = cluster.machines.values().map(Machine::log).map(ends);
+    let Some(first) = all.next() else { return LogSummary::Empty };
+    match first {
+        _ if all.any(|other| other != first) => LogSummary::Different,
+        (_, Index(0), _) => LogSummary::Empty,
+        (_, last, _) => LogSummary::Equal(last),
+    }
+}
+
+/// Returns whether the open step needs the logs in full. `at_end` is the cluster at which the step's playback ends.
+///
+/// A task is judged by what the learner is going to do, so that its controls stay in place. A question is judged by what
+/// there is to see, and again once it is answered.
+pub(super) fn needs_logs(learning: &LessonState, at_end: &Cluster) -> bool {
+    let changes_logs = |text: &str| LOG_WORDS.iter().chain(&WRITE_WORDS).any(|word| text.contains(word));
+    if learning.task().is_some_and(|task| texts_of_task(task).into_iter().any(changes_logs)) {
+        return true;
+    }
+    let is_subject = learning.step().is_some_and(|step| match &step.part {
+        Part::Ask(ask) if learning.at.answer != AnswerState::Open && changes_logs(&ask.reveal) => true,
+        Part::Read | Part::Ask(_) | Part::Do(_) | Part::Challenge(_) => is_about_logs(step),
+    });
+    // The first leader's no-op alone decides nothing.
+    let has_entries = at_end.machines.values().any(|machine| machine.log().last_index() > Index(1));
+    match summarize_logs(at_end) {
+        LogSummary::Empty => false,
+        LogSummary::Equal(_) => is_subject,
+        LogSummary::Different => is_subject || has_entries,
+    }
+}
+
+/// Returns whether a phone shows one line in place of the logs.
+pub(crate) fn folds_logs(learning: &LessonState) -> bool {
+    learning.link.is_some() && !learning.at.shows_logs && !learning.at.away
 }

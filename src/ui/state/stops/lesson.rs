@@ -31,6 +31,11 @@ pub(crate) fn of(learning: &LessonState, is_playing: bool, is_presented: bool) -
     // While presenting, Next shows the rest of the step and its answer. In a "what if", it goes from stop to stop.
     if learning.at.away || is_presented && (stops.is_unfinished || is_playing) {
         stops.next = turn(&phrase!("dock.next"), Direction::Onward);
+        stops.is_unfinished = false;
+    }
+    // After *Read on*, only the list offers to skip.
+    if stops.is_unfinished && learning.at.answer == AnswerState::Open && stops.next.msg.is_some() {
+        stops.extras.insert(0, stops.next.clone());
     }
     if learning.at.away {
         stops.back = turn(&phrase!("dock.back"), Direction::Back);

@@ -112,11 +112,14 @@ pub enum Section {
     Faults,
     AllSettings,
     NewRun,
+    /// The transcript of *Commands*, which a phone shows only on request.
+    Transcript,
 }
 
 impl Section {
     pub(crate) fn tool(self) -> Tool {
         match self {
+            Section::Transcript => Tool::Commands,
             Section::More => Tool::Inside,
             Section::Health => Tool::Why,
             Section::Clients | Section::InSight => Tool::Events,

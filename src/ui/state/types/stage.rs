@@ -140,6 +140,9 @@ pub enum StageMsg {
     /// Switches between the ring and the logs, where a tool leaves room for only one.
     #[doc(hidden)] // internal
     SwapPicture,
+    /// Shows the logs that a phone has folded in a lesson, until the step ends.
+    #[doc(hidden)] // internal
+    UnfoldLogs,
     /// Switches whether the field runs each line exactly as it is written.
     #[doc(hidden)] // internal
     SwitchExactness,

@@ -1,6 +1,7 @@
 //! The text of one stop, with Back and Next. The top bar has the list of stops and the way back.
 //!
 //! A text that is too long scrolls. *Next* then says *Read on* and turns the page, so a clicker reaches all of the text.
+//! Once that button was pressed, it never offers to skip the question or task. The list of stops still does.
 
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -14,6 +15,8 @@ use crate::ui::view::stage::use_measure;
 const MAX_HIDDEN_PADDING: i32 = 7;
 /// The height that stays in sight when the page is turned, in pixels, so that no line is skipped.
 const PAGE_OVERLAP: i32 = 26;
+/// The time after *Read on* within which another press is the second half of a double press, in milliseconds.
+const MAX_STRAY_PRESS_DELAY: f64 = 500.0;
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props<M: PartialEq> {
@@ -30,7 +33,11 @@ pub(crate) fn Narration<M: Clone + PartialEq + 'static>(props: &Props<M>) -> Htm
     let (window, window_size) = use_measure();
     let (text, text_size) = use_measure();
     let is_unread = use_state_eq(|| false);
+    // When *Read on* was last pressed at this stop, in milliseconds.
+    let turned_at = use_state_eq(|| None::<f64>);
     let node = window.clone();
+    let setter = turned_at.setter();
+    use_effect_with((stops.title.clone(), stops.position, stops.next.label), move |_| setter.set(None));
     use_effect_with((stops.title.clone(), stops.position), move |_| {
         node.cast::<Element>().iter().for_each(|window| window.set_scroll_top(0));
     });
@@ -41,17 +48,22 @@ pub(crate) fn Narration<M: Clone + PartialEq + 'static>(props: &Props<M>) -> Htm
     use_effect_with((window_size, text_size), move |_| check.emit(()));
 
     let node = window.clone();
-    let next = match *is_unread {
-        true => draw_button(
-            "btn onward primary",
-            read_on,
-            Some(Callback::from(move |_| node.cast().iter().for_each(turn_page))),
-        ),
-        false => draw_control(
-            if stops.is_unfinished { "btn onward" } else { "btn onward primary" },
-            &stops.next,
-            send,
-        ),
+    let next = if *is_unread {
+        let setter = turned_at.setter();
+        let turn = Callback::from(move |event: MouseEvent| {
+            node.cast().iter().for_each(turn_page);
+            setter.set(Some(event.time_stamp()));
+        });
+        draw_button("btn onward primary", read_on, Some(turn))
+    } else if stops.is_unfinished && turned_at.is_some() {
+        draw_button("btn onward", read_on, None)
+    } else {
+        let class = if stops.is_unfinished { "btn onward" } else { "btn onward primary" };
+        draw_button(
+            class,
+            stops.next.label,
+            on_press(&stops.next, send).map(|it| ignore_stray_press(it, *turned_at)),
+        )
     };
     html! {
         <>
@@ -66,6 +78,17 @@ pub(crate) fn Narration<M: Clone + PartialEq + 'static>(props: &Props<M>) -> Htm
     }
 }
 
+/// Returns a handler that ignores a pointer's press just after the page was turned, which was still meant for *Read on*.
+fn ignore_stray_press(handler: Callback<MouseEvent>, turned_at: Option<f64>) -> Callback<MouseEvent> {
+    Callback::from(move |event: MouseEvent| {
+        let is_soon = turned_at.is_some_and(|at| event.time_stamp() - at < MAX_STRAY_PRESS_DELAY);
+        // A press by keyboard has no click count.
+        if !is_soon || event.detail() == 0 {
+            handler.emit(event);
+        }
+    })
+}
+
 /// Turns the guide's page for a clicker. Returns `false` if all of the text has been in sight.
 pub(crate) fn read_on() -> bool {
     let window = document().query_selector(".app .guide-text").ok().flatten().filter(has_unread_text);
@@ -76,12 +99,25 @@ fn has_unread_text(window: &Element) -> bool {
     window.scroll_height() - window.client_height() - window.scroll_top() > MAX_HIDDEN_PADDING
 }
 
-/// Scrolls down by one page, but not past the beginning of a question, so that it is seen together with its options.
+/// Returns the height in which the text scrolls, in pixels. A question that is pinned under the text isn't part of it.
+pub(crate) fn measure_page(window: &Element) -> i32 {
+    window.client_height() - find_pinned_question(window).map_or(0, |question| question.client_height())
+}
+
+/// Returns the question if `styles/lesson.css` has pinned it to the window's lower edge.
+fn find_pinned_question(window: &Element) -> Option<Element> {
+    let question = window.query_selector(".has-question > .exercise").ok()??;
+    let style = web_sys::window()?.get_computed_style(&question).ok()??;
+    (style.get_property_value("bottom").ok()? == "0px").then_some(question)
+}
+
+/// Scrolls down by one page, but not past the beginning of an exercise, so that it is seen together with its controls.
 fn turn_page(window: &Element) {
     let top = window.scroll_top();
-    let next_page = top + (window.client_height() - PAGE_OVERLAP).max(PAGE_OVERLAP);
-    let question = window.query_selector(".exercise").ok().flatten();
-    let beginning = question.map(|it| it.unchecked_ref::<HtmlElement>().offset_top());
+    let next_page = top + (measure_page(window) - PAGE_OVERLAP).max(PAGE_OVERLAP);
+    let exercise = window.query_selector(".exercise").ok().flatten();
+    let exercise = exercise.filter(|_| find_pinned_question(window).is_none());
+    let beginning = exercise.map(|it| it.unchecked_ref::<HtmlElement>().offset_top());
     window.set_scroll_top(
         beginning.filter(|it| (top + PAGE_OVERLAP..next_page).contains(it)).unwrap_or(next_page),
     );

@@ -27,13 +27,11 @@ pub fn view(ask: &Ask, at: &StepState, send: &Callback<Msg>) -> Html {
     };
     html! {
         <div class="ask-card">
-
             <div class="asked">{ prose(&ask.html) }</div>
             if ask.by == AnswerMethod::Server { <p class="how">{ phrase!("ask.press_server").text() }</p> }
             { answers }
             if at.answer == AnswerState::Open {
                 { button(send, "quiet", phrase!("ask.just_show").text(), LessonMsg::Answer(None)) }
-                if at.typed.is_some() { <p>{ phrase!("ask.type_whole").text() }</p> }
             }
         </div>
     }
@@ -52,12 +50,15 @@ fn picker(at: &StepState, send: &Callback<Msg>) -> Html {
         }
     });
     let answer = send.reform(|_: MouseEvent| Msg::Learn(LessonMsg::AnswerPicked));
+    let none = phrase!("ask.answer_none").text();
+    let label = if picked.is_empty() && !is_closed { none } else { phrase!("ask.answer").text() };
     html! {
         <>
             <p class="how">{ phrase!("ask.press_each").text() }</p>
             <div class="answers short" role="group" aria-label={phrase!("ask.servers").text()}>
                 <>{ for toggles }</>
-                <button class="btn" aria-disabled={is_closed.to_string()} onclick={answer}>{ if picked.is_empty() && !is_closed { phrase!("ask.answer_none").text() } else { phrase!("ask.answer").text() } }</button>
+                // The longer label sets the button's width, so that picking a server moves nothing.
+                <button class="btn answer-picked" data-longest={none} aria-disabled={is_closed.to_string()} onclick={answer}>{ label }</button>
             </div>
         </>
     }
@@ -126,6 +127,7 @@ fn choice_button(choice: &Choice, index: usize, at: &StepState, send: &Callback<
 pub(super) fn feedback(ask: &Ask, at: &StepState, showing: bool, send: &Callback<Msg>) -> Html {
     match &at.answer {
         AnswerState::Given(_) if showing => html! { <p>{ phrase!("ask.lets_see").text() }</p> },
+        AnswerState::Open if at.typed.is_some() => html! { <p>{ phrase!("ask.type_whole").text() }</p> },
         AnswerState::Open | AnswerState::Given(_) => html! {},
         AnswerState::Told(chosen, happened) => html! {
             <>

@@ -32,19 +32,24 @@ pub(super) fn TaskControls(Props { controls, children, send }: &Props) -> Html {
         let setter = open.setter();
         let toggle = move |_| setter.set((!is_open).then_some(position));
         html! {
-            <>
-                <button class="btn" disabled={control.targets.is_empty()} aria-expanded={is_open.to_string()} onclick={toggle}>
-                    { &control.label }{ OutlineIcon::CHEVRON.view() }
-                </button>
-                if is_open && !control.targets.is_empty() {
-                    <span class="row task-targets" id={TARGETS_ID} role="group" aria-label={control.label.clone()}>
-                        { for control.targets.iter().map(|(name, statements)| statement_button(name, statements, send)) }
-                    </span>
-                }
-            </>
+            <button class="btn" disabled={control.targets.is_empty()} aria-expanded={is_open.to_string()} aria-controls={is_open.then_some(TARGETS_ID)} onclick={toggle}>
+                { &control.label }{ OutlineIcon::CHEVRON.view() }
+            </button>
         }
     });
-    html! { <p class="row task-controls"><>{ for buttons }</>{ children.clone() }</p> }
+    // The targets come after all buttons, so that opening them moves no button of the row.
+    let opened = open.and_then(|position| controls.get(position)).filter(|it| !it.targets.is_empty());
+    html! {
+        <p class="row task-controls">
+            <>{ for buttons }</>
+            { children.clone() }
+            if let Some(control) = opened {
+                <span class="row task-targets" id={TARGETS_ID} role="group" aria-label={control.label.clone()}>
+                    { for control.targets.iter().map(|(name, statements)| statement_button(name, statements, send)) }
+                </span>
+            }
+        </p>
+    }
 }
 
 /// Draws a button that runs statements.

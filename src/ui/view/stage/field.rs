@@ -15,11 +15,12 @@ use crate::ui::base::long_keys::split_at_key;
 use crate::ui::browser::document;
 use crate::ui::state::console::editing::Edit;
 use crate::ui::state::console::state::ConsoleState;
+use crate::ui::state::console::state::line::LineContent;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::stage::answers::{self, Answer};
 use crate::ui::state::stage::queue;
-use crate::ui::state::types::layout::Tool;
+use crate::ui::state::types::layout::{Section, Tool};
 use crate::ui::state::types::stage::{Help, Mistake, StageMsg};
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::{help_line, line, sentence};
@@ -70,7 +71,33 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
             </div>
             <Field talk={model.talk.clone()} {targets} {has_tool} {client} send={send.clone()} />
             <div class="replies" data-announce="">{ below }</div>
-            </div>
+            if has_tool && !needs_transcript(model) { { transcript_switch(shows_transcript(model), send) } }
+        </div>
+    }
+}
+
+/// Returns whether a phone shows the tool *Commands* itself, and not only the field and its answer.
+pub(crate) fn shows_transcript(model: &Model) -> bool {
+    model.screen.tool() == Some(Tool::Commands)
+        && (model.screen.section() == Some(Section::Transcript) || needs_transcript(model))
+}
+
+/// Returns whether the latest answer is only in the tool: it is help, or the field works as a terminal.
+fn needs_transcript(model: &Model) -> bool {
+    let ends_with_help =
+        model.talk.lines.last().is_some_and(|line| matches!(line.words, LineContent::Help(_)));
+    model.stage.help.is_some() || ends_with_help || model.screen.runs_lines_exactly
+}
+
+/// Draws the button with which a phone shows or hides the transcript.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn transcript_switch(is_open: bool, send: &Callback<Msg>) -> Html {
+    let msg =
+        if is_open { StageMsg::OpenTool(Tool::Commands) } else { StageMsg::OpenSection(Section::Transcript) };
+    html! {
+        <button class="link-button earlier" aria-expanded={is_open.to_string()} onclick={send_on_click(Msg::Stage(msg), send)}>
+            { phrase!("field.earlier").text() }
+        </button>
     }
 }
 
@@ -175,7 +202,7 @@ fn answer(
             if let Some((label, msg)) = offer {
                 { button("offer", &name_offer(label, msg, key, keys), Msg::Stage(msg.clone()), send) }
             } else if is_long {
-                { button("link-button", &phrase!("field.more").to_string(), Msg::Stage(StageMsg::OpenTool(Tool::Commands)), send) }
+                { button("link-button", &phrase!("field.more").to_string(), Msg::Stage(StageMsg::OpenSection(Section::Transcript)), send) }
             }
         </p>
     }

@@ -45,6 +45,7 @@ fn the_keys_work_after_a_command_a_caption_and_the_list_of_stops() {
             page.click_button(name).await;
         }
         page.wait_until("document.querySelector('dialog[open]')").await;
+        page.open_more_tools().await;
         page.click_button("Add a caption").await;
         page.wait_until("document.querySelector('.note-line input:focus')").await;
         page.type_text("one").await;

@@ -144,13 +144,12 @@ fn no_english_is_left_in_free_play_and_the_dialogs() {
         for opener in [".health", ".why-button", ".network-control", ".fold:last-of-type button"] {
             reader.press(opener).await;
         }
-        // The scenarios, Share, and the saved runs.
-        for nth in [2, 5, 7] {
+        for entry in ["scenarios", "share", "runs"] {
             reader.press(MENU_BUTTON).await;
-            for fold in ["first", "last"] {
-                reader.press(&format!(".main-menu details:{fold}-of-type summary")).await;
+            for fold in 1..=3 {
+                reader.press(&format!(".main-menu details:nth-of-type({fold}) summary")).await;
             }
-            reader.press(&format!(".menu-grid > :nth-child({nth})")).await;
+            reader.press(&format!("[data-opens={entry}]")).await;
             reader.press("dialog .last button").await;
         }
         page.select("S2").await;

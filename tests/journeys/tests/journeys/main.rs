@@ -28,6 +28,7 @@ mod navigation;
 mod notes;
 mod opening;
 mod panic_recovery;
+mod phone_lessons;
 mod pictures;
 mod puzzles;
 mod release_build;

@@ -54,6 +54,32 @@ fn one_press_reaches_the_field_and_its_answer_and_the_data_stay_above_the_keyboa
         // A keyboard leaves about this much of the window.
         page.wait_until("document.querySelector('[data-key=name]')?.getBoundingClientRect().bottom < 300")
             .await;
+        let shown = "return ['.cluster', '.logs', '.console']
+            .map(it => document.querySelector(it).checkVisibility({ checkVisibilityCSS: true }))";
+        assert_eq!(page.eval::<[bool; 3]>(shown, vec![]).await, [true, true, false]);
+        page.tap_button("Earlier").await;
+        page.wait_until("document.querySelector('.has-transcript')").await;
+        assert_eq!(page.eval::<[bool; 3]>(shown, vec![]).await, [false, false, true]);
+        assert!(page.console_text().await.contains("SET name Ada"));
+    });
+}
+
+#[test]
+fn a_tablet_keeps_its_field_when_a_keyboard_lowers_the_window_and_no_field_makes_it_zoom() {
+    journey("fields on a tablet", async |page: Page| {
+        page.emulate_screen(&Screen { size: (800, 1200), ..PHONE_WINDOW }, THEMES[0]).await;
+        page.wait_for("a leader", async |page| page.leader().await).await;
+        page.tap("document.querySelector('#command')").await;
+        page.emulate_screen(&Screen { size: (800, 800), ..PHONE_WINDOW }, THEMES[0]).await;
+        page.type_text("SET y 2").await;
+        page.press_key("Enter").await;
+        page.wait_for_text("OK. Saved.").await;
+
+        page.open_tool("Events").await;
+        let sizes = "return [...document.querySelectorAll('.tool :is(input, select)')]
+            .map(it => parseFloat(getComputedStyle(it).fontSize))";
+        let sizes: Vec<f64> = page.eval(sizes, vec![]).await;
+        assert!(sizes.len() > 2 && sizes.iter().all(|size| *size >= 16.0), "{sizes:?}");
     });
 }
 
@@ -125,6 +151,8 @@ async fn a_command_is_built_from_completions(page: &Page) {
 async fn a_rule_is_switched_off(page: &Page) {
     const SERVER_TOP: &str = "return document.querySelector('[data-server]').getBoundingClientRect().top";
     page.tap_button("Menu").await;
+    page.tap("document.querySelector('.more-tools summary')").await;
+    page.wait_until("document.querySelector('.more-tools[open]')").await;
     page.tap_button("Rules").await;
     let before: f64 = page.eval(SERVER_TOP, vec![]).await;
     page.tap("document.querySelector('#rule-one-vote-a-term')").await;

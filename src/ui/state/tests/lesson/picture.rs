@@ -5,11 +5,40 @@ use crate::lesson::means::strip_expectations;
 use crate::story::Action;
 use crate::ui::state::guide::shows_headline;
 use crate::ui::state::lesson::requests::{delivery_statements, upcoming};
+use crate::ui::state::lesson::subject::{LogSummary, folds_logs, summarize_logs};
+use crate::ui::state::types::stage::StageMsg;
 
 fn open_step(lesson: &str, step: &str) -> Model {
     let mut model = open(Link::lesson(lesson, Some(step)));
     learn(&mut model, LessonMsg::Skip);
     model
+}
+
+#[test]
+fn logs_are_folded_unless_they_are_evidence() {
+    let folded = |lesson, step| {
+        let model = open_step(lesson, step);
+        folds_logs(&model.learning).then(|| summarize_logs(&model.frame.cluster))
+    };
+    assert_eq!(folded("02-leader-election", "nobody-leads-yet"), Some(LogSummary::Empty));
+    assert_eq!(folded("13-reads", "whom-to-ask"), None, "the logs differ");
+    assert_eq!(folded("01-one-server", "it-crashes"), Some(LogSummary::Equal(crate::raft::Index(2))));
+    assert_eq!(folded("08-repairing-logs", "the-leader-dies"), None, "the logs decide the votes");
+    assert_eq!(folded("01-one-server", "one-server-one-store"), None, "the task is to write");
+}
+
+#[test]
+fn folded_logs_open_for_an_answer_that_writes_or_on_request_and_fold_again_in_the_next_step() {
+    let mut model = open_step("01-one-server", "more-than-half");
+    learn(&mut model, LessonMsg::Answer(None));
+    assert!(!folds_logs(&model.learning));
+
+    let mut model = open_step("02-leader-election", "nobody-leads-yet");
+    update(&mut model, Msg::Stage(StageMsg::UnfoldLogs));
+    learn(&mut model, LessonMsg::Answer(None));
+    assert!(!folds_logs(&model.learning));
+    learn(&mut model, LessonMsg::Step(1));
+    assert!(folds_logs(&model.learning));
 }
 
 #[test]

@@ -59,10 +59,13 @@ function* textFaults(region, minSize) {
 
 function* pictureFaults(frame) {
   const [picture] = shown('.cluster', frame),
-    [logs] = shown('.logs', frame);
+    [logs] = shown('.logs', frame).filter((it) => !shown('.folded-logs', it).length);
   const servers = [...frame.querySelectorAll('.hit[data-member=true]')].map((it) => it.dataset.server);
-  const hasLogs = logs || frame.matches('.has-history, .tells-puzzle');
-  if (!(picture && hasLogs) && !shown('.swap', frame).length) yield 'the ring or the logs are missing';
+  // The lowest phones have no room for the logs between the command field and a narration.
+  const isCrowded = frame.matches('.has-commands:not(.tells-card)') && innerHeight < 640;
+  const hasLogs = shown('.logs', frame).length || isCrowded || frame.matches('.has-history, .tells-puzzle');
+  const offersThem = shown('.swap, .earlier[aria-expanded=true]', frame).length;
+  if (!(picture && hasLogs) && !offersThem) yield 'the ring or the logs are missing';
   for (const server of logs ? servers : []) {
     const row = logs.querySelector(`[data-of=${server}]`)?.closest('tr');
     const isWhole = row && fits(boxOf(row), boxOf(logs.querySelector('.log-rows'))) && fits(boxOf(row), boxOf(logs));

@@ -100,9 +100,9 @@ async function lookAtBothViews(state) {
   await press('.dock button');
 }
 
-async function openFromMenu(grid, nth) {
+async function openFromMenu(id) {
   await press('.open-menu');
-  await press(`.main-menu > .menu-grid:nth-of-type(${grid + 1}) button`, nth);
+  await press(`.main-menu [data-opens=${id}]`);
 }
 
 // A busy page may be drawn some frames late, and one press too many would open the next scenario.
@@ -149,10 +149,11 @@ const parts = {
   async tools() {
     for (const state of ['in free play', 'in a scenario']) {
       for (let nth = 0, tools = 1; nth < tools; nth++) {
-        await openFromMenu(2, nth);
+        await openFromMenu(find('.tool-head select')?.options[nth].value ?? 'commands');
         await until(() => find('.tool-head select') && !find('dialog[open]'));
         tools = find('.tool-head select').length;
         await (nth === 0 ? lookAtBothViews : look)(`${find('.tool').dataset.tool} ${state}`);
+        if (nth === 0) await press('.earlier').then(() => look(`the transcript ${state}`));
       }
       await press('.swap');
       await look(`the other picture ${state}`);
@@ -167,7 +168,7 @@ const parts = {
       await lookAtStops(id);
     }
     await lookAtBothViews('Figure 8');
-    await openFromMenu(1, 1);
+    await openFromMenu('scenarios');
     await press('.shelf h3 + .scenario-cards button', 1);
     await lookAtStops('Figure 7');
   },
@@ -181,7 +182,7 @@ const parts = {
       await look(`${kind}, answered`);
     }
     await lookAtBothViews('a challenge');
-    await openFromMenu(2, 0);
+    await openFromMenu('commands');
     await lookAtBothViews('a challenge with Commands');
   },
   async puzzles() {
