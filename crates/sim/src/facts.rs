@@ -12,6 +12,7 @@
 //! | Can anybody win the next one? | [`NextElection`] |
 //! | Whose majority does this server need? | [`Majority`] |
 //! | What is wrong with this server or link? | [`ProcessState`], [`ClockState`], [`DiskState`], [`Connection`] |
+//! | Which servers are near each other? | [`Regions`] |
 //! | What is this server in the middle of? | [`Activity`] |
 //! | Will a new write be saved? | [`prospects`] |
 //! | Which keys could a shortened key be mistaken for? | [`list_long_keys`] |
@@ -27,6 +28,7 @@ mod faults;
 mod keys;
 mod majority;
 pub mod prospects;
+mod regions;
 mod replication;
 mod reply;
 mod saved;
@@ -37,6 +39,8 @@ mod trace;
 pub use crate::sim::changes::{ChangeFailure, ChangeGoal, ChangeRequest, ChangeState};
 pub use crate::sim::fate::request_in_entry;
 pub use crate::sim::observed::{Freshness, Repeat};
+#[doc(hidden)] // internal
+pub use regions::{RegionDelay, Regions};
 pub use {
     activity::*, changes::*, elections::*, faults::*, keys::*, majority::*, replication::*, reply::*,
     saved::*, servers::*, standing::*, trace::*,

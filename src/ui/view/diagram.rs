@@ -104,7 +104,7 @@ fn Diagram(props: &Props) -> Html {
         false => format!(r#"<g transform="translate({} 0)">{}</g>"#, room.start, layers.names()),
     };
     let key = (room.has_key && words.is_none()).then(|| svg::draw_key(&scene.figure, &paint, room.width));
-    let foreground = layers.foreground_from(props.visible.map(|(from, _)| from));
+    let foreground = layers.foreground_within(props.visible);
     let handlers = pointer::use_handlers(props);
     let ends = ends::use_ends(props, &paint);
 

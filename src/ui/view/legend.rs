@@ -5,6 +5,7 @@
 use yew::prelude::*;
 
 use crate::diagram::svg::{Paint, list_key};
+use crate::facts::Regions;
 use crate::raft::log::Payload;
 use crate::raft::{ServerId, Term};
 use crate::sim::cluster::Cluster;
@@ -21,7 +22,8 @@ use crate::ui::draw::glyph::timer::timer;
 use crate::ui::draw::glyph::votes::Votes;
 use crate::ui::state::picture::cells::{Stored, Table, VisibleColumns};
 use crate::ui::view::diagram::raw_svg;
-use crate::ui::view::logs::row::{POINTERS, crown};
+use crate::ui::view::logs::row::{POINTERS, hollow_crown};
+use crate::ui::view::ring::regions::draw_delay;
 use crate::words;
 use crate::words::language::phrase;
 
@@ -53,6 +55,7 @@ enum Topic {
     Snapshot,
     Cut,
     Wall,
+    Regions,
 }
 
 /// Draws the legend.
@@ -115,6 +118,7 @@ fn topics(cluster: Option<&Cluster>, plain: bool) -> Vec<Topic> {
         (Topic::Snapshot, rows.iter().any(|row| row.compacted.is_some())),
         (Topic::Cut, !is_split && cluster.is_some_and(|cluster| cluster.network.any_cut())),
         (Topic::Wall, is_split),
+        (Topic::Regions, cluster.is_some_and(|cluster| Regions::of(cluster).is_some())),
         (Topic::Election, has_role("candidate") || has_role("pre-candidate")),
     ];
     all.into_iter().filter(|(_, is_shown)| *is_shown || cluster.is_none()).map(|(topic, _)| topic).collect()
@@ -140,7 +144,7 @@ fn items(topic: Topic, plain: bool) -> Vec<(Html, &'static str)> {
                 message(Shape::Entries { term: None, is_stack: false, is_noop: false }, "x=1"),
                 phrase!("legend.sends_data").text(),
             ),
-            (message(Shape::Yes { is_pre: false }, ""), phrase!("legend.receipt").text()),
+            (message(Shape::Receipt, ""), phrase!("legend.receipt").text()),
             (message(Shape::Mismatch, ""), phrase!("legend.mismatch").text()),
             (drawing(lost(&Form::new(Shape::Heartbeat, ""), false)), phrase!("legend.lost").text()),
         ],
@@ -165,11 +169,23 @@ fn items(topic: Topic, plain: bool) -> Vec<(Html, &'static str)> {
         ],
         Topic::Noop => {
             vec![(
-                html! { <span class="entry committed">{ crown() }</span> },
+                html! { <span class="entry committed">{ hollow_crown() }</span> },
                 phrase!("legend.leaders_first").text(),
             )]
         }
-        Topic::Bookkeeping => POINTERS.iter().map(|(class, name)| (pointer(class), *name)).collect(),
+        Topic::Bookkeeping => {
+            vec![
+                (pointer(POINTERS[0].0), POINTERS[0].1),
+                (pointer(POINTERS[1].0), phrase!("legend.next").text()),
+            ]
+        }
+        Topic::Regions => vec![
+            (
+                drawing(html! { <rect class="region" x="-22" y="-12" width="44" height="24" rx="12" /> }),
+                phrase!("legend.region").text(),
+            ),
+            (drawing(draw_delay("30 ms", Point::default(), 12.0)), phrase!("legend.region.delay").text()),
+        ],
         Topic::Conflict => {
             vec![(html! { <b class="differs">{ "≠" }</b> }, phrase!("legend.differs_from").text())]
         }
@@ -239,6 +255,10 @@ mod tests {
         let listed = |lines| topics(Some(&cluster(lines)), true);
         assert_eq!(listed("kill S1"), [Topic::Timer, Topic::Crashed]);
         assert_eq!(listed("partition S1 | S2 S3"), [Topic::Timer, Topic::Wall]);
+        assert_eq!(
+            listed("link S1 - S3 latency=1s\nlink S2 - S3 latency=1s"),
+            [Topic::Timer, Topic::Regions]
+        );
         assert_eq!(
             listed("timeout S1\nsettle"),
             [Topic::Timer, Topic::Leader, Topic::Count, Topic::Entries, Topic::Noop]

@@ -3,6 +3,7 @@
 //! An entry is drawn more strongly as it advances: it is pale until it is saved (committed), then solid, and also
 //! underlined once its server has applied it.
 
+mod captions;
 pub(crate) mod row;
 
 use web_sys::Element;
@@ -15,23 +16,23 @@ use crate::story::log::{Column, LogCell, LogGroup, LogLine, LogTable, Room};
 use crate::story::sides::is_gone;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
-use crate::ui::draw::geometry::text::text_width;
-use crate::ui::draw::icons::OutlineIcon;
+use crate::ui::draw::glyph::px;
 use crate::ui::draw::motion::AnimatedStyle;
 use crate::ui::state::msg::Msg;
+use crate::ui::view::logs::captions::Edges;
 use crate::ui::view::stage::{count_fitting, use_measure};
-use crate::words::count_letters;
 use crate::words::language::phrase;
 
 /// The width of a table that isn't measured, in characters, and that of a character, in pixels.
 const DEFAULT_LETTERS: usize = 80;
 const DEFAULT_LETTER_WIDTH: f64 = 8.0;
-/// The width of a character in the typeface of entries, in em.
-const LETTER_WIDTH_EM: f64 = 0.6;
 /// The number of characters by which a square may grow.
 const MAX_STRETCH: f64 = 1.6;
-/// The free width, in characters, that is needed after a row to show its nextIndex and matchIndex as numbers.
+/// The widths of the columns "next" and "match", and of both, in characters.
+const NUMBER_LETTERS: [f64; 2] = [3.0, 6.0];
 const MIN_LETTERS_FOR_NUMBERS: usize = 9;
+/// The width of the key of commitIndex in the line of the indexes, in characters.
+const KEY_LETTERS: usize = 11;
 /// The width of a table, in characters, from which entries get narrower to make room for those numbers.
 const MIN_LETTERS_TO_SPARE: usize = 40;
 /// Up to this number of servers, equal logs never share a row. The stylesheet makes room for all rows instead.
@@ -85,21 +86,7 @@ fn use_logs(props: &Props, has_terms: bool) -> Html {
     let free_height = count_fitting(100.0 * room.1, letter.1, usize::MAX);
     let rows = if has_own_rows { usize::MAX } else { rows };
     let room = Room { letters, rows, until: *until, is_quiz: *quiz, has_paper_words: !plain, has_terms };
-    let mut table = LogTable::of(&moment.cluster, room);
-    // Make room for nextIndex and matchIndex, as long as that hides and folds no entry.
-    if !plain && table.letters() + MIN_LETTERS_FOR_NUMBERS > letters && table.hidden == (0, 0) {
-        let narrower = LogTable::of(
-            &moment.cluster,
-            Room { letters: letters.saturating_sub(MIN_LETTERS_FOR_NUMBERS), ..room },
-        );
-        let has_labels = |it: &LogTable| it.columns.iter().any(|column| column.has_label);
-        if narrower.columns.len() == table.columns.len()
-            && (has_labels(&narrower) || !has_labels(&table))
-            && letters >= MIN_LETTERS_TO_SPARE
-        {
-            table = narrower;
-        }
-    }
+    let table = fit_table(&moment.cluster, room);
     let node = use_node_ref();
     // Where the height is short, the braces go before the rows get too thin.
     let sides = table.groups.len();
@@ -119,7 +106,7 @@ fn use_logs(props: &Props, has_terms: bool) -> Html {
     html! {
         <section class={classes!("log", has_own_rows.then_some("own-rows"), (!has_braces).then_some("no-braces"))} ref={node}>
             <i class="room-probe" ref={room_probe}></i><i class="letter-probe" ref={letter_probe}></i>
-            { header(&table, *plain, *quiz, &turn) }
+            { header(&table, has_numbers(&table, letters), room, &turn) }
             <div class="log-rows" tabindex="0" onclick={on_click(send, &turn)} onwheel={on_wheel(&table, &turn)}>
                 { draw_table(&table, (letters, letter), *selection, &[]) }
             </div>
@@ -127,8 +114,33 @@ fn use_logs(props: &Props, has_terms: bool) -> Html {
     }
 }
 
+/// Returns the table for a room. It leaves room for nextIndex and matchIndex, as long as that hides and folds no entry.
+fn fit_table(cluster: &Cluster, room: Room) -> LogTable {
+    let table = LogTable::of(cluster, room);
+    let lacks_numbers = has_followers(&table) && !has_numbers(&table, room.letters);
+    if !lacks_numbers || table.hidden != (0, 0) || room.letters < MIN_LETTERS_TO_SPARE {
+        return table;
+    }
+    let narrower = LogTable::of(cluster, Room { letters: room.letters - MIN_LETTERS_FOR_NUMBERS, ..room });
+    let has_labels = |it: &LogTable| it.columns.iter().any(|column| column.has_label);
+    let is_as_good = narrower.columns.len() == table.columns.len()
+        && (has_labels(&narrower) || !has_labels(&table))
+        && (narrower.shows_originals() || !table.shows_originals());
+    if is_as_good { narrower } else { table }
+}
+
+/// Returns whether any row has a nextIndex and a matchIndex.
+fn has_followers(table: &LogTable) -> bool {
+    table.rows().any(|row| row.pointers.next.is_some())
+}
+
+/// Returns whether nextIndex and matchIndex have columns of their own in a width of this many characters.
+fn has_numbers(table: &LogTable, letters: usize) -> bool {
+    has_followers(table) && table.letters() + MIN_LETTERS_FOR_NUMBERS <= letters
+}
+
 /// Draws the title, what the marks mean, and the buttons that lead to hidden entries.
-fn header(table: &LogTable, is_plain: bool, is_quiz: bool, turn: &Callback<Option<Index>>) -> Html {
+fn header(table: &LogTable, has_numbers: bool, room: Room, turn: &Callback<Option<Index>>) -> Html {
     // Where the title has no line of its own, the stylesheet shows the `short` label, which covers no index.
     let link = |label: String, short: String, to: Option<Index>| {
         html! { <button class="link-button" data-short={short} onclick={turn.reform(move |_| to)}><span>{ label }</span></button> }
@@ -136,12 +148,11 @@ fn header(table: &LogTable, is_plain: bool, is_quiz: bool, turn: &Callback<Optio
     let (older, newer) = table.hidden;
     let has_commands =
         |line: &LogLine| line.cells.iter().any(|cell| matches!(cell, LogCell::Entry { key: Some(_), .. }));
-    let has_key =
-        table.hidden == (0, 0) && table.groups.iter().flat_map(|group| &group.rows).any(has_commands);
+    let has_key = table.hidden == (0, 0) && table.rows().any(has_commands);
     let shows_repeat = |line: &LogLine| {
         table.columns.iter().zip(&line.cells).any(|(column, cell)| table.original_of(*column, cell).is_some())
     };
-    let has_repeat = !is_quiz && table.groups.iter().flat_map(|group| &group.rows).any(shows_repeat);
+    let has_repeat = !room.is_quiz && table.rows().any(shows_repeat);
     let subtitle = match table.columns.iter().filter(|column| !column.has_label).count() {
         0 if !table.has_terms => phrase!("log.subtitle"),
         squares if !table.has_terms && squares < table.columns.len() => phrase!("log.terms.some"),
@@ -152,10 +163,12 @@ fn header(table: &LogTable, is_plain: bool, is_quiz: bool, turn: &Callback<Optio
             <h2>{ phrase!("log.title").text() }</h2>
             if has_repeat {
                 <ul class="pointers"><li><i class="entry repeated"></i>{ phrase!("log.key.repeat").text() }</li></ul>
-            } else if !is_plain {
-                <ul class="pointers">{ legend_items() }</ul>
+            } else if table.is_empty() {
+                <span>{ for (!room.has_paper_words).then(|| phrase!("log.subtitle").text()) }</span>
+            } else if room.has_paper_words {
+                <ul class="pointers">{ pointer_items(if has_numbers || !has_followers(table) { 1 } else { row::POINTERS.len() }) }</ul>
             } else if has_key && table.columns.iter().all(|column| column.has_label || column.count > 1) {
-                <ul class="pointers">{ state_items() }<li class="crown-key">{ row::crown() }{ phrase!("log.key.crown").text() }</li></ul>
+                <ul class="pointers">{ state_items() }<li class="crown-key">{ row::hollow_crown() }{ phrase!("log.key.crown").text() }</li></ul>
             } else {
                 <span>{ subtitle.text() }</span>
             }
@@ -165,117 +178,86 @@ fn header(table: &LogTable, is_plain: bool, is_quiz: bool, turn: &Callback<Optio
     }
 }
 
-/// Draws the table in a width of `letters` characters of `letter` pixels each. Squares share the width that is left.
-/// `notes` is empty, or has an item for each row.
+/// The widths of a table's parts.
+struct Widths {
+    edges: Edges,
+    has_numbers: bool,
+    /// Whether the line of the indexes has room for the key of commitIndex.
+    has_key: bool,
+}
+
+impl Widths {
+    /// Shares out `letters` characters of `letter` pixels each. Squares get the width that is left.
+    fn of(table: &LogTable, (letters, letter): (usize, f64)) -> Widths {
+        let has_numbers = has_numbers(table, letters);
+        let numbers = if has_numbers { MIN_LETTERS_FOR_NUMBERS } else { 0 };
+        let rest = letters.saturating_sub(table.letters() + numbers);
+        let has_key = rest >= KEY_LETTERS && table.rows().any(|row| row.pointers.commit.is_some());
+        let spare = rest - if has_key { KEY_LETTERS } else { 0 };
+        let squares = table.columns.iter().filter(|column| !column.has_label).count();
+        let stretch = (spare as f64 / squares.max(1) as f64).min(MAX_STRETCH);
+        let mut x = (table.head_letters() as f64 * letter).floor();
+        let mut columns = vec![x];
+        for column in &table.columns {
+            x += ((column.letters as f64 + if column.has_label { 0.0 } else { stretch }) * letter).floor();
+            columns.push(x);
+        }
+        Widths { edges: Edges { columns, right: letters as f64 * letter, letter }, has_numbers, has_key }
+    }
+}
+
+/// Draws the table in a width of `size.0` characters of `size.1` pixels each. `notes` is empty, or has an item for each row.
 pub(crate) fn draw_table(
     table: &LogTable,
-    (letters, letter): (usize, f64),
+    size: (usize, f64),
     selection: Option<Selection>,
     notes: &[row::RowNotes],
 ) -> Html {
-    let squares = table.columns.iter().filter(|column| !column.has_label).count();
-    let rest = letters.saturating_sub(table.letters());
-    let has_pointers = table.groups.iter().flat_map(|it| &it.rows).any(|row| row.pointers.next.is_some());
-    // The numbers matter more than wide squares.
-    let has_numbers = has_pointers && rest >= MIN_LETTERS_FOR_NUMBERS;
-    let spare = rest - if has_numbers { MIN_LETTERS_FOR_NUMBERS } else { 0 };
-    let stretch = (spare as f64 / squares.max(1) as f64).min(MAX_STRETCH);
-    let head = (table.head_letters() as f64 * letter) as usize;
-    let width =
-        |it: &Column| ((it.letters as f64 + if it.has_label { 0.0 } else { stretch }) * letter) as usize;
-    let heading = |column: &Column| {
+    let Widths { edges, has_numbers, has_key } = Widths::of(table, size);
+    let heading = |(column, sides): (&Column, &[f64])| {
         let fold = (column.count > 1).then(|| column.index.to_string());
-        html! { <th scope="col" width={width(column).to_string()} data-fold={fold}><small>{ table.heading(*column) }</small></th> }
+        html! { <th scope="col" width={px(sides[1] - sides[0])} data-fold={fold}><small>{ table.heading(*column) }</small></th> }
     };
-    let group = |(nth, it): (usize, &LogGroup)| {
-        let braced = table.columns[..it.saved].iter().map(width).sum();
-        let widths = Widths { head, braced, letter, has_numbers };
-        group(it, nth > 0, table, selection, widths, notes)
+    let all = AttrValue::from((table.columns.len() + if has_numbers { 4 } else { 2 }).to_string());
+    let group = |(nth, group): (usize, &LogGroup)| {
+        let row = |(nth, line)| row::draw(line, table, selection, notes.get(nth), has_numbers);
+        html! {
+            <tbody>
+                if nth > 0 {
+                    <tr class="walled"><td colspan={all.clone()}>
+                        <div class="bricks" role="img" aria-label={phrase!("log.wall").text()}></div>
+                    </td></tr>
+                }
+                <>{ for group.rows.iter().enumerate().map(row) }</>
+                <tr class="under"><td colspan={all.clone()}>{ captions::draw(group, &table.columns, &edges) }</td></tr>
+            </tbody>
+        }
     };
-    let is_empty = table
-        .groups
-        .iter()
-        .flat_map(|it| &it.rows)
-        .flat_map(|row| &row.cells)
-        .all(|it| *it == LogCell::Missing);
+    let class = classes!((!table.has_roles).then_some("no-roles"), table.is_empty().then_some("blank"));
     html! {
-        <table aria-label={phrase!("log.title").text()} class={(!table.has_roles).then_some("no-roles")}>
-            <thead class={is_empty.then_some("blank")}><tr>
-                <th scope="col" width={head.to_string()}><small>{ phrase!("log.index").text() }</small></th>
-                <>{ for table.columns.iter().map(heading) }</>
-                <td></td>
+        <table aria-label={phrase!("log.title").text()} {class}>
+            <thead><tr>
+                <th scope="col" width={px(edges.columns[0])}><small>{ phrase!("log.index").text() }</small></th>
+                <>{ for table.columns.iter().zip(edges.columns.windows(2)).map(heading) }</>
+                <td>if has_key { <ul class="commit-key">{ pointer_items(1) }</ul> }</td>
+                if has_numbers { { number_headings(edges.letter) } }
             </tr></thead>
             <>{ for table.groups.iter().enumerate().map(group) }</>
         </table>
     }
 }
 
-/// The widths that are needed to draw a `LogGroup`, in pixels.
-#[derive(Clone, Copy)]
-struct Widths {
-    /// The width of the column of server names. The brace labelled "saved" begins after this column.
-    head: usize,
-    /// The total width of the columns whose entries are all saved, which the brace spans.
-    braced: usize,
-    letter: f64,
-    /// Whether there is room after a row to write out its nextIndex and matchIndex.
-    has_numbers: bool,
-}
-
-/// Draws the logs of one side of a partition, and under them the brace that marks the saved entries.
-///
-/// If the text after the brace needs the room, the brace is cut off and loses its closing hook, because a hook under an
-/// earlier column would misstate how many entries are saved. If the brace is too short to hold the word "saved", the
-/// word is drawn beside it, where there is room.
-fn group(
-    group: &LogGroup,
-    follows_wall: bool,
-    table: &LogTable,
-    selection: Option<Selection>,
-    Widths { head, braced, letter, has_numbers }: Widths,
-    notes: &[row::RowNotes],
-) -> Html {
-    let (LogGroup { rows, saved, waiting }, all) =
-        (group, AttrValue::from((table.columns.len() + 2).to_string()));
-    // The security policy allows no style attribute, but an empty picture may have a width.
-    let strut = html! { <svg width={head.to_string()} height="0" aria-hidden="true"></svg> };
-    let brace_end = html! {
-        <svg width={braced.to_string()} height="14" aria-hidden="true"><path d={format!("M{}.5 0v3q0 3.5-4 3.5", braced.saturating_sub(5))} /></svg>
+/// Draws the headings of nextIndex and matchIndex. The first has the arrow that marks nextIndex in a row.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn number_headings(letter: f64) -> Html {
+    let heading = |(letters, (word, name)): (&f64, &(&'static str, &'static str))| {
+        html! {
+            <th scope="col" class="number" width={px((letters * letter).floor())} aria-label={*name} title={*name}>
+                <small>if *word == "next" { <i class="next"></i> }{ *word }</small>
+            </th>
+        }
     };
-    let word = phrase!("log.saved").text();
-    let is_short = (braced as f64) < (count_letters(word) + 3) as f64 * letter;
-    // A word that is wider than the column of names would push the brace under the wrong entries. After the brace, the
-    // word would be under the entries that wait.
-    let fits_before = text_width(word, letter / LETTER_WIDTH_EM) + letter / 2.0 <= head as f64;
-    let short_brace = html! {
-        <svg width={braced.to_string()} height="14" aria-hidden="true"><path d={format!("M.5 0v3q0 3.5 4 3.5H{}.5q4 0 4-3.5v-3", braced.saturating_sub(9))} /></svg>
-    };
-    let has_receipts = !waiting.is_empty() && rows.iter().any(|row| row.has_receipt);
-    html! {
-        <tbody>
-            if follows_wall {
-                <tr class="walled"><td colspan={all.clone()}>
-                    <div class="bricks" role="img" aria-label={phrase!("log.wall").text()}></div>
-                </td></tr>
-            }
-            <>{ for rows.iter().enumerate().map(|(nth, line)| row::draw(line, table, selection, notes.get(nth), has_numbers)) }</>
-            <tr class="under"><td colspan={all}><div>
-                if *saved == 0 {
-                    { strut }
-                } else if !is_short {
-                    { strut }<b>{ brace_end }<span class="brace">{ word }</span></b>
-                } else if waiting.is_empty() {
-                    { strut }<b class="short">{ short_brace }<span>{ word }</span></b>
-                } else if !fits_before {
-                    { strut }<b class="short">{ short_brace }<span class="out-of-sight">{ word }</span></b>
-                } else {
-                    <b class="before">{ strut }<span>{ word }</span></b><b class="short">{ short_brace }</b>
-                }
-                if has_receipts { <span class="receipt" aria-hidden="true">{ OutlineIcon::TICK.view() }</span> }
-                <span class="waits">{ waiting }</span>
-            </div></td></tr>
-        </tbody>
-    }
+    NUMBER_LETTERS.iter().zip(&row::POINTERS[1..]).map(heading).collect()
 }
 
 /// Returns the one click handler of the table. It selects an entry or a server, or opens a folded column.
@@ -334,7 +316,15 @@ fn state_items() -> Html {
 
 /// Draws a list item for each index of Figure 2 that points into a log.
 pub fn legend_items() -> Html {
-    row::POINTERS.iter().map(|(class, name)| html! { <li><i class={*class}></i>{ *name }</li> }).collect()
+    pointer_items(row::POINTERS.len())
+}
+
+/// Draws the first `count` of the [`legend_items`].
+fn pointer_items(count: usize) -> Html {
+    row::POINTERS[..count]
+        .iter()
+        .map(|(class, name)| html! { <li><i class={*class}></i>{ *name }</li> })
+        .collect()
 }
 
 #[cfg(test)]

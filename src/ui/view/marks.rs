@@ -10,7 +10,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::diagram::Level;
-use crate::facts::list_activities;
+use crate::facts::{Regions, list_activities};
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::ClientId;
@@ -26,6 +26,7 @@ use crate::ui::draw::glyph::{definitions, svg_translate};
 use crate::ui::view::logs::static_view;
 use crate::ui::view::marks::cases::{Case, LINKS, LOGS, MESSAGES, SERVERS};
 use crate::ui::view::ring::labels::{self, Facts};
+use crate::ui::view::ring::regions;
 use crate::ui::view::ring::scene::Scene;
 use crate::ui::view::ring::standing::draw_ballots;
 
@@ -54,6 +55,7 @@ pub fn Marks() -> Html {
             <div class="gallery small">{ for MESSAGES.iter().filter_map(message_sample) }</div>
             <h2>{ "Links" }</h2>
             <div class="gallery">{ for LINKS.iter().filter_map(link_sample) }</div>
+            <div class="gallery wide">{ for region_sample(&cases::REGIONS) }</div>
             <h2>{ "Clients" }</h2>
             <div class="gallery">{ for cases::CLIENTS.iter().filter_map(client_sample) }</div>
             <h2>{ "Logs" }</h2>
@@ -173,6 +175,19 @@ fn link_sample(case: &Case) -> Option<Html> {
         <g data-link={mark.name()}>{ link(mark, &plan, case.name == "selected-link")? }{ discs(&scene, &plan) }</g>
     };
     Some(figure(case.name, case.says, sample_svg(LINK_SAMPLE_SIZE, drawn)))
+}
+
+/// Draws a few servers in their regions.
+fn region_sample(case: &Case) -> Option<Html> {
+    let cluster = case.final_cluster()?;
+    let scene = Scene::of(&cluster, &Scene::default());
+    let input = LayoutInput { size: VOTE_SAMPLE_SIZE, servers: scene.server_ids(), ..LayoutInput::default() };
+    let layout = Layout::new(&input);
+    let links = scene.links.iter().filter_map(|mark| link(mark, &layout.plan, false));
+    let regions = regions::draw(&Regions::of(&cluster)?, &layout, &mut Vec::new());
+    let drawn =
+        html! { <g class="has-regions"><g>{ for links }</g>{ regions }{ discs(&scene, &layout.plan) }</g> };
+    Some(figure(case.name, case.says, sample_svg(VOTE_SAMPLE_SIZE, drawn)))
 }
 
 /// Draws client c1.

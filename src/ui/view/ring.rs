@@ -26,6 +26,7 @@ pub(crate) mod message_drag;
 pub mod messages;
 mod outline;
 pub mod picture;
+pub(crate) mod regions;
 pub mod scene;
 pub mod scenery;
 pub(crate) mod standing;
@@ -42,7 +43,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::check::Invariant;
-use crate::facts::{Activity, list_activities, list_long_keys};
+use crate::facts::{Activity, Regions, list_activities, list_long_keys};
 use crate::raft::note::{CommittedBy, Note};
 use crate::raft::{Micros, ServerId, Time};
 use crate::recording::Frame;
@@ -50,7 +51,7 @@ use crate::sim::event::{Event as Happened, EventId};
 use crate::sim::statement::ClientId;
 use crate::sim::statement::Statement;
 use crate::story::log::label_changes;
-use crate::story::sides::sides;
+use crate::story::sides::{Side, sides};
 use crate::story::tallies::Tallies;
 use crate::story::voters::voter_groups;
 use crate::ui::base::moment::Moment;
@@ -74,7 +75,7 @@ use crate::ui::view::ring::scene::Scene;
 use crate::ui::view::ring::scenery::{Bubble, Scenery, use_scenery};
 use crate::ui::view::ring::standing::{shown_tallies, use_standing_marks};
 use crate::ui::view::ring::touch::{OwnedStage, use_touch};
-use crate::ui::view::ring::wording::Wording;
+use crate::ui::view::ring::wording::{Wording, abbreviate_answer};
 
 /// What the ring is drawn from.
 #[derive(Properties)]
@@ -180,7 +181,9 @@ pub fn Ring(props: &Props) -> Html {
     let field = use_size(Callback::from(move |(width, height)| measured.set(Size { width, height })));
     let wording = Wording { plain: props.plain, quiz: props.quiz };
     let scene = use_scene(props, wording);
-    let scenery = use_layout(props, &scene, *size);
+    let regions = use_memo(Moment(props.frame.clone()), |moment| Regions::of(&moment.cluster));
+    let regions = (*regions).as_ref();
+    let scenery = use_layout(props, &scene, regions, *size);
     let plan = scenery.layout.plan.clone();
     let bubble =
         props.suggestion.clone().filter(|(server, _)| size.width > 0.0 && plan.servers.contains_key(server));
@@ -201,7 +204,7 @@ pub fn Ring(props: &Props) -> Html {
         is_plain: props.plain,
         is_real_time: !is_slow,
     };
-    let (standing, label_boxes) = use_standing_marks(facts, &scenery, bubble_at);
+    let (standing, label_boxes) = use_standing_marks(facts, &scenery, regions, bubble_at);
     let bubble = bubble
         .map(|(server, content)| html! { <Bubble scenery={scenery.clone()} {server}>{ content }</Bubble> });
     let groups = use_groups(props.parting, &scene);
@@ -221,10 +224,13 @@ pub fn Ring(props: &Props) -> Html {
     let packets = scene.flights.iter().map(|it| &*it.packet).chain(props.lost.iter().map(|it| &*it.packet));
     let labels =
         if is_slow { label_changes(&props.frame.cluster, packets, !props.plain) } else { Vec::new() };
+    let in_split = scene.clients.iter().filter(|_| !scenery.sides.is_empty());
+    let answers: Vec<String> =
+        in_split.map(|mark| abbreviate_answer(&props.frame.cluster, mark.id)).collect();
     let picture = html! {
         <Picture scene={scene.clone()} plan={plan.clone()} now={props.now} still={props.still} blink={props.blink} selection={props.selection}
             lost={props.lost.clone()} latest={event.map(|event| event.at)} pulse={event.and_then(pulse_target)} groups={(*groups).clone()}
-            scenery={scenery.clone()} {wording} {calls} {labels} keys={list_long_keys(&props.frame.cluster)} misled={find_misled(&props.frame)} carried={drag.and_then(|drag| drag.dragged_message())}
+            scenery={scenery.clone()} {wording} {calls} {labels} {answers} keys={list_long_keys(&props.frame.cluster)} misled={find_misled(&props.frame)} carried={drag.and_then(|drag| drag.dragged_message())}
             pulled={drag.and_then(|drag| drag.dragged_server())}
             {stroke} {label_boxes} playing={props.playing}
             zones={touch.zones.clone()} hint={drag.and_then(|drag| Some((drag.at(), drag.hint(&stage)?)))}>
@@ -235,7 +241,7 @@ pub fn Ring(props: &Props) -> Html {
     };
     html! {
         <div class="ring">
-            <div class={classes!("field", scenery.previous.is_some().then_some("regrouped"), props.picked.is_some().then_some("picking"))} ref={field} onpointerdown={touch.down} oncontextmenu={menu::on_context_menu(props, &scene)} onpointermove={touch.moved} onpointerup={touch.up}
+            <div class={classes!("field", scenery.previous.is_some().then_some("regrouped"), props.picked.is_some().then_some("picking"), regions.map(|_| "has-regions"))} ref={field} onpointerdown={touch.down} oncontextmenu={menu::on_context_menu(props, &scene)} onpointermove={touch.moved} onpointerup={touch.up}
                 onpointercancel={touch.cancelled} onkeydown={on_key_down(props, groups.as_ref())}>
                 { if size.width > 0.0 { picture } else { html! { <div></div> } } }
                 <div>{ for bubble }</div>
@@ -247,7 +253,7 @@ pub fn Ring(props: &Props) -> Html {
 
 /// Lays out the scene in a box of this size.
 #[hook]
-fn use_layout(props: &Props, scene: &Scene, size: Size) -> Scenery {
+fn use_layout(props: &Props, scene: &Scene, regions: Option<&Regions>, size: Size) -> Scenery {
     let sides = use_memo((Moment(props.frame.clone()), scene.server_ids()), |(moment, drawn)| {
         let mut sides = sides(&moment.cluster);
         sides.iter_mut().for_each(|side| side.servers.retain(|id| drawn.contains(id)));
@@ -263,14 +269,17 @@ fn use_layout(props: &Props, scene: &Scene, size: Size) -> Scenery {
         next.or_else(latest).or_else(|| sides.last()?.servers.first().copied())
     };
     let side_of = |server: ServerId| sides.iter().position(|side| side.servers.contains(&server));
+    let servers =
+        regions.map_or_else(|| scene.server_ids(), |it| regions::order_servers(&scene.server_ids(), it));
+    let in_order = |side: &Side| servers.iter().copied().filter(|id| side.servers.contains(id)).collect();
     let cast = LayoutInput {
         client_groups: scene.clients.iter().filter_map(asked).filter_map(side_of).collect(),
         size,
         presenting: props.present,
         client_cards: true,
-        servers: scene.server_ids(),
+        groups: sides.iter().map(in_order).collect(),
+        servers,
         clients: scene.client_ids(),
-        groups: sides.iter().map(|side| side.servers.clone()).collect(),
     };
     use_scenery(cast, &sides)
 }

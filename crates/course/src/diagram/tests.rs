@@ -285,6 +285,21 @@ fn a_still_picture_leaves_out_the_label_of_an_event_before_its_edge() {
     let layers = svg::Layers { figure: &figure, paint: &paint, latest: EventId(u64::MAX) };
     let shows_crash = |edge| layers.foreground_from(Some(edge)).contains(">crashes<");
     assert_eq!([crash.area.left, crash.x].map(shows_crash), [true, false]);
+    let shows_crash = |end| layers.foreground_within(Some((0, end))).contains(">crashes<");
+    assert_eq!([crash.area.right(), crash.area.right() - 1].map(shows_crash), [true, false]);
+}
+
+#[test]
+fn data_that_has_no_room_is_left_out() {
+    let (figure, paint) = (lay_out(ELECTED), svg::Paint::print());
+    let cluster = crate::story::tests::cluster(
+        "set timers=off fsync=0ms\ntimeout S1\nsettle\nSET name Ada\nHSET pet kind:cat age:3\nsettle",
+    );
+    let holdings = svg::Holdings { figure: &figure, cluster: &cluster, paint: &paint };
+    let shown = |width| {
+        ["name = Ada", "pet = age", "…"].map(|text| holdings.draw_data(500, width, false).contains(text))
+    };
+    assert_eq!([40, 90, 200].map(shown), [[false; 3], [true, false, false], [true, true, false]]);
 }
 
 #[test]

@@ -57,7 +57,7 @@ pub struct LogTable {
 }
 
 /// The logs on one side of a wall.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 #[doc(hidden)] // internal
 pub struct LogGroup {
     pub rows: Vec<LogLine>,
@@ -66,6 +66,19 @@ pub struct LogGroup {
     /// What the last entry of the most up-to-date log waits for. If it is saved: how far saved entries go on after the
     /// brace, or empty.
     pub waiting: String,
+    /// The entry that `waiting` is about; `None` if `waiting` is empty.
+    pub subject: Option<Subject>,
+}
+
+/// The entry that the words under a group of logs are about.
+#[derive(Clone, Copy, Debug, PartialEq)]
+#[doc(hidden)] // internal
+pub struct Subject {
+    pub index: Index,
+    pub term: Term,
+    pub is_saved: bool,
+    /// The numbers of receipts that the leader has and needs; `None` unless one majority of receipts would save the entry.
+    pub receipts: Option<(usize, usize)>,
 }
 
 /// The log of one server, or of several that are equal.
@@ -103,12 +116,19 @@ pub struct Pointers {
     pub matched: Option<Index>,
 }
 
+impl Pointers {
+    /// Returns nextIndex if it isn't simply matchIndex + 1: while the leader guesses, or repairs the log.
+    pub fn guessed_next(self) -> Option<Index> {
+        self.next.filter(|next| Some(*next) != self.matched.map(Index::next))
+    }
+}
+
 #[derive(Clone, Debug, PartialEq)]
 #[doc(hidden)] // internal
 pub enum LogCell {
     Missing,
     InSnapshot,
-    /// An entry, or several of one term in a folded column.
+    /// An entry, or several in a folded column. `term` is that of the last one.
     Entry {
         term: Term,
         label: Label,
@@ -160,7 +180,7 @@ impl LogTable {
         let has_roles = is_whole || room.letters >= MIN_LETTERS_WITH_ROLES || count >= MIN_GROUPED_SERVERS;
         let mut columns = if has_roles { with_roles } else { fit(NAME_LETTERS).0 };
         let head = if has_roles { role_letters(has_precandidates) } else { NAME_LETTERS };
-        if builder.hides_long_command(&columns) {
+        if builder.hides_needed_command(&columns) {
             builder.tighten_labels(&mut columns, room.letters.saturating_sub(head + RECEIPT_LETTERS));
         }
         if builder.has_shortened_label(&columns) {
@@ -202,6 +222,22 @@ impl LogTable {
         let is_here =
             |it: &&RepeatedEntry| (it.index, it.term, it.effect) == (column.index, *term, Repeat::Recognised);
         Some(self.repeats.iter().find(is_here).filter(|_| column.count == 1)?.original)
+    }
+
+    /// Returns the rows of all groups.
+    pub fn rows(&self) -> impl Iterator<Item = &LogLine> {
+        self.groups.iter().flat_map(|group| &group.rows)
+    }
+
+    /// Returns whether no log has anything in sight.
+    pub fn is_empty(&self) -> bool {
+        self.rows().flat_map(|row| &row.cells).all(|cell| *cell == LogCell::Missing)
+    }
+
+    /// Returns whether every repeated entry in sight shows its command.
+    pub fn shows_originals(&self) -> bool {
+        let is_original = |column: &Column| self.repeats.iter().any(|it| it.original == column.index);
+        self.columns.iter().all(|column| column.has_label || !is_original(column))
     }
 
     /// Returns the number of rows, braces and walls.
@@ -313,8 +349,8 @@ impl<'a> Builder<'a> {
             let last = newest.last_index();
             !is_saved(newest, last) && columns.iter().any(|column| column.index == last)
         });
-        let (waiting, receipts) = newest.map(|log| self.count_receipts(servers, log)).unwrap_or_default();
-        let waiting = waiting.filter(|_| !self.room.is_quiz);
+        let (waiting, receipts) = newest.map(|log| self.count_receipts(servers, log)).unzip();
+        let (waiting, receipts) = (waiting.filter(|_| !self.room.is_quiz), receipts.unwrap_or_default());
         let is_braced = |Column { index, .. }: &&Column| {
             logs().any(|log| is_saved(log, *index))
                 && logs().all(|log| is_saved(log, *index) || log.last_index() < *index)
@@ -324,44 +360,45 @@ impl<'a> Builder<'a> {
         rows.sort_by_key(|row| row.servers[0]);
         let saved = columns.iter().take_while(is_braced).count();
         // One log with a doomed entry ends the brace, so saved entries after it are named.
-        let last_saved = || columns[saved..].iter().rfind(|it| logs().any(|log| is_saved(log, it.index)));
-        let waiting = waiting
-            .or_else(|| last_saved().map(|it| phrase!("log.saved.until", index = it.index).to_string()));
-        LogGroup { rows, saved, waiting: waiting.unwrap_or_default() }
+        let describe_saved = |&Column { index, .. }: &Column| {
+            let log = logs().find(|log| is_saved(log, index))?;
+            let term = log.term(index).unwrap_or(log.prefix.term);
+            let subject = Subject { index, term, is_saved: true, receipts: None };
+            Some((phrase!("log.saved.until", index = index).to_string(), subject))
+        };
+        let (waiting, subject) =
+            waiting.or_else(|| columns[saved..].iter().rev().find_map(describe_saved)).unzip();
+        LogGroup { rows, saved, waiting: waiting.unwrap_or_default(), subject }
     }
 
     /// Returns what the last entry of a group waits for, and the voters whose receipt for it the leader has.
-    fn count_receipts(&self, servers: &[ServerId], newest: &Log) -> (Option<String>, Vec<ServerId>) {
+    fn count_receipts(&self, servers: &[ServerId], newest: &Log) -> ((String, Subject), Vec<ServerId>) {
         let (index, term) = (newest.last_index(), newest.last_term());
+        let mut subject = Subject { index, term, is_saved: false, receipts: None };
         let leader = servers.iter().find_map(|id| {
             let machine = &self.cluster.machines[id];
             let server = &machine.host.as_ref()?.server;
             (server.is_leader() && server.log.term(index) == Some(term)).then_some((machine, server))
         });
         let Some((machine, server)) = leader else {
-            return (Some(phrase!("log.unsaved").to_string()), Vec::new());
+            return ((phrase!("log.unsaved").to_string(), subject), Vec::new());
         };
         if !counts_receipts_for(server, term) {
-            return (Some(phrase!("log.older_term").to_string()), Vec::new());
+            return ((phrase!("log.older_term").to_string(), subject), Vec::new());
         }
         let mut receipts = list_receipts(machine, server, index);
         receipts.retain(|id| server.configuration().is_voter(*id));
-        // The words begin under the first uncommitted entry, which is also the one that the ring counts. So they name their
-        // entry if it is a later one. In Figure 8, they must not seem to count the copies of an older term's entry.
-        let is_first = server.commit_index.next() >= index;
         let waiting = match &CountRow::list(server.configuration(), &receipts)[..] {
-            [row] if row.got.len() < row.needed() && !is_first => Some(
-                phrase!("log.receipts.of", index = index, n = row.got.len(), needed = row.needed())
-                    .to_string(),
-            ),
-            [row] => (row.got.len() < row.needed())
-                .then(|| phrase!("log.receipts", n = row.got.len(), needed = row.needed()).to_string()),
-            rows if is_first => CountRow::describe_joint(rows),
-            rows => CountRow::describe_joint(rows)
-                .map(|needs| phrase!("log.needs.of", index = index, needs = needs).to_string()),
+            [row] => {
+                subject.receipts = Some((row.got.len(), row.needed())).filter(|(n, needed)| n < needed);
+                subject
+                    .receipts
+                    .map(|(n, needed)| phrase!("log.receipts", n = n, needed = needed).to_string())
+            }
+            rows => CountRow::describe_joint(rows),
         };
         // After a change of voters, the leader counts again only at its next receipt.
-        (waiting.or_else(|| Some(phrase!("log.unsaved").to_string())), receipts)
+        ((waiting.unwrap_or_else(|| phrase!("log.unsaved").to_string()), subject), receipts)
     }
 
     fn row(&self, id: ServerId, columns: &[Column], has_receipt: bool) -> LogLine {

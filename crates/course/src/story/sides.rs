@@ -2,9 +2,9 @@
 
 use super::scene::Scene;
 use crate::facts::{
-    Activity, Majority, Turnout, VoterSet, leadership, list_activities, newest_log, prospects,
+    Activity, Majority, SavedEntries, Turnout, VoterSet, leadership, list_activities, newest_log, prospects,
 };
-use crate::raft::ServerId;
+use crate::raft::{Index, ServerId};
 use crate::sim::cluster::Cluster;
 use crate::words;
 use crate::words::language::{Phrase, phrase};
@@ -88,12 +88,26 @@ fn judge_side(cluster: &Cluster, servers: Vec<ServerId>) -> Option<Side> {
         }
         _ => phrase!("side.connected", n = n, all = all),
     };
-    Some(Side {
-        has_majority,
-        verdict: judge_prospects(cluster, &servers, has_majority).text(),
-        reason: reason.to_string(),
-        servers,
-    })
+    let verdict = judge_prospects(cluster, &servers, has_majority);
+    // Beside an older term's entry that three servers hold, "Can save, 3 of 5 servers" would seem to count its copies.
+    let (verdict, reason) = match find_deciding_entry(cluster, &servers) {
+        Some(index) if verdict == phrase!("side.can_save") => {
+            (phrase!("side.can_save.later"), phrase!("side.with_entry", index = index))
+        }
+        _ => (verdict, reason),
+    };
+    Some(Side { has_majority, verdict: verdict.text(), reason: reason.to_string(), servers })
+}
+
+/// Returns the index of the first entry of its own term that a side's leader has or will have, if an unsaved entry of an
+/// older term waits for that entry (§5.4.2).
+fn find_deciding_entry(cluster: &Cluster, servers: &[ServerId]) -> Option<Index> {
+    let running = servers.iter().filter_map(|id| Some(&cluster.machines[id].host.as_ref()?.server));
+    let leader = running.filter(|server| server.is_leader()).max_by_key(|server| server.current_term)?;
+    let uncommitted = (leader.commit_index.0 + 1..=leader.log.last_index().0).map(Index);
+    let older =
+        uncommitted.take_while(|index| leader.log.term(*index) != Some(leader.current_term)).last()?;
+    (!SavedEntries::of(cluster).contains(older, leader.log.term(older)?)).then(|| older.next())
 }
 
 /// Says whether one side of a network split can save a write or elect a leader. If the outcome is uncertain, says only
@@ -159,6 +173,14 @@ mod tests {
         let removed = "set timers=off fsync=0ms\ntimeout S1\nsettle\nremove S3\nsettle\nkill S3";
         assert_eq!(verdicts(&format!("{removed}\npartition S1 | S2")).len(), 2);
         assert_eq!(verdicts(&format!("{removed}\ncut S1 - S2")).len(), 2);
+    }
+
+    #[test]
+    fn a_side_names_the_entry_that_an_older_terms_entry_waits_for() {
+        let elected = "given S1 log=1\ngiven S2 log=1\nset timers=off fsync=0ms\npartition S1 S2 | S3\ntimeout S1\n\
+                       deliver S1 -> S2\ndeliver S2 -> S1";
+        assert_eq!(verdicts(elected)[0], "S1 Saves later: with entry 2");
+        assert_eq!(verdicts(&format!("{elected}\nsettle"))[0], "S1 Can save: 2 of 3 servers");
     }
 
     #[test]

@@ -149,7 +149,10 @@ fn as_room_gets_short_entries_fold_then_become_squares_and_only_then_leave() {
     let cluster = after(&format!("{writes}timeout S2\nsettle\n{writes}beat S2\nsettle"));
     let within = |letters| columns(&cluster, Room { letters, ..ROOM });
     assert_eq!(within(99), ("1* 2* 3* 4* 5* 6* 7* 8* 9* 10*".into(), (0, 0)));
-    assert_eq!(within(47), ("1–5* 6–7 8* 9* 10*".into(), (0, 0)));
+    assert_eq!(within(47), ("1–7* 8* 9* 10*".into(), (0, 0)));
+    assert_eq!(within(37), ("1–8* 9* 10*".into(), (0, 0)));
+    assert_eq!(within(29), ("1–9* 10*".into(), (0, 0)));
+    let within = |letters| columns(&cluster, Room { letters, has_terms: true, ..ROOM });
     assert_eq!(within(37), ("1 2 3 4 5 6 7 8 9 10".into(), (0, 0)));
     assert_eq!(within(21), ("1–5 6–8 9 10".into(), (0, 0)), "each term has its own fold");
     assert_eq!(within(17), ("6–8 9 10".into(), (5, 0)));
@@ -170,6 +173,22 @@ fn entries_in_which_logs_differ_are_never_folded() {
     ));
     assert_eq!(columns(&cluster, Room { letters: 20, ..ROOM }), ("1–4 5 6 7".into(), (0, 0)));
     assert_eq!(columns(&cluster, Room { letters: 14, ..ROOM }), ("6 7".into(), (5, 0)));
+}
+
+#[test]
+fn a_log_that_lags_does_not_turn_commands_into_digits() {
+    let writes = "SET x 1\nsettle\n".repeat(5);
+    let cluster = after(&format!("{writes}{HEARD}\nkill S3\n{writes}{HEARD}"));
+    assert_eq!(columns(&cluster, Room { letters: 50, ..ROOM }), ("1–6* 7–9* 10* 11*".into(), (0, 0)));
+}
+
+#[test]
+fn a_repeat_and_its_original_show_their_commands_before_a_later_entry() {
+    let cluster = after("INCR visits @S1\nduplicate c1 -> S1\nsettle\nSET greeting hello\nsettle");
+    for letters in 41..=50 {
+        let table = LogTable::of(&cluster, Room { letters, has_terms: true, ..ROOM });
+        assert_eq!([1, 2].map(|at| table.columns[at].has_label), [true; 2], "{letters}");
+    }
 }
 
 #[test]

@@ -26,7 +26,7 @@ use std::sync::LazyLock;
 use crate::raft::rules::Rule;
 
 /// The names of phrases that were removed from English. A translation that still has these phrases stays valid.
-const RETIRED_PHRASES: [&str; 138] = [
+const RETIRED_PHRASES: [&str; 141] = [
     "fault.scenario",
     "lesson.come_back",
     "message.turning_point",
@@ -37,6 +37,9 @@ const RETIRED_PHRASES: [&str; 138] = [
     "puzzle.stop_presenting",
     "puzzle.onward",
     "inspector.close",
+    "log.receipts.of",
+    "paper.log.receipts.of",
+    "log.needs.of",
     "inspector.inspector",
     "card.next",
     "card.start",

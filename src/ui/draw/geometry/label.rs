@@ -25,6 +25,11 @@ pub(super) fn label_box(ServerPosition { at, label }: &ServerPosition, scale: Sc
     Rect { center: Point { x, y }, size: Size { width: word + right, height: scale.font * 1.4 + below } }
 }
 
+/// Returns the box of the longest role alone.
+pub(super) fn role_box(place: &ServerPosition, scale: Scale) -> Rect {
+    label_box(place, Scale { beside: false, ..scale }, 0)
+}
+
 /// Slides each centred label sideways until it is clear of the other discs, or reaches the end of the `room`. In a split, the
 /// servers of a side are so close that the label of one can lie on the next.
 pub(super) fn move_off_discs(places: &mut [ServerPosition], scale: Scale, room: Range<f64>) {

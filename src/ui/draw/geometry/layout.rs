@@ -11,16 +11,16 @@ use crate::ui::draw::geometry::placement::Obstacles;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::wall::{self, Split, Wall};
 use crate::ui::draw::geometry::{
-    Lane, MAX_SERVERS_WITH_ROLES, MIN_LAPTOP_WIDTH, MIN_RADIUS, Plan, Point, Scale, Size, TIMER_RADIUS, curve,
+    Lane, MAX_SERVERS_WITH_ROLES, MIN_RADIUS, Plan, Point, Scale, Size, TIMER_RADIUS, curve,
 };
 
 /// Maximum number of partition groups that get a sign. With more, only shading shows the majority.
 const MAX_SIGNS: usize = 5;
-/// Maximum number of clients drawn as cards during a partition. With more, all are small tags in the corners.
+/// Maximum number of clients drawn as cards during a partition. With more, all are small chips.
 const MAX_CARDS: usize = 4;
 
-/// The fractions of the width that a split leaves free on each side, in the order tried, until its verdicts and cards
-/// have room.
+/// The fractions of the width that a split leaves free on each side, in the order tried, until its counts, verdicts
+/// and cards have room.
 const RING_INSETS: [f64; 5] = [0.0, 0.05, 0.1, 0.15, 0.2];
 
 /// Everything that a layout depends on.
@@ -47,7 +47,7 @@ pub struct LayoutInput {
 pub struct Layout {
     /// The places of servers and clients.
     pub plan: Rc<Plan>,
-    /// A card for each client; empty if they are drawn as tags.
+    /// A card for each client, or a chip if it is only as high as a tag; empty if they are drawn as tags.
     pub cards: Vec<Rect>,
     /// The walls of a split.
     pub walls: Vec<Wall>,
@@ -75,43 +75,46 @@ impl Layout {
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn of_split(input: &LayoutInput) -> Layout {
         let LayoutInput { clients, client_groups, .. } = input;
-        let has_cards = clients.len() <= MAX_CARDS && clients.len() == client_groups.len();
-        let attempt = |inset| Layout::with_signs(input, if has_cards { &[] } else { clients }, inset);
-        let add_cards = |mut layout: Layout| {
-            let cards = clients.iter().zip(client_groups).filter(|_| has_cards);
-            let misfits =
-                cards.filter(|(client, group)| !layout.add_client(**client, **group, false)).count();
-            (layout, misfits == 0)
-        };
-        let has_all_signs = |layout: &Layout| layout.verdict_boxes.iter().all(|sign| sign.size.width > 0.0);
-        // Large discs matter more than room for signs and cards. So reject a narrower ring if it shrinks the discs
-        // below `MIN_RADIUS`, or shrinks them further when they are already smaller.
-        let min_radius = MIN_RADIUS.min(attempt(0.0).plan.scale.radius);
-        let insets = if input.size.is_cramped() { &RING_INSETS[..2] } else { &RING_INSETS };
-        let attempts = insets.iter().copied().map(attempt).filter(|it| it.plan.scale.radius >= min_radius);
-        let attempts = attempts.filter(has_all_signs).map(add_cards);
-        let mut fitting = attempts.filter(|(_, fits)| *fits).map(|(layout, _)| layout);
-        // A narrower ring is better than small type.
-        let mut layout = match fitting.next() {
-            Some(first) if first.has_small_type() => fitting.find(|it| !it.has_small_type()).unwrap_or(first),
-            Some(first) => first,
-            None if has_cards && input.size.width < MIN_LAPTOP_WIDTH => {
-                let with_signs = insets
-                    .iter()
-                    .copied()
-                    .map(attempt)
-                    .find(|it| it.plan.scale.radius >= min_radius && has_all_signs(it));
-                return with_signs.unwrap_or_else(|| attempt(0.0)).with_tags(input);
+        let has_sides = clients.len() == client_groups.len();
+        let insets =
+            if input.size.is_cramped() && input.servers.len() > 3 { &RING_INSETS[..2] } else { &RING_INSETS };
+        let arrange = |inset: &f64| Layout::with_walls(input, if has_sides { &[] } else { clients }, *inset);
+        let mut rings: Vec<Layout> = insets.iter().map(arrange).collect();
+        // Reject a narrower ring if it shrinks the discs below `MIN_RADIUS`, or further when they are already smaller.
+        let min_radius = MIN_RADIUS.min(rings[0].plan.scale.radius);
+        rings.retain(|ring| ring.plan.scale.radius >= min_radius);
+        // Counts matter more than a wide ring, so begin with the widest ring that has nearly the most room for them.
+        let ratings: Vec<usize> = rings.iter().map(Layout::rate_room_for_counts).collect();
+        let best = ratings.iter().copied().max().unwrap_or(0);
+        rings.rotate_left(ratings.iter().position(|rating| rating + 1 >= best).unwrap_or(0));
+
+        let (mut with_small_type, mut without_cards) = (None, None);
+        for ring in &rings {
+            let layout = ring.clone().with_signs();
+            if layout.verdict_boxes.iter().any(|sign| sign.size.width == 0.0) {
+                continue;
             }
-            None => add_cards(attempt(0.0)).0,
-        };
-        layout.move_signs_off_cards();
-        layout.route_links();
-        layout
+            let (with_cards, fits) = match clients.len() {
+                ..=MAX_CARDS => layout.clone().with_clients(input, false),
+                _ => (layout.clone(), false),
+            };
+            // A narrower ring is better than small type.
+            if fits && !with_cards.has_small_type() {
+                return with_cards;
+            }
+            with_small_type = with_small_type.or(fits.then_some(with_cards));
+            without_cards = without_cards.or(Some(layout));
+        }
+        with_small_type.unwrap_or_else(|| {
+            let layout = without_cards.unwrap_or_else(|| rings.swap_remove(0).with_signs());
+            let cards = (clients.len() <= MAX_CARDS).then(|| layout.clone().with_clients(input, false));
+            // Where cards have no room, they would hide messages.
+            cards.filter(|(_, fits)| *fits).unwrap_or_else(|| layout.with_clients(input, true)).0
+        })
     }
 
-    /// Lays out a split without cards. `inset` is the fraction of the width that the ring leaves free on each side.
-    fn with_signs(input: &LayoutInput, tags: &[ClientId], inset: f64) -> Layout {
+    /// Lays out a split's servers and walls. `inset` is the fraction of the width that the ring leaves free on each side.
+    fn with_walls(input: &LayoutInput, tags: &[ClientId], inset: f64) -> Layout {
         let LayoutInput { size, servers, groups, .. } = input;
         let scale = Scale::of(*size, servers.len(), input.presenting);
         let inner = Size { width: size.width * (1.0 - 2.0 * inset), ..*size };
@@ -120,23 +123,30 @@ impl Layout {
         let plan = Rc::new(Plan::with_places(*size, scale, positions, tags));
         let mut layout = Layout { plan, cards: Vec::new(), walls, floors, verdict_boxes: Vec::new() };
         layout.route_links();
-        for group in (0..groups.len()).filter(|_| groups.len() <= MAX_SIGNS) {
-            let sign = layout.place_sign(&layout.floors[group]);
-            layout.verdict_boxes.push(sign);
-        }
         layout
     }
 
-    /// Adds each client as a small tag on its own side of the wall. Where cards have no room, they would hide messages.
-    fn with_tags(mut self, input: &LayoutInput) -> Layout {
-        for (client, group) in input.clients.iter().zip(&input.client_groups) {
-            self.add_client(*client, *group, true);
+    /// Adds the verdict of each group.
+    fn with_signs(mut self) -> Layout {
+        let groups = if self.floors.len() <= MAX_SIGNS { self.floors.len() } else { 0 };
+        for group in 0..groups {
+            let sign = self.place_sign(&self.floors[group]);
+            self.verdict_boxes.push(sign);
         }
-        self.move_signs_off_cards();
-        self.cards.clear();
-        Rc::make_mut(&mut self.plan).worded = false;
-        self.route_links();
         self
+    }
+
+    /// Adds each client on its own side of the wall, as a card or as a small chip. Also returns whether all have room.
+    fn with_clients(mut self, input: &LayoutInput, are_chips: bool) -> (Layout, bool) {
+        let mut fits = true;
+        if input.clients.len() == input.client_groups.len() && !input.clients.is_empty() {
+            for (client, group) in input.clients.iter().zip(&input.client_groups) {
+                fits &= self.add_client(*client, *group, are_chips);
+            }
+            self.move_signs_off_cards();
+            self.route_links();
+        }
+        (self, fits)
     }
 
     /// Returns whether a verdict or a card had to shrink by more than a tenth.

@@ -18,6 +18,8 @@ const DIRECTIONS: u8 = 24;
 const LABEL_GAP: f64 = 2.0;
 const DISC_GAP: f64 = 7.0;
 const LINK_GAP: f64 = 7.0;
+/// The further free pixels to the left and right of a label, so that it isn't read as one line with its neighbour.
+const SIDE_GAP: f64 = 6.0;
 /// The gap in pixels between labels of different servers. It is wider than `LABEL_GAP`, so that the two labels aren't
 /// read as one text.
 const STRANGER_GAP: f64 = 12.0;
@@ -101,6 +103,9 @@ impl Obstacles<'_> {
                 .for_each(|nth| self.seat(requests, nth, &mut places));
         }
         with(Need::High).for_each(|nth| self.seat(requests, nth, &mut places));
+        with(Need::High)
+            .filter(|nth| requests[*nth].is_at_home)
+            .for_each(|nth| self.grow(requests, nth, &mut places));
         with(Need::Always).for_each(|nth| self.grow(requests, nth, &mut places));
         with(Need::Medium).for_each(|nth| self.seat(requests, nth, &mut places));
         (0..requests.len()).for_each(|nth| self.grow(requests, nth, &mut places));
@@ -146,7 +151,7 @@ impl Obstacles<'_> {
             } else {
                 STRANGER_GAP
             };
-            let size = Size { width: size.width + 2.0 * LABEL_GAP + gap, height: size.height + gap };
+            let size = Size { width: size.width + 2.0 * SIDE_GAP + gap, height: size.height + gap };
             Rect { size, ..*rect }.overlap(other.rect) == 0.0
         };
         let is_free = |rect: &Rect| {

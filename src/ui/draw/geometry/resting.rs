@@ -62,7 +62,7 @@ impl<'a> Room<'a> {
 
     /// Takes the nearest free place on the message's side of any wall. If none is free, takes the one that covers least.
     fn take_nearest(&mut self, Traveller { lane, rect }: &Traveller) -> Rect {
-        let mut best = (COST_OF_COVERING * self.measure_covered(*rect), *rect);
+        let mut best = (self.price_covering(*rect), *rect);
         for along in 0..=STEPS_ALONG {
             let share = f64::from(along) / f64::from(STEPS_ALONG);
             for step in -STEPS_ASIDE..=STEPS_ASIDE {
@@ -72,7 +72,7 @@ impl<'a> Room<'a> {
                 if way >= best.0 || self.has_wall_between(rect.center, place.center) {
                     continue;
                 }
-                let cost = way + COST_OF_COVERING * self.measure_covered(place);
+                let cost = way + self.price_covering(place);
                 if cost < best.0 {
                     best = (cost, place);
                 }
@@ -80,6 +80,11 @@ impl<'a> Room<'a> {
         }
         self.boxes.push(best.1);
         best.1
+    }
+
+    /// Returns what it costs that a box covers something. Even a touch costs as much as one pixel.
+    fn price_covering(&self, rect: Rect) -> f64 {
+        COST_OF_COVERING * self.measure_covered(rect).ceil()
     }
 
     fn has_wall_between(&self, one: Point, other: Point) -> bool {

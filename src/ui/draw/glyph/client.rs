@@ -6,7 +6,8 @@ use crate::sim::statement::ClientId;
 use crate::store::{Bytes, shown};
 use crate::ui::base::long_keys::shorten_line;
 use crate::ui::draw::geometry::rect::Rect;
-use crate::ui::draw::geometry::{Plan, Point, TAG_SIZE};
+use crate::ui::draw::geometry::text::text_width;
+use crate::ui::draw::geometry::{Plan, Point, Size, TAG_SIZE};
 use crate::ui::draw::glyph::{px, svg_translate, svg_translate_and_scale};
 use crate::words::count_letters;
 
@@ -79,6 +80,20 @@ pub(crate) fn card(
             <rect class="client-tag" width={px(width)} height={px(height)} rx="8" />
             <text class="id" x={px(x)} y={px(height / 2.0 - font * 0.24)} font-size={px(title_size)}>{ title }</text>
             <text class="word" x={px(x)} y={px(height / 2.0 + font * 0.9)} font-size={px(size)}>{ told }</text>
+        </g>
+    }
+}
+
+/// Draws a client in one short line: its name, and its `answer` if that has room.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn chip(mark: &ClientMark, answer: &str, rect: Rect, class: Classes) -> Html {
+    let Size { width, height } = rect.size;
+    let whole = format!("{} {answer}", mark.id);
+    let words = if text_width(&whole, 12.0) + 6.0 <= width { whole } else { mark.id.to_string() };
+    html! {
+        <g key={mark.id.to_string()} class={classes!("client", mark.open.then_some("open"), class)} transform={svg_translate(rect.corner())}>
+            <rect class="client-tag" width={px(width)} height={px(height)} rx="6" />
+            <text class="client-name" x={px(width / 2.0)} y={px(height / 2.0 + 4.2)} font-size="12" text-anchor="middle">{ words }</text>
         </g>
     }
 }

@@ -4,8 +4,9 @@
 use yew::prelude::*;
 
 use crate::sim::statement::{Ends, Party};
+use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::wall::Wall;
-use crate::ui::draw::geometry::{Lane, Plan};
+use crate::ui::draw::geometry::{Lane, Plan, Size};
 use crate::ui::draw::glyph::wall::wall;
 use crate::ui::draw::glyph::{px, svg_translate_and_scale};
 use crate::words::language::phrase;
@@ -78,6 +79,15 @@ pub fn link(mark: &LinkMark, plan: &Plan, selected: bool) -> Option<Html> {
             <path class="reach" {d} data-link={key} />
         </g>
     })
+}
+
+/// Returns the box of the piece of wall on a cut link.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn barrier_box(plan: &Plan, mark: &LinkMark) -> Option<Rect> {
+    let (from, to) = if mark.cut.0 { mark.ends } else { (mark.ends.1, mark.ends.0) };
+    let k = plan.scale.k.max(0.7);
+    let center = plan.lane(from, to)?.beside(0.5, if mark.cut.0 == mark.cut.1 { 0.0 } else { 18.0 * k });
+    Some(Rect { center, size: Size { width: 28.0 * k, height: 28.0 * k } })
 }
 
 /// Draws the piece of wall that cuts a link, and for a one-way cut the arrow that runs into it.

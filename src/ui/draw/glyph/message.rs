@@ -14,7 +14,7 @@ use crate::ui::draw::geometry::flight::WORD_HEIGHT;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::text::text_width;
 use crate::ui::draw::geometry::{Point, Size};
-use crate::ui::draw::glyph::{CHECK, CROSS, CROWN, hue, px};
+use crate::ui::draw::glyph::{CHECK, CROSS, CROWN, RECEIPT, hue, px};
 use crate::words::count_letters;
 use crate::words::language::{Phrase, phrase};
 
@@ -52,7 +52,9 @@ pub(crate) enum Shape {
     VoteRequest {
         is_pre: bool,
     },
-    /// A granted vote, or a follower's confirmation that it has received entries or a snapshot.
+    /// A follower's confirmation that it has received entries or a snapshot. It has no tick, because it saves nothing by itself.
+    Receipt,
+    /// A granted vote.
     Yes {
         is_pre: bool,
     },
@@ -111,12 +113,12 @@ impl Form {
             Message::PreVoteReply(reply) => answer(reply.vote_granted, true),
             Message::AppendEntries(request) => Form::of_entries(&request.entries, labels),
             Message::AppendEntriesReply(reply) if !reply.success => Form::of_refusal(reply.prev_log_index),
-            // The answer to a heartbeat confirms no entry, so it has no tick.
+            // The answer to a heartbeat confirms no entry, so it is no receipt.
             Message::AppendEntriesReply(reply) if reply.match_index == reply.prev_log_index => {
                 Form::new(Shape::HeartbeatReply, "")
             }
             Message::AppendEntriesReply(_) | Message::InstallSnapshotReply(_) => {
-                Form::new(Shape::Yes { is_pre: false }, "")
+                Form::new(Shape::Receipt, "")
             }
             Message::InstallSnapshot(_) => worded(Shape::Snapshot, phrase!("pill.snapshot")),
             Message::TimeoutNow(_) => worded(Shape::TakeOver, phrase!("pill.take_over")),
@@ -170,7 +172,7 @@ impl Form {
             | Shape::Snapshot
             | Shape::VoteRequest { .. }
             | Shape::TakeOver => true,
-            Shape::HeartbeatReply | Shape::Yes { .. } | Shape::No | Shape::Mismatch => false,
+            Shape::HeartbeatReply | Shape::Receipt | Shape::Yes { .. } | Shape::No | Shape::Mismatch => false,
             Shape::Read { is_reply } | Shape::Client { is_reply } => !is_reply,
         }
     }
@@ -206,7 +208,7 @@ impl Form {
             Shape::Entries { term, is_stack, is_noop } => (
                 entry_boxes(size, term, is_stack),
                 "ink",
-                if is_noop { crown("ink") } else { Html::default() },
+                if is_noop { crown("ink-line empty-crown") } else { Html::default() },
             ),
             Shape::Snapshot => (hexagon(size), "on", Html::default()),
             Shape::VoteRequest { is_pre: false } => (round("filled"), "on", text("?", "on")),
@@ -214,6 +216,11 @@ impl Form {
             Shape::Yes { is_pre } => {
                 (round(if is_pre { "counts pre" } else { "counts" }), "paper", line("paper-line", CHECK))
             }
+            Shape::Receipt => (
+                html! { <rect class="paper" x="-5" y="-8" width="10" height="12" /> },
+                "ink",
+                html! { <path class="ink" d={RECEIPT} transform="scale(1.2)" /> },
+            ),
             Shape::No => (round("refuses"), "ink", line("ink-line", CROSS)),
             Shape::Mismatch => (rounded_box("refuses", size, 1.0), "ink", text("≠", "ink")),
             Shape::TakeOver => (round("filled"), "on", crown("on")),

@@ -46,7 +46,7 @@ pub fn floor(corners: &[Point], scale: Scale, shaded: bool) -> Html {
 }
 
 /// Draws a tick or a cross, the verdict, and its reason below. In a narrow box the verdict takes two lines, and the
-/// reason loses its last word.
+/// reason loses the word at the end that has no number.
 pub fn sign(rect: Rect, scale: Scale, is_good: bool, verdict: &'static str, reason: &str) -> Html {
     let is_narrow = rect.size.width < 2.0 * rect.size.height;
     let is_one_line = rect.size.width > 4.0 * rect.size.height;
@@ -62,7 +62,11 @@ pub fn sign(rect: Rect, scale: Scale, is_good: bool, verdict: &'static str, reas
     let (small, x) = ((font * 0.94).max(12.0), large * 1.4);
     let (first, second) =
         if is_narrow { verdict.rsplit_once(' ').unwrap_or(("", verdict)) } else { (verdict, "") };
-    let reason = reason.rsplit_once(' ').filter(|_| is_narrow).map_or(reason, |(count, _)| count);
+    let shorter = match reason.ends_with(|last: char| last.is_ascii_digit()) {
+        true => reason.split_once(' ').map(|(_, entry)| entry),
+        false => reason.rsplit_once(' ').map(|(count, _)| count),
+    };
+    let reason = shorter.filter(|_| is_narrow).unwrap_or(reason);
     let (left, last) = if is_narrow { (2.0, 2.15 * large) } else { (x, large) };
     html! {
         <g class="sign" transform={svg_translate(rect.corner())}>

@@ -17,12 +17,12 @@ use crate::words::language::phrase;
 const MAX_LETTERS: usize = 120;
 const LETTER_WIDTH: f64 = 11.0;
 const HEIGHT: f64 = 34.0;
-const GAP: f64 = 5.0;
+const GAP: f64 = 10.0;
 const ROW_HEIGHT: f64 = 40.0;
 const MARGIN: f64 = 16.0;
 const TOP_MARGIN: f64 = 26.0;
-/// A crown, centred on the origin.
-const CROWN: &str = "M-10 7V-6L-5 0L0-8L5 0L10-6V7Z";
+/// The width of each of the columns "next" and "match".
+const NUMBER_WIDTH: f64 = 56.0;
 
 /// Where a cell is: its upper left corner and its width.
 #[derive(Clone, Copy)]
@@ -45,8 +45,15 @@ pub(crate) fn drawing_in_words(cluster: &Cluster, palette: &Palette, has_paper_w
         marks += &text(x + width / 2.0, 16.0, 15.0, "middle", palette.ink_2, &table.heading(column));
     }
     let mut y = TOP_MARGIN;
-    let right =
+    let mut right =
         places(&table, 0.0).last().map_or(0.0, |(_, place)| place.x + place.width) + 3.0 * LETTER_WIDTH;
+    let numbers = [right + NUMBER_WIDTH, right + 2.0 * NUMBER_WIDTH];
+    if table.rows().any(|row| row.pointers.next.is_some()) {
+        for (x, heading) in numbers.into_iter().zip(["next", "match"]) {
+            marks += &text(x, 16.0, 15.0, "end", palette.ink_2, heading);
+            right = x;
+        }
+    }
     for (nth, group) in table.groups.iter().enumerate() {
         if nth > 0 {
             let (ink, middle) = (palette.ink, y + 4.0);
@@ -58,10 +65,14 @@ pub(crate) fn drawing_in_words(cluster: &Cluster, palette: &Palette, has_paper_w
         }
         for line in &group.rows {
             draw_row(&mut marks, &table, line, y, palette);
+            for (x, index) in numbers.into_iter().zip([line.pointers.next, line.pointers.matched]) {
+                let baseline = y + HEIGHT / 2.0 + 6.0;
+                marks.extend(index.map(|it| text(x, baseline, 16.0, "end", palette.ink, &it.to_string())));
+            }
             y += ROW_HEIGHT;
         }
     }
-    let cells = table.groups.iter().flat_map(|group| &group.rows).flat_map(|row| &row.cells);
+    let cells = table.rows().flat_map(|row| &row.cells);
     let term = cells
         .filter_map(|cell| if let LogCell::Entry { term, .. } = cell { Some(*term) } else { None })
         .max();
@@ -94,13 +105,13 @@ fn draw_row(to: &mut String, table: &LogTable, line: &LogLine, y: f64, palette: 
     *to += &text(MARGIN, baseline, 16.0, "start", palette.ink, name.trim_end());
     let mut edge = MARGIN + table.head_letters() as f64 * LETTER_WIDTH;
     if line.pointers.commit == Some(Index(0)) {
-        *to += &pointer(0, Place { x: edge - GAP, y, width: 0.0 }, palette);
+        *to += &commit_mark(Place { x: edge - GAP, y, width: 0.0 }, palette);
     }
     let mut pointers = String::new();
     let mut point = |first: Index, last: Index, place: Place| {
-        let all = [line.pointers.commit, line.pointers.next, line.pointers.matched].into_iter().enumerate();
-        let here = all.filter(|(_, index)| index.is_some_and(|index| (first..=last).contains(&index)));
-        pointers.extend(here.map(|(kind, _)| pointer(kind, place, palette)));
+        let is_here = |index: &Index| (first..=last).contains(index);
+        pointers.extend(line.pointers.commit.filter(is_here).map(|_| commit_mark(place, palette)));
+        pointers.extend(line.pointers.guessed_next().filter(is_here).map(|_| next_mark(place, palette)));
     };
     let covered = places(table, y).zip(&line.cells).filter(|(_, cell)| **cell == LogCell::InSnapshot);
     let whole = covered
@@ -122,16 +133,20 @@ fn draw_row(to: &mut String, table: &LogTable, line: &LogLine, y: f64, palette: 
     *to += &pointers;
 }
 
-/// Draws the mark of commitIndex, nextIndex or matchIndex, numbered in that order, at a cell.
-fn pointer(kind: usize, Place { x, y, width }: Place, Palette { ink, surface, .. }: &Palette) -> String {
-    let (right, foot) = (x + width, y + HEIGHT);
-    let shape = match kind {
-        0 => format!("M{} {}h4v{ROW_HEIGHT}h-4z", right + 0.5, y - 3.0),
-        1 => format!("M{} {}l-9 8v-16z", x + 6.0, y + HEIGHT / 2.0),
-        _ => format!("M{} {}a4.5 4.5 0 1 0 0.01 0z", right - 2.0, foot - 6.0),
-    };
+/// Draws the line of commitIndex in the gap after a cell.
+fn commit_mark(Place { x, y, width }: Place, palette: &Palette) -> String {
+    format!(r#"<path d="M{} {y}h2v{HEIGHT}h-2z" fill="{}"/>"#, x + width + 2.0, palette.ink)
+}
+
+/// Draws the arrow of nextIndex in the gap before a cell.
+fn next_mark(Place { x, y, .. }: Place, palette: &Palette) -> String {
+    format!(r#"<path d="M{} {}l-5 7v-14z" fill="{}"/>"#, x - 1.0, y + HEIGHT / 2.0, palette.ink)
+}
+
+/// Draws the hollow crown of a leader's first entry around a point.
+fn hollow_crown(x: f64, y: f64, ink: &str) -> String {
     format!(
-        r#"<path d="{shape}" fill="none" stroke="{surface}" stroke-width="2"/><path d="{shape}" fill="{ink}"/>"#
+        r#"<path d="M{x} {y}m-9 7v-12l5 5l4-7l4 7l5-5v12z" fill="none" stroke="{ink}" stroke-width="2" stroke-linejoin="round"/>"#
     )
 }
 
@@ -191,7 +206,9 @@ struct CellMarks {
 
 fn draw_entry(cell: &LogCell, column: Column, place: Place, marks: CellMarks, palette: &Palette) -> String {
     let LogCell::Entry { term, label, status, is_unsynced, .. } = cell else { return String::new() };
+    let term = &if column.spans_terms { Term(0) } else { *term };
     let label = match label {
+        _ if column.spans_terms && !column.has_label => Label::Words("…".into()),
         _ if !column.has_label => Label::Blank,
         Label::Blank if column.count > 1 => {
             Label::Words(phrase!("count.entries", n = column.count).to_string())
@@ -222,7 +239,7 @@ fn draw_entry(cell: &LogCell, column: Column, place: Place, marks: CellMarks, pa
     }
     if label == Label::Crown {
         let x = middle + count_letters(&words) as f64 * LETTER_WIDTH / 2.0 + crown_width - LETTER_WIDTH;
-        let _ = write!(drawn, r#"<path d="{CROWN}" transform="translate({x} {y})" fill="{fill}"/>"#);
+        drawn += &hollow_crown(x, y, fill);
     }
     let words = text(middle, y + 6.0, 18.0, "middle", fill, &words);
     drawn + &format!(r#"<g font-family="JetBrains Mono, monospace">{words}</g>"#)

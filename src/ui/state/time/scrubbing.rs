@@ -114,6 +114,9 @@ pub(crate) fn release(model: &mut Model) -> Option<Selection> {
             };
             let (event, selection) = open_target(target);
             event.into_iter().for_each(|event| seek_event(model, event));
+            if let Selection::Event(event) = selection {
+                (model.viewport.chosen, model.viewport.is_panned) = (Some(event), false);
+            }
             Some(selection)
         }
         Press::Pans(_) => {

@@ -50,6 +50,8 @@ pub(crate) struct Viewport {
     left: f64,
     /// Whether the user has scrolled away, so that the picture doesn't move with the playhead.
     pub is_panned: bool,
+    /// The event that the user has pressed. It stays in the middle of the picture while the playhead is at it.
+    pub chosen: Option<EventId>,
     playhead: i32,
     pub gesture: Gesture,
     pub scene: Option<Rc<Scene>>,
@@ -237,6 +239,7 @@ impl Viewport {
             _ => Some(Anchor { event, at: now, offset: f64::from(room.length) * PLAYHEAD_FRACTION }),
         };
         self.room = room;
+        self.chosen = self.chosen.filter(|chosen| *chosen == event && !self.is_panned);
         anchor.into_iter().for_each(|anchor| self.lay_out(player, anchor, is_hurried));
         let Some(sheet) = self.sheet.as_deref_mut() else { return };
         if !self.is_panned || is_near(sheet) && sheet.figure().width < self.left as i32 + MAX_UNSEEN_WIDTH {
@@ -293,7 +296,10 @@ impl Viewport {
         // At the end of the run, also keep the newest labels in sight, which extend beyond the playhead.
         let labels = if current_event(player) >= player.timeline().last() { figure.width + 4 } else { 0 };
         let needed = f64::from((self.playhead + POINTER_LENGTH).max(labels)).min(playhead + length / 2.0);
+        let end = f64::from(figure.width.max(self.playhead + POINTER_LENGTH) + 4);
+        let is_chosen = wall.is_none() && self.chosen.is_some() && self.gesture.press.is_none();
         let target = match playhead < self.left {
+            _ if is_chosen => (playhead - length / 2.0).min(end - length),
             true => playhead - length * PLAYHEAD_FRACTION,
             false => self.left.max(needed - length),
         };

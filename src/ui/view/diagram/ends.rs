@@ -26,6 +26,8 @@ use crate::ui::view::ring::wording::Wording;
 use crate::words::language::phrase;
 
 const XHTML_NAMESPACE: &str = "http://www.w3.org/1999/xhtml";
+/// The free pixels between the logs and the data.
+const DATA_GAP: i32 = 12;
 
 /// Draws the servers' discs, logs and data.
 #[hook]
@@ -75,9 +77,12 @@ fn draw_holdings(frame: &Frame, figure: &Figure, room: Room, paint: &Paint) -> S
         (lines, true) => holdings.draw_upright(left, lines as usize),
         (width, false) => {
             let log_room = LogRoom { left: left + 4, width: width - 8 };
-            let logs = holdings.draw_logs(log_room).0;
+            let (logs, used) = holdings.draw_logs(log_room);
+            // The data also gets the width that the logs leave.
+            let free = room.width - log_room.left - used - DATA_GAP;
             let data = (room.data > 0)
-                .then(|| holdings.draw_data(room.width, room.data, !frame.violations.is_empty()));
+                .then(|| holdings.draw_data(room.width, free.max(room.data), !frame.violations.is_empty()))
+                .filter(|drawn| !drawn.is_empty());
             holdings.draw_headings(log_room, data.as_ref().map(|_| room.width))
                 + &logs
                 + &data.unwrap_or_default()

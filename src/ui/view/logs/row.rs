@@ -3,12 +3,12 @@
 use yew::prelude::*;
 
 use crate::facts::Status;
-use crate::raft::{Index, ServerId};
+use crate::raft::{Index, ServerId, Term};
 use crate::story::log::{Column, Label, LogCell, LogLine, LogTable, Pointers, SNAPSHOT_LETTERS};
 use crate::ui::base::selection::Selection;
 use crate::ui::base::term::hue;
-use crate::ui::draw::glyph::CROWN;
-use crate::ui::draw::icons::OutlineIcon;
+use crate::ui::draw::glyph::server::short_term;
+use crate::ui::draw::glyph::{CROWN, RECEIPT};
 use crate::words::count_letters;
 use crate::words::language::phrase;
 
@@ -33,14 +33,20 @@ pub(super) fn draw(
     notes: Option<&RowNotes>,
     has_numbers: bool,
 ) -> Html {
+    // Where the numbers have columns, the cells keep only the marks that the numbers don't make plain at a glance.
+    let marks = match has_numbers {
+        true => Pointers { next: line.pointers.guessed_next(), matched: None, ..line.pointers },
+        false => line.pointers,
+    };
     let cells = match line.ends_at {
         Some(end) => bar(end, table),
-        None => cells(line, table, selection, notes, has_numbers),
+        None => cells(line, table, selection, notes, marks),
     };
     html! {
         <tr key={line.servers[0].0} class={classes!(line.leads.then_some("leads"), line.is_down.then_some("down"))}>
             { head(line, table, notes) }
             { cells }
+            if has_numbers { { numbers(line.pointers) } }
         </tr>
     }
 }
@@ -71,32 +77,30 @@ fn head(line: &LogLine, table: &LogTable, notes: Option<&RowNotes>) -> Html {
     }
 }
 
-/// Draws a row's entries. After them come the tick that shows that the leader has this server's acknowledgement of the
-/// last entry, and, with `has_numbers`, the leader's nextIndex and matchIndex for this server as numbers.
+/// Draws a row's entries with the `marks` that point into them, and after them the server's receipt for the last entry.
 fn cells(
     line: &LogLine,
     table: &LogTable,
     selection: Option<Selection>,
     notes: Option<&RowNotes>,
-    has_numbers: bool,
+    marks: Pointers,
 ) -> Html {
     let count = |cell: LogCell| line.cells.iter().filter(|it| **it == cell).count();
     let (compacted, missing) = (count(LogCell::InSnapshot), count(LogCell::Missing));
     let end = line.cells.len() - missing;
-    let entries = (compacted..end).map(|at| entry(line, at, table, selection, notes));
+    let entries = (compacted..end).map(|at| entry(line, at, table, selection, notes, marks));
     let rest = table.columns[end..].iter().map(|column| Some(*column)).chain([None]).enumerate();
     let after = |(nth, column): (usize, Option<Column>)| {
         let last = table.columns.last().map_or(Index(0), |column| column.index);
         let index = column.map_or(last.next(), |column| column.index);
         let remark = notes.filter(|_| column.is_none()).map(|notes| notes.remark.clone());
         let sign = remark.or_else(|| (nth == 0 && line.has_receipt).then(receipt));
-        let numbers = (has_numbers && column.is_none()).then(|| numbers(line.pointers));
         // An empty log has its commitIndex before the first column.
-        html! { <td class="after">{ for numbers }{ for sign }{ pointers(line.pointers, index, index, index.0 == 1) }</td> }
+        html! { <td class="after">{ for sign }{ pointers(marks, index, index, index.0 == 1) }</td> }
     };
     html! {
         <>
-            if compacted > 0 { { snapshot(line, &table.columns[..compacted]) } }
+            if compacted > 0 { { snapshot(line, &table.columns[..compacted], marks) } }
             <>{ for entries }</>
             <>{ for rest.map(after) }</>
         </>
@@ -104,16 +108,15 @@ fn cells(
 }
 
 fn receipt() -> Html {
-    html! { <span class="receipt" role="img" aria-label={phrase!("log.receipt").text()}>{ OutlineIcon::TICK.view() }</span> }
+    let name = phrase!("log.receipt").text();
+    html! { <svg class="receipt" viewBox="-7 -9 14 18" role="img" aria-label={name}><title>{ name }</title><path d={RECEIPT} /></svg> }
 }
 
-/// Draws nextIndex and matchIndex as numbers, each after the symbol that marks that index in the row.
+/// Draws the cells of nextIndex and matchIndex.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn numbers(Pointers { next, matched, .. }: Pointers) -> Html {
-    let number = |(class, name): (&'static str, &'static str), index: Option<Index>| {
-        index.map(|index| html! { <span title={name}><i {class}></i><span class="out-of-sight">{ name }</span>{ index.to_string() }</span> })
-    };
-    html! { <span class="numbers">{ for number(POINTERS[1], next) }{ for number(POINTERS[2], matched) }</span> }
+    let number = |index: Option<Index>| html! { <td class="number"><span>{ for index.map(|it| it.to_string()) }</span></td> };
+    html! { <>{ number(next) }{ number(matched) }</> }
 }
 
 /// Draws the marks that point at the indexes of a cell. With `is_first`, a commitIndex of zero is drawn before it.
@@ -142,7 +145,7 @@ fn bar(end: Index, table: &LogTable) -> Html {
 
 /// Draws one wide cell for the entries in a snapshot.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn snapshot(line: &LogLine, columns: &[Column]) -> Html {
+fn snapshot(line: &LogLine, columns: &[Column], marks: Pointers) -> Html {
     let (name, last) = (phrase!("log.snapshot").text(), columns[columns.len() - 1].index);
     let letters = columns.iter().map(|column| column.letters).sum::<usize>();
     let label = if letters >= SNAPSHOT_LETTERS { line.snapshot_label(letters - 3) } else { "…".into() };
@@ -151,7 +154,7 @@ fn snapshot(line: &LogLine, columns: &[Column]) -> Html {
     html! {
         <td colspan={columns.len().to_string()} aria-label={name.clone()} title={name} data-snapshot={format!("{}:{last}", line.servers[0])}>
             <div class={classes!("entry", "compacted", hue(line.snapshot_term))}><span>{ label }</span></div>
-            { pointers(line.pointers, columns[0].first(), last, false) }
+            { pointers(marks, columns[0].first(), last, false) }
         </td>
     }
 }
@@ -162,6 +165,7 @@ fn entry(
     table: &LogTable,
     selection: Option<Selection>,
     notes: Option<&RowNotes>,
+    marks: Pointers,
 ) -> Html {
     let (server, column) = (line.servers[0], table.columns[at]);
     let LogCell::Entry { term, label, key, status, is_unsynced } = &line.cells[at] else {
@@ -180,17 +184,20 @@ fn entry(
     // A term's first entry always shows the term's number, because different terms can have the same colour.
     let has_term = table.has_terms || *label == Label::Crown;
     let label = match label {
-        Label::Crown if column.has_label => Some(crown()),
+        Label::Crown if column.has_label => Some(hollow_crown()),
         Label::Words(words) if column.has_label => Some(html! { <span>{ words }</span> }),
+        Label::Blank if column.spans_terms && !column.has_label => Some(html! { <span>{ "…" }</span> }),
         Label::Blank if column.has_label && column.count > 1 => {
             Some(html! { <span>{ phrase!("count.entries", n = column.count).to_string() }</span> })
         }
         Label::Blank | Label::Crown | Label::Words(_) => None,
     };
+    // Among commands such as `x = 1`, a bare number would be read as a value.
+    let shown_term = if table.has_terms || label.is_some() { term.to_string() } else { short_term(*term) };
     let begins_conflict = table.has_terms && line.conflict == Some(column.index);
     let class = classes!(
         "entry",
-        hue(*term),
+        hue(if column.spans_terms { Term(0) } else { *term }),
         pattern,
         original.map(|_| "repeated"),
         is_unsynced.then_some("unsynced"),
@@ -203,9 +210,9 @@ fn entry(
             data-fold={(column.count > 1).then(|| column.index.to_string())} aria-label={name.clone()} title={name}>
             <div {class}><span>
                 if begins_conflict { <b class="differs" title={phrase!("log.differs").text()}>{ "≠" }</b> }
-                if has_term || label.is_none() { <b class="entry-term">{ term.to_string() }</b> }{ for label }
+                if has_term || label.is_none() { <b class={classes!("entry-term", (!table.has_terms).then_some("lettered"))}>{ shown_term }</b> }{ for label }
             </span></div>
-            { pointers(line.pointers, column.first(), column.index, column.first().0 == 1) }
+            { pointers(marks, column.first(), column.index, column.first().0 == 1) }
         </td>
     }
 }
@@ -218,7 +225,10 @@ pub(crate) fn describe_entry(cell: &LogCell, column: Column, conflicts: bool) ->
         Label::Crown => phrase!("log.crown").to_string(),
         Label::Words(words) => words.clone(),
     };
-    let what = phrase!("log.entry", index = column.heading(), term = *term, what = what);
+    let what = match column.spans_terms {
+        true => phrase!("log.entry.folded", index = column.heading(), what = what),
+        false => phrase!("log.entry", index = column.heading(), term = *term, what = what),
+    };
     let mut phrase = match status {
         Status::Stored => phrase!("log.entry.copied", what = what),
         Status::Committed => phrase!("log.entry.saved", what = what),
@@ -233,7 +243,12 @@ pub(crate) fn describe_entry(cell: &LogCell, column: Column, conflicts: bool) ->
     phrase.to_string()
 }
 
-/// Draws the mark of a leader, and of the empty entry with which it starts.
+/// Draws the mark of a leader.
 pub fn crown() -> Html {
     html! { <svg viewBox="-10 -14 20 15" aria-hidden="true"><path d={CROWN} /></svg> }
+}
+
+/// Draws the mark of the empty entry with which a leader starts.
+pub(crate) fn hollow_crown() -> Html {
+    html! { <svg class="hollow-crown" viewBox="-11 -15 22 17" aria-hidden="true"><path d={CROWN} /></svg> }
 }

@@ -119,7 +119,7 @@ pub const MESSAGES: &[Case] = &[
     ),
     case("many-entries", "brings many entries", "send S1 -> S2 AppendEntries term=5 entries=4,4,4,5,5,5,5"),
     case("heartbeat", "heartbeat", "send S1 -> S2 AppendEntries term=1"),
-    case("success", "has stored them", "send S2 -> S1 AppendEntriesReply term=1 success=true"),
+    case("success", "a receipt: has stored them", "send S2 -> S1 AppendEntriesReply term=1 success=true"),
     case("failure", "refuses them", "send S2 -> S1 AppendEntriesReply term=2 success=false"),
     case("snapshot", "brings a snapshot", "send S1 -> S2 InstallSnapshot term=1"),
     case("snapshot-reply", "has stored it", "send S2 -> S1 InstallSnapshotReply term=1"),
@@ -157,6 +157,13 @@ pub const LINKS: &[Case] = &[
     case("selected-link", "Selected", "cluster 2"),
 ];
 
+/// The sample of regions.
+pub(super) const REGIONS: Case = case(
+    "regions",
+    "Two regions: groups of near servers, and how long a message takes from one to the other",
+    "cluster 3\nlink S1 - S3 latency=70ms\nlink S2 - S3 latency=70ms",
+);
+
 /// Samples of the states of client c1.
 pub const CLIENTS: &[Case] = &[
     case("open", "It waits for an answer", "SET x 1"),
@@ -173,7 +180,7 @@ pub const CLIENTS: &[Case] = &[
 pub const LOGS: &[Case] = &[
     case(
         "log-conflict",
-        "S1 leads. Stored, committed and applied entries; S3 conflicts with the leader from index 3 on. ▲ nextIndex, ● matchIndex",
+        "S1 leads. Stored, committed and applied entries; S3 conflicts with the leader from index 3 on. The line is commitIndex, and the arrow a nextIndex that isn’t matchIndex + 1",
         "given S1 log=1,1,2\ngiven S2 log=1,1\ngiven S3 log=1,1,1,1\nset timers=off fsync=0ms\ntimeout S1\nsettle S1 S2\nSET x 1\ndeliver c1 -> S1",
     ),
     case(
@@ -254,7 +261,7 @@ mod tests {
 
     #[test]
     fn every_case_runs() {
-        for case in [SERVERS, VOTES, LINKS, CLIENTS, LOGS].concat() {
+        for case in [SERVERS, VOTES, LINKS, CLIENTS, LOGS, &[REGIONS]].concat() {
             assert!(case.final_cluster().is_some(), "{}: {}", case.name, case.script);
         }
         for case in MESSAGES {

@@ -178,7 +178,7 @@ fn message(
     let yes = Shape::Yes { is_pre: false };
     let entries = |is_stack| Shape::Entries { term: None, is_stack, is_noop: false };
     let form = match (call.rpc, call.answer, log.entry_count(call)) {
-        (Rpc::Append, Answer::Yes, _) if has(call.replied) => Form::new(yes, ""),
+        (Rpc::Append, Answer::Yes, _) if has(call.replied) => Form::new(Shape::Receipt, ""),
         (_, Answer::Yes, _) if has(call.replied) => Form::new(yes, "yes"),
         (_, Answer::No, _) if has(call.replied) => Form::new(Shape::No, "no"),
         _ if has(call.replied) => Form::new(Shape::Client { is_reply: true }, "reply"),

@@ -37,7 +37,7 @@ pub(super) fn view(table: &Table, answer: Option<&Answer>, safety: Option<&Safet
 
 /// Gives each index a column of its own. The stylesheet sets their widths.
 fn lay_out(table: &Table) -> LogTable {
-    let column = |index| Column { index: Index(index), count: 1, letters: 0, has_label: false };
+    let column = |index| Column { index: Index(index), count: 1, ..Column::default() };
     let entry = |term: &usize| LogCell::Entry {
         term: Term(*term as u64),
         label: Label::Blank,
@@ -50,8 +50,7 @@ fn lay_out(table: &Table) -> LogTable {
         cells: (0..table.width()).map(|at| log.get(at).map_or(LogCell::Missing, entry)).collect(),
         ..LogLine::default()
     };
-    let group =
-        LogGroup { rows: table.logs.iter().zip(1..).map(line).collect(), saved: 0, waiting: String::new() };
+    let group = LogGroup { rows: table.logs.iter().zip(1..).map(line).collect(), ..LogGroup::default() };
     let columns = (1..=table.width() as u64).map(column).collect();
     LogTable {
         columns,

@@ -186,7 +186,13 @@ impl Facts<'_> {
         let broken = || break_in_two(mark.word).into_iter().map(|line| Line::Strong(line.into())).collect();
         match mark.role {
             _ if word.is_empty() => Vec::new(),
-            RoleMark::Leader => vec![vec![Line::Crowned(word)], broken()],
+            RoleMark::Leader => {
+                let stacked = match break_in_two(mark.word)[..] {
+                    [first, second] => vec![Line::Crowned(first.into()), Line::Title(second.into())],
+                    _ => vec![Line::Crowned(String::new()), Line::Strong(word.clone())],
+                };
+                vec![vec![Line::Crowned(word)], stacked]
+            }
             RoleMark::Follower if mark.state == StateMark::Running && mark.member => {
                 match self.scene.servers.len() {
                     ..=MAX_WORDED_SERVERS => vec![vec![Line::Faint(word)]],
@@ -231,12 +237,15 @@ impl Facts<'_> {
             }
             _ => total.clone(),
         };
+        let entry = sentences::short_subject(count, self.is_plain).unwrap_or_else(|| subject.clone());
         vec![
             [&subject[..], &named, &in_all].concat(),
             [&subject[..], &named, &total].concat(),
             [&subject[..], &dots, &total].concat(),
             [&subject[..], &named, &broken].concat(),
             [&subject[..], &dots, &broken].concat(),
+            [&entry[..], &dots, &broken].concat(),
+            [&entry[..], &dots, &needs].concat(),
             [&dots[..], &total].concat(),
             [&dots[..], &broken].concat(),
             [&dots[..], &needs].concat(),
@@ -306,6 +315,17 @@ pub(crate) fn place(wishes: &[Wish], layout: &Layout, taken: &[Rect]) -> Vec<Pla
             split.insert(split.partition_point(|other| other.need <= part.need), part);
         }
         return place(&split, layout, taken);
+    }
+    // A leader keeps its crown, even if the words beside the crown have no room.
+    let lacks_crown = |(wish, place): (&Wish, &Option<Place>)| {
+        place.is_none() && matches!(wish.versions[0][0], Line::Crowned(_)) && wish.need != Need::Always
+    };
+    if let Some(nth) = wishes.iter().zip(&places).position(lacks_crown) {
+        let mut wishes = wishes.to_vec();
+        let mut role = Wish { need: Need::Always, ..wishes.remove(nth) };
+        role.versions.push(vec![Line::Crowned(String::new())]);
+        wishes.insert(0, role);
+        return place(&wishes, layout, taken);
     }
     let placed = |(wish, place): (&Wish, Option<Place>)| {
         let (place, disc) = (place?, layout.plan.at(wish.server.into())?);

@@ -12,8 +12,8 @@ use crate::sim::statement::{ClientId, Ends};
 use crate::store::Bytes;
 use crate::ui::draw::geometry::layout::card_size;
 use crate::ui::draw::geometry::rect::Rect;
-use crate::ui::draw::geometry::{Plan, Point, Scale, ServerPosition, TIMER_RADIUS};
-use crate::ui::draw::glyph::client::{ClientMark, card, tag};
+use crate::ui::draw::geometry::{Plan, Point, Scale, ServerPosition, TAG_SIZE, TIMER_RADIUS};
+use crate::ui::draw::glyph::client::{ClientMark, card, chip, tag};
 use crate::ui::draw::glyph::link::{LinkMark, link};
 use crate::ui::draw::glyph::server::{ServerMark, group_letter, named_disc};
 use crate::ui::draw::glyph::timer::{dash_offset, moving_arc, track};
@@ -144,6 +144,9 @@ pub struct ClientsProps {
     /// The long keys of the latest calls, which stay different when they are shortened.
     #[prop_or_default]
     pub keys: Vec<Bytes>,
+    /// Each client's answer in a few characters, for a card that has room for no more.
+    #[prop_or_default]
+    pub answers: Vec<String>,
 }
 
 /// Draws the clients.
@@ -160,6 +163,9 @@ pub fn Clients(props: &ClientsProps) -> Html {
             let font = props.plan.scale.font * rect.size.width / card_size(props.plan.scale).width;
             let class =
                 classes!(selected.then_some("selected"), (props.misled == Some(mark.id)).then_some("misled"));
+            if rect.size.height <= TAG_SIZE.height {
+                return Some(chip(mark, props.answers.get(nth).map_or("", String::as_str), *rect, class));
+            }
             return Some(card(mark, &title, *rect, font, class, &props.keys));
         }
         let at = props.plan.clients.get(&mark.id)?;

@@ -77,14 +77,15 @@ fn draw_all(props: &LossesProps, cache: &mut Vec<Spot>) -> Html {
     arrange(props, cache).iter().map(|(mark, spot)| draw(props, mark, spot)).collect()
 }
 
-/// Returns the lost messages that are shown, with their spots. In the `cache`, each message keeps its first spot, so that
-/// healing the network later doesn't replay its animation.
+/// Returns the lost messages that are shown, with their spots. In the `cache`, each message keeps its first spot until
+/// the ring is resized, so that healing the network later doesn't replay its animation.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn arrange<'a>(props: &'a LossesProps, cache: &mut Vec<Spot>) -> Vec<(&'a LostMark, Spot)> {
     let known = std::mem::take(cache);
     let mut shown = Vec::new();
     for (nth, mark) in props.lost.iter().enumerate() {
-        let first = known.iter().find(|spot| spot.id == mark.packet.id).cloned();
+        let is_known = |spot: &&Spot| spot.id == mark.packet.id && spot.plan.size == props.plan.size;
+        let first = known.iter().find(is_known).cloned();
         let Some(spot) = first.or_else(|| locate(props, mark)) else { continue };
         cache.push(spot.clone());
         let is_on_same_link =
@@ -99,9 +100,13 @@ fn arrange<'a>(props: &'a LossesProps, cache: &mut Vec<Spot>) -> Vec<(&'a LostMa
             shown.iter_mut().map(|(_, spot)| spot).filter(|it| it.is_last).collect();
         let mut room = Room::new(&scenery.layout, taken);
         let places = room.seat(&spots.iter().map(|spot| spot.traveller).collect::<Vec<_>>());
+        // One "lost" explains all the marks.
+        let mut has_word = false;
         for (spot, place) in spots.iter_mut().zip(places) {
             spot.traveller.rect = place;
-            spot.word = word_box(&props.plan, &spot.form, place).filter(|word| room.take_if_free(*word));
+            spot.word =
+                word_box(&props.plan, &spot.form, place).filter(|word| !has_word && room.take_if_free(*word));
+            has_word |= spot.word.is_some();
         }
     }
     shown

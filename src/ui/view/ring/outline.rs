@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::story::voters::VoterGroup;
+use crate::ui::draw::geometry::wall::centre;
 use crate::ui::draw::geometry::{Plan, Point, TIMER_RADIUS};
 use crate::ui::draw::glyph::px;
 
@@ -17,12 +18,12 @@ pub(super) fn view(groups: &[VoterGroup], plan: &Plan) -> Html {
     html! { <g>{ for groups.iter().enumerate().map(outline) }</g> }
 }
 
-/// Returns a path that keeps `margin` away from a convex polygon whose corners are in clockwise order.
-fn path_around(corners: &[Point], margin: f64) -> String {
+/// Returns a path that keeps `margin` away from a convex polygon with these corners.
+pub(super) fn path_around(corners: &[Point], margin: f64) -> String {
     // A single server gets the outline of a very short line.
     let corners = match corners {
         [only] => vec![*only, Point { x: only.x + 0.1, y: only.y }],
-        _ => corners.to_vec(),
+        _ => sort_clockwise(corners),
     };
     let edges = corners.iter().zip(corners.iter().cycle().skip(1));
     let mut path = String::new();
@@ -38,4 +39,14 @@ fn path_around(corners: &[Point], margin: f64) -> String {
         };
     }
     path
+}
+
+fn sort_clockwise(corners: &[Point]) -> Vec<Point> {
+    let middle = centre(corners);
+    let angle = |at: &Point| (at.y - middle.y).atan2(at.x - middle.x);
+    let mut sorted: Vec<Point> = Vec::new();
+    for corner in corners {
+        sorted.insert(sorted.partition_point(|other| angle(other) < angle(corner)), *corner);
+    }
+    sorted
 }

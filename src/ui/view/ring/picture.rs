@@ -15,6 +15,7 @@ use crate::ui::base::selection::Selection;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::resting::Room;
 use crate::ui::draw::geometry::{Lane, Plan, Point};
+use crate::ui::draw::glyph::link::{LinkMark, barrier_box};
 use crate::ui::draw::glyph::message::EntryLabel;
 use crate::ui::draw::glyph::px;
 use crate::ui::state::time::lost::LostMark;
@@ -95,6 +96,9 @@ pub struct Props {
     /// The long keys of the latest calls, which stay different when they are shortened.
     #[prop_or_default]
     pub keys: Vec<Bytes>,
+    /// Each client's answer in a few characters, for a card that has room for no more.
+    #[prop_or_default]
+    pub answers: Vec<String>,
     /// The boxes of the servers' labels and refusals, which clients' lines and resting messages must not cover.
     #[prop_or_default]
     pub label_boxes: Rc<Vec<Rect>>,
@@ -142,7 +146,7 @@ pub fn Picture(props: &Props) -> Html {
                 <PulseRing plan={plan.clone()} pulse={*pulse} />
             </svg>
             <svg class="air" aria-hidden="true">
-                <Clients clients={scene.clients.clone()} plan={plan.clone()} selected={client} misled={props.misled} {cards} {plain} keys={props.keys.clone()} />
+                <Clients clients={scene.clients.clone()} plan={plan.clone()} selected={client} misled={props.misled} {cards} {plain} answers={props.answers.clone()} keys={props.keys.clone()} />
             </svg>
             { props.children.clone() }
             <svg class="air" aria-hidden="true">{ carried.map(|carried| drop_zones(scene, &props.zones, carried)).unwrap_or_default() }</svg>
@@ -190,15 +194,27 @@ fn arrange_messages(props: &Props) -> (FlightsProps, Option<Vec<Rect>>) {
     else {
         return (flights, None);
     };
-    let taken = seat_messages(&mut flights, scenery, &props.label_boxes);
+    let taken = seat_messages(&mut flights, scenery, &scene.links, &props.label_boxes);
     (flights, Some(taken))
 }
 
-/// Gives the messages their resting places, and returns those places together with the `labels`.
+/// Gives the messages their resting places, and returns those places together with the `labels` and the cuts of `links`.
 #[inline(never)] // Keeps it out of the code that a first visit loads first.
-fn seat_messages(flights: &mut FlightsProps, scenery: &Scenery, labels: &[Rect]) -> Vec<Rect> {
-    flights.resting_places = flights.find_resting_places(Room::new(&scenery.layout, labels));
-    [labels, &flights.resting_places].concat()
+fn seat_messages(
+    flights: &mut FlightsProps,
+    scenery: &Scenery,
+    links: &[LinkMark],
+    labels: &[Rect],
+) -> Vec<Rect> {
+    let mut taken = labels.to_vec();
+    for link in
+        links.iter().filter(|link| (link.cut.0 || link.cut.1) && !scenery.separates(link.ends.0, link.ends.1))
+    {
+        taken.extend(barrier_box(&scenery.layout.plan, link));
+    }
+    flights.resting_places = flights.find_resting_places(Room::new(&scenery.layout, &taken));
+    taken.extend(&flights.resting_places);
+    taken
 }
 
 /// Draws the drop zones.

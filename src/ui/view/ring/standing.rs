@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::facts::Regions;
 use crate::story::tallies::{Ballot, Delivery, Tallies};
 use crate::story::voters::VoterGroup;
 use crate::ui::draw::geometry::rect::Rect;
@@ -11,7 +12,7 @@ use crate::ui::draw::geometry::{Lane, Plan, Point, TIMER_RADIUS};
 use crate::ui::draw::glyph::ballot::{ballot, cross_box};
 use crate::ui::view::ring::labels::{self, Facts, PlacedLabel, Wish, describe_ballot};
 use crate::ui::view::ring::scenery::Scenery;
-use crate::ui::view::ring::{Props, outline};
+use crate::ui::view::ring::{Props, outline, regions};
 
 /// Returns the votes and counts that may be shown. While a lesson asks a question, all of them are hidden. At real-time
 /// speed, counts that would only flicker are hidden.
@@ -32,6 +33,7 @@ struct Input {
     tallies: Tallies,
     groups: Vec<VoterGroup>,
     scenery: Scenery,
+    regions: Option<Regions>,
     clocks: Vec<Rect>,
     /// The disc at which a speech bubble points.
     bubble: Option<Point>,
@@ -43,12 +45,13 @@ struct Input {
 pub(super) fn use_standing_marks(
     facts: Facts<'_>,
     scenery: &Scenery,
+    regions: Option<&Regions>,
     bubble: Option<Point>,
 ) -> (Html, Rc<Vec<Rect>>) {
     let cache = use_mut_ref(|| None::<(Input, Html, Rc<Vec<Rect>>)>);
-    match facts.is_blank() {
+    match facts.is_blank() && regions.is_none() {
         true => (html! { <svg class="air tallies" aria-hidden="true"></svg> }, Rc::default()),
-        false => redraw(&facts, scenery, bubble, &mut cache.borrow_mut()),
+        false => redraw(&facts, scenery, regions, bubble, &mut cache.borrow_mut()),
     }
 }
 
@@ -56,6 +59,7 @@ pub(super) fn use_standing_marks(
 fn redraw(
     facts: &Facts,
     scenery: &Scenery,
+    regions: Option<&Regions>,
     bubble: Option<Point>,
     cache: &mut Option<(Input, Html, Rc<Vec<Rect>>)>,
 ) -> (Html, Rc<Vec<Rect>>) {
@@ -65,6 +69,7 @@ fn redraw(
         tallies: facts.tallies.clone(),
         groups: facts.groups.to_vec(),
         scenery: scenery.clone(),
+        regions: regions.cloned(),
         clocks,
         bubble,
     };
@@ -72,20 +77,24 @@ fn redraw(
     let (_, drawing, boxes) = cache.insert(known.unwrap_or_else(|| {
         let mut taken = [&input.clocks[..], &cross_boxes(&input.tallies.ballots, facts.plan)].concat();
         taken.extend(bubble.map(|disc| scenery.layout.place_bubble(disc)));
+        let outlines =
+            regions.map(|it| (regions::draw(it, &scenery.layout, &mut taken), regions::describe(it)));
         let labels = labels::place(&input.wishes, &scenery.layout, &taken);
-        let drawing = draw(&labels, facts, scenery.sides.is_empty());
+        let drawing = draw(&labels, facts, outlines.unwrap_or_default(), scenery.sides.is_empty());
         taken.extend(labels.iter().map(|label| label.place.rect));
         (input, drawing, Rc::new(taken))
     }));
     (drawing.clone(), boxes.clone())
 }
 
-fn draw(labels: &[PlacedLabel], facts: &Facts, is_one_ring: bool) -> Html {
+/// `regions` is the drawing of the regions, and their description.
+fn draw(labels: &[PlacedLabel], facts: &Facts, regions: (Html, String), is_one_ring: bool) -> Html {
     let Facts { tallies, groups, plan, activities, .. } = *facts;
     let mut description = describe(tallies, groups);
     for (id, activity) in activities {
         description += &format!("{id}, {}. ", labels::activities::describe(activity).0);
     }
+    description += &regions.1;
     // Programs that read the page find a group of voters by the `data-voters` attribute of its count. A group that has
     // no count at present gets an empty element with that attribute.
     let is_counted = |group: &VoterGroup| {
@@ -98,6 +107,7 @@ fn draw(labels: &[PlacedLabel], facts: &Facts, is_one_ring: bool) -> Html {
     html! {
         <svg class="air tallies" role="img" aria-hidden={description.is_empty().to_string()} aria-label={description}>
             if is_one_ring && facts.has_two_majorities() { { outline::view(groups, plan) } }
+            <g>{ regions.0 }</g>
             <g class="ballots">{ draw_ballots(&tallies.ballots, plan) }</g>
             { labels::view(labels, plan.scale.font) }
             <g>{ for uncounted }</g>

@@ -5,6 +5,7 @@ use crate::raft::ServerId;
 use crate::raft::log::Payload;
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
+use crate::sim::statement::ClientId;
 use crate::store::{Bytes, Command, Response, shown};
 use crate::story::outsider_label;
 use crate::ui::base::label::command_label;
@@ -97,6 +98,19 @@ pub(crate) fn describe_call(call: &Call, keys: &[Bytes]) -> String {
     phrase.to_string()
 }
 
+/// Returns a client's latest answer in at most three characters: `…` while it waits, `?` if it never learnt the outcome,
+/// and `×` for a refusal. Empty before its first request.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn abbreviate_answer(cluster: &Cluster, id: ClientId) -> String {
+    match cluster.clients.get(&id).and_then(|client| client.latest()).map(Reply::of) {
+        None => String::new(),
+        Some(Reply::Awaited) => "…".into(),
+        Some(Reply::Answered(response, _)) => shown::cut(&shown::response(response), 3),
+        Some(Reply::NotLeader | Reply::Busy) => "×".into(),
+        Some(Reply::TimedOut(_) | Reply::ServerUnsure) => "?".into(),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -114,6 +128,17 @@ mod tests {
         assert_eq!(roles("timeout S2\nsettle", false), ["old leader", "new leader", ""]);
         assert_eq!(roles("timeout S2\nsettle", true), ["leader", "leader", ""]);
         assert_eq!(roles("timeout S2\nsettle\nkill S2", false), ["old leader", "crashed", ""]);
+    }
+
+    #[test]
+    fn only_a_client_whose_write_was_saved_shows_ok() {
+        let split = "set timers=off fsync=0ms\ntimeout S1\nsettle\npartition S1 | S2 S3\ntimeout S2\nsettle";
+        let answers = |lines: &str| {
+            let cluster = cluster(&format!("{split}\nc1: SET x 1 @S1\nc2: SET x 2 @S2\nsettle\n{lines}"));
+            [1, 2, 3].map(|id| abbreviate_answer(&cluster, ClientId(id)))
+        };
+        assert_eq!(answers(""), ["…", "OK", ""]);
+        assert_eq!(answers("timeout c1"), ["?", "OK", ""]);
     }
 
     #[test]

@@ -17,7 +17,7 @@ fn each_mark_is_drawn_in_each_state() {
         for role in ["leader", "follower", "candidate", "precandidate", "learner", "none"] {
             check(&format!("[data-server][data-role={role}]"), 1).await;
         }
-        for mark in ["[data-waiting]", "[data-lease]", "[data-repeated]"] {
+        for mark in ["[data-waiting]", "[data-lease]", "[data-repeated]", "[data-region]"] {
             check(mark, 1).await;
         }
         for status in ["stored", "committed", "applied", "conflict"] {

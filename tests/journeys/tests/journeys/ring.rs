@@ -20,6 +20,8 @@ const DISCS: &str = "const discs = [...document.querySelectorAll('.stage .server
     const gap = (a, b) => Math.hypot(a.x + a.width / 2 - b.x - b.width / 2, a.y + a.height / 2 - b.y - b.height / 2) - (a.width + b.width) / 2;
     return [Math.min(...discs.map(it => it.width)), Math.min(...discs.flatMap((one, nth) => discs.slice(0, nth).map(other => gap(one, other))))]";
 
+const FIND_FALSE_CAPTIONS: &str = include_str!("ring/captions.js");
+
 /// Opens a script in a fresh page, paused at its end.
 async fn open(page: &Page, screen: &Screen, language: &str, script: &str) {
     page.eval::<()>("history.replaceState(null, '', location.pathname)", vec![]).await;
@@ -126,5 +128,43 @@ fn nine_servers_keep_their_room_beside_a_tool() {
                 assert!(size >= 40.0 && gap > 2.0, "{tool}: discs of {size} pixels, {gap} apart");
             }
         }
+    });
+}
+
+/// `ui::view::logs::captions::tests` tries many more runs, but only with estimated widths of texts.
+#[test]
+fn no_word_under_the_logs_is_under_an_entry_of_which_it_is_false() {
+    journey("words under the logs", async |page: Page| {
+        let waiting = "cluster 3; set timers=off fsync=0ms; timeout S1; settle; partition S1 | S2 S3; SET x 1 @S1; settle";
+        for (screen, language) in [(&SCREENS[3], "en"), (&SCREENS[3], "es"), (&SCREENS[2], "en")] {
+            open(&page, screen, language, waiting).await;
+            for lines in ["pause", "timeout S2; settle; c2: SET y 2 @S2; settle", "heal"] {
+                enter(&page, lines).await;
+                page.wait_until_idle().await;
+                assert!(
+                    page.count(".under .saved").await > 0 && page.count(".under .waits").await > 0,
+                    "{lines}"
+                );
+                assert_eq!(
+                    list(&page, FIND_FALSE_CAPTIONS).await,
+                    [""; 0],
+                    "{}, {language}, {lines}",
+                    screen.name
+                );
+            }
+        }
+    });
+}
+
+#[test]
+fn near_servers_are_outlined_as_regions() {
+    journey("regions", async |page: Page| {
+        let far = "cluster 3; link S1 - S2 latency=70ms; link S2 - S3 latency=70ms; timeout S1";
+        open(&page, &SCREENS[3], "en", far).await;
+        let regions = "return [...document.querySelectorAll('[data-region], .delay')].map(it => it.dataset.region ?? it.textContent)";
+        assert_eq!(list(&page, regions).await, ["S1 S3", "S2", "70 ms"]);
+        assert_eq!(page.count(".tallies[aria-label*='A region: S1, S3.']").await, 1);
+        enter(&page, "link S1 - S3 latency=70ms").await;
+        assert_eq!(list(&page, regions).await, [""; 0]);
     });
 }

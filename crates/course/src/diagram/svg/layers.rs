@@ -22,6 +22,8 @@ const UPRIGHT_RIBBON_WIDTH: i32 = 18;
 const STRIP_HEIGHT: i32 = 3;
 /// The width at the left edge of the page's diagram in which the picture fades out.
 const FADE_WIDTH: i32 = 16;
+/// The radius of the ring around a highlighted event.
+const SPOT_RADIUS: i32 = 12;
 const MIN_WIDTH_FOR_FLIGHT_NAMES: i32 = 140;
 /// The number of parallel tracks on the clients' row, on which requests are drawn as bars.
 const CALL_TRACKS: u32 = 3;
@@ -71,7 +73,7 @@ impl Layers<'_> {
             }),
             all(&figure.ticks, |tick| paint.mark(tick.x, figure.y(tick.row), tick.mark)),
         ];
-        self.turn(shapes.concat()) + &self.axis(from, to) + &self.events(false, i32::MIN)
+        self.turn(shapes.concat()) + &self.axis(from, to) + &self.events(false, (i32::MIN, i32::MAX))
     }
 
     /// Draws the arrows, marks and labels of the events that have happened.
@@ -82,17 +84,25 @@ impl Layers<'_> {
     /// Like `foreground`, for a picture whose visible part begins at `edge`. Leaves out the words of which only the
     /// end would be in sight: the labels of events before the edge, and the times that the edge cuts.
     pub fn foreground_from(&self, edge: Option<i32>) -> String {
-        let edge = edge.filter(|edge| *edge > 0).unwrap_or(i32::MIN);
-        self.stamps(edge) + &self.events(true, edge)
+        self.foreground_within(edge.map(|edge| (edge, i32::MAX)))
     }
 
-    fn events(&self, have_happened: bool, edge: i32) -> String {
+    /// Like `foreground_from`, for a picture that also ends at a position. Leaves out the labels that the end would cut.
+    #[doc(hidden)] // internal
+    pub fn foreground_within(&self, visible: Option<(i32, i32)>) -> String {
+        let (edge, end) = visible.unwrap_or((0, i32::MAX));
+        let edge = if edge > 0 { edge } else { i32::MIN };
+        self.stamps(edge) + &self.events(true, (edge, end))
+    }
+
+    fn events(&self, have_happened: bool, (edge, end): (i32, i32)) -> String {
         let (figure, is_wanted) = (self.figure, |event: EventId| (event <= self.latest) == have_happened);
         let arrows = figure.arrows.iter().filter(|it| is_wanted(it.ended_in)).map(|arrow| self.arrow(arrow));
         let marks = figure.marks.iter().filter(|it| is_wanted(it.event)).map(|mark| self.mark(mark));
         let labels = figure.labels.iter().filter(|it| is_wanted(it.event));
         let labels = labels
             .filter(|it| it.area.left >= edge || it.x >= edge + FADE_WIDTH)
+            .filter(|it| figure.style.is_upright() || it.area.right() <= end)
             .filter(|it| !(self.paint.hides_verdicts && it.caption.is_verdict))
             .map(|it| self.label(it));
         self.turn(arrows.chain(marks).collect()) + &labels.collect::<String>()
@@ -159,10 +169,17 @@ impl Layers<'_> {
         let lines = all(lines, |it| line(*it, ink, wide) + &line(*it, ink, r#"stroke-width="2.4""#));
         let circle = |(x, y): &(i32, i32)| {
             format!(
-                r#"<circle class="spot" cx="{x}" cy="{y}" r="12" fill="none" stroke="{ink}" stroke-width="2.2"/>"#
+                r#"<circle class="spot" cx="{x}" cy="{y}" r="{SPOT_RADIUS}" fill="none" stroke="{ink}" stroke-width="2.2"/>"#
             )
         };
-        self.turn(lines + &all(points, circle))
+        // Events that follow each other closely on one row share a ring.
+        let mut apart: Vec<(i32, i32)> = Vec::new();
+        for point in points.iter().rev() {
+            if apart.iter().all(|other| other.1 != point.1 || (other.0 - point.0).abs() > 2 * SPOT_RADIUS) {
+                apart.push(*point);
+            }
+        }
+        self.turn(lines + &all(&apart, circle))
     }
 
     /// Writes the titles of the terms and cut links that are visible between the positions `from` and `to`. If a term

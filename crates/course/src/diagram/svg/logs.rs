@@ -1,6 +1,6 @@
 //! Draws each server's log and data at the end of its row.
 
-use super::shapes::{Paint, crown, line, path, rounded, text};
+use super::shapes::{Paint, hollow_crown, line, path, rounded, text};
 use crate::diagram::figure::{Area, Figure, Line};
 use crate::diagram::labels::{shorten, small_width_of, width_of};
 use crate::facts::Status;
@@ -24,6 +24,8 @@ const MIN_DISTANCE_FOR_ROLES: i32 = 42;
 const UPRIGHT_LINE_HEIGHT: i32 = 22;
 /// The maximum number of lines that are requested from `Data`. Each server's latest values are picked from those lines.
 const MAX_DATA_LINES: usize = 12;
+/// The number of characters that a shortened key or value must keep.
+const MIN_KEPT_LETTERS: usize = 4;
 
 const SMALL: &str = r#"font-size="12""#;
 const BOLD: &str = r#"font-weight="600""#;
@@ -140,8 +142,10 @@ impl Holdings<'_> {
         let keys = data.keys();
         let draw = |id: ServerId| {
             let held = data.lines.iter().filter(|line| line.holders.contains(&id) && line.value.is_some());
-            let lines: Vec<(String, bool)> =
-                held.take(count).map(|it| (describe_value(it, width, &keys), it.is_old)).collect();
+            let lines: Vec<(String, bool)> = held
+                .filter_map(|it| Some((describe_value(it, width, &keys)?, it.is_old)))
+                .take(count)
+                .collect();
             let lines = if data.down.contains(&id) { vec![("–".into(), true)] } else { lines };
             let top = figure.y(id.into()) + 13 - 8 * lines.len() as i32;
             let write = |(nth, (words, is_old)): (usize, &(String, bool))| {
@@ -186,13 +190,14 @@ impl Holdings<'_> {
             y += UPRIGHT_LINE_HEIGHT;
         }
         let data = self.data(false);
-        let Some(key) = data.lines.first().map(|line| &line.key) else { return drawn };
+        // A value that is cut to a few letters says nothing, so take the latest key whose values fit.
+        let fits = |line: &DataLine| line.value.as_deref().is_none_or(|value| width_of(value) <= distance);
+        let has_room = |key: &&Bytes| data.lines.iter().filter(|line| line.key == **key).all(fits);
+        let Some(key) = data.lines.iter().map(|line| &line.key).find(has_room) else { return drawn };
         for line in data.lines.iter().filter(|line| line.key == *key) {
-            let value = shorten(line.value.as_deref().unwrap_or("–"), distance);
+            let value = line.value.as_deref().unwrap_or("–");
             drawn.extend(
-                line.holders
-                    .iter()
-                    .map(|id| text(figure.y((*id).into()), y + 14, &value, paint.ink, CENTRED)),
+                line.holders.iter().map(|id| text(figure.y((*id).into()), y + 14, value, paint.ink, CENTRED)),
             );
         }
         let print = |room| format!("{}: {}", phrase!("data.title"), shown::key(key, room, &data.keys()));
@@ -285,7 +290,7 @@ impl Holdings<'_> {
             }
             Label::Crown if column.has_label => {
                 text(middle - 9, base, &term.to_string(), letters, CENTRED)
-                    + &crown(middle + 7, base, letters)
+                    + &hollow_crown(middle + 7, base, letters)
             }
             Label::Words(_) | Label::Blank | Label::Crown => {
                 text(middle, base, &term.to_string(), letters, CENTRED)
@@ -332,10 +337,14 @@ fn describe_role(log: &LogLine, width: i32) -> String {
     shorten(&parts.join(" · "), width * 13 / 12)
 }
 
-fn describe_value(line: &DataLine, width: i32, keys: &[Bytes]) -> String {
-    fit_text(width, &|room| {
+/// Returns a key with its value, shortened to a width; `None` if too little of them would be left to read.
+fn describe_value(line: &DataLine, width: i32, keys: &[Bytes]) -> Option<String> {
+    let words = fit_text(width, &|room| {
         shown::assignment(&line.key, line.value.as_deref().unwrap_or_default(), room, keys)
-    })
+    });
+    let is_legible = |part: &str| !part.contains('…') || part.chars().count() > MIN_KEPT_LETTERS;
+    let (key, value) = words.split_once(" = ")?;
+    (is_legible(key) && is_legible(value)).then_some(words)
 }
 
 /// Returns the longest text that fits a width, of those that `print` makes for a number of characters.

@@ -190,8 +190,19 @@ pub(super) fn path(x: i32, y: i32, steps: &str, attributes: &str) -> String {
     format!("<path d=\"M{x} {y}{steps}\" {attributes}/>\n")
 }
 
-/// Draws a crown, which marks a leader and the leader's first entry. The crown is 14 pixels wide, and the middle of its
-/// base is at (`x`, `y`).
+const CROWN: &str = "v-9l4 4l3-6l3 6l4-4v9z";
+
+/// Draws a crown, which marks a leader. The crown is 14 pixels wide, and the middle of its base is at (`x`, `y`).
 pub(super) fn crown(x: i32, y: i32, fill: &str) -> String {
-    path(x - 7, y, "v-9l4 4l3-6l3 6l4-4v9z", &format!(r#"fill="{fill}""#))
+    path(x - 7, y, CROWN, &format!(r#"fill="{fill}""#))
+}
+
+/// Like [`crown`], for the empty entry with which a leader starts.
+pub(super) fn hollow_crown(x: i32, y: i32, ink: &str) -> String {
+    path(
+        x - 7,
+        y,
+        CROWN,
+        &format!(r#"fill="none" stroke="{ink}" stroke-width="1.5" stroke-linejoin="round""#),
+    )
 }

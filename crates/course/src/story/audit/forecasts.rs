@@ -43,6 +43,7 @@ pub(super) fn list(moment: &Moment) -> Vec<(Forecast, String)> {
         let sentence = format!("{side:?}");
         if [
             phrase!("side.can_save").text(),
+            phrase!("side.can_save.later").text(),
             phrase!("side.can_elect").text(),
             phrase!("side.can_elect.later").text(),
         ]

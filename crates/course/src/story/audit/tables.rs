@@ -80,7 +80,10 @@ fn check_row(facts: &Facts, columns: &[Column], group: &LogGroup, row: &LogLine)
             if let LogCell::Entry { term, status, .. } = cell { Some((*term, *status)) } else { None };
         let actual = |index| Some(log(facts.cluster, id).get(index)?.term).zip(status(facts, id, index));
         let mut indexes = (column.first().0..=column.index.0).map(Index);
-        require(indexes.all(|index| actual(index) == shown), || format!("{column:?} of {row:?}"))?;
+        let look = |(term, status)| ((!column.spans_terms).then_some(term), status);
+        require(indexes.all(|index| actual(index).map(look) == shown.map(look)), || {
+            format!("{column:?} of {row:?}")
+        })?;
         require(nth >= group.saved || !is_unsaved(cell), || format!("too long a brace: {group:?}"))?;
     }
     let elected_in = |id: ServerId| facts.record.elected_in.get(&id);

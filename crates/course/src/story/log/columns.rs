@@ -1,6 +1,7 @@
 //! Fits the logs into their width. As room gets short, the table gives up one thing after the other:
 //!
-//! 1. The beginning on which all logs agree is folded into "17 entries". A folded column has one term and one state in each log.
+//! 1. The beginning on which all logs agree is folded into "17 entries". A folded column has one state in each log.
+//!    Where entries show their terms, it also has one term. Elsewhere the fold may go on beyond the end of a log that lags.
 //! 2. Entries drop their commands, the oldest first, and become squares with their term.
 //! 3. The oldest columns are left out, and the reader turns back to them.
 
@@ -22,6 +23,8 @@ pub const SNAPSHOT_LETTERS: usize = 11;
 /// The number of characters of a command on an entry if room is short, and if there is room to spare.
 const MIN_LABEL_LETTERS: usize = 12;
 const MAX_LABEL_LETTERS: usize = 80;
+/// The number of characters of a command on a repeat and on its original, if only then both have room.
+const MIN_REPEAT_LETTERS: usize = 8;
 /// The number of newest entries that are never folded.
 const MIN_UNFOLDED: u64 = 2;
 /// The minimum number of entries in a column that is labelled with their count. "2 entries" isn't worth the room.
@@ -31,9 +34,11 @@ const MIN_FOLDED: u64 = 3;
 const MAX_SHORT_LOG: u64 = 12;
 /// The number of newest entries among which one that was repeated isn't folded.
 const MAX_ORIGINAL_AGE: u64 = 8;
+/// The number of newest entries among which a repeat and its original get their commands before any other entry.
+const MAX_REPEAT_AGE: u64 = 3;
 
 /// One index, or several that look the same in every log.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
 #[doc(hidden)] // internal
 pub struct Column {
     /// The last index.
@@ -44,6 +49,8 @@ pub struct Column {
     pub letters: usize,
     /// Whether its entries show their commands.
     pub has_label: bool,
+    /// Whether it folds entries of several terms.
+    pub spans_terms: bool,
 }
 
 impl Column {
@@ -112,22 +119,40 @@ impl Builder<'_> {
         (columns, false)
     }
 
-    /// Returns whether the newest entry is in sight, but has no room for its shortened command.
-    pub(super) fn hides_long_command(&self, columns: &[Column]) -> bool {
+    /// Returns whether the newest entry has no room for its shortened command, or a repeat or its original for theirs.
+    pub(super) fn hides_needed_command(&self, columns: &[Column]) -> bool {
         let newest = columns.last().filter(|column| !column.has_label);
         newest
             .is_some_and(|column| self.machines().any(|it| self.label(log(it), column.index).is_shortened()))
+            || columns.iter().any(|column| !column.has_label && self.is_in_recent_repeat(column.index))
     }
 
-    /// Shortens the commands further, if that makes room for the newest one.
+    /// Returns whether one of the newest entries repeats the entry at an index, or is that entry and repeats another.
+    fn is_in_recent_repeat(&self, index: Index) -> bool {
+        let mut recent = self.repeats.iter().filter(|it| it.index.0 + MAX_REPEAT_AGE > self.end.0);
+        recent.any(|it| it.index == index || it.original == index)
+    }
+
+    /// Shortens the commands further, if that makes room for those that are needed.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(super) fn tighten_labels(&mut self, columns: &mut Vec<Column>, letters: usize) {
-        self.label_letters = MIN_LABEL_LETTERS;
-        let (tighter, _) = self.fit_columns(letters);
-        match tighter.last().is_some_and(|column| column.has_label) {
-            true => *columns = tighter,
-            false => self.label_letters = labels::USUAL_LETTERS,
+        let has_repeat = columns.iter().any(|column| self.is_in_recent_repeat(column.index));
+        let fewest = if has_repeat { MIN_REPEAT_LETTERS } else { MIN_LABEL_LETTERS };
+        for label_letters in (fewest..=MIN_LABEL_LETTERS).rev() {
+            self.label_letters = label_letters;
+            let (tighter, _) = self.fit_columns(letters);
+            let has_room = match has_repeat {
+                true => {
+                    tighter.iter().all(|column| column.has_label || !self.is_in_recent_repeat(column.index))
+                }
+                false => tighter.last().is_some_and(|column| column.has_label),
+            };
+            if has_room {
+                *columns = tighter;
+                return;
+            }
         }
+        self.label_letters = labels::USUAL_LETTERS;
     }
 
     pub(super) fn has_shortened_label(&self, columns: &[Column]) -> bool {
@@ -161,7 +186,6 @@ impl Builder<'_> {
     /// commands. Returns `None` if even the largest fold leaves too little room.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn fold_for_labels(&self, letters: usize) -> Option<Vec<Column>> {
-        let agreed = self.find_foldable();
         let fold_up_to = |last: u64| {
             let columns = self.collect_back(self.end, letters, &|index| match index.0 > last {
                 true => self.with_label(self.column(index, Index(0))),
@@ -169,19 +193,28 @@ impl Builder<'_> {
             });
             (columns.first()?.first().0 == 1 && total_letters(&columns) <= letters).then_some(columns)
         };
-        (MIN_FOLDED..=agreed).rev().map_while(fold_up_to).last()
+        let fold_within = |most: u64| (MIN_FOLDED..=most).rev().map_while(fold_up_to).last();
+        let usual = fold_within(self.find_foldable(self.find_agreed(), MIN_UNFOLDED));
+        if usual.is_some() || self.room.shows_terms() {
+            return usual;
+        }
+        // A reader who isn't shown terms would take the digits in squares for values, so more is folded instead.
+        let unconflicting = self.find_unconflicting();
+        fold_within(self.find_foldable(unconflicting, MIN_UNFOLDED))
+            .or_else(|| fold_within(self.find_foldable(unconflicting, 1)))
     }
 
     /// Widens a folded column to fit its label, such as "17 entries" or "snapshot".
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn with_count(&self, column: Column) -> Column {
-        if column.index <= self.compacted() {
+        if column.index <= self.compacted() || column.count == 1 && !self.room.shows_terms() {
             return self.with_label(column);
         }
         let letters =
             count_letters(&phrase!("count.entries", n = column.count).to_string()) + PADDING_LETTERS;
         let letters = letters + if self.room.shows_terms() { column.letters.min(SQUARE_LETTERS) } else { 0 };
-        if column.count >= MIN_FOLDED { Column { letters, has_label: true, ..column } } else { column }
+        let has_label = column.count >= MIN_FOLDED || !self.room.shows_terms();
+        if has_label { Column { letters, has_label, ..column } } else { column }
     }
 
     /// Returns the columns that end at an index and fit, oldest first. There is at least one, unless the index is zero.
@@ -221,7 +254,7 @@ impl Builder<'_> {
         let is_long = self.end.0 - self.compacted().0 > MAX_SHORT_LOG;
         let reserved = if is_long { self.with_label(newest).letters - newest.letters } else { 0 };
         let letters = letters.saturating_sub(reserved);
-        let agreed = Index(self.find_foldable());
+        let agreed = Index(self.find_foldable(self.find_agreed(), MIN_UNFOLDED));
         let mut columns = self.collect_back(self.end, letters, &|index| self.column(index, agreed));
         let is_foldable = |column: &Column| column.count > 1 && column.index > self.compacted();
         while let Some(at) = columns.iter().rposition(is_foldable).filter(|_| columns[0].first().0 == 1) {
@@ -236,31 +269,38 @@ impl Builder<'_> {
         columns
     }
 
-    /// Gives columns their labels while there is room: first the last entry, which is what the user has just done, then
-    /// the configurations and repeated requests, then the other entries from newest to oldest. Returns whether there
-    /// was room for every label.
+    /// Gives columns their labels while there is room: first a recent repeat and its original, then the last entry, which
+    /// is what the user has just done, then the configurations and other repeats, then the other entries from newest to
+    /// oldest. Returns whether there was room for every label.
     fn add_labels(&self, columns: &mut [Column], letters: usize) -> bool {
         let is_notable = |index: Index| {
             let mut entries = self.machines().filter_map(|machine| log(machine).get(index));
             entries.any(|entry| matches!(entry.payload, Payload::Configuration(_)))
                 || self.repeats.iter().any(|it| it.index == index || it.original == index)
         };
-        let mut has_all = true;
-        if let Some((last, others)) = columns.split_last_mut() {
-            let labelled = self.with_label(*last);
-            *last = if total_letters(others) + labelled.letters <= letters { labelled } else { *last };
+        let add_label = |columns: &mut [Column], at: usize| {
+            let labelled = self.with_label(columns[at]);
+            let fits = total_letters(columns) + labelled.letters - columns[at].letters <= letters;
+            if fits {
+                columns[at] = labelled;
+            }
+            fits
+        };
+        for at in (0..columns.len()).rev() {
+            if self.is_in_recent_repeat(columns[at].index) {
+                add_label(columns, at);
+            }
         }
+        if let Some(last) = columns.len().checked_sub(1) {
+            add_label(columns, last);
+        }
+        let mut has_all = true;
         for wants_notable in [true, false] {
             for at in (0..columns.len()).rev() {
-                if is_notable(columns[at].index) != wants_notable {
-                    continue;
-                }
-                let labelled = self.with_label(columns[at]);
-                if total_letters(columns) + labelled.letters - columns[at].letters > letters {
+                if is_notable(columns[at].index) == wants_notable && !add_label(columns, at) {
                     has_all = false;
                     break;
                 }
-                columns[at] = labelled;
             }
         }
         has_all
@@ -271,13 +311,23 @@ impl Builder<'_> {
         self.machines().map(|machine| log(machine).prefix.index).min().unwrap_or_default()
     }
 
-    /// Returns the last index that may be folded. A recent entry that was repeated stays, so that both can be compared.
-    fn find_foldable(&self) -> u64 {
+    /// Returns the last index that may be folded: at most `limit`, and before this number of newest entries. A recent entry
+    /// that was repeated stays, so that both can be compared.
+    fn find_foldable(&self, limit: u64, unfolded: u64) -> u64 {
         let originals =
             self.repeats.iter().map(|it| it.original.0).filter(|it| it + MAX_ORIGINAL_AGE > self.end.0);
-        originals
-            .map(|it| it - 1)
-            .fold(self.find_agreed().min(self.end.0.saturating_sub(MIN_UNFOLDED)), u64::min)
+        originals.map(|it| it - 1).fold(limit.min(self.end.0.saturating_sub(unfolded)), u64::min)
+    }
+
+    /// Returns the last index up to which no log conflicts with the longest one. A log may end before that index.
+    fn find_unconflicting(&self) -> u64 {
+        let Some(longest) = self.machines().map(log).max_by_key(|it| it.last_index()) else { return 0 };
+        find_highest(self.end.0, &|index| {
+            self.machines().map(log).all(|own| {
+                let at = own.last_index().min(Index(index));
+                own.term(at).zip(longest.term(at)).is_none_or(|(term, other)| term == other)
+            })
+        })
     }
 
     /// Returns the last index up to which all logs agree. Equal entries have equal ones before them (§5.3).
@@ -296,7 +346,10 @@ impl Builder<'_> {
         }
         let look = |id: &ServerId, index: Index| {
             let (machine, pointers) = (&self.cluster.machines[id], self.pointers(*id));
-            let entry = log(machine).get(index).map(|it| (it.term, self.status(machine, index, it.term)));
+            let term = log(machine).get(index).map(|it| it.term);
+            let status = term.map(|term| self.status(machine, index, term));
+            let is_compacted = index <= log(machine).prefix.index;
+            let entry = (term.filter(|_| self.room.shows_terms()), status, is_compacted);
             let before_next = pointers.next.map(Index::previous);
             (entry, [pointers.commit, pointers.matched, before_next].map(|pointer| Some(index) <= pointer))
         };
@@ -309,10 +362,15 @@ impl Builder<'_> {
 
     /// Returns a column without labels.
     fn square(&self, index: Index, count: u64) -> Column {
-        let column = Column { index, count, letters: 0, has_label: false };
+        let mut column = Column { index, count, ..Column::default() };
+        let first = column.first();
+        let term_at = |machine, index| Some(log(machine).get(index)?.term);
+        column.spans_terms = count > 1 && self.machines().any(|it| term_at(it, first) != term_at(it, index));
         let terms = self.machines().filter_map(|machine| log(machine).term(index));
         let digits = terms.map(|term| count_digits(term.0)).max().unwrap_or(0);
-        let letters = SQUARE_LETTERS.max(digits * 3 / 2).max(count_letters(&column.heading()) + 1);
+        // Where terms aren't usually shown, a letter before the number says that it is a term.
+        let term = if self.room.shows_terms() { digits * 3 / 2 } else { digits + 2 };
+        let letters = SQUARE_LETTERS.max(term).max(count_letters(&column.heading()) + 1);
         Column { letters, ..column }
     }
 

@@ -5,7 +5,8 @@ use std::rc::Rc;
 
 use super::{Layout, card_size, sign_size};
 use crate::sim::statement::ClientId;
-use crate::ui::draw::geometry::label::label_box;
+use crate::ui::draw::geometry::label::{label_box, role_box};
+use crate::ui::draw::geometry::placement::{Need, Place, Request};
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::wall::{self, THICKNESS, Wall};
 use crate::ui::draw::geometry::{Lane, Plan, Point, Scale, Size, TAG_SIZE, TIMER_RADIUS};
@@ -15,15 +16,43 @@ const SHRINK_FACTORS: [f64; 4] = [1.0, 0.92, 0.8, 0.65];
 const MIN_FONT: f64 = 12.0;
 /// What a place costs if it collides with something: more than any place that is merely far away or on the wrong side.
 const COLLISION_COST: f64 = 100_000.0;
+/// The sizes of a leader's count with the voters' names, and with dots, in em.
+const COUNT_SIZES: [(f64, f64); 2] = [(8.4, 3.7), (5.2, 3.5)];
+/// The widths of a client's chip: with its name and its answer, and with only its name.
+const CHIP_WIDTHS: [f64; 2] = [56.0, TAG_SIZE.width];
+/// The number of a group's servers for which a client's line is kept clear of texts.
+const MAX_CLEARED_LINES: usize = 5;
 
 impl Layout {
-    /// Puts a client's card or tag on the side of the group it talks to, so that its messages don't cross a wall. Returns
+    /// Returns where each server would have its count if it led, for those that have room for one. The layout doesn't
+    /// depend on who leads, so that nothing moves during an election.
+    fn find_places_for_counts(&self) -> Vec<Place> {
+        let Plan { scale, servers, .. } = &*self.plan;
+        let mut obstacles = self.obstacles();
+        obstacles.boxes = servers.values().map(|place| role_box(place, *scale)).collect();
+        let size = |(width, height)| Size { width: width * scale.font, height: height * scale.font };
+        let request = |server| Request {
+            server,
+            sizes: COUNT_SIZES.map(size).into(),
+            need: Need::Modest,
+            is_at_home: false,
+        };
+        let with_roles = servers.keys().filter(|_| scale.roles);
+        with_roles.filter_map(|id| obstacles.place(&[request(*id)])[0]).collect()
+    }
+
+    /// Returns a number that is higher the more servers have room for a count, and the more of it.
+    pub(super) fn rate_room_for_counts(&self) -> usize {
+        self.find_places_for_counts().iter().map(|place| COUNT_SIZES.len() - place.version).sum()
+    }
+
+    /// Puts a client's card or chip on the side of the group it talks to, so that its messages don't cross a wall. Returns
     /// whether it found a free place.
-    pub(super) fn add_client(&mut self, client: ClientId, group: usize, is_tag: bool) -> bool {
+    pub(super) fn add_client(&mut self, client: ClientId, group: usize, is_chip: bool) -> bool {
         let (Plan { size: field, scale, servers, .. }, floor) = (&*self.plan, &self.floors[group]);
         let centre = wall::centre(floor);
         let middle = Point { x: field.width / 2.0, y: field.height / 2.0 };
-        let links = self.links();
+        let (links, counts) = (self.links(), self.find_places_for_counts());
         let cost = |card: Rect| {
             let start = card.nearest(centre);
             let mut lines = floor.iter().map(|to| (start, *to)).chain([(card.center, centre)]);
@@ -43,7 +72,7 @@ impl Layout {
             let signs = self.verdict_boxes.iter();
             let crossed = signs.flat_map(|sign| floor.iter().map(|to| sign.line_overlap(start, *to, 6.0)));
             // Nor through a label, or so close to another server that it has to curve.
-            let in_the_way = floor.iter().flat_map(|to| {
+            let in_the_way = floor.iter().take(MAX_CLEARED_LINES).flat_map(|to| {
                 servers.values().map(move |place| {
                     let reach = if place.at == *to { 0.0 } else { 2.0 * scale.radius };
                     let disc = Rect { center: place.at, size: Size::default() };
@@ -51,9 +80,9 @@ impl Layout {
                         + label_box(place, *scale, servers.len()).line_overlap(start, *to, 4.0)
                 })
             });
-            f64::from(u8::from(is_blocked)) * 3.0 * COLLISION_COST
+            f64::from(u8::from(is_blocked || self.is_behind_wall(card, centre))) * 4.0 * COLLISION_COST
                 + f64::from(u8::from(self.is_taken(card))) * 2.0 * COLLISION_COST
-                + f64::from(u8::from(self.is_behind_wall(card, centre))) * 5_000.0
+                + measure_crowding(card, &counts)
                 + f64::from(u8::from(crosses(card, &links))) * COLLISION_COST
                 + 10.0 * in_the_way.sum::<f64>()
                 + 100.0 * crossed.sum::<f64>()
@@ -66,15 +95,18 @@ impl Layout {
                 + start.distance(centre)
         };
         let best = |size| cheapest(self.boxes_everywhere(size), cost);
-        let places =
-            || shrinking(card_size(*scale), *scale).map(|size| best(if is_tag { TAG_SIZE } else { size }));
-        let free = places().find(|card| cost(*card) < COLLISION_COST);
-        let card = free.unwrap_or_else(|| cheapest(places(), cost));
+        let sizes: Vec<Size> = match is_chip {
+            true => CHIP_WIDTHS.map(|width| Size { width, ..TAG_SIZE }).into(),
+            false => shrinking(card_size(*scale), *scale).collect(),
+        };
+        let mut card = Rect::default();
+        let is_free = sizes.into_iter().any(|size| {
+            card = best(size);
+            cost(card) < COLLISION_COST
+        });
         self.cards.push(card);
-        Rc::make_mut(&mut self.plan)
-            .clients
-            .insert(client, if is_tag { card.center } else { card.nearest(centre) });
-        free.is_some()
+        Rc::make_mut(&mut self.plan).clients.insert(client, card.nearest(centre));
+        is_free
     }
 
     /// Returns the box of a speech bubble next to a server.
@@ -110,13 +142,14 @@ impl Layout {
         let centre = wall::centre(floor);
         // Messages fly through the middle of the ring.
         let middle = wall::centre(&self.floors.concat());
-        let links = self.links();
+        let (links, counts) = (self.links(), self.find_places_for_counts());
         let cost = |rect: Rect| {
             let on_links = floor_overlap(rect, floor, scale);
             let is_bad = self.is_behind_wall(rect, centre) || self.is_taken(rect) || crosses(rect, &links);
             f64::from(u8::from(is_bad)) * COLLISION_COST
                 + 30.0 * self.overlap_depth(rect)
                 + 5.0 * (on_links + rect.circle_overlap(middle, self.plan.size.height / 4.0))
+                + measure_crowding(rect, &counts)
                 + rect.center.distance(centre)
         };
         let best = |size| {
@@ -128,12 +161,14 @@ impl Layout {
         sizes.map(best).find(|sign| cost(*sign) < COLLISION_COST)
     }
 
-    /// Returns whether a box would be cut off from a point if the walls went on to the edges.
+    /// Returns whether the middle or an end of a box would be cut off from a point if the walls went on to the edges.
     fn is_behind_wall(&self, rect: Rect, point: Point) -> bool {
         let back = if self.walls.len() == 1 { -9.0 } else { 0.0 };
         let extend =
             |wall: &Wall| Wall { from: wall.from.toward(wall.to, back), to: wall.from.toward(wall.to, 9.0) };
-        self.walls.iter().any(|wall| extend(wall).crossing(point, rect.center).is_some())
+        let along =
+            [-0.5, 0.0, 0.5].map(|share| Point { x: rect.center.x + share * rect.size.width, ..rect.center });
+        self.walls.iter().any(|wall| along.iter().any(|at| extend(wall).crossing(point, *at).is_some()))
     }
 
     /// Returns boxes all over the stage, and clear of its sides.
@@ -207,6 +242,11 @@ impl Layout {
             self.walls.iter().map(|wall| 2.0 * rect.line_overlap(wall.from, wall.to, THICKNESS * scale.k));
         servers.chain(tags).chain(boxes).chain(walls).sum()
     }
+}
+
+/// Returns what it costs that a box takes room from the `counts`.
+fn measure_crowding(rect: Rect, counts: &[Place]) -> f64 {
+    12.0 * counts.iter().map(|count| rect.overlap(count.rect)).sum::<f64>()
 }
 
 fn cheapest(candidates: impl Iterator<Item = Rect>, cost: impl Fn(Rect) -> f64) -> Rect {

@@ -290,3 +290,34 @@ fn above_a_phones_logs_messages_have_room_between_the_servers_and_clients_cover_
         }
     }
 }
+
+#[test]
+fn every_client_stands_on_its_own_side_even_beyond_the_end_of_the_wall() {
+    let sizes = [(382.0, 240.0), (367.0, 165.0), (750.0, 400.0), (504.0, 484.0), (323.0, 176.0)];
+    let cases = sizes.into_iter().flat_map(|size| [1, 3, 6].map(|count| (size, count)));
+    for (((width, height), count), first) in cases.step_by(sized(4, 1)).zip((0..5).cycle()) {
+        let servers: Vec<ServerId> = (1..=5).map(ServerId).collect();
+        let (small, large): (Vec<_>, Vec<_>) = servers.iter().partition(|id| (id.0 + first) % 5 < 2);
+        let mut groups = vec![small, large];
+        groups.sort();
+        let (clients, client_groups): (Vec<_>, Vec<_>) =
+            (0..count).map(|nth| (ClientId(nth + 1), nth as usize % 2)).unzip();
+        let size = Size { width, height };
+        let input = LayoutInput {
+            size,
+            presenting: false,
+            client_cards: true,
+            servers,
+            clients,
+            groups,
+            client_groups,
+        };
+        let Layout { walls, floors, cards, .. } = Layout::new(&input);
+        let Wall { from, to } = walls[0];
+        let is_left = |at: Point| (to.x - from.x) * (at.y - from.y) < (to.y - from.y) * (at.x - from.x);
+        assert_eq!(cards.len(), count as usize);
+        for (card, group) in cards.iter().zip(&input.client_groups) {
+            assert_eq!(is_left(card.center), is_left(floors[*group][0]), "{count} clients in {size:?}");
+        }
+    }
+}

@@ -1,6 +1,6 @@
 //! The legend of exported logs.
 
-use super::{CROWN, HEIGHT, Place, entry_box, pointer, text};
+use super::{HEIGHT, Place, commit_mark, entry_box, hollow_crown, next_mark, text};
 use crate::facts::Status;
 use crate::raft::Term;
 use crate::ui::state::picture::palette::{Palette, term_colours};
@@ -23,16 +23,18 @@ pub(super) fn draw(
     let sample = Place { x: 0.0, y: 0.0, width: HEIGHT };
     let entry = |status| entry_box(sample, term, status, palette);
     let (half, on) = (HEIGHT / 2.0, term_colours(term).1);
-    let crown = format!(r#"<path d="{CROWN}" transform="translate({half} {half})" fill="{on}"/>"#);
+    let crown = hollow_crown(half, half, on);
     let states = [
         (entry(Status::Stored), phrase!("legend.copied_not").text()),
         (entry(Status::Committed), phrase!("legend.saved_committed").text()),
         (entry(Status::Applied), phrase!("legend.saved_applied").text()),
         (entry(Status::Committed) + &crown, phrase!("legend.leaders_first").text()),
     ];
-    let names = ["commitIndex", "nextIndex", "matchIndex"].into_iter().filter(|_| has_paper_words);
-    let pointers =
-        names.enumerate().map(|(kind, name)| (entry(Status::Stored) + &pointer(kind, sample, palette), name));
+    let pointers = [
+        (entry(Status::Stored) + &commit_mark(sample, palette), "commitIndex"),
+        (entry(Status::Stored) + &next_mark(sample, palette), phrase!("legend.next").text()),
+    ];
+    let pointers = pointers.into_iter().filter(|_| has_paper_words);
     for (nth, (drawn, name)) in states.into_iter().chain(pointers).enumerate() {
         let (x, y) = (x + ITEM_WIDTH * (nth % 4) as f64, y + SIZE.1 / 2.0 * (nth / 4) as f64);
         *to += &format!(r#"<g transform="translate({x} {y}) scale({SAMPLE_SCALE})">{drawn}</g>"#);

@@ -164,14 +164,24 @@ pub(super) fn subject(count: &Count, is_plain: bool) -> Vec<Line> {
     if count.subject == Subject::Confirmations {
         return vec![Line::Faint(phrase!("tally.read").to_string())];
     }
-    let Subject::Receipts { index, command } = &count.subject else { return Vec::new() };
-    let command = command.clone().filter(|_| is_plain);
-    let what = command.unwrap_or_else(|| phrase!("tally.entry", index = *index).to_string());
+    let Some(what) = name_entry(count, is_plain) else { return Vec::new() };
     vec![match count.is_reached {
         true => Line::Strong(phrase!("tally.saved", what = what).to_string()),
         false if count.is_overruled => Line::Faint(phrase!("tally.overruled", what = what).to_string()),
         false => Line::Faint(phrase!("tally.saving", what = what).to_string()),
     }]
+}
+
+/// Returns a line with only the name of the entry whose receipts are counted; `None` for any other count.
+pub(super) fn short_subject(count: &Count, is_plain: bool) -> Option<Vec<Line>> {
+    Some(vec![Line::Faint(name_entry(count, is_plain)?)])
+}
+
+/// Names the entry whose receipts are counted: in everyday words by its command, and otherwise by its index.
+fn name_entry(count: &Count, is_plain: bool) -> Option<String> {
+    let Subject::Receipts { index, command } = &count.subject else { return None };
+    let command = command.clone().filter(|_| is_plain);
+    Some(command.unwrap_or_else(|| phrase!("tally.entry", index = *index).to_string()))
 }
 
 /// Returns the versions of a label that names the most important request that a server has in flight. The name is shown

@@ -9,12 +9,15 @@ use crate::raft::message::Field;
 use crate::raft::note::Note;
 use crate::raft::server::Role;
 use crate::recording::Player;
+use crate::script;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventDetail;
+use crate::sim::statement::Setup;
 use crate::story::sides::sides;
 use crate::story::voters::voter_groups;
 use crate::ui::draw::geometry::MIN_LAPTOP_WIDTH;
 use crate::ui::draw::geometry::layout::LayoutInput;
+use crate::ui::draw::glyph::client::ClientMark;
 use crate::ui::view::ring::wording::Wording;
 use crate::words::language::current::select_phrases;
 use crate::world::World;
@@ -64,13 +67,17 @@ pub(crate) fn lay_out(
     let cluster = &player.checked().cluster;
     let scene = Scene::with_wording(cluster, &Scene::default(), Wording { plain: is_plain, quiz: false });
     let groups: Vec<Vec<ServerId>> = sides(cluster).into_iter().map(|side| side.servers).collect();
+    let side_of = |mark: &ClientMark| {
+        let asked = cluster.clients[&mark.id].latest()?.asked;
+        groups.iter().position(|group| group.contains(&asked))
+    };
     let layout = Layout::new(&LayoutInput {
         size: Size { width, height },
         presenting,
         client_cards: true,
         servers: scene.server_ids(),
         clients: scene.client_ids(),
-        client_groups: scene.clients.iter().filter(|_| !groups.is_empty()).map(|_| 0).collect(),
+        client_groups: scene.clients.iter().filter_map(side_of).collect(),
         groups,
     });
     let (tallies, groups) = (Tallies::of(cluster, player.events()), voter_groups(cluster));
@@ -139,6 +146,46 @@ fn no_labels_overlap_and_every_candidate_has_a_count() {
         }
     });
     assert!(counted > sized(5, 100), "only {counted} candidates were seen");
+}
+
+/// Returns five servers in a split. The old leader and its neighbour have a write that waits, and the others a new leader.
+fn split_with_two_leaders(old: u16, new: u16) -> Player {
+    let [old, second, third, fourth, fifth, new] = [0, 1, 2, 3, 4, new].map(|step| 1 + (old - 1 + step) % 5);
+    let lines = format!(
+        "set timers=off fsync=0ms; timeout S{old}; settle; partition S{old} S{second} | S{third} S{fourth} S{fifth}; \
+         SET x 1 @S{old}; settle; timeout S{new}; settle"
+    );
+    let mut player = Player::new(Setup { servers: 5, ..Setup::default() }).unwrap();
+    for line in lines.split("; ") {
+        let Ok(Some(script::Line::Act(statement))) = script::parse_line(line) else { panic!("{line}") };
+        player.act(statement).unwrap();
+    }
+    player
+}
+
+#[test]
+fn in_a_split_both_leaders_keep_their_crowns_and_the_waiting_write_its_count() {
+    let stages = [
+        (750.0, 400.0, false),
+        (694.0, 455.0, true),
+        (504.0, 484.0, false),
+        (382.0, 240.0, false),
+        (367.0, 165.0, false),
+    ];
+    for stage in stages {
+        for (old, new) in [(1, 4), (2, 2), (3, 3), (4, 4), (5, 2)] {
+            let (layout, labels) = lay_out(&split_with_two_leaders(old, new), stage, true);
+            let crowns =
+                labels.iter().flat_map(|label| &label.lines).filter(|line| matches!(line, Line::Crowned(_)));
+            assert_eq!(crowns.count(), 2, "S{old} in {stage:?}");
+            let has_count =
+                |label: &&PlacedLabel| label.lines.iter().any(|line| matches!(line, Line::Count(_)));
+            let count = labels.iter().filter(has_count).find(|label| label.server == ServerId(old)).unwrap();
+            let has_words = count.lines.iter().any(|line| matches!(line, Line::Plain(_)));
+            assert!(has_words || stage.0 < MIN_LAPTOP_WIDTH, "S{old} in {stage:?}: {count:?}");
+            assert_eq!(layout.cards.len(), 1);
+        }
+    }
 }
 
 #[test]
