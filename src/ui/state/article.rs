@@ -4,6 +4,8 @@
 
 use serde_json::{Value, json};
 
+use crate::recording::Frame;
+use crate::recording::Player;
 use crate::sim::event::{EventDetail, EventId, Outcome};
 use crate::store::{Response, text};
 use crate::ui::base::direction::Direction;
@@ -12,11 +14,13 @@ use crate::ui::state::console::command;
 use crate::ui::state::lesson::steps;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
+use crate::ui::state::notice::Notice;
 use crate::ui::state::run::assignment;
 use crate::ui::state::screen::Theme;
 use crate::ui::state::story;
+use crate::ui::state::time::notes;
 use crate::ui::state::time::playback::Pause;
-use crate::ui::state::time::{notes, seek};
+use crate::ui::state::types::article::Article;
 use crate::ui::state::types::article::ArticleMsg;
 
 /// The number of events after a seek among which answers are looked for.
@@ -27,10 +31,10 @@ pub(crate) fn update(model: &mut Model, request: ArticleMsg) {
     match request {
         ArticleMsg::Run(id, lines) => {
             let error = lines.lines().try_for_each(|line| run_line(model, line)).err();
-            post(model, "done", json!({ "id": id, "error": error }));
+            post(&mut model.article, "done", json!({ "id": id, "error": error }));
         }
         ArticleMsg::Play | ArticleMsg::Pause if model.playback.playing != (request == ArticleMsg::Play) => {
-            seek::play_or_pause(model);
+            model.playhead().play_or_pause();
         }
         ArticleMsg::Pause => model.playback.pause(Pause::Chosen),
         ArticleMsg::Play => {}
@@ -41,10 +45,10 @@ pub(crate) fn update(model: &mut Model, request: ArticleMsg) {
     }
 }
 
-/// Passes Page Down or Page Up on to the article if no note or step is left in that direction. Returns whether it did.
-pub(crate) fn pass_page_key(model: &mut Model, direction: Direction) -> bool {
+/// Returns the page key to pass on to the article; `None` while a note or a step is left in that direction.
+pub(crate) fn find_unused_page_key(model: &Model, direction: Direction) -> Option<&'static str> {
     let (is_used, key) = match (direction, model.learning.link.is_some()) {
-        _ if !model.screen.embedded || story::find_way_back(model).is_some() => return false,
+        _ if !model.screen.embedded || story::find_way_back(model).is_some() => return None,
         (Direction::Onward, true) => (steps::has_more(model), "PageDown"),
         (Direction::Back, true) => {
             (model.learning.at.step > 0 || model.learning.plan.is_some_and(|it| it.position > 0), "PageUp")
@@ -52,18 +56,18 @@ pub(crate) fn pass_page_key(model: &mut Model, direction: Direction) -> bool {
         (Direction::Onward, false) => (notes::find(model, direction).is_some(), "PageDown"),
         (Direction::Back, false) => (notes::find(model, direction).is_some(), "PageUp"),
     };
-    if !is_used {
-        post(model, "key", json!({ "key": key }));
-    }
-    !is_used
+    (!is_used).then_some(key)
 }
 
-/// Passes Escape on to the article if it has nothing to close.
-pub(crate) fn pass_escape(model: &mut Model) {
+/// Returns whether Escape is for the article, because the embed has nothing to close.
+pub(crate) fn takes_escape(model: &Model) -> bool {
     let has_selection = model.selection.is_some() || model.asked.is_some();
-    if model.screen.embedded && !has_selection && model.screen.sheet().is_none() {
-        post(model, "key", json!({ "key": "Escape" }));
-    }
+    model.screen.embedded && !has_selection && model.screen.sheet().is_none()
+}
+
+/// Passes a key on to the article.
+pub(crate) fn pass_key(article: &mut Article, key: &str) {
+    post(article, "key", json!({ "key": key }));
 }
 
 fn run_line(model: &mut Model, line: &str) -> Result<(), String> {
@@ -80,41 +84,38 @@ fn run_line(model: &mut Model, line: &str) -> Result<(), String> {
 }
 
 /// Reports what has changed since the last call: the leader, the clients' answers and the notice.
-pub(crate) fn report_changes(model: &mut Model) {
-    if !model.screen.embedded {
-        return;
-    }
-    let cluster = &model.frame.cluster;
+pub(crate) fn report_changes(article: &mut Article, frame: &Frame, player: &Player, notice: Option<&Notice>) {
+    let cluster = &frame.cluster;
     let leader =
         cluster.leader().and_then(|id| Some((id, cluster.machines[&id].host.as_ref()?.server.current_term)));
-    if std::mem::replace(&mut model.article.leader, leader) != leader {
+    if std::mem::replace(&mut article.leader, leader) != leader {
         let (name, term) = (leader.map(|(id, _)| id.to_string()), leader.map(|(_, term)| term.0));
-        post(model, "leader", json!({ "leader": name, "term": term }));
+        post(article, "leader", json!({ "leader": name, "term": term }));
     }
-    for answer in new_answers(model) {
-        post(model, "answer", answer);
+    for answer in new_answers(article, player) {
+        post(article, "answer", answer);
     }
-    model.article.event = model.player.events().last().map_or(EventId(0), |event| event.id);
-    let notice = model.notice.as_ref().map_or("", |notice| &notice.text);
-    if notice != model.article.notice {
-        model.article.notice = notice.into();
-        if model.notice.is_some() {
-            post(model, "notice", json!({ "text": model.article.notice }));
+    article.event = player.events().last().map_or(EventId(0), |event| event.id);
+    let text = notice.map_or("", |notice| &notice.text);
+    if text != article.notice {
+        article.notice = text.into();
+        if notice.is_some() {
+            post(article, "notice", json!({ "text": text }));
         }
     }
 }
 
 /// Returns the answers that clients have got since the last report, oldest first.
-fn new_answers(model: &Model) -> Vec<Value> {
-    let events = model.player.events();
-    let first = events.partition_point(|event| event.id <= model.article.event);
+fn new_answers(article: &Article, player: &Player) -> Vec<Value> {
+    let events = player.events();
+    let first = events.partition_point(|event| event.id <= article.event);
     let new = &events[first.max(events.len().saturating_sub(MAX_REPORTED_EVENTS))..];
     let answers = new.iter().flat_map(|event| &event.news).filter_map(|detail| {
         let EventDetail::Closed { client, sequence, outcome: Outcome::Answered(response), .. } = detail
         else {
             return None;
         };
-        let command = &model.player.checked().cluster.clients.get(client)?.call(*sequence)?.operation.command;
+        let command = &player.checked().cluster.clients.get(client)?.call(*sequence)?.operation.command;
         let reply =
             if let Response::Value(value) = response { text::escaped(value) } else { response.to_string() };
         Some(json!({ "client": client.to_string(), "command": command.to_string(), "reply": reply }))
@@ -122,6 +123,6 @@ fn new_answers(model: &Model) -> Vec<Value> {
     answers.collect()
 }
 
-fn post(model: &mut Model, kind: &str, detail: Value) {
-    model.article.outbox.push(json!({ "raftarium": kind, "detail": detail }).to_string());
+fn post(article: &mut Article, kind: &str, detail: Value) {
+    article.outbox.push(json!({ "raftarium": kind, "detail": detail }).to_string());
 }

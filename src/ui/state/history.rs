@@ -8,6 +8,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::picture::Drawing;
 use crate::ui::state::time::room::{Needs, Room};
 use crate::ui::state::time::viewport::Present;
+use crate::ui::state::time::viewport::Viewport;
 use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::panes::Pane;
 use crate::ui::state::{inside, lesson};
@@ -37,7 +38,11 @@ pub(crate) fn sync(model: &mut Model, wall: Option<f64>) {
         follow_lesson(model);
     }
     match model.shows_history() {
-        true => update(model, wall),
+        true => {
+            let mut viewport = std::mem::take(&mut model.viewport);
+            update(&mut viewport, model, wall);
+            model.viewport = viewport;
+        }
         false if model.viewport.scene.is_some() => model.viewport.clear(),
         false => {}
     }
@@ -76,19 +81,19 @@ fn follow_lesson(model: &mut Model) {
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn update(model: &mut Model, wall: Option<f64>) {
+fn update(viewport: &mut Viewport, model: &Model, wall: Option<f64>) {
     let is_real_time = model.min_visible_flight().0 > 0;
     let wall = wall.filter(|_| model.playback.is_advancing() && !model.playback.still);
     // A slow device can't paint the diagram in every frame. During playback in real time, such a device moves the
     // diagram only when the page's texts are updated.
     let moves_in_stills = is_real_time && wall.is_some() && model.reading.last_delay() > SLOW_DEVICE_DELAY;
-    if moves_in_stills && model.viewport.is_made_for(&model.reading.frame) {
+    if moves_in_stills && viewport.is_made_for(&model.reading.frame) {
         return;
     }
     let given = model.player.recording().setup.given.iter();
     let needs = Needs {
         given_entries: given.map(|it| it.log.iter().map(|run| run.times).sum()).max().unwrap_or(0),
-        level: model.viewport.level,
+        level: viewport.level,
         has_paper_words: model.has_paper_words(),
         servers: model.player.timeline().lanes.len(),
         is_presented: model.screen.present,
@@ -102,7 +107,7 @@ fn update(model: &mut Model, wall: Option<f64>) {
         is_hurried: model.playback.held || model.goal.is_some() || model.runs_script(),
         wall: wall.filter(|_| !moves_in_stills),
     };
-    model.viewport.update(Room::of(model.viewport.size(), needs), &present);
+    viewport.update(Room::of(viewport.size(), needs), &present);
 }
 
 /// Draws the History in colours for printing. With `is_whole`, draws the whole run. Otherwise draws the part that is in
@@ -111,11 +116,11 @@ fn update(model: &mut Model, wall: Option<f64>) {
 /// # Errors
 /// A message for the user if the run is too long for one figure.
 pub(crate) fn draw(model: &Model, is_whole: bool) -> Result<Drawing, String> {
-    let mut shown = model.clone();
-    update(&mut shown, None);
-    let visible = shown.viewport.visible_events(&model.player).filter(|_| !is_whole);
+    let mut viewport = model.viewport.clone();
+    update(&mut viewport, model, None);
+    let visible = viewport.visible_events(&model.player).filter(|_| !is_whole);
     let (events, widths) = match visible {
-        Some([(first, _), (last, _)]) => (first..=last, vec![(shown.viewport.level, i32::MAX)]),
+        Some([(first, _), (last, _)]) => (first..=last, vec![(viewport.level, i32::MAX)]),
         None => (EventId(0)..=model.player.timeline().last(), WHOLE_RUN_WIDTHS.into()),
     };
     match diagram::draw_events(&model.player, events, &widths, model.has_paper_words(), &Paint::print()) {

@@ -175,7 +175,7 @@ fn follow(model: &mut Model, message: MessageId) {
     match decisions::find_actor(&end) {
         Some(receiver) => approach(model, receiver, end.id),
         // The headline says that the message was lost, or waits at a paused server.
-        None => seek::go_to_event_id(model, end.id),
+        None => model.playhead().go_to_event_id(end.id),
     }
 }
 
@@ -202,7 +202,7 @@ fn approach(model: &mut Model, server: ServerId, event: EventId) {
     let coming =
         model.inside.guesses_first.then(|| model.player.observe(event, server)).flatten().map(CloseUp::from);
     let Some(coming) = coming.filter(|it| it.count_answers() > 0) else { return visit(model, server, event) };
-    seek::go_to_event_id(model, EventId(event.0 - 1));
+    model.playhead().go_to_event_id(EventId(event.0 - 1));
     // A timer must be seen to have run out. A message is easier to see on its way.
     if let (Some(Event { at, .. }), Cause::Input(_)) = (&coming.event, &coming.cause)
         && *at > model.now
@@ -216,7 +216,7 @@ fn approach(model: &mut Model, server: ServerId, event: EventId) {
 
 fn visit(model: &mut Model, server: ServerId, event: EventId) {
     if let Some(close_up) = CloseUp::of(&model.player, event, server) {
-        seek::go_to_event_id(model, event);
+        model.playhead().go_to_event_id(event);
         pin(model, close_up);
     }
 }

@@ -10,8 +10,6 @@ mod highlight;
 pub(crate) mod orders;
 pub(crate) mod tracking;
 
-use std::rc::Rc;
-
 use crate::recording::Feed;
 use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
@@ -21,6 +19,7 @@ use crate::ui::state::lesson::preview;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
+use crate::ui::state::time::playhead::{Playhead, playhead};
 use crate::ui::state::types::activity::{Activity, Move};
 use crate::ui::state::types::branches::BranchMsg;
 use crate::ui::state::types::live::{Connection, Live, LiveMsg, Tracking};
@@ -33,7 +32,7 @@ const RECONNECT_MILLIS: u32 = 1_000;
 #[inline(never)]
 pub(crate) fn open(model: &mut Model) {
     if model.screen.embedded {
-        return warn(model, phrase!("live.embedded_page").text().into());
+        return warn(&mut model.playhead(), phrase!("live.embedded_page").text().into());
     }
     preview::close(model);
     if model.activity() != Activity::Live && !model.go(Move::Open(Activity::Live)) {
@@ -57,20 +56,22 @@ pub(crate) enum Handover {
 /// Handles a report from the cluster or a press on its bar. Returns what is left to do, if anything.
 #[inline(never)]
 pub(crate) fn update(model: &mut Model, msg: LiveMsg) -> Option<Handover> {
+    let is_live = model.is_live();
+    let mut playhead = playhead!(model);
     let live = model.live.as_mut()?;
     match msg {
         LiveMsg::Run(text) => live.begin(&text),
         LiveMsg::More(text) => drop(live.receive(&text)),
         LiveMsg::Waiting(why) => live.connection = Connection::Waiting(why),
         LiveMsg::Differs(why) if live.tracking == Tracking::Soon => live.early_difference = Some(why),
-        LiveMsg::Differs(why) => report_difference(model, &why),
+        LiveMsg::Differs(why) => report_difference(&mut playhead, &why),
         LiveMsg::Disconnected { is_busy: false } if live.connection == Connection::Opening => {
             model.live = None;
             if model.activity() == Activity::Live {
                 model.go(Move::Abandon);
             }
             let text = phrase!("link.no_servers").text();
-            warn(model, text.into());
+            warn(&mut model.playhead(), text.into());
         }
         LiveMsg::Disconnected { is_busy } => {
             let busy = Connection::Waiting(phrase!("live.too_many").text().into());
@@ -78,11 +79,11 @@ pub(crate) fn update(model: &mut Model, msg: LiveMsg) -> Option<Handover> {
             model.errands.push(SideEffect::Connect { after_millis: RECONNECT_MILLIS });
         }
         LiveMsg::Answered(statement, reply) => {
-            return orders::on_reply(model, statement, reply).map(Handover::Simulate);
+            return orders::on_reply(&mut playhead, live, is_live, statement, reply).map(Handover::Simulate);
         }
         LiveMsg::Return => tracking::start(model),
-        LiveMsg::ReplayHighlight => highlight::replay(model),
-        LiveMsg::ExplainHighlight => return highlight::explain(model).map(Handover::Explain),
+        LiveMsg::ReplayHighlight => highlight::replay(&mut playhead, live),
+        LiveMsg::ExplainHighlight => return highlight::explain(&mut playhead, live).map(Handover::Explain),
     }
     None
 }
@@ -96,7 +97,7 @@ pub(crate) fn intercept(model: &mut Model, msg: &Msg) -> bool {
     if wants_present && tracking::shows_real_run(model) {
         tracking::start(model);
     } else if matches!(msg, Msg::Fork(BranchMsg::Undo)) && has_ordered && model.is_live() {
-        warn(model, phrase!("live.what_real_servers_did").text().into());
+        warn(&mut model.playhead(), phrase!("live.what_real_servers_did").text().into());
     } else {
         return false;
     }
@@ -153,15 +154,11 @@ impl Live {
     }
 }
 
-fn report_difference(model: &mut Model, why: &str) {
-    warn(model, phrase!("live.restarted", why = why.to_string()).to_string());
+fn report_difference(playhead: &mut Playhead, why: &str) {
+    warn(playhead, phrase!("live.restarted", why = why.to_string()).to_string());
 }
 
-fn warn(model: &mut Model, text: String) {
-    print(model, LineContent::Refused(text.clone()));
-    model.notice = Some(Notice { text, offer: None });
-}
-
-fn print(model: &mut Model, line: LineContent) {
-    Rc::make_mut(&mut model.talk).append(model.now, line);
+fn warn(playhead: &mut Playhead, text: String) {
+    playhead.print(LineContent::Refused(text.clone()));
+    *playhead.notice = Some(Notice { text, offer: None });
 }

@@ -187,7 +187,7 @@ impl Model {
     /// Returns the target of an unfinished seek if it is within the known run. For a later target, the
     /// playhead moves with the player instead.
     pub fn dragged_to(&self) -> Option<Time> {
-        self.goal.filter(|goal| *goal <= self.player.timeline().until())
+        find_drag_target(self.goal, &self.player)
     }
 
     /// Returns the playhead's exact position, even if the player has not caught up with a drag yet.
@@ -207,4 +207,9 @@ impl Model {
             _ => None,
         }
     }
+}
+
+/// Returns the goal of an unfinished seek if it is within the known run.
+pub(crate) fn find_drag_target(goal: Option<Time>, player: &Player) -> Option<Time> {
+    goal.filter(|goal| *goal <= player.timeline().until())
 }

@@ -21,8 +21,8 @@ pub(crate) fn turn(model: &mut Model, direction: Direction) -> Option<Msg> {
         puzzles::turn(model, direction);
     } else if inside::current(model).is_some() && (model.inside.guesses_first || !is_told) {
         inside::update(model, InsideMsg::Step(direction));
-    } else if article::pass_page_key(model, direction) {
-        // The article turns its own page.
+    } else if let Some(key) = article::find_unused_page_key(model, direction) {
+        article::pass_key(&mut model.article, key);
     } else if story::find_way_back(model).is_some() {
         story::go(model, direction);
     } else if let Some(msg) = find_final_message(model, narrator).filter(|_| direction == Direction::Onward) {

@@ -51,8 +51,8 @@ impl Model {
 
     /// Returns the flight time below which a message is drawn as a dot; zero unless playing in real time.
     pub fn min_visible_flight(&self) -> Micros {
-        let plays = self.playback.is_advancing() && !self.playback.still && !lesson::show::is_under_way(self);
-        if plays && self.playback.slowdown() == 1 { MIN_VISIBLE_FLIGHT } else { Micros(0) }
+        let is_real_time = self.playback.is_in_real_time() && !lesson::show::is_under_way(self);
+        if is_real_time { MIN_VISIBLE_FLIGHT } else { Micros(0) }
     }
 
     /// Returns the current pace.

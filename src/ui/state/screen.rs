@@ -10,10 +10,14 @@ use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::run::runs::autosave;
 use crate::ui::state::time::notes;
 use crate::ui::state::time::playback::Pause;
+use crate::ui::state::time::playhead::Playhead;
 use crate::ui::state::types::compare_runs::RunComparison;
 use crate::ui::state::types::layout::{Host, Layout, Narrator, Picture, Section, Sheet, Shelf, Tool};
+use crate::ui::state::types::lesson::LessonState;
 use crate::ui::state::types::press::Focus;
 use crate::ui::state::types::puzzles::Mode;
+use crate::ui::state::types::runs::Runs;
+use crate::ui::state::types::stage::Stage;
 use crate::ui::state::types::stage::StageMsg;
 use crate::words::language::{current, phrase};
 
@@ -88,25 +92,25 @@ impl Model {
 }
 
 /// Closes the tool. Closing *Inside* or *Why?* also ends the selection that it was about.
-pub(crate) fn close_tool(model: &mut Model) {
-    if matches!(model.screen.tool(), Some(Tool::Inside | Tool::Why)) {
-        model.selection = None;
+pub(crate) fn close_tool(screen: &mut Screen, selection: &mut Option<Selection>) {
+    if matches!(screen.tool(), Some(Tool::Inside | Tool::Why)) {
+        *selection = None;
     }
-    model.screen.close_tool();
+    screen.close_tool();
 }
 
 /// Drops the state of a tool or menu that is no longer open. A run that *Why?* has paused goes on.
-pub(crate) fn sync(model: &mut Model) {
-    if model.screen.tool() != Some(Tool::Why) {
-        model.asked = None;
-        model.selection.take_if(|it| matches!(it, Selection::Event(_)));
-        model.playback.lift(Pause::Why);
+pub(crate) fn sync(playhead: &mut Playhead, screen: &mut Screen, stage: &Stage) {
+    if screen.tool() != Some(Tool::Why) {
+        *playhead.asked = None;
+        playhead.selection.take_if(|it| matches!(it, Selection::Event(_)));
+        playhead.playback.lift(Pause::Why);
     }
-    if model.stage.log_editor.is_none() {
-        model.screen.close_if_open(Tool::Editor);
+    if stage.log_editor.is_none() {
+        screen.close_if_open(Tool::Editor);
     }
-    if model.screen.expanded_menu != model.selection {
-        model.screen.expanded_menu = None;
+    if screen.expanded_menu != *playhead.selection {
+        screen.expanded_menu = None;
     }
 }
 
@@ -150,17 +154,17 @@ pub(crate) fn open_dialog(model: &mut Model, dialog: Dialog) {
 }
 
 /// Notes that the browser closed a dialog; another one may be open already.
-pub(crate) fn on_dialog_closed(model: &mut Model, dialog: Dialog) {
-    model.screen.dialog = model.screen.dialog.filter(|open| *open != dialog);
+pub(crate) fn on_dialog_closed(screen: &mut Screen, dialog: Dialog) {
+    screen.dialog = screen.dialog.filter(|open| *open != dialog);
 }
 
 /// Shows why a picture wasn't saved: in the dialog that asked for the picture, or else in the headline.
-pub(crate) fn report_unsaved_picture(model: &mut Model, why: &str) {
+pub(crate) fn report_unsaved_picture(playhead: &mut Playhead, runs: &mut Runs, screen: &Screen, why: &str) {
     let text = phrase!("picture.failed", why = why).to_string();
-    if model.screen.sheet() == Some(Sheet::Share) {
-        model.runs.said = text;
+    if screen.sheet() == Some(Sheet::Share) {
+        runs.said = text;
     } else {
-        model.telling.refuse(model.now, &text);
+        playhead.telling.refuse(*playhead.now, &text);
     }
 }
 
@@ -186,9 +190,10 @@ pub(crate) fn toggle_paper_words(model: &mut Model) {
 }
 
 /// Makes a light page dark, and a dark one light.
-pub(crate) fn change_theme(model: &mut Model) {
-    let theme = if model.screen.is_dark() { Theme::Light } else { Theme::Dark };
-    apply_preferences(model, Preferences { theme, ..model.screen.look });
+pub(crate) fn change_theme(screen: &mut Screen, errands: &mut Vec<SideEffect>) {
+    let theme = if screen.is_dark() { Theme::Light } else { Theme::Dark };
+    let look = Preferences { theme, ..screen.look };
+    apply_preferences(screen, errands, look);
 }
 
 /// Returns what a press of Escape does. Each press closes one thing: first a dialog, a field or a menu, then the tool,
@@ -225,20 +230,20 @@ pub(crate) fn escape(model: &mut Model) {
 }
 
 /// Applies and saves the user's preferences.
-pub(crate) fn apply_preferences(model: &mut Model, look: Preferences) {
-    model.screen.look = look;
-    model.errands.extend([SideEffect::Paint, SideEffect::KeepLook]);
+pub(crate) fn apply_preferences(screen: &mut Screen, errands: &mut Vec<SideEffect>, look: Preferences) {
+    screen.look = look;
+    errands.extend([SideEffect::Paint, SideEffect::KeepLook]);
 }
 
 /// Focuses the command field. If the window has no room for the field, the browser layer opens *Commands*.
-pub(crate) fn go_to_command(model: &mut Model) {
-    if !model.screen.embedded || model.learning.link.is_some() {
-        model.errands.push(SideEffect::FocusCommand);
+pub(crate) fn go_to_command(errands: &mut Vec<SideEffect>, screen: &Screen, learning: &LessonState) {
+    if !screen.embedded || learning.link.is_some() {
+        errands.push(SideEffect::FocusCommand);
     }
 }
 
 /// Opens the tool *Commands*, and focuses the command field.
-pub(crate) fn go_to_console(model: &mut Model) {
-    model.screen.open_tool(Tool::Commands);
-    go_to_command(model);
+pub(crate) fn go_to_console(screen: &mut Screen, errands: &mut Vec<SideEffect>, learning: &LessonState) {
+    screen.open_tool(Tool::Commands);
+    go_to_command(errands, screen, learning);
 }

@@ -39,6 +39,7 @@ use crate::ui::state::time::notes;
 use crate::ui::state::types::activity::Move;
 use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::screen::Screen;
+use crate::ui::state::types::stage::Stage;
 use crate::ui::state::types::stage::{Help, Mistake, StageMsg};
 use crate::ui::state::{guide, lesson};
 use crate::ui::state::{inside, screen};
@@ -146,7 +147,7 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
             model.runs.said.clear();
             model.screen.open_section(section);
         }
-        StageMsg::CloseDialog => screen::close_tool(model),
+        StageMsg::CloseDialog => screen::close_tool(&mut model.screen, &mut model.selection),
         StageMsg::OpenLibrary(shelf) => screen::open_library(model, shelf),
         StageMsg::Inside(msg) => inside::update(model, msg),
         StageMsg::SwapPicture => model.screen.prefers_logs ^= true,
@@ -192,7 +193,7 @@ pub(crate) fn press_button(model: &mut Model, action: Action) {
 
 fn open_tool(model: &mut Model, tool: Tool) {
     if tool == Tool::Commands {
-        screen::go_to_console(model);
+        screen::go_to_console(&mut model.screen, &mut model.errands, &model.learning);
         return;
     }
     if model.screen.tool() != Some(tool) {
@@ -229,14 +230,14 @@ fn run_button(model: &mut Model, lines: &str) {
 }
 
 /// Closes the help and clears the command field's mistake, if `msg` dismisses them.
-pub(crate) fn before_message(model: &mut Model, msg: &Msg) {
+pub(crate) fn before_message(stage: &mut Stage, screen: &Screen, msg: &Msg) {
     if matches!(msg, Msg::Edit(_) | Msg::Escape | Msg::Act(_) | Msg::Key { .. }) {
-        model.stage.mistake = None;
+        stage.mistake = None;
     }
     if matches!(msg, Msg::Edit(Edit::Hear(_) | Edit::Paste(_) | Edit::Enter) | Msg::Escape)
-        || model.screen.tool() != Some(Tool::Commands)
+        || screen.tool() != Some(Tool::Commands)
     {
-        model.stage.help = None;
+        stage.help = None;
     }
 }
 
@@ -309,7 +310,7 @@ fn run_script_line(model: &mut Model, text: &str) -> bool {
         }
     };
     if let [Line::Help(topic)] = &lines[..] {
-        open_help(model, topic.as_deref());
+        open_help(&mut model.stage, &mut model.screen, topic.as_deref());
         return model.stage.mistake.is_none();
     }
     let is_exact = model.screen.runs_lines_exactly || model.learning.link.is_some();
@@ -341,15 +342,15 @@ fn list_managed_statements(lines: Vec<Line>) -> Option<Vec<Statement>> {
     (statements.len() == 1 || statements.iter().any(queue::is_change)).then_some(statements)
 }
 
-fn open_help(model: &mut Model, topic: Option<&str>) {
-    model.screen.open_tool(Tool::Commands);
+fn open_help(stage: &mut Stage, screen: &mut Screen, topic: Option<&str>) {
+    screen.open_tool(Tool::Commands);
     let text = match topic {
-        None => return model.stage.help = Some(Help::Overview),
+        None => return stage.help = Some(Help::Overview),
         Some(topic) if page_commands::is_page_topic(topic) => Ok(page_commands::PAGE_HELP.into()),
         Some(topic) => script::help(Some(topic)),
     };
     match text {
-        Ok(text) => model.stage.help = Some(Help::Topic(text)),
-        Err(reason) => model.stage.mistake = Some(Mistake { offer: None, reason }),
+        Ok(text) => stage.help = Some(Help::Topic(text)),
+        Err(reason) => stage.mistake = Some(Mistake { offer: None, reason }),
     }
 }

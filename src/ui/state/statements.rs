@@ -18,10 +18,12 @@ use crate::ui::state::run::{actions, assignment, branches};
 use crate::ui::state::screen::Dialog;
 use crate::ui::state::stage::queue;
 use crate::ui::state::time::notes;
+use crate::ui::state::time::playhead::{Playhead, playhead};
 use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::types::activity::{Activity, Move, Story};
 use crate::ui::state::types::branches::BranchMsg;
 use crate::ui::state::types::last_statement::{LastStatement, last_event_id};
+use crate::ui::state::types::screen::Screen;
 use crate::ui::state::types::stretch::StretchKind;
 use crate::ui::state::{inside, lesson};
 use crate::words::language::phrase;
@@ -54,10 +56,13 @@ pub(crate) fn apply_from_ui(model: &mut Model, statement: Statement) {
 pub(crate) fn apply_statement(model: &mut Model, statement: Statement) {
     let allowed = assignment::allows(model, &statement);
     if let Err(why) = allowed.and_then(|()| lesson::sync::before_action(model, &statement)) {
-        return refuse(model, &why);
+        return refuse(&mut playhead!(model), &mut model.heard, &why);
     }
-    if !(model.live.is_some() && orders::take(model, &statement)) {
-        simulate(model, statement);
+    let is_live = model.is_live();
+    match model.live.as_mut().and_then(|live| orders::take(live, is_live, &statement)) {
+        Some(Ok(())) => model.notice = None,
+        Some(Err(why)) => refuse(&mut playhead!(model), &mut model.heard, why),
+        None => simulate(model, statement),
     }
 }
 
@@ -74,9 +79,12 @@ pub(crate) fn simulate(model: &mut Model, statement: Statement) {
     let RunChange { before, fork } = match apply::simulate(model, &statement) {
         Ok(change) => change,
         Err(why) => {
-            refuse(model, &why);
+            refuse(&mut playhead!(model), &mut model.heard, &why);
             inside::show_refusal(model, &statement);
-            return offer_to_break_rule(model, statement);
+            if let Some(offer) = offer_to_break_rule(model, statement) {
+                model.notice = Some(offer);
+            }
+            return;
         }
     };
     // An election that the user has started is there to be watched, even if it is the run's first.
@@ -88,27 +96,27 @@ pub(crate) fn simulate(model: &mut Model, statement: Statement) {
     autosave::schedule_save(model);
     // A "what if" needs no notice about its branch. The user hasn't gone back in time, and the story offers its way back.
     if let Some(fork) = fork.filter(|_| !was_told) {
-        announce_fork(model, &statement, &fork);
+        announce_fork(&mut playhead!(model), &model.screen, &statement, &fork);
     }
     if matches!(statement, Statement::Note(_)) {
         model.notice = queue::describe_unrecorded(&model.stage).map(|text| Notice { text, offer: None });
     }
-    update_transcript(model, &statement);
+    update_transcript(&mut playhead!(model), &mut model.heard, &statement);
     sync_with_player(model);
     lesson::sync::after_action(model, &statement, before);
 }
 
-/// Offers to run a refused statement without the rule that refused it, if that rule may be switched off.
+/// Returns an offer to run a refused statement without the rule that refused it, if that rule may be switched off.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn offer_to_break_rule(model: &mut Model, statement: Statement) {
+fn offer_to_break_rule(model: &Model, statement: Statement) -> Option<Notice> {
     let rule = model.player.checked().cluster.find_refusing_rule(&statement);
-    let Some(rule) = rule.filter(|rule| rule.info().breaks.is_some()) else { return };
+    let rule = rule.filter(|rule| rule.info().breaks.is_some())?;
     let statements = vec![Statement::Break(vec![rule]), statement];
-    if are_allowed(model, &statements) && !model.runs_script() && !model.screen.embedded {
-        let text = phrase!("notice.refused_by_rule", rule = rule.id().to_string()).to_string();
-        model.notice =
-            Some(Notice::new(text, phrase!("notice.without_rule").text(), Msg::Remedy(statements)));
+    if !are_allowed(model, &statements) || model.runs_script() || model.screen.embedded {
+        return None;
     }
+    let text = phrase!("notice.refused_by_rule", rule = rule.id().to_string()).to_string();
+    Some(Notice::new(text, phrase!("notice.without_rule").text(), Msg::Remedy(statements)))
 }
 
 /// Updates the guide after a statement from the user. `is_what_if` says whether the statement has left a story.
@@ -133,30 +141,30 @@ fn record_statement(model: &mut Model, statement: &Statement, is_what_if: bool) 
 }
 
 /// Says that a statement has opened a branch, and offers to undo it.
-fn announce_fork(model: &mut Model, statement: &Statement, fork: &Fork) {
+fn announce_fork(playhead: &mut Playhead, screen: &Screen, statement: &Statement, fork: &Fork) {
     let description = match fork.was_real {
-        true => orders::describe_fork(model, statement),
-        false => branches::describe_fork(model.now, &fork.name),
+        true => orders::describe_fork(playhead, statement),
+        false => branches::describe_fork(*playhead.now, &fork.name),
     };
-    let console = Rc::make_mut(&mut model.talk);
-    console.undo_after(model.now);
-    console.append(model.now, LineContent::Remark(description.clone()));
-    model.asked = None;
+    let console = Rc::make_mut(playhead.talk);
+    console.undo_after(*playhead.now);
+    console.append(*playhead.now, LineContent::Remark(description.clone()));
+    *playhead.asked = None;
     // An embed shows no branches, and its reader hasn't gone back: the rest of its script was still to come.
-    if !model.screen.embedded {
-        model.notice = Some(Notice::new(description, "Undo", Msg::Fork(BranchMsg::Undo)));
+    if !screen.embedded {
+        *playhead.notice = Some(Notice::new(description, "Undo", Msg::Fork(BranchMsg::Undo)));
     }
 }
 
 /// Links the statement's line to its event, and adds a line for the answer to a client's request.
-fn update_transcript(model: &mut Model, statement: &Statement) {
-    let console = Rc::make_mut(&mut model.talk);
-    console.link_to_event(last_event_id(&model.player));
+fn update_transcript(playhead: &mut Playhead, heard: &mut LastStatement, statement: &Statement) {
+    let console = Rc::make_mut(playhead.talk);
+    console.link_to_event(last_event_id(playhead.player));
     if let Statement::Ask { client, .. } = statement {
-        model.heard.asker = Some(*client);
-        console.await_answer(model.now, &model.player.checked().cluster, *client);
+        heard.asker = Some(*client);
+        console.await_answer(*playhead.now, &playhead.player.checked().cluster, *client);
     } else if ChangeGoal::of(statement).is_some() {
-        let said = RequestStatus::of_change(last_event_id(&model.player));
-        console.append(model.now, LineContent::Answer { whose: None, said });
+        let said = RequestStatus::of_change(last_event_id(playhead.player));
+        console.append(*playhead.now, LineContent::Answer { whose: None, said });
     }
 }

@@ -16,9 +16,9 @@ use crate::ui::state::lesson::{self, LessonMsg};
 use crate::ui::state::model::Model;
 use crate::ui::state::run::notes::open_story;
 use crate::ui::state::run::runs::playlist;
+use crate::ui::state::time::notes;
 use crate::ui::state::time::playback::Pause;
 use crate::ui::state::time::stop_search::PressKind;
-use crate::ui::state::time::{notes, seek};
 use crate::ui::state::types::activity::{Activity, Move, Story};
 use crate::ui::state::types::stretch::{Stretch, StretchKind, is_note};
 
@@ -31,13 +31,13 @@ pub(crate) fn go(model: &mut Model, direction: Direction) {
     if direction == Direction::Onward && arrive_at_once(model) {
         return;
     }
-    seek::finish_seek(model);
+    model.playhead().finish_seek();
     model.guide.extends_demo &= direction == Direction::Onward;
     if notes::exist(model) && notes::find_story(model).is_none() && find_way_back(model).is_none() {
         go_to_caption(model, direction);
         return;
     }
-    let outcome = seek::search_stop(model, direction, PressKind::Story);
+    let outcome = model.playhead().search_stop(direction, PressKind::Story);
     let found = match &outcome {
         Outcome::Unfinished => return,
         Outcome::Settled => None,
@@ -114,24 +114,24 @@ fn go_to_caption(model: &mut Model, direction: Direction) {
 /// Goes to the next or previous automatic stop, even if the run has captions.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn go_to_automatic_stop(model: &mut Model, direction: Direction) {
-    seek::finish_seek(model);
+    model.playhead().finish_seek();
     if direction == Direction::Onward && arrive_at_once(model) {
         return;
     }
-    let outcome = seek::search_stop(model, direction, PressKind::TurningPoint);
+    let outcome = model.playhead().search_stop(direction, PressKind::TurningPoint);
     go_to_outcome(model, direction, outcome);
 }
 
 fn go_to_outcome(model: &mut Model, direction: Direction, outcome: Outcome) {
     match (outcome, direction) {
         (Outcome::Found(stop), Direction::Onward) => play_to(model, stop.position, stop.sentence),
-        (outcome, _) => seek::jump_to_outcome(model, outcome),
+        (outcome, _) => model.playhead().jump_to_outcome(outcome),
     }
 }
 
 /// Goes to the latest moment. Outside the presenter view, the author of a demo goes on recording there.
 pub(crate) fn go_to_end(model: &mut Model) {
-    seek::go_to_latest(model);
+    model.playhead().go_to_latest();
     model.guide.extends_demo |= model.activity().is_own() && !model.screen.present;
 }
 
@@ -142,7 +142,7 @@ pub(crate) fn go_to_stop(model: &mut Model, number: usize) {
     if !model.screen.embedded {
         notes::tell(model);
     }
-    notes::go_to_number(model, number);
+    notes::go_to_number(&mut model.playhead(), number);
     on_caption(model);
 }
 
@@ -181,7 +181,7 @@ pub(crate) fn arrive_at_once(model: &mut Model) -> bool {
 }
 
 fn arrive(model: &mut Model, position: Position, sentence: Option<String>) {
-    seek::go_to_stop(model, position, sentence);
+    model.playhead().go_to_stop(position, sentence);
     if model.player.events().last().is_some_and(is_note) {
         // Without a guide, the headline has the caption.
         model.guide.shows_events |= !notes::are_told(model);

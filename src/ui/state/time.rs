@@ -5,6 +5,7 @@ pub(crate) mod notes;
 pub mod origins;
 pub mod overview;
 pub mod playback;
+pub(crate) mod playhead;
 pub(crate) mod ring_frame;
 pub(crate) mod room;
 pub(crate) mod scrubbing;

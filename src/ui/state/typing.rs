@@ -61,7 +61,10 @@ fn type_text(model: &mut Model, text: &str, now: f64) {
 fn undo_shortcut(model: &mut Model, before: Model) {
     let mut after = std::mem::replace(model, before);
     let was_saved = runs::needs_saving(&after);
-    after.live.take().into_iter().for_each(|live| orders::take_back_shortcut(model, live));
+    if let Some(mut live) = after.live.take() {
+        orders::take_back_shortcut(&mut live, model.live.take(), &model.player);
+        model.live = Some(live);
+    }
     model.reading.edition = after.reading.edition;
     model.runs.kept.clone_from(&after.runs.kept);
     // Both models share the operation log, so it still contains the undone events. Rebuild it.

@@ -12,7 +12,7 @@ use crate::ui::state::console::{editing, script_runner};
 use crate::ui::state::find::event_list::{self, EventList};
 use crate::ui::state::find::palette::ChosenAction;
 use crate::ui::state::find::selection::{
-    hover_by_attribute, hover_in_history, select, select_next, select_nth,
+    find_by_attribute, find_in_history, select, select_next, select_nth, set_hovered,
 };
 use crate::ui::state::find::{explain, palette, reads, search};
 use crate::ui::state::lesson::update::LessonMsg;
@@ -27,8 +27,9 @@ use crate::ui::state::run::{assignment, branches, compare_runs, origins, runs, s
 use crate::ui::state::screen::{self, Dialog, panes};
 use crate::ui::state::statements::{self, apply_from_ui, perform};
 use crate::ui::state::time::playback::Pause;
+use crate::ui::state::time::playhead::playhead;
 use crate::ui::state::time::scrubbing;
-use crate::ui::state::time::seek::{self, continue_seek, sync_with_player};
+use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::types::inside::InsideMsg;
 use crate::ui::state::types::layout::Sheet;
 use crate::ui::state::types::live::LiveMsg;
@@ -54,8 +55,9 @@ pub(crate) fn apply(model: &mut Model, msg: Msg) -> bool {
     if may_change_address || model.visit.has_moved() {
         address::sync(model);
     }
-    if model.live.is_some() {
-        orders::send_next(model);
+    let is_live = model.is_live();
+    if let Some(live) = &mut model.live {
+        model.errands.extend(orders::take_due(live, &mut model.last_key, is_live).map(SideEffect::Order));
         // Side effects run after a render.
         needs_full_render |= model.errands.len() > effects;
     }
@@ -63,7 +65,9 @@ pub(crate) fn apply(model: &mut Model, msg: Msg) -> bool {
         model.errands.push(SideEffect::KeepPanes);
     }
 
-    article::report_changes(model);
+    if model.screen.embedded {
+        article::report_changes(&mut model.article, &model.frame, &model.player, model.notice.as_ref());
+    }
     model.reading.edition += u32::from(needs_full_render);
     let has_new_scene = model.viewport.scene.as_ref().map(Rc::as_ptr) != scene.as_ref().map(Rc::as_ptr);
     needs_full_render
@@ -87,10 +91,12 @@ fn countdown_step(model: &Model) -> u64 {
 /// Applies a message and returns whether more than the ring and the caption must be re-rendered.
 fn change(model: &mut Model, msg: Msg) -> bool {
     if let Msg::PointAt(at) = msg {
-        return hover_by_attribute(model, at);
+        let item = find_by_attribute(model, at);
+        return set_hovered(&mut model.pointed, item);
     }
     if let Msg::Hover { x, y } = msg {
-        return hover_in_history(model, x, y);
+        let item = find_in_history(model, x, y);
+        return set_hovered(&mut model.pointed, item);
     }
     if let (Msg::Live(LiveMsg::More(text)), Some(live)) = (&msg, &mut model.live) {
         return live.receive(text);
@@ -107,7 +113,8 @@ fn change(model: &mut Model, msg: Msg) -> bool {
         model.is_blank = false;
         return true;
     }
-    if model.comparison_shown().is_some() && compare_runs::intercept(model, &msg) {
+    if model.comparison_shown().is_some() && compare_runs::intercept(&mut model.beside, &model.playback, &msg)
+    {
         return true;
     }
     if assignment::forbids(model, &msg) {
@@ -199,7 +206,7 @@ fn apply_message(model: &mut Model, msg: Msg) {
         model.screen.open.set(Pane::History, true);
         history::sync(model, None);
     }
-    stage::before_message(model, &msg);
+    stage::before_message(&mut model.stage, &model.screen, &msg);
 
     if !(model.live.is_some() && live::intercept(model, &msg)) {
         match wall {
@@ -225,14 +232,14 @@ fn apply_message(model: &mut Model, msg: Msg) {
 fn dispatch(model: &mut Model, msg: Msg) {
     match msg {
         Msg::Tick(wall) => tick(model, wall),
-        Msg::Step(direction) => seek::step(model, direction),
+        Msg::Step(direction) => model.playhead().step(direction),
         Msg::Turn(direction) => story::go_to_automatic_stop(model, direction),
-        Msg::Start => seek::go_to_start(model),
+        Msg::Start => model.playhead().go_to_start(),
         Msg::Latest => story::go_to_end(model),
-        Msg::Seek(time) => seek::seek(model, time),
-        Msg::GoTo(place) => seek::go_to(model, place),
-        Msg::BeforeViolation => seek::go_before_violation(model),
-        Msg::PlayOrPause => seek::play_or_pause(model),
+        Msg::Seek(time) => model.playhead().seek(time),
+        Msg::GoTo(place) => model.playhead().go_to(place),
+        Msg::BeforeViolation => model.playhead().go_before_violation(),
+        Msg::PlayOrPause => model.playhead().play_or_pause(),
         Msg::Slower => model.playback.slower(),
         Msg::Faster => model.playback.faster(),
         Msg::Speed(stop) => model.playback.choose_speed(stop),
@@ -249,16 +256,18 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::List(browse) => event_list::update(model, browse),
         Msg::Ask(request) => explain::update(model, request),
         Msg::Runs(change) => runs::change(model, change),
-        Msg::Released(address) => origins::add_release_button(model, address),
+        Msg::Released(address) => origins::add_release_button(&mut model.playhead(), address),
         // The notice shows it as a link, which the browser follows.
         Msg::Visit(_) => {}
         Msg::Search(step) => search::update(model, step),
-        Msg::SaveFigures => save_figures(model),
+        Msg::SaveFigures => model.errands.push(export_figures(model)),
         Msg::SavePicture(view, format) => {
             model.runs.said.clear();
             model.errands.push(SideEffect::SavePicture(view, format));
         }
-        Msg::Unsaved(why) => screen::report_unsaved_picture(model, &why),
+        Msg::Unsaved(why) => {
+            screen::report_unsaved_picture(&mut playhead!(model), &mut model.runs, &model.screen, &why)
+        }
         Msg::Fork(fork) => branches::change(model, fork),
         Msg::Beside(request) => compare_runs::update(model, request),
         Msg::Share(share) => sharing::update(model, share),
@@ -284,24 +293,28 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::Do(user_action) => perform(model, user_action),
         Msg::Try(line) => stage::try_line(model, &line),
         Msg::Select(Some(Selection::Server(id))) if lesson::answers::press_server(model, id) => {}
-        Msg::Select(selection) => select(model, selection),
-        Msg::SelectNth(place) => select_nth(model, place),
+        Msg::Select(selection) => select(&mut playhead!(model), &mut model.screen, selection),
+        Msg::SelectNth(place) => select_nth(&mut playhead!(model), &mut model.screen, place),
         Msg::SelectNext(kind) => select_next(model, kind),
         Msg::Grasp(held) => model.playback.held = held,
         Msg::Edit(editing::Edit::Paste(text)) => stage::paste(model, text),
         Msg::Edit(edit) => editing::edit(model, edit),
-        Msg::GoToCommand => screen::go_to_command(model),
+        Msg::GoToCommand => screen::go_to_command(&mut model.errands, &model.screen, &model.learning),
         Msg::Palette(change) => apply_palette_input(model, change),
         Msg::Measured { width, height } => model.viewport.measure(width, height),
-        Msg::Grab { x, y } => scrubbing::press(model, x, y),
-        Msg::Drag(x) => scrubbing::drag(model, x),
-        Msg::LetGo => scrubbing::release(model).into_iter().for_each(|pressed| select(model, Some(pressed))),
-        Msg::Leave => scrubbing::cancel_press(model),
-        Msg::Zoom { factor, x } => scrubbing::zoom(model, factor, x),
-        Msg::Pan(pixels) => scrubbing::pan(model, pixels),
-        Msg::Pinch { apart, x } => scrubbing::pinch(model, apart, x),
-        Msg::LookAt(part) => scrubbing::center_on(model, part),
-        Msg::Whole => scrubbing::toggle_whole_run(model),
+        Msg::Grab { x, y } => scrubbing::press(&mut model.viewport, x, y),
+        Msg::Drag(x) => scrubbing::drag(&mut model.playhead(), x),
+        Msg::LetGo => {
+            if let Some(pressed) = scrubbing::release(&mut model.playhead()) {
+                select(&mut playhead!(model), &mut model.screen, Some(pressed));
+            }
+        }
+        Msg::Leave => scrubbing::cancel_press(&mut model.viewport),
+        Msg::Zoom { factor, x } => scrubbing::zoom(&mut model.playhead(), factor, x),
+        Msg::Pan(pixels) => scrubbing::pan(&mut model.playhead(), pixels),
+        Msg::Pinch { apart, x } => scrubbing::pinch(&mut model.playhead(), apart, x),
+        Msg::LookAt(part) => scrubbing::center_on(&mut model.playhead(), part),
+        Msg::Whole => scrubbing::toggle_whole_run(&mut model.playhead()),
         Msg::Rail(rail) => panes::open_rail(model, rail),
         Msg::Panel(panel) => panes::open_panel(model, panel),
         Msg::Fold => model.screen.folded = !model.screen.folded,
@@ -312,14 +325,16 @@ fn dispatch(model: &mut Model, msg: Msg) {
         }
         Msg::Show(dialog) => screen::open_dialog(model, dialog),
         Msg::CloseDialog => model.screen.dialog = None,
-        Msg::Closed(dialog) => screen::on_dialog_closed(model, dialog),
+        Msg::Closed(dialog) => screen::on_dialog_closed(&mut model.screen, dialog),
         Msg::Part(parting) => model.screen.parting = parting,
         Msg::Present => screen::toggle_presenting(model),
-        Msg::ChangeTheme => screen::change_theme(model),
-        Msg::Look(look) => screen::apply_preferences(model, look),
+        Msg::ChangeTheme => screen::change_theme(&mut model.screen, &mut model.errands),
+        Msg::Look(look) => screen::apply_preferences(&mut model.screen, &mut model.errands, look),
         Msg::DarkSystem(dark) => model.screen.dark_system = dark,
         Msg::Escape => {
-            article::pass_escape(model);
+            if article::takes_escape(model) {
+                article::pass_key(&mut model.article, "Escape");
+            }
             screen::escape(model);
         }
         Msg::Act(action) => stage::press_button(model, action),
@@ -328,7 +343,7 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::SkipToNote => story::go(model, Direction::Onward),
         Msg::Explain => guide::explain(model),
         Msg::Remedy(statements) => guide::apply_remedy(model, statements),
-        Msg::Toggle(pane) => panes::toggle(model, pane),
+        Msg::Toggle(pane) => panes::toggle(&mut model.screen, &mut model.selection, pane),
         Msg::Close(pane) => panes::close(model, pane),
         Msg::Live(msg) => update_live(model, msg),
         Msg::Stage(msg) => stage::update(model, msg),
@@ -366,7 +381,11 @@ fn apply_unless_locked(model: &mut Model, msg: Msg) {
 
 /// Applies input to the palette and then runs the chosen action, if any.
 fn apply_palette_input(model: &mut Model, change: palette::PaletteMsg) {
-    let Some(ChosenAction { msg, focus }) = palette::apply_input(model, change) else { return };
+    let Some(ChosenAction { msg, focus }) =
+        palette::apply_input(&mut model.palette, &mut model.screen, change)
+    else {
+        return;
+    };
     apply_unless_locked(model, msg);
     model.errands.extend(focus);
 }
@@ -376,7 +395,7 @@ fn sync_views(model: &mut Model, wall: Option<f64>) {
     lesson::sync::sync_step(model);
     story::sync(model);
     guide::sync(model);
-    screen::sync(model);
+    screen::sync(&mut playhead!(model), &mut model.screen, &model.stage);
     let is_real_time = model.min_visible_flight().0 > 0;
     let is_dragged = model.viewport.is_scrubbing();
     if let Some(wall) = wall.filter(|_| is_real_time && !is_dragged) {
@@ -461,7 +480,7 @@ fn tick(model: &mut Model, wall: f64) {
     }
     if let Some(goal) = model.goal {
         model.playback.pause(Pause::Waiting);
-        return continue_seek(model, goal);
+        return model.playhead().continue_seek(goal);
     }
     if script_runner::is_running(model) {
         return script_runner::run_batch(model);
@@ -484,12 +503,12 @@ fn tick(model: &mut Model, wall: f64) {
     }
 }
 
-/// Downloads the figures as CSV. The file name shows whether rules are switched off.
-fn save_figures(model: &mut Model) {
+/// Returns the download of the figures as CSV. The file name shows whether rules are switched off.
+fn export_figures(model: &Model) -> SideEffect {
     let figures = model.frame.figures.up_to(model.now);
     let rows = figures::rows(&figures).map(|row| row + "\n");
     let modified = if model.frame.cluster.rules.are_modified() { " modified Raft" } else { "" };
     let name = format!("{}{modified} figures.csv", model.runs.name);
     let text = format!("{}\n{}", figures::HEAD, rows.collect::<String>());
-    model.errands.push(SideEffect::HandOver { name, text });
+    SideEffect::HandOver { name, text }
 }

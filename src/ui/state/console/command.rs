@@ -21,7 +21,7 @@ use crate::ui::state::lesson;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::{assignment, branches, starting_logs};
-use crate::ui::state::time::seek::{pause_to_look, seek_towards, sync_with_player};
+use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::stage::{Mistake, StageMsg};
 use crate::words::language::phrase;
@@ -125,7 +125,7 @@ pub(crate) fn parse(cluster: &Cluster, text: &str) -> Result<Vec<Line>, LineErro
 }
 
 fn execute(model: &mut Model, line: Line) {
-    lesson::consequence::finish_delivery(model);
+    lesson::consequence::finish_delivery(&mut model.playhead());
     if !matches!(line, Line::Expect(_) | Line::Help(_)) {
         model.heard = LastStatement { asker: model.heard.asker, ..LastStatement::since(&model.player) };
     }
@@ -153,7 +153,7 @@ fn execute(model: &mut Model, line: Line) {
                 line => line.into_iter().for_each(|line| execute(model, *line)),
             }
         }
-        Line::Cluster(servers) => resize(model, servers),
+        Line::Cluster(servers) => drop(start_new_run(model, resized_setup(model, servers))),
         Line::Seed(seed) => drop(start_new_run(model, Setup { seed, ..setup_for_new_run(model) })),
         Line::Case(_) => drop(start_new_run(model, setup_for_new_run(model))),
         Line::Given(given) => set_initial_state(model, given),
@@ -169,13 +169,13 @@ pub(super) fn print_line(model: &mut Model, words: LineContent) {
 
 fn go_to(model: &mut Model, time: Time) {
     commands::release_until(model, time);
-    seek_towards(model, Moment::end_of(time));
+    model.playhead().seek_towards(Moment::end_of(time));
     model.telling.allow_replacement();
     sync_with_player(model);
 }
 
 fn step(model: &mut Model, events: u64) {
-    pause_to_look(model);
+    model.playhead().pause_to_look();
     let mut left = events.min(MAX_STATEMENT_EVENTS);
     while left > 0 && model.player.step() {
         commands::release_due(model);
@@ -235,14 +235,14 @@ fn set_initial_state(model: &mut Model, given: Given) {
     }
 }
 
-/// Starts a run with another number of servers. The initial states that were given to servers are dropped if time has
-/// passed in the run, or if the cluster shrinks.
-fn resize(model: &mut Model, servers: u16) {
+/// Returns the set-up of a run with another number of servers. The initial states that were given to servers are dropped
+/// if time has passed in the run, or if the cluster shrinks.
+fn resized_setup(model: &Model, servers: u16) -> Setup {
     let mut setup = setup_for_new_run(model);
     if model.latest > Time(0) || servers < setup.servers {
         setup.given.clear();
     }
-    start_new_run(model, Setup { servers, ..setup });
+    Setup { servers, ..setup }
 }
 
 /// Returns the set-up from which a new run starts. That of real servers only fits their own run.

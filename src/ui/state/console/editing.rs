@@ -27,7 +27,10 @@ pub fn edit(model: &mut Model, edit: Edit) {
         }
         Edit::Enter => match console.offers.chosen {
             Some(index) => accept_suggestion(console, cluster, &mut model.errands, index),
-            None => submit(model),
+            None => {
+                let text = take_text(console);
+                run_text(model, &text);
+            }
         },
         Edit::Walk(direction) if console.arrow_selects_suggestion(direction) => {
             console.offers.choose(direction)
@@ -41,11 +44,11 @@ pub fn edit(model: &mut Model, edit: Edit) {
         Edit::Draft(text) => {
             console.type_in(text);
             update_suggestions(console, cluster);
-            go_to_command(model);
+            go_to_command(&mut model.errands, &model.screen, &model.learning);
         }
         Edit::Hear(text) => {
             command::run_command_line(model, &text);
-            go_to_console(model);
+            go_to_console(&mut model.screen, &mut model.errands, &model.learning);
         }
         Edit::Copy => {
             console.copied = true;
@@ -109,13 +112,13 @@ fn complete(console: &mut ConsoleState, cluster: &Cluster, effects: &mut Vec<Sid
     }
 }
 
-fn submit(model: &mut Model) {
-    let console = Rc::make_mut(&mut model.talk);
+/// Takes the text out of the command line, and adds it to the history if it is a single line.
+fn take_text(console: &mut ConsoleState) -> String {
     let text = console.take_input();
     if !text.contains('\n') {
         console.add_to_history(&text);
     }
-    run_text(model, &text);
+    text
 }
 
 fn run_text(model: &mut Model, text: &str) {

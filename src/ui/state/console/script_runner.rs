@@ -8,6 +8,7 @@ use std::rc::Rc;
 use crate::recording::{Player, Recording};
 use crate::script::Script;
 use crate::ui::state::console::command;
+use crate::ui::state::console::state::ConsoleState;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::notice::Notice;
@@ -163,15 +164,15 @@ fn run_next_line(model: &mut Model) -> bool {
     let next = model.stepping.as_ref().and_then(|script| script.next()).map(|(_, next)| next.trim());
     let is_expected = model.heard.refused.is_some() && next == Some("expect refused");
     if !succeeded && !is_expected {
-        record_failure(model, number);
+        record_failure(&mut model.stepping, &model.talk, number);
     }
     true
 }
 
 /// Records the first failing line, so that the script bar can show it.
-fn record_failure(model: &mut Model, number: usize) {
-    let why = model.talk.latest_error().unwrap_or_default().to_string();
-    if let Some(script) = model.stepping.as_mut().filter(|script| script.failed.is_none()) {
+fn record_failure(stepping: &mut Option<Rc<ScriptRunner>>, talk: &ConsoleState, number: usize) {
+    let why = talk.latest_error().unwrap_or_default().to_string();
+    if let Some(script) = stepping.as_mut().filter(|script| script.failed.is_none()) {
         Rc::make_mut(script).failed = Some((number, why));
     }
 }

@@ -18,7 +18,6 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::notes;
 use crate::ui::state::statements::apply_from_ui;
-use crate::ui::state::time::seek;
 use crate::ui::state::types::layout::Tool;
 
 pub use crate::ui::state::types::event_list::{EventList, EventListMsg, ListedRow, RowPosition, ScanStatus};
@@ -40,7 +39,7 @@ pub fn update(model: &mut Model, browse: EventListMsg) {
         EventListMsg::Note(text) => pause_and_add(model, text.trim()),
         EventListMsg::Forget(event) => notes::delete(model, event),
         EventListMsg::Write => {
-            seek::pause_to_look(model);
+            model.playhead().pause_to_look();
             model.screen.open_tool(Tool::Events);
             model.errands.push(SideEffect::FocusNote);
         }
@@ -49,7 +48,7 @@ pub fn update(model: &mut Model, browse: EventListMsg) {
 
 /// Pauses and adds a note at the playhead, in place of one that is exactly there. An empty note is a bookmark.
 fn pause_and_add(model: &mut Model, text: &str) {
-    seek::pause_to_look(model);
+    model.playhead().pause_to_look();
     let here = model.player.events().last().filter(|event| event.at == model.now && note_of(event).is_some());
     if let Some(event) = here.map(|event| event.id) {
         if text.is_empty() {

@@ -13,8 +13,10 @@ use crate::ui::state::run::branches;
 use crate::ui::state::run::runs::autosave;
 use crate::ui::state::statements;
 use crate::ui::state::time::playback::Pause;
+use crate::ui::state::time::playhead::{Playhead, playhead};
 use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::types::layout::Tool;
+use crate::ui::state::types::screen::Screen;
 use crate::why::{self, Subject};
 use crate::words;
 use crate::words::language::{Slot, phrase};
@@ -25,19 +27,23 @@ pub use crate::ui::state::types::explain::{ExplainMsg, OpenExplanation};
 pub fn update(model: &mut Model, msg: ExplainMsg) {
     match msg {
         ExplainMsg::Selected => match model.selection.and_then(subject).or(caption_subject(model)) {
-            Some(subject) if !is_being_explained(model, subject) => show_explanation(model, subject),
+            Some(subject) if !is_being_explained(model, subject) => {
+                show_explanation(&mut playhead!(model), &mut model.screen, subject)
+            }
             // The inspector shows nothing else for an event, so keep the answer open.
             Some(Subject::Event(_)) => {}
-            Some(_) => close(model),
+            Some(_) => close(&mut model.screen, &mut model.asked, &mut model.selection),
             None => {}
         },
         ExplainMsg::Told => {
-            caption_subject(model).into_iter().for_each(|subject| show_explanation(model, subject))
+            if let Some(subject) = caption_subject(model) {
+                show_explanation(&mut playhead!(model), &mut model.screen, subject);
+            }
         }
-        ExplainMsg::Of(subject) => show_explanation(model, subject),
-        ExplainMsg::Go(event) => seek_to_cause(model, event),
+        ExplainMsg::Of(subject) => show_explanation(&mut playhead!(model), &mut model.screen, subject),
+        ExplainMsg::Go(event) => seek_to_cause(&mut model.playhead(), event),
         ExplainMsg::WhatIfNot(rule) => replay_without_rule(model, rule),
-        ExplainMsg::Close => close(model),
+        ExplainMsg::Close => close(&mut model.screen, &mut model.asked, &mut model.selection),
     }
 }
 
@@ -62,40 +68,41 @@ pub(crate) fn subject(selection: Selection) -> Option<Subject> {
 }
 
 /// Explains `subject`, pauses the run and brings the answer into view.
-fn show_explanation(model: &mut Model, subject: Subject) {
+pub(crate) fn show_explanation(playhead: &mut Playhead, screen: &mut Screen, subject: Subject) {
     let events = match subject {
-        Subject::Event(_) => model.player.kept_events(),
-        _ => model.player.events(),
+        Subject::Event(_) => playhead.player.kept_events(),
+        _ => playhead.player.events(),
     };
-    let Some(why) = why::why_among(&model.frame.cluster, &model.frame.violations, events, subject) else {
+    let Some(why) = why::why_among(&playhead.frame.cluster, &playhead.frame.violations, events, subject)
+    else {
         return;
     };
     let event = why.event.and_then(|id| why::find(events, id));
     let news = event
         .map_or_else(Vec::new, |event| event.news.iter().map(|news| words::sentence(news).text).collect());
-    model.asked = Some(Rc::new(OpenExplanation { why, news }));
+    *playhead.asked = Some(Rc::new(OpenExplanation { why, news }));
     if let Subject::Event(id) = subject {
-        model.selection = Some(Selection::Event(id));
+        *playhead.selection = Some(Selection::Event(id));
     }
-    model.playback.pause(Pause::Why);
-    model.screen.open_tool(Tool::Why);
+    playhead.playback.pause(Pause::Why);
+    screen.open_tool(Tool::Why);
 }
 
-fn close(model: &mut Model) {
-    model.screen.close_if_open(Tool::Why);
-    model.asked = None;
-    if matches!(model.selection, Some(Selection::Event(_))) {
-        model.selection = None;
+fn close(screen: &mut Screen, asked: &mut Option<Rc<OpenExplanation>>, selection: &mut Option<Selection>) {
+    screen.close_if_open(Tool::Why);
+    *asked = None;
+    if matches!(*selection, Some(Selection::Event(_))) {
+        *selection = None;
     }
 }
 
 /// Seeks to an event while keeping the answer open.
-fn seek_to_cause(model: &mut Model, event: EventId) {
-    model.playback.pause(Pause::Why);
-    let asked = model.asked.clone();
-    model.player.seek_event(event);
-    sync_with_player(model);
-    model.asked = asked;
+fn seek_to_cause(playhead: &mut Playhead, event: EventId) {
+    playhead.playback.pause(Pause::Why);
+    let asked = playhead.asked.clone();
+    playhead.player.seek_event(event);
+    playhead.sync();
+    *playhead.asked = asked;
 }
 
 /// Saves the run and opens a copy in which `rule` is switched off just before the explained event. A real run gets a

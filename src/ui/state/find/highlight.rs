@@ -6,6 +6,8 @@
 use crate::raft::log::Payload;
 use crate::raft::note::Note;
 use crate::raft::{Index, ServerId};
+use crate::recording::Frame;
+use crate::recording::Player;
 use crate::sim::event::{Event, EventDetail, EventId, Trigger};
 use crate::sim::packet::Packet;
 use crate::sim::statement::{Party, Statement};
@@ -199,12 +201,17 @@ pub fn format_attribute(selection: Selection) -> Option<String> {
 impl Selection {
     /// Returns whether the selected item exists at the current time.
     pub fn exists(self, model: &Model) -> bool {
-        let cluster = &model.frame.cluster;
+        self.exists_in(&model.frame, &model.player)
+    }
+
+    /// Returns whether the selected item exists in a frame of the player's run.
+    pub(crate) fn exists_in(self, frame: &Frame, player: &Player) -> bool {
+        let cluster = &frame.cluster;
         match self {
             Selection::Server(id) | Selection::Entry(id, _) => cluster.machines.contains_key(&id),
             Selection::Client(id) => cluster.clients.contains_key(&id),
             Selection::Message(id) => cluster.network.in_flight.contains_key(&id),
-            Selection::Event(id) => model.player.kept_events().last().is_some_and(|last| last.id >= id),
+            Selection::Event(id) => player.kept_events().last().is_some_and(|last| last.id >= id),
             Selection::Link(_) => true,
         }
     }

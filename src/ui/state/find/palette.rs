@@ -17,6 +17,7 @@ use crate::ui::state::lesson;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::screen::{self, Dialog};
+use crate::ui::state::types::screen::Screen;
 use crate::ui::state::types::stage::StageMsg;
 
 pub use crate::ui::state::types::palette::PaletteMsg;
@@ -87,15 +88,19 @@ pub(crate) struct ChosenAction {
 }
 
 /// Applies input to the palette. Returns the chosen action, if there is one.
-pub(crate) fn apply_input(model: &mut Model, change: PaletteMsg) -> Option<ChosenAction> {
+pub(crate) fn apply_input(
+    palette: &mut Rc<Palette>,
+    screen: &mut Screen,
+    change: PaletteMsg,
+) -> Option<ChosenAction> {
     match change {
-        PaletteMsg::Query(query) => Rc::make_mut(&mut model.palette).set_query(query),
-        PaletteMsg::Choose(direction) => Rc::make_mut(&mut model.palette).choose(direction),
+        PaletteMsg::Query(query) => Rc::make_mut(palette).set_query(query),
+        PaletteMsg::Choose(direction) => Rc::make_mut(palette).choose(direction),
         PaletteMsg::Take(index) => {
-            let index = index.unwrap_or(model.palette.chosen);
-            let item = model.palette.shown.get(index).cloned()?;
+            let index = index.unwrap_or(palette.chosen);
+            let item = palette.shown.get(index).cloned()?;
             if !matches!(item.does, Msg::Palette(_)) {
-                model.screen.dialog = None;
+                screen.dialog = None;
             }
             // Move the focus into a panel that was opened from the keyboard.
             let focus = match item.does {

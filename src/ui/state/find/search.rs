@@ -20,7 +20,7 @@ use crate::ui::state::inside;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::runs::{self, RunsMsg};
-use crate::ui::state::time::{notes, seek};
+use crate::ui::state::time::notes;
 use crate::ui::state::types::layout::Tool;
 use crate::words::language::phrase;
 use found_run::FoundRun;
@@ -108,7 +108,7 @@ fn open_result(model: &mut Model) {
         Some(_) => {
             notes::open_at_first(model);
         }
-        None => seek::go_before_violation(model),
+        None => model.playhead().go_before_violation(),
     }
     let status = match opened {
         true => SearchStatus::Opened { runs, events: best.events },

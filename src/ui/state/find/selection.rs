@@ -2,56 +2,55 @@
 
 use crate::diagram::Target;
 use crate::ui::base::selection::Selection;
-use crate::ui::state::find::explain::{self, ExplainMsg};
+use crate::ui::state::find::explain;
 use crate::ui::state::find::highlight;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SelectableKind;
 use crate::ui::state::run::actions;
-use crate::ui::state::time::seek;
+use crate::ui::state::time::playhead::{Playhead, playhead};
 use crate::ui::state::types::layout::Tool;
+use crate::ui::state::types::screen::Screen;
 use crate::why::Subject;
 
-/// Sets the hovered item from a DOM attribute such as `data-server`. Returns whether to re-render.
-pub(crate) fn hover_by_attribute(model: &mut Model, at: Option<(&'static str, String)>) -> bool {
-    let item = at.and_then(|(attribute, value)| highlight::parse_attribute(model, attribute, &value));
-    set_hovered(model, item)
+/// Returns the item that a DOM attribute such as `data-server` names.
+pub(crate) fn find_by_attribute(model: &Model, at: Option<(&'static str, String)>) -> Option<Selection> {
+    at.and_then(|(attribute, value)| highlight::parse_attribute(model, attribute, &value))
 }
 
-/// Sets the hovered item to the event at a point in the history. Returns whether to re-render.
-pub(crate) fn hover_in_history(model: &mut Model, x: f64, y: f64) -> bool {
-    let item = model.viewport.target_at(x, y, model.now).map(|target| match target {
+/// Returns the message or the event at a point in the History.
+pub(crate) fn find_in_history(model: &Model, x: f64, y: f64) -> Option<Selection> {
+    model.viewport.target_at(x, y, model.now).map(|target| match target {
         Target::Message { id, ended_in: None, .. } => Selection::Message(id),
         Target::Message { ended_in: Some(event), .. } | Target::Event(event) => Selection::Event(event),
-    });
-    set_hovered(model, item)
+    })
 }
 
 /// Sets the hovered item. Returns true only if the history's highlights change; other views are highlighted
 /// by CSS.
-fn set_hovered(model: &mut Model, item: Option<Selection>) -> bool {
-    let before = std::mem::replace(&mut model.pointed, item);
+pub(crate) fn set_hovered(pointed: &mut Option<Selection>, item: Option<Selection>) -> bool {
+    let before = std::mem::replace(pointed, item);
     let in_history = |item: Option<Selection>| {
         matches!(item, Some(Selection::Event(_) | Selection::Message(_) | Selection::Entry(..)))
     };
-    before != model.pointed && (in_history(before) || in_history(model.pointed))
+    before != *pointed && (in_history(before) || in_history(*pointed))
 }
 
 /// Selects an item. Selecting a message pauses the run, because the message would soon be gone.
-pub(crate) fn select(model: &mut Model, selection: Option<Selection>) {
+pub(crate) fn select(playhead: &mut Playhead, screen: &mut Screen, selection: Option<Selection>) {
     if matches!(selection, Some(Selection::Message(_))) {
-        seek::pause_to_look(model);
+        playhead.pause_to_look();
     }
     if let Some(Selection::Event(id)) = selection {
-        return explain::update(model, ExplainMsg::Of(Subject::Event(id)));
+        return explain::show_explanation(playhead, screen, Subject::Event(id));
     }
-    if model.selection != selection {
-        model.asked = None;
+    if *playhead.selection != selection {
+        *playhead.asked = None;
     }
-    model.selection = selection;
-    model.screen.hides_menu = false;
+    *playhead.selection = selection;
+    screen.hides_menu = false;
     // An entry has no actions, and so no menu.
-    if matches!(selection, Some(Selection::Entry(..))) && !model.screen.present && !model.screen.embedded {
-        model.screen.open_tool(Tool::Inside);
+    if matches!(selection, Some(Selection::Entry(..))) && !screen.present && !screen.embedded {
+        screen.open_tool(Tool::Inside);
     }
 }
 
@@ -60,12 +59,12 @@ pub(crate) fn select_next(model: &mut Model, kind: SelectableKind) {
     match actions::next_selection(model, kind) {
         None if kind == SelectableKind::Message => model.telling.refuse(model.now, "no message is in flight"),
         None => {}
-        next => select(model, next),
+        next => select(&mut playhead!(model), &mut model.screen, next),
     }
 }
 
-pub(crate) fn select_nth(model: &mut Model, index: usize) {
-    if let Some(id) = model.frame.cluster.machines.keys().nth(index) {
-        select(model, Some(Selection::Server(*id)));
+pub(crate) fn select_nth(playhead: &mut Playhead, screen: &mut Screen, index: usize) {
+    if let Some(id) = playhead.frame.cluster.machines.keys().nth(index) {
+        select(playhead, screen, Some(Selection::Server(*id)));
     }
 }

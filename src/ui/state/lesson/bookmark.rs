@@ -57,7 +57,7 @@ pub(crate) fn restore(model: &mut Model, bookmark: &StepBookmark) {
     at.hints = bookmark.hints;
     steps::load_step_run(model, bookmark.position.is_some());
     if let Some(position) = bookmark.position {
-        seek::go_to_event(model, moment_of(position));
+        model.playhead().go_to_event(moment_of(position));
         if bookmark.is_playing {
             model.playback.play();
         }
@@ -78,7 +78,7 @@ pub(crate) fn restore_attempt(model: &mut Model, text: &str) {
     show::finish(model);
     model.player.wait_for(Vec::new());
     sync::sync_step(model);
-    seek::restore_playhead(model, attempt.now, attempt.end);
+    model.playhead().restore(attempt.now, attempt.end);
     model.branches = attempt.branches;
     seek::sync_with_player(model);
 }

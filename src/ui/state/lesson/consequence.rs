@@ -10,12 +10,13 @@ use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventId};
 use crate::sim::statement::{ClientId, Statement};
 use crate::ui::state::lesson::data::{Sheet, Task};
-use crate::ui::state::lesson::show::{self, Stretch};
+use crate::ui::state::lesson::show::Stretch;
 use crate::ui::state::lesson::stage::Moment;
 use crate::ui::state::lesson::sync::count_actions;
-use crate::ui::state::model::Model;
 use crate::ui::state::time::playback::Pause;
-use crate::ui::state::time::seek::sync_with_player;
+use crate::ui::state::time::playback::Playback;
+use crate::ui::state::time::playhead::Playhead;
+use crate::ui::state::types::lesson::LessonState;
 use crate::ui::state::types::stretch::StretchKind;
 
 /// Time runs at least this long, so that something visibly happens.
@@ -110,53 +111,68 @@ fn has_settled(cluster: &Cluster) -> bool {
 }
 
 /// Shows the effect of a statement that just ran. `before` is the last event before it.
-pub(crate) fn show_effect(model: &mut Model, statement: &Statement, before: EventId) {
-    let is_busy = model.playback.playing || model.hurries || model.runs_script();
-    let learning = &model.learning;
+pub(crate) fn show_effect(
+    playhead: &mut Playhead,
+    learning: &LessonState,
+    statement: &Statement,
+    before: EventId,
+) {
+    let is_busy = playhead.playback.playing || playhead.hurries;
     if is_busy || learning.lesson.is_none() && learning.sheet.is_none() {
         return;
     }
     let goal = learning.task().filter(|_| learning.is_staged() && learning.at.reached.is_none());
     let answer = AwaitedEffect::expected_for(statement);
-    let here = model.player.time_and_event_count();
+    let here = playhead.player.time_and_event_count();
     let (shows, events, end) = match answer {
         AwaitedEffect::Nothing => return,
         AwaitedEffect::Delivery => {
-            let done = model.player.events().iter().filter(|event| event.id > before);
+            let done = playhead.player.events().iter().filter(|event| event.id > before);
             (StretchKind::Delivery, done.cloned().collect(), here)
         }
-        AwaitedEffect::Client(_) | AwaitedEffect::Cluster if stays_paused(model, answer) => return,
+        AwaitedEffect::Client(_) | AwaitedEffect::Cluster
+            if stays_paused(playhead.playback, playhead.player, learning, answer) =>
+        {
+            return;
+        }
         AwaitedEffect::Client(_) | AwaitedEffect::Cluster => {
-            let (events, end) = play_ahead(&model.player, answer, goal);
+            let (events, end) = play_ahead(playhead.player, answer, goal);
             (StretchKind::ActionEffect, events, end)
         }
     };
     let rewind_to = (shows == StretchKind::Delivery).then_some(before);
-    play(model, shows, &events, end, rewind_to);
+    play(playhead, shows, &events, end, rewind_to);
 }
 
 /// Lets time pass in a task: up to the goal if that comes by itself, or else until the cluster has settled.
-pub(crate) fn let_time_pass(model: &mut Model) {
-    prepare_for_action(model);
-    let (events, end) = play_ahead(&model.player, AwaitedEffect::Cluster, model.learning.task());
-    play(model, StretchKind::ActionEffect, &events, end, None);
+pub(crate) fn let_time_pass(playhead: &mut Playhead, learning: &LessonState) {
+    prepare_for_action(playhead);
+    let (events, end) = play_ahead(playhead.player, AwaitedEffect::Cluster, learning.task());
+    play(playhead, StretchKind::ActionEffect, &events, end, None);
 }
 
 /// Starts to show events. If they have already happened, `rewind_to` is the event before them.
-fn play(model: &mut Model, shows: StretchKind, events: &[Event], end: Moment, rewind_to: Option<EventId>) {
-    let here = model.player.time_and_event_count();
-    let stretch = model.stretch.take().unwrap_or_else(|| Stretch::empty(here));
+fn play(
+    playhead: &mut Playhead,
+    shows: StretchKind,
+    events: &[Event],
+    end: Moment,
+    rewind_to: Option<EventId>,
+) {
+    let here = playhead.player.time_and_event_count();
+    let stretch = playhead.stretch.take().unwrap_or_else(|| Stretch::empty(here));
     if events.is_empty() {
-        model.stretch = Some(stretch.cut_at(here));
+        *playhead.stretch = Some(stretch.cut_at(here));
         return;
     }
     if let Some(event) = rewind_to {
-        model.player.seek_event(event);
-        sync_with_player(model);
+        playhead.player.seek_event(event);
+        playhead.sync();
     }
-    let slowed = model.playback.slowdown();
-    model.stretch = Some(Stretch { end, kind: shows, ..stretch }.paced(model.player.now(), events, slowed));
-    model.playback.play();
+    let slowed = playhead.playback.slowdown();
+    *playhead.stretch =
+        Some(Stretch { end, kind: shows, ..stretch }.paced(playhead.player.now(), events, slowed));
+    playhead.playback.play();
 }
 
 /// Simulates a copy of the run until the awaited effect, or until the goal if that comes soon after. Returns the events
@@ -187,15 +203,16 @@ fn play_ahead(player: &Player, answer: AwaitedEffect, goal: Option<&Task>) -> (V
 
 /// Returns whether a challenge stays paused: its timers are off, or its solution takes further actions at this moment.
 /// With timers on, a client's request always gets its answer.
-fn stays_paused(model: &Model, answer: AwaitedEffect) -> bool {
-    if model.playback.is_pause_chosen() {
+fn stays_paused(playback: &Playback, player: &Player, learning: &LessonState, answer: AwaitedEffect) -> bool {
+    if playback.is_pause_chosen() {
         return true;
     }
-    let Some(sheet) = model.learning.sheet.as_ref().filter(|_| model.learning.is_staged()) else {
+    let Some(sheet) = learning.sheet.as_ref().filter(|_| learning.is_staged()) else {
         return false;
     };
-    let is_by_hand = !model.player.checked().cluster.settings.timers;
-    is_by_hand || answer == AwaitedEffect::Cluster && count_actions(model) < count_first_actions(sheet)
+    let is_by_hand = !player.checked().cluster.settings.timers;
+    is_by_hand
+        || answer == AwaitedEffect::Cluster && count_actions(player, learning) < count_first_actions(sheet)
 }
 
 /// Returns how many actions the solution takes before it lets time pass.
@@ -208,26 +225,26 @@ fn count_first_actions(sheet: &Sheet) -> usize {
 }
 
 /// Prepares for an action during playback: an earlier action's playback stops here, and any other skips to its end.
-pub(crate) fn prepare_for_action(model: &mut Model) {
-    if !show::is_under_way(model) {
+pub(crate) fn prepare_for_action(playhead: &mut Playhead) {
+    if !playhead.is_within_stretch() {
         return;
     }
-    match model.stretch.take() {
+    match playhead.stretch.take() {
         Some(stretch) if stretch.kind == StretchKind::ActionEffect => {
-            model.stretch = Some(stretch.cut_at(model.player.time_and_event_count()));
-            model.playback.pause(Pause::Waiting);
+            *playhead.stretch = Some(stretch.cut_at(playhead.player.time_and_event_count()));
+            playhead.playback.pause(Pause::Waiting);
         }
         stretch => {
-            model.stretch = stretch;
-            show::finish(model);
+            *playhead.stretch = stretch;
+            playhead.finish_stretch();
         }
     }
 }
 
 /// Skips to the end of a delivery, so that the next typed line sees its result.
-pub(crate) fn finish_delivery(model: &mut Model) {
-    let is_delivery = model.stretch.as_ref().is_some_and(|stretch| stretch.kind == StretchKind::Delivery);
-    if is_delivery && show::is_under_way(model) {
-        show::finish(model);
+pub(crate) fn finish_delivery(playhead: &mut Playhead) {
+    let is_delivery = playhead.stretch.as_ref().is_some_and(|stretch| stretch.kind == StretchKind::Delivery);
+    if is_delivery && playhead.is_within_stretch() {
+        playhead.finish_stretch();
     }
 }

@@ -1,5 +1,8 @@
 //! Opens and leaves lessons, and lets the learner take over a step's run.
 
+use std::rc::Rc;
+
+use crate::recording::Player;
 use crate::ui::state::lesson::link::Link;
 use crate::ui::state::lesson::loading::{LoadState, fetch};
 use crate::ui::state::lesson::place::StepState;
@@ -121,9 +124,9 @@ fn adopted_run_name(learning: &LessonState) -> String {
 }
 
 /// Remembers the stop to which the learner returns if they take over the step's run now.
-pub(crate) fn mark_stop(model: &mut Model) {
-    if model.learning.is_staged() {
-        state_mut(model).at.left_at = Some(model.player.time_and_event_count());
+pub(crate) fn mark_stop(learning: &mut Rc<LessonState>, player: &Player) {
+    if learning.is_staged() {
+        Rc::make_mut(learning).at.left_at = Some(player.time_and_event_count());
     }
 }
 

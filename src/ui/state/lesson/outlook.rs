@@ -1,31 +1,35 @@
 //! Tells the learner when a task has reached a dead end, and why nothing happens while the clock is off.
 
+use std::rc::Rc;
+
 use crate::lesson::means::default_client;
+use crate::recording::Player;
+use crate::ui::state::lesson::controls;
 use crate::ui::state::lesson::place::{Outlook, SolutionState};
-use crate::ui::state::lesson::{controls, state_mut};
-use crate::ui::state::model::Model;
 use crate::ui::state::time::playback::Pause;
+use crate::ui::state::time::playhead::Playhead;
+use crate::ui::state::types::lesson::LessonState;
 use crate::words::language::phrase;
 
 /// Updates the outlook once the step's own playback is over.
-pub(super) fn sync_outlook(model: &mut Model, is_over: bool) {
-    let is_clock_off = !model.player.checked().cluster.settings.timers;
-    if is_clock_off && is_over && model.playback.playing && model.player.next_at().is_none() {
-        model.playback.pause(Pause::Waiting);
-        model.telling.remark(model.now, phrase!("clock.off").to_string());
+pub(super) fn sync_outlook(playhead: &mut Playhead, learning: &mut Rc<LessonState>, is_over: bool) {
+    let is_clock_off = !playhead.player.checked().cluster.settings.timers;
+    if is_clock_off && is_over && playhead.playback.playing && playhead.player.next_at().is_none() {
+        playhead.playback.pause(Pause::Waiting);
+        playhead.telling.remark(*playhead.now, phrase!("clock.off").to_string());
     }
-    let outlook = Outlook { is_clock_off, ..assess(model).unwrap_or_default() };
-    if model.learning.at.outlook != outlook {
-        state_mut(model).at.outlook = outlook;
+    let outlook = Outlook { is_clock_off, ..assess(playhead.player, learning).unwrap_or_default() };
+    if learning.at.outlook != outlook {
+        Rc::make_mut(learning).at.outlook = outlook;
     }
 }
 
 /// Returns `None` outside a task.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn assess(model: &Model) -> Option<Outlook> {
-    let at = &model.learning.at;
-    let assignment = model.learning.assignment()?;
-    let checked = model.player.checked();
+fn assess(player: &Player, learning: &LessonState) -> Option<Outlook> {
+    let at = &learning.at;
+    let assignment = learning.assignment()?;
+    let checked = player.checked();
     let is_trying = at.shown && at.reached.is_none() && at.solution != SolutionState::Played;
     Some(Outlook {
         dead_end: assignment.why_too_late(checked, at.actions).filter(|_| is_trying),

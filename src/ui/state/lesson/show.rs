@@ -5,7 +5,7 @@ use crate::sim::event::Event;
 use crate::ui::state::lesson::stage::Moment;
 use crate::ui::state::model::Model;
 use crate::ui::state::time::playback::Pause;
-use crate::ui::state::time::seek::sync_with_player;
+use crate::ui::state::time::playhead::Playhead;
 pub use crate::ui::state::types::stretch::Stretch;
 use crate::ui::state::types::stretch::{self, step_towards};
 
@@ -19,31 +19,39 @@ pub fn advance(model: &mut Model, wall: f64) -> bool {
     if !is_under_way(model) {
         return false;
     }
-    play_on(model, (!model.playback.still).then_some(wall));
+    let wall = (!model.playback.still).then_some(wall);
+    model.playhead().play_on(wall);
     true
 }
 
-/// Plays on for `wall` microseconds of real time, or with `None` skips to the next note or the end.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn play_on(model: &mut Model, wall: Option<f64>) {
-    let Some(stretch) = &mut model.stretch else { return };
-    if stretch.advance(&mut model.player, wall, model.playback.slowdown()) {
-        model.playback.pause(Pause::Waiting);
+impl Playhead<'_> {
+    /// Plays on for `wall` microseconds of real time, or with `None` skips to the next note or the end.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(crate) fn play_on(&mut self, wall: Option<f64>) {
+        let Some(stretch) = &mut *self.stretch else { return };
+        if stretch.advance(self.player, wall, self.playback.slowdown()) {
+            self.playback.pause(Pause::Waiting);
+        }
+        self.sync();
+        if !self.playback.playing {
+            // The picture stays now, so its caption must not be one that was only waiting to be read.
+            self.telling.on_pause(self.frame, self.player.events());
+        }
     }
-    sync_with_player(model);
-    if !model.playback.playing {
-        // The picture stays now, so its caption must not be one that was only waiting to be read.
-        model.telling.on_pause(&model.frame, model.player.events());
+
+    /// Skips to the end of the stretch.
+    pub(crate) fn finish_stretch(&mut self) {
+        if let Some(end) = self.stretch.as_ref().map(|stretch| stretch.end) {
+            play_to(self.player, end);
+            self.playback.pause(Pause::Waiting);
+            self.sync();
+        }
     }
 }
 
 /// Skips to the end of the stretch.
 pub fn finish(model: &mut Model) {
-    if let Some(end) = model.stretch.as_ref().map(|stretch| stretch.end) {
-        play_to(&mut model.player, end);
-        model.playback.pause(Pause::Waiting);
-        sync_with_player(model);
-    }
+    model.playhead().finish_stretch();
 }
 
 /// Returns the events up to `end` by simulating a copy of the run.

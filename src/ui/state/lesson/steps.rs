@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use crate::lesson::stage::begins_new_run;
 use crate::recording::Player;
-use crate::recording::link::locks::Lock;
-use crate::story::turning::stops::moment_of;
+use crate::recording::link::locks::{Lock, Locks};
+use crate::story::turning::stops::{Position, moment_of};
 use crate::ui::base::direction::Direction;
 use crate::ui::state::lesson::answers;
 use crate::ui::state::lesson::data::{self, Lesson, Part, Sheet};
@@ -24,48 +24,62 @@ use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::runs::autosave;
 use crate::ui::state::run::saved_run;
 use crate::ui::state::time::playback::Pause;
+use crate::ui::state::time::playhead::{Playhead, playhead};
 use crate::ui::state::time::{notes, seek};
+
+/// What is left to do after the state of a step has changed.
+#[must_use]
+pub(crate) enum Sequel {
+    Nothing,
+    /// Load the step's run again, and play its stretch.
+    Play,
+    /// Load the step's run again, and skip to the end of its stretch.
+    Show,
+    OpenStep(usize),
+    /// Go on to a step in any lesson.
+    Open(Link),
+    Leave,
+}
+
+pub(crate) fn carry_out(model: &mut Model, sequel: Sequel) {
+    match sequel {
+        Sequel::Nothing => {}
+        Sequel::Play => load_step_run(model, true),
+        Sequel::Show => load_step_run(model, false),
+        Sequel::OpenStep(step) => open_step(model, step),
+        Sequel::Open(link) => go_on_to(model, link),
+        Sequel::Leave => leave(model),
+    }
+}
 
 /// Handles a message for the open lesson or challenge.
 pub fn step(model: &mut Model, learn: LessonMsg) {
-    match learn {
-        _ if model.learning.lesson.is_none() && model.learning.sheet.is_none() => show_list(model),
-        LessonMsg::Next
-            if (model.screen.present || model.learning.plan.is_some()) && advance_within_step(model) => {}
-        LessonMsg::Back
-            if (model.screen.present || model.learning.plan.is_some()) && go_back_within_step(model) => {}
-        LessonMsg::Next if let Some(plan) = model.learning.plan => {
-            plan::next_stop(plan).into_iter().for_each(|link| go_on_to(model, link));
+    let has_clicker = model.screen.present || model.learning.plan.is_some();
+    let sequel = match learn {
+        _ if model.learning.lesson.is_none() && model.learning.sheet.is_none() => return show_list(model),
+        LessonMsg::Next if has_clicker => {
+            advance_within_step(&mut playhead!(model), &mut model.learning, model.locks)
+                .unwrap_or_else(|| find_next(model))
         }
-        LessonMsg::Back if let Some(plan) = model.learning.plan => {
-            let stop = plan::previous_stop(plan, model.learning.link.as_ref());
-            stop.into_iter().for_each(|link| go_on_to(model, link));
+        LessonMsg::Next => find_next(model),
+        LessonMsg::Back if has_clicker => {
+            let cue = notes::find(model, Direction::Back);
+            go_back_within_step(&mut playhead!(model), &mut model.learning, cue)
+                .unwrap_or_else(|| go_back(&mut model.learning))
         }
-        LessonMsg::Next if model.learning.is_review || model.learning.is_generated() && !has_more(model) => {
-            leave(model)
-        }
-        LessonMsg::Next => go_to_next_step(model),
-        LessonMsg::Back => match model.learning.at.step.checked_sub(1) {
-            Some(before) => open_step(model, before),
-            None => restart(model),
-        },
-        LessonMsg::Step(step) => open_step(model, step),
-        LessonMsg::Skip => show::finish(model),
-        LessonMsg::Answer(choice) => {
-            let at = &mut state_mut(model).at;
-            if at.answer == AnswerState::Open {
-                (at.typed, at.pressed_server, at.picked) = (None, None, None);
-            }
-            predict(model, choice);
-        }
-        LessonMsg::Number(text) => answers::type_number(model, &text),
-        LessonMsg::Solution => show_or_play_solution(model),
-        LessonMsg::Again => restart(model),
+        LessonMsg::Back => go_back(&mut model.learning),
+        LessonMsg::Step(step) => Sequel::OpenStep(step),
+        LessonMsg::Skip => return show::finish(model),
+        LessonMsg::Answer(choice) => answers::choose(&mut model.learning, choice),
+        LessonMsg::Number(text) => answers::type_number(&mut model.learning, &text),
+        LessonMsg::AnswerPicked => answers::answer_picked(&mut model.learning),
+        LessonMsg::Solution => show_or_play_solution(&mut state_mut(model).at),
+        LessonMsg::Again => restart(&mut state_mut(model).at),
         LessonMsg::TakeOver => {
-            mark_stop(model);
-            adopt_run(model);
+            mark_stop(&mut model.learning, &model.player);
+            return adopt_run(model);
         }
-        LessonMsg::ComeBack => return_to_step(model),
+        LessonMsg::ComeBack => return return_to_step(model),
         // `update` handles these.
         LessonMsg::Show
         | LessonMsg::Open(_)
@@ -79,7 +93,6 @@ pub fn step(model: &mut Model, learn: LessonMsg) {
         | LessonMsg::CopyCode
         | LessonMsg::Pick(_)
         | LessonMsg::Sweep(_)
-        | LessonMsg::AnswerPicked
         | LessonMsg::Wait
         | LessonMsg::Today(_)
         | LessonMsg::OpenReview
@@ -88,53 +101,53 @@ pub fn step(model: &mut Model, learn: LessonMsg) {
         | LessonMsg::JudgeNext
         | LessonMsg::CopyResultLink
         | LessonMsg::Export
-        | LessonMsg::Import(_) => {}
-    }
+        | LessonMsg::Import(_) => Sequel::Nothing,
+    };
+    carry_out(model, sequel);
 }
 
 /// Advances within a step for a presenter's clicker: through its notes, to its end, then to the answer or the
-/// solution. Returns `false` if nothing is left to show.
-fn advance_within_step(model: &mut Model) -> bool {
-    let asks = matches!(model.learning.step().map(|step| &step.part), Some(Part::Ask(_)));
-    let at = &model.learning.at;
+/// solution. Returns `None` if nothing is left to show.
+fn advance_within_step(
+    playhead: &mut Playhead,
+    learning: &mut Rc<LessonState>,
+    locks: Locks,
+) -> Option<Sequel> {
+    let asks = matches!(learning.step().map(|step| &step.part), Some(Part::Ask(_)));
+    let at = &learning.at;
     let is_unsolved =
-        model.learning.task().is_some() && at.reached.is_none() && at.solution != SolutionState::Played;
-    match show::is_under_way(model) {
-        true if model.playback.playing => show::play_on(model, None),
-        true => model.playback.play(),
-        false if asks && model.learning.at.answer == AnswerState::Open => reveal_answer(model),
-        false if is_unsolved && !model.locks.has(Lock::Solutions) => {
-            state_mut(model).at.solution = SolutionState::Played;
-            load_step_run(model, true);
+        learning.task().is_some() && at.reached.is_none() && at.solution != SolutionState::Played;
+    match playhead.is_within_stretch() {
+        true if playhead.playback.playing => playhead.play_on(None),
+        true => playhead.playback.play(),
+        false if asks && at.answer == AnswerState::Open => return Some(answers::reveal(learning)),
+        false if is_unsolved && !locks.has(Lock::Solutions) => {
+            Rc::make_mut(learning).at.solution = SolutionState::Played;
+            return Some(Sequel::Play);
         }
-        false => return false,
+        false => return None,
     }
-    true
+    Some(Sequel::Nothing)
 }
 
 /// Undoes one press of a presenter's clicker: goes to the note before, or hides the answer or the solution. Returns
-/// `false` at the step's first stop.
-fn go_back_within_step(model: &mut Model) -> bool {
-    let Some(begin) = model.stretch.as_ref().map(|stretch| stretch.begin) else { return false };
-    if let Some(cue) = notes::find(model, Direction::Back).filter(|cue| *cue > begin) {
-        seek::go_to_event(model, moment_of(cue));
-        return true;
+/// `None` at the step's first stop. `cue` is the note before the playhead, if there is one.
+fn go_back_within_step(
+    playhead: &mut Playhead,
+    learning: &mut Rc<LessonState>,
+    cue: Option<Position>,
+) -> Option<Sequel> {
+    let begin = playhead.stretch.as_ref()?.begin;
+    if let Some(cue) = cue.filter(|cue| *cue > begin) {
+        playhead.go_to_event(moment_of(cue));
+        return Some(Sequel::Nothing);
     }
-    let at = &mut state_mut(model).at;
-    let is_revealed = at.answer != AnswerState::Open || at.solution == SolutionState::Played;
-    if is_revealed {
-        *at = StepState { step: at.step, ..StepState::default() };
-        load_step_run(model, false);
+    let at = &mut Rc::make_mut(learning).at;
+    if at.answer == AnswerState::Open && at.solution != SolutionState::Played {
+        return None;
     }
-    is_revealed
-}
-
-/// Plays the answer to the open question. Servers that were picked count as the room's answer.
-fn reveal_answer(model: &mut Model) {
-    match answers::picked_servers(model).is_some_and(|picked| !picked.is_empty()) {
-        true => answers::answer_picked(model),
-        false => step(model, LessonMsg::Answer(None)),
-    }
+    *at = StepState { step: at.step, ..StepState::default() };
+    Some(Sequel::Show)
 }
 
 /// Returns whether the open lesson or plan has more to show.
@@ -146,13 +159,28 @@ pub(crate) fn has_more(model: &Model) -> bool {
     }
 }
 
-fn go_to_next_step(model: &mut Model) {
+/// Returns where *Next* leads from the end of a step.
+fn find_next(model: &Model) -> Sequel {
     let learning = &model.learning;
-    let Some(lesson) = &learning.lesson else { return };
-    match (learning.at.step + 1 < lesson.steps.len(), next_lesson(learning)) {
-        (true, _) => open_step(model, learning.at.step + 1),
-        (false, Some(id)) => go_on_to(model, Link::lesson(&id, None)),
-        (false, None) => {}
+    if let Some(plan) = learning.plan {
+        plan::next_stop(plan).map_or(Sequel::Nothing, Sequel::Open)
+    } else if learning.is_review || learning.is_generated() && !has_more(model) {
+        Sequel::Leave
+    } else if has_more(model) {
+        Sequel::OpenStep(learning.at.step + 1)
+    } else {
+        next_lesson(learning).map_or(Sequel::Nothing, |id| Sequel::Open(Link::lesson(&id, None)))
+    }
+}
+
+/// Handles *Back* at the beginning of a step. The first step begins again.
+fn go_back(learning: &mut Rc<LessonState>) -> Sequel {
+    match (learning.plan, learning.at.step.checked_sub(1)) {
+        (Some(plan), _) => {
+            plan::previous_stop(plan, learning.link.as_ref()).map_or(Sequel::Nothing, Sequel::Open)
+        }
+        (None, Some(before)) => Sequel::OpenStep(before),
+        (None, None) => restart(&mut Rc::make_mut(learning).at),
     }
 }
 
@@ -172,11 +200,12 @@ pub fn on_loaded(model: &mut Model, file: &str, text: Result<String, String>) {
     };
     let is_lesson = link.file == file && link.to_challenge().is_none();
     let read = text.and_then(|text| match is_lesson {
-        true => data::lesson(&text).map(|lesson| begin_lesson(model, lesson, &link)),
-        false => data::sheet(&text).map(|sheet| begin_challenge(model, sheet)),
+        true => data::lesson(&text).map(|lesson| begin_lesson(state_mut(model), lesson, &link)),
+        false => data::sheet(&text).map(|sheet| begin_challenge(state_mut(model), sheet)),
     });
-    if let Err(why) = read {
-        state_mut(model).trouble = Some(why);
+    match read {
+        Ok(sequel) => carry_out(model, sequel),
+        Err(why) => state_mut(model).trouble = Some(why),
     }
 }
 
@@ -190,18 +219,18 @@ pub fn pending_file(learning: &LessonState) -> Option<String> {
     }
 }
 
-fn begin_lesson(model: &mut Model, lesson: Lesson, link: &Link) {
+fn begin_lesson(learning: &mut LessonState, lesson: Lesson, link: &Link) -> Sequel {
     let position = link.find_step(&lesson);
     // An author who renames the open step of a draft stays at that step.
-    let step = position.unwrap_or(model.learning.at.step.min(lesson.steps.len() - 1));
-    state_mut(model).lesson = Some(Rc::new(lesson));
-    open_step(model, step);
+    let step = position.unwrap_or(learning.at.step.min(lesson.steps.len() - 1));
+    learning.lesson = Some(Rc::new(lesson));
+    Sequel::OpenStep(step)
 }
 
-fn begin_challenge(model: &mut Model, sheet: Sheet) {
-    state_mut(model).sheet = Some(Rc::new(sheet));
-    load_step_run(model, true);
-    keep_plan_position(state_mut(model));
+fn begin_challenge(learning: &mut LessonState, sheet: Sheet) -> Sequel {
+    learning.sheet = Some(Rc::new(sheet));
+    keep_plan_position(learning);
+    Sequel::Play
 }
 
 /// Opens a step of the current lesson.
@@ -304,31 +333,30 @@ fn open_staged_run(model: &mut Model, staged: &StagedRun) -> Result<(), String> 
     Ok(())
 }
 
-/// Records the learner's prediction and plays the outcome. `choice` is `None` if they skipped it or matched no option.
-pub(crate) fn predict(model: &mut Model, choice: Option<usize>) {
-    let Some(Part::Ask(ask)) = model.learning.step().map(|step| &step.part) else { return };
-    if model.learning.at.answer == AnswerState::Open && choice.is_none_or(|choice| choice < ask.choices.len())
-    {
-        state_mut(model).at.answer = AnswerState::Given(choice);
-        load_step_run(model, true);
+/// Records the learner's prediction. `choice` is `None` if they skipped it or matched no option.
+pub(crate) fn predict(learning: &mut Rc<LessonState>, choice: Option<usize>) -> Sequel {
+    let Some(Part::Ask(ask)) = learning.step().map(|step| &step.part) else { return Sequel::Nothing };
+    if learning.at.answer != AnswerState::Open || choice.is_some_and(|choice| choice >= ask.choices.len()) {
+        return Sequel::Nothing;
     }
+    Rc::make_mut(learning).at.answer = AnswerState::Given(choice);
+    Sequel::Play
 }
 
 /// Shows the solution, or plays it if it is already shown.
-fn show_or_play_solution(model: &mut Model) {
-    let at = &mut state_mut(model).at;
+fn show_or_play_solution(at: &mut StepState) -> Sequel {
     if at.solution == SolutionState::Closed {
         at.solution = SolutionState::Open;
+        Sequel::Nothing
     } else {
         at.solution = SolutionState::Played;
-        load_step_run(model, true);
+        Sequel::Play
     }
 }
 
-fn restart(model: &mut Model) {
-    let at = &mut state_mut(model).at;
+fn restart(at: &mut StepState) -> Sequel {
     *at = StepState { step: at.step, hints: at.hints, ..StepState::default() };
-    load_step_run(model, true);
+    Sequel::Play
 }
 
 /// Returns to the step where the learner left it, without replaying its stretch.
@@ -338,7 +366,8 @@ fn return_to_step(model: &mut Model) {
     }
     if autosave::needs_saving(model) {
         model.errands.retain(|effect| *effect != SideEffect::KeepRun);
-        autosave::save_closed_run(model, &saved_run::write(model));
+        let text = saved_run::write(model);
+        autosave::save_closed_run(&mut model.runs, &mut model.errands, &text);
     }
     let at = &mut state_mut(model).at;
     let stop = at.left_at.take();
@@ -347,6 +376,6 @@ fn return_to_step(model: &mut Model) {
     }
     load_step_run(model, false);
     if let Some(stop) = stop.filter(|stop| *stop < model.player.time_and_event_count()) {
-        seek::go_to_event(model, moment_of(stop));
+        model.playhead().go_to_event(moment_of(stop));
     }
 }

@@ -15,6 +15,7 @@ use crate::ui::state::lesson::progress_file::save;
 use crate::ui::state::lesson::{LessonState, answers, consequence, evidence, outlook, state_mut};
 use crate::ui::state::model::Model;
 use crate::ui::state::time::playback::Pause;
+use crate::ui::state::time::playhead::playhead;
 
 /// Updates the step's state from the run.
 pub fn sync_step(model: &mut Model) {
@@ -35,10 +36,10 @@ pub fn sync_step(model: &mut Model) {
 #[inline(never)]
 fn sync_staged_step(model: &mut Model, is_over: bool) {
     remember_step(model);
-    evidence::hide_earlier_losses(model);
+    evidence::hide_earlier_losses(&mut model.playhead());
     if is_over && !model.learning.at.shown {
-        evidence::caption_stop(model);
-        evidence::choose_picture(model);
+        evidence::caption_stop(&mut playhead!(model), &model.learning);
+        evidence::choose_picture(&mut model.screen, &model.learning);
     }
     let at = &model.learning.at;
     let (remark, actions) = (latest_note(model), actions(&model.player, at.setup_statement_count).count());
@@ -50,7 +51,7 @@ fn sync_staged_step(model: &mut Model, is_over: bool) {
         judge_answer(model);
         check_goal(model);
     }
-    outlook::sync_outlook(model, is_over);
+    outlook::sync_outlook(&mut playhead!(model), &mut model.learning, is_over);
     let unmet = if is_over && !model.playback.playing { unmet_goals(model) } else { Vec::new() };
     if model.learning.at.unmet_goals != unmet {
         state_mut(model).at.unmet_goals = unmet;
@@ -92,8 +93,8 @@ fn actions(player: &Player, first: usize) -> impl Iterator<Item = &Timed> {
 }
 
 /// Returns how many actions were taken since the step began.
-pub(crate) fn count_actions(model: &Model) -> usize {
-    actions(&model.player, model.learning.at.setup_statement_count).count()
+pub(crate) fn count_actions(player: &Player, learning: &LessonState) -> usize {
+    actions(player, learning.at.setup_statement_count).count()
 }
 
 /// Records which choices came true, once the reveal has ended.
@@ -130,7 +131,7 @@ fn check_goal(model: &mut Model) {
 
 fn record_success(model: &mut Model) {
     // On a phone, a tool leaves the feedback only three lines. A close-up that the step has chosen is part of the feedback.
-    if !evidence::shows_close_up(model) {
+    if !evidence::shows_close_up(&model.screen) {
         model.screen.close_tool();
     }
     let graded = grade(model);
@@ -185,15 +186,15 @@ fn record_outcome(model: &mut Model, mark: StepOutcome) {
 /// If it is not allowed.
 pub fn before_action(model: &mut Model, statement: &Statement) -> Result<(), String> {
     if !model.learning.is_staged() {
-        consequence::prepare_for_action(model);
+        consequence::prepare_for_action(&mut model.playhead());
         return Ok(());
     }
     answers::reject_double_click_on_answer(model, statement)?;
     check_allowed(model, statement)?;
     if model.learning.task().is_some() {
-        consequence::prepare_for_action(model);
+        consequence::prepare_for_action(&mut model.playhead());
     } else {
-        mark_stop(model);
+        mark_stop(&mut model.learning, &model.player);
     }
     Ok(())
 }
@@ -218,5 +219,7 @@ pub fn after_action(model: &mut Model, statement: &Statement, before: EventId) {
     if model.learning.task().is_none() {
         adopt_run(model);
     }
-    consequence::show_effect(model, statement, before);
+    if !model.runs_script() {
+        consequence::show_effect(&mut playhead!(model), &model.learning, statement, before);
+    }
 }

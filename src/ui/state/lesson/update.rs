@@ -5,6 +5,8 @@ use crate::ui::state::lesson::{
 };
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
+use crate::ui::state::time::playhead::playhead;
+use crate::ui::state::types::lesson::LessonState;
 
 pub use crate::ui::state::types::lesson::LessonMsg;
 
@@ -25,15 +27,17 @@ pub fn update(model: &mut Model, learn: LessonMsg) {
         LessonMsg::Hint => state_mut(model).at.hints += 1,
         LessonMsg::Export => progress_file::export(model),
         LessonMsg::Import(text) => progress_file::import(model, text),
-        LessonMsg::CopyCode => copy_code(model, SideEffect::Copy),
-        LessonMsg::CopyResultLink => copy_code(model, |code| SideEffect::CopyAddress {
-            fragment: format!("{}={code}", results::VERIFY_FRAGMENT),
-            frame: None,
-        }),
-        LessonMsg::Pick(id) => answers::toggle_pick(model, id),
-        LessonMsg::Sweep(id) => answers::add_pick(model, id),
-        LessonMsg::AnswerPicked => answers::answer_picked(model),
-        LessonMsg::Wait => consequence::let_time_pass(model),
+        LessonMsg::CopyCode => model.errands.extend(result_code(&model.learning).map(SideEffect::Copy)),
+        LessonMsg::CopyResultLink => {
+            if let Some(code) = result_code(&model.learning) {
+                let fragment = format!("{}={code}", results::VERIFY_FRAGMENT);
+                model.errands.push(SideEffect::CopyAddress { fragment, frame: None });
+            }
+        }
+        LessonMsg::Pick(id) => answers::toggle_pick(&mut model.learning, id),
+        LessonMsg::Sweep(id) => answers::add_pick(&mut model.learning, id),
+
+        LessonMsg::Wait => consequence::let_time_pass(&mut playhead!(model), &model.learning),
         LessonMsg::Today(day) => review::begin_day(model, day),
         LessonMsg::OpenReview => review::open_review(model),
         LessonMsg::OpenDaily => review::open_daily(model),
@@ -49,6 +53,7 @@ pub fn update(model: &mut Model, learn: LessonMsg) {
         | LessonMsg::Skip
         | LessonMsg::Answer(_)
         | LessonMsg::Number(_)
+        | LessonMsg::AnswerPicked
         | LessonMsg::Solution
         | LessonMsg::Again
         | LessonMsg::TakeOver
@@ -56,10 +61,9 @@ pub fn update(model: &mut Model, learn: LessonMsg) {
     }
 }
 
-fn copy_code(model: &mut Model, effect: fn(String) -> SideEffect) {
-    if let Some(Ok((_, Some(code)))) = &model.learning.at.reached {
-        model.errands.push(effect(code.clone()));
-    }
+/// Returns the result code of the open challenge; `None` until it is solved.
+fn result_code(learning: &LessonState) -> Option<String> {
+    learning.at.reached.clone()?.ok()?.1
 }
 
 impl LessonMsg {

@@ -11,9 +11,9 @@ use crate::recording::timeline::Category;
 use crate::sim::event::{Event, EventDetail, EventId, Outcome, Trigger};
 use crate::sim::statement::Statement;
 use crate::store::text;
-use crate::ui::state::model::Model;
 use crate::ui::state::time::playback::Pause;
-use crate::ui::state::time::seek::{self, sync_with_player};
+use crate::ui::state::time::playhead::Playhead;
+use crate::ui::state::types::live::Live;
 use crate::ui::state::types::live::{Highlight, HighlightKind};
 use crate::why;
 use crate::words::language::phrase;
@@ -100,43 +100,40 @@ fn describe_change(statement: &Statement) -> Option<String> {
     statement.to_string().split(" @").next().map(String::from)
 }
 
-fn latest(model: &Model) -> Option<Highlight> {
-    model.live.as_ref()?.highlight.clone()
-}
-
 /// Plays the highlight from just before its beginning, as slowly as an audience can bear.
-pub(super) fn replay(model: &mut Model) {
-    let Some(Highlight { began, ended, .. }) = latest(model) else { return };
-    model.playback.slow_down_by_at_most(MAX_REPLAY / (ended - began).0.max(1));
-    (model.selection, model.asked) = (None, None);
-    seek::seek(model, Time(began.0.saturating_sub(OPENING_PAUSE / u64::from(model.playback.slowdown()))));
-    model.playback.play();
-    model.live.iter_mut().for_each(|live| live.replays_highlight = true);
+pub(super) fn replay(playhead: &mut Playhead, live: &mut Live) {
+    let Some(Highlight { began, ended, .. }) = live.highlight else { return };
+    playhead.playback.slow_down_by_at_most(MAX_REPLAY / (ended - began).0.max(1));
+    (*playhead.selection, *playhead.asked) = (None, None);
+    playhead.seek(Time(began.0.saturating_sub(OPENING_PAUSE / u64::from(playhead.playback.slowdown()))));
+    playhead.playback.play();
+    live.replays_highlight = true;
 }
 
 /// Pauses a replay at the end of the highlight.
-pub(super) fn stop_at_end(model: &mut Model) {
-    let Some(live) = model.live.as_ref().filter(|live| live.replays_highlight) else { return };
-    if let Some(highlight) = live.highlight.clone().filter(|highlight| model.now >= highlight.ended) {
-        show_end(model, &highlight);
+pub(super) fn stop_at_end(playhead: &mut Playhead, live: &mut Live) {
+    if live.replays_highlight
+        && let Some(highlight) = live.highlight.clone().filter(|highlight| *playhead.now >= highlight.ended)
+    {
+        show_end(playhead, live, &highlight);
     }
 }
 
 /// Goes to the end of the highlight, and returns the event to explain; `None` if there is no highlight.
-pub(super) fn explain(model: &mut Model) -> Option<EventId> {
-    let highlight = latest(model)?;
+pub(super) fn explain(playhead: &mut Playhead, live: &mut Live) -> Option<EventId> {
+    let highlight = live.highlight.clone()?;
     // The events that led to it may no longer be in memory.
-    model.player.seek(Time(highlight.began.0.saturating_sub(1)));
-    model.player.run_to(highlight.ended);
-    show_end(model, &highlight);
+    playhead.player.seek(Time(highlight.began.0.saturating_sub(1)));
+    playhead.player.run_to(highlight.ended);
+    show_end(playhead, live, &highlight);
     Some(highlight.event)
 }
 
-fn show_end(model: &mut Model, highlight: &Highlight) {
-    model.live.iter_mut().for_each(|live| live.replays_highlight = false);
-    model.playback.pause(Pause::Waiting);
-    model.guide.shows_events = true;
-    model.player.seek_event(highlight.event);
-    sync_with_player(model);
-    model.telling.show_event(highlight.event, model.player.events(), &model.frame);
+fn show_end(playhead: &mut Playhead, live: &mut Live, highlight: &Highlight) {
+    live.replays_highlight = false;
+    playhead.playback.pause(Pause::Waiting);
+    playhead.guide.shows_events = true;
+    playhead.player.seek_event(highlight.event);
+    playhead.sync();
+    playhead.telling.show_event(highlight.event, playhead.player.events(), playhead.frame);
 }

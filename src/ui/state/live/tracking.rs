@@ -13,6 +13,7 @@ use crate::ui::state::notice::Notice;
 use crate::ui::state::run::branches::{self, BranchMsg};
 use crate::ui::state::run::runs::autosave;
 use crate::ui::state::time::playback::REAL_TIME;
+use crate::ui::state::time::playhead::playhead;
 use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::types::activity::{Activity, Move};
 use crate::ui::state::types::branches::UndoStep;
@@ -109,8 +110,9 @@ pub(super) fn shows_real_run(model: &Model) -> bool {
 
 /// Leaves whatever is open for the cluster's present.
 pub(super) fn start(model: &mut Model) {
-    if !autosave::may_leave(model) {
-        return warn(model, model.runs.said.clone());
+    if !autosave::may_leave(&mut model.runs) {
+        let why = model.runs.said.clone();
+        return warn(&mut model.playhead(), why);
     }
     if is_of_this_cluster(model) {
         model.go(Move::Become(Activity::Live));
@@ -218,7 +220,7 @@ fn show_loaded(model: &mut Model, player: Player) {
         live.tracking = Tracking::At(model.player.now());
         live.highlight = highlight::update(&model.player, Default::default(), None);
         if let Some(why) = live.early_difference.take() {
-            report_difference(model, &why);
+            report_difference(&mut model.playhead(), &why);
         }
     }
     model.telling.update(&model.frame, model.player.events(), false);
@@ -237,8 +239,11 @@ pub(crate) fn play_past(model: &mut Model, wall: f64) {
     }
     model.playback.advance(&mut model.player, wall);
     model.telling.age(wall);
-    sync_with_player(model);
-    highlight::stop_at_end(model);
+    let mut playhead = playhead!(model);
+    playhead.sync();
+    if let Some(live) = &mut model.live {
+        highlight::stop_at_end(&mut playhead, live);
+    }
 }
 
 /// Ends the tracking if a message has left the present, and keeps a playhead in the past within what is known.

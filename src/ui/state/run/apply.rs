@@ -10,7 +10,8 @@ use crate::ui::state::model::Model;
 use crate::ui::state::run::runs::autosave;
 use crate::ui::state::run::{branches, notes};
 use crate::ui::state::time::notes::are_told;
-use crate::ui::state::time::seek::{finish_seek, sync_with_player};
+use crate::ui::state::time::playhead::Playhead;
+use crate::ui::state::types::last_statement::LastStatement;
 use crate::ui::state::types::last_statement::last_event_id;
 
 /// What a statement changed in the run.
@@ -36,7 +37,7 @@ pub(crate) struct Fork {
 ///
 /// Why the statement was refused.
 pub(crate) fn simulate(model: &mut Model, statement: &Statement) -> Result<RunChange, String> {
-    finish_seek(model);
+    model.playhead().finish_seek();
     let was_real = model.player.checked().cluster.is_replay();
     if was_real
         && model.stepping.is_none()
@@ -55,7 +56,7 @@ pub(crate) fn simulate(model: &mut Model, statement: &Statement) -> Result<RunCh
     branches::push_step(model);
     let before = last_event_id(&model.player);
     let done = match statement {
-        Statement::Note(text) => notes::insert(model, text),
+        Statement::Note(text) => notes::insert(&mut model.playhead(), text),
         _ => model.player.act(statement.clone()),
     };
     model.notice = None;
@@ -79,9 +80,9 @@ fn has_simultaneous_statement_ahead(model: &Model) -> bool {
 }
 
 /// Shows why a statement was refused, in the console and the caption.
-pub(crate) fn refuse(model: &mut Model, why: &str) {
-    model.heard.refused = Some(why.into());
-    Rc::make_mut(&mut model.talk).append(model.now, LineContent::Refused(why.into()));
-    model.telling.refuse(model.now, why);
-    sync_with_player(model);
+pub(crate) fn refuse(playhead: &mut Playhead, heard: &mut LastStatement, why: &str) {
+    heard.refused = Some(why.into());
+    Rc::make_mut(playhead.talk).append(*playhead.now, LineContent::Refused(why.into()));
+    playhead.telling.refuse(*playhead.now, why);
+    playhead.sync();
 }

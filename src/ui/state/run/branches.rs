@@ -50,7 +50,7 @@ pub fn fork(model: &mut Model, statement: &Statement) -> String {
         model.branches.open = 0;
     }
     let open = model.branches.open;
-    save_branch(model, &before, open);
+    save_branch(&mut model.branches, &before, open);
     if let Some(left) = model.branches.get_mut(open) {
         Rc::make_mut(&mut left.console).remove_last_statement(model.now);
     }
@@ -65,9 +65,9 @@ pub fn fork(model: &mut Model, statement: &Statement) -> String {
 }
 
 /// Stores `state` in the branch that is being closed.
-fn save_branch(model: &mut Model, state: &UndoStep, open: u32) {
+fn save_branch(branches: &mut Branches, state: &UndoStep, open: u32) {
     let UndoStep { run, now, latest, origin, console: talk, .. } = state.clone();
-    if let Some(branch) = model.branches.get_mut(open) {
+    if let Some(branch) = branches.get_mut(open) {
         (branch.run, branch.now, branch.latest, branch.console) = (run, now, latest, talk);
         branch.origin = origin;
     }
@@ -78,7 +78,7 @@ fn open(model: &mut Model, id: u32) {
     push_step(model);
     let before = UndoStep::of(model);
     let old = model.branches.open;
-    save_branch(model, &before, old);
+    save_branch(&mut model.branches, &before, old);
     model.branches.open = id;
     let Branch { run, now, latest, origin, console: talk, name, .. } = wanted;
     let all = model.branches.all.clone();
@@ -86,7 +86,7 @@ fn open(model: &mut Model, id: u32) {
         model,
         &UndoStep { branches: all, open: id, run, now, latest, origin, console: talk, ..before },
     );
-    remark(model, format!("{name} is open."));
+    model.playhead().print(LineContent::Remark(format!("{name} is open.")));
 }
 
 fn rename(model: &mut Model, id: u32, name: &str) {
@@ -111,11 +111,6 @@ fn delete(model: &mut Model, id: u32) {
     push_step(model);
     tree::remove_branch(Rc::make_mut(&mut model.branches.all), id);
     autosave::schedule_save(model);
-}
-
-fn remark(model: &mut Model, text: String) {
-    let now = model.now;
-    Rc::make_mut(&mut model.talk).append(now, LineContent::Remark(text));
 }
 
 /// Returns the message shown after the past was changed.

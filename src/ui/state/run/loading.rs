@@ -11,7 +11,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::saved_run::SavedRun;
 use crate::ui::state::time::playback::Pause;
-use crate::ui::state::time::seek::{restore_playhead, sync_with_player};
+use crate::ui::state::time::seek::sync_with_player;
 use crate::words::language::{phrase, translate};
 
 /// Number of a run's last statements that are shown in the console when it opens.
@@ -30,7 +30,7 @@ pub(crate) fn open_recording(model: &mut Model, kept: SavedRun, origin: Origin) 
     Rc::make_mut(&mut model.talk).clear();
     model.playback.pause(Pause::Waiting);
     kept.stop.into_iter().for_each(|stop| model.playback.choose_speed(stop));
-    restore_playhead(model, kept.now, kept.end);
+    model.playhead().restore(kept.now, kept.end);
     sync_with_player(model);
     model.stage.reopened_at = Some(kept.end);
     model.branches = kept.branches;

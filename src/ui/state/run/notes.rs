@@ -12,7 +12,8 @@ use crate::ui::state::run::branches;
 use crate::ui::state::run::runs::autosave;
 use crate::ui::state::time::notes::find_story;
 use crate::ui::state::time::playback::Pause;
-use crate::ui::state::time::seek::{rebuild_timeline, sync_with_player};
+use crate::ui::state::time::playhead::Playhead;
+use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::types::branches::BranchMsg;
 use crate::ui::state::types::last_statement::last_event_id;
 
@@ -21,12 +22,12 @@ use crate::ui::state::types::last_statement::last_event_id;
 /// # Errors
 ///
 /// If the player refuses the note.
-pub(crate) fn insert(model: &mut Model, text: &str) -> Result<(), Refused> {
-    let before = last_event_id(&model.player);
-    model.player.note(text)?;
-    Rc::make_mut(&mut model.talk).renumber_after(before, 1);
-    let here = model.player.moment();
-    refresh_after_renumbering(model, here);
+pub(crate) fn insert(playhead: &mut Playhead, text: &str) -> Result<(), Refused> {
+    let before = last_event_id(playhead.player);
+    playhead.player.note(text)?;
+    Rc::make_mut(playhead.talk).renumber_after(before, 1);
+    let here = playhead.player.moment();
+    refresh_after_renumbering(playhead, here);
     Ok(())
 }
 
@@ -45,7 +46,7 @@ pub(crate) fn delete(model: &mut Model, event: EventId) {
     } else {
         branches::discard_step(model);
     }
-    refresh_after_renumbering(model, now);
+    refresh_after_renumbering(&mut model.playhead(), now);
     autosave::schedule_save(model);
     sync_with_player(model);
     if was_removed {
@@ -70,10 +71,10 @@ pub(crate) fn open_story(model: &mut Model) {
 }
 
 /// Resets the state that refers to event ids, which shift when a note is added or deleted.
-fn refresh_after_renumbering(model: &mut Model, here: Moment) {
-    if matches!(model.selection, Some(Selection::Event(_))) {
-        model.selection = None;
+fn refresh_after_renumbering(playhead: &mut Playhead, here: Moment) {
+    if matches!(*playhead.selection, Some(Selection::Event(_))) {
+        *playhead.selection = None;
     }
-    model.asked = None;
-    rebuild_timeline(model, here);
+    *playhead.asked = None;
+    playhead.rebuild_timeline(here);
 }

@@ -5,8 +5,6 @@ pub(crate) mod autosave;
 pub(crate) mod opening;
 pub(crate) mod playlist;
 
-use std::rc::Rc;
-
 pub(crate) use crate::ui::state::run::runs::autosave::may_leave;
 pub use crate::ui::state::run::runs::autosave::{branch_off, needs_saving, schedule_save};
 pub use crate::ui::state::run::runs::opening::resume;
@@ -20,6 +18,7 @@ use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::runs::opening::{on_text_loaded, start_from_script};
 use crate::ui::state::run::scenario;
 use crate::ui::state::time::playback::Pause;
+use crate::ui::state::time::playhead::{Playhead, playhead};
 use crate::ui::state::types::activity::{Activity, Move};
 use crate::words::language::{phrase, translate};
 
@@ -28,14 +27,14 @@ pub use crate::ui::state::types::runs::{Runs, RunsMsg, SavedRunInfo, TextHash, h
 /// Applies a user action or a storage result to the runs.
 pub fn change(model: &mut Model, change: RunsMsg) {
     match change {
-        RunsMsg::Kept(kept) => on_saved(model, kept),
+        RunsMsg::Kept(kept) => on_saved(&mut playhead!(model), &mut model.runs, kept),
         RunsMsg::Moved(name) => {
             let old = std::mem::replace(&mut model.runs.name, name);
             let name = &model.runs.name;
             model.branches.renamed(&old, name);
             let status =
                 phrase!("storage.renamed", old = translate(&old), name = translate(name)).to_string();
-            print_line(model, LineContent::Remark(status.clone()));
+            model.playhead().print(LineContent::Remark(status.clone()));
             model.runs.said = status;
         }
         RunsMsg::New => _ = start_new_run(model, Model::first_setup(), NewPace::AsBefore),
@@ -45,46 +44,46 @@ pub fn change(model: &mut Model, change: RunsMsg) {
         RunsMsg::Scenario(id) => _ = scenario::open(model, id),
         RunsMsg::Name(name) => rename(model, name.trim()),
         RunsMsg::Open(name) => {
-            if may_leave(model) {
+            if may_leave(&mut model.runs) {
                 schedule_save(model);
                 model.errands.push(SideEffect::FetchRun(name));
             }
         }
         RunsMsg::Opened { name, text } => on_text_loaded(model, &name, text),
-        RunsMsg::Warn(text) => opening::warn(model, text),
+        RunsMsg::Warn(text) => opening::warn(&mut model.playhead(), text),
         RunsMsg::Forget(name) => delete(model, name),
         RunsMsg::Import => model.errands.push(SideEffect::Import),
         RunsMsg::SaveAs => model.errands.push(SideEffect::SaveAs),
         RunsMsg::Saved(status) => model.runs.said = status,
         RunsMsg::Export => model.errands.push(SideEffect::Export),
-        RunsMsg::Tell(form) => export_trace(model, form),
+        RunsMsg::Tell(form) => match export_trace(model, form) {
+            Ok(download) => model.errands.push(download),
+            Err(why) => model.runs.said = why,
+        },
         RunsMsg::ExportHistory => model.errands.push(SideEffect::ExportHistory),
     }
 }
 
-/// Downloads the whole run in another program's format.
-fn export_trace(model: &mut Model, form: Form) {
+/// Returns the download of the whole run in another program's format, or says why there is none.
+fn export_trace(model: &Model, form: Form) -> Result<SideEffect, String> {
     match export::export(model.player.recording(), model.latest, form) {
-        Ok(text) => {
-            let name = format!("{} {}", model.runs.name, form.file());
-            model.errands.push(SideEffect::HandOver { name, text });
-        }
-        Err(refused) => model.runs.said = format!("The export failed: {refused}."),
+        Ok(text) => Ok(SideEffect::HandOver { name: format!("{} {}", model.runs.name, form.file()), text }),
+        Err(refused) => Err(format!("The export failed: {refused}.")),
     }
 }
 
-fn on_saved(model: &mut Model, kept: Result<Vec<SavedRunInfo>, String>) {
+fn on_saved(playhead: &mut Playhead, runs: &mut Runs, kept: Result<Vec<SavedRunInfo>, String>) {
     match kept {
         Ok(kept) => {
-            model.runs.kept = kept;
-            model.runs.trouble = None;
+            runs.kept = kept;
+            runs.trouble = None;
         }
         Err(why) => {
-            if model.runs.trouble.is_none() {
-                model.telling.refuse(model.now, &why);
-                print_line(model, LineContent::Refused(why.clone()));
+            if runs.trouble.is_none() {
+                playhead.telling.refuse(*playhead.now, &why);
+                playhead.print(LineContent::Refused(why.clone()));
             }
-            model.runs.trouble = Some(why);
+            runs.trouble = Some(why);
         }
     }
 }
@@ -155,10 +154,6 @@ fn delete(model: &mut Model, name: String) {
     if had_no_room {
         schedule_save(model);
     }
-}
-
-fn print_line(model: &mut Model, words: LineContent) {
-    Rc::make_mut(&mut model.talk).append(model.now, words);
 }
 
 impl Model {

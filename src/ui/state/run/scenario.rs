@@ -12,7 +12,7 @@ use crate::ui::state::run::runs::RunsMsg;
 use crate::ui::state::screen::Dialog;
 use crate::ui::state::time::notes;
 use crate::ui::state::time::playback::Pause;
-use crate::ui::state::time::seek::{BEGINNING, restore_playhead, sync_with_player};
+use crate::ui::state::time::seek::{BEGINNING, sync_with_player};
 use crate::ui::state::types::activity::{Activity, Move, Story};
 use crate::words::language::{phrase, scenario_text};
 
@@ -64,7 +64,7 @@ fn open_story(model: &mut Model, story: Story, script: &str, name: &str) -> bool
     }
     let (recording, end) = Recording::of_text(script).expect("a test opens every story");
     model.load_run(Player::open(recording).expect("a test opens every story"));
-    restore_playhead(model, BEGINNING, end);
+    model.playhead().restore(BEGINNING, end);
     model.runs.name = model.runs.unique_name(name);
     true
 }
@@ -72,7 +72,7 @@ fn open_story(model: &mut Model, story: Story, script: &str, name: &str) -> bool
 /// Opens an ending of Figure 8 at the last note that both endings share.
 pub(crate) fn open_ending(model: &mut Model, id: &str) {
     if open(model, id) {
-        notes::go_to_number(model, SHARED_FIGURE_8_NOTES);
+        notes::go_to_number(&mut model.playhead(), SHARED_FIGURE_8_NOTES);
     }
 }
 

@@ -26,8 +26,10 @@ use crate::ui::state::run::{assignment, loading, scenario};
 use crate::ui::state::screen::Dialog;
 use crate::ui::state::time::notes;
 use crate::ui::state::time::playback::{Pause, SPEEDS};
+use crate::ui::state::time::playhead::playhead;
 use crate::ui::state::types::activity::Move;
 use crate::ui::state::types::plan::Plan;
+use crate::ui::state::types::runs::Runs;
 use crate::words::language::phrase;
 
 pub use crate::ui::state::types::sharing::{LinkOption, ShareMsg, Sharing};
@@ -54,9 +56,9 @@ pub fn update(model: &mut Model, share: ShareMsg) {
             model.sharing.options.locks.toggle(lock);
             update_link(model);
         }
-        ShareMsg::Copy => copy(model, None),
+        ShareMsg::Copy => model.errands.push(copy(&model.sharing, None)),
         ShareMsg::Size(size) => model.sharing.size = size.min(SIZES.len() - 1),
-        ShareMsg::CopySnippet => copy(model, Some(SIZES[model.sharing.size])),
+        ShareMsg::CopySnippet => model.errands.push(copy(&model.sharing, Some(SIZES[model.sharing.size]))),
         ShareMsg::SaveLesson => {
             let name = format!("{}.txt", model.learning.link.as_ref().map_or("lesson", |link| &link.file));
             model.errands.push(SideEffect::HandOver { name, text: model.sharing.fragment.clone() + "\n" });
@@ -89,8 +91,9 @@ fn show_dialog(model: &mut Model, locks: Locks) {
     update_link(model);
 }
 
-fn copy(model: &mut Model, frame: Option<(u32, u32)>) {
-    model.errands.push(SideEffect::CopyAddress { fragment: model.sharing.fragment.clone(), frame });
+/// Returns the effect that copies the link, or with `frame` the HTML of an embed of that size.
+fn copy(sharing: &Sharing, frame: Option<(u32, u32)>) -> SideEffect {
+    SideEffect::CopyAddress { fragment: sharing.fragment.clone(), frame }
 }
 
 fn update_link(model: &mut Model) {
@@ -155,7 +158,7 @@ fn restore_view(model: &mut Model, view: &View) {
     let selected =
         selected.and_then(|(attribute, value)| highlight::parse_attribute(model, attribute, value));
     if let Some(thing) = selected.filter(|thing| thing.exists(model)) {
-        select(model, Some(thing));
+        select(&mut playhead!(model), &mut model.screen, Some(thing));
     }
 }
 
@@ -179,7 +182,7 @@ pub fn open(model: &mut Model, fragment: &str) {
     if let Some(plan) = Plan::read(fragment) {
         match plan {
             Ok(plan) => lesson::plan::begin(model, plan, Goal::read(fragment)),
-            Err(why) => show_error(model, why.into()),
+            Err(why) => show_error(&mut model.runs, &mut model.notice, why.into()),
         }
         return assignment::lock(model, assignment::parse_locks(fragment));
     }
@@ -195,7 +198,9 @@ pub fn open(model: &mut Model, fragment: &str) {
         return assignment::lock(model, assignment::parse_locks(fragment));
     }
     if let Some(script) = script_link::read(fragment) {
-        return script.and_then(|it| open_script(model, it)).unwrap_or_else(|why| show_error(model, why));
+        return script
+            .and_then(|it| open_script(model, it))
+            .unwrap_or_else(|why| show_error(&mut model.runs, &mut model.notice, why));
     }
     // Other fragments are ordinary anchors in the page.
     if !has_link(fragment) {
@@ -203,7 +208,7 @@ pub fn open(model: &mut Model, fragment: &str) {
     }
     match Link::decode_with_origin(fragment) {
         Ok((link, origin)) => open_link(model, link, origin, Link::decode_name(fragment)),
-        Err(why) => show_error(model, why.to_string()),
+        Err(why) => show_error(&mut model.runs, &mut model.notice, why.to_string()),
     }
 }
 
@@ -216,7 +221,7 @@ pub(crate) fn has_run(fragment: &str) -> bool {
 pub(crate) fn open_own_lesson(model: &mut Model, files: Result<Files, &'static str>, fragment: &str) {
     match files.and_then(|files| preview::receive(model, files, Goal::read(fragment))) {
         Ok(()) => assignment::lock(model, assignment::parse_locks(fragment)),
-        Err(why) => show_error(model, why.into()),
+        Err(why) => show_error(&mut model.runs, &mut model.notice, why.into()),
     }
 }
 
@@ -228,7 +233,7 @@ fn open_script(model: &mut Model, script: ScriptLink) -> Result<(), String> {
     model.stage.reopened_at = None;
     model.playback.slow_down_by_at_most(slowdown);
     model.playback.play();
-    warning.into_iter().for_each(|why| show_error(model, why));
+    warning.into_iter().for_each(|why| show_error(&mut model.runs, &mut model.notice, why));
     Ok(())
 }
 
@@ -242,7 +247,7 @@ fn open_link(
     if let Err(why) =
         open_run(model, kept, origin, name.as_deref().unwrap_or(phrase!("share.shared_run").text()))
     {
-        return show_error(model, why);
+        return show_error(&mut model.runs, &mut model.notice, why);
     }
     let has_notes = notes::exist(model);
     if has_notes {
@@ -287,8 +292,8 @@ fn apply_options(model: &mut Model, options: Options) {
     assignment::lock(model, options.locks);
 }
 
-fn show_error(model: &mut Model, text: String) {
+fn show_error(runs: &mut Runs, notice: &mut Option<Notice>, text: String) {
     // Also set the dialog's status, because a dialog may cover the notice.
-    model.runs.said.clone_from(&text);
-    model.notice = Some(Notice { text, offer: None });
+    runs.said.clone_from(&text);
+    *notice = Some(Notice { text, offer: None });
 }

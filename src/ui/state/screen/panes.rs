@@ -1,16 +1,18 @@
 //! Translates between tools and the panes, tabs and panels that public messages, fields and stored settings name.
 
+use crate::ui::base::selection::Selection;
 use crate::ui::state::lesson::{self, LessonMsg};
 use crate::ui::state::model::Model;
 use crate::ui::state::screen::{self, Panel, Rail};
 use crate::ui::state::types::layout::{Section, Shelf, Tool};
 use crate::ui::state::types::panes::Pane;
+use crate::ui::state::types::screen::Screen;
 
-pub(crate) fn toggle(model: &mut Model, pane: Pane) {
+pub(crate) fn toggle(screen: &mut Screen, selection: &mut Option<Selection>, pane: Pane) {
     match pane.tool() {
-        None => model.screen.open.set(pane, !model.screen.open.has(pane)),
-        Some(tool) if model.screen.tool() == Some(tool) => screen::close_tool(model),
-        Some(tool) => model.screen.open_tool(tool),
+        None => screen.open.set(pane, !screen.open.has(pane)),
+        Some(tool) if screen.tool() == Some(tool) => screen::close_tool(screen, selection),
+        Some(tool) => screen.open_tool(tool),
     }
 }
 
@@ -23,7 +25,7 @@ pub(crate) fn close(model: &mut Model, pane: Pane) {
     if pane == Pane::History {
         model.screen.open.set(pane, false);
     } else if find_open(model).is_some_and(|(open, _)| open == pane) {
-        screen::close_tool(model);
+        screen::close_tool(&mut model.screen, &mut model.selection);
     }
 }
 

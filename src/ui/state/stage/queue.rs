@@ -11,7 +11,6 @@ use crate::sim::cluster::Cluster;
 use crate::sim::packet::Body;
 use crate::sim::statement::{ClientId, ReadMode, Statement};
 use crate::story::Scene;
-use crate::ui::state::model::Model;
 use crate::ui::state::types::stage::Stage;
 use crate::words::language::phrase;
 
@@ -158,10 +157,10 @@ pub(crate) fn write_waiting(stage: &Stage) -> Vec<String> {
 }
 
 /// Lets the commands of [`write_waiting`] wait again, after their run has been reopened. Ignores damaged lines.
-pub(crate) fn restore_waiting(model: &mut Model, lines: &[String]) {
+pub(crate) fn restore_waiting(stage: &mut Stage, lines: &[String]) {
     let read = |line: &String| match script::parse_line(line) {
         Ok(Some(Line::Act(statement))) if is_request(&statement) || is_change(&statement) => Some(statement),
         _ => None,
     };
-    model.stage.queue = lines.iter().filter_map(read).collect();
+    stage.queue = lines.iter().filter_map(read).collect();
 }

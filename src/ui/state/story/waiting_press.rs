@@ -1,7 +1,6 @@
 //! Carries out a press whose stop was too far away to be found at once.
 
 use crate::ui::state::model::Model;
-use crate::ui::state::time::seek;
 use crate::ui::state::time::stop_search::{PressKind, WaitingPress};
 
 /// Repeats the press, which searches for one more frame. Playing, seeking or changing the run cancels the press.
@@ -13,6 +12,6 @@ pub(crate) fn repeat(model: &mut Model) {
     let direction = search.direction;
     match kind {
         PressKind::Story => super::go(model, direction),
-        PressKind::TurningPoint => seek::go_to_turning_point(model, direction),
+        PressKind::TurningPoint => model.playhead().go_to_turning_point(direction),
     }
 }

@@ -204,7 +204,7 @@ fn waiting_commands_go_on_after_a_reload() {
     stored.extend(["SET x \"".into(), "kill S1".into(), "run 1s".into(), String::new()]);
     let left_open = Some(("Run".into(), saved_run::write(&model)));
     let mut reloaded = Model::new(StartupInput { left_open, returns: true, ..StartupInput::default() });
-    queue::restore_waiting(&mut reloaded, &stored);
+    queue::restore_waiting(&mut reloaded.stage, &stored);
     assert_eq!(reloaded.stage.queue, model.stage.queue);
     enter(&mut model, "run 1s");
     enter(&mut reloaded, "run 1s");

@@ -62,7 +62,7 @@ fn check_captions(mut model: Model, change: &str) {
             assert_eq!(both.at, both.end);
             continue;
         };
-        notes::go_to_number(&mut single, number);
+        notes::go_to_number(&mut single.playhead(), number);
         let context = format!("{}, caption {number}", single.runs.name);
         assert_eq!(Some(&both.told[0]), notes::slide(&single).text.as_ref(), "{context}");
         assert_eq!(both.players[0].events().last(), single.player.events().last(), "{context}");

@@ -100,7 +100,7 @@ fn the_previous_turning_point_turns_the_clock_back_to_the_latest_event() {
     use crate::ui::base::direction::Direction;
     let mut model =
         open_fragment("#script=cluster%203%0Aset%20timers=off%0Arun%2010ms%0Akill%20S1%0Arun%2050ms");
-    crate::ui::state::time::seek::go_to_latest(&mut model);
+    model.playhead().go_to_latest();
     assert_eq!(model.now, Time(60_000));
     update(&mut model, Msg::Page(Direction::Back));
     assert_eq!(model.now, Time(10_000));

@@ -77,7 +77,7 @@ fn result_opens_as_a_story_with_a_close_up_of_the_mistake() {
     for model in [&mut model, &mut reopened] {
         let mut tools = Vec::new();
         for number in 2..=notes::slide(model).count {
-            notes::go_to_number(model, number);
+            notes::go_to_number(&mut model.playhead(), number);
             search::on_arrival(model, number);
             tools.push(model.screen.tool());
         }

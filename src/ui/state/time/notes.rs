@@ -8,8 +8,10 @@ use crate::sim::statement::Statement;
 use crate::story::turning::stops::{self, Position, moment_of};
 use crate::ui::base::direction::Direction;
 use crate::ui::state::model::Model;
+use crate::ui::state::time::playhead::Playhead;
 use crate::ui::state::time::seek;
 use crate::ui::state::types::activity::{Activity, Move, Story};
+use crate::ui::state::types::guide::Guide;
 use crate::words::language::{phrase, scenario_text};
 
 /// The playhead's position among the run's captions.
@@ -32,9 +34,9 @@ pub(crate) fn in_run(player: &Player) -> impl DoubleEndedIterator<Item = (Positi
 }
 
 /// Returns the notes, and then the run's ending if that comes after the last note.
-fn captions(model: &Model) -> impl DoubleEndedIterator<Item = (Position, &str)> {
-    let ending = model.guide.ending.filter(|_| model.guide.ending_edition == Some(model.player.edition()));
-    in_run(&model.player).chain(ending.map(|position| (position, phrase!("stops.ending").text())))
+fn captions<'a>(player: &'a Player, guide: &Guide) -> impl DoubleEndedIterator<Item = (Position, &'a str)> {
+    let ending = guide.ending.filter(|_| guide.ending_edition == Some(player.edition()));
+    in_run(player).chain(ending.map(|position| (position, phrase!("stops.ending").text())))
 }
 
 pub(crate) fn exist(model: &Model) -> bool {
@@ -68,10 +70,13 @@ pub(crate) fn update_ending(model: &mut Model) {
 
 /// Returns the playhead's position among the run's captions.
 pub(crate) fn slide(model: &Model) -> Slide {
-    let passed = || captions(model).filter(|(position, _)| *position <= model.player.time_and_event_count());
+    let passed = || {
+        captions(&model.player, &model.guide)
+            .filter(|(position, _)| *position <= model.player.time_and_event_count())
+    };
     Slide {
         number: passed().count(),
-        count: captions(model).count(),
+        count: captions(&model.player, &model.guide).count(),
         text: passed().next_back().map(|(_, text)| scenario_text(text).into()),
     }
 }
@@ -79,7 +84,7 @@ pub(crate) fn slide(model: &Model) -> Slide {
 /// Returns the position of the next or previous caption.
 pub(crate) fn find(model: &Model, direction: Direction) -> Option<Position> {
     let here = model.player.time_and_event_count();
-    let mut positions = captions(model).map(|(position, _)| position);
+    let mut positions = captions(&model.player, &model.guide).map(|(position, _)| position);
     match direction {
         Direction::Onward => positions.find(|position| *position > here),
         Direction::Back => positions.rfind(|position| *position < here),
@@ -87,17 +92,17 @@ pub(crate) fn find(model: &Model, direction: Direction) -> Option<Position> {
 }
 
 /// Goes to the caption of this number, counted from 1, or to the beginning for 0.
-pub(crate) fn go_to_number(model: &mut Model, number: usize) {
-    let caption = number.checked_sub(1).and_then(|nth| captions(model).nth(nth));
-    seek::go_to_event(model, caption.map_or(seek::BEGINNING, |(position, _)| moment_of(position)));
-    model.guide.shows_events = false;
+pub(crate) fn go_to_number(playhead: &mut Playhead, number: usize) {
+    let caption = number.checked_sub(1).and_then(|nth| captions(playhead.player, playhead.guide).nth(nth));
+    playhead.go_to_event(caption.map_or(seek::BEGINNING, |(position, _)| moment_of(position)));
+    playhead.guide.shows_events = false;
 }
 
 /// Shows the first caption of a run that has just been opened, if the run has captions.
 pub(crate) fn open_at_first(model: &mut Model) {
     if exist(model) {
         show_as_story(model);
-        go_to_number(model, 1);
+        go_to_number(&mut model.playhead(), 1);
     }
 }
 
@@ -161,5 +166,5 @@ pub(crate) fn find_story(model: &Model) -> Option<(u32, Time)> {
 
 /// Returns the text of each caption, in the page's language.
 pub(crate) fn texts(model: &Model) -> Vec<String> {
-    captions(model).map(|(_, text)| scenario_text(text).into()).collect()
+    captions(&model.player, &model.guide).map(|(_, text)| scenario_text(text).into()).collect()
 }

@@ -194,6 +194,11 @@ impl Playback {
         self.playing && !self.held
     }
 
+    /// Returns whether time is moving at its real speed, with animations.
+    pub(crate) fn is_in_real_time(&self) -> bool {
+        self.is_advancing() && !self.still && self.slowdown() == 1
+    }
+
     /// Returns the rate until the next event if it is slow and steady enough for browser animations.
     pub fn steady_rate(&self, player: &Player) -> Option<f64> {
         let is_even =

@@ -5,9 +5,9 @@ use crate::diagram::{Level, Place, Target};
 use crate::raft::Time;
 use crate::sim::event::EventId;
 use crate::ui::base::selection::Selection;
-use crate::ui::state::model::Model;
 use crate::ui::state::time::playback::Pause;
-use crate::ui::state::time::seek::{self, sync_with_player};
+use crate::ui::state::time::playhead::Playhead;
+use crate::ui::state::time::viewport::Viewport;
 use crate::ui::state::time::viewport::{Gesture, Press};
 
 /// How far the pointer must move before a press becomes a drag, in pixels.
@@ -17,43 +17,43 @@ const DRAG_THRESHOLD: f64 = 4.0;
 const ZOOM_PER_LEVEL: f64 = 0.38;
 
 /// Zooms out if `factor` is above one, and in otherwise, around `x` or the playhead.
-pub(crate) fn zoom(model: &mut Model, factor: f64, x: Option<f64>) {
-    let viewport = &mut model.viewport;
+pub(crate) fn zoom(playhead: &mut Playhead, factor: f64, x: Option<f64>) {
+    let viewport = &mut *playhead.viewport;
     viewport.gesture.zoom += factor.clamp(0.01, 100.0).ln();
     if viewport.gesture.zoom.abs() >= ZOOM_PER_LEVEL {
         let step = std::mem::take(&mut viewport.gesture.zoom).signum() as isize;
         let level = (viewport.level as usize).checked_add_signed(step).and_then(|nth| Level::ALL.get(nth));
-        level.into_iter().for_each(|level| viewport.set_level(*level, x, &model.player));
-        model.pointed = None;
+        level.into_iter().for_each(|level| viewport.set_level(*level, x, playhead.player));
+        *playhead.pointed = None;
     }
 }
 
 /// Scrolls towards later times by `pixels`.
-pub(crate) fn pan(model: &mut Model, pixels: f64) {
-    model.pointed = None;
+pub(crate) fn pan(playhead: &mut Playhead, pixels: f64) {
+    *playhead.pointed = None;
     if pixels < 0.0 {
-        model.viewport.load_earlier(&model.player);
+        playhead.viewport.load_earlier(playhead.player);
     }
-    model.viewport.pan(pixels, &model.player, model.latest);
+    playhead.viewport.pan(pixels, playhead.player, *playhead.latest);
 }
 
 /// Centres the picture on the time that is `fraction` (0 to 1) of the way through the run. If the playhead is at that
 /// time, the picture scrolls with the playhead again instead.
-pub(crate) fn center_on(model: &mut Model, fraction: f64) {
-    let at = Time((fraction.clamp(0.0, 1.0) * model.latest.0 as f64) as u64);
-    (model.pointed, model.viewport.is_panned) = (None, false);
-    if at.0.abs_diff(model.now.0) > 1_000
-        && let Some(event) = model.player.events_between(at, model.latest, 1).first()
+pub(crate) fn center_on(playhead: &mut Playhead, fraction: f64) {
+    let at = Time((fraction.clamp(0.0, 1.0) * playhead.latest.0 as f64) as u64);
+    (*playhead.pointed, playhead.viewport.is_panned) = (None, false);
+    if at.0.abs_diff(playhead.now.0) > 1_000
+        && let Some(event) = playhead.player.events_between(at, *playhead.latest, 1).first()
     {
-        model.viewport.look_at(&model.player, event.id, event.at);
+        playhead.viewport.look_at(playhead.player, event.id, event.at);
     }
 }
 
 /// Zooms to the most detailed level, from `Level::Steps` on, at which the whole run is in sight, or to the least
 /// detailed level if the run never fits. If the History is already zoomed out like this, returns to `Level::Steps`.
-pub(crate) fn toggle_whole_run(model: &mut Model) {
-    let Model { viewport, player, pointed, .. } = model;
-    (*pointed, viewport.is_panned) = (None, false);
+pub(crate) fn toggle_whole_run(playhead: &mut Playhead) {
+    let Playhead { viewport, player, pointed, .. } = playhead;
+    (**pointed, viewport.is_panned) = (None, false);
     if viewport.level == Level::Terms || viewport.level > Level::Steps && viewport.shows_whole_run(player) {
         return viewport.set_level(Level::Steps, None, player);
     }
@@ -66,27 +66,27 @@ pub(crate) fn toggle_whole_run(model: &mut Model) {
 }
 
 /// Scrolls and zooms with two fingers. `distance` is the distance between the fingers, and `x` is their midpoint.
-pub(crate) fn pinch(model: &mut Model, distance: f64, x: f64) {
-    model.viewport.gesture.press = None;
-    if let Some((before, middle)) = model.viewport.gesture.pinch.replace((distance, x)) {
-        model.viewport.pan(middle - x, &model.player, model.latest);
-        zoom(model, before / distance.max(1.0), Some(x));
+pub(crate) fn pinch(playhead: &mut Playhead, distance: f64, x: f64) {
+    playhead.viewport.gesture.press = None;
+    if let Some((before, middle)) = playhead.viewport.gesture.pinch.replace((distance, x)) {
+        playhead.viewport.pan(middle - x, playhead.player, *playhead.latest);
+        zoom(playhead, before / distance.max(1.0), Some(x));
     }
 }
 
 /// Starts a press. Nothing happens until it ends, because it may still become a drag or a pinch.
-pub(crate) fn press(model: &mut Model, x: f64, y: f64) {
-    model.viewport.gesture = Gesture { press: Some(Press::Rests(x, y)), ..Gesture::default() };
+pub(crate) fn press(viewport: &mut Viewport, x: f64, y: f64) {
+    viewport.gesture = Gesture { press: Some(Press::Rests(x, y)), ..Gesture::default() };
 }
 
 /// Moves the playhead if the drag began on the playhead, and otherwise scrolls the picture.
-pub(crate) fn drag(model: &mut Model, x: f64) {
-    let viewport = &mut model.viewport;
+pub(crate) fn drag(playhead: &mut Playhead, x: f64) {
+    let viewport = &mut *playhead.viewport;
     let press = match viewport.gesture.press {
         Some(Press::Rests(from, _)) if (from - x).abs() <= DRAG_THRESHOLD => return,
         Some(Press::Rests(from, _)) if viewport.is_on_playhead(from) => Press::Scrubs,
         Some(Press::Rests(from, _) | Press::Pans(from)) => {
-            viewport.pan(from - x, &model.player, model.latest);
+            viewport.pan(from - x, playhead.player, *playhead.latest);
             Press::Pans(x)
         }
         Some(Press::Scrubs) => Press::Scrubs,
@@ -94,33 +94,33 @@ pub(crate) fn drag(model: &mut Model, x: f64) {
     };
     viewport.gesture.press = Some(press);
     if press == Press::Scrubs {
-        seek_to_position(model, x);
+        seek_to_position(playhead, x);
     }
 }
 
 /// Ends a press without an effect.
-pub(crate) fn cancel_press(model: &mut Model) {
-    model.viewport.gesture = Gesture::default();
+pub(crate) fn cancel_press(viewport: &mut Viewport) {
+    viewport.gesture = Gesture::default();
 }
 
 /// Ends a press. If the pointer hasn't moved, the press is a click, which seeks to the message, event or time under the
 /// pointer. Returns what to select if the click hit a message or an event, and `None` otherwise.
-pub(crate) fn release(model: &mut Model) -> Option<Selection> {
-    match std::mem::take(&mut model.viewport.gesture).press? {
+pub(crate) fn release(playhead: &mut Playhead) -> Option<Selection> {
+    match std::mem::take(&mut playhead.viewport.gesture).press? {
         Press::Rests(x, y) => {
-            let Some(target) = model.viewport.target_at(x, y, model.now) else {
-                seek_to_position(model, x);
+            let Some(target) = playhead.viewport.target_at(x, y, *playhead.now) else {
+                seek_to_position(playhead, x);
                 return None;
             };
             let (event, selection) = open_target(target);
-            event.into_iter().for_each(|event| seek_event(model, event));
+            event.into_iter().for_each(|event| seek_event(playhead, event));
             if let Selection::Event(event) = selection {
-                (model.viewport.chosen, model.viewport.is_panned) = (Some(event), false);
+                (playhead.viewport.chosen, playhead.viewport.is_panned) = (Some(event), false);
             }
             Some(selection)
         }
         Press::Pans(_) => {
-            model.viewport.load_earlier(&model.player);
+            playhead.viewport.load_earlier(playhead.player);
             None
         }
         Press::Scrubs => None,
@@ -142,22 +142,22 @@ pub(crate) fn open_target(target: Target) -> (Option<EventId>, Selection) {
     }
 }
 
-fn seek_to_position(model: &mut Model, x: f64) {
-    let position = model.viewport.position_at(x);
-    match model.viewport.figure().map(|figure| figure.place_at(position, model.latest)) {
-        Some(Place::After(event)) => seek_event(model, event),
-        Some(Place::At(time)) => seek::seek(model, time),
+fn seek_to_position(playhead: &mut Playhead, x: f64) {
+    let position = playhead.viewport.position_at(x);
+    match playhead.viewport.figure().map(|figure| figure.place_at(position, *playhead.latest)) {
+        Some(Place::After(event)) => seek_event(playhead, event),
+        Some(Place::At(time)) => playhead.seek(time),
         None => {}
     }
-    model.guide.shows_events = true;
-    model.viewport.is_panned = false;
+    playhead.guide.shows_events = true;
+    playhead.viewport.is_panned = false;
 }
 
-fn seek_event(model: &mut Model, event: EventId) {
-    model.playback.pause(Pause::Waiting);
-    model.goal = None;
-    model.guide.shows_events = true;
-    model.player.seek_event(event);
-    sync_with_player(model);
-    seek::show_current_caption(model);
+fn seek_event(playhead: &mut Playhead, event: EventId) {
+    playhead.playback.pause(Pause::Waiting);
+    *playhead.goal = None;
+    playhead.guide.shows_events = true;
+    playhead.player.seek_event(event);
+    playhead.sync();
+    playhead.show_current_caption();
 }

@@ -6,6 +6,7 @@
 //! take a call that finishes later, by which time the page may have added the next entry.
 
 use crate::recording::link::has_link;
+use crate::ui::base::selection::Selection;
 use crate::ui::state::lesson::homework;
 use crate::ui::state::lesson::opening::LESSONS_FRAGMENT;
 use crate::ui::state::lesson::results::VERIFY_FRAGMENT;
@@ -16,7 +17,8 @@ use crate::ui::state::types::activity::{Activity, HistoryChange, HistoryEntry, M
 use crate::ui::state::types::bookmark::Kind;
 use crate::ui::state::types::layout::Shelf;
 use crate::ui::state::types::screen::Dialog;
-use crate::ui::state::visit::AddressBar;
+use crate::ui::state::types::screen::Screen;
+use crate::ui::state::visit::{AddressBar, Visit};
 use crate::ui::state::{live, screen};
 
 /// Returns the fragment that the address bar should have; empty for none.
@@ -101,6 +103,12 @@ impl AddressBar {
         self.entry = entry;
         self.address = address;
     }
+
+    /// Goes on past an entry that shows nothing new. Its address is corrected first, in case there is no further entry.
+    fn skip_entry(&mut self, skip: HistoryChange, address: String) {
+        self.write(self.entry, address, false);
+        self.changes.push(skip);
+    }
 }
 
 /// Shows what belongs to the entry that the browser has gone to. `entry` is `None` if a link has just made the entry.
@@ -113,35 +121,28 @@ pub(crate) fn arrive(model: &mut Model, fragment: &str, entry: Option<HistoryEnt
     model.visit.bar.address = fragment.into();
     model.visit.bar.is_unmarked = false;
     let is_covered = count_covers(model) > 0;
+    let address = derive(model);
     match (before.is_cover, entry.is_cover) {
         _ if entry.place != model.visit.here.id => return_to_entry(model, fragment, entry),
         (true, false) if is_covered => {
-            close_cover(model);
+            close_cover(&mut model.visit, &mut model.screen, &mut model.selection);
             // If a tool is still open under the dialog, it gets an entry of its own.
             model.visit.bar.covers = 0;
             return;
         }
-        (true, false) => skip_entry(model, HistoryChange::SkipBack),
+        (true, false) => model.visit.bar.skip_entry(HistoryChange::SkipBack, address),
         (false, true) if let Some(dialog) = model.visit.here.closed_dialog.take() => {
             model.screen.dialog = Some(dialog)
         }
-        (false, true) if !is_covered => skip_entry(model, HistoryChange::SkipForward),
+        (false, true) if !is_covered => model.visit.bar.skip_entry(HistoryChange::SkipForward, address),
         // A typed address can add an entry for another step of the same lesson.
-        (false, false) if model.activity() == Activity::Course && fragment != derive(model) => {
+        (false, false) if model.activity() == Activity::Course && fragment != address => {
             open(model, fragment)
         }
         (false, _) | (true, true) => {}
     }
     // Adding an entry now would discard the entries that Forward leads to.
     model.visit.bar.covers = count_covers(model);
-}
-
-/// Goes on past an entry that shows nothing new. Its address is corrected first, in case there is no further entry.
-fn skip_entry(model: &mut Model, skip: HistoryChange) {
-    let address = derive(model);
-    let bar = &mut model.visit.bar;
-    bar.write(bar.entry, address, false);
-    bar.changes.push(skip);
 }
 
 fn return_to_entry(model: &mut Model, fragment: &str, entry: HistoryEntry) {
@@ -154,18 +155,18 @@ fn return_to_entry(model: &mut Model, fragment: &str, entry: HistoryEntry) {
     // The page has forgotten the place, so its address opens afresh.
     let latest_id = model.visit.latest_id;
     open(model, fragment);
-    remember_link(model, fragment, latest_id);
+    remember_link(&mut model.visit, fragment, latest_id);
     model.visit.bar.entry.place = model.visit.here.id;
     model.visit.bar.is_unmarked = true;
 }
 
-fn close_cover(model: &mut Model) {
-    if model.screen.sheet().is_some() {
+fn close_cover(visit: &mut Visit, screen: &mut Screen, selection: &mut Option<Selection>) {
+    if screen.sheet().is_some() {
         // The search and Share are filled when they open, so they can't simply be shown again.
         let is_filled = |dialog: &Dialog| matches!(dialog, Dialog::Palette | Dialog::Share | Dialog::Picture);
-        model.visit.here.closed_dialog = model.screen.dialog.take().filter(|dialog| !is_filled(dialog));
+        visit.here.closed_dialog = screen.dialog.take().filter(|dialog| !is_filled(dialog));
     } else {
-        screen::close_tool(model);
+        screen::close_tool(screen, selection);
     }
 }
 
@@ -191,7 +192,7 @@ fn follow_link(model: &mut Model, fragment: &str, open: impl FnOnce(&mut Model))
     let latest_id = model.visit.latest_id;
     let address_before = derive(model);
     open(model);
-    remember_link(model, fragment, latest_id);
+    remember_link(&mut model.visit, fragment, latest_id);
     let address = derive(model);
     let has_moved = model.visit.here.id != place;
     let is_course = model.activity() == Activity::Course;
@@ -208,8 +209,8 @@ fn follow_link(model: &mut Model, fragment: &str, open: impl FnOnce(&mut Model))
 }
 
 /// Keeps the link as the address of the visitor's run, if it has opened a place after `latest_id`.
-fn remember_link(model: &mut Model, fragment: &str, latest_id: PlaceId) {
-    let here = &mut model.visit.here;
+fn remember_link(visit: &mut Visit, fragment: &str, latest_id: PlaceId) {
+    let here = &mut visit.here;
     if here.id > latest_id && here.activity.is_own() && sharing::has_run(fragment) {
         here.link = fragment.into();
     }

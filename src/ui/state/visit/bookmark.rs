@@ -10,8 +10,8 @@ use crate::ui::state::model::Model;
 use crate::ui::state::run::runs::autosave;
 use crate::ui::state::run::{compare_runs, loading, saved_run, sharing};
 use crate::ui::state::stage::{log_editor, queue};
+use crate::ui::state::time::notes;
 use crate::ui::state::time::playback::Pause;
-use crate::ui::state::time::{notes, seek};
 use crate::ui::state::types::activity::{Activity, Story};
 use crate::ui::state::types::bookmark::{Bookmark, Kind, ScriptBookmark, ViewBookmark};
 use crate::ui::state::types::layout::Tool;
@@ -156,7 +156,7 @@ fn open_run(model: &mut Model, bookmark: &Bookmark, seen: Option<TextHash>) {
     model.runs.name.clone_from(&bookmark.run_name);
     model.runs.seen.set(seen);
     model.guide.has_only_auto_write = bookmark.has_only_auto_write;
-    queue::restore_waiting(model, &bookmark.waiting);
+    queue::restore_waiting(&mut model.stage, &bookmark.waiting);
     model.stepping = bookmark.script.clone().map(|script| {
         let said = script.done.min(script.lines.len());
         let cases = script.cases.filter(|(names, _, open)| *open < names.len());
@@ -199,7 +199,7 @@ fn restore_screen(model: &mut Model, bookmark: &Bookmark) {
 fn restore_view(model: &mut Model, view: &ViewBookmark) {
     let position = view.stop.unwrap_or(model.player.time_and_event_count());
     if (view.stop.is_some() || view.sentence.is_some()) && model.goal.is_none() {
-        seek::go_to_stop(model, position, view.sentence.clone());
+        model.playhead().go_to_stop(position, view.sentence.clone());
     }
     match Tool::ALL.into_iter().find(|tool| Some(tool.id()) == view.tool.as_deref()) {
         Some(Tool::Editor) => log_editor::open(model),

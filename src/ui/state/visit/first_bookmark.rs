@@ -10,7 +10,7 @@ use crate::examples::EXAMPLES;
 use crate::story::turning::stops::Position;
 use crate::ui::state::model::Model;
 use crate::ui::state::run::scenario;
-use crate::ui::state::time::{notes, seek};
+use crate::ui::state::time::notes;
 use crate::ui::state::types::activity::{Activity, Move, Story};
 use crate::ui::state::types::bookmark::Bookmark;
 use crate::ui::state::types::lesson::StepBookmark;
@@ -49,7 +49,7 @@ pub(super) fn restore(model: &mut Model, text: &str) {
     if model.player.recording().acts.len() != first.statements || model.activity() == Activity::Live {
         return;
     }
-    seek::go_to_stop(model, first.position, first.sentence);
+    model.playhead().go_to_stop(first.position, first.sentence);
     if first.is_playing {
         model.playback.play();
     }

@@ -62,7 +62,7 @@ fn open(model: &mut Model, activity: Activity) -> bool {
     // A look at a scenario or a puzzle loses nothing, because the latest own run is always remembered.
     let is_glance = matches!(activity, Activity::Story(Story::Scenario(_)) | Activity::Puzzles)
         && (model.activity().is_own() || !autosave::needs_saving(model));
-    if !is_glance && !autosave::may_leave(model) {
+    if !is_glance && !autosave::may_leave(&mut model.runs) {
         // The storage is full or forbidden, so the visitor has to choose.
         let discard = Msg::Runs(RunsMsg::Forget(model.runs.name.clone()));
         model.notice = Some(Notice::new(model.runs.said.clone(), phrase!("notice.discard").text(), discard));
@@ -149,7 +149,7 @@ fn take_snapshot(model: &mut Model) -> Snapshot {
     // A save that is still to come would save the next run.
     model.errands.retain(|effect| *effect != SideEffect::KeepRun);
     if let Some(text) = bookmark.run.as_ref().filter(|_| bookmark.is_saved) {
-        autosave::save_closed_run(model, text);
+        autosave::save_closed_run(&mut model.runs, &mut model.errands, text);
     }
     let rejoins = bookmark.kind == Kind::Live && bookmark.run.is_none();
     let is_kept = model.player.timeline().last().0 <= MAX_EVENTS_IN_SNAPSHOT && !rejoins;

@@ -19,7 +19,7 @@ use crate::ui::state::run::branches::{self, BranchMsg};
 use crate::ui::state::screen::{self, Dialog};
 use crate::ui::state::statements;
 use crate::ui::state::time::playback::Pause;
-use crate::ui::state::time::seek;
+use crate::ui::state::time::playhead::Playhead;
 
 /// Runs a page command and returns whether it succeeded, or `None` if the line is not a page command.
 pub(crate) fn run(model: &mut Model, text: &str) -> Option<bool> {
@@ -40,14 +40,14 @@ fn execute(model: &mut Model, text: &str) -> Option<bool> {
             Rc::make_mut(&mut model.talk).clear();
             return Some(true);
         }
-        ("go", target) => return Some(run_go(model, text, target)),
+        ("go", target) => return Some(run_go(&mut model.playhead(), text, target)),
         ("why", subject) => return Some(run_why(model, text, subject)),
         ("isolate", server) => return isolate(model, text, server),
         ("undo", "") => branches::change(model, BranchMsg::Undo),
         ("redo", "") => branches::change(model, BranchMsg::Redo),
         ("play", "") if is_playing => {}
         ("pause" | "stop", "") if !is_playing => model.playback.pause(Pause::Chosen),
-        ("play" | "pause" | "stop", "") => seek::play_or_pause(model),
+        ("play" | "pause" | "stop", "") => model.playhead().play_or_pause(),
         ("?", "") => screen::open_dialog(model, Dialog::Keys),
         ("exit" | "quit", "") => {
             print_line(model, LineContent::Asked(text.into()));
@@ -112,19 +112,19 @@ fn parse_selection(model: &Model, word: &str) -> Option<Selection> {
 const WHY_USAGE: &str = "Nothing there is called that. `why` asks about what the caption says, `why S1` about a server, \
                    `why c1` about a client, `why m17` about a message in flight.";
 
-fn run_go(model: &mut Model, text: &str, place: &str) -> bool {
+fn run_go(playhead: &mut Playhead, text: &str, place: &str) -> bool {
     let target = places::parse_destination(place);
     match target {
-        Some(Destination::To(place)) => seek::go_to(model, place),
-        Some(Destination::Step(direction)) => seek::step(model, direction),
-        Some(Destination::TurningPoint(direction)) => seek::go_to_turning_point(model, direction),
-        Some(Destination::Start) => seek::go_to_start(model),
-        Some(Destination::Latest) => seek::go_to_latest(model),
+        Some(Destination::To(place)) => playhead.go_to(place),
+        Some(Destination::Step(direction)) => playhead.step(direction),
+        Some(Destination::TurningPoint(direction)) => playhead.go_to_turning_point(direction),
+        Some(Destination::Start) => playhead.go_to_start(),
+        Some(Destination::Latest) => playhead.go_to_latest(),
         None => {}
     }
-    print_line(model, LineContent::Asked(text.into()));
+    playhead.print(LineContent::Asked(text.into()));
     if target.is_none() {
-        print_line(model, LineContent::Error(GO_USAGE.into()));
+        playhead.print(LineContent::Error(GO_USAGE.into()));
     }
     target.is_some()
 }

@@ -3,12 +3,13 @@
 
 use std::rc::Rc;
 
+use crate::ui::state::console::state::line::LineContent;
 use crate::ui::state::model::Model;
-use crate::ui::state::run::branches::remark;
 use crate::ui::state::run::runs::autosave;
 use crate::ui::state::time::playback::Pause;
-use crate::ui::state::time::seek::{restore_playhead, sync_with_player};
+use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::types::activity::Move;
+use crate::ui::state::types::branches::Branches;
 
 use crate::ui::state::types::branches::{MAX_UNDO_STEPS, UndoStep};
 use crate::ui::state::types::live::Tracking;
@@ -55,11 +56,11 @@ pub fn push_step(model: &mut Model) {
     let branches = &mut model.branches;
     branches.redo_stack.clear();
     branches.undo_stack.push(state);
-    trim_undo_stack(model);
+    trim_undo_stack(&mut model.branches);
 }
 
-fn trim_undo_stack(model: &mut Model) {
-    let done = &mut model.branches.undo_stack;
+fn trim_undo_stack(branches: &mut Branches) {
+    let done = &mut branches.undo_stack;
     done.drain(..done.len().saturating_sub(MAX_UNDO_STEPS));
 }
 
@@ -78,14 +79,14 @@ pub fn replace_run<T, E>(model: &mut Model, begin: impl FnOnce(&mut Model) -> Re
     done.push(before);
     done.append(&mut model.branches.undo_stack);
     model.branches.undo_stack = done;
-    trim_undo_stack(model);
+    trim_undo_stack(&mut model.branches);
     Ok(begun)
 }
 
 pub(crate) fn undo(model: &mut Model) {
     let Some(state) = model.branches.undo_stack.pop() else {
         if !model.go(Move::Undo) {
-            remark(model, "There is nothing to undo.".into());
+            model.playhead().print(LineContent::Remark("There is nothing to undo.".into()));
         }
         return;
     };
@@ -99,7 +100,7 @@ pub(crate) fn redo(model: &mut Model) {
         return;
     }
     let Some(state) = model.branches.redo_stack.pop() else {
-        return remark(model, "There is nothing to redo.".into());
+        return model.playhead().print(LineContent::Remark("There is nothing to redo.".into()));
     };
     let now = inverse_step(&state, UndoStep::of(model));
     model.branches.undo_stack.push(now);
@@ -137,11 +138,11 @@ pub(crate) fn load_state(model: &mut Model, state: &UndoStep) {
     model.talk = state.console.clone();
     (Rc::make_mut(&mut model.talk).input, Rc::make_mut(&mut model.talk).history) = input;
     if let Err(refused) = model.player.switch_recording((*state.run).clone()) {
-        return remark(model, refused.to_string());
+        return model.playhead().print(LineContent::Remark(refused.to_string()));
     }
     model.player.set_origin(state.origin.clone());
     model.told_of_origin = false;
-    restore_playhead(model, state.now, state.latest);
+    model.playhead().restore(state.now, state.latest);
     model.frame = model.player.frame();
     model.telling = Default::default();
     model.telling.update(&model.frame, model.player.events(), false);

@@ -8,7 +8,6 @@ use crate::recording::Player;
 use crate::story::narrate_run;
 use crate::story::turning::stops::{AutomaticStop, Outcome, Position, moment_of};
 use crate::ui::base::direction::Direction;
-use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::time::notes;
 use crate::ui::state::time::playback::Playback;
@@ -24,10 +23,10 @@ use crate::words::language::scenario_text;
 
 /// Applies the page's own messages about time and the picture to the comparison. Returns `false` for other messages.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn intercept(model: &mut Model, msg: &Msg) -> bool {
-    let Some(both) = model.beside.as_mut().map(Rc::make_mut) else { return false };
+pub(crate) fn intercept(beside: &mut Option<Rc<RunComparison>>, playback: &Playback, msg: &Msg) -> bool {
+    let Some(both) = beside.as_mut().map(Rc::make_mut) else { return false };
     if let Msg::Page(direction) = msg {
-        both.turn(*direction, &model.playback);
+        both.turn(*direction, playback);
     } else if let Msg::Step(direction) = msg {
         both.move_playhead(&CompareMsg::Step(*direction));
     } else if matches!(msg, Msg::PlayOrPause) {

@@ -4,6 +4,7 @@ use crate::recording::Recording;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::saved_run;
+use crate::ui::state::types::runs::Runs;
 use crate::ui::state::types::runs::{SavedRunInfo, hash_text};
 
 /// Real runs grow by megabytes, and would crowd all other runs out of the browser's storage.
@@ -46,40 +47,41 @@ pub(crate) fn is_storable(model: &Model) -> bool {
 }
 
 /// Returns whether the run may be closed. If its last save failed, sets a status message and returns false.
-pub(crate) fn may_leave(model: &mut Model) -> bool {
-    if model.runs.trouble.is_some() {
-        model.runs.said = format!("{} is not saved. Export or delete it first.", model.runs.name);
+pub(crate) fn may_leave(runs: &mut Runs) -> bool {
+    if runs.trouble.is_some() {
+        runs.said = format!("{} is not saved. Export or delete it first.", runs.name);
     }
-    model.runs.trouble.is_none()
+    runs.trouble.is_none()
 }
 
 /// Saves the run and continues with a copy whose name ends in `how`. Returns false if the run cannot be
 /// closed.
 pub fn branch_off(model: &mut Model, how: &str) -> bool {
-    if !may_leave(model) {
+    if !may_leave(&mut model.runs) {
         model.telling.refuse(model.now, &model.runs.said.clone());
         return false;
     }
     let name = model.runs.name.clone();
     model.runs.seen.set(None);
-    save_closed_run(model, &saved_run::write(model));
+    let text = saved_run::write(model);
+    save_closed_run(&mut model.runs, &mut model.errands, &text);
     model.runs.name = model.runs.unique_name(&format!("{name} {how}"));
     true
 }
 
 /// Saves the open run's text, because another run is about to take its place.
-pub(crate) fn save_closed_run(model: &mut Model, text: &str) {
-    if model.runs.seen.get() == Some(hash_text(text)) {
+pub(crate) fn save_closed_run(runs: &mut Runs, errands: &mut Vec<SideEffect>, text: &str) {
+    if runs.seen.get() == Some(hash_text(text)) {
         return;
     }
-    let name = model.runs.name.clone();
+    let name = runs.name.clone();
     // The browser reports the new list only later, and the next run must not take this name meanwhile.
-    model.runs.kept.retain(|kept| kept.name != name);
-    model.runs.kept.push(SavedRunInfo {
+    runs.kept.retain(|kept| kept.name != name);
+    runs.kept.push(SavedRunInfo {
         name: name.clone(),
         size: text.len(),
         modified: saved_run::is_modified(text),
     });
-    model.runs.kept.sort();
-    model.errands.push(SideEffect::KeepText { name, text: text.into() });
+    runs.kept.sort();
+    errands.push(SideEffect::KeepText { name, text: text.into() });
 }

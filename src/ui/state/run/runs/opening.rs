@@ -13,12 +13,11 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::notes::open_story;
 use crate::ui::state::run::runs::autosave::{may_leave, schedule_save};
-use crate::ui::state::run::runs::{
-    NewPace, RunsMsg, SavedRunInfo, hash_text, open_free_play, playlist, print_line,
-};
+use crate::ui::state::run::runs::{NewPace, RunsMsg, SavedRunInfo, hash_text, open_free_play, playlist};
 use crate::ui::state::run::saved_run::{self, LoadError, SavedRun};
 use crate::ui::state::run::{loading, scenario, sharing};
 use crate::ui::state::time::notes;
+use crate::ui::state::time::playhead::Playhead;
 use crate::words::language::phrase;
 use crate::words::with_gap;
 
@@ -36,7 +35,7 @@ pub fn resume(model: &mut Model, kept: Vec<SavedRunInfo>, left: Option<(String, 
         Err(why) => {
             let why = phrase!("open.unreadable", name = name, why = why).to_string();
             model.telling.refuse(model.now, &why);
-            print_line(model, LineContent::Refused(why.clone()));
+            model.playhead().print(LineContent::Refused(why.clone()));
             model.runs.said = why;
         }
     }
@@ -88,7 +87,7 @@ pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String,
         return sharing::open(model, link);
     }
     let kept = model.runs.kept.iter().any(|kept| kept.name == name);
-    if !may_leave(model) {
+    if !may_leave(&mut model.runs) {
         // Use a notice, because no dialog is open when a file is dropped.
         model.notice = Some(Notice::new(
             model.runs.said.clone(),
@@ -100,8 +99,9 @@ pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String,
     if let Err(why) = text.and_then(|text| open_text(model, name, &text, kept)) {
         let why = why.trim_end_matches(['.', '?']);
         model.runs.said = format!("{name} cannot be opened: {why}. Your run is unchanged.");
-        model.notice = Some(Notice { text: model.runs.said.clone(), offer: None });
-        print_line(model, LineContent::Refused(model.runs.said.clone()));
+        let text = model.runs.said.clone();
+        model.notice = Some(Notice { text: text.clone(), offer: None });
+        model.playhead().print(LineContent::Refused(text));
     }
 }
 
@@ -131,12 +131,12 @@ fn open_text(model: &mut Model, name: &str, text: &str, is_saved: bool) -> Resul
 }
 
 /// Shows a warning about a file in the console, and after any notice that opening it caused.
-pub(crate) fn warn(model: &mut Model, text: String) {
-    print_line(model, LineContent::Remark(text.clone()));
-    match &mut model.notice {
+pub(crate) fn warn(playhead: &mut Playhead, text: String) {
+    playhead.print(LineContent::Remark(text.clone()));
+    match playhead.notice {
         Some(notice) if notice.text.contains(&text) => {}
         Some(notice) => notice.text = with_gap(&notice.text) + &text,
-        None => model.notice = Some(Notice { text, offer: None }),
+        None => *playhead.notice = Some(Notice { text, offer: None }),
     }
 }
 

@@ -5,7 +5,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::runs::autosave;
 use crate::ui::state::screen;
-use crate::ui::state::time::{notes, seek};
+use crate::ui::state::time::notes;
 use crate::ui::state::types::playlist::PlaylistMsg;
 
 pub(crate) fn update(model: &mut Model, msg: PlaylistMsg) {
@@ -42,7 +42,7 @@ pub(crate) fn open_neighbour(model: &mut Model, direction: Direction) -> bool {
 
 fn open(model: &mut Model, position: usize, direction: Direction) -> bool {
     let Some(name) = model.playlist.names.get(position).cloned() else { return false };
-    if !autosave::may_leave(model) {
+    if !autosave::may_leave(&mut model.runs) {
         model.telling.refuse(model.now, &model.runs.said);
         return false;
     }
@@ -57,8 +57,8 @@ pub(super) fn on_opened(model: &mut Model, direction: Direction) {
     model.playlist.recorded_until = Some(model.latest);
     let count = notes::slide(model).count;
     match direction {
-        Direction::Onward => notes::go_to_number(model, count.min(1)),
-        Direction::Back if count > 0 => notes::go_to_number(model, count),
-        Direction::Back => seek::go_to_latest(model),
+        Direction::Onward => notes::go_to_number(&mut model.playhead(), count.min(1)),
+        Direction::Back if count > 0 => notes::go_to_number(&mut model.playhead(), count),
+        Direction::Back => model.playhead().go_to_latest(),
     }
 }

@@ -41,7 +41,7 @@ fn no_solution_passes_through_a_dead_end() {
         for line in model.learning.task().unwrap().solution.clone().lines() {
             assert_eq!(model.learning.at.outlook.dead_end, None, "{}, before {line}", listed.id);
             enter_line(&mut model, line);
-            lesson::consequence::finish_delivery(&mut model);
+            lesson::consequence::finish_delivery(&mut model.playhead());
         }
     }
 }
