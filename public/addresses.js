@@ -2,7 +2,7 @@
 // worker has looked for a newer version. If there is one, the page reloads with that address.
 //
 // Only a page that the service worker serves loads this. src/ui/browser/addresses.rs says which addresses the app knows.
-import { reportWait } from './start.js';
+import { earlyListeners, reportWait } from './start.js';
 
 // After these times the app gets the address anyway: if the host doesn't answer, and if its newer version doesn't arrive.
 const MAX_SILENT_MILLIS = 8000;
@@ -78,20 +78,16 @@ addEventListener('click', ({ target }) => (clicked = target.closest?.('a')?.href
 
 // The changes of the address that are being checked. They reach the app in their order.
 let pending;
-addEventListener(
-  'hashchange',
-  (event) => {
-    const { isTrusted, oldURL, newURL } = event;
-    // A first visit may still lack the code that knows the addresses.
-    if (!isTrusted || !('whole' in page.dataset || 'checksAddress' in page.dataset)) return;
-    giveUp();
-    if (newURL === clicked && !pending) return;
-    event.stopImmediatePropagation();
-    const turn = Promise.resolve(pending).then(async () => {
-      if (await check(newURL)) dispatchEvent(new HashChangeEvent('hashchange', { oldURL, newURL }));
-      if (pending === turn) pending = undefined;
-    });
-    pending = turn;
-  },
-  true,
-);
+earlyListeners.add((event) => {
+  const { type, isTrusted, oldURL, newURL } = event;
+  // A first visit may still lack the code that knows the addresses.
+  if (type !== 'hashchange' || !isTrusted || !('whole' in page.dataset || 'checksAddress' in page.dataset)) return;
+  giveUp();
+  if (newURL === clicked && !pending) return;
+  event.stopImmediatePropagation();
+  const turn = Promise.resolve(pending).then(async () => {
+    if (await check(newURL)) dispatchEvent(new HashChangeEvent('hashchange', { oldURL, newURL }));
+    if (pending === turn) pending = undefined;
+  });
+  pending = turn;
+});

@@ -1,6 +1,6 @@
 // Starts the app. A file of its own, because the page's policy allows no inline script.
 // The build writes the names of its output files into this script's element.
-import { download, isKept, load, reportWait, start } from './start.js';
+import { download, earlyListeners, isKept, load, reportWait, start } from './start.js';
 import './translation.js';
 
 const { js, wasm, rest, style } = document.querySelector('script[data-wasm]').dataset;
@@ -82,6 +82,8 @@ for (const type of ['keydown', 'mousedown', 'pointerdown', 'pagehide', 'beforeun
     true,
   );
 }
+for (const type of ['popstate', 'hashchange', 'pagehide'])
+  addEventListener(type, (event) => earlyListeners.forEach((listener) => event.cancelBubble || listener(event)), true);
 document.getElementById('broken-again').addEventListener('click', () => location.reload());
 document.getElementById('broken-fresh').addEventListener('click', () => {
   // Only which run was open is forgotten; the run itself stays.
@@ -135,7 +137,9 @@ function holdApp() {
   };
   for (const type of [...REPEATED_EVENTS, ...DROPPED_EVENTS])
     addEventListener(type, hold, { capture: true, signal: released.signal });
+  earlyListeners.add(hold);
   addEventListener('whole', async () => {
+    earlyListeners.delete(hold);
     released.abort();
     window.requestAnimationFrame = requestFrame;
     frames.forEach((_, nth) => requestFrame((time) => frames[nth]?.(time)));

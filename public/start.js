@@ -6,6 +6,10 @@ const sleep = (millis) => new Promise((done) => setTimeout(done, millis));
 // The addresses from which something has arrived.
 const answering = new Set();
 
+// The listeners that boot.js calls before the app gets an event of the window itself. Capturing isn't enough for those events:
+// Firefox 115 calls their listeners in the order in which they were added.
+export const earlyListeners = new Set();
+
 // Returns whether the service worker serves this page. In a sandboxed frame, even asking throws.
 export function isKept() {
   try {
