@@ -45,7 +45,7 @@ struct Place {
     came_from: Option<PlaceId>,
     /// The fragment from which the visitor's run was opened; empty if the run didn't come from a link.
     link: String,
-    /// The bookmark to return to as soon as the lesson has loaded.
+    /// The bookmark to return to as soon as the lesson or the real run has loaded.
     pending: Option<Rc<Bookmark>>,
     /// The dialog that the browser's Back button has closed, and that Forward opens again.
     closed_dialog: Option<Dialog>,

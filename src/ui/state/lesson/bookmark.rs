@@ -8,6 +8,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::run::saved_run;
 use crate::ui::state::time::seek;
 use crate::ui::state::types::lesson::StepBookmark;
+use crate::ui::state::types::stretch::StretchKind;
 
 /// Returns the stop in the open step or challenge; `None` if there is none that its address would open again.
 pub(crate) fn write(model: &Model) -> Option<StepBookmark> {
@@ -19,8 +20,10 @@ pub(crate) fn write(model: &Model) -> Option<StepBookmark> {
         AnswerState::Open => None,
         AnswerState::Given(choice) | AnswerState::Told(choice, _) => choice,
     };
-    // After the learner's own actions, their run has the position.
-    let is_in_stretch = !at.away && at.actions == 0 && show::is_under_way(model);
+    let stretch = model.stretch.as_ref().filter(|_| show::is_under_way(model));
+    let effect = stretch.filter(|it| matches!(it.kind, StretchKind::ActionEffect | StretchKind::Delivery));
+    // The learner's own run has its position in itself.
+    let is_in_stretch = stretch.is_some() && !has_own_run(model);
     Some(StepBookmark {
         fragment: link.fragment(),
         is_answered: at.answer != AnswerState::Open,
@@ -34,7 +37,18 @@ pub(crate) fn write(model: &Model) -> Option<StepBookmark> {
         is_playing: is_in_stretch && model.playback.playing,
         is_away: at.away,
         left_at: at.left_at,
+        effect: effect.map(|stretch| (stretch.kind, stretch.end)),
     })
+}
+
+/// Returns whether the run is more than the step's script, because the learner has acted or has let time pass.
+pub(crate) fn has_own_run(model: &Model) -> bool {
+    let has_gone_on = model.stretch.as_ref().is_some_and(|stretch| {
+        stretch.kind != StretchKind::Script
+            || model.latest > stretch.end.0
+            || model.player.time_and_event_count() > stretch.end
+    });
+    model.learning.at.away || model.learning.at.actions > 0 || has_gone_on
 }
 
 /// Returns to a stop in the step that has just loaded.
@@ -64,7 +78,8 @@ pub(crate) fn restore(model: &mut Model, bookmark: &StepBookmark) {
     }
 }
 
-/// Puts the learner's actions back into the run of a task that has just been restored. `text` is the saved run.
+/// Puts the learner's actions, and the time that has passed, back into the run of a step that has just been restored.
+/// `text` is the saved run.
 pub(crate) fn restore_attempt(model: &mut Model, text: &str) {
     let Ok(attempt) = saved_run::read(text) else { return };
     let task = model.player.recording();

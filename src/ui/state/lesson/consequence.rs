@@ -17,7 +17,7 @@ use crate::ui::state::time::playback::Pause;
 use crate::ui::state::time::playback::Playback;
 use crate::ui::state::time::playhead::Playhead;
 use crate::ui::state::types::lesson::LessonState;
-use crate::ui::state::types::stretch::StretchKind;
+use crate::ui::state::types::stretch::{StretchKind, preview_events};
 
 /// Time runs at least this long, so that something visibly happens.
 const MIN_TIME: Micros = Micros(100_000);
@@ -149,6 +149,12 @@ pub(crate) fn let_time_pass(playhead: &mut Playhead, learning: &LessonState) {
     prepare_for_action(playhead);
     let (events, end) = play_ahead(playhead.player, AwaitedEffect::Cluster, learning.task());
     play(playhead, StretchKind::ActionEffect, &events, end, None);
+}
+
+/// Goes on showing an effect that a reload has interrupted.
+pub(crate) fn resume(playhead: &mut Playhead, shows: StretchKind, end: Moment) {
+    let events = preview_events(playhead.player, end, MAX_EVENTS);
+    play(playhead, shows, &events, end, None);
 }
 
 /// Starts to show events. If they have already happened, `rewind_to` is the event before them.

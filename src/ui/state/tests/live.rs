@@ -219,6 +219,26 @@ fn a_write_is_replayed_slowly_and_explained() {
 }
 
 #[test]
+fn leaving_a_scenario_returns_to_the_real_past_and_its_speed_while_the_recording_has_that_moment() {
+    let stop =
+        |model: &Model| (model.player.time_and_event_count(), model.playback.stop, model.playback.playing);
+    for has_new_recording in [false, true] {
+        let mut page = LiveFixture::new();
+        page.send(Msg::Seek(Time(page.model.now.0 - 300_000)));
+        page.send(Msg::Speed(1));
+        let left = stop(&page.model);
+        page.send(Msg::Runs(RunsMsg::Scenario("crash")));
+        if has_new_recording {
+            page.begin_epoch();
+        }
+        page.send(Msg::LeaveScenario);
+        page.advance(1);
+        page.assert_shows(if has_new_recording { DisplayMode::Live } else { DisplayMode::Past });
+        assert_eq!(stop(&page.model) == left, !has_new_recording);
+    }
+}
+
+#[test]
 fn a_membership_change_can_be_replayed() {
     let mut page = LiveFixture::new();
     page.enter(&format!("demote S{}", page.leader().0 % 3 + 1));

@@ -42,6 +42,11 @@ pub(crate) struct Bookmark {
     pub step: Option<StepBookmark>,
     pub puzzle: Option<PuzzleBookmark>,
     pub comparison: Option<ComparisonBookmark>,
+    /// The result codes that were pasted for checking; `None` if their table was never opened.
+    pub result_codes: Option<String>,
+    pub shows_result_codes: bool,
+    /// The playhead in the past of real servers, with a hash of their recording's set-up; `None` at their present.
+    pub real_past: Option<(Position, TextHash)>,
     /// `None` in a bookmark of an earlier release, which leaves the view to the activity.
     pub view: Option<ViewBookmark>,
 }

@@ -15,6 +15,7 @@ use crate::ui::state::lesson::place::{AnswerState, StepState};
 use crate::ui::state::lesson::progress::Progress;
 use crate::ui::state::lesson::stage::Moment;
 use crate::ui::state::types::plan::Plan;
+use crate::ui::state::types::stretch::StretchKind;
 
 /// The loaded parts of the course, the open lesson and the learner's progress.
 #[derive(Clone, Debug, Default)]
@@ -77,6 +78,9 @@ pub(crate) struct StepBookmark {
     /// The position at which they took it over.
     #[serde(default)]
     pub left_at: Option<Moment>,
+    /// What was being played after an action or a wait, and where that ends; `None` if nothing was.
+    #[serde(default)]
+    pub effect: Option<(StretchKind, Moment)>,
 }
 
 /// What a returning learner is offered.

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use serde::{Deserialize, Serialize};
+
 use crate::raft::Time;
 use crate::raft::message::Message;
 use crate::recording::Player;
@@ -54,7 +56,7 @@ pub struct Stretch {
 }
 
 /// What is being played.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum StretchKind {
     /// The script of a step.
     #[default]

@@ -5,7 +5,12 @@ use std::rc::Rc;
 
 use crate::examples::EXAMPLES;
 use crate::examples::scenarios::Scenario;
+use crate::raft::Time;
+use crate::recording::{Player, Recording};
+use crate::story::turning::stops::moment_of;
 use crate::ui::state::console::script_runner::{Cases, ScriptRunner};
+use crate::ui::state::lesson::LessonMsg;
+use crate::ui::state::live::tracking;
 use crate::ui::state::model::Model;
 use crate::ui::state::run::runs::autosave;
 use crate::ui::state::run::{compare_runs, loading, saved_run, sharing};
@@ -14,9 +19,9 @@ use crate::ui::state::time::notes;
 use crate::ui::state::time::playback::Pause;
 use crate::ui::state::types::activity::{Activity, Story};
 use crate::ui::state::types::bookmark::{Bookmark, Kind, ScriptBookmark, ViewBookmark};
-use crate::ui::state::types::layout::Tool;
+use crate::ui::state::types::layout::{Shelf, Tool};
 use crate::ui::state::types::panes::Pane;
-use crate::ui::state::types::runs::TextHash;
+use crate::ui::state::types::runs::{TextHash, hash_text};
 use crate::ui::state::visit::{Place, Visit, address};
 use crate::ui::state::{history, lesson, puzzles, story};
 
@@ -28,10 +33,12 @@ pub(super) fn write(model: &Model) -> Bookmark {
     }
     let has_run = match here.activity {
         Activity::FreePlay | Activity::Story(_) => true,
-        Activity::Course => model.learning.at.away || model.learning.at.actions > 0,
+        Activity::Course => lesson::bookmark::has_own_run(model),
         Activity::Puzzles => false,
         Activity::Live => !model.branches.all.is_empty(),
     };
+    let is_in_real_past =
+        here.activity == Activity::Live && model.player.recording().is_real() && !model.tracks_real_time();
     Bookmark {
         id: here.id,
         came_from: here.came_from,
@@ -51,8 +58,17 @@ pub(super) fn write(model: &Model) -> Bookmark {
         step: lesson::bookmark::write(model),
         puzzle: model.puzzles.as_ref().map(|open| open.bookmark(model.learning.at.step)),
         comparison: model.comparison_shown().map(compare_runs::bookmark::write),
+        result_codes: model.learning.results.as_ref().map(|results| results.text.clone()),
+        shows_result_codes: model.screen.shelf() == Some(Shelf::Teaching),
+        real_past: is_in_real_past.then(|| (model.player.time_and_event_count(), hash_setup(&model.player))),
         view: Some(write_view(model)),
     }
+}
+
+/// Identifies a recording of real servers. They begin a new one from time to time, with another set-up.
+fn hash_setup(player: &Player) -> TextHash {
+    let beginning = Recording { setup: player.recording().setup.clone(), ..Recording::default() };
+    hash_text(&beginning.to_script(Time(0)))
 }
 
 fn describe(activity: Activity) -> Kind {
@@ -112,7 +128,8 @@ fn write_view(model: &Model) -> ViewBookmark {
     }
 }
 
-/// Opens a bookmark in a blank model. A lesson has to load first, and [`finish`] then does the rest.
+/// Opens a bookmark in a blank model. A lesson or the past of real servers has to load first, and [`finish`] then does
+/// the rest.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn open(model: &mut Model, bookmark: &Rc<Bookmark>, seen: Option<TextHash>) {
     let is_opened_by_address =
@@ -128,6 +145,15 @@ pub(super) fn open(model: &mut Model, bookmark: &Rc<Bookmark>, seen: Option<Text
     } else if !is_opened_by_address {
         open_run(model, bookmark, seen);
         restore_screen(model, bookmark);
+    } else if activity == Activity::Live {
+        bookmark.view.iter().for_each(|view| restore_tools(model, view));
+        model.visit.here.pending = bookmark.real_past.map(|_| bookmark.clone());
+    }
+    if let Some(codes) = bookmark.result_codes.clone().filter(|_| activity != Activity::Course) {
+        lesson::update(model, LessonMsg::ShowResults(Some(codes)));
+        if !bookmark.shows_result_codes {
+            model.screen.close_library();
+        }
     }
 }
 
@@ -166,9 +192,12 @@ fn open_run(model: &mut Model, bookmark: &Bookmark, seen: Option<TextHash>) {
     });
 }
 
-/// Returns to the stop of a lesson's bookmark once the lesson has loaded.
+/// Returns to the stop of a bookmark once its lesson, or the recording of the real servers, has loaded.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn finish(model: &mut Model) {
+    if model.activity() != Activity::Course {
+        return return_to_real_past(model);
+    }
     let is_loaded = model.learning.is_staged() && lesson::steps::pending_file(&model.learning).is_none();
     let Some(bookmark) = model.visit.here.pending.take_if(|_| is_loaded) else { return };
     let fragment = model.learning.link.as_ref().map(|link| link.fragment());
@@ -181,10 +210,26 @@ pub(super) fn finish(model: &mut Model) {
         Some(text) => lesson::bookmark::restore_attempt(model, text),
         None => {}
     }
+    if let Some((shows, end)) = step.effect.filter(|_| model.goal.is_none()) {
+        lesson::consequence::resume(&mut model.playhead(), shows, end);
+    }
     // The step chooses its picture first, so that the visitor's choice wins.
     lesson::sync::sync_step(model);
     history::sync(model, None);
     restore_screen(model, &bookmark);
+}
+
+/// Goes back to the moment at which the real servers were left. If their recording no longer has that moment, or the
+/// visitor has done something else meanwhile, the present stays.
+fn return_to_real_past(model: &mut Model) {
+    let is_loading = model.tracks_real_time() && !model.is_live();
+    let Some(bookmark) = model.visit.here.pending.take_if(|_| !is_loading) else { return };
+    let (Some((position, setup)), Some(view)) = (bookmark.real_past, &bookmark.view) else { return };
+    if model.is_live() && position.0 <= model.latest && setup == hash_setup(&model.player) {
+        model.playhead().go_to_event(moment_of(position));
+        restore_view(model, view);
+        tracking::sync(model);
+    }
 }
 
 fn restore_screen(model: &mut Model, bookmark: &Bookmark) {
@@ -201,6 +246,15 @@ fn restore_view(model: &mut Model, view: &ViewBookmark) {
     if (view.stop.is_some() || view.sentence.is_some()) && model.goal.is_none() {
         model.playhead().go_to_stop(position, view.sentence.clone());
     }
+    restore_tools(model, view);
+    model.playback.choose_speed(view.speed);
+    model.playback.play();
+    if !view.is_playing {
+        model.playback.pause(if view.is_pause_chosen { Pause::Chosen } else { Pause::Waiting });
+    }
+}
+
+fn restore_tools(model: &mut Model, view: &ViewBookmark) {
     match Tool::ALL.into_iter().find(|tool| Some(tool.id()) == view.tool.as_deref()) {
         Some(Tool::Editor) => log_editor::open(model),
         Some(tool) => model.screen.open_tool(tool),
@@ -210,9 +264,4 @@ fn restore_view(model: &mut Model, view: &ViewBookmark) {
     model.inside.guesses_first = view.guesses_first;
     model.screen.open.set(Pane::History, view.has_history);
     model.screen.prefers_logs = view.prefers_logs;
-    model.playback.choose_speed(view.speed);
-    model.playback.play();
-    if !view.is_playing {
-        model.playback.pause(if view.is_pause_chosen { Pause::Chosen } else { Pause::Waiting });
-    }
 }

@@ -64,7 +64,8 @@ fn measure(place: &Bookmark) -> usize {
         let lines: usize = script.lines.iter().map(|(_, line)| line.len()).sum();
         lines + script.cases.as_ref().map_or(0, |(_, text, _)| text.len())
     });
-    place.run.as_ref().map_or(0, String::len) + script + place.address.len() + place.link.len()
+    let texts: usize = place.run.iter().chain(&place.result_codes).map(String::len).sum();
+    texts + script + place.address.len() + place.link.len()
 }
 
 /// Opens the place of the browser's current entry in a blank model. Returns `false` if the tab doesn't remember that
@@ -101,7 +102,7 @@ pub(crate) fn restore_first_version(model: &mut Model, memory: &TabMemory) {
     }
 }
 
-/// Returns to the stop in a lesson that has loaded since its place was opened again.
+/// Returns to the stop in a lesson or a real run that has loaded since its place was opened again.
 pub(crate) fn finish(model: &mut Model) {
     if model.visit.here.pending.is_some() {
         bookmark::finish(model);

@@ -92,15 +92,6 @@ fn a_reload_restores_every_activity_and_the_way_back() {
     {
         let mut reloaded = tab.clone();
         reloaded.reload();
-        // A step in which the learner has only let time pass reopens where its own animation ends.
-        let (at, now) = (&tab.model.learning.at, tab.model.player.time_and_event_count().0);
-        let is_untouched = tab.model.activity() == Activity::Course && at.actions == 0 && !at.away;
-        if is_untouched
-            && !show::is_under_way(&tab.model)
-            && now > reloaded.model.player.time_and_event_count().0
-        {
-            continue;
-        }
         // A reload arrives where Next was going.
         if crate::ui::state::story::arrive_at_once(&mut tab.model) {
             tab.send(Msg::Dismiss);
@@ -155,6 +146,58 @@ fn a_reload_keeps_the_actions_that_have_solved_a_challenge() {
     assert!(matches!(solved, Some(Ok((_, Some(_))))), "{solved:?}");
     tab.reload();
     assert_eq!(tab.model.learning.at.reached, solved);
+}
+
+#[test]
+fn a_reload_keeps_the_time_that_has_passed_in_a_task_and_the_end_of_an_animation() {
+    for (link, msg) in [
+        ("#lesson=01-one-server&step=lose-one", Msg::Learn(LessonMsg::Wait)),
+        ("#lesson=01-one-server&step=lose-one", Msg::Try("GET x".into())),
+        ("#lesson=08-repairing-logs&step=until-they-agree", Msg::Try("settle".into())),
+        (QUESTION, Msg::Try("timeout S2".into())),
+    ] {
+        let context = format!("{link}, {msg:?}");
+        let mut tab = Tab::open(link);
+        for msg in [Msg::Learn(LessonMsg::Skip), msg, Msg::Tick(50_000.0)] {
+            tab.send(msg);
+        }
+        assert!(show::is_under_way(&tab.model), "{context}");
+        let mut reloaded = tab.clone();
+        reloaded.reload();
+        assert_eq!(describe(&reloaded.model), describe(&tab.model), "{context}");
+
+        play_until(&mut tab.model, |model| !model.playback.playing);
+        play_until(&mut reloaded.model, |model| !model.playback.playing || model.now > tab.model.now);
+        assert_eq!(describe(&reloaded.model), describe(&tab.model), "{context}, played on");
+        reloaded.reload();
+        assert_eq!(describe(&reloaded.model), describe(&tab.model), "{context}, at the pause");
+    }
+}
+
+#[test]
+fn a_reload_keeps_pasted_result_codes_whether_their_table_is_open_or_not() {
+    let mut tab = Tab::open("");
+    tab.send(Msg::Learn(LessonMsg::ShowResults(Some("first code\nsecond code".into()))));
+    for address in ["#verify", ""] {
+        let before = (describe(&tab.model), tab.model.learning.results.clone());
+        tab.reload();
+        assert_eq!((describe(&tab.model), tab.model.learning.results.clone()), before);
+        assert_eq!(tab.address(), address);
+        tab.go_back();
+    }
+}
+
+#[test]
+fn real_servers_come_back_with_their_tool_and_picture() {
+    let mut tab = Tab::open("#live");
+    tab.send(Msg::Stage(StageMsg::OpenTool(Tool::Events)));
+    tab.send(Msg::Toggle(Pane::History));
+    let layout = tab.model.layout();
+    tab.click_link("#scenario=crash");
+    tab.go_back();
+    assert_eq!(tab.model.layout(), layout);
+    tab.reload();
+    assert_eq!(tab.model.layout(), layout);
 }
 
 #[test]
