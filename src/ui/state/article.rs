@@ -4,12 +4,10 @@
 
 use serde_json::{Value, json};
 
-use crate::recording::Frame;
-use crate::recording::Player;
+use crate::recording::{Frame, Player};
 use crate::sim::event::{EventDetail, EventId, Outcome};
 use crate::store::{Response, text};
 use crate::ui::base::direction::Direction;
-use crate::ui::state::commands;
 use crate::ui::state::console::command;
 use crate::ui::state::lesson::steps;
 use crate::ui::state::model::Model;
@@ -17,11 +15,10 @@ use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::assignment;
 use crate::ui::state::screen::Theme;
-use crate::ui::state::story;
 use crate::ui::state::time::notes;
 use crate::ui::state::time::playback::Pause;
-use crate::ui::state::types::article::Article;
-use crate::ui::state::types::article::ArticleMsg;
+use crate::ui::state::types::article::{Article, ArticleMsg};
+use crate::ui::state::{commands, story};
 
 /// The number of events after a seek among which answers are looked for.
 const MAX_REPORTED_EVENTS: usize = 2_000;

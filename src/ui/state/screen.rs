@@ -17,8 +17,7 @@ use crate::ui::state::types::lesson::LessonState;
 use crate::ui::state::types::press::Focus;
 use crate::ui::state::types::puzzles::Mode;
 use crate::ui::state::types::runs::Runs;
-use crate::ui::state::types::stage::Stage;
-use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::types::stage::{Stage, StageMsg};
 use crate::words::language::{current, phrase};
 
 pub use crate::ui::state::types::screen::{Dialog, Panel, Preferences, Rail, Screen, Theme};

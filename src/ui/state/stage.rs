@@ -39,10 +39,8 @@ use crate::ui::state::time::notes;
 use crate::ui::state::types::activity::Move;
 use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::screen::Screen;
-use crate::ui::state::types::stage::Stage;
-use crate::ui::state::types::stage::{Help, Mistake, StageMsg};
-use crate::ui::state::{guide, lesson};
-use crate::ui::state::{inside, screen};
+use crate::ui::state::types::stage::{Help, Mistake, Stage, StageMsg};
+use crate::ui::state::{guide, inside, lesson, screen};
 use crate::words;
 use crate::words::language::phrase;
 

@@ -6,8 +6,7 @@
 use crate::raft::log::Payload;
 use crate::raft::note::Note;
 use crate::raft::{Index, ServerId};
-use crate::recording::Frame;
-use crate::recording::Player;
+use crate::recording::{Frame, Player};
 use crate::sim::event::{Event, EventDetail, EventId, Trigger};
 use crate::sim::packet::Packet;
 use crate::sim::statement::{Party, Statement};

@@ -2,8 +2,7 @@
 
 use crate::diagram::Target;
 use crate::ui::base::selection::Selection;
-use crate::ui::state::find::explain;
-use crate::ui::state::find::highlight;
+use crate::ui::state::find::{explain, highlight};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SelectableKind;
 use crate::ui::state::run::actions;

@@ -9,7 +9,7 @@ use crate::ui::state::lesson::loading::{LoadState, fetch};
 use crate::ui::state::lesson::{opening, state_mut};
 use crate::ui::state::model::Model;
 use crate::ui::state::types::layout::Shelf;
-use crate::ui::state::types::lesson::Results;
+use crate::ui::state::types::lesson::{LessonState, Results};
 
 pub(crate) const VERIFY_FRAGMENT: &str = "#verify";
 /// The table is redrawn after each batch.
@@ -43,8 +43,8 @@ pub(crate) fn load_editions(model: &mut Model) {
 }
 
 /// Judges the next batch of codes.
-pub(crate) fn judge_next(model: &mut Model) {
-    let learning = state_mut(model);
+pub(crate) fn judge_next(learning: &mut Rc<LessonState>) {
+    let learning = Rc::make_mut(learning);
     let (Some(results), LoadState::Here(sheets)) = (&mut learning.results, &learning.editions) else {
         return;
     };

@@ -7,7 +7,6 @@ use crate::recording::Player;
 use crate::recording::link::locks::{Lock, Locks};
 use crate::story::turning::stops::{Position, moment_of};
 use crate::ui::base::direction::Direction;
-use crate::ui::state::lesson::answers;
 use crate::ui::state::lesson::data::{self, Lesson, Part, Sheet};
 use crate::ui::state::lesson::link::Link;
 use crate::ui::state::lesson::loading::{LoadState, fetch};
@@ -18,7 +17,7 @@ use crate::ui::state::lesson::progress_file::save;
 use crate::ui::state::lesson::show::{self, Stretch};
 use crate::ui::state::lesson::stage::{self, StagedRun};
 use crate::ui::state::lesson::update::LessonMsg;
-use crate::ui::state::lesson::{LessonState, plan, state_mut, subject};
+use crate::ui::state::lesson::{LessonState, answers, plan, state_mut, subject};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::runs::autosave;
@@ -249,7 +248,7 @@ pub fn open_step(model: &mut Model, step: usize) {
     learning.link = Some(Link::lesson(&lesson.id, Some(&here.id)));
     if !learning.is_generated() {
         learning.progress.note(&lesson.id, &here.id, StepOutcome::Seen);
-        save(model);
+        save(&mut model.errands, &model.learning);
     }
     keep_plan_position(state_mut(model));
     load_step_run(model, true);

@@ -1,5 +1,7 @@
 //! Judges the open step after every message: which answer came true, and whether the goal is reached.
 
+use std::rc::Rc;
+
 use crate::lesson::code::Code;
 use crate::lesson::{Goal, Grade};
 use crate::raft::Micros;
@@ -14,8 +16,10 @@ use crate::ui::state::lesson::progress::StepOutcome;
 use crate::ui::state::lesson::progress_file::save;
 use crate::ui::state::lesson::{LessonState, answers, consequence, evidence, outlook, state_mut};
 use crate::ui::state::model::Model;
+use crate::ui::state::msg::SideEffect;
 use crate::ui::state::time::playback::Pause;
-use crate::ui::state::time::playhead::playhead;
+use crate::ui::state::time::playhead::{Playhead, playhead};
+use crate::ui::state::types::screen::Screen;
 
 /// Updates the step's state from the run.
 pub fn sync_step(model: &mut Model) {
@@ -29,60 +33,69 @@ pub fn sync_step(model: &mut Model) {
         model.stretch = model.stretch.take().filter(|_| !is_over);
         return;
     }
-    sync_staged_step(model, is_over);
+    sync_staged_step(&mut playhead!(model), &mut model.learning, &mut model.screen, is_over);
 }
 
 /// Not inlined, so that a first visit needn't load it.
 #[inline(never)]
-fn sync_staged_step(model: &mut Model, is_over: bool) {
-    remember_step(model);
-    evidence::hide_earlier_losses(&mut model.playhead());
-    if is_over && !model.learning.at.shown {
-        evidence::caption_stop(&mut playhead!(model), &model.learning);
-        evidence::choose_picture(&mut model.screen, &model.learning);
+fn sync_staged_step(
+    playhead: &mut Playhead,
+    learning: &mut Rc<LessonState>,
+    screen: &mut Screen,
+    is_over: bool,
+) {
+    remember_step(learning, playhead.errands);
+    evidence::hide_earlier_losses(playhead);
+    if is_over && !learning.at.shown {
+        evidence::caption_stop(playhead, learning);
+        evidence::choose_picture(screen, learning);
     }
-    let at = &model.learning.at;
-    let (remark, actions) = (latest_note(model), actions(&model.player, at.setup_statement_count).count());
+    let at = &learning.at;
+    let (remark, actions) =
+        (latest_note(playhead), actions(playhead.player, at.setup_statement_count).count());
     if at.remark != remark || at.actions != actions || is_over && !at.shown {
-        let at = &mut state_mut(model).at;
+        let at = &mut Rc::make_mut(learning).at;
         (at.remark, at.actions, at.shown) = (remark, actions, at.shown || is_over);
     }
     if is_over {
-        judge_answer(model);
-        check_goal(model);
+        judge_answer(playhead, learning);
+        check_goal(playhead, learning, screen);
     }
-    outlook::sync_outlook(&mut playhead!(model), &mut model.learning, is_over);
-    let unmet = if is_over && !model.playback.playing { unmet_goals(model) } else { Vec::new() };
-    if model.learning.at.unmet_goals != unmet {
-        state_mut(model).at.unmet_goals = unmet;
+    outlook::sync_outlook(playhead, learning, is_over);
+    let unmet = if is_over && !playhead.playback.playing {
+        unmet_goals(playhead.player, learning)
+    } else {
+        Vec::new()
+    };
+    if learning.at.unmet_goals != unmet {
+        Rc::make_mut(learning).at.unmet_goals = unmet;
     }
 }
 
 /// Saves the open step as the one at which the course continues. A review or a puzzle's run is no part of the course.
-fn remember_step(model: &mut Model) {
-    let learning = &model.learning;
+fn remember_step(learning: &mut Rc<LessonState>, errands: &mut Vec<SideEffect>) {
     let (Some(lesson), Some(step)) = (learning.lesson.clone(), learning.step()) else { return };
     let is_known = learning.progress.left_at() == Some((lesson.id.as_str(), step.id.as_str()));
     if !(is_known || learning.is_review || learning.is_generated()) {
         let step = step.id.clone();
-        state_mut(model).progress.leave_at(&lesson.id, &step);
-        save(model);
+        Rc::make_mut(learning).progress.leave_at(&lesson.id, &step);
+        save(errands, learning);
     }
 }
 
 /// Returns the indexes of the goals that don't hold although the learner has acted.
-fn unmet_goals(model: &Model) -> Vec<usize> {
-    let at = &model.learning.at;
-    let Some(task) = model.learning.task().filter(|_| at.actions > 0 && at.reached.is_none()) else {
+fn unmet_goals(player: &Player, learning: &LessonState) -> Vec<usize> {
+    let at = &learning.at;
+    let Some(task) = learning.task().filter(|_| at.actions > 0 && at.reached.is_none()) else {
         return Vec::new();
     };
-    (0..task.goals.len()).filter(|goal| !model.player.holds(&task.goals[*goal].condition)).collect()
+    (0..task.goals.len()).filter(|goal| !player.holds(&task.goals[*goal].condition)).collect()
 }
 
 /// Returns the latest note in the stretch, ignoring the previous step's notes at the same moment.
-fn latest_note(model: &Model) -> Option<String> {
-    let stretch = model.stretch.as_ref()?;
-    let events = model.player.events().iter().rev().take_while(|event| event.at >= stretch.begin.0);
+fn latest_note(playhead: &Playhead) -> Option<String> {
+    let stretch = playhead.stretch.as_ref()?;
+    let events = playhead.player.events().iter().rev().take_while(|event| event.at >= stretch.begin.0);
     let notes: Vec<&str> = events.filter_map(note_of).collect();
     notes.first().filter(|_| notes.len() > stretch.noted).map(|note| (*note).into())
 }
@@ -98,64 +111,60 @@ pub(crate) fn count_actions(player: &Player, learning: &LessonState) -> usize {
 }
 
 /// Records which choices came true, once the reveal has ended.
-fn judge_answer(model: &mut Model) {
-    let learning = &model.learning;
+fn judge_answer(playhead: &mut Playhead, learning: &mut Rc<LessonState>) {
     let AnswerState::Given(chosen) = learning.at.answer else { return };
     let Some(Part::Ask(ask)) = learning.step().map(|step| &step.part) else { return };
-    let all_hold = |goals: &[Goal]| goals.iter().all(|goal| model.player.holds(&goal.condition));
+    let all_hold = |goals: &[Goal]| goals.iter().all(|goal| playhead.player.holds(&goal.condition));
     let happened: Vec<bool> = ask.choices.iter().map(|choice| all_hold(&choice.when)).collect();
     let mark = match chosen {
         Some(chosen) if happened[chosen] => Some(StepOutcome::Right),
         Some(_) => Some(StepOutcome::Wrong),
         None => learning.at.is_answered_freely().then_some(StepOutcome::Wrong),
     };
-    state_mut(model).at.answer = AnswerState::Told(chosen, happened);
-    mark.into_iter().for_each(|mark| record_outcome(model, mark));
+    Rc::make_mut(learning).at.answer = AnswerState::Told(chosen, happened);
+    mark.into_iter().for_each(|mark| record_outcome(learning, playhead.errands, mark));
 }
 
-fn check_goal(model: &mut Model) {
-    let learning = &model.learning;
+fn check_goal(playhead: &mut Playhead, learning: &mut Rc<LessonState>, screen: &mut Screen) {
     let Some(task) = learning.task() else { return };
     // After an attempt that didn't count, changing the past allows another one.
     let goal_reached_revision = matches!(learning.at.reached, Some(Err(_)))
-        && model.player.edition() != learning.at.goal_reached_revision;
-    if goal_reached_revision || !model.player.is_waiting() {
+        && playhead.player.edition() != learning.at.goal_reached_revision;
+    if goal_reached_revision || !playhead.player.is_waiting() {
         let goals = task.goals.iter().map(|goal| goal.condition.clone()).collect();
-        model.player.wait_for(goals);
-        state_mut(model).at.reached = None;
+        playhead.player.wait_for(goals);
+        Rc::make_mut(learning).at.reached = None;
     }
-    if model.player.conditions_met_at().is_some() && model.learning.at.reached.is_none() {
-        record_success(model);
+    if playhead.player.conditions_met_at().is_some() && learning.at.reached.is_none() {
+        record_success(playhead, learning, screen);
     }
 }
 
-fn record_success(model: &mut Model) {
+fn record_success(playhead: &mut Playhead, learning: &mut Rc<LessonState>, screen: &mut Screen) {
     // On a phone, a tool leaves the feedback only three lines. A close-up that the step has chosen is part of the feedback.
-    if !evidence::shows_close_up(&model.screen) {
-        model.screen.close_tool();
+    if !evidence::shows_close_up(screen) {
+        screen.close_tool();
     }
-    let graded = grade(model);
-    model.playback.pause(Pause::Waiting);
-    let edition = model.player.edition();
-    let at = &mut state_mut(model).at;
+    let graded = grade(playhead.player, learning);
+    playhead.playback.pause(Pause::Waiting);
+    let edition = playhead.player.edition();
+    let at = &mut Rc::make_mut(learning).at;
     (at.reached, at.goal_reached_revision) = (Some(graded.clone()), edition);
     if let (Ok((grade, code)), SolutionState::Closed | SolutionState::Open) = (graded, at.solution) {
-        let sheet = model.learning.sheet.clone();
+        let sheet = learning.sheet.clone();
         if let (Some(sheet), Some(code)) = (sheet, code) {
-            state_mut(model).progress.solve(&sheet.challenge.id, grade.actions, code);
+            Rc::make_mut(learning).progress.solve(&sheet.challenge.id, grade.actions, code);
         }
-        record_outcome(model, StepOutcome::Right);
+        record_outcome(learning, playhead.errands, StepOutcome::Right);
     }
 }
 
 /// Returns the grade, and a challenge's code. A challenge is replayed, exactly as when its code is verified.
-fn grade(model: &Model) -> Result<(Grade, Option<String>), String> {
-    let LessonState { sheet, at, .. } = &*model.learning;
-    let end = model.player.conditions_met_at().unwrap_or_else(|| model.player.time_and_event_count());
-    let acts: Vec<Timed> = actions(&model.player, at.setup_statement_count)
-        .filter(|act| (act.at, act.nth) < end)
-        .cloned()
-        .collect();
+fn grade(player: &Player, learning: &LessonState) -> Result<(Grade, Option<String>), String> {
+    let LessonState { sheet, at, .. } = learning;
+    let end = player.conditions_met_at().unwrap_or_else(|| player.time_and_event_count());
+    let acts: Vec<Timed> =
+        actions(player, at.setup_statement_count).filter(|act| (act.at, act.nth) < end).cloned().collect();
     match sheet {
         _ if at.solution == SolutionState::Played => Ok((Grade { actions: 0, took: Micros(0) }, None)),
         None => Ok((Grade { actions: acts.len(), took: Micros(0) }, None)),
@@ -167,8 +176,8 @@ fn grade(model: &Model) -> Result<(Grade, Option<String>), String> {
 }
 
 /// Records and saves the step's outcome.
-fn record_outcome(model: &mut Model, mark: StepOutcome) {
-    let learning = state_mut(model);
+fn record_outcome(learning: &mut Rc<LessonState>, errands: &mut Vec<SideEffect>, mark: StepOutcome) {
+    let learning = Rc::make_mut(learning);
     if let Some(lesson) = learning.lesson.clone() {
         let step = &lesson.steps[learning.at.step].id;
         learning.progress.note(&lesson.id, step, mark);
@@ -177,7 +186,7 @@ fn record_outcome(model: &mut Model, mark: StepOutcome) {
             learning.progress.mark_reviewed(&lesson.id, step);
         }
     }
-    save(model);
+    save(errands, learning);
 }
 
 /// Checks that an action is allowed, and ends any playback that is in its way.

@@ -25,8 +25,8 @@ pub fn update(model: &mut Model, learn: LessonMsg) {
         LessonMsg::Explain(list, name) => loading::open_definition(model, list, name),
         LessonMsg::CloseAside => state_mut(model).aside = None,
         LessonMsg::Hint => state_mut(model).at.hints += 1,
-        LessonMsg::Export => progress_file::export(model),
-        LessonMsg::Import(text) => progress_file::import(model, text),
+        LessonMsg::Export => progress_file::export(&mut model.errands, &model.learning),
+        LessonMsg::Import(text) => progress_file::import(&mut model.learning, &mut model.errands, text),
         LessonMsg::CopyCode => model.errands.extend(result_code(&model.learning).map(SideEffect::Copy)),
         LessonMsg::CopyResultLink => {
             if let Some(code) = result_code(&model.learning) {
@@ -42,7 +42,7 @@ pub fn update(model: &mut Model, learn: LessonMsg) {
         LessonMsg::OpenReview => review::open_review(model),
         LessonMsg::OpenDaily => review::open_daily(model),
         LessonMsg::ShowResults(text) => results::show(model, text),
-        LessonMsg::JudgeNext => results::judge_next(model),
+        LessonMsg::JudgeNext => results::judge_next(&mut model.learning),
         LessonMsg::Next if let Some(link) = homework::next(&model.learning) => opening::go_on_to(model, link),
         LessonMsg::Back if let Some(link) = homework::previous(&model.learning) => {
             opening::go_on_to(model, link)

@@ -13,8 +13,7 @@ use crate::sim::statement::Statement;
 use crate::store::text;
 use crate::ui::state::time::playback::Pause;
 use crate::ui::state::time::playhead::Playhead;
-use crate::ui::state::types::live::Live;
-use crate::ui::state::types::live::{Highlight, HighlightKind};
+use crate::ui::state::types::live::{Highlight, HighlightKind, Live};
 use crate::why;
 use crate::words::language::phrase;
 

@@ -11,8 +11,7 @@ use crate::ui::state::run::runs::autosave;
 use crate::ui::state::run::{branches, notes};
 use crate::ui::state::time::notes::are_told;
 use crate::ui::state::time::playhead::Playhead;
-use crate::ui::state::types::last_statement::LastStatement;
-use crate::ui::state::types::last_statement::last_event_id;
+use crate::ui::state::types::last_statement::{LastStatement, last_event_id};
 
 /// What a statement changed in the run.
 pub(crate) struct RunChange {

@@ -31,8 +31,8 @@ pub fn change(model: &mut Model, fork: BranchMsg) {
         BranchMsg::Undo => undo(model),
         BranchMsg::Redo => redo(model),
         BranchMsg::Open(id) => open(model, id),
-        BranchMsg::Name(id, name) => rename(model, id, name.trim()),
-        BranchMsg::Delete(id) => delete(model, id),
+        BranchMsg::Name(id, name) => replace_all(model, with_name(&model.branches, id, name.trim())),
+        BranchMsg::Delete(id) => replace_all(model, without(&model.branches, id)),
     }
     // A waiting command was meant for the version of the run that was left.
     if left.is_some_and(|left| !notes::are_only_difference(&left, model.player.recording())) {
@@ -89,28 +89,30 @@ fn open(model: &mut Model, id: u32) {
     model.playhead().print(LineContent::Remark(format!("{name} is open.")));
 }
 
-fn rename(model: &mut Model, id: u32, name: &str) {
-    let name: String = name.chars().filter(|letter| !letter.is_control()).take(60).collect();
-    let others = model.branches.all.iter().filter(|branch| branch.id != id);
-    let new = unique_name(others, &name);
-    if name.is_empty() || model.branches.get(id).is_none_or(|branch| branch.name == new) {
-        return;
-    }
+/// Replaces the list of branches, as a step that can be undone. `None` changes nothing.
+fn replace_all(model: &mut Model, all: Option<Vec<Branch>>) {
+    let Some(all) = all else { return };
     push_step(model);
-    if let Some(branch) = model.branches.get_mut(id) {
-        branch.name = new;
-    }
+    model.branches.all = Rc::new(all);
     autosave::schedule_save(model);
 }
 
-/// Deletes a branch unless it is open. Its children are kept.
-fn delete(model: &mut Model, id: u32) {
-    if id == model.branches.open || model.branches.get(id).is_none() {
-        return;
-    }
-    push_step(model);
-    tree::remove_branch(Rc::make_mut(&mut model.branches.all), id);
-    autosave::schedule_save(model);
+/// Returns the branches with one of them renamed; `None` if the name is empty or changes nothing.
+fn with_name(branches: &Branches, id: u32, name: &str) -> Option<Vec<Branch>> {
+    let name: String = name.chars().filter(|letter| !letter.is_control()).take(60).collect();
+    let new = unique_name(branches.all.iter().filter(|branch| branch.id != id), &name);
+    let mut all = branches.all.to_vec();
+    let branch = all.iter_mut().find(|branch| branch.id == id && branch.name != new && !name.is_empty())?;
+    branch.name = new;
+    Some(all)
+}
+
+/// Returns the branches without one of them, whose children are kept; `None` if that branch is open or doesn't exist.
+fn without(branches: &Branches, id: u32) -> Option<Vec<Branch>> {
+    branches.get(id).filter(|_| id != branches.open)?;
+    let mut all = branches.all.to_vec();
+    tree::remove_branch(&mut all, id);
+    Some(all)
 }
 
 /// Returns the message shown after the past was changed.

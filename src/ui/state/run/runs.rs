@@ -20,6 +20,8 @@ use crate::ui::state::run::scenario;
 use crate::ui::state::time::playback::Pause;
 use crate::ui::state::time::playhead::{Playhead, playhead};
 use crate::ui::state::types::activity::{Activity, Move};
+use crate::ui::state::types::branches::Branches;
+use crate::ui::state::types::playlist::Playlist;
 use crate::words::language::{phrase, translate};
 
 pub use crate::ui::state::types::runs::{Runs, RunsMsg, SavedRunInfo, TextHash, hash_text};
@@ -42,7 +44,11 @@ pub fn change(model: &mut Model, change: RunsMsg) {
             start_from_script(model, name, &script, play);
         }
         RunsMsg::Scenario(id) => _ = scenario::open(model, id),
-        RunsMsg::Name(name) => rename(model, name.trim()),
+        RunsMsg::Name(name) => {
+            let old = rename(&mut model.runs, &mut model.branches, &mut model.playlist, name.trim())
+                .filter(|_| needs_saving(model));
+            model.errands.extend(old.map(SideEffect::RenameRun));
+        }
         RunsMsg::Open(name) => {
             if may_leave(&mut model.runs) {
                 schedule_save(model);
@@ -123,17 +129,16 @@ pub(crate) fn start_new_run(model: &mut Model, setup: Setup, pace: NewPace) -> b
     has_opened
 }
 
-fn rename(model: &mut Model, name: &str) {
-    if name.is_empty() || name == model.runs.name {
-        return;
+/// Renames the open run, and returns its earlier name; `None` if the name is empty or the same.
+fn rename(runs: &mut Runs, branches: &mut Branches, playlist: &mut Playlist, name: &str) -> Option<String> {
+    if name.is_empty() || name == runs.name {
+        return None;
     }
-    let name = model.runs.unique_name(name);
-    let old = std::mem::replace(&mut model.runs.name, name);
-    model.branches.renamed(&old, &model.runs.name);
-    model.playlist.rename(&old, &model.runs.name);
-    if needs_saving(model) {
-        model.errands.push(SideEffect::RenameRun(old));
-    }
+    let name = runs.unique_name(name);
+    let old = std::mem::replace(&mut runs.name, name);
+    branches.renamed(&old, &runs.name);
+    playlist.rename(&old, &runs.name);
+    Some(old)
 }
 
 fn delete(model: &mut Model, name: String) {

@@ -7,8 +7,7 @@ use crate::sim::event::EventId;
 use crate::ui::base::selection::Selection;
 use crate::ui::state::time::playback::Pause;
 use crate::ui::state::time::playhead::Playhead;
-use crate::ui::state::time::viewport::Viewport;
-use crate::ui::state::time::viewport::{Gesture, Press};
+use crate::ui::state::time::viewport::{Gesture, Press, Viewport};
 
 /// How far the pointer must move before a press becomes a drag, in pixels.
 const DRAG_THRESHOLD: f64 = 4.0;

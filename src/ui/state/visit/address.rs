@@ -16,8 +16,7 @@ use crate::ui::state::run::sharing;
 use crate::ui::state::types::activity::{Activity, HistoryChange, HistoryEntry, Move, PlaceId, Story};
 use crate::ui::state::types::bookmark::Kind;
 use crate::ui::state::types::layout::Shelf;
-use crate::ui::state::types::screen::Dialog;
-use crate::ui::state::types::screen::Screen;
+use crate::ui::state::types::screen::{Dialog, Screen};
 use crate::ui::state::visit::{AddressBar, Visit};
 use crate::ui::state::{live, screen};
 

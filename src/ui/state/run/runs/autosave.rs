@@ -4,8 +4,7 @@ use crate::recording::Recording;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::saved_run;
-use crate::ui::state::types::runs::Runs;
-use crate::ui::state::types::runs::{SavedRunInfo, hash_text};
+use crate::ui::state::types::runs::{Runs, SavedRunInfo, hash_text};
 
 /// Real runs grow by megabytes, and would crowd all other runs out of the browser's storage.
 const MAX_REAL_RUN_BYTES: usize = 300_000;
