@@ -42,6 +42,8 @@ mod article;
 pub mod caption;
 mod commands;
 pub mod console;
+pub(crate) mod demo;
+pub(crate) mod film;
 pub mod find;
 pub(crate) mod guide;
 pub(crate) mod history;

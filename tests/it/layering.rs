@@ -63,6 +63,7 @@ const FEATURES: &[&[&str]] = &[
     &["time"],
     &["inside"],
     &["run", "run::runs::autosave"],
+    &["demo"],
     &["lesson"],
     &["screen"],
     &["puzzles"],
@@ -76,6 +77,7 @@ const FEATURES: &[&[&str]] = &[
     &["find::search"],
     &["story"],
     &["guide"],
+    &["demo::editor"],
     &["stops"],
     &["stage", "article"],
     &["next"],
@@ -89,6 +91,7 @@ const FEATURES: &[&[&str]] = &[
     ],
     &["pace", "startup", "typing"],
     &["update"],
+    &["film"],
 ];
 
 /// The maximum number of files that may all reach each other through their imports.

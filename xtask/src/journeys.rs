@@ -15,7 +15,8 @@ pub const RELEASE_FOLDER: &str = "target/given";
 pub const AXE: &str = "axe::";
 
 /// Journeys that need Chromium's DevTools (axe, screen sizes, touch, dragging, throttling, languages) or only count bytes or words.
-const NOT_IN_FIREFOX: [&str; 15] = [
+const NOT_IN_FIREFOX: [&str; 16] = [
+    "demos::a_story",
     "deployment::",
     "classroom::",
     "languages::no_english",

@@ -21,6 +21,7 @@ use crate::ui::state::lesson::link::{Link, read_homework};
 use crate::ui::state::lesson::opening::LESSONS_FRAGMENT;
 use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::live;
+use crate::ui::state::run::runs::playlist_link;
 use crate::ui::state::run::scenario;
 use crate::ui::state::types::plan::Plan;
 use crate::ui::state::types::puzzles::{LOGS_FRAGMENT, PUZZLE_FRAGMENT};
@@ -75,6 +76,9 @@ fn is_known(fragment: &str, index: &Index) -> bool {
     }
     if let Some(files) = parcel::decode(fragment) {
         return files.is_ok();
+    }
+    if let Some(runs) = playlist_link::decode(fragment) {
+        return runs.is_ok();
     }
     if let Some(id) = scenario::id_from_fragment(fragment) {
         return Scenario::find_by_id(id).is_some();

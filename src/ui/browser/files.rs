@@ -1,7 +1,7 @@
 //! Downloads: text files, and pictures with their fonts embedded.
 
 use gloo_timers::callback::Timeout;
-use js_sys::{Array, Uint8Array};
+use js_sys::{Array, Function, Promise, Reflect, Uint8Array, Uint8ClampedArray};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Blob, CanvasRenderingContext2d, HtmlAnchorElement, HtmlCanvasElement, HtmlImageElement, Url};
@@ -9,10 +9,10 @@ use yew::Callback;
 
 use crate::lesson::parcel;
 use crate::ui::browser::{document, fetching, picture as page};
-use crate::ui::state::history;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
-use crate::ui::state::picture::{self, Format, Title, View, palette};
+use crate::ui::state::picture::{self, Format, Title, View, palette, slide};
+use crate::ui::state::{film, history};
 use crate::words::language::phrase;
 
 /// The family and path of each of the page's fonts.
@@ -25,16 +25,30 @@ const DOWNLOAD_MILLIS: u32 = 120_000;
 
 /// Downloads `text` as a file called `name`.
 pub fn download_text(name: &str, text: &str) {
-    if let Some(url) = url_of(name, text) {
-        download(name, &url);
-        // Revoking fails only for an invalid URL.
-        Timeout::new(DOWNLOAD_MILLIS, move || drop(Url::revoke_object_url(&url))).forget();
-    }
+    url_of(name, text).into_iter().for_each(|url| download_and_revoke(name, url));
+}
+
+/// Downloads `bytes` as a file called `name`.
+pub(crate) fn download_bytes(name: &str, bytes: &[u8]) {
+    let blob = Blob::new_with_u8_array_sequence(&Array::of1(&Uint8Array::from(bytes)));
+    blob.ok()
+        .and_then(|blob| url_of_blob(name, &blob))
+        .into_iter()
+        .for_each(|url| download_and_revoke(name, url));
+}
+
+fn download_and_revoke(name: &str, url: String) {
+    download(name, &url);
+    // Revoking fails only for an invalid URL.
+    Timeout::new(DOWNLOAD_MILLIS, move || drop(Url::revoke_object_url(&url))).forget();
 }
 
 /// Creates an object URL from which `text` can be downloaded as a file called `name`.
 pub(crate) fn url_of(name: &str, text: &str) -> Option<String> {
-    let blob = Blob::new_with_str_sequence(&Array::of1(&text.into())).ok()?;
+    url_of_blob(name, &Blob::new_with_str_sequence(&Array::of1(&text.into())).ok()?)
+}
+
+fn url_of_blob(name: &str, blob: &Blob) -> Option<String> {
     let typed = blob.slice_with_f64_and_f64_and_content_type(0.0, blob.size(), media_type(name)).ok()?;
     Url::create_object_url_with_blob(&typed).ok()
 }
@@ -44,6 +58,7 @@ pub(crate) fn url_of(name: &str, text: &str) -> Option<String> {
 fn media_type(name: &str) -> &'static str {
     match name.rsplit('.').next() {
         Some("csv") => "text/csv",
+        Some("gif") => "image/gif",
         Some("json") => "application/json",
         Some("svg") => "image/svg+xml",
         Some("txt") => "text/plain",
@@ -74,7 +89,12 @@ pub fn save_picture(model: &Model, view: View, format: Format, send: &Callback<M
         || page::capture_drawing(&document(), View::Ring).ok_or(phrase!("picture.no_ring").to_string());
     let drawing = match view {
         _ if is_history => history::draw(model, view == picture::WHOLE_HISTORY),
-        View::Stage => capture().map(|ring| picture::stage::drawing(&ring, model, palette)),
+        View::Stage => capture().map(|ring| {
+            let stage = picture::stage::drawing(&ring, model, palette);
+            film::find_caption(model)
+                .map(|caption| slide::with_caption(&stage, &caption, palette))
+                .unwrap_or(stage)
+        }),
         _ => picture::drawing(model, view, palette).map_or_else(capture, Ok),
     };
     let drawing = match drawing {
@@ -104,7 +124,7 @@ fn run_link() -> Option<String> {
 }
 
 /// Returns CSS that embeds the fonts. A font that cannot be fetched falls back to a system font.
-async fn font_face_rules() -> String {
+pub(crate) async fn font_face_rules() -> String {
     let mut rules = String::new();
     for (family, path) in FONTS {
         if let Some(data) = fetch_base64(path).await {
@@ -125,18 +145,50 @@ async fn fetch_base64(path: &str) -> Option<String> {
     window.btoa(&bytes).ok()
 }
 
-/// Rasterizes an SVG and returns it as a data URL.
-async fn render_png(svg: &str) -> Result<String, JsValue> {
+/// Returns an address that holds an SVG file.
+pub(crate) fn svg_address(svg: &str) -> String {
+    format!("data:image/svg+xml;charset=utf-8,{}", js_sys::encode_uri_component(svg))
+}
+
+/// Draws an SVG file on a new canvas, with this many pixels for each CSS pixel.
+async fn rasterize(svg: &str, scale: f64) -> Result<(HtmlCanvasElement, CanvasRenderingContext2d), JsValue> {
     let image = HtmlImageElement::new()?;
-    image.set_src(&format!("data:image/svg+xml;charset=utf-8,{}", js_sys::encode_uri_component(svg)));
+    image.set_src(&svg_address(svg));
     JsFuture::from(image.decode()).await?;
     let canvas: HtmlCanvasElement = document().create_element("canvas")?.unchecked_into();
-    let (width, height) = (f64::from(image.width()) * PNG_SCALE, f64::from(image.height()) * PNG_SCALE);
+    let (width, height) = (f64::from(image.width()) * scale, f64::from(image.height()) * scale);
     canvas.set_width(width as u32);
     canvas.set_height(height as u32);
     let context = canvas.get_context("2d")?.ok_or(JsValue::NULL)?;
     let context: CanvasRenderingContext2d = context.unchecked_into();
     context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)?;
+    Ok((canvas, context))
+}
+
+/// Returns the pixels of an SVG file as RGBA, row by row.
+pub(crate) async fn read_pixels(svg: &str) -> Result<Vec<u8>, JsValue> {
+    let (canvas, context) = rasterize(svg, 1.0).await?;
+    let read: Function = Reflect::get(&context, &"getImageData".into())?.dyn_into()?;
+    let area = Array::of4(&0.into(), &0.into(), &canvas.width().into(), &canvas.height().into());
+    let pixels: Uint8ClampedArray =
+        Reflect::get(&read.apply(&context, &area)?, &"data".into())?.dyn_into()?;
+    // Safari limits the memory of all canvases together, and frees that of an unused one only late.
+    canvas.set_width(0);
+    Ok(pixels.to_vec())
+}
+
+/// Waits until the browser has had a turn to draw, and to handle input.
+pub(crate) async fn let_browser_work() {
+    let turn = Promise::new(&mut |resolve: Function, _| {
+        _ = Timeout::new(0, move || drop(resolve.call0(&JsValue::NULL))).forget()
+    });
+    // This promise is never rejected.
+    let _ = JsFuture::from(turn).await;
+}
+
+/// Rasterizes an SVG and returns it as a data URL.
+async fn render_png(svg: &str) -> Result<String, JsValue> {
+    let (canvas, _) = rasterize(svg, PNG_SCALE).await?;
     // A canvas that is too large for the device gives an empty URL. On an iPhone, the limit is 16 million pixels.
     let url = canvas.to_data_url_with_type("image/png")?;
     if url.starts_with("data:image/png") { Ok(url) } else { Err(JsValue::NULL) }

@@ -39,14 +39,21 @@ const CONTAINERS: [&str; 4] = ["g", "svg", "defs", "pattern"];
 pub fn capture_drawing(document: &Document, view: View) -> Option<Drawing> {
     let root =
         document.query_selector(if view == View::Ring { ".ring .field" } else { ".history" }).ok()??;
+    Some(capture_element(&root))
+}
+
+/// Returns what an element draws with SVG and canvases.
+pub(crate) fn capture_element(root: &Element) -> Drawing {
     let size = root.get_bounding_client_rect();
     let mut marks = String::new();
     // The hatch pattern is defined outside the picture.
-    if let Some(definitions) = document.query_selector(".definitions").ok().flatten() {
+    if let Some(definitions) =
+        root.owner_document().and_then(|page| page.query_selector(".definitions").ok()?)
+    {
         write_children(&definitions, true, &mut marks);
     }
-    write_layers(&root, &size, None, &mut marks);
-    Some(Drawing { marks, width: size.width(), height: size.height() })
+    write_layers(root, &size, None, &mut marks);
+    Drawing { marks, width: size.width(), height: size.height() }
 }
 
 /// Writes every SVG and canvas inside an element, clipped as on the page.

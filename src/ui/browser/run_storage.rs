@@ -51,8 +51,17 @@ fn fragment() -> String {
     web_sys::window().and_then(|window| window.location().hash().ok()).unwrap_or_default()
 }
 
-fn load_run(name: &str) -> Option<String> {
+pub(super) fn load_run(name: &str) -> Option<String> {
     storage::get(&format!("{RUN_KEY_PREFIX}{name}")).filter(|text| !text.is_empty())
+}
+
+/// Stores a run's text. Returns `false` if the storage is full or forbidden.
+pub(super) fn store_text(name: &str, text: &str) -> bool {
+    storage::set(&format!("{RUN_KEY_PREFIX}{name}"), text)
+}
+
+pub(super) fn remove_text(name: &str) {
+    storage::remove(&format!("{RUN_KEY_PREFIX}{name}"));
 }
 
 /// Saves a run that the user has just closed. If another tab has changed that run meanwhile, this copy gets a new name.
@@ -120,7 +129,7 @@ pub(crate) fn delete(name: &str, send: &Callback<Msg>) {
     if !can_use_storage() {
         return;
     }
-    storage::remove(&format!("{RUN_KEY_PREFIX}{name}"));
+    remove_text(name);
     send.emit(Msg::Runs(RunsMsg::Kept(Ok(all()))));
 }
 
@@ -153,7 +162,7 @@ fn store_run(name: &str, text: &str, model: &Model) -> Result<Vec<SavedRunInfo>,
     if !can_use_storage() {
         return Err(phrase!("storage.none").text().into());
     }
-    storage::set(&format!("{RUN_KEY_PREFIX}{name}"), text).then(all).ok_or_else(|| {
+    store_text(name, text).then(all).ok_or_else(|| {
         let (size, others) = (text.len() / 1_000 + 1, model.runs.kept.len());
         match others {
             0 => phrase!("storage.shared", name = translate(name), size = size).to_string(),

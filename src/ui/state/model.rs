@@ -23,6 +23,7 @@ use crate::ui::state::time::window::Window;
 use crate::ui::state::types::article::Article;
 use crate::ui::state::types::branches::Branches;
 use crate::ui::state::types::compare_runs::RunComparison;
+use crate::ui::state::types::demo::Demo;
 use crate::ui::state::types::event_list::EventList;
 use crate::ui::state::types::explain::OpenExplanation;
 use crate::ui::state::types::guide::Guide;
@@ -127,6 +128,7 @@ pub struct Model {
     pub(crate) visit: Visit,
     pub(crate) guide: Guide,
     pub(crate) playlist: Playlist,
+    pub(crate) demo: Demo,
     /// Whether a clicker's key has blanked the presenter view.
     pub(crate) is_blank: bool,
     pub(crate) stage: Stage,

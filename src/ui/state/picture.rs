@@ -1,5 +1,6 @@
 //! Exports a view as a standalone SVG with a title, inline paint and embedded fonts.
 
+pub(crate) mod animation;
 pub mod cells;
 pub mod chart;
 pub mod charts;
@@ -7,6 +8,7 @@ pub mod logs;
 pub mod palette;
 pub(crate) mod portable;
 pub mod sides;
+pub(crate) mod slide;
 pub(crate) mod stage;
 
 use crate::ui::base::clock;

@@ -27,6 +27,7 @@ use crate::ui::state::commands::{self, Manner};
 use crate::ui::state::console::command::{self, page_commands};
 use crate::ui::state::console::editing::{self, Edit};
 use crate::ui::state::console::{mistakes, pasting};
+use crate::ui::state::demo::editor;
 use crate::ui::state::find::palette;
 use crate::ui::state::lesson::requests::names_client;
 use crate::ui::state::model::Model;
@@ -152,6 +153,7 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
         StageMsg::UnfoldLogs => Rc::make_mut(&mut model.learning).at.shows_logs = true,
         StageMsg::SwitchExactness => model.screen.runs_lines_exactly ^= true,
         StageMsg::GoToStop(number) => go_to_stop(model, number),
+        StageMsg::Demo(msg) => editor::update(model, msg),
         StageMsg::Playlist(msg) => playlist::update(model, msg),
         StageMsg::ResumeStory | StageMsg::BackToScenario => resume(model),
         StageMsg::Blank => model.is_blank ^= true,

@@ -22,6 +22,7 @@ use crate::ui::state::time::window::Window;
 use crate::ui::state::types::activity::{Activity, Move, PlaceId};
 use crate::ui::state::types::article::Article;
 use crate::ui::state::types::branches::Branches;
+use crate::ui::state::types::demo::Demo;
 use crate::ui::state::types::guide::Guide;
 use crate::ui::state::types::inside::Inside;
 use crate::ui::state::types::last_statement::LastStatement;
@@ -127,6 +128,7 @@ impl Model {
             visit: Visit::default(),
             guide: Guide::default(),
             playlist: Playlist::default(),
+            demo: Demo::default(),
             is_blank: false,
             stage: Stage::default(),
             inside: Inside::default(),

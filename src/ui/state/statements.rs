@@ -8,6 +8,7 @@ use crate::sim::statement::{Party, Statement};
 use crate::ui::state::commands::{self, Manner};
 use crate::ui::state::console::answer::RequestStatus;
 use crate::ui::state::console::state::line::LineContent;
+use crate::ui::state::demo;
 use crate::ui::state::live::orders;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::{Msg, UserAction};
@@ -76,6 +77,8 @@ pub(crate) fn are_allowed(model: &Model, statements: &[Statement]) -> bool {
 /// Applies a statement to the simulated run, and brings the other features up to date.
 pub(crate) fn simulate(model: &mut Model, statement: Statement) {
     let was_told = notes::are_told(model);
+    let is_own_caption = matches!(statement, Statement::Note(_)) && demo::is_own(model);
+    let captioned_what_if = is_own_caption.then(|| notes::find_story(model)).flatten();
     let RunChange { before, fork } = match apply::simulate(model, &statement) {
         Ok(change) => change,
         Err(why) => {
@@ -104,6 +107,9 @@ pub(crate) fn simulate(model: &mut Model, statement: Statement) {
     update_transcript(&mut playhead!(model), &mut model.heard, &statement);
     sync_with_player(model);
     lesson::sync::after_action(model, &statement, before);
+    if let Some((story, left_at)) = captioned_what_if {
+        demo::adopt_what_if(model, story, left_at);
+    }
 }
 
 /// Returns an offer to run a refused statement without the rule that refused it, if that rule may be switched off.

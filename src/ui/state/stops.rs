@@ -7,6 +7,7 @@ use crate::examples::Example;
 use crate::examples::scenarios::{FIGURE_8_ENDINGS, SCENARIOS, Scenario};
 use crate::recording::link::locks::{Lock, Locks};
 use crate::ui::base::direction::Direction;
+use crate::ui::state::demo::{self, editor};
 use crate::ui::state::lesson::show;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
@@ -105,8 +106,11 @@ fn add_own_run(stops: &mut Stops<Msg>, model: &Model) {
     stops.summary = phrase!("notes.keys").to_string();
     stops.leave =
         Control::new(phrase!("notes.hide").text(), Msg::LeaveScenario).only_if(!model.screen.present);
-    if model.screen.embedded {
+    if model.screen.embedded || editor::is_offered(model) {
         return;
+    }
+    if demo::is_own(model) {
+        stops.summary = with_gap(&stops.summary) + &editor::describe_limits();
     }
     if let Some(note) = model.player.events().last().filter(|event| is_note(event) && event.at == model.now) {
         stops.extras.push(Control::new(phrase!("captions.replace").text(), Msg::List(EventListMsg::Write)));

@@ -11,6 +11,7 @@ pub(crate) mod waiting_press;
 use crate::raft::{Micros, Time};
 use crate::story::turning::stops::{self, Outcome, Position};
 use crate::ui::base::direction::Direction;
+use crate::ui::state::demo;
 use crate::ui::state::find::search;
 use crate::ui::state::lesson::{self, LessonMsg};
 use crate::ui::state::model::Model;
@@ -211,6 +212,7 @@ pub(crate) fn sync(model: &mut Model) {
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn sync_captions(model: &mut Model) {
+    demo::update_marks(&mut model.demo, &model.player);
     notes::update_ending(model);
     if std::mem::take(&mut model.playback.has_reached_note) {
         on_caption(model);

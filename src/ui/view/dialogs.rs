@@ -104,7 +104,7 @@ fn content(sheet: Sheet, dialog: Dialog, model: &Model, send: &Callback<Msg>) ->
                 .map(|text| html! { <div class="share"><p><b>{ text }</b></p></div> });
             (
                 phrase!("top.share"),
-                html! { <>{ for waiting }{ share::view(&model.sharing, has_own_link, send) }{ exports }</> },
+                html! { <>{ for waiting }{ share::view_with_story(&model.sharing, has_own_link, share::story::view(model), send) }{ exports }</> },
             )
         }
     };

@@ -20,6 +20,7 @@ use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::stage::StageMsg;
 use crate::ui::state::types::stops::Control;
 use crate::ui::view::button::{button, icon_button, send_on_click};
+use crate::ui::view::demo::{self, DemoLines};
 use crate::ui::view::header::place::Place;
 use crate::ui::view::tool;
 use crate::words;
@@ -71,7 +72,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
         <header class={classes!("top", heading.is_some().then_some("has-activity"), has_chip.then_some("has-chip"))} data-run={model.runs.name.clone()}>
             { name() }
             if model.layout().tool == Some(Tool::Commands) { { commands_heading(send) } }
-            if let Some(heading) = heading { { activity(heading, send) } }
+            if let Some(heading) = heading { { activity(heading, model, send) } }
             if !faults.is_empty() { { conditions::view(faults, send) } } else if is_modified { { modified_tag() } }
             <Links {unsaved} is_assigned={!model.locks.is_empty()} {is_modified} send={send.clone()} />
         </header>
@@ -89,9 +90,15 @@ fn name() -> Html {
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn activity(Heading { stops, destination, is_what_if }: Heading, send: &Callback<Msg>) -> Html {
+fn activity(
+    Heading { stops, destination, is_what_if }: Heading,
+    model: &Model,
+    send: &Callback<Msg>,
+) -> Html {
     let detour = is_what_if.then(|| phrase!("top.what_if").text());
-    html! { <Place<Msg> {stops} {destination} {detour} send={send.clone()} /> }
+    let own_list =
+        DemoLines::of(model, &stops, send).map(|lines| Callback::from(move |close| lines.view(&close)));
+    html! { <><Place<Msg> {stops} {destination} {detour} {own_list} send={send.clone()} />{ demo::keep_button(model, send) }</> }
 }
 
 /// Draws the heading for a phone, where *Commands* fills the screen.

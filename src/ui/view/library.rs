@@ -29,7 +29,7 @@ pub(super) fn view(shelf: Shelf, model: &Model, send: &Callback<Msg>) -> Html {
         (Shelf::Lessons, _) => list::view(list::lessons, learning, send),
         (Shelf::Challenges, _) => list::view(list::challenges, learning, send),
         (Shelf::Runs, _) => {
-            html! { <div class="saved-runs">{ runs::view(&model.runs, send) }{ playlist::view(model, send) }</div> }
+            html! { <>{ playlist::offer(&model.playlist, send) }<div class="saved-runs">{ runs::view(&model.runs, send) }{ playlist::view(model, send) }</div></> }
         }
         (Shelf::Teaching, Some(results)) => results::view(learning, results, send),
         (Shelf::Teaching, None) => html! {

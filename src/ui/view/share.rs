@@ -1,5 +1,9 @@
 //! The Share dialog: a link that contains the run, its options, and a file download for long runs.
 
+mod handout;
+pub(crate) mod story;
+mod studio;
+
 use yew::prelude::*;
 
 use crate::export::Form;
@@ -21,19 +25,25 @@ use crate::words::with_gap;
 
 /// Renders the dialog's content.
 pub fn view(sharing: &Sharing, in_lesson: bool, send: &Callback<Msg>) -> Html {
-    html! { <Share sharing={sharing.clone()} {in_lesson} send={send.clone()} /> }
+    view_with_story(sharing, in_lesson, Html::default(), send)
+}
+
+/// Renders the dialog's content, with the buttons of [`story::view`] under those for a picture.
+pub(crate) fn view_with_story(sharing: &Sharing, in_lesson: bool, story: Html, send: &Callback<Msg>) -> Html {
+    html! { <Share sharing={sharing.clone()} {in_lesson} {story} send={send.clone()} /> }
 }
 
 #[derive(Properties, PartialEq)]
 struct Props {
     sharing: Sharing,
     in_lesson: bool,
+    story: Html,
     send: Callback<Msg>,
 }
 
 #[component]
 fn Share(props: &Props) -> Html {
-    let Props { sharing, in_lesson, send } = props;
+    let Props { sharing, in_lesson, story, send } = props;
     let last_copy = use_state(|| ShareMsg::Copy);
     let page = &crate::ui::browser::shared_url();
     let address = format!("{page}{}", sharing.fragment);
@@ -48,6 +58,7 @@ fn Share(props: &Props) -> Html {
             <div class="share">
                 <p>{ with_gap(&translate(why)) }{ phrase!("share.open_file").text() }</p>
                 <div class="row"><button class="btn primary" onclick={file}>{ phrase!("share.save_file").text() }</button></div>
+                { story.clone() }
             </div>
         };
     }
@@ -83,6 +94,7 @@ fn Share(props: &Props) -> Html {
             } else {
                 { picture_row(phrase!("share.ring_log").text(), View::Stage, send) }
             }
+            { story.clone() }
             <details>
                 <summary>{ phrase!("share.how_opens").text() }</summary>
                 if *in_lesson { { link_target(sharing, send) } }

@@ -2,51 +2,32 @@
 //!
 //! A link never holds rendered HTML. The page that opens it renders the Markdown, so a stranger's text stays text.
 
-use base64::Engine;
-use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use miniz_oxide::deflate::compress_to_vec_zlib;
-use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_zlib_with_limit};
-
 use super::course::Files;
+use crate::recording::link::packed::{Format, PackError};
 
 #[doc(hidden)] // internal
 pub const MARK: &str = "#own-lesson=";
-const VERSION: u8 = 1;
-const MAX_BYTES: usize = 256 << 10;
-const TOO_LARGE: &str = "This lesson is larger than the 256 KiB that a link may hold.";
+const FORMAT: Format = Format { mark: MARK, version: 1, max_bytes: 256 << 10 };
 
 /// Returns the fragment that holds these files, or says that they are too large.
 #[doc(hidden)] // internal
 pub fn encode(files: &Files) -> Result<String, &'static str> {
-    let text = serde_json::json!(files).to_string();
-    if text.len() > MAX_BYTES {
-        return Err(TOO_LARGE);
-    }
-    let bytes = [vec![VERSION], compress_to_vec_zlib(text.as_bytes(), 10)].concat();
-    Ok(format!("{MARK}{}", URL_SAFE_NO_PAD.encode(bytes)))
+    FORMAT.pack(&serde_json::json!(files).to_string()).map_err(describe)
 }
 
 /// Returns the files of the link in a text, or why they can't be read. Returns `None` if it has no such link.
 #[doc(hidden)] // internal
 pub fn decode(text: &str) -> Option<Result<Files, &'static str>> {
-    let unwrapped = text.split_once(MARK)?.1.chars().filter(|c| !c.is_whitespace() && *c != '>');
-    let letters = unwrapped.take_while(|c| c.is_ascii_alphanumeric() || "-_".contains(*c));
-    let mut letters: String = letters.take(2 * MAX_BYTES).collect();
-    // Words may follow the link. zlib knows where its data ends, so it is enough to fill the last group of letters.
-    letters += &"AAA"[..letters.len().next_multiple_of(4) - letters.len()];
-    Some(unpack(&URL_SAFE_NO_PAD.decode(letters).unwrap_or_default()))
+    let read = |text: Vec<u8>| serde_json::from_slice(&text).map_err(|_| PackError::Damaged);
+    Some(FORMAT.unpack(text)?.and_then(read).map_err(describe))
 }
 
-fn unpack(bytes: &[u8]) -> Result<Files, &'static str> {
-    let damaged = "The lesson in this link is cut short or altered. Ask for it as a file.";
-    let packed = match bytes {
-        [VERSION, packed @ ..] => packed,
-        [2..16, ..] => return Err("The lesson in this link is from a newer version of Raftarium."),
-        _ => return Err(damaged),
-    };
-    let text = decompress_to_vec_zlib_with_limit(packed, MAX_BYTES)
-        .map_err(|error| if error.status == TINFLStatus::HasMoreOutput { TOO_LARGE } else { damaged })?;
-    serde_json::from_slice(&text).map_err(|_| damaged)
+fn describe(error: PackError) -> &'static str {
+    match error {
+        PackError::Damaged => "The lesson in this link is cut short or altered. Ask for it as a file.",
+        PackError::Newer => "The lesson in this link is from a newer version of Raftarium.",
+        PackError::TooLarge => "This lesson is larger than the 256 KiB that a link may hold.",
+    }
 }
 
 /// Returns a lesson's text as a folder with one lesson, or `None` if the text has no front matter with a title.

@@ -14,6 +14,8 @@
 
 pub mod locks;
 mod opening;
+#[doc(hidden)] // internal
+pub mod packed;
 mod pasted;
 
 use std::fmt;

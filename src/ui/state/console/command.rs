@@ -108,7 +108,7 @@ fn report_mistake(model: &mut Model, text: &str, error: LineError) {
 }
 
 /// Returns a sentence that suggests the corrected line; `None` if the mistake has no correction.
-pub(super) fn describe_correction(Mistake { offer, reason }: Mistake) -> Option<String> {
+pub(crate) fn describe_correction(Mistake { offer, reason }: Mistake) -> Option<String> {
     Some(phrase!("mistake.corrected", line = offer?, reason = reason).to_string())
 }
 

@@ -12,6 +12,7 @@ use crate::ui::state::notice::Notice;
 use crate::ui::state::run::saved_run::SavedRun;
 use crate::ui::state::time::playback::Pause;
 use crate::ui::state::time::seek::sync_with_player;
+use crate::ui::state::types::demo::Demo;
 use crate::words::language::{phrase, translate};
 
 /// Number of a run's last statements that are shown in the console when it opens.
@@ -19,7 +20,9 @@ const MAX_ECHOED_STATEMENTS: usize = 30;
 
 /// Opens a run that was parsed from `text`, which says what version made it.
 pub(crate) fn open_saved_run(model: &mut Model, kept: SavedRun, text: &str) -> Result<(), String> {
-    open_recording(model, kept, Origin::of_script(text).unwrap_or_else(Origin::current))
+    open_recording(model, kept, Origin::of_script(text).unwrap_or_else(Origin::current))?;
+    model.demo = Demo::read(text);
+    Ok(())
 }
 
 /// Opens a recording that was made by the version in `origin`.

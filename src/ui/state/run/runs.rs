@@ -4,6 +4,7 @@
 pub(crate) mod autosave;
 pub(crate) mod opening;
 pub(crate) mod playlist;
+pub(crate) mod playlist_link;
 
 pub(crate) use crate::ui::state::run::runs::autosave::may_leave;
 pub use crate::ui::state::run::runs::autosave::{branch_off, needs_saving, schedule_save};

@@ -41,14 +41,16 @@ pub enum LoadError {
 /// Serializes the model's run.
 pub fn write(model: &Model) -> String {
     let (recording, branches) = (model.player.recording(), &model.branches);
-    serialize_with_origin(
+    let text = serialize_with_origin(
         &model.player.origin(),
         recording,
         branches,
         model.latest,
         model.moment(),
         model.playback.stop,
-    )
+    );
+    // The header stays the first line.
+    text.replacen('\n', &format!("\n{}", model.demo.write()), 1)
 }
 
 /// Serializes a recording up to `end`, with its branches, playhead and speed.

@@ -16,15 +16,18 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::embed::SIZES;
+use crate::ui::state::run::runs::playlist_link;
 use crate::ui::state::run::runs::{self, NewPace};
 use crate::ui::state::run::saved_run::SavedRun;
 use crate::ui::state::run::script_link::{self, ScriptLink};
 use crate::ui::state::run::{assignment, loading, scenario};
+use crate::ui::state::screen;
 use crate::ui::state::screen::Dialog;
 use crate::ui::state::time::notes;
 use crate::ui::state::time::playback::{Pause, SPEEDS};
 use crate::ui::state::time::playhead::playhead;
 use crate::ui::state::types::activity::Move;
+use crate::ui::state::types::layout::Shelf;
 use crate::ui::state::types::plan::Plan;
 use crate::ui::state::types::runs::Runs;
 use crate::ui::state::{lesson, live, puzzles};
@@ -176,6 +179,15 @@ pub fn open(model: &mut Model, fragment: &str) {
     }
     if let Some(files) = parcel::decode(fragment) {
         return open_own_lesson(model, files, fragment.trim());
+    }
+    match playlist_link::decode(fragment) {
+        Some(Ok(received)) => {
+            model.playlist.received = received;
+            model.playlist.status.clear();
+            return screen::open_library(model, Shelf::Runs);
+        }
+        Some(Err(why)) => return show_error(model, why),
+        None => {}
     }
     if let Some(plan) = Plan::read(fragment) {
         match plan {

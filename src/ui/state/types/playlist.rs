@@ -13,6 +13,18 @@ pub(crate) struct Playlist {
     pub arrival: Option<Direction>,
     /// The time up to which the open run was recorded when the clicker reached it.
     pub recorded_until: Option<Time>,
+    /// The runs of a playlist that came in a link or a file, until the visitor keeps them; otherwise empty.
+    pub received: Vec<NamedRun>,
+    /// The outcome of the latest attempt to share or keep a playlist.
+    pub status: String,
+}
+
+/// A run on its way from one browser to another.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct NamedRun {
+    pub name: String,
+    /// The run as it is saved.
+    pub text: String,
 }
 
 /// An action on the playlist.
@@ -28,6 +40,15 @@ pub enum PlaylistMsg {
     Move(String, Direction),
     /// Starts the presenter view with the first run.
     Present,
+    /// The browser has stored the received runs under these names. With `presents`, the first of them is to be presented.
+    Kept {
+        names: Vec<String>,
+        presents: bool,
+    },
+    /// Forgets the received runs.
+    Decline,
+    /// Shows the outcome of sharing or keeping a playlist.
+    Report(String),
 }
 
 impl Playlist {

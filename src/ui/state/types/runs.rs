@@ -79,7 +79,7 @@ pub enum RunsMsg {
 }
 
 /// Returns the first name that is not taken among `first`, `stem 2`, `stem 3` and so on.
-pub(super) fn free_name(first: &str, stem: &str, is_taken: impl Fn(&str) -> bool) -> String {
+pub(crate) fn free_name(first: &str, stem: &str, is_taken: impl Fn(&str) -> bool) -> String {
     let mut names = [first.to_owned()].into_iter().chain((2..).map(|number| format!("{stem} {number}")));
     names.find(|name| !is_taken(name)).expect("there are more numbers than names in use")
 }

@@ -8,6 +8,7 @@ use crate::sim::statement::Statement;
 use crate::story::turning::stops::Position;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::types::activity::HistoryEntry;
+use crate::ui::state::types::demo::DemoMsg;
 use crate::ui::state::types::inside::InsideMsg;
 use crate::ui::state::types::layout::{Section, Shelf, Tool};
 use crate::ui::state::types::log_editor::{LogEditor, LogEditorMsg};
@@ -156,6 +157,8 @@ pub enum StageMsg {
     Inside(InsideMsg),
     #[doc(hidden)] // internal
     Playlist(PlaylistMsg),
+    #[doc(hidden)] // internal
+    Demo(DemoMsg),
     /// Returns from a "what if" to the story.
     #[doc(hidden)] // internal
     ResumeStory,

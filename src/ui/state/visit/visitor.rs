@@ -61,6 +61,7 @@ pub(super) fn carry_over(from: &mut Model, to: &mut Model) {
         is_large: _,
         is_blank: _,
         stage: _,
+        demo: _,
         inside: _,
         puzzles: _,
         last_key: _,

@@ -8,7 +8,7 @@ use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::types::stops::{Control, Stop, Stops};
 use crate::ui::view::guide::narration::{draw_control, on_press};
 
-const CURRENT_STOP_ID: &str = "current-stop";
+pub(crate) const CURRENT_STOP_ID: &str = "current-stop";
 
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props<M: PartialEq> {
@@ -18,12 +18,15 @@ pub(crate) struct Props<M: PartialEq> {
     /// What is shown instead of the stop's number, such as `what if`.
     #[prop_or_default]
     pub detour: Option<&'static str>,
+    /// Draws a list that takes the place of the stops. It gets a callback that closes the list.
+    #[prop_or_default]
+    pub own_list: Option<Callback<Callback<()>, Html>>,
     pub send: Callback<M>,
 }
 
 #[component]
 pub(crate) fn Place<M: Clone + PartialEq + 'static>(props: &Props<M>) -> Html {
-    let Props { stops, destination, detour, send } = props;
+    let Props { stops, destination, detour, own_list, send } = props;
     let is_open = use_popover(".place");
     use_effect_with(*is_open, |is_open| {
         if *is_open {
@@ -35,6 +38,8 @@ pub(crate) fn Place<M: Clone + PartialEq + 'static>(props: &Props<M>) -> Html {
         setter.set(false);
         msg
     });
+    let setter = is_open.setter();
+    let close = Callback::from(move |()| setter.set(false));
     let handle = is_open.clone();
     let has_list = !(stops.list.is_empty() && stops.extras.is_empty());
     let position = stops.position.map(|(current, all)| format!("{current} / {all}"));
@@ -50,7 +55,9 @@ pub(crate) fn Place<M: Clone + PartialEq + 'static>(props: &Props<M>) -> Html {
                 if *is_open {
                     <div class="stop-list" role="group" aria-label={stops.title.clone()}>
                         <p><b>{ &stops.title }</b>{ " " }{ &stops.summary }</p>
-                        <ol>{ for stops.list.iter().map(|stop| draw_stop(stop, &choose)) }</ol>
+                        if let Some(own_list) = own_list { { own_list.emit(close) } } else {
+                            <ol>{ for stops.list.iter().map(|stop| draw_stop(stop, &choose)) }</ol>
+                        }
                         <div class="row">{ for stops.extras.iter().chain([&stops.leave]).map(|extra| draw_control("btn", extra, &choose)) }</div>
                     </div>
                 }

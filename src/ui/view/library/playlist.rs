@@ -1,8 +1,9 @@
-//! The part of the library that puts saved runs in an order and presents them.
+//! The part of the library that puts saved runs in an order, presents them, and carries them to another browser.
 
 use yew::prelude::*;
 
 use crate::ui::base::direction::Direction;
+use crate::ui::browser::playlists;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::time::notes;
@@ -21,6 +22,10 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
             if *name == model.runs.name { PlaylistMsg::AddOpen } else { PlaylistMsg::Add(name.clone()) };
         button("btn", &label, wrap(msg), send)
     };
+    let carry = |carry: fn(&[String], &Callback<Msg>)| {
+        let (names, send) = (playlist.names.clone(), send.clone());
+        move |_: MouseEvent| carry(&names, &send)
+    };
     html! {
         <section class="runs playlist">
             <h3>{ phrase!("playlist.title").text() }</h3>
@@ -31,6 +36,42 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
                 if !playlist.names.is_empty() { { button("btn primary", phrase!("playlist.present").text(), wrap(PlaylistMsg::Present), send) } }
                 if notes::exist(model) && model.learning.link.is_none() { { button("btn", phrase!("captions.rehearse").text(), Msg::Stage(StageMsg::GoToStop(1)), send) } }
             </div>
+            if !playlist.names.is_empty() {
+                <div class="row">
+                    <button class="btn" onclick={carry(playlists::copy_link)}>{ phrase!("playlist.copy_link").text() }</button>
+                    <button class="btn" onclick={carry(playlists::save_file)}>{ phrase!("playlist.save_file").text() }</button>
+                </div>
+            }
+            <p role="status">if playlist.received.is_empty() { { &playlist.status } }</p>
+        </section>
+    }
+}
+
+/// Offers the playlist that has come in a link or a file, if there is one.
+pub(super) fn offer(playlist: &Playlist, send: &Callback<Msg>) -> Html {
+    if playlist.received.is_empty() {
+        return Html::default();
+    }
+    let keep = |presents| {
+        let (runs, send) = (playlist.received.clone(), send.clone());
+        move |_: MouseEvent| playlists::keep(&runs, presents, &send)
+    };
+    let names = playlist
+        .received
+        .iter()
+        .zip(1..)
+        .map(|(run, number): (_, usize)| html! { <li><b>{ format!("{number}. {}", run.name) }</b></li> });
+    html! {
+        <section class="runs playlist received">
+            <h3>{ phrase!("playlist.received", n = playlist.received.len()).to_string() }</h3>
+            <ol>{ for names }</ol>
+            <p>{ phrase!("playlist.received.help").text() }</p>
+            <div class="row">
+                <button class="btn primary" onclick={keep(true)}>{ phrase!("playlist.keep_and_present").text() }</button>
+                <button class="btn" onclick={keep(false)}>{ phrase!("playlist.keep").text() }</button>
+                { button("btn plain", phrase!("playlist.decline").text(), wrap(PlaylistMsg::Decline), send) }
+            </div>
+            <p role="status">{ &playlist.status }</p>
         </section>
     }
 }

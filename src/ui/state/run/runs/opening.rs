@@ -13,6 +13,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::notice::Notice;
 use crate::ui::state::run::notes::open_story;
 use crate::ui::state::run::runs::autosave::{may_leave, schedule_save};
+use crate::ui::state::run::runs::playlist_link;
 use crate::ui::state::run::runs::{NewPace, RunsMsg, SavedRunInfo, hash_text, open_free_play, playlist};
 use crate::ui::state::run::saved_run::{self, LoadError, SavedRun};
 use crate::ui::state::run::{loading, scenario, sharing};
@@ -83,7 +84,9 @@ pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String,
         return sharing::open_own_lesson(model, Ok(files), "");
     }
     let is_parcel = |text: &str| text.lines().next().is_some_and(|first| first.contains(parcel::MARK));
-    if let Some(link) = text.as_ref().ok().filter(|text| is_parcel(text) || is_link(text)) {
+    if let Some(link) =
+        text.as_ref().ok().filter(|text| is_parcel(text) || is_link(text) || playlist_link::is_in(text))
+    {
         return sharing::open(model, link);
     }
     let kept = model.runs.kept.iter().any(|kept| kept.name == name);

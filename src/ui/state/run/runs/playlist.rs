@@ -7,10 +7,13 @@ use crate::ui::state::run::runs::autosave;
 use crate::ui::state::screen;
 use crate::ui::state::time::notes;
 use crate::ui::state::types::playlist::PlaylistMsg;
+use crate::ui::state::types::runs::{Runs, SavedRunInfo};
+use crate::words::language::phrase;
 
 pub(crate) fn update(model: &mut Model, msg: PlaylistMsg) {
     let playlist = &mut model.playlist;
     playlist.is_unsaved = true;
+    playlist.status.clear();
     match msg {
         PlaylistMsg::Add(name) => {
             playlist.remove(&name);
@@ -23,12 +26,39 @@ pub(crate) fn update(model: &mut Model, msg: PlaylistMsg) {
                 playlist.names.swap(from, to);
             }
         }
-        PlaylistMsg::Present => {
-            if open(model, 0, Direction::Onward) && !model.screen.present {
-                model.screen.close_tool();
-                screen::toggle_presenting(model);
+        PlaylistMsg::Present => present(model, 0),
+        PlaylistMsg::Kept { names, presents } => {
+            playlist.received.clear();
+            playlist.status = phrase!("playlist.kept", n = names.len()).to_string();
+            playlist.names.retain(|name| !names.contains(name));
+            let first = playlist.names.len();
+            playlist.names.extend_from_slice(&names);
+            make_room_for(&mut model.runs, &names);
+            if presents {
+                present(model, first);
             }
         }
+        PlaylistMsg::Decline => playlist.received.clear(),
+        PlaylistMsg::Report(status) => playlist.status = status,
+    }
+}
+
+/// Notes that runs have been stored under these names. If the open run has one of them and isn't saved yet, it gets another.
+fn make_room_for(runs: &mut Runs, names: &[String]) {
+    let is_saved = runs.kept.iter().any(|run| run.name == runs.name);
+    let new = names.iter().filter(|name| runs.kept.iter().all(|run| run.name != **name));
+    let new: Vec<_> = new.map(|name| SavedRunInfo { name: name.clone(), size: 0, modified: false }).collect();
+    runs.kept.extend(new);
+    if !is_saved && names.contains(&runs.name) {
+        runs.name = runs.new_name();
+    }
+}
+
+/// Starts the presenter view with the run at this position.
+fn present(model: &mut Model, position: usize) {
+    if open(model, position, Direction::Onward) && !model.screen.present {
+        model.screen.close_tool();
+        screen::toggle_presenting(model);
     }
 }
 

@@ -1,0 +1,222 @@
+//! Tests editing a demo: its later lines stay, doubtful lines are marked, and every edit can be undone.
+
+use proptest::prelude::*;
+
+use super::stage::enter;
+use super::*;
+use crate::recording::{Player, Recording};
+use crate::ui::state::demo::editor;
+use crate::ui::state::run::runs::RunsMsg;
+use crate::ui::state::run::sharing::ShareMsg;
+use crate::ui::state::time::notes::{self, slide};
+use crate::ui::state::types::branches::BranchMsg;
+use crate::ui::state::types::demo::{DemoMsg, Draft};
+use crate::ui::state::types::event_list::EventListMsg;
+use crate::ui::state::types::stage::StageMsg;
+
+const SCRIPT: [&str; 9] = [
+    "run 400ms",
+    "note \"one\"",
+    "SET x 1",
+    "run 200ms",
+    "note \"two\"",
+    "kill S4",
+    "run 100ms",
+    "start S4",
+    "note \"three\"",
+];
+
+fn open(text: String) -> Model {
+    let mut model = new_model();
+    update(&mut model, Msg::Runs(RunsMsg::Opened { name: "Demo".into(), text: Ok(text) }));
+    model
+}
+
+fn record(script: &[&str]) -> Model {
+    let mut model = new_model();
+    script.iter().for_each(|line| _ = command::run_command_line(&mut model, line));
+    open(saved_run::write(&model))
+}
+
+fn send(model: &mut Model, msg: DemoMsg) {
+    update(model, Msg::Stage(StageMsg::Demo(msg)));
+}
+
+/// Submits a line, and returns why it was refused; empty if it wasn't.
+fn write(model: &mut Model, draft: Draft, text: &str) -> String {
+    send(model, DemoMsg::Write(Some(draft)));
+    send(model, DemoMsg::Submit(text.into()));
+    model.demo.draft.take().map(|draft| draft.mistake).unwrap_or_default()
+}
+
+fn action_at(position: usize) -> Draft {
+    Draft { position, ..Draft::default() }
+}
+
+fn caption_at(position: usize) -> Draft {
+    Draft { position, is_caption: true, ..Draft::default() }
+}
+
+/// Returns the lines of the list. A marked line ends with `!`.
+fn list(model: &Model) -> Vec<String> {
+    editor::list_rows(model)
+        .into_iter()
+        .map(|row| row.text + if row.mark.is_some() { "!" } else { "" })
+        .collect()
+}
+
+fn mark(model: &Model, position: usize) -> String {
+    editor::list_rows(model).remove(position).mark.unwrap_or_default()
+}
+
+/// Returns the write's line, as it is recorded.
+fn write_of(model: &Model) -> String {
+    list(model).into_iter().find(|line| line.contains("SET x")).unwrap()
+}
+
+#[test]
+fn rewording_and_inserting_captions_changes_nothing_else() {
+    let mut model = record(&SCRIPT);
+    let set = write_of(&model);
+    let ending = |model: &Model| {
+        let mut player = model.player.clone();
+        player.seek(model.latest);
+        let machines = player.checked().cluster.machines.values();
+        machines
+            .map(|machine| (machine.log().clone(), machine.timer.as_ref().map(|timer| timer.at)))
+            .collect::<Vec<_>>()
+    };
+    let before = ending(&model);
+    assert_eq!(write(&mut model, Draft { replaces: true, ..caption_at(2) }, " <b>\"2\" "), "");
+    assert_eq!(slide(&model).text.as_deref(), Some("<b>\"2\""));
+    write(&mut model, caption_at(4), "S4 is down");
+    assert!(model.frame.cluster.machines[&ServerId(4)].host.is_none());
+    assert_eq!(list(&model), ["one", &set, "<b>\"2\"", "kill S4", "S4 is down", "start S4", "three"]);
+    assert_eq!(ending(&model), before);
+}
+
+#[test]
+fn deleting_an_action_marks_the_action_that_needed_it() {
+    let mut model = record(&SCRIPT);
+    send(&mut model, DemoMsg::Delete(3));
+    assert_eq!(list(&model), ["one", &write_of(&model), "two", "start S4!", "three"]);
+    assert!(mark(&model, 3).contains("impossible"), "{}", mark(&model, 3));
+    write(&mut model, action_at(3), "kill S4");
+    assert!(model.demo.marks.is_empty(), "{:?}", list(&model));
+}
+
+#[test]
+fn a_caption_over_other_logs_or_another_leader_is_marked_until_it_is_confirmed() {
+    let mut model = record(&SCRIPT);
+    write(&mut model, Draft { replaces: true, ..action_at(1) }, "SET x 2");
+    assert_eq!(mark(&model, 2), "The logs under this caption have changed.");
+    assert_eq!(mark(&model, 0), "");
+
+    let leader = model.frame.cluster.leader().unwrap();
+    write(&mut model, action_at(1), "kill leader; run 1s");
+    assert_eq!(list(&model)[1], format!("kill {leader}"));
+    assert!(mark(&model, 3).contains(&format!("Before: {leader}. Now: S")), "{}", mark(&model, 3));
+
+    send(&mut model, DemoMsg::Confirm(3));
+    let reopened = open(saved_run::write(&model));
+    assert_eq!(list(&reopened)[3..], ["two", "kill S4", "start S4", "three!"]);
+    assert_eq!(list(&reopened), list(&model));
+}
+
+#[test]
+fn a_captioned_what_if_joins_the_demo_and_the_later_lines_follow_it() {
+    let mut model = record(&SCRIPT);
+    let (before, length) = (list(&model), model.latest);
+    enter(&mut model, "kill S5");
+    enter(&mut model, "run 50ms");
+    update(&mut model, Msg::List(EventListMsg::Note("S5 is down".into())));
+    assert_eq!(
+        list(&model),
+        ["one", "kill S5", "S5 is down", &before[1], "two!", "kill S4", "start S4", "three!"]
+    );
+    assert_eq!(slide(&model).text.as_deref(), Some("S5 is down"));
+    assert!(model.latest.0 == length.0 + 50_000 && notes::are_told(&model));
+    assert!(model.notice.as_ref().is_some_and(|notice| notice.text.contains("check 2 later lines")));
+
+    update(&mut model, Msg::Fork(BranchMsg::Undo));
+    update(&mut model, Msg::Stage(StageMsg::ResumeStory));
+    assert_eq!(list(&model), before);
+}
+
+#[test]
+fn a_line_that_cannot_be_inserted_says_why_and_changes_nothing() {
+    let mut model = record(&SCRIPT);
+    let before = (model.player.recording().clone(), model.branches.can_undo_and_redo());
+    for (text, cause) in [
+        (" ", "Type"),
+        ("kil S5", "kill"),
+        ("kill S9", "S9"),
+        ("start S2", "S2"),
+        ("run 1h", "10 seconds"),
+        ("cluster 3", "an action"),
+    ] {
+        let mistake = write(&mut model, action_at(1), text);
+        assert!(mistake.contains(cause), "{text}: {mistake}");
+        assert_eq!((model.player.recording().clone(), model.branches.can_undo_and_redo()), before);
+    }
+}
+
+#[test]
+fn only_ones_own_demo_can_be_edited() {
+    let mut scenario = new_model();
+    update(&mut scenario, Msg::Runs(RunsMsg::Scenario("crash")));
+    let before = statements(&scenario);
+    send(&mut scenario, DemoMsg::Delete(0));
+    assert_eq!(statements(&scenario), before);
+    assert!(editor::is_offered(&record(&SCRIPT)) && !editor::is_offered(&scenario));
+}
+
+#[test]
+fn a_demo_from_a_link_is_kept_with_one_press() {
+    let mut model = record(&SCRIPT);
+    update(&mut model, Msg::Share(ShareMsg::Show));
+    let mut linked = Model::new(StartupInput { fragment: model.sharing.fragment, ..StartupInput::default() });
+    assert!(editor::can_keep(&linked));
+    send(&mut linked, DemoMsg::Keep);
+    assert!(linked.errands.contains(&SideEffect::KeepRun) && !editor::can_keep(&linked));
+}
+
+/// Asserts that each caption is the latest event at the position that the recording gives it.
+fn assert_captions_are_in_place(recording: &Recording) {
+    let mut player = Player::open(recording.clone()).unwrap();
+    for (position, act) in
+        recording.acts.iter().enumerate().filter(|(_, act)| matches!(act.statement, Statement::Note(_)))
+    {
+        player.go_to(crate::recording::Moment { at: act.at, after: Some(act.nth + 1) });
+        assert_eq!(player.executed_statement_count(), position + 1, "{}", recording.to_script(act.at));
+    }
+}
+
+proptest! {
+    #[test]
+    fn an_edit_keeps_all_other_lines_and_undo_restores_the_demo(edits in prop::collection::vec((0..6usize, 1..6usize), 1..4)) {
+        // With timers off, all of these lines are in one microsecond.
+        let mut model = record(&["set timers=off", "note \"a\"", "timeout S1", "settle", "note \"b\"", "kill S2", "note \"c\"", "start S2", "note \"d\""]);
+        let mut versions = Vec::new();
+        for (kind, position) in edits {
+            let (before, mut expected) = (model.player.recording().clone(), statements(&model));
+            let text = ["kill S2", "timeout S3", "settle", "note \"new\""].get(kind);
+            match text {
+                None => {
+                    send(&mut model, DemoMsg::Delete(position));
+                    expected.remove(position);
+                }
+                Some(text) if write(&mut model, action_at(position), text).is_empty() => expected.insert(position, text.to_string()),
+                Some(_) => continue,
+            }
+            prop_assert_eq!(statements(&model), expected);
+            assert_captions_are_in_place(model.player.recording());
+            versions.push(before);
+        }
+        while let Some(version) = versions.pop() {
+            update(&mut model, Msg::Fork(BranchMsg::Undo));
+            prop_assert_eq!(model.player.recording(), &version);
+        }
+        prop_assert_eq!(list(&model).iter().filter(|line| line.ends_with('!')).count(), 0);
+    }
+}

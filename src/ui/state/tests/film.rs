@@ -1,0 +1,67 @@
+//! Tests the moments of which an animation and a handout are made.
+
+use super::story::demo;
+use super::*;
+use crate::ui::state::film::{self, FRAME_TIME, Film, Medium, Shot};
+use crate::ui::state::run::runs::RunsMsg;
+use crate::ui::state::stops;
+
+fn stories() -> [Model; 2] {
+    [RunsMsg::Scenario("split-brain"), RunsMsg::Opened { name: "Demo".into(), text: Ok(demo()) }].map(|msg| {
+        let mut model = new_model();
+        update(&mut model, Msg::Runs(msg));
+        model
+    })
+}
+
+fn shoot(model: &Model, stops: std::ops::RangeInclusive<usize>, medium: Medium) -> Vec<(Shot, Time)> {
+    let mut film = Film::new(&film::copy_story(model), stops, medium);
+    std::iter::from_fn(|| Some((film.next_shot()?, film.model().now))).collect()
+}
+
+#[test]
+fn an_animation_moves_as_next_does_and_rests_at_each_stop() {
+    for mut model in stories() {
+        let count = film::count_stops(&model);
+        let shots = shoot(&model, 1..=count, Medium::Animation);
+        let first = stops::of_notes(&model).0.list.remove(0);
+        update(&mut model, first.open);
+        let mut seen = vec![(stops::of_notes(&model).1, model.now, true)];
+        for _ in 1..count {
+            update(&mut model, Msg::Page(Direction::Onward));
+            while model.playback.playing {
+                update(&mut model, Msg::Tick(100_000.0));
+                seen.push((stops::of_notes(&model).1, model.now, !model.playback.playing));
+            }
+        }
+        let filmed: Vec<_> =
+            shots.iter().map(|(shot, now)| (shot.caption.clone(), *now, shot.is_at_stop)).collect();
+        assert_eq!(filmed, seen);
+        assert!(shots.len() > 10 * count);
+        assert!(shots.iter().all(|(shot, _)| if shot.is_at_stop {
+            shot.duration >= 200
+        } else {
+            shot.duration == FRAME_TIME
+        }));
+    }
+}
+
+#[test]
+fn a_handout_has_the_stops_of_its_range_as_the_animation_rests_at_them() {
+    for mut model in stories() {
+        update(&mut model, Msg::Still(true));
+        let mut rests = shoot(&model, 2..=3, Medium::Animation);
+        assert!(rests.len() > 2, "an animation moves even for a visitor who prefers reduced motion");
+        rests.retain(|(shot, _)| shot.is_at_stop);
+        assert_eq!(shoot(&model, 2..=3, Medium::Handout), rests);
+        let titles: Vec<_> = stops::of_notes(&model).0.list.into_iter().map(|stop| stop.title).collect();
+        assert_eq!(rests.into_iter().map(|(shot, _)| shot.caption).collect::<Vec<_>>(), titles[1..3]);
+    }
+}
+
+#[test]
+fn only_a_story_has_stops_and_a_caption_for_its_picture() {
+    let [_, demo] = stories();
+    assert_eq!((film::count_stops(&demo), film::find_caption(&demo)), (3, Some("one".into())));
+    assert_eq!((film::count_stops(&new_model()), film::find_caption(&new_model())), (0, None));
+}

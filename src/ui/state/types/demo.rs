@@ -1,0 +1,99 @@
+//! The state and messages of editing a demo, which is a run of the visitor's own that has captions.
+
+use std::collections::BTreeMap;
+
+use crate::raft::ServerId;
+
+/// What the comment with a marked caption begins with, in a saved run.
+const MARK_COMMENT: &str = "# Caption to check: ";
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Demo {
+    /// The line that is being written; `None` if there is none.
+    pub draft: Option<Draft>,
+    /// What each caption stood over before the demo was edited. A caption that was written since then has no item.
+    pub backdrops: BTreeMap<CaptionId, Backdrop>,
+    /// What is wrong with a line, by the line's position in the recording.
+    pub marks: BTreeMap<usize, Mark>,
+    /// The player's edition to which `marks` belongs; `None` if they must be found again.
+    pub marks_edition: Option<u32>,
+}
+
+/// A hash of a caption's text, and the number of earlier captions with the same text. It stays the same when other lines
+/// are edited.
+pub(crate) type CaptionId = (u64, usize);
+
+/// What a caption stands over.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Backdrop {
+    pub leader: Option<ServerId>,
+    /// A hash of the terms and commands in all logs.
+    pub logs: u64,
+}
+
+/// The reason why a line needs its author's attention.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Mark {
+    /// The cluster refuses the action, for this reason.
+    Impossible(String),
+    /// The caption was written over `before`, and now stands over `now`.
+    Changed { caption: CaptionId, before: Backdrop, now: Backdrop },
+}
+
+/// A line that is being reworded or inserted.
+#[doc(hidden)] // internal
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Draft {
+    /// The position that the line will have in the recording.
+    pub(crate) position: usize,
+    pub(crate) is_caption: bool,
+    /// Whether it takes the place of the line at `position`.
+    pub(crate) replaces: bool,
+    /// Why the text that was last submitted was refused; empty before that.
+    pub(crate) mistake: String,
+}
+
+/// An action in the list of a demo's lines. A number is a line's position in the recording.
+#[doc(hidden)] // internal
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum DemoMsg {
+    /// Opens the field for a line, or with `None` closes it.
+    Write(Option<Draft>),
+    /// Puts the field's text into the demo.
+    Submit(String),
+    Delete(usize),
+    /// Takes a caption's mark away, because the caption still fits.
+    Confirm(usize),
+    /// Goes to the moment after a line.
+    Show(usize),
+    /// Saves a demo that came from a link among the visitor's runs.
+    Keep,
+}
+
+impl Demo {
+    /// Returns comments for a saved run, from which [`Demo::read`] restores the captions' marks.
+    pub fn write(&self) -> String {
+        let mut comments = String::new();
+        for mark in self.marks.values() {
+            if let Mark::Changed { caption: (text, nth), before, .. } = mark {
+                let leader = before.leader.map_or(0, |id| id.0);
+                comments += &format!("{MARK_COMMENT}{text} {nth} {leader} {}\n", before.logs);
+            }
+        }
+        comments
+    }
+
+    /// Reads the marks in a saved run. Ignores damaged comments.
+    pub fn read(saved_run: &str) -> Demo {
+        let comments = saved_run.lines().filter_map(|line| line.strip_prefix(MARK_COMMENT));
+        Demo { backdrops: comments.filter_map(read_backdrop).collect(), ..Demo::default() }
+    }
+}
+
+fn read_backdrop(comment: &str) -> Option<(CaptionId, Backdrop)> {
+    let mut words = comment.split(' ');
+    let caption = (words.next()?.parse().ok()?, words.next()?.parse().ok()?);
+    let leader = Some(ServerId(words.next()?.parse().ok()?)).filter(|id| id.0 != 0);
+    Some((caption, Backdrop { leader, logs: words.next()?.parse().ok()? }))
+}

@@ -1,0 +1,166 @@
+//! The list of stops of the visitor's own demo. It also has the actions, and each line can be edited.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::ui::state::demo::editor::{self, Row};
+use crate::ui::state::model::Model;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::time::notes;
+use crate::ui::state::types::branches::BranchMsg;
+use crate::ui::state::types::demo::{DemoMsg, Draft};
+use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::types::stops::{Stop, Stops};
+use crate::ui::view::button::{button, send_on_click};
+use crate::ui::view::console::sentence;
+use crate::ui::view::header::place::CURRENT_STOP_ID;
+use crate::words::language::{Phrase, phrase};
+
+/// The same limit as that of the field under *Add caption*.
+const MAX_LETTERS: &str = "300";
+
+/// What the list shows.
+pub(crate) struct DemoLines {
+    rows: Vec<Row>,
+    /// The stop that shows how the run ends; `None` if the run ends with a caption.
+    ending: Option<Stop<Msg>>,
+    draft: Option<Draft>,
+    can_undo: bool,
+    send: Callback<Msg>,
+}
+
+impl DemoLines {
+    /// Returns the lines of the open demo; `None` if it can't be edited.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn of(model: &Model, stops: &Stops<Msg>, send: &Callback<Msg>) -> Option<DemoLines> {
+        editor::is_offered(model).then(|| DemoLines {
+            rows: editor::list_rows(model),
+            ending: stops.list.get(notes::in_run(&model.player).count()).cloned(),
+            draft: model.demo.draft.clone(),
+            can_undo: model.branches.can_undo_and_redo().0,
+            send: send.clone(),
+        })
+    }
+
+    /// Draws the lines. `close` closes the list, after a press has gone to a line.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn view(&self, close: &Callback<()>) -> Html {
+        let mut items = Vec::new();
+        for position in 0..=self.rows.len() {
+            let row = self.rows.get(position);
+            let draft = self.draft.as_ref().filter(|draft| draft.position == position);
+            if let Some(draft) = draft {
+                let text = row.filter(|_| draft.replaces).map(|row| row.text.clone()).unwrap_or_default();
+                let key = format!("draft {position} {}", draft.replaces);
+                items.push(html! { <li {key} class="draft"><LineField draft={draft.clone()} {text} send={self.send.clone()} /></li> });
+            }
+            if let Some(row) = row.filter(|_| !draft.is_some_and(|draft| draft.replaces)) {
+                items.push(self.draw_row(position, row, close));
+            }
+        }
+        if let Some(Stop { title, open, .. }) = &self.ending {
+            let onclick = self.go(open.clone(), close);
+            items.push(html! { <li key="ending" class="is-caption"><button class="line" {onclick}><span>{ title }</span></button></li> });
+        }
+        let first = Draft { is_caption: true, ..Draft::default() };
+        html! {
+            <>
+                <ol class="demo-lines">{ for items }</ol>
+                <div class="row">
+                    { button("btn", phrase!("demo.insert_first").text(), wrap(DemoMsg::Write(Some(first))), &self.send) }
+                    <button class="btn" aria-disabled={(!self.can_undo).then_some("true")}
+                        onclick={self.can_undo.then(|| send_on_click(Msg::Fork(BranchMsg::Undo), &self.send))}>{ phrase!("branches.undo").text() }</button>
+                </div>
+            </>
+        }
+    }
+
+    /// Returns a click handler that closes the list and sends a message.
+    fn go(&self, msg: Msg, close: &Callback<()>) -> Callback<MouseEvent> {
+        let close = close.clone();
+        self.send.reform(move |_| {
+            close.emit(());
+            msg.clone()
+        })
+    }
+
+    fn draw_row(&self, position: usize, row: &Row, close: &Callback<()>) -> Html {
+        let Row { text, time, is_caption, is_current, mark } = row;
+        let show = self.go(wrap(DemoMsg::Show(position)), close);
+        let control = |word: Phrase, label: Phrase, msg| {
+            html! { <button class="btn plain" aria-label={label.to_string()} onclick={send_on_click(wrap(msg), &self.send)}>{ word.text() }</button> }
+        };
+        let reword = Draft { position, is_caption: *is_caption, replaces: true, ..Draft::default() };
+        let insert = Draft { position: position + 1, is_caption: !is_caption, ..Draft::default() };
+        let class = classes!(
+            if *is_caption { "is-caption" } else { "is-action" },
+            mark.is_some().then_some("is-marked")
+        );
+        html! {
+            <li key={position} {class}>
+                <button class="line" id={is_current.then_some(CURRENT_STOP_ID)} aria-current={is_current.then_some("step")} onclick={show}><span>{ text }</span><small>{ time }</small></button>
+                { control(phrase!("demo.reword"), phrase!("demo.reword.named", line = text), DemoMsg::Write(Some(reword))) }
+                { control(phrase!("demo.insert"), phrase!("demo.insert.named", line = text), DemoMsg::Write(Some(insert))) }
+                { control(phrase!("runs.delete"), phrase!("runs.delete.named", name = text), DemoMsg::Delete(position)) }
+                if let Some(mark) = mark {
+                    <p class="doubt">
+                        <span><b aria-hidden="true">{ "⚠\u{fe0e} " }</b>{ sentence(mark) }</span>
+                        if *is_caption { { button("btn", phrase!("demo.confirm").text(), wrap(DemoMsg::Confirm(position)), &self.send) } }
+                    </p>
+                }
+            </li>
+        }
+    }
+}
+
+/// Draws the button that saves a demo from a link, unless the demo is saved already.
+pub(crate) fn keep_button(model: &Model, send: &Callback<Msg>) -> Html {
+    html! { if editor::can_keep(model) { { button("btn keep-demo", phrase!("demo.keep").text(), wrap(DemoMsg::Keep), send) } } }
+}
+
+#[derive(Properties, PartialEq)]
+struct FieldProps {
+    draft: Draft,
+    /// The text with which the field begins.
+    text: String,
+    send: Callback<Msg>,
+}
+
+/// Draws the field for a line that is reworded or inserted.
+#[component]
+fn LineField(FieldProps { draft, text, send }: &FieldProps) -> Html {
+    let node = use_node_ref();
+    let field = node.clone();
+    use_effect_with(text.clone(), move |text| {
+        field.cast::<HtmlInputElement>().iter().for_each(|field| field.set_value(text))
+    });
+    let field = node.clone();
+    // Focusing a field can't fail.
+    use_effect_with(draft.clone(), move |_| _ = field.cast::<HtmlInputElement>().map(|field| field.focus()));
+    let field = node.clone();
+    let onsubmit = send.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        wrap(DemoMsg::Submit(field.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default()))
+    });
+    let kind = |is_caption: bool, label: Phrase| {
+        let msg = wrap(DemoMsg::Write(Some(Draft { is_caption, mistake: String::new(), ..draft.clone() })));
+        html! { <button class="btn" type="button" aria-pressed={(draft.is_caption == is_caption).to_string()} onclick={send_on_click(msg, send)}>{ label.text() }</button> }
+    };
+    let hint = if draft.is_caption { phrase!("captions.field") } else { phrase!("demo.action.field") };
+    html! {
+        <form {onsubmit}>
+            <input ref={node} type="text" aria-label={hint.text()} placeholder={hint.text()} maxlength={MAX_LETTERS}
+                autocomplete="off" autocapitalize={(!draft.is_caption).then_some("off")} spellcheck={draft.is_caption.to_string()} />
+            <p role="status">{ sentence(&draft.mistake) }</p>
+            <div class="row">
+                if !draft.replaces { { kind(false, phrase!("demo.action")) }{ kind(true, phrase!("demo.caption")) } }
+                <button class="btn plain" type="button" onclick={send_on_click(wrap(DemoMsg::Write(None)), send)}>{ phrase!("result.cancel").text() }</button>
+                <button class="btn primary">{ phrase!("demo.submit").text() }</button>
+            </div>
+        </form>
+    }
+}
+
+fn wrap(msg: DemoMsg) -> Msg {
+    Msg::Stage(StageMsg::Demo(msg))
+}

@@ -1,0 +1,225 @@
+//! The part of *Share* that saves a story as an animated GIF, or prints it as a handout.
+
+use std::ops::RangeInclusive;
+use std::rc::Rc;
+
+use wasm_bindgen::JsValue;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+use crate::ui::base::clock;
+use crate::ui::browser::{files, printing};
+use crate::ui::state::film::{self, Film, Medium};
+use crate::ui::state::model::Model;
+use crate::ui::state::picture::animation::Animation;
+use crate::ui::state::picture::palette::{self, Palette};
+use crate::ui::state::picture::slide::{Room, SLIDE_HEIGHT, SLIDE_WIDTH};
+use crate::ui::state::picture::{Title, stage, svg_document};
+use crate::ui::state::stops;
+use crate::ui::view::share::handout::{Handout, HandoutPage};
+use crate::ui::view::share::studio::{Studio, blank_ring};
+use crate::words::language::phrase;
+
+/// Draws the buttons for the open story, or says how a run becomes a story.
+pub(crate) fn view(model: &Model) -> Html {
+    if film::count_stops(model) > 0 {
+        html! { <StoryExport story={Story(Rc::new(film::copy_story(model)))} /> }
+    } else if model.activity().is_own() {
+        html! { <p class="story-range">{ phrase!("film.needs_captions").text() }</p> }
+    } else {
+        Html::default()
+    }
+}
+
+/// A copy of the open story. The story can't change while the dialog is open, so all copies count as equal.
+#[derive(Clone)]
+struct Story(Rc<Model>);
+
+impl PartialEq for Story {
+    fn eq(&self, _: &Story) -> bool {
+        true
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct Props {
+    story: Story,
+}
+
+/// Why nothing was made.
+enum Failure {
+    Cancelled,
+    /// The browser couldn't draw a picture, as when it is short of memory.
+    Browser,
+}
+
+impl From<JsValue> for Failure {
+    fn from(_: JsValue) -> Failure {
+        Failure::Browser
+    }
+}
+
+impl From<gif::EncodingError> for Failure {
+    fn from(_: gif::EncodingError) -> Failure {
+        Failure::Browser
+    }
+}
+
+#[component]
+fn StoryExport(Props { story }: &Props) -> Html {
+    let (list, _) = stops::of_notes(&story.0);
+    let count = list.list.len();
+    let first = use_state(|| 1);
+    let last = use_state(|| count);
+    let studio = use_state(|| None::<Studio>);
+    let status = use_state(String::new);
+    let handout = use_state(|| None::<Rc<Vec<HandoutPage>>>);
+    // Closing the dialog cancels the work too.
+    use_effect_with((*studio).clone(), |studio| {
+        let studio = studio.clone();
+        move || studio.iter().for_each(Studio::close)
+    });
+
+    let range = (*first).min(*last)..=(*first).max(*last);
+    let start = |medium: Medium| {
+        let (story, range) = (story.0.clone(), range.clone());
+        let (open, status, handout) = (studio.setter(), status.setter(), handout.setter());
+        move |_: MouseEvent| {
+            if range.clone().count() > medium.max_stops() {
+                return status.set(describe_limit(medium));
+            }
+            let job = Job { story: story.clone(), stops: range.clone(), count, studio: Studio::default() };
+            let (open, status, handout) = (open.clone(), status.clone(), handout.clone());
+            open.set(Some(job.studio.clone()));
+            status.set(String::new());
+            handout.set(None);
+            spawn_local(async move {
+                let outcome = match medium {
+                    Medium::Animation => job.save_animation().await,
+                    Medium::Handout => job.draw_handout().await.map(|pages| {
+                        handout.set(Some(Rc::new(pages)));
+                        phrase!("film.printing").to_string()
+                    }),
+                };
+                match outcome {
+                    Ok(text) => status.set(text),
+                    Err(Failure::Browser) => status.set(phrase!("film.failed").to_string()),
+                    Err(Failure::Cancelled) => return,
+                }
+                open.set(None);
+            });
+        }
+    };
+    let (open, cancelled) = (studio.setter(), status.setter());
+    let cancel = move |_| {
+        open.set(None);
+        cancelled.set(phrase!("film.cancelled").to_string());
+    };
+    let is_busy = studio.is_some();
+    let choose = |label: &'static str, stop: &UseStateHandle<usize>| {
+        let setter = stop.setter();
+        let onchange = move |event: Event| {
+            setter.set(event.target_unchecked_into::<HtmlSelectElement>().selected_index() as usize + 1)
+        };
+        let options =
+            (1..=count).map(|number| html! { <option selected={number == **stop}>{ number }</option> });
+        html! { <label>{ label }{ " " }<select {onchange} disabled={is_busy}>{ for options }</select></label> }
+    };
+    html! {
+        <div class="story-export">
+            <div class="row" role="group" aria-label={phrase!("film.title").text()}>
+                <span class="story-range">{ choose(phrase!("film.from").text(), &first) }{ choose(phrase!("film.to").text(), &last) }</span>
+                <button class="btn" disabled={is_busy} onclick={start(Medium::Animation)}>{ phrase!("film.animation").text() }</button>
+                <button class="btn" disabled={is_busy} onclick={start(Medium::Handout)}>{ phrase!("film.handout").text() }</button>
+            </div>
+            if let Some(studio) = &*studio {
+                <div class="row">
+                    { studio.view(range.clone()) }
+                    <button class="btn" onclick={cancel}>{ phrase!("result.cancel").text() }</button>
+                </div>
+            }
+            <p role="status">
+                if status.is_empty() && count > Medium::Animation.max_stops() { { describe_limit(Medium::Animation) } } else { { (*status).clone() } }
+            </p>
+            if let Some(pages) = &*handout { <Handout title={list.title} pages={pages.clone()} /> }
+        </div>
+    }
+}
+
+fn describe_limit(medium: Medium) -> String {
+    let sentence = match medium {
+        Medium::Animation => phrase!("film.limit.animation", n = medium.max_stops()),
+        Medium::Handout => phrase!("film.limit.handout", n = medium.max_stops()),
+    };
+    sentence.to_string()
+}
+
+/// The making of one animation or handout.
+struct Job {
+    story: Rc<Model>,
+    stops: RangeInclusive<usize>,
+    /// The number of stops in the whole story.
+    count: usize,
+    studio: Studio,
+}
+
+impl Job {
+    /// Downloads the animation, and returns a sentence about it.
+    async fn save_animation(&self) -> Result<String, Failure> {
+        let palette = palette::for_theme(self.story.screen.is_dark());
+        let faces = files::font_face_rules().await;
+        let room = self.measure_slides(palette);
+        let mut film = Film::new(&self.story, self.stops.clone(), Medium::Animation);
+        let mut animation = Animation::new(SLIDE_WIDTH, SLIDE_HEIGHT)?;
+        let mut duration = 0;
+        while let Some(shot) = film.next_shot() {
+            let ring = self.studio.draw_ring(film.model(), &shot).await.ok_or(Failure::Cancelled)?;
+            let slide =
+                room.draw_slide(&stage::drawing(&ring, film.model(), palette), &shot.caption, palette);
+            let picture = svg_document(&self.title(film.model(), shot.stop), &slide, palette, &faces);
+            animation.add_frame(files::read_pixels(&picture).await?, shot.duration)?;
+            duration += usize::from(shot.duration);
+        }
+        if self.studio.is_closed() {
+            return Err(Failure::Cancelled);
+        }
+        let file = animation.finish()?;
+        files::download_bytes(&format!("{}.gif", stops::of_notes(&self.story).0.title), &file);
+        Ok(phrase!("film.saved", seconds = duration / 100, size = file.len().div_ceil(1_000)).to_string())
+    }
+
+    fn measure_slides(&self, palette: &Palette) -> Room {
+        let mut room = Room::default();
+        let mut stills = Film::new(&self.story, self.stops.clone(), Medium::Handout);
+        while let Some(shot) = stills.next_shot() {
+            room.include(&stage::drawing(&blank_ring(), stills.model(), palette), &shot.caption);
+        }
+        room
+    }
+
+    async fn draw_handout(&self) -> Result<Vec<HandoutPage>, Failure> {
+        let _light = printing::LightTheme::begin();
+        let palette = &Palette { surface: "#ffffff", ..palette::LIGHT };
+        let faces = files::font_face_rules().await;
+        let mut film = Film::new(&self.story, self.stops.clone(), Medium::Handout);
+        let mut pages = Vec::new();
+        while let Some(shot) = film.next_shot() {
+            let ring = self.studio.draw_ring(film.model(), &shot).await.ok_or(Failure::Cancelled)?;
+            let drawing = stage::drawing(&ring, film.model(), palette);
+            let picture = svg_document(&self.title(film.model(), shot.stop), &drawing, palette, &faces);
+            pages.push(HandoutPage {
+                stop: shot.stop,
+                caption: shot.caption,
+                picture: files::svg_address(&picture).into(),
+            });
+        }
+        Ok(pages)
+    }
+
+    fn title(&self, model: &Model, stop: usize) -> Title {
+        let name = stops::of_notes(model).0.title;
+        let time = clock::seconds(model.now);
+        Title { text: format!("{name} · {stop} / {} · {time}", self.count), ..Title::of(model, None) }
+    }
+}

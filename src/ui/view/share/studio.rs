@@ -1,0 +1,143 @@
+//! Draws the ring of a story's copy out of sight, so that the picture export can read it.
+//!
+//! The export copies the ring from the page's elements. This ring has a fixed size, so a picture is the same from every
+//! window.
+
+use std::cell::{Cell, RefCell};
+use std::ops::RangeInclusive;
+use std::rc::Rc;
+
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::raft::Time;
+use crate::recording::Frame;
+use crate::story::tallies::Tallies;
+use crate::ui::browser::{files, picture};
+use crate::ui::draw::motion::{DisplayTime, Motion};
+use crate::ui::state::film::Shot;
+use crate::ui::state::model::Model;
+use crate::ui::state::picture::Drawing;
+use crate::ui::state::time::lost::LostMark;
+use crate::ui::state::time::ring_frame::RingFrame;
+use crate::ui::view::ring::Ring;
+use crate::words::language::current::has_paper_words;
+use crate::words::language::phrase;
+
+/// Returns an empty drawing with the size that `styles/demo.css` gives the ring.
+pub(super) fn blank_ring() -> Drawing {
+    Drawing { marks: String::new(), width: 700.0, height: 500.0 }
+}
+
+/// The connection between the task that makes pictures and the component that draws their ring.
+#[derive(Clone, Default)]
+pub(super) struct Studio(Rc<Shared>);
+
+#[derive(Default)]
+struct Shared {
+    node: NodeRef,
+    motion: Motion,
+    /// Gives the component a scene; `None` until the component is on the page.
+    show: RefCell<Option<UseStateSetter<Option<Rc<Scene>>>>>,
+    is_drawn: Cell<bool>,
+    is_closed: Cell<bool>,
+}
+
+struct Scene {
+    frame: Rc<Frame>,
+    now: Time,
+    lost: Rc<Vec<LostMark>>,
+    tallies: Rc<Tallies>,
+    shot: Shot,
+}
+
+impl PartialEq for Studio {
+    fn eq(&self, other: &Studio) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+impl Studio {
+    /// Draws the hidden ring, and a bar that shows how many of `stops` have been reached.
+    pub fn view(&self, stops: RangeInclusive<usize>) -> Html {
+        html! { <HiddenRing studio={self.clone()} {stops} /> }
+    }
+
+    pub fn close(&self) {
+        self.0.is_closed.set(true);
+        // The setter refers to the component, which refers to this studio.
+        self.0.show.take();
+    }
+
+    pub fn is_closed(&self) -> bool {
+        self.0.is_closed.get()
+    }
+
+    /// Returns the model's ring; `None` once the studio is closed.
+    pub async fn draw_ring(&self, model: &Model, shot: &Shot) -> Option<Drawing> {
+        self.wait_until(|| self.0.show.borrow().is_some()).await?;
+        let RingFrame { frame, now, lost, tallies, .. } = RingFrame::of(model);
+        let travelling = model.stretch.as_ref().and_then(|stretch| stretch.travelling(&model.player));
+        self.0.motion.move_to(DisplayTime { now, travelling, ..DisplayTime::default() });
+        self.0.is_drawn.set(false);
+        let show = self.0.show.borrow().clone()?;
+        show.set(Some(Rc::new(Scene { frame, now, lost, tallies, shot: shot.clone() })));
+        self.wait_until(|| self.0.is_drawn.get()).await?;
+        // A new ring measures itself first, and then draws its servers.
+        let field = || self.0.node.cast::<Element>()?.query_selector(".field").ok()?;
+        self.wait_until(|| {
+            field().is_some_and(|field| matches!(field.query_selector("[data-server]"), Ok(Some(_))))
+        })
+        .await?;
+        Some(picture::capture_element(&field()?))
+    }
+
+    /// Lets the browser work at least once, and until the condition holds. Returns `None` once the studio is closed.
+    async fn wait_until(&self, holds: impl Fn() -> bool) -> Option<()> {
+        loop {
+            files::let_browser_work().await;
+            if self.is_closed() {
+                return None;
+            }
+            if holds() {
+                return Some(());
+            }
+        }
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct Props {
+    studio: Studio,
+    stops: RangeInclusive<usize>,
+}
+
+#[component]
+fn HiddenRing(Props { studio, stops }: &Props) -> Html {
+    let scene = use_state(|| None::<Rc<Scene>>);
+    let (shared, show) = (studio.0.clone(), scene.setter());
+    use_effect(move || {
+        shared.is_drawn.set(true);
+        shared.show.replace(Some(show).filter(|_| !shared.is_closed.get()));
+    });
+    let reached = scene.as_ref().map_or(0, |scene| scene.shot.stop + 1 - stops.start());
+    let all = stops.clone().count();
+    let ring = scene.as_ref().map(|scene| {
+        let Scene { frame, now, lost, tallies, shot } = &**scene;
+        html! {
+            <Ring frame={frame.clone()} now={*now} lost={lost.clone()} tallies={tallies.clone()} playing={!shot.is_at_stop}
+                present=true plain={!has_paper_words()} selection={None} select={Callback::noop()} say={Callback::noop()} />
+        }
+    });
+    html! {
+        <>
+            <label class="story-progress">
+                { phrase!("film.progress", n = reached.max(1), all = all).to_string() }
+                <progress max={all.to_string()} value={reached.to_string()} />
+            </label>
+            <div class="studio paused" ref={studio.0.node.clone()} inert=true aria-hidden="true">
+                <ContextProvider<Motion> context={studio.0.motion.clone()}>{ for ring }</ContextProvider<Motion>>
+            </div>
+        </>
+    }
+}
