@@ -5,6 +5,7 @@
 
 pub(crate) mod about;
 pub(crate) mod action_buttons;
+pub(crate) mod aligned_logs;
 pub mod branches;
 pub(crate) mod button;
 pub mod caption;

@@ -1,5 +1,7 @@
 //! Watches every event of random runs, and compares the checks with what the servers did.
 
+mod actions;
+
 use std::collections::BTreeSet;
 
 use raftarium::raft::note::{CommittedBy, Denial, Ignored, Note, Refusal, Rejection};
@@ -20,11 +22,11 @@ const STEPS: usize = 600;
 const BROKEN_RULES: [Rule; 4] =
     [Rule::OneVoteATerm, Rule::VoteForFreshLog, Rule::CommitOwnTerm, Rule::RefuseStaleTerm];
 
-fn play(seed: u64) -> Option<Player> {
+fn play(seed: u64, broken: Option<Rule>) -> Option<Player> {
     let mut world = World::new(seed);
     let mut player = Player::new(world.setup.clone()).ok()?;
-    if seed.is_multiple_of(3) {
-        player.act(Statement::Break(vec![BROKEN_RULES[seed as usize % BROKEN_RULES.len()]])).unwrap();
+    if let Some(rule) = broken {
+        player.act(Statement::Break(vec![rule])).unwrap();
     }
     for _ in 0..STEPS {
         match world.statement(&player.checked().cluster) {
@@ -101,7 +103,9 @@ fn compare(close_up: &CloseUp, place: &str) {
 #[test]
 fn watching_changes_nothing_and_the_checks_agree_with_what_the_servers_did() {
     let mut seen = BTreeSet::new();
-    for (seed, player) in (0..sized(8, 300)).filter_map(|seed| Some((seed, play(seed)?))) {
+    for seed in 0..sized(8, 300) {
+        let broken = u64::is_multiple_of(seed, 3).then(|| BROKEN_RULES[seed as usize % BROKEN_RULES.len()]);
+        let Some(player) = play(seed, broken) else { continue };
         let mut replay = player.replay_up_to(EventId(0));
         for event in player.events() {
             let place = format!("seed {seed}, event {}", event.id.0);

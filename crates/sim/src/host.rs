@@ -391,6 +391,7 @@ impl Host {
             holds: !repeated,
             values: vec![index.0, client.into(), sequence],
             skipped_by: (guarantee != Guarantee::ExactlyOnce).then_some(Rule::SessionOnce),
+            followups: Vec::new(),
         };
         if let Some((_, checks)) = steps.last_mut() {
             checks.push(checked);

@@ -82,7 +82,10 @@ fn refresh(model: &mut Model, wall: Option<f64>) {
     let chosen = now.server.filter(|id| cluster.machines.contains_key(id));
     let unseen = count_unseen_events(&model.inside, now).filter(|_| chosen.is_some());
     let searched = unseen.unwrap_or(MAX_SEARCHED_EVENTS);
-    let latest = decisions::find_latest(events, searched, chosen);
+    // The message that was selected in flight is shown when it arrives, even if it is only a heartbeat.
+    let awaited = model.inside.valid_at.filter(|before| now.message.is_none() && before.server == now.server);
+    let arrival = awaited.and_then(|before| decisions::find_arrival(events, searched, before.message?));
+    let latest = arrival.or_else(|| decisions::find_latest(events, searched, chosen));
     let known = chosen.or(latest.map(|(_, id)| id)).or_else(|| cluster.leader());
     let Some(server) = known.or(cluster.machines.keys().next().copied()) else { return };
     let own =
@@ -93,10 +96,11 @@ fn refresh(model: &mut Model, wall: Option<f64>) {
     let is_quiet_since = own().next().is_some_and(|it| Some(it.id) != latest.map(|(event, _)| event));
     let inside = &mut model.inside;
     if latest.is_some() || unseen.is_none() {
-        let flight = now.message.and_then(|id| cluster.network.in_flight.get(&id));
-        let past =
-            event.filter(|_| flight.is_none()).and_then(|event| CloseUp::of(&model.player, event, server));
-        let shown = past.or_else(|| CloseUp::before_arrival(cluster, server, flight.map(|it| &it.packet)));
+        let shown = match now.message {
+            Some(message) => CloseUp::of_flight(&model.player, message),
+            None => event.and_then(|event| CloseUp::of(&model.player, event, server)),
+        };
+        let shown = shown.or_else(|| CloseUp::at_rest(cluster, server));
         *inside =
             Inside { shown: shown.map(Rc::new), guesses_first: inside.guesses_first, ..Inside::default() };
     }

@@ -11,6 +11,8 @@
 //! | `play 100ms` | plays as the page does, so that waiting commands are sent |
 //! | `back 100ms` | goes back in time |
 //! | `inside S1`, `next decision` | opens the close-up, or steps in it, and adds it to the views |
+//! | `guess first` | switches *Guess first* in the close-up |
+//! | `select message` | selects the oldest message in flight, and adds its close-up to the views |
 //! | `reload`, `share` | opens the saved run, or a link to the playhead, in a new page |
 //! | `why S1`, `why c1`, `menu S1`, `roles` | adds that explanation, that menu, or the roles in the paper's words to the views |
 
@@ -22,6 +24,7 @@ use std::path::Path;
 use crate::raft::{Micros, ServerId, Time};
 use crate::story::{self, Action};
 use crate::ui::base::direction::Direction;
+use crate::ui::base::selection::Selection;
 use crate::ui::state::console::command::run_command_line;
 use crate::ui::state::inside;
 use crate::ui::state::model::{Model, StartupInput};
@@ -111,6 +114,13 @@ fn run_step(model: &mut Model, step: &str) -> Option<String> {
         }
         ("next", "decision") => {
             inside::update(model, InsideMsg::Step(Direction::Onward));
+            return Some(views::close_up(model));
+        }
+        ("guess", "first") => inside::update(model, InsideMsg::SwitchGuessing),
+        ("select", "message") => {
+            model.selection =
+                model.frame.cluster.network.in_flight.keys().next().copied().map(Selection::Message);
+            inside::sync(model, None);
             return Some(views::close_up(model));
         }
         ("roles", _) => return Some(views::roles_in_paper_words(model)),

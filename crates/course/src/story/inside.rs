@@ -1,8 +1,11 @@
 //! The close-up of one server: what came in, the checks that the server made, what changed, and what goes out.
 //!
-//! Nothing here decides anything. The checks are recorded by the core, while a copy of the run plays the event again.
+//! Nothing here decides anything. The checks and actions are recorded by the core, while a copy of the run plays the event again.
 
+pub mod actions;
 pub mod decisions;
+pub mod logs;
+pub mod memory;
 pub mod messages;
 pub mod questions;
 pub mod rows;
@@ -16,8 +19,10 @@ use crate::recording::observation::Observation;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, EventId, Trigger};
 use crate::sim::machine::Machine;
-use crate::sim::packet::Packet;
+use crate::sim::packet::{MessageId, Packet};
 use crate::sim::statement::Party;
+use actions::Action;
+use memory::Memory;
 use rows::Row;
 
 /// One decision of one server.
@@ -28,6 +33,8 @@ pub struct CloseUp {
     pub event: Option<Event>,
     pub cause: Cause,
     pub rows: Vec<Row>,
+    /// The changes made by inputs that have no rows, because a server that resumes may have thousands.
+    pub later_actions: Vec<Action>,
     pub before: Machine,
     pub after: Machine,
 }
@@ -60,16 +67,56 @@ impl CloseUp {
         })
     }
 
-    /// Returns a server as it is now, with the checks that a message in flight will meet.
-    pub fn before_arrival(
-        cluster: &Cluster,
-        server: ServerId,
-        packet: Option<&Arc<Packet>>,
-    ) -> Option<CloseUp> {
+    /// Returns what a message in flight would do if it arrived now; `None` if no such message goes to a server.
+    pub fn of_flight(player: &Player, message: MessageId) -> Option<CloseUp> {
+        Some(CloseUp { event: None, ..player.observe_delivery(message)?.into() })
+    }
+
+    /// Returns a server as it is now, without an input; `None` if it doesn't exist.
+    pub fn at_rest(cluster: &Cluster, server: ServerId) -> Option<CloseUp> {
         let machine = cluster.machines.get(&server)?;
-        let cause = packet.cloned().map_or(Cause::Nothing, Cause::Message);
-        let rows = packet.map(|it| rows::expect(it)).unwrap_or_default();
-        Some(CloseUp { server, event: None, cause, rows, before: machine.clone(), after: machine.clone() })
+        Some(CloseUp {
+            server,
+            event: None,
+            cause: Cause::Nothing,
+            rows: Vec::new(),
+            later_actions: Vec::new(),
+            before: machine.clone(),
+            after: machine.clone(),
+        })
+    }
+
+    /// Returns the row that decided the first input; `None` if the server made no check.
+    pub fn deciding_row(&self) -> Option<&Row> {
+        self.rows.iter().find(|row| row.decides)
+    }
+
+    /// Returns all that the server did, in order.
+    pub fn actions(&self) -> impl Iterator<Item = &Action> {
+        self.rows.iter().flat_map(|row| &row.actions).chain(&self.later_actions)
+    }
+
+    /// Returns the server's memory after its first `count` rows; `None` if the server was down.
+    pub fn memory_after(&self, count: usize) -> Option<Memory> {
+        let mut memory = Memory::of(&self.before)?;
+        for action in self.rows.iter().take(count).flat_map(|row| &row.actions) {
+            memory.apply(action);
+        }
+        Some(memory)
+    }
+
+    /// Removes the restarts of an election timer that doesn't run. If it runs and a server's message has not restarted it,
+    /// says so.
+    fn account_for_timer(&mut self, has_timers: bool) {
+        let is_restart = |it: &Action| matches!(it, Action::RestartTimer(_));
+        if !has_timers || self.after.election_due().is_none() {
+            self.rows.iter_mut().for_each(|row| row.actions.retain(|it| !is_restart(it)));
+        } else if self.before.election_due() == self.after.election_due()
+            && !self.actions().any(is_restart)
+            && let Some(row) = self.rows.iter_mut().find(|row| row.decides && row.message_kind.is_some())
+        {
+            row.actions.push(Action::KeepTimer);
+        }
     }
 
     /// Returns the messages that left the server, each with whether the network lost it at once.
@@ -94,7 +141,7 @@ impl CloseUp {
 }
 
 impl From<Observation> for CloseUp {
-    fn from(Observation { server, event, steps, before, after }: Observation) -> CloseUp {
+    fn from(Observation { server, event, steps, before, after, has_timers }: Observation) -> CloseUp {
         let leads = before.host.as_ref().is_some_and(|host| host.server.is_leader());
         let cause = match (decisions::arrival(&event).filter(|it| it.to == server.into()), steps.first()) {
             _ if before.host.is_some() && after.host.is_none() => Cause::Crash,
@@ -104,7 +151,10 @@ impl From<Observation> for CloseUp {
             (None, Some((input, _))) => Cause::Input(input.clone()),
             (None, None) => Cause::Nothing,
         };
-        CloseUp { server, event: Some(event), cause, rows: rows::list(steps), before, after }
+        let (rows, later_actions) = rows::list(steps, server);
+        let mut close_up = CloseUp { server, event: Some(event), cause, rows, later_actions, before, after };
+        close_up.account_for_timer(has_timers);
+        close_up
     }
 }
 
@@ -118,5 +168,7 @@ fn summarize(machine: &Machine) -> Option<impl PartialEq> {
         it.log.last_term(),
         it.commit_index,
         it.leader(),
+        it.log.prefix.index,
+        std::mem::discriminant(&it.role),
     ))
 }

@@ -283,6 +283,7 @@ impl Server {
         if let Some(previous) = self.previous_configuration()
             && !self.majority_answers(&self.configuration().voters, context.now)
         {
+            context.check(Check::ChangeIsStuck, true, []);
             self.go_back_to(previous, context);
         }
     }

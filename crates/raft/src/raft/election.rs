@@ -22,7 +22,7 @@ impl Server {
         }
         if let Some(why) = self.check_candidacy(context) {
             context.note(Note::ElectionWithheld { why });
-            self.reset_election_timer(context.now, context.rng);
+            self.restart_election_timer(context);
         } else if self.options.prevote && self.rules.keep(Rule::PreVote) {
             self.ask_for_pre_votes(context);
         } else {
@@ -72,7 +72,7 @@ impl Server {
         // The server's own vote is counted only when it is on the disk, in `synced` (disk.rs). Until then, a crash
         // could make the server forget that vote, and vote for another candidate in the same term.
         self.role = Role::Candidate { votes: Vec::new() };
-        self.reset_election_timer(context.now, context.rng);
+        self.restart_election_timer(context);
         context.note(Note::ElectionStarted { term: self.current_term, ordered });
         let request = self.vote_request(self.current_term, ordered, 0);
         self.ask_voters(&Message::RequestVote(request), context);
@@ -81,7 +81,7 @@ impl Server {
     fn ask_for_pre_votes(&mut self, context: &mut StepContext) {
         let term = self.current_term.next();
         self.role = Role::PreCandidate { votes: Vec::new() };
-        self.reset_election_timer(context.now, context.rng);
+        self.restart_election_timer(context);
         context.note(Note::PreVoteStarted { term });
         self.pre_vote = self.next_request_number();
         let request = self.vote_request(term, false, self.pre_vote);
@@ -114,6 +114,7 @@ impl Server {
         // With stickiness, a server that has just heard from a leader neither votes nor adopts the candidate's term
         // (D 4.2.3). A refusal can delay an election, but can't produce a second leader.
         let near = !request.transfer && self.leader_is_near(context);
+        self.observe_handover(request.transfer, context);
         if !near {
             // Not in Figure 2, and without effect unless this server is a leader that is removing the candidate. If
             // that removal can't be committed, the leader undoes it now, before the higher term makes it a follower.
@@ -130,7 +131,7 @@ impl Server {
                 // `step` puts the write of this vote before the reply, so the candidate never counts a vote that
                 // this server could forget in a crash.
                 self.vote(Some(to), context);
-                self.reset_election_timer(context.now, context.rng);
+                self.restart_election_timer(context);
                 context.note(Note::VoteGranted { to, term: self.current_term, pre: false });
             }
         }

@@ -6,7 +6,7 @@
 use super::log::Entry;
 use super::message::{AppendEntries, AppendEntriesReply, Message};
 use super::note::{CommittedBy, Note, Refusal};
-use super::observation::{Check, NONE};
+use super::observation::{Check, Followup, NONE};
 use super::rules::Rule;
 use super::server::{Role, Server};
 use super::step_context::StepContext;
@@ -188,6 +188,7 @@ impl Server {
             Some(_) if !conflicts => return false,
             Some(_) if !self.rules.keep(Rule::DeleteConflicts) => return false,
             Some(_) if !self.rules.keep(Rule::DeleteTheWholeTail) => {
+                context.observe(Followup::Replaced(index, entry.term));
                 self.log.replace(index, entry);
                 context.log_changed(index);
                 return true;
@@ -195,7 +196,9 @@ impl Server {
             Some(_) => self.cut_log(index, context),
             None => {}
         }
+        let term = entry.term;
         let index = self.log.append(entry);
+        context.observe(Followup::Stored(index, term));
         context.log_changed(index);
         self.configuration_appended(index, context);
         true

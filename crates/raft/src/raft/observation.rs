@@ -1,13 +1,15 @@
-//! Lets a viewer watch the checks that a server makes during one `step`.
+//! Lets a viewer watch the checks that a server makes during one `step`, and what the server does after each.
 //!
 //! A handler works out each condition as usual, and passes the result to `StepContext::check`. That call decides nothing,
-//! and does nothing unless somebody watches. So a reader of the protocol can skip those lines, and this file.
+//! and does nothing unless somebody watches. The same holds for `StepContext::observe`, which reports a change that has no
+//! note. So a reader of the protocol can skip those lines, and this file.
 
+use super::note::Note;
 use super::quorum::Quorum;
 use super::rules::{Rule, Rules};
 use super::server::{Effect, Input, Role, Server};
 use super::step_context::StepContext;
-use super::{Index, RandomSource, ServerId, Time};
+use super::{Index, Micros, RandomSource, ServerId, Term, Time};
 
 /// The value of a term or a time that doesn't exist, such as the term of a missing entry.
 pub const NONE: u64 = u64::MAX;
@@ -24,6 +26,8 @@ pub enum Check {
     MayStand,
     /// The time since a leader was heard, and the minimum election timeout. No values if this server leads, or never heard one.
     NoLeaderNear,
+    /// The time since a leader was heard. Recorded only if it passes, and if stickiness would have refused any other candidate.
+    IsHandover,
     /// The server that has the vote, or zero.
     VoteIsFree,
     /// The terms of the candidate's last entry and of the server's.
@@ -121,6 +125,27 @@ pub enum Check {
     ChangesOneVoter,
     /// The time and the deadline.
     ChangeIsInTime,
+    /// Recorded only if it passes.
+    ChangeIsStuck,
+}
+
+/// Something that a server did after a check.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Followup {
+    /// Most changes are reported in a note.
+    Noted(Note),
+    /// It cast a new vote, or cleared its vote.
+    Voted(Option<ServerId>),
+    /// It appended a leader's entry.
+    Stored(Index, Term),
+    /// It replaced one entry and kept the later ones, because a rule is off.
+    Replaced(Index, Term),
+    /// It put a snapshot in place of the entries up to `index`, or of the whole log.
+    PutSnapshot { index: Index, term: Term, keeps_log: bool },
+    /// It served a read with this read index.
+    ServedRead(Index),
+    /// It restarted its election timer with this timeout.
+    RestartedTimer(Micros),
 }
 
 /// A check as it was made.
@@ -132,6 +157,8 @@ pub struct Checked {
     pub values: Vec<u64>,
     /// The rule that is off, so that the server didn't heed the answer; `None` if it did.
     pub skipped_by: Option<Rule>,
+    /// What the server did between this check and the next, in order.
+    pub followups: Vec<Followup>,
 }
 
 impl Check {
@@ -195,12 +222,28 @@ impl Observer<'_> {
             record(checks, check, holds, &copy);
         }
     }
+
+    /// Adds a follow-up to the latest check. The follow-up is made only if somebody watches.
+    #[inline(always)]
+    pub(super) fn follow_up(&mut self, make: impl FnOnce() -> Followup) {
+        if let Some(checks) = &mut self.0 {
+            record_followup(checks, make());
+        }
+    }
 }
 
 #[cold]
 #[inline(never)]
 fn record(checks: &mut Vec<Checked>, check: Check, holds: bool, values: &[u64]) {
-    checks.push(Checked { check, holds, values: values.into(), skipped_by: None });
+    checks.push(Checked { check, holds, values: values.into(), skipped_by: None, followups: Vec::new() });
+}
+
+#[cold]
+#[inline(never)]
+fn record_followup(checks: &mut [Checked], followup: Followup) {
+    if let Some(latest) = checks.last_mut() {
+        latest.followups.push(followup);
+    }
 }
 
 impl Server {
@@ -281,6 +324,17 @@ impl Server {
                 [(context.now - heard).0, self.options.election_timeout.0.0],
             ),
             None => context.check(Check::NoLeaderNear, !is_near, []),
+        }
+    }
+
+    /// Records that only a handover gets a candidate past stickiness, if that is so.
+    pub(super) fn observe_handover(&self, is_handover: bool, context: &mut StepContext) {
+        if is_handover
+            && context.observer.is_watching()
+            && self.refuses_votes_until().is_some_and(|until| context.now < until)
+            && let Some(heard) = self.heard_leader_at
+        {
+            context.check(Check::IsHandover, true, [(context.now - heard).0]);
         }
     }
 

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use super::message::{Message, ReadIndex, ReadIndexReply};
 use super::note::{Note, Rejection};
-use super::observation::{Check, NONE, number};
+use super::observation::{Check, Followup, NONE, number};
 use super::options::Options;
 use super::quorum::Quorum;
 use super::rules::Rule;
@@ -248,6 +248,7 @@ impl Server {
 
     fn serve(&self, read: &PendingRead, context: &mut StepContext) {
         let at_once = self.reads_at_once();
+        context.observe(Followup::ServedRead(read.index.unwrap_or_default()));
         match read.asker {
             Asker::Client(request) => context.effects.push(Effect::Read { request, at_once }),
             Asker::Follower(to, id) => {

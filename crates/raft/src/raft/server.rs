@@ -11,7 +11,7 @@ pub use super::effect::{Durable, Effect, Input, RequestId, Snapshot, SnapshotWri
 use super::log::Log;
 use super::message::Message;
 use super::note::{CommittedBy, GivenUp, Note, Rejection, SteppedDown};
-use super::observation::Check;
+use super::observation::{Check, Followup};
 use super::options::Options;
 use super::progress::Leader;
 use super::rules::{Rule, Rules};
@@ -271,7 +271,7 @@ impl Server {
             Message::ReadIndexReply(reply) => self.on_read_index_reply(reply, context),
         }
         if !self.rules.keep(Rule::ResetTimerWhenDue) {
-            self.reset_election_timer(context.now, context.rng);
+            self.restart_election_timer(context);
         }
     }
 
@@ -308,6 +308,9 @@ impl Server {
 
     /// Sets the current term and the vote in that term.
     pub(super) fn enter_term(&mut self, term: Term, vote: Option<ServerId>, context: &mut StepContext) {
+        if vote.or(self.voted_for).is_some() {
+            context.observe(Followup::Voted(vote));
+        }
         self.current_term = term;
         self.voted_for = vote;
         context.term_changed = true;
@@ -315,8 +318,11 @@ impl Server {
     }
 
     pub(super) fn vote(&mut self, vote: Option<ServerId>, context: &mut StepContext) {
-        context.vote_changed |= self.voted_for != vote;
-        self.voted_for = vote;
+        if self.voted_for != vote {
+            self.voted_for = vote;
+            context.vote_changed = true;
+            context.observe(Followup::Voted(vote));
+        }
     }
 
     /// Becomes or stays a follower. A former leader rejects its open requests.
@@ -339,7 +345,7 @@ impl Server {
             self.keep_vote(context);
         }
         if let Role::Leader(old) = old {
-            self.reset_election_timer(context.now, context.rng);
+            self.restart_election_timer(context);
             for request in old.open_requests() {
                 context.reject(request, Rejection::LeadershipLost { leader });
             }
@@ -354,7 +360,7 @@ impl Server {
         }
         self.keep_vote(context);
         self.heard_leader_at = Some(context.now);
-        self.reset_election_timer(context.now, context.rng);
+        self.restart_election_timer(context);
     }
 
     /// Clears the vote if `keep-vote` is broken.
@@ -362,6 +368,12 @@ impl Server {
         if !self.rules.keep(Rule::KeepVote) {
             self.vote(None, context);
         }
+    }
+
+    /// Resets the election timer during a step.
+    pub(super) fn restart_election_timer(&mut self, context: &mut StepContext) {
+        self.reset_election_timer(context.now, context.rng);
+        context.observe(Followup::RestartedTimer(self.election_timeout));
     }
 
     /// Draws a new election timeout from its range (§5.2) and starts the timer.

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use super::log::{Log, Prefix};
 use super::message::{InstallSnapshot, InstallSnapshotReply, Message};
 use super::note::{ChangeRefusal, CommittedBy, Note};
-use super::observation::{Check, NONE};
+use super::observation::{Check, Followup, NONE};
 use super::rules::Rule;
 use super::server::{Effect, Role, Server, Snapshot, SnapshotWrite};
 use super::step_context::StepContext;
@@ -68,6 +68,7 @@ impl Server {
 
     fn put_snapshot(&mut self, snapshot: Arc<Snapshot>, keeps_log: bool, context: &mut StepContext) {
         let prefix = snapshot.prefix.clone();
+        context.observe(Followup::PutSnapshot { index: prefix.index, term: prefix.term, keeps_log });
         if keeps_log {
             self.log.compact(prefix);
             self.stable = self.stable.max(self.log.prefix.index);

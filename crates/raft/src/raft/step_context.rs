@@ -2,7 +2,7 @@
 
 use super::message::Message;
 use super::note::{Note, Rejection};
-use super::observation::{Check, Observer};
+use super::observation::{Check, Followup, Observer};
 use super::server::{Effect, RequestId, SnapshotWrite};
 use super::{Index, RandomSource, ServerId, Time};
 
@@ -51,7 +51,14 @@ impl<'a> StepContext<'a> {
         self.observer.check(check, holds, values);
     }
 
+    /// Shows a change to the observer, if there is one. It has no effect on the server.
+    #[inline(always)]
+    pub(super) fn observe(&mut self, change: Followup) {
+        self.observer.follow_up(|| change);
+    }
+
     pub(super) fn note(&mut self, note: Note) {
+        self.observer.follow_up(|| Followup::Noted(note.clone()));
         self.effects.push(Effect::Note(note));
     }
 

@@ -8,7 +8,8 @@ use crate::raft::server::Input;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventId, Trigger};
 use crate::sim::machine::Machine;
-use crate::sim::statement::Statement;
+use crate::sim::packet::{MessageId, Pattern};
+use crate::sim::statement::{Party, Statement};
 
 /// What one event did to one server.
 #[derive(Clone, Debug)]
@@ -19,6 +20,8 @@ pub struct Observation {
     pub steps: Vec<(Input, Vec<Checked>)>,
     pub before: Machine,
     pub after: Machine,
+    /// Whether timers fire by themselves.
+    pub has_timers: bool,
 }
 
 impl Player {
@@ -49,7 +52,26 @@ impl Player {
         let event =
             Event { id: self.last_event_id(), at: self.now(), cause: None, trigger, handled: None, news };
         let before = original.machines[&server].clone();
-        Some(Observation { server, event, steps, after: before.clone(), before })
+        let has_timers = original.settings.timers;
+        Some(Observation { server, event, steps, after: before.clone(), before, has_timers })
+    }
+
+    /// Delivers a message in flight to a copy of the cluster, and watches its receiver. Returns `None` if there is no such
+    /// message, or if it goes to a client.
+    pub fn observe_delivery(&self, message: MessageId) -> Option<Observation> {
+        let original = &self.checked.cluster;
+        let Party::Server(server) = original.network.in_flight.get(&message)?.packet.to else { return None };
+        let mut cluster = original.clone();
+        watch(&mut cluster, server);
+        cluster.act(&Statement::Deliver(Pattern::Number(message))).ok()?;
+        Some(Observation {
+            server,
+            event: cluster.take_events().pop()?,
+            steps: take_steps(&mut cluster, server),
+            before: original.machines.get(&server)?.clone(),
+            after: cluster.machines.remove(&server)?,
+            has_timers: original.settings.timers,
+        })
     }
 }
 
@@ -71,6 +93,7 @@ impl Replay {
             steps,
             before: before.unwrap_or_else(|| after.clone()),
             after,
+            has_timers: self.checked().cluster.settings.timers,
         })
     }
 }

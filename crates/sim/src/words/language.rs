@@ -26,11 +26,25 @@ use std::sync::LazyLock;
 use crate::raft::rules::Rule;
 
 /// The names of phrases that were removed from English. A translation that still has these phrases stays valid.
-const RETIRED_PHRASES: [&str; 141] = [
+const RETIRED_PHRASES: [&str; 155] = [
     "fault.scenario",
     "lesson.come_back",
     "message.turning_point",
     "notes.title",
+    "inside.then.adopt",
+    "inside.then.stand",
+    "inside.then.follow",
+    "inside.then.delete",
+    "inside.then.append",
+    "inside.then.note",
+    "inside.then.back_up",
+    "inside.then.commit",
+    "inside.then.drop_log",
+    "inside.timer",
+    "inside.log",
+    "paper.inside.log",
+    "inside.disk.same",
+    "inside.memory.gone",
     "task.youve_left",
     "task.off_the_way",
     "script.case",

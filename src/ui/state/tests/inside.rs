@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::raft::observation::Check;
-use crate::story::inside::CloseUp;
+use crate::story::inside::{Cause, CloseUp};
 use crate::ui::state::types::inside::InsideMsg;
 use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::stage::StageMsg;
@@ -95,4 +95,16 @@ fn a_refused_change_shows_the_check_that_refused_it() {
     let mut model = open_after(&["timeout S1", "run 200ms", "remove S5"]);
     update(&mut model, Msg::Try("remove S4".into()));
     assert_eq!(deciding(&model), (1, Check::NoChangeUnderWay));
+}
+
+#[test]
+fn a_selected_heartbeat_is_shown_when_it_arrives() {
+    let mut model = open_after(&["set timers=off", "timeout S1", "settle", "beat S1", "settle", "beat S1"]);
+    let flight = model.frame.cluster.network.in_flight.values().next().unwrap().packet.clone();
+    model.selection = Some(Selection::Message(flight.id));
+    crate::ui::state::inside::sync(&mut model, None);
+    assert!(shown(&model).event.is_none());
+    update(&mut model, Msg::Try("settle".into()));
+    assert!(matches!(&shown(&model).cause, Cause::Message(packet) if packet.id == flight.id));
+    assert!(shown(&model).event.is_some());
 }

@@ -9,8 +9,9 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::fold;
-use crate::sim::machine::Machine;
+use crate::raft::Time;
 use crate::story;
+use crate::story::inside::memory::Memory;
 use crate::story::inside::{Cause, CloseUp};
 use crate::ui::base::clock;
 use crate::ui::base::direction::Direction;
@@ -52,10 +53,11 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
         (None, None) if state.guesses_first => phrase!("inside.guess.next"),
         (None, None) => phrase!("inside.next", s = close_up.server),
     };
+    let is_earlier = close_up.event.as_ref().is_some_and(|event| event.at < model.now);
     html! {
         <>
             <div class="close-up" data-inside={close_up.server.to_string()} data-announce={(!model.playback.playing).then_some("")}>
-                <Decision close_up={close_up.clone()} uncovered={flight.map(|_| 0).or(state.uncovered)} is_quiet_since={state.is_quiet_since} send={send.clone()} />
+                <Decision close_up={close_up.clone()} uncovered={flight.map(|_| 0).or(state.uncovered)} {is_earlier} is_quiet_since={state.is_quiet_since} send={send.clone()} />
             </div>
             if let Some(flight) = flight.filter(|_| model.screen.section().is_none()) {
                 <div class="actions">{ listed_buttons(action_list::of_message(flight), &send.reform(Msg::Say)) }</div>
@@ -92,6 +94,8 @@ struct Props {
     close_up: Rc<CloseUp>,
     /// The number of answers to show; `None` shows all, and what follows from them.
     uncovered: Option<usize>,
+    /// Whether time has passed since the decision, so that the other views show a later moment.
+    is_earlier: bool,
     is_quiet_since: bool,
     send: Callback<Msg>,
 }
@@ -99,44 +103,55 @@ struct Props {
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         Rc::ptr_eq(&self.close_up, &other.close_up)
-            && (self.uncovered, self.is_quiet_since) == (other.uncovered, other.is_quiet_since)
+            && (self.uncovered, self.is_earlier, self.is_quiet_since)
+                == (other.uncovered, other.is_earlier, other.is_quiet_since)
     }
 }
 
 #[component]
-fn Decision(Props { close_up, uncovered, is_quiet_since, send }: &Props) -> Html {
+fn Decision(Props { close_up, uncovered, is_earlier, is_quiet_since, send }: &Props) -> Html {
     use_effect_with(*uncovered, |_| scroll_into_view(checks::NEXT_CHECK_ID));
-    let is_open = uncovered.is_none();
+    let has_happened = uncovered.is_none();
     let before = &close_up.before;
-    let after = if is_open { &close_up.after } else { before };
-    let term = after.host.as_ref().map_or(after.disk.durable.current_term, |host| host.server.current_term);
-    let role = |machine: &Machine| translate(words::role(machine));
-    let deadlines = before.election_due().zip(after.election_due());
+    let after = if has_happened { &close_up.after } else { before };
+    let memory = uncovered.map_or_else(|| Memory::of(after), |count| close_up.memory_after(count));
+    let term = memory.as_ref().map_or(after.disk.durable.current_term, |it| it.term);
+    let role = memory.as_ref().map_or(words::role(after), |it| it.role);
     let remarks = [
-        close_up.event.as_ref().map(|event| match is_open {
-            true => clock::seconds(event.at),
-            false => phrase!("inside.guess.how").to_string(),
-        }),
-        if *is_quiet_since {
-            Some(phrase!("inside.quiet").to_string())
-        } else {
-            deadlines.filter(|(old, new)| old != new).map(|_| phrase!("inside.timer").to_string())
-        },
+        close_up.event.as_ref().map(|event| describe_moment(event.at, has_happened, *is_earlier)),
+        is_quiet_since.then(|| phrase!("inside.quiet").to_string()),
     ];
+    let checks = match *uncovered {
+        Some(count) => checks::partly_covered(
+            close_up,
+            count,
+            &send_on_click(wrap(InsideMsg::Step(Direction::Onward)), send),
+        ),
+        None => checks::all(close_up),
+    };
     html! {
         <>
             { traffic::input(close_up, send) }
             <div class={classes!("server-box", hue(term))}>
                 <h3>
-                    { close_up.server.to_string() }{ " " }<span>{ memory::change(&role(before), &role(after)) }</span>{ " " }
+                    { close_up.server.to_string() }{ " " }<span>{ memory::change(&translate(words::role(before)), &translate(role)) }</span>{ " " }
                     <small data-quiet="">{ remarks.into_iter().flatten().collect::<Vec<_>>().join(" · ") }</small>
                 </h3>
-                { checks::view(close_up, *uncovered, &send_on_click(wrap(InsideMsg::Step(Direction::Onward)), send)) }
-                { memory::view(before, after, is_open && close_up.ends_write()) }
-                if is_open { { memory::tray(close_up) }{ traffic::waiting(close_up, send) } }
+                { checks }
+                { memory::view(close_up, memory.as_ref(), has_happened) }
+                if has_happened { { memory::tray(close_up) }{ traffic::waiting(close_up, send) } }
             </div>
-            if is_open { { traffic::output(close_up, send) } }
+            if has_happened { { traffic::output(close_up, send) } }
             { memory::followers(before, after) }
         </>
+    }
+}
+
+/// Says when a decision was made, or that it comes next.
+fn describe_moment(at: Time, has_happened: bool, is_earlier: bool) -> String {
+    match (has_happened, is_earlier) {
+        (false, _) => phrase!("inside.guess.how").to_string(),
+        (true, true) => phrase!("inside.earlier", time = clock::seconds(at)).to_string(),
+        (true, false) => clock::seconds(at),
     }
 }

@@ -6,6 +6,7 @@ use crate::facts::Status;
 use crate::sim::statement::ClientId;
 use crate::story::clients::RealOutcome;
 use crate::story::data::{Data, Sight};
+use crate::story::inside::logs::{AlignedLogs, Cell, Change};
 use crate::story::inside::messages::{self, Summary};
 use crate::story::inside::questions;
 use crate::story::log::{LogCell, LogTable, Room};
@@ -135,21 +136,49 @@ pub(super) fn close_up(model: &Model) -> String {
     let shown = model.inside.shown.as_ref().expect("the tool is open");
     let print = |Summary { name, fields }| join([name].into_iter().chain(fields), ", ");
     let mut lines = vec![format!("{} in: {}", shown.server, print(messages::of_cause(&shown.cause)))];
-    for row in &shown.rows {
+    let count = model.inside.uncovered.unwrap_or(shown.rows.len());
+    for row in &shown.rows[..count] {
+        let rule = questions::place_in_figure_2(row).map(|it| format!("[{it}] ")).unwrap_or_default();
         let values =
             row.made.as_ref().and_then(questions::values).map(|it| format!(" ({it})")).unwrap_or_default();
         lines.push(format!(
-            "{} {}{values} {}",
+            "{} {rule}{}{values} {}",
             if row.decides { "*" } else { "-" },
             questions::question(row.check),
             questions::answer(row)
         ));
+    }
+    let memory = shown.memory_after(count);
+    lines.push(aligned_logs(&AlignedLogs::of(shown, memory.as_ref(), None)));
+    if let Some(it) = memory.filter(|_| model.inside.uncovered.is_some()) {
+        let vote = it.vote.map_or("nobody".into(), |id| id.to_string());
+        lines.push(format!("so far: {}, term {}, vote for {vote}", it.role, it.term));
+        return section("inside", lines);
     }
     lines.push(join(
         shown.sent().into_iter().map(|(it, _)| format!("to {}: {}", it.to, messages::of_packet(it).name)),
         " | ",
     ));
     section("inside", lines)
+}
+
+/// Prints each entry as its term: `(2)` isn't committed, `<2>` is only named, `-` is deleted and `+` is new.
+fn aligned_logs(logs: &AlignedLogs) -> String {
+    let cell = |cell: &Cell| match *cell {
+        Cell::Empty => String::new(),
+        Cell::Unknown => ".".into(),
+        Cell::InSnapshot(_) => "s".into(),
+        Cell::Named(term) => format!("<{term}>"),
+        Cell::Entry { term, is_committed, change } => {
+            let sign = change.map_or("", |it| if it == Change::Deleted { "-" } else { "+" });
+            if is_committed { format!("{sign}{term}") } else { format!("{sign}({term})") }
+        }
+    };
+    let lines = logs
+        .lines
+        .iter()
+        .map(|line| format!("{}: {}", logs.label(line.kind), join(line.cells.iter().map(cell), " ")));
+    join(lines.map(|line| line.trim_end().to_string()), " | ")
 }
 
 fn room() -> Room {

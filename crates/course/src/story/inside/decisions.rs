@@ -1,4 +1,5 @@
-//! Finds the events in which a server decides something. A heartbeat that changes nothing is no decision.
+//! Finds the events in which a server decides something. A heartbeat that changes nothing is no decision, unless
+//! the user has delivered it.
 
 use std::sync::Arc;
 
@@ -55,8 +56,10 @@ pub fn find_actor(event: &Event) -> Option<ServerId> {
 pub fn find_decider(events: &[Event]) -> Option<ServerId> {
     let (event, earlier) = events.split_last()?;
     let server = find_actor(event)?;
+    let is_delivered = matches!(event.trigger, Trigger::Act(_));
     let is_decision = event.news.iter().any(is_news)
-        || arrival(event).is_some_and(|packet| !is_heartbeat(packet) || confirms_read(earlier, packet));
+        || arrival(event)
+            .is_some_and(|packet| is_delivered || !is_heartbeat(packet) || confirms_read(earlier, packet));
     is_decision.then_some(server)
 }
 
@@ -124,6 +127,13 @@ pub fn find_latest(events: &[Event], count: usize, server: Option<ServerId>) -> 
         .take(count)
         .filter(is_wanted)
         .find_map(|at| Some((events[at].id, find_decider(&events[..=at])?)))
+}
+
+/// Returns the event among the last `count` of these in which a server handled a message.
+pub fn find_arrival(events: &[Event], count: usize, message: MessageId) -> Option<(EventId, ServerId)> {
+    let event =
+        events.iter().rev().take(count).find(|it| arrival(it).is_some_and(|packet| packet.id == message))?;
+    Some((event.id, find_actor(event)?))
 }
 
 /// Returns a server's next decision after the playhead. The run itself doesn't move.

@@ -1,13 +1,13 @@
 //! The words for what comes into a server, and for what goes out.
 
 use super::Cause;
-use crate::raft::message::{Field, KINDS, Message};
+use crate::raft::message::{AppendEntries, Field, KINDS, Message};
 use crate::raft::server::Input;
 use crate::sim::packet::{Body, Packet};
 use crate::store::shown::{self, cut};
 use crate::words;
 use crate::words::language::current::has_paper_words;
-use crate::words::language::{Phrase, phrase};
+use crate::words::language::{Phrase, Slot, phrase};
 
 const MAX_COMMAND_LETTERS: usize = 90;
 
@@ -115,6 +115,18 @@ fn name(message: &Message) -> Phrase {
     }
 }
 
+fn describe_entries(message: &AppendEntries) -> Vec<Phrase> {
+    let mut terms: Vec<_> = message.entries.iter().map(|entry| entry.term).collect();
+    terms.dedup();
+    let mut fields = Vec::new();
+    if !terms.is_empty() {
+        fields.push(phrase!("inside.field.terms", n = terms.len(), terms = Slot::list(terms)));
+    }
+    fields.push(phrase!("inside.field.after", index = message.prev_log_index, term = message.prev_log_term));
+    fields.push(phrase!("inside.field.committed", index = message.leader_commit));
+    fields
+}
+
 fn describe_contents(message: &Message) -> Vec<Phrase> {
     let up_to = |index| phrase!("inside.field.up_to", index = index);
     match message {
@@ -124,10 +136,7 @@ fn describe_contents(message: &Message) -> Vec<Phrase> {
         Message::RequestVote(it) | Message::PreVote(it) => {
             vec![phrase!("inside.field.last", index = it.last_log_index, term = it.last_log_term)]
         }
-        Message::AppendEntries(it) => vec![
-            phrase!("inside.field.after", index = it.prev_log_index, term = it.prev_log_term),
-            phrase!("inside.field.committed", index = it.leader_commit),
-        ],
+        Message::AppendEntries(it) => describe_entries(it),
         Message::AppendEntriesReply(it) if it.success => vec![up_to(it.match_index)],
         Message::AppendEntriesReply(it) if it.prev_log_index.0 > 0 => {
             vec![phrase!("inside.field.differs", index = it.prev_log_index)]

@@ -1,11 +1,12 @@
 //! The words for a check: its question, the values that were compared, and what follows from the answer.
 
-use super::rows::{Outcome, Row};
+use super::actions::{self, Action, describe_span as time};
+use super::rows::{MessageKind, Outcome, Row};
+use crate::raft::ServerId;
 use crate::raft::observation::Check::{self, *};
 use crate::raft::observation::{Checked, NONE};
-use crate::raft::{Micros, ServerId};
+use crate::words::language::current::has_paper_words;
 use crate::words::language::{Phrase, phrase};
-use crate::words::span;
 
 pub fn question(check: Check) -> Phrase {
     match check {
@@ -13,6 +14,7 @@ pub fn question(check: Check) -> Phrase {
         TermIsCurrent | ReplyIsCurrent => phrase!("inside.ask.term_current"),
         MayStand => phrase!("inside.ask.may_stand"),
         NoLeaderNear => phrase!("inside.ask.no_leader"),
+        IsHandover => phrase!("inside.ask.handover"),
         VoteIsFree => phrase!("inside.ask.vote_free"),
         LastTermIsFresh => phrase!("inside.ask.last_term"),
         LogIsLongEnough => phrase!("inside.ask.last_index"),
@@ -65,56 +67,119 @@ pub fn question(check: Check) -> Phrase {
         LeavesAVoter => phrase!("inside.ask.voter_left"),
         ChangesOneVoter => phrase!("inside.ask.one_voter"),
         ChangeIsInTime => phrase!("inside.ask.change_time"),
+        ChangeIsStuck => phrase!("inside.ask.change_stuck"),
     }
 }
 
-/// Returns a row's answer, such as `no: refuse`.
-pub fn answer(row: &Row) -> Phrase {
-    let (word, consequence) = match row.outcome() {
-        Outcome::Passed if row.decides && matches!(row.check, LastTermIsFresh | LogIsLongEnough) => {
-            (phrase!("inside.yes"), Some(phrase!("inside.then.grant")))
+/// Returns a row's place in Figure 2 if the paper's words are chosen.
+pub fn rule(row: &Row) -> Option<Phrase> {
+    place_in_figure_2(row).filter(|_| has_paper_words())
+}
+
+/// Returns a row's place in Figure 2, such as `Rule 3`; `None` if Figure 2 lacks the check.
+pub fn place_in_figure_2(row: &Row) -> Option<Phrase> {
+    let numbered = |n: u64| phrase!("inside.rule", n = n);
+    Some(match (row.message_kind, row.check) {
+        (Some(MessageKind::RequestVote | MessageKind::AppendEntries), TermIsCurrent) => numbered(1),
+        (Some(MessageKind::RequestVote), VoteIsFree | LastTermIsFresh | LogIsLongEnough)
+        | (_, PreviousMatches) => numbered(2),
+        (_, NoConflict) => numbered(3),
+        (_, EntriesAreNew) => numbered(4),
+        (_, LeaderCommitIsHigher) => numbered(5),
+        _ if row.adopts_term() => phrase!("inside.rule.all"),
+        (Some(MessageKind::RequestVoteReply), HasMajorityOfVotes) | (_, YieldsToLeader) => {
+            phrase!("inside.rule.candidates")
         }
-        Outcome::Passed if row.adopts_term() => (phrase!("inside.yes"), after_yes(TermIsHigher)),
+        (_, EntriesAreAccepted | MajorityHolds | EntryIsOfOwnTerm) => phrase!("inside.rule.leaders"),
+        _ => return None,
+    })
+}
+
+/// Returns a row's answer and what followed from it, such as `no: delete 3 to 6`.
+pub fn answer(row: &Row) -> Phrase {
+    let (word, verdict) = match row.outcome() {
         Outcome::Passed => (phrase!("inside.yes"), after_yes(row.check)),
+        // A client is refused, but a follower's question gets no reply.
+        Outcome::Failed if (row.message_kind, row.check) == (Some(MessageKind::ReadIndex), IsLeader) => {
+            (phrase!("inside.no"), Some(phrase!("inside.then.ignore")))
+        }
         Outcome::Failed => (phrase!("inside.no"), after_no(row.check)),
-        Outcome::Skipped => return phrase!("inside.skipped"),
-        Outcome::Unreached => return phrase!("inside.unreached"),
+        Outcome::Skipped => (phrase!("inside.skipped"), None),
+        Outcome::Unreached => (phrase!("inside.unreached"), None),
     };
-    match consequence {
+    let verdict = verdict.filter(|_| !row.is_moot);
+    match actions::join(verdict.into_iter().chain(row.actions.iter().map(Action::describe))) {
         Some(then) => phrase!("inside.answer", word = word, then = then),
         None => word,
     }
 }
 
+/// Returns what a yes means, unless it means nothing or the row's actions say it.
 fn after_yes(check: Check) -> Option<Phrase> {
     Some(match check {
-        TermIsHigher => phrase!("inside.then.adopt"),
-        MayStand => phrase!("inside.then.stand"),
+        IsHandover => phrase!("inside.then.exception"),
         VoteIsNew | CountsForRead => phrase!("inside.then.count"),
-        HasMajorityOfVotes => phrase!("inside.then.win"),
-        YieldsToLeader => phrase!("inside.then.follow"),
-        EntriesAreNew | HasRoom | UndoesChange => phrase!("inside.then.append"),
-        MatchAdvances | SnapshotIsInstalled => phrase!("inside.then.note"),
-        RefusalIsCurrent => phrase!("inside.then.back_up"),
-        EntryIsOfOwnTerm => phrase!("inside.then.commit"),
         RequestIsNew => phrase!("inside.then.apply"),
-        LeaseIsValid | LeadershipIsConfirmed | ReadIndexIsApplied => phrase!("inside.then.answer"),
+        ReadIndexIsApplied => phrase!("inside.then.answer"),
         ChunkIsNext => phrase!("inside.then.keep"),
         ChunkIsLast => phrase!("inside.then.install"),
         ChunkIsConfirmed | HeartbeatIsDue => phrase!("inside.then.send"),
         TargetIsCaughtUp => phrase!("inside.then.hand_over"),
-        TermIsCurrent | ReplyIsCurrent | NoLeaderNear | VoteIsFree | LastTermIsFresh | LogIsLongEnough
-        | IsCandidate | VoteIsGranted | VoteIsOfThisTerm | PreVoteIsOfThisRound | PreviousIsInSnapshot
-        | PreviousMatches | NoConflict | LeaderCommitIsHigher | LeadsSender | EntriesAreAccepted
-        | MajorityHolds | IsLeader | NoTransfer | MayReadInTerm | MayChangeInTerm | NoRoundUnderWay
-        | KnowsLeader | ReadIsOpen | HasEntriesToCompact | SnapshotIsAhead | LogMatchesSnapshot
-        | HearsMajority | TargetIsVoter | TransferIsInTime | NoChangeUnderWay | IsLearner
-        | LearnerIsCaughtUp | ChangesSomething | LeavesAVoter | ChangesOneVoter | ChangeIsInTime => {
-            return None;
-        }
+        ChangeIsStuck => phrase!("inside.then.give_up"),
+        TermIsHigher
+        | TermIsCurrent
+        | ReplyIsCurrent
+        | MayStand
+        | NoLeaderNear
+        | VoteIsFree
+        | LastTermIsFresh
+        | LogIsLongEnough
+        | IsCandidate
+        | VoteIsGranted
+        | VoteIsOfThisTerm
+        | PreVoteIsOfThisRound
+        | HasMajorityOfVotes
+        | YieldsToLeader
+        | PreviousIsInSnapshot
+        | PreviousMatches
+        | NoConflict
+        | EntriesAreNew
+        | LeaderCommitIsHigher
+        | LeadsSender
+        | EntriesAreAccepted
+        | MatchAdvances
+        | RefusalIsCurrent
+        | MajorityHolds
+        | EntryIsOfOwnTerm
+        | IsLeader
+        | NoTransfer
+        | HasRoom
+        | MayReadInTerm
+        | MayChangeInTerm
+        | NoRoundUnderWay
+        | LeaseIsValid
+        | LeadershipIsConfirmed
+        | KnowsLeader
+        | ReadIsOpen
+        | HasEntriesToCompact
+        | SnapshotIsAhead
+        | LogMatchesSnapshot
+        | SnapshotIsInstalled
+        | HearsMajority
+        | TargetIsVoter
+        | TransferIsInTime
+        | UndoesChange
+        | NoChangeUnderWay
+        | IsLearner
+        | LearnerIsCaughtUp
+        | ChangesSomething
+        | LeavesAVoter
+        | ChangesOneVoter
+        | ChangeIsInTime => return None,
     })
 }
 
+/// Returns what a no means, unless it means nothing or the row's actions say it.
 fn after_no(check: Check) -> Option<Phrase> {
     Some(match check {
         TermIsCurrent | NoLeaderNear | VoteIsFree | LastTermIsFresh | LogIsLongEnough | PreviousMatches
@@ -137,27 +202,25 @@ fn after_no(check: Check) -> Option<Phrase> {
         | ChunkIsLast
         | ChunkIsConfirmed
         | TargetIsCaughtUp => phrase!("inside.then.wait"),
-        NoConflict => phrase!("inside.then.delete"),
         RequestIsNew => phrase!("inside.then.old_answer"),
         LeaseIsValid => phrase!("inside.then.ask"),
-        LogMatchesSnapshot => phrase!("inside.then.drop_log"),
-        HearsMajority | TransferIsInTime | ChangeIsInTime => phrase!("inside.then.give_up"),
+        TransferIsInTime | ChangeIsInTime => phrase!("inside.then.give_up"),
         LearnerIsCaughtUp => phrase!("inside.then.not_yet"),
         TermIsHigher | PreviousIsInSnapshot | EntriesAreNew | LeaderCommitIsHigher | EntriesAreAccepted
-        | MatchAdvances | CountsForRead | SnapshotIsInstalled | HeartbeatIsDue | UndoesChange => return None,
+        | MatchAdvances | CountsForRead | SnapshotIsInstalled | HeartbeatIsDue | UndoesChange
+        | IsHandover | NoConflict | LogMatchesSnapshot | HearsMajority | ChangeIsStuck => return None,
     })
 }
 
 /// Describes the values that were compared; `None` if the question says it all.
 pub fn values(made: &Checked) -> Option<Phrase> {
     let server = |number: u64| ServerId(number as u16);
-    let time =
-        |micros: u64| span(Micros(if micros < 1_000 { micros } else { (micros + 500) / 1_000 * 1_000 }));
     Some(match (made.check, &made.values[..]) {
         (NoLeaderNear, []) if !made.holds => phrase!("inside.is.leading"),
         (NoLeaderNear, &[since, needed]) => {
             phrase!("inside.is.silence", time = time(since), needed = time(needed))
         }
+        (IsHandover, &[since]) => phrase!("inside.is.heard", time = time(since)),
         (VoteIsFree, [0]) => phrase!("inside.is.no_vote"),
         (VoteIsFree, &[id]) => phrase!("tally.yes", s = server(id)),
         (IsLeader | KnowsLeader, [0]) => phrase!("diagram.no_leader"),
@@ -169,11 +232,14 @@ pub fn values(made: &Checked) -> Option<Phrase> {
         }
         (LastTermIsFresh, [0, 0]) => phrase!("inside.is.empty"),
         (LastTermIsFresh, &[theirs, own]) => phrase!("inside.is.last_terms", theirs = theirs, own = own),
-        (
-            LogIsLongEnough | LeaderCommitIsHigher | PreviousIsInSnapshot | SnapshotIsAhead
-            | HasEntriesToCompact | TargetIsCaughtUp | ReadIndexIsApplied,
-            &[theirs, own],
-        ) => phrase!("inside.is.indexes", theirs = theirs, own = own),
+        (LogIsLongEnough | TargetIsCaughtUp, &[theirs, own]) => {
+            phrase!("inside.is.indexes", theirs = theirs, own = own)
+        }
+        (LeaderCommitIsHigher, &[theirs, own]) => phrase!("inside.is.commits", theirs = theirs, own = own),
+        (PreviousIsInSnapshot, &[index, own]) => phrase!("inside.is.covered", index = index, own = own),
+        (SnapshotIsAhead, &[theirs, own]) => phrase!("inside.is.snapshot", theirs = theirs, own = own),
+        (HasEntriesToCompact, &[new, old]) => phrase!("inside.is.snapshots", new = new, old = old),
+        (ReadIndexIsApplied, &[index, own]) => phrase!("inside.is.applied", index = index, own = own),
         (PreviousMatches, [0, ..]) => phrase!("inside.is.first"),
         (PreviousMatches | LogMatchesSnapshot, &[index, _, last, NONE]) => {
             phrase!("inside.is.missing", index = index, last = last)
@@ -186,10 +252,9 @@ pub fn values(made: &Checked) -> Option<Phrase> {
             phrase!("inside.is.own_term", index = index, term = term, own = own)
         }
         (LearnerIsCaughtUp, &[n, all]) => phrase!("activity.entries", n = n, all = all),
-        (EntriesAreNew, &[n, all]) => phrase!("activity.entries.short", n = n, all = all),
-        (MatchAdvances | ChunkIsConfirmed, &[now, before]) => {
-            phrase!("inside.is.growth", now = now, before = before)
-        }
+        (EntriesAreNew, &[n, all]) => phrase!("inside.is.new", n = n, all = all),
+        (MatchAdvances, &[now, before]) => phrase!("inside.is.growth", now = now, before = before),
+        (ChunkIsConfirmed, &[now, before]) => phrase!("inside.is.growth.bytes", now = now, before = before),
         (RefusalIsCurrent, &[index, matched, next]) => {
             phrase!("inside.is.refusal", index = index, matched = matched, next = next)
         }

@@ -1,28 +1,60 @@
-//! The list of a server's checks.
+//! The list of a server's checks, each with what followed from it.
 
 use yew::prelude::*;
 
-use crate::story::inside::rows::{self, Row};
-use crate::story::inside::{Cause, CloseUp, messages, questions};
+use crate::story::inside::actions::{self, Action};
+use crate::story::inside::rows::Row;
+use crate::story::inside::{CloseUp, messages, questions};
 use crate::words::language::phrase;
 
 /// The DOM id of the check that is to be guessed next.
 pub(super) const NEXT_CHECK_ID: &str = "next-check";
 
-/// Draws the checks. With `uncovered`, only that many have their answers, and a press on the next check calls `uncover`.
-pub(super) fn view(close_up: &CloseUp, uncovered: Option<usize>, uncover: &Callback<MouseEvent>) -> Html {
-    let Some(count) = uncovered else {
-        return html! { <ol class="checks">{ for close_up.rows.iter().map(|row| answered(row, row.decides)) }</ol> };
+/// Draws all checks with their answers. Several that weren't asked fold into one line.
+pub(super) fn all(close_up: &CloseUp) -> Html {
+    let group = |rows: &[Row]| match rows {
+        [row] => answered(row, row.decides),
+        _ => html! {
+            <li class="unasked">
+                <details>
+                    <summary>{ phrase!("inside.unreached.several", n = rows.len()).to_string() }</summary>
+                    <ol class="checks">{ for rows.iter().map(|row| answered(row, false)) }</ol>
+                </details>
+            </li>
+        },
     };
-    // A check that only some inputs reach would give away the answers before it, so it appears when its turn comes.
-    let usual = if let Cause::Message(packet) = &close_up.cause { rows::expect(packet) } else { Vec::new() };
+    html! {
+        <ol class="checks">
+            { for close_up.rows.chunk_by(|one, next| one.made.is_none() && next.made.is_none()).map(group) }
+            if let Some(list) = actions::join(close_up.later_actions.iter().map(Action::describe)) {
+                <li class="next-input">{ phrase!("inside.later", actions = list).to_string() }</li>
+            }
+        </ol>
+    }
+}
+
+/// Draws the first `count` checks with their answers, and the others covered. A press on the next check calls `uncover`.
+pub(super) fn partly_covered(close_up: &CloseUp, count: usize, uncover: &Callback<MouseEvent>) -> Html {
+    // A check that only some inputs reach would give away the answers before it, so it appears when its turn comes. A
+    // message in flight isn't uncovered step by step, so it lists exactly the checks that it would meet.
+    let is_in_flight = close_up.event.is_none();
     let (open, hidden) = close_up.rows.split_at(count);
-    let later = hidden.iter().skip(1).filter(|row| usual.iter().any(|it| it.check == row.check));
+    let later =
+        hidden.iter().skip(1).filter(|row| if is_in_flight { row.made.is_some() } else { row.is_usual });
     html! {
         <ol class="checks">
             { for open.iter().map(|row| answered(row, false)) }
             { for hidden.first().into_iter().chain(later).enumerate().map(|(nth, row)| covered(row, (nth == 0).then(|| uncover.clone()))) }
         </ol>
+    }
+}
+
+fn question(row: &Row) -> Html {
+    html! {
+        <span>
+            if let Some(rule) = questions::rule(row) { <cite>{ rule.to_string() }</cite>{ " " } }
+            { questions::question(row.check).text() }
+        </span>
     }
 }
 
@@ -37,7 +69,7 @@ fn answered(row: &Row, decides: bool) -> Html {
         <>
             if let Some(input) = &row.next_input { <li class="next-input">{ phrase!("inside.in").text() }{ ": " }{ messages::of_input(input).name }</li> }
             <li data-check={row.id()} data-outcome={row.outcome().name()} data-decides={decides.then_some("")}>
-                <span>{ questions::question(row.check).text() }</span>{ " " }
+                { question(row) }{ " " }
                 <small>{ values.into_iter().chain(rule).collect::<Vec<_>>().join("; ") }</small>{ " " }
                 <b>{ questions::answer(row).to_string() }</b>
                 if decides { <span class="out-of-sight">{ phrase!("inside.decides").text() }</span> }
@@ -49,5 +81,5 @@ fn answered(row: &Row, decides: bool) -> Html {
 /// Draws a check without its answer. Only the next check has `onclick`; the keyboard uses the button under the checks.
 fn covered(row: &Row, onclick: Option<Callback<MouseEvent>>) -> Html {
     let id = onclick.is_some().then_some(NEXT_CHECK_ID);
-    html! { <li class="covered" {id} {onclick} data-check={row.id()}><span>{ questions::question(row.check).text() }</span><small></small><b>{ "?" }</b></li> }
+    html! { <li class="covered" {id} {onclick} data-check={row.id()}>{ question(row) }<b>{ "?" }</b></li> }
 }

@@ -1,8 +1,7 @@
-//! A server's memory above its disk, with what a decision has changed.
+//! A server's logs, and its memory beside its disk, with what a decision has changed.
 
 use yew::prelude::*;
 
-use crate::raft::log::Log;
 use crate::raft::observation::Check;
 use crate::raft::progress::{Leader, Progress};
 use crate::raft::server::{Role, Server};
@@ -11,12 +10,13 @@ use crate::sim::machine::Machine;
 use crate::sim::statement::{ClientId, DiskFault};
 use crate::store::shown;
 use crate::story::inside::CloseUp;
+use crate::story::inside::logs::AlignedLogs;
+use crate::story::inside::memory::Memory;
 use crate::story::inside::rows::Row;
 use crate::story::log::name_members;
-use crate::ui::base::term::hue;
-use crate::words::language::phrase;
+use crate::ui::view::aligned_logs;
+use crate::words::language::{Phrase, phrase};
 
-const MAX_DRAWN_ENTRIES: u64 = 5;
 const MAX_FOLLOWERS_IN_A_ROW: usize = 6;
 const MAX_LISTED_ANSWERS: usize = 3;
 const MAX_ANSWER_LETTERS: usize = 12;
@@ -39,75 +39,52 @@ fn name_vote(vote: Option<ServerId>) -> String {
     vote.map_or("–".into(), |id| id.to_string())
 }
 
-pub(super) fn view(before: &Machine, after: &Machine, is_just_written: bool) -> Html {
-    let headings =
-        [phrase!("inside.term"), phrase!("inside.vote"), phrase!("inside.log"), phrase!("inside.commit")];
+/// Draws the logs and the other state. `now` is the memory so far, or `None` if the server is down. The disk is shown as it
+/// was before the decision until `has_happened`.
+pub(super) fn view(close_up: &CloseUp, now: Option<&Memory>, has_happened: bool) -> Html {
+    let machine = if has_happened { &close_up.after } else { &close_up.before };
+    let disk = machine.disk.after_a_crash();
+    // While the class guesses, new entries are not on their way to the disk yet, so the disk's log would only repeat the
+    // first line.
+    let logs = AlignedLogs::of(close_up, now, Some(&disk.log).filter(|_| has_happened));
+    let before = Memory::of(&close_up.before);
+    let row = |name: Phrase, read: fn(&Memory) -> String, on_disk: String| {
+        let value = match now {
+            Some(now) => change(&read(before.as_ref().unwrap_or(now)), &read(now)),
+            None => html! { { phrase!("inside.memory.lost").text() } },
+        };
+        html! { <tr><th scope="row">{ name.text() }</th><td>{ value }</td><td class="on-disk">{ on_disk }</td></tr> }
+    };
     html! {
-        <table class="memory" data-quiet="">
-            <tr><td></td>{ for headings.iter().map(|it| html! { <th scope="col">{ it.text() }</th> }) }</tr>
-            <tr><th scope="row">{ phrase!("inside.memory").text() }</th>{ memory(before, after) }</tr>
-            <tr class="on-disk"><th scope="row">{ phrase!("inside.disk").text() }</th>{ disk(after, is_just_written) }</tr>
-        </table>
+        <div class="server-state">
+            { aligned_logs::view(&logs) }
+            <table class="memory" data-quiet="">
+                <tr>
+                    <td></td>
+                    <th scope="col">{ phrase!("inside.memory").text() }</th>
+                    <th scope="col" class="on-disk">{ disk_heading(machine, has_happened && close_up.ends_write()) }</th>
+                </tr>
+                { row(phrase!("inside.term"), |it| it.term.to_string(), disk.current_term.to_string()) }
+                { row(phrase!("inside.vote"), |it| name_vote(it.vote), name_vote(disk.voted_for)) }
+                { row(phrase!("inside.commit"), |it| it.commit_index.to_string(), phrase!("inside.disk.not_kept").to_string()) }
+            </table>
+        </div>
     }
 }
 
-fn memory(before: &Machine, after: &Machine) -> Html {
-    let Some(new) = server_of(after) else {
-        return html! { <td colspan="4">{ phrase!("inside.memory.gone").text() }</td> };
+/// Draws the heading of the disk's column, with what the disk is doing.
+fn disk_heading(machine: &Machine, is_just_written: bool) -> Html {
+    let remark = match machine.disk.fault {
+        Some(DiskFault::Full) => Some(phrase!("activity.disk.full")),
+        Some(DiskFault::Forgets) => Some(phrase!("activity.disk.lies.short")),
+        Some(DiskFault::Fails | DiskFault::Blocks(..)) | None if machine.disk.pending.is_empty() => {
+            is_just_written.then(|| phrase!("inside.disk.written"))
+        }
+        Some(DiskFault::Fails | DiskFault::Blocks(..)) | None => Some(phrase!("inside.disk.writing")),
     };
-    let old = server_of(before).unwrap_or(new);
-    html! {
-        <>
-            <td>{ change(&old.current_term, &new.current_term) }</td>
-            <td>{ change(&name_vote(old.voted_for), &name_vote(new.voted_for)) }</td>
-            <td>{ entries(&old.log, &new.log) }</td>
-            <td>{ change(&old.commit_index, &new.commit_index) }</td>
-        </>
-    }
-}
-
-fn disk(machine: &Machine, is_just_written: bool) -> Html {
-    let disk = &machine.disk;
-    let kept = disk.after_a_crash();
-    let end = |log: &Log| (log.prefix.index, log.last_index(), log.last_term());
-    if server_of(machine).is_some_and(|it| {
-        (it.current_term, it.voted_for, end(&it.log)) == (kept.current_term, kept.voted_for, end(&kept.log))
-    }) {
-        let words =
-            if is_just_written { phrase!("inside.disk.written") } else { phrase!("inside.disk.same") };
-        return html! { <><td colspan="3">{ words.text() }</td><td>{ "–" }</td></> };
-    }
-    let remark = match disk.fault {
-        Some(DiskFault::Full) => phrase!("activity.disk.full").text(),
-        Some(DiskFault::Forgets) => phrase!("activity.disk.lies.short").text(),
-        Some(DiskFault::Fails | DiskFault::Blocks(..)) | None if disk.pending.is_empty() => "",
-        Some(DiskFault::Fails | DiskFault::Blocks(..)) | None => phrase!("inside.disk.writing").text(),
-    };
-    html! {
-        <><td>{ kept.current_term.to_string() }</td><td>{ name_vote(kept.voted_for) }</td><td>{ entries(&kept.log, &kept.log) }</td><td>if remark.is_empty() { { "–" } } else { <b>{ "← " }{ remark }</b> }</td></>
-    }
-}
-
-/// Draws the terms of a log's last entries. Those that `old` lacks have a frame.
-fn entries(old: &Log, new: &Log) -> Html {
-    let hidden = new.last_index().0.saturating_sub(MAX_DRAWN_ENTRIES).max(new.prefix.index.0);
-    let earlier = if hidden == new.prefix.index.0 {
-        phrase!("log.snapshot.short")
-    } else {
-        phrase!("log.older", n = hidden)
-    };
-    let entry = |index: Index| {
-        let term = new.term(index).unwrap_or_default();
-        let what = phrase!("inside.entry", index = index, term = term).to_string();
-        let is_new = old.term(index) != Some(term);
-        html! { <span class={classes!("term-of", hue(term), is_new.then_some("added"))} role="img" aria-label={what.clone()} title={what}>{ term.to_string() }</span> }
-    };
-    html! {
-        <>
-            if new.last_index().0 == 0 { { "–" } }
-            if hidden > 0 { <small>{ earlier.to_string() }{ " " }</small> }
-            { for (hidden + 1..=new.last_index().0).map(Index).map(entry) }
-        </>
+    match remark {
+        Some(remark) => html! { <b>{ remark.text() }</b> },
+        None => html! { { phrase!("inside.disk").text() } },
     }
 }
 

@@ -1,0 +1,76 @@
+//! Draws a message under a server's log, with one column for each index.
+
+use yew::prelude::*;
+
+use crate::raft::{Index, Term};
+use crate::story::inside::logs::{AlignedLogs, Cell, Change, Line, LineKind};
+use crate::ui::base::term::hue;
+use crate::words::language::{Phrase, phrase};
+
+/// Draws the lines under their indexes. A table with only a message has no indexes, because it stands under another table.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn view(logs: &AlignedLogs) -> Html {
+    let has_log = logs.lines.iter().any(|line| !matches!(line.kind, LineKind::Candidate | LineKind::Entries));
+    let digits = logs.columns.iter().flatten().map(|index| index.to_string().len()).max().unwrap_or(1);
+    let heading = |column: &Option<Index>| match column {
+        Some(index) => {
+            html! { <th scope="col" class={classes!((*column == logs.marked).then_some("marked"))}>{ index.to_string() }</th> }
+        }
+        None => html! { <td>{ "…" }</td> },
+    };
+    html! {
+        <table class="aligned-logs" data-quiet="" style={format!("--columns: {}; --digits: {digits}", logs.columns.len().max(1))}>
+            if has_log && !logs.columns.is_empty() {
+                <tr class="indexes"><th scope="row">{ phrase!("log.index").text() }</th>{ for logs.columns.iter().map(heading) }</tr>
+            }
+            { for logs.lines.iter().map(|it| line(logs, it)) }
+        </table>
+    }
+}
+
+fn line(logs: &AlignedLogs, line: &Line) -> Html {
+    html! {
+        <tr data-line={format!("{:?}", line.kind).to_lowercase()}>
+            <th scope="row">{ logs.label(line.kind).text() }</th>
+            if line.cells.iter().all(|it| *it == Cell::Empty) {
+                <td class="no-entries">{ phrase!("inside.logs.empty").text() }</td>
+            } else {
+                { for logs.columns.iter().zip(&line.cells).map(|(index, it)| cell(*index, *it)) }
+            }
+        </tr>
+    }
+}
+
+fn cell(index: Option<Index>, cell: Cell) -> Html {
+    let Some(index) = index else {
+        return html! { <td>if cell != Cell::Empty { { "…" } }</td> };
+    };
+    let entry = |term: Term| phrase!("inside.entry", index = index, term = term);
+    match cell {
+        Cell::Empty => html! { <td></td> },
+        Cell::Unknown => html! { <td>{ "·" }</td> },
+        Cell::InSnapshot(term) => term_cell(classes!("compacted"), term, &phrase!("log.snapshot")),
+        Cell::Named(term) => {
+            term_cell(classes!("named"), Some(term), &phrase!("inside.logs.named", entry = entry(term)))
+        }
+        Cell::Entry { term, is_committed, change } => {
+            let (class, name) = match change {
+                Some(Change::Deleted) => {
+                    (Some("deleted"), phrase!("inside.logs.deleted", entry = entry(term)))
+                }
+                Some(Change::Added) => (Some("added"), phrase!("inside.logs.added", entry = entry(term))),
+                None => (None, entry(term)),
+            };
+            term_cell(
+                classes!("held-entry", is_committed.then_some("is-committed"), class),
+                Some(term),
+                &name,
+            )
+        }
+    }
+}
+
+fn term_cell(class: Classes, term: Option<Term>, name: &Phrase) -> Html {
+    let name = name.to_string();
+    html! { <td class={classes!(class, term.map(hue))} aria-label={name.clone()} title={name}>{ term.map(|it| it.to_string()) }</td> }
+}
