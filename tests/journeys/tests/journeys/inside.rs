@@ -1,6 +1,6 @@
 //! A lecturer looks inside a server, and the marks show disks, leases and repeats.
 
-use journeys::{Page, journey};
+use journeys::{Page, Screen, THEMES, journey};
 use serde_json::json;
 
 const OUTCOMES: &str =
@@ -35,6 +35,9 @@ fn a_class_guesses_a_vote_that_then_waits_for_the_disk() {
                 0
             );
         }
+        // The memory has the new term already, although the ring hasn't.
+        page.wait_until("document.querySelector('.server-state .memory').textContent.includes('0 → 1')")
+            .await;
         page.eval::<()>("document.querySelector('.covered b').click()", vec![]).await;
         wait_for_outcomes(&page, "passed passed passed ?").await;
         page.click_button("Uncover").await;
@@ -53,6 +56,27 @@ fn a_class_guesses_a_vote_that_then_waits_for_the_disk() {
         .await;
         page.click_button("Share").await;
         page.wait_until("document.querySelector('#share-address')?.value.includes('?inside=S1#')").await;
+    });
+}
+
+#[test]
+fn a_projector_shows_what_a_conflict_deleted_and_the_reply() {
+    const SCRIPT: &str = "cluster 3\nset timers=off fsync=0ms\ngiven S1 term=3 log=1,1\ngiven S2 log=1,1,2,2,2,2\n\
+        given S3 term=3 log=1,1\ntimeout S1\nrun until S2 log=1,1,4\nrun 2ms";
+    const IS_REPLY_IN_SIGHT: &str =
+        "document.querySelector('.server-box + .traffic').getBoundingClientRect().bottom
+        <= document.querySelector('.decision-controls').getBoundingClientRect().top + 1";
+    journey("aligned logs", async |page: Page| {
+        let projector = Screen { name: "projector", size: (1280, 720), phone: false, presenter_view: true };
+        page.emulate_screen(&projector, THEMES[0]).await;
+        open_script(&page, "inside=S2", SCRIPT).await;
+        page.send_shortcut("p").await;
+        page.wait_until("document.documentElement.dataset.mode === 'present'").await;
+        page.wait_for_text("no: delete 3 to 6").await;
+        page.wait_for_text("earlier, at").await;
+        assert_eq!(page.count("[data-line=before] .deleted").await, 4);
+        assert_eq!(page.count("[data-line=entries] .named, [data-line=after] .added").await, 2);
+        page.wait_until(IS_REPLY_IN_SIGHT).await;
     });
 }
 
