@@ -37,6 +37,7 @@ mod story;
 pub(crate) mod transcript;
 mod typing;
 mod visits;
+mod voice;
 mod what_if;
 
 use crate::raft::{ServerId, Time};

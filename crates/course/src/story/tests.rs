@@ -497,7 +497,7 @@ fn a_removed_server_topples_leaders_until_it_is_switched_off_or_ignored() {
         );
         visit.press_on_card("Switch it on and see");
         visit.wait_for_card(
-            "S3 keeps toppling the leader / S3 topples leaders. Two cures: / [Switch it off] / [Have it ignored]",
+            "S3 can topple any leader / S3 can topple leaders until it is switched off or ignored. / [Switch it off] / [Have it ignored]",
         );
         for _ in 0..20 {
             visit.run(Micros::millis(50));

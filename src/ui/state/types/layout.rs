@@ -36,7 +36,7 @@ pub(crate) enum Picture {
 /// The kind of narration in the guide.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Narrator {
-    /// The card about the last action in free play.
+    /// Free play, which has no guide. The line under the headline explains the last action.
     Card,
     /// A scenario, a situation or a run with notes.
     Notes,

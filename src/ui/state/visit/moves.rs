@@ -50,7 +50,7 @@ impl Model {
         }
     }
 
-    /// Goes on with a story's run as free play, in which the guide shows the card instead of the captions.
+    /// Goes on with a story's run as free play, which shows no captions.
     pub(crate) fn end_story(&mut self) {
         if matches!(self.activity(), Activity::Story(_)) {
             self.go(Move::Become(Activity::FreePlay));

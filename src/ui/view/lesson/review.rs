@@ -1,4 +1,4 @@
-//! The card for a returning learner: a previously missed question and today's challenge.
+//! The offers for a returning learner: a previously missed question and today's challenge.
 
 use std::rc::Rc;
 
@@ -12,7 +12,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::view::lesson::prose;
 use crate::words::language::phrase;
 
-/// Draws the card for the first screen. Returns `None`, and loads nothing, for anyone without earlier progress.
+/// Draws the offers for the first screen. Returns `None`, and loads nothing, for anyone without earlier progress.
 pub fn view(learning: &Rc<LessonState>, send: &Callback<Msg>) -> Option<Html> {
     let has_offers = learning.review_state.is_returning && !matches!(learning.index, LoadState::Failed(_));
     has_offers.then(|| html! { <><DateReporter send={send.clone()} />{ offers(learning, send) }</> })

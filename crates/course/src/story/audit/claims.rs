@@ -47,6 +47,7 @@ const GENERAL: &[&str] = &[
     "card.transfer.text",
     "card.try_again",
     "card.why.leader",
+    "card.why.receipts",
     "card.why.saved",
     "card.with_retries",
     "card.timed_out.text",

@@ -76,7 +76,8 @@ fn pending_card(now: &Situation, write: &Trace) -> Card {
             true => describe_uncopied(now.cluster, write),
             false => phrase!("card.write.pending", what = what),
         };
-        return Card::new(title, phrase!("card.rule"), status);
+        let card = Card::new(title, phrase!("card.rule"), status);
+        return if now.scene.is_joint() { card } else { card.with_line(explain_receipts()) };
     };
     if got.is_joint {
         return Card::new(
@@ -97,8 +98,13 @@ fn pending_card(now: &Situation, write: &Trace) -> Card {
     let reached = reachable(now, got.leader).iter().filter(|id| now.scene.voters.contains(id)).count();
     match now.scene.old_leader == Some(got.leader) && reached < got.needed && got.are_too_few() {
         true => card.with_line(Line::Answer(phrase!("card.why.old_leader", s = got.leader))),
-        false => card,
+        false => card.with_line(explain_receipts()),
     }
+}
+
+/// Returns the one line for a write's whole way, so that the line doesn't change while it is read.
+fn explain_receipts() -> Line {
+    Line::Answer(phrase!("card.why.receipts"))
 }
 
 fn saved_card(now: &Situation, write: &Trace) -> Card {

@@ -5,6 +5,7 @@ use crate::facts::prospects::Doubt;
 use crate::facts::running_server;
 use crate::raft::ServerId;
 use crate::sim::statement::Statement;
+use crate::story::Step;
 use crate::words::language::{Phrase, phrase};
 
 /// Builds the card for a crash or a pause.
@@ -67,16 +68,17 @@ pub(super) fn started(now: &Situation, id: Option<ServerId>) -> Card {
     Card::new(phrase!("idea.start"), text, status).with_line(line).with_invitation(now)
 }
 
-/// Says why the cluster has this many servers, once all of them work again; `None` before, and if none may fail.
+/// Says why the cluster has this many servers, once the tour has started all of them again; `None` otherwise, and
+/// if none may fail.
 fn explain_size(now: &Situation) -> Option<Phrase> {
     let scene = &now.scene;
     let (voters, needed) = (scene.voters.len(), scene.majority_size());
     let is_whole = now.settled_leader().is_some()
         && scene.running_voters() == voters
-        && scene.voters.iter().all(|id| now.has_caught_up(*id))
         && !now.cluster.network.any_cut()
         && Doubt::of(now.cluster).is_none();
-    (is_whole && !scene.is_joint() && voters > needed)
+    let is_in_tour = matches!(now.next.step, Step::Act(_) | Step::Wait);
+    (is_in_tour && is_whole && !scene.is_joint() && voters > needed)
         .then(|| phrase!("card.why.size", voters = voters, n = voters - needed, needed = needed))
 }
 
