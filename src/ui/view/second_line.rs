@@ -98,10 +98,10 @@ fn remedy(CardButton { label, statement, is_primary }: &CardButton, send: &Callb
 /// Draws the whole card about the user's last action, with which *Why?* begins.
 pub(crate) fn card(card: &Card) -> Html {
     html! {
-        <div class="cause action-card">
+        <div class="short-answer"><div class="cause action-card">
             <p><b>{ phrase!("idea.title", title = card.title.clone()).to_string() }</b></p>
             <p>{ card.text.to_string() }</p>
             <p>{ card.status.to_string() }</p>
-        </div>
+        </div></div>
     }
 }

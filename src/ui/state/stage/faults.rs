@@ -108,7 +108,7 @@ fn links(cluster: &Cluster) -> Option<Fault> {
         .collect();
     links.sort_by_key(|link| (link.from, link.to));
     links.dedup();
-    let names = Slot::list(links.iter().map(|link| format!("{}\u{a0}–\u{a0}{}", link.from, link.to)));
+    let names = Slot::list(links.iter().map(|link| format!("{}\u{a0}–\u{2060}\u{a0}{}", link.from, link.to)));
     let undo = links.iter().map(|link| Statement::Link(*link, common.into())).collect();
     (!links.is_empty()).then(|| (phrase!("fault.links", links = names), undo))
 }

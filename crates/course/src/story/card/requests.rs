@@ -3,6 +3,7 @@
 use super::{Card, Line, Situation};
 use crate::facts::{Reply, Trace, WriteState, running_server};
 use crate::raft::ServerId;
+use crate::raft::quorum::majority;
 use crate::sim::client::Call;
 use crate::sim::settings::Reads;
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
@@ -28,7 +29,8 @@ pub(super) fn card(now: &Situation, client: ClientId, call: &Call) -> Card {
             let text = describe_outcome(now.cluster, &now.scene, &write);
             let card =
                 Card::new(phrase!("card.lost"), text, phrase!("card.lost.status", what = write.label()));
-            offer_to_send_again(card, now, call)
+            let line = explain_old_leader(now, &write).unwrap_or(Line::Text);
+            offer_to_send_again(card.with_line(line), now, call)
         }
     }
 }
@@ -95,11 +97,16 @@ fn pending_card(now: &Situation, write: &Trace) -> Card {
         phrase!("card.write.text", s = got.leader, needed = got.needed),
         phrase!("card.write.receipts", what = what, receipts = count),
     );
-    let reached = reachable(now, got.leader).iter().filter(|id| now.scene.voters.contains(id)).count();
-    match now.scene.old_leader == Some(got.leader) && reached < got.needed && got.are_too_few() {
-        true => card.with_line(Line::Answer(phrase!("card.why.old_leader", s = got.leader))),
-        false => card.with_line(explain_receipts()),
-    }
+    let stuck = explain_old_leader(now, write).filter(|_| got.are_too_few());
+    card.with_line(stuck.unwrap_or_else(explain_receipts))
+}
+
+/// Says why an old leader that has the write can't save it; `None` unless one has it, and reaches too few voters.
+fn explain_old_leader(now: &Situation, write: &Trace) -> Option<Line> {
+    let old = now.scene.old_leader.filter(|old| write.is_copied_to(*old))?;
+    let members = running_server(now.cluster, old)?.configuration();
+    let reached = members.voters.iter().filter(|id| now.cluster.can_talk(old, **id)).count();
+    (reached < majority(members.voters.len())).then(|| Line::Answer(phrase!("card.why.old_leader", s = old)))
 }
 
 /// Returns the one line for a write's whole way, so that the line doesn't change while it is read.
