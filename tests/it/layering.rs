@@ -29,6 +29,7 @@ const MODULES: &[(&str, &[&str])] = &[
     ("export", &["recording", "script", "words", "check", "sim", "host", "raft", "store"]),
     ("foreign", &[]),
     ("puzzle", &["script", "words"]),
+    ("decide", &["script", "check", "sim", "raft"]),
     ("histories", &["export", "script", "check", "store"]),
     (
         "lesson",

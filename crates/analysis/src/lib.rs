@@ -9,6 +9,7 @@
 //! | `histories` | Reads the calls that Jepsen and other tools have recorded, and checks them for linearizability. Internal |
 //! | `foreign` | Reads the message log of somebody else's Raft, and finds the first broken rule. The page draws such a log in `ui/view/message_log`, without using its own model. Internal |
 //! | `puzzle` | Reads a table of logs, searches for the runs that can lead to it and follow from it, and writes scripts that confirm the answers. Internal |
+//! | `decide` | The cases of *Be a server*: reads their bank, lets the core answer them, and draws rounds. Internal |
 //!
 //! What always holds:
 //!
@@ -27,6 +28,8 @@ pub mod export;
 pub mod fuzz;
 pub mod search;
 
+#[doc(hidden)] // internal
+pub mod decide;
 #[doc(hidden)] // internal
 pub mod foreign;
 #[doc(hidden)] // internal

@@ -1,0 +1,197 @@
+mod figure_2;
+
+use std::collections::BTreeSet;
+use std::sync::LazyLock;
+
+use super::round::NUMBERED_CASES;
+use super::*;
+use crate::long_runs::sized;
+use crate::raft::{Index, Message};
+
+const TEXT: &str = include_str!("../../../../public/cases.txt");
+
+static BANK: LazyLock<Bank> = LazyLock::new(|| Bank::parse(TEXT).unwrap());
+static DECISIONS: LazyLock<Vec<Decision>> =
+    LazyLock::new(|| BANK.cases().iter().map(|case| case.decide().expect("the case plays")).collect());
+
+fn list_decided() -> impl Iterator<Item = (&'static Case, &'static Decision)> {
+    BANK.cases().iter().zip(DECISIONS.iter())
+}
+
+fn answer_to(number: u32) -> bool {
+    BANK.get(number).unwrap().right_answer(&DECISIONS[number as usize - 1])
+}
+
+#[test]
+fn the_core_decides_every_case_as_figure_2_does() {
+    for (case, Decision { before, message, after, .. }) in list_decided() {
+        assert_eq!((case.arrival.from, case.arrival.to), (SENDER, LEARNER));
+        assert_eq!(figure_2::receive(before, message).0, *after, "case {}", case.number);
+        let expected = figure_2::answer(before, message, case.topic.skill(), case.entry);
+        assert_eq!(answer_to(case.number), expected, "case {}", case.number);
+    }
+}
+
+#[test]
+fn twins_share_their_topic_and_have_opposite_answers() {
+    for case in BANK.cases() {
+        assert_eq!(BANK.get(case.twin_number()).unwrap().topic, case.topic);
+        assert_ne!(answer_to(case.number), answer_to(case.twin_number()), "case {}", case.number);
+    }
+}
+
+#[test]
+fn one_mistake_in_a_correct_run_does_the_harm() {
+    let harmful: Vec<&Case> = BANK.cases().iter().filter(|case| case.sequel.is_some()).collect();
+    assert!(harmful.len() * 10 >= BANK.cases().len() * 4, "only {} cases have a story", harmful.len());
+    for case in harmful.into_iter().step_by(sized(8, 1)) {
+        let before = case.replay().unwrap();
+        assert_eq!(before.checked.witness.violations().len(), 0, "case {}", case.number);
+        let (server, message) =
+            (before.server(LEARNER).unwrap(), before.find(case.arrival).unwrap().message());
+        let right = case.right_answer(&Decision::of(server, SENDER, message.unwrap(), None));
+        let mistaken = Decision::of(server, SENDER, message.unwrap(), case.topic.rule_against(!right));
+        assert_ne!(case.right_answer(&mistaken), right, "case {} plays another mistake", case.number);
+        let end = case.replay_mistake().unwrap();
+        assert!(end.harm().is_some() && !end.checked.cluster.rules.are_modified(), "case {}", case.number);
+    }
+}
+
+/// A way to answer without knowing Figure 2.
+type Habit = fn(&Case, &Decision) -> bool;
+
+const HABITS: [(&str, Habit); 9] = [
+    ("always no", |_, _| false),
+    ("the longer log wins", |_, it| find_reach(&it.message).0 >= it.before.log.len() as u64),
+    ("the higher term wins", |_, it| it.message.term() > it.before.term),
+    ("yes unless the term is old", |_, it| it.message.term() >= it.before.term),
+    ("yes if the terms are equal", |_, it| it.message.term() == it.before.term),
+    ("no with five servers", |case, _| case.servers == 3),
+    ("no if the log has several terms", |_, it| it.before.log.first() == it.before.log.last()),
+    ("no to an entry of an old term", |case, it| {
+        it.before.term_at(case.entry).is_none_or(|term| term >= it.message.term())
+    }),
+    ("change nothing", |case, it| match case.topic.skill() {
+        Skill::Lead => matches!(it.before.standing, Standing::Leader(_)),
+        skill => skill == Skill::Keep,
+    }),
+];
+
+/// Returns the last index that a message tells of.
+fn find_reach(message: &Message) -> Index {
+    match message {
+        Message::RequestVote(it) => it.last_log_index,
+        Message::AppendEntries(it) => Index(it.prev_log_index.0 + it.entries.len() as u64),
+        Message::AppendEntriesReply(it) => it.match_index,
+        _ => Index(0),
+    }
+}
+
+#[test]
+fn no_habit_passes() {
+    for (name, habit) in HABITS {
+        for (skill, max_percent) in Skill::ALL.map(|skill| (Some(skill), 75)).into_iter().chain([(None, 65)])
+        {
+            let asked = list_decided().filter(|(case, _)| skill.is_none_or(|it| it == case.topic.skill()));
+            let marks: Vec<bool> = asked.map(|(case, it)| habit(case, it) == case.right_answer(it)).collect();
+            let right = marks.iter().filter(|is_right| **is_right).count();
+            println!("{name}, {skill:?}: {right} of {}", marks.len());
+            assert!(
+                right * 100 <= marks.len() * max_percent,
+                "{name}, {skill:?}: {right} of {}",
+                marks.len()
+            );
+        }
+    }
+}
+
+#[test]
+fn published_cases_and_numbered_rounds_never_change() {
+    assert!(BANK.cases().len() >= NUMBERED_CASES && TEXT.len() < 500_000);
+    let lines: Vec<String> = BANK.cases().iter().map(Case::to_string).collect();
+    assert!(TEXT.lines().filter(|line| !line.starts_with('#')).eq(lines.iter().map(String::as_str)));
+    let mut checksum = flate2::Crc::new();
+    checksum.update(lines[..NUMBERED_CASES].concat().as_bytes());
+    assert_eq!(checksum.sum(), 0x7127_bff7, "links name these cases, so only append");
+    assert_eq!(BANK.numbered_round(7), [0]);
+
+    let more = (NUMBERED_CASES + 1..)
+        .zip(&lines)
+        .map(|(n, line)| format!("{n} {}", line.split_once(' ').unwrap().1));
+    let grown = Vec::from_iter(lines[..NUMBERED_CASES].iter().cloned().chain(more)).join("\n");
+    assert_eq!(Bank::parse(&grown).unwrap().numbered_round(7), BANK.numbered_round(7));
+}
+
+#[test]
+fn a_damaged_bank_names_its_line_and_a_wrong_case_does_not_play() {
+    let good = "1 free-vote 0 3 1 | 1t | 12v1";
+    assert!(Bank::parse(good).unwrap().cases()[0].decide().is_some());
+    for bad in
+        ["", "<html>", "1 free-vote 0 3 1 | 1t | 12v1", "2 guess 0 3 1 | | 12v1", "2 tail 0 3 1 | é | 12v1"]
+    {
+        assert_eq!(Bank::parse(&format!("# A comment\n{good}\n{bad}\n")), Err(BadLine(3)), "{bad}");
+    }
+    for unplayable in ["1 tail 0 3 1 | 1w | 12v1", "1 tail 0 3 1 | 9t | 12v1", "1 tail 0 0 0 | | 12v1"] {
+        assert_eq!(Bank::parse(unplayable).unwrap().cases()[0].decide(), None, "{unplayable}");
+    }
+}
+
+#[test]
+fn every_round_has_ten_cases_no_twins_and_four_stories() {
+    let mut yes = 0;
+    for seed in 0..100 {
+        let own = Skill::ALL.map(|skill| BANK.own_round(&Mastery::default(), Some(skill), seed.into()));
+        let numbered = BANK.numbered_round(seed);
+        yes += numbered.iter().filter(|number| answer_to(**number)).count();
+        for round in own.into_iter().chain([numbered]) {
+            assert_eq!(
+                BTreeSet::from_iter(round.iter().map(|number| number.div_ceil(2))).len(),
+                ROUND_LENGTH
+            );
+            let stories = round.iter().filter(|number| BANK.get(**number).unwrap().sequel.is_some());
+            assert!(stories.count() >= 4, "{round:?}");
+        }
+    }
+    assert!((440..=560).contains(&yes), "{yes} of 1000 answers are yes");
+}
+
+/// Plays rounds, in which `answer` gives the learner's answers.
+fn learn(rounds: u64, seed: u64, answer: impl Fn(&Case, &Decision) -> bool) -> Mastery {
+    let mut mastery = Mastery::default();
+    for round in 0..rounds {
+        for number in BANK.own_round(&mastery, None, seed * rounds + round) {
+            let case = BANK.get(number).unwrap();
+            let given = answer(case, &DECISIONS[number as usize - 1]);
+            mastery.0.entry(case.topic).or_default().add(given, given == answer_to(number));
+        }
+    }
+    mastery
+}
+
+#[test]
+fn knowing_figure_2_masters_every_skill_and_always_saying_no_masters_nothing() {
+    assert_eq!(learn(8, 0, Case::right_answer).weakest_skill(), None);
+    assert!(learn(8, 0, |_, _| false).0.values().all(|record| !record.is_known()));
+}
+
+#[test]
+fn four_rounds_find_a_single_misconception_and_the_next_begins_with_it() {
+    for (seed, topic) in (0..).zip(Topic::ALL) {
+        let mastery = learn(4, seed, |case, decision| case.topic == topic || case.right_answer(decision));
+        assert_eq!(mastery.of(topic).mistake, Some(true), "{topic:?}");
+        assert_eq!(mastery.weakest_skill(), Some(topic.skill()));
+        assert_eq!(BANK.get(BANK.own_round(&mastery, None, 0)[0]).unwrap().topic, topic);
+    }
+}
+
+#[test]
+fn a_topic_is_known_after_four_right_answers_in_a_row_with_a_yes_and_a_no() {
+    let mut record = Record::default();
+    let answers =
+        [(false, true), (true, false), (true, true), (true, true), (true, true), (true, true), (false, true)];
+    let seen = answers.map(|(answer, is_right)| {
+        record.add(answer, is_right);
+        (record.level(), record.mistake.is_some())
+    });
+    assert_eq!(seen, [(1, false), (0, true), (1, true), (2, true), (3, true), (3, true), (4, false)]);
+}
