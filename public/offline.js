@@ -25,6 +25,8 @@ if (serviceWorker) {
   // A first visit may stay open until after a deployment. On later visits, boot.js loads this.
   serviceWorker.addEventListener('controllerchange', () => import('./addresses.js').catch(console.warn));
   document.addEventListener('visibilitychange', () => document.hidden || checkForUpdate());
+  // On a first visit, the page may fetch the cases before the worker sees its requests.
+  addEventListener('cases-loaded', async () => (await serviceWorker.ready).active.postMessage('cases'));
   // One request that hangs keeps the page from ever counting as loaded.
   Promise.race(['load', 'whole'].map((type) => new Promise((done) => addEventListener(type, done)))).then(async () => {
     try {

@@ -14,6 +14,8 @@ const PIN = `${here}.client/`;
 
 // The files that are kept only once they are used: translations, and the judge of message logs.
 const ON_DEMAND = /^(lessons\/languages\/[^/]+\/|message[-_]log[._])/;
+// The cases of "Be a server" are kept once a page has used them. That file only grows, so any copy fits any version.
+const CASES = new URL('cases.txt', here).href;
 const MAX_ATTEMPTS = 3;
 const MAX_REQUEST_MILLIS = 20000;
 
@@ -32,10 +34,12 @@ addEventListener('fetch', (event) => {
 });
 
 // A page sends the name of its script to ask for updates, and after it the code of its translation if it has one. If it
-// also sends a port, it gets 'downloading' there while that lasts, and in the end 'newer' or 'none'.
+// also sends a port, it gets 'downloading' there while that lasts, and in the end 'newer' or 'none'. A page that has
+// fetched the cases sends 'cases'.
 addEventListener('message', (event) =>
   event.waitUntil(
     (async () => {
+      if (event.data === 'cases') return keepCases();
       const { source } = event;
       const [port] = event.ports;
       const [script, language] = event.data.split(' ');
@@ -145,6 +149,7 @@ async function download() {
     // The plain lesson pages use the icon without a hash in its name.
     await store(cache, [...files, ...['favicon.svg', 'language.js'].map((name) => new URL(name, here).href)]);
     await store(cache, listed(list));
+    if (previous && (await find(previous, CASES))) await store(cache, [CASES]);
     await cache.put(new URL('files.txt', texts), new Response(list));
     const sheets = files.filter((file) => new URL(file).pathname.endsWith('.css'));
     const assets = await Promise.all(
@@ -185,6 +190,13 @@ async function keepLanguage(version, code) {
   const hits = await Promise.all(wanted.map((url) => find(version, url)));
   const missing = wanted.filter((_, index) => !hits[index]);
   if (missing.length > 0 && version.endsWith((await readHost()).id)) await store(await caches.open(version), missing);
+}
+
+// Adds the cases to the versions that lack them.
+async function keepCases() {
+  for (const version of await versions()) {
+    if (!(await find(version, CASES))) await store(await caches.open(version), [CASES]);
+  }
 }
 
 // Revalidates a file with the host, whatever its Cache-Control says. Tries again if that fails or hangs.

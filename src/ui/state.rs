@@ -10,6 +10,7 @@
 //! | `lesson` | Plays lessons, challenges and lecture plans. `lesson/preview.rs` opens other people's lessons, which are untrusted |
 //! | `screen` | Derives the layout, opens and closes tools and dialogs, and switches the theme |
 //! | `puzzles` | Shows the log puzzles, and opens their runs as generated lessons |
+//! | `decide` | Opens the rounds of *Be a server*, and marks their answers |
 //! | `live` | Watches a real cluster |
 //! | `commands`, `stage/queue.rs`, `statements` | Lets a command wait for its turn. Passes each statement to `live` or `run`, and reports what changed to the guide, the autosave, the console's transcript and the lesson |
 //! | `picture` | Exports a view as SVG |
@@ -19,6 +20,7 @@
 //! | `run/runs`, `run/scenario`, `run/sharing` | Opens saved runs, files, scenarios and links. A link may hold a script or lead to a lesson |
 //! | `find/search` | Looks for a run that fails without a rule, and opens that run |
 //! | `story` | Plays a run from stop to stop, and leads back from a "what if" |
+//! | `decide/controls.rs` | Handles the buttons and the clicker in a round, and opens a mistake as a story |
 //! | `guide` | Handles the three buttons, and the prompts for a new visitor |
 //! | `stops` | Lists the stops of whatever the guide narrates, with the messages of its controls |
 //! | `stage`, `article` | Handles the first screen's command field and menus, and the requests of an article that embeds the page |
@@ -42,6 +44,7 @@ mod article;
 pub mod caption;
 mod commands;
 pub mod console;
+pub(crate) mod decide;
 pub(crate) mod demo;
 pub(crate) mod film;
 pub mod find;
@@ -67,7 +70,7 @@ pub(crate) mod statements;
 pub(crate) mod stops;
 pub(crate) mod story;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 pub mod time;
 pub mod types;
 pub(crate) mod typing;

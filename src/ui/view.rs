@@ -12,6 +12,7 @@ pub mod caption;
 pub mod clients;
 pub mod compare_runs;
 pub mod console;
+pub(crate) mod decide;
 pub(crate) mod demo;
 pub(crate) mod diagram;
 mod dialog_content;

@@ -23,6 +23,7 @@ use crate::ui::state::lesson::update::LessonMsg;
 use crate::ui::state::live;
 use crate::ui::state::run::runs::playlist_link;
 use crate::ui::state::run::scenario;
+use crate::ui::state::types::decide::Source;
 use crate::ui::state::types::plan::Plan;
 use crate::ui::state::types::puzzles::{LOGS_FRAGMENT, PUZZLE_FRAGMENT};
 
@@ -67,6 +68,9 @@ fn is_known(fragment: &str, index: &Index) -> bool {
         || LessonMsg::from_fragment(fragment).is_some()
     {
         return true;
+    }
+    if let Some(source) = Source::read(fragment) {
+        return !matches!(source, Source::Unknown(_));
     }
     if name == PUZZLE_FRAGMENT {
         return value.is_empty() || value.parse::<u32>().is_ok();
@@ -129,6 +133,7 @@ mod tests {
             ("#scenario=crash", "#scenario=new"),
             ("#plan=45", "#plan=60"),
             ("#plan=45&lesson=a&step=old", "#plan=45&lesson=a&step=new"),
+            ("#decide=voting", "#decide=snapshots"),
             ("#puzzle=7", "#puzzle=hard-7"),
             ("#script=run%201s", "#script=teleport%20S1"),
             ("#logs=1,2/1", "#own-lesson=AgAA"),

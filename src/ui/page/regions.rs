@@ -55,6 +55,7 @@ impl App {
             Some(Narrator::Script) => "tells-lines",
             Some(Narrator::Lesson) => "tells-lesson",
             Some(Narrator::Puzzle) => "tells-puzzle",
+            Some(Narrator::Case) => "tells-case",
         };
         let servers = cluster.machines.len();
         let is_lesson = layout.narrator == Some(Narrator::Lesson);
@@ -80,7 +81,7 @@ impl App {
             ("about-data", is_lesson && lesson::subject::of(model).has_data),
             ("needs-headline", is_refusal || is_broken || awaits_play || model.learning.at.away),
             ("has-remark", is_story && (is_broken || awaits_play || !guide::shows_headline(model))),
-            ("has-steps", !matches!(layout.narrator, None | Some(Narrator::Card))),
+            ("has-steps", !matches!(layout.narrator, None | Some(Narrator::Card | Narrator::Case))),
             ("awaits-play", awaits_play),
             ("has-notice", model.notice.is_some()),
             ("is-modified", is_modified(cluster)),
@@ -131,7 +132,7 @@ impl App {
         let offers = story::offers(&frame.cluster).map(|offer| guide::adapt_offer(model, offer));
         let side =
             story::describe_side(&frame.cluster, &offers[0]).map(|side| AttrValue::from(side.to_string()));
-        let has_own_buttons = matches!(narrator, Some(Narrator::Lesson | Narrator::Puzzle));
+        let has_own_buttons = matches!(narrator, Some(Narrator::Lesson | Narrator::Puzzle | Narrator::Case));
         let crash = (offers[1].action == Action::Start && !has_own_buttons)
             .then(|| story::offer(&frame.cluster, Action::Crash))
             .filter(|crash| story::describe_revival(crash).is_none());
@@ -159,6 +160,7 @@ impl App {
         let regions = &self.outer_regions;
         html! {
             <main class="stage">
+                if let Some(round) = &self.model.round { { view::decide::view(round, &self.model, &self.send) } }
                 if let Some(puzzles) = &self.model.puzzles { { view::puzzles::view(puzzles, &self.model, &self.send) } }
                 if !self.model.shows_puzzles() && self.model.comparison_shown().is_none() { { self.headline_and_picture() } }
                 { regions.picture_controls.clone() }
@@ -229,7 +231,7 @@ impl App {
             Picture::Ring | Picture::Logs => html! {
                 <div class="logs" onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
                     if lesson::subject::folds_logs(&model.learning) { { view::lesson::folded_logs::view(&model.frame.cluster, &self.send) } }
-                    if lesson::subject::of(model).has_terms || notes::are_told(model) && is_modified(&model.frame.cluster) { <LogsWithTerms ..logs /> } else { <Logs ..logs /> }
+                    if lesson::subject::of(model).has_terms || model.activity().is_mistake() || notes::are_told(model) && is_modified(&model.frame.cluster) { <LogsWithTerms ..logs /> } else { <Logs ..logs /> }
                 </div>
             },
         }

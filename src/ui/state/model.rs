@@ -23,6 +23,7 @@ use crate::ui::state::time::window::Window;
 use crate::ui::state::types::article::Article;
 use crate::ui::state::types::branches::Branches;
 use crate::ui::state::types::compare_runs::RunComparison;
+use crate::ui::state::types::decide::Round;
 use crate::ui::state::types::demo::Demo;
 use crate::ui::state::types::event_list::EventList;
 use crate::ui::state::types::explain::OpenExplanation;
@@ -136,6 +137,8 @@ pub struct Model {
     pub(crate) article: Article,
     /// The log puzzles; `None` unless they are open.
     pub(crate) puzzles: Option<Rc<Puzzles>>,
+    /// The round of *Be a server*; `None` unless it is open.
+    pub(crate) round: Option<Rc<Round>>,
     /// Returns the page's time in milliseconds, to limit the work in one frame. It is constant in tests.
     pub(crate) stopwatch: fn() -> f64,
     /// The real cluster; `None` unless the page watches one.

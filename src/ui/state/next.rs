@@ -8,7 +8,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::types::inside::InsideMsg;
 use crate::ui::state::types::layout::Narrator;
 use crate::ui::state::types::stops::Stops;
-use crate::ui::state::{article, inside, puzzles, stops, story};
+use crate::ui::state::{article, decide, inside, puzzles, stops, story};
 
 /// Goes to the next or previous stop. At the end of a lesson or a scenario, returns the message of the button that the
 /// guide shows in place of *Next*, for the caller to apply.
@@ -19,6 +19,8 @@ pub(crate) fn turn(model: &mut Model, direction: Direction) -> Option<Msg> {
     let is_told = !matches!(narrator, None | Some(Narrator::Card)) || model.screen.embedded;
     if narrator == Some(Narrator::Puzzle) {
         puzzles::turn(model, direction);
+    } else if narrator == Some(Narrator::Case) {
+        decide::controls::turn(model, direction);
     } else if inside::current(model).is_some() && (model.inside.guesses_first || !is_told) {
         inside::update(model, InsideMsg::Step(direction));
     } else if let Some(key) = article::find_unused_page_key(model, direction) {
@@ -40,7 +42,7 @@ fn find_final_message(model: &Model, narrator: Option<Narrator>) -> Option<Msg> 
             stops::lesson::of(&model.learning, lesson::show::is_under_way(model), model.screen.present)
         }
         Narrator::Notes => stops::of_notes(model).0,
-        Narrator::Card | Narrator::Script | Narrator::Puzzle => return None,
+        Narrator::Card | Narrator::Script | Narrator::Puzzle | Narrator::Case => return None,
     };
     next.msg.filter(|msg| !matches!(msg, Msg::Page(_)))
 }

@@ -10,7 +10,7 @@ use crate::recording::link::locks::Lock;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::keys;
 use crate::ui::state::lesson::data::{Lesson, Part, Step};
-use crate::ui::state::lesson::{self, LessonMsg, steps};
+use crate::ui::state::lesson::{self, LessonMsg, progress_file, steps};
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::notice::Notice;
@@ -20,7 +20,7 @@ use crate::ui::state::time::playback::Pause;
 use crate::ui::state::types::activity::{Activity, Move};
 use crate::ui::state::types::bookmark::PuzzleBookmark;
 use crate::ui::state::types::puzzles::{
-    Disclosure, LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, PuzzleMsg, Puzzles,
+    Disclosure, LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, PuzzleMsg, Puzzles, split_fragment,
 };
 use crate::ui::state::types::stage::StageMsg;
 use crate::words::language::{Slot, phrase};
@@ -28,17 +28,24 @@ use crate::words::language::{Slot, phrase};
 /// The table of `#logs`.
 const EXAMPLE: &str = "1,1,2,2,4,4/1,1,2,2/1,1,2/1,1,3,3,3/1,1";
 
+/// Puzzles are offered by their numbers, except that these pairs change places. The second of each pair has the trap of
+/// Figure 8, an entry on a majority that can still be lost, which would otherwise come only once before number 44.
+const SWAPPED_PUZZLES: [[u32; 2]; 9] =
+    [[2, 20], [8, 44], [14, 50], [23, 53], [29, 56], [35, 77], [41, 80], [47, 83], [59, 86]];
+
 impl Model {
-    /// Returns whether the puzzles cover the stage.
+    /// Returns whether a log puzzle or a case of *Be a server* covers the stage, so that no run is in sight.
     pub(crate) fn shows_puzzles(&self) -> bool {
-        self.puzzles.is_some() && !self.learning.is_generated()
+        self.round.is_some() || self.puzzles.is_some() && !self.learning.is_generated()
     }
 }
 
 /// Opens the table or puzzle that a fragment names. Returns `false` if it is about something else.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn open(model: &mut Model, fragment: &str) -> bool {
-    let Some((name, value)) = split_fragment(fragment) else { return false };
+    let Some((name @ (LOGS_FRAGMENT | PUZZLE_FRAGMENT), value)) = split_fragment(fragment) else {
+        return false;
+    };
     let mode = match (name, value.parse()) {
         (LOGS_FRAGMENT, _) => {
             let text = percent_decode_str(if value.is_empty() { EXAMPLE } else { value }).decode_utf8_lossy();
@@ -57,13 +64,6 @@ pub(crate) fn open(model: &mut Model, fragment: &str) -> bool {
     }
     assignment::lock(model, assignment::parse_locks(fragment));
     true
-}
-
-/// Returns the name and value of one of our fragments, without the punctuation that follows a link in a mail.
-fn split_fragment(fragment: &str) -> Option<(&str, &str)> {
-    let first = fragment.split('&').next()?.trim_end_matches(['.', ',', ';', '!', ')']);
-    Some(first.split_once('=').unwrap_or((first, "")))
-        .filter(|(name, _)| [LOGS_FRAGMENT, PUZZLE_FRAGMENT].contains(name))
 }
 
 /// Shows a table. If it is open already, it keeps its text and the answer that was given.
@@ -127,6 +127,17 @@ pub(crate) fn restore(model: &mut Model, bookmark: &PuzzleBookmark) {
     }
 }
 
+/// Returns the puzzle that is offered after this one, or before it.
+pub(crate) fn find_neighbour(number: u32, direction: Direction) -> u32 {
+    let swap = |number| {
+        SWAPPED_PUZZLES.iter().find(|pair| pair.contains(&number)).map_or(number, |[a, b]| a + b - number)
+    };
+    swap(match direction {
+        Direction::Onward => swap(number).saturating_add(1),
+        Direction::Back => swap(number).saturating_sub(1).max(1),
+    })
+}
+
 fn practise(number: u32) -> Mode {
     Mode::Practice { number, puzzle: Rc::new(Puzzle::numbered(number)), picked: Vec::new(), feedback: None }
 }
@@ -178,8 +189,15 @@ pub(crate) fn update(model: &mut Model, msg: PuzzleMsg) {
         (PuzzleMsg::Answer(guess), Some(open)) => {
             open.progress = Disclosure::Revealed;
             open.guess.clone_from(&guess);
-            let Mode::Practice { puzzle, feedback, .. } = &mut open.mode else { return };
-            if let Some(name) = feedback.insert(Rc::new(puzzle.judge(guess.as_ref()))).misconception {
+            let Mode::Practice { number, puzzle, feedback, .. } = &mut open.mode else { return };
+            let (number, feedback) =
+                (*number, feedback.insert(Rc::new(puzzle.judge(guess.as_ref()))).clone());
+            // In the presenter view, the answers are the class's.
+            if let Some((is_right, _)) = feedback.judgement.as_ref().filter(|_| !model.screen.present) {
+                Rc::make_mut(&mut model.learning).practice_mut().puzzles.entry(number).or_insert(*is_right);
+                progress_file::save(&mut model.errands, &model.learning);
+            }
+            if let Some(name) = feedback.misconception {
                 lesson::update(model, LessonMsg::Explain("misconceptions", name.into()));
             }
         }
@@ -232,7 +250,7 @@ fn watch(model: &mut Model, run: Run) {
     }
 }
 
-/// Sees each message while a table is shown, and returns whether it is dealt with. The table has no run, so shortcuts
+/// Sees each message while a table or a case is shown, and returns whether it is dealt with. Neither has a run, so shortcuts
 /// about time do nothing, and a message that needs a cluster returns to the visitor's own run first.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn intercept(model: &mut Model, msg: &Msg) -> bool {
@@ -302,7 +320,7 @@ fn advance(model: &mut Model) {
         }
         (Disclosure::Hidden | Disclosure::Revealed, Some(run), _) if !is_locked => watch(model, run),
         (_, _, Mode::Practice { number, .. }) => {
-            let next = number.saturating_add(1);
+            let next = find_neighbour(*number, Direction::Onward);
             show(model, practise(next));
         }
         (_, _, Mode::Own { .. }) => update(model, PuzzleMsg::Onward),
@@ -316,7 +334,7 @@ fn go_back(model: &mut Model) {
     match &mut open.mode {
         Mode::Own { .. } => open.question = open.question.saturating_sub(usize::from(was_hidden)),
         Mode::Practice { number, .. } if was_hidden => {
-            let before = number.saturating_sub(1).max(1);
+            let before = find_neighbour(*number, Direction::Back);
             show(model, practise(before));
         }
         Mode::Practice { feedback, .. } => *feedback = None,

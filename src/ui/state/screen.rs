@@ -31,6 +31,15 @@ impl Model {
             (false, false) => Host::Page,
         };
         let sheet = screen.sheet();
+        if self.round.is_some() {
+            return Layout {
+                host,
+                picture: Picture::Puzzle,
+                narrator: Some(Narrator::Case),
+                tool: None,
+                sheet,
+            };
+        }
         if let Some(puzzles) = self.puzzles.as_ref().filter(|_| self.shows_puzzles()) {
             let tool = (matches!(puzzles.mode, Mode::Own { .. }) && !screen.present).then_some(Tool::Editor);
             return Layout { host, picture: Picture::Puzzle, narrator: Some(Narrator::Puzzle), tool, sheet };

@@ -27,6 +27,7 @@ use crate::ui::state::commands::{self, Manner};
 use crate::ui::state::console::command::{self, page_commands};
 use crate::ui::state::console::editing::{self, Edit};
 use crate::ui::state::console::{mistakes, pasting};
+use crate::ui::state::decide;
 use crate::ui::state::demo::editor;
 use crate::ui::state::find::palette;
 use crate::ui::state::lesson::requests::names_client;
@@ -149,6 +150,7 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
         StageMsg::CloseDialog => screen::close_tool(&mut model.screen, &mut model.selection),
         StageMsg::OpenLibrary(shelf) => screen::open_library(model, shelf),
         StageMsg::Inside(msg) => inside::update(model, msg),
+        StageMsg::Practice(msg) => decide::controls::update(model, msg),
         StageMsg::SwapPicture => model.screen.prefers_logs ^= true,
         StageMsg::UnfoldLogs => Rc::make_mut(&mut model.learning).at.shows_logs = true,
         StageMsg::SwitchExactness => model.screen.runs_lines_exactly ^= true,

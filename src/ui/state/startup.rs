@@ -134,6 +134,7 @@ impl Model {
             inside: Inside::default(),
             article: Article::default(),
             puzzles: None,
+            round: None,
             live: None,
             stopwatch: || 0.0,
             last_key: None,

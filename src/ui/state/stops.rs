@@ -13,6 +13,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::time::notes;
 use crate::ui::state::types::activity::{Activity, Story};
+use crate::ui::state::types::decide::Round;
 use crate::ui::state::types::event_list::EventListMsg;
 use crate::ui::state::types::layout::Narrator;
 use crate::ui::state::types::lesson::LessonMsg;
@@ -34,6 +35,7 @@ pub(crate) fn current(model: &Model) -> Option<Stops<Msg>> {
         Narrator::Lesson => {
             Some(lesson::of(&model.learning, show::is_under_way(model), model.screen.present))
         }
+        Narrator::Case => model.round.as_deref().map(of_round),
         Narrator::Puzzle => model.puzzles.as_ref().map(|puzzles| {
             of_puzzles(puzzles, shows_all_answers(puzzles, model.screen.present, model.locks))
         }),
@@ -60,7 +62,7 @@ pub(crate) fn of_notes(model: &Model) -> (Stops<Msg>, String) {
     let slide = notes::slide(model);
     let mut stops = untitled(Msg::LeaveScenario);
     // Our own stories introduce themselves at their beginning. Other runs start at their first caption.
-    let first = usize::from(!model.is_prepared());
+    let first = usize::from(!model.is_prepared() || model.activity().is_mistake());
     stops.position = Some((slide.number + 1 - first, slide.count + 1 - first));
     let titles = [phrase!("stops.beginning").to_string()].into_iter().chain(notes::texts(model));
     for (number, title) in titles.enumerate().skip(first) {
@@ -80,6 +82,12 @@ pub(crate) fn of_notes(model: &Model) -> (Stops<Msg>, String) {
         }
     } else if let Activity::Story(Story::Situation(example)) = model.activity() {
         add_situation(&mut stops, example);
+    } else if let Activity::Story(Story::Mistake(number)) = model.activity() {
+        stops.title = phrase!("decide.story", n = number).to_string();
+        stops.leave.label = phrase!("decide.back").text();
+        if is_last {
+            stops.next = stops.leave.clone();
+        }
     } else {
         add_own_run(&mut stops, model);
         if is_last && has_neighbour(Direction::Onward) {
@@ -193,6 +201,15 @@ pub(crate) fn of_script(script: &ScriptRunner) -> Stops<Msg> {
 /// Returns whether all answers are shown at once: for a typed table, unless it is presented or locked.
 pub(crate) fn shows_all_answers(puzzles: &Puzzles, is_presented: bool, locks: Locks) -> bool {
     matches!(puzzles.mode, Mode::Own { .. }) && !is_presented && !locks.has(Lock::Solutions)
+}
+
+/// Returns the title of a round of *Be a server*, and its position. Its buttons are part of the case.
+fn of_round(round: &Round) -> Stops<Msg> {
+    let mut stops = untitled(Msg::Stage(StageMsg::LeaveCourse));
+    stops.title = phrase!("decide.title").to_string();
+    let count = round.state.cases.len();
+    stops.position = (count > 1 && !round.is_over()).then_some((round.state.position + 1, count));
+    stops
 }
 
 /// Returns the controls of the log puzzles. With `shows_all_answers`, there are no questions to go through.

@@ -78,7 +78,7 @@ pub(crate) fn find_way_back(model: &Model) -> Option<Time> {
     let at = &model.learning.at;
     match model.activity() {
         Activity::Course => at.away.then(|| at.left_at.map_or(Time(0), |(time, _)| time)),
-        Activity::FreePlay | Activity::Story(_) | Activity::Puzzles | Activity::Live => {
+        Activity::FreePlay | Activity::Story(_) | Activity::Puzzles | Activity::Decide | Activity::Live => {
             notes::find_what_if(model).map(|(_, time)| time)
         }
     }
@@ -107,6 +107,7 @@ fn go_to_caption(model: &mut Model, direction: Direction) {
     match (notes::find(model, direction), direction) {
         (Some(position), Direction::Onward) => play_to(model, position, None),
         (Some(position), Direction::Back) => arrive(model, position, None),
+        (None, Direction::Back) if model.activity().is_mistake() => _ = model.go(Move::Leave),
         (None, Direction::Back) if model.is_prepared() => go_to_stop(model, 0),
         (None, _) => _ = playlist::open_neighbour(model, direction),
     }

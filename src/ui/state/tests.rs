@@ -7,6 +7,7 @@ pub(crate) mod branches;
 mod clicker;
 mod commands;
 mod comparison;
+pub(crate) mod decide;
 mod demo;
 mod dialogs;
 pub(crate) mod editing;

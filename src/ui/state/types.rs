@@ -5,6 +5,7 @@ pub(crate) mod article;
 pub(crate) mod bookmark;
 pub mod branches;
 pub mod compare_runs;
+pub(crate) mod decide;
 pub(crate) mod demo;
 pub mod editing;
 pub mod event_list;

@@ -36,7 +36,9 @@ use crate::ui::state::types::panes::Pane;
 use crate::ui::state::types::presenter::PresenterMsg;
 use crate::ui::state::types::stage::StageMsg;
 use crate::ui::state::visit::{address, reload};
-use crate::ui::state::{article, commands, guide, history, inside, next, puzzles, stage, story, typing};
+use crate::ui::state::{
+    article, commands, decide, guide, history, inside, next, puzzles, stage, story, typing,
+};
 use crate::why::Subject;
 
 #[doc(hidden)]
@@ -185,6 +187,7 @@ fn apply_message(model: &mut Model, msg: Msg) {
         model.guide.idle_time = None;
         address::arrive(model, fragment, entry);
     }
+    let msg = if model.round.is_some() { decide::controls::translate_key(msg) } else { msg };
     if model.shows_puzzles() && puzzles::intercept(model, &msg) {
         return sync_views(model, None);
     }

@@ -16,7 +16,7 @@ use crate::words::language::phrase;
 /// Draws the guide. `action_buttons` are the three buttons, which a lesson puts under its task.
 pub(crate) fn view(model: &Model, action_buttons: &Html, send: &Callback<Msg>) -> Html {
     let content = match model.layout().narrator {
-        None | Some(Narrator::Card) => return Html::default(),
+        None | Some(Narrator::Card | Narrator::Case) => return Html::default(),
         Some(Narrator::Notes) => notes(model, send),
         Some(Narrator::Script) => script_runner::view(model.stepping.as_deref(), send),
         Some(Narrator::Lesson) => lesson::view(model, action_buttons, send),

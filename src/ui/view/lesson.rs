@@ -11,6 +11,7 @@ pub(crate) mod folded_logs;
 mod homework;
 pub(crate) mod links;
 pub(crate) mod list;
+pub(crate) mod practice;
 pub(crate) mod results;
 pub mod review;
 pub(crate) mod task;

@@ -1,4 +1,4 @@
-//! The library: everything that can be opened, in five tabs.
+//! The library: everything that can be opened, in six tabs.
 
 mod playlist;
 
@@ -9,7 +9,7 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::types::layout::{Shelf, Tool};
 use crate::ui::state::types::stage::StageMsg;
 use crate::ui::view::button::{button, tabs};
-use crate::ui::view::lesson::{self, list, results};
+use crate::ui::view::lesson::{self, list, practice, results};
 use crate::ui::view::{runs, scenarios};
 use crate::words::language::phrase;
 
@@ -18,6 +18,7 @@ pub(super) fn view(shelf: Shelf, model: &Model, send: &Callback<Msg>) -> Html {
         (Shelf::Scenarios, phrase!("top.scenarios")),
         (Shelf::Lessons, phrase!("course.lessons")),
         (Shelf::Challenges, phrase!("course.challenges")),
+        (Shelf::Practice, phrase!("practice.title")),
         (Shelf::Runs, phrase!("library.runs")),
         (Shelf::Teaching, phrase!("library.teaching")),
     ];
@@ -28,6 +29,7 @@ pub(super) fn view(shelf: Shelf, model: &Model, send: &Callback<Msg>) -> Html {
         (Shelf::Scenarios, _) => scenarios::all(send),
         (Shelf::Lessons, _) => list::view(list::lessons, learning, send),
         (Shelf::Challenges, _) => list::view(list::challenges, learning, send),
+        (Shelf::Practice, _) => practice::view(learning, send),
         (Shelf::Runs, _) => {
             html! { <>{ playlist::offer(&model.playlist, send) }<div class="saved-runs">{ runs::view(&model.runs, send) }{ playlist::view(model, send) }</div></> }
         }

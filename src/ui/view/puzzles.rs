@@ -12,6 +12,7 @@ use crate::puzzle::{Answer, Question, Solution, Table, run_slice};
 use crate::recording::link::locks::{Lock, Locks};
 use crate::ui::browser::storage;
 use crate::ui::state::lesson::LessonState;
+use crate::ui::state::lesson::data::Lesson;
 use crate::ui::state::model::Model;
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::assignment::append_locks;
@@ -19,6 +20,7 @@ use crate::ui::state::stops;
 use crate::ui::state::types::puzzles::{
     Disclosure, LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, PuzzleMsg, Puzzles,
 };
+use crate::ui::view::decide::skills;
 use crate::ui::view::guide::narrate;
 use crate::ui::view::lesson::{aside, focus_heading};
 use crate::words::language::phrase;
@@ -98,19 +100,20 @@ pub(crate) fn narration(model: &Model, send: &Callback<Msg>) -> Html {
     narrate(stops::of_puzzles(puzzles, props.all_answers().is_some()), text, send)
 }
 
-/// Draws the links to the puzzles at the end of a lesson that prepares for them.
+/// Draws the links to a round and to the puzzles, at the end of a lesson that prepares for them.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn invitation(learning: &LessonState) -> Html {
-    let is_due = learning.lesson.as_ref().is_some_and(|lesson| {
-        PREPARING_LESSONS.contains(&lesson.id.as_str())
-            && learning.at.step + 1 == lesson.steps.len()
-            && learning.plan.is_none()
-    });
+    let is_at_end =
+        |lesson: &&Rc<Lesson>| learning.at.step + 1 == lesson.steps.len() && learning.plan.is_none();
+    let Some(lesson) = learning.lesson.as_ref().filter(is_at_end) else { return Html::default() };
     html! {
-        if is_due {
-            <p>{ phrase!("puzzle.invitation").text() }</p>
-            <p class="row">{ links() }</p>
-        }
+        <>
+            { skills::invitation(&lesson.id) }
+            if PREPARING_LESSONS.contains(&lesson.id.as_str()) {
+                <p>{ phrase!("puzzle.invitation").text() }</p>
+                <p class="row">{ links() }</p>
+            }
+        </>
     }
 }
 
@@ -131,10 +134,22 @@ fn last_puzzle() -> String {
     )
 }
 
+/// Returns the element that loads `puzzles.css`, and whether it has loaded or failed.
+#[hook]
+pub(crate) fn use_stylesheet() -> (Html, bool) {
+    let is_styled = use_state_eq(|| false);
+    let setter = is_styled.setter();
+    let loaded = Callback::from(move |_: Event| setter.set(true));
+    (
+        html! { <link class="puzzle-sheet" rel="stylesheet" href="./puzzles.css" onload={loaded.clone()} onerror={loaded} /> },
+        *is_styled,
+    )
+}
+
 /// Draws the screen, once its own stylesheet has loaded.
 #[component]
 fn PuzzleScreen(props: &Props) -> Html {
-    let is_styled = use_state_eq(|| false);
+    let (stylesheet, is_styled) = use_stylesheet();
     let number = if let Mode::Practice { number, .. } = props.puzzles.mode { Some(number) } else { None };
     use_effect_with(number, |number| {
         if let Some(number) = number {
@@ -153,15 +168,13 @@ fn PuzzleScreen(props: &Props) -> Html {
         move || drop(search)
     });
     // The button that led here has gone, and with it the focus.
-    use_effect_with(*is_styled && props.is_shown, |_| {
+    use_effect_with(is_styled && props.is_shown, |_| {
         focus_heading(".puzzles h2[tabindex]");
     });
-    let setter = is_styled.setter();
-    let loaded = Callback::from(move |_: Event| setter.set(true));
     html! {
         <>
-            <link class="puzzle-sheet" rel="stylesheet" href="./puzzles.css" onload={loaded.clone()} onerror={loaded} />
-            if *is_styled && props.is_shown { { screen(props, number, &own) } }
+            { stylesheet }
+            if is_styled && props.is_shown { { screen(props, number, &own) } }
         </>
     }
 }

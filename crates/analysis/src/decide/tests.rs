@@ -113,7 +113,7 @@ fn published_cases_and_numbered_rounds_never_change() {
     let mut checksum = flate2::Crc::new();
     checksum.update(lines[..NUMBERED_CASES].concat().as_bytes());
     assert_eq!(checksum.sum(), 0x7127_bff7, "links name these cases, so only append");
-    assert_eq!(BANK.numbered_round(7), [0]);
+    assert_eq!(BANK.numbered_round(7), [555, 322, 465, 385, 286, 46, 403, 406, 328, 170]);
 
     let more = (NUMBERED_CASES + 1..)
         .zip(&lines)

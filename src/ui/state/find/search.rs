@@ -3,6 +3,7 @@
 //! The result opens as a new run, whose captions tell how the harm comes about.
 
 mod captions;
+pub(crate) mod case_story;
 mod found_run;
 mod harm;
 mod mistake_caption;

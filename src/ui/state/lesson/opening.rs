@@ -24,15 +24,19 @@ pub(crate) fn show_list(model: &mut Model) {
     request_index(model);
 }
 
-/// Leaves the lesson or challenge for the list that it is in. A puzzle's run returns to its puzzle.
+/// Leaves the lesson or challenge for the list that it is in. A puzzle's run returns to its puzzle, and a
+/// lesson that was opened from a case returns to that case.
 pub(crate) fn return_to_list(model: &mut Model) {
     let shelf = match &model.learning.link {
+        Some(_) if model.learning.is_review => Some(Shelf::Practice),
         Some(link) if link.to_challenge().is_some() => Some(Shelf::Challenges),
         Some(_) if model.puzzles.is_none() && !model.screen.present => Some(Shelf::Lessons),
         Some(_) | None => None,
     };
     leave(model);
-    shelf.into_iter().for_each(|shelf| model.screen.open_library(shelf));
+    if let Some(shelf) = shelf.filter(|_| model.round.is_none()) {
+        model.screen.open_library(shelf);
+    }
 }
 
 /// Loads the list if needed. The panel and the palette both use it.

@@ -5,11 +5,16 @@
 //! step 02-leader-election nobody-leads-yet right
 //! reviewed 02-leader-election why-a-majority
 //! solved elect-s3 1 elect-s3.AQ…
+//! decided last-term 5 2 1 yes
+//! puzzle 20 wrong
 //! left 02-leader-election make-one-lead
 //! ```
+//!
+//! A line `decided` has a topic of *Be a server*, and the fields of its `Record`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::decide::{Mastery, Record, Topic};
 use crate::ui::state::lesson::link::is_safe_name;
 
 /// The first line of a progress file.
@@ -26,6 +31,57 @@ pub struct Progress {
     reviewed: BTreeSet<(String, String)>,
     /// The lesson and step that were open last; `None` if that isn't known, as in the progress of earlier releases.
     left_at: Option<(String, String)>,
+    pub(crate) practice: Practice,
+}
+
+/// The results of practice outside the lessons.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Practice {
+    pub mastery: Mastery,
+    /// For each numbered puzzle that was answered, whether the first answer was right.
+    pub puzzles: BTreeMap<u32, bool>,
+}
+
+/// The words for a record's last mistake.
+const MISTAKE_NAMES: [(Option<bool>, &str); 3] = [(None, "none"), (Some(true), "yes"), (Some(false), "no")];
+
+impl Practice {
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    fn write(&self) -> String {
+        let mut text = String::new();
+        for (topic, Record { answers, right_yes, right_no, mistake }) in &self.mastery.0 {
+            let mistake = MISTAKE_NAMES.iter().find(|(it, _)| it == mistake).map_or("none", |(_, name)| name);
+            text += &format!("decided {} {answers} {right_yes} {right_no} {mistake}\n", topic.id());
+        }
+        for (number, is_right) in &self.puzzles {
+            text += &format!("puzzle {number} {}\n", if *is_right { "right" } else { "wrong" });
+        }
+        text
+    }
+
+    /// Merges the words of one line. Returns `None` if the line can't be read.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    fn take(&mut self, words: &[&str]) -> Option<()> {
+        match *words {
+            ["decided", topic, answers, right_yes, right_no, mistake] => {
+                let topic = Topic::named(topic)?;
+                let record = Record {
+                    answers: answers.parse().ok()?,
+                    right_yes: right_yes.parse().ok()?,
+                    right_no: right_no.parse().ok()?,
+                    mistake: MISTAKE_NAMES.iter().find(|(_, name)| *name == mistake)?.0,
+                };
+                if record.answers > self.mastery.of(topic).answers {
+                    self.mastery.0.insert(topic, record);
+                }
+            }
+            ["puzzle", number, mark @ ("right" | "wrong")] => {
+                self.puzzles.entry(number.parse().ok()?).or_insert(mark == "right");
+            }
+            _ => return None,
+        }
+        Some(())
+    }
 }
 
 /// The outcome of a step.
@@ -97,7 +153,11 @@ impl Progress {
     }
 
     pub fn is_empty(&self) -> bool {
-        self.steps.is_empty() && self.solved.is_empty()
+        !self.has_begun_course() && self.practice.mastery.0.is_empty() && self.practice.puzzles.is_empty()
+    }
+
+    pub(crate) fn has_begun_course(&self) -> bool {
+        !(self.steps.is_empty() && self.solved.is_empty())
     }
 
     /// Returns the text of a progress file.
@@ -111,7 +171,8 @@ impl Progress {
             self.solved.iter().map(|(id, (actions, code))| format!("solved {id} {actions} {code}\n"));
         let reviewed = self.reviewed.iter().map(|(lesson, step)| format!("reviewed {lesson} {step}\n"));
         let left = self.left_at().map(|(lesson, step)| format!("left {lesson} {step}\n"));
-        format!("{FILE_HEADER}\n{}", steps.chain(reviewed).chain(solved).chain(left).collect::<String>())
+        let lines = steps.chain(reviewed).chain(solved).chain([self.practice.write()]).chain(left);
+        format!("{FILE_HEADER}\n{}", lines.collect::<String>())
     }
 
     /// Merges a progress file, skipping lines that it cannot read. The file's last step counts only if this progress
@@ -134,7 +195,7 @@ impl Progress {
                 ["solved", id, actions, code] => {
                     actions.parse().into_iter().for_each(|actions| self.solve(id, actions, code.into()));
                 }
-                _ => {}
+                ref words => _ = self.practice.take(words),
             }
         }
         Ok(())
@@ -166,6 +227,20 @@ mod tests {
         assert_eq!(here.of("a", "one"), Some(StepOutcome::Right));
         assert_eq!(here.of("a", "two"), Some(StepOutcome::Wrong), "the first prediction counts");
         assert_eq!(here.solution("elect-s3"), Some(&(1, "elect-s3.BB".to_string())));
+    }
+
+    #[test]
+    fn of_two_records_of_a_topic_the_one_with_more_answers_stays() {
+        let read = |lines: &[&str]| {
+            let mut progress = Progress::default();
+            lines.iter().for_each(|lines| progress.take(&format!("{FILE_HEADER}\n{lines}")).unwrap());
+            progress.write().replace(FILE_HEADER, "")
+        };
+        let older = "decided tail 3 2 1 none\npuzzle 20 wrong\n";
+        let newer = "decided tail 4 0 0 yes\npuzzle 20 right\n";
+        assert_eq!(read(&[older, newer]), "\ndecided tail 4 0 0 yes\npuzzle 20 wrong\n");
+        assert_eq!(read(&[newer, older]), "\ndecided tail 4 0 0 yes\npuzzle 20 right\n");
+        assert_eq!(read(&["decided new 1 1 0 none\ndecided tail 1 -1 0 none\npuzzle x right"]), "\n");
     }
 
     #[test]

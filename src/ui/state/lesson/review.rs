@@ -1,10 +1,10 @@
-//! Offers a returning learner a previously missed question and the daily challenge.
+//! Offers a returning learner the questions that they missed, and the daily challenge.
 
 use std::rc::Rc;
 
 use crate::ui::state::lesson::data::{self, Part};
 use crate::ui::state::lesson::link::Link;
-use crate::ui::state::lesson::loading::fetch;
+use crate::ui::state::lesson::loading::{LoadState, fetch};
 use crate::ui::state::lesson::renaming::rename_servers;
 use crate::ui::state::lesson::{opening, state_mut, steps};
 use crate::ui::state::model::Model;
@@ -34,6 +34,10 @@ fn fetch_candidate(model: &mut Model) {
 /// Prepares the missed question if this file is its lesson. If the question no longer exists, tries the next one.
 pub(crate) fn prepare_review(model: &mut Model, file: &str, text: Option<&str>) {
     let review_state = &mut state_mut(model).review_state;
+    if let Some(waiting @ LoadState::Coming) = review_state.lessons.get_mut(file) {
+        let lesson = text.and_then(|text| data::lesson(text).ok());
+        *waiting = lesson.map_or(LoadState::Failed(String::new()), |lesson| LoadState::Here(Rc::new(lesson)));
+    }
     let Some(day) = review_state.today else { return };
     let Some((_, id)) = review_state.candidates.pop_if(|(lesson, _)| lesson == file) else { return };
     review_state.review = text.and_then(|text| {
@@ -45,6 +49,32 @@ pub(crate) fn prepare_review(model: &mut Model, file: &str, text: Option<&str>) 
         Some(_) => review_state.candidates.clear(),
         None => fetch_candidate(model),
     }
+}
+
+/// Requests the lessons in which questions were missed, unless they are there or on their way.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn load_missed(model: &mut Model) {
+    let missed: Vec<String> = model.learning.progress.missed().map(|(lesson, _)| lesson.clone()).collect();
+    for lesson in missed {
+        let known = state_mut(model).review_state.lessons.entry(lesson.clone()).or_default();
+        if matches!(known, LoadState::Not | LoadState::Failed(_)) {
+            *known = LoadState::Coming;
+            fetch(model, &lesson);
+        }
+    }
+}
+
+/// Opens a question from the list of missed ones.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn open_missed(model: &mut Model, lesson: &str, step: &str) {
+    let is_wanted = |it: &Review| it.lesson.id == lesson && it.lesson.steps[it.step].id == step;
+    let Some(Review { lesson, step }) = model.learning.list_missed().into_iter().find(is_wanted) else {
+        return;
+    };
+    let review_state = &mut state_mut(model).review_state;
+    let renamed = rename_servers(&lesson, step, review_state.today.unwrap_or(0));
+    review_state.review = Some(Review { lesson: renamed.map_or(lesson, Rc::new), step });
+    open_review(model);
 }
 
 pub(crate) fn open_review(model: &mut Model) {

@@ -6,6 +6,7 @@ use crate::recording::link::locks::{Lock, Locks};
 use crate::recording::link::{Link, Options, View, check_size, has_link};
 use crate::recording::{Digest, Moment, Origin, Player};
 use crate::sim::event::EventId;
+use crate::ui::state::decide;
 use crate::ui::state::find::highlight;
 use crate::ui::state::find::selection::select;
 use crate::ui::state::lesson::link::Link as Goal;
@@ -102,6 +103,7 @@ fn update_link(model: &mut Model) {
     let lesson =
         own.clone().and_then(Result::ok).or_else(|| model.learning.link.as_ref().map(Goal::fragment));
     let lesson = model.puzzles.as_ref().map(|puzzles| puzzles.fragment()).or(lesson);
+    let lesson = model.round.as_ref().map(|round| round.fragment_to_share()).or(lesson);
     let lesson = lesson::homework::fragment(&model.learning).or(lesson);
     let named = lesson.or_else(|| model.unmodified_scenario().map(|scenario| scenario.fragment()));
     model.sharing.fragment = match named.filter(|_| model.sharing.of_lesson) {
@@ -166,7 +168,7 @@ fn restore_view(model: &mut Model, view: &View) {
 /// Opens the run, script, scenario, lesson or real cluster in a fragment. On an error, shows a notice and keeps the current run.
 #[inline(never)]
 pub fn open(model: &mut Model, fragment: &str) {
-    if puzzles::open(model, fragment) {
+    if puzzles::open(model, fragment) || decide::open(model, fragment) {
         return;
     }
     if fragment == live::FRAGMENT {

@@ -72,7 +72,11 @@ pub(crate) fn find_panel(model: &Model) -> Panel {
 pub(crate) fn find_open(model: &Model) -> Option<(Pane, Option<Rail>)> {
     let screen = &model.screen;
     let rail = match screen.tool() {
-        _ if matches!(screen.shelf(), Some(Shelf::Lessons | Shelf::Challenges | Shelf::Teaching)) => {
+        _ if matches!(
+            screen.shelf(),
+            Some(Shelf::Lessons | Shelf::Challenges | Shelf::Practice | Shelf::Teaching)
+        ) =>
+        {
             Rail::Learn
         }
         Some(Tool::Inside | Tool::Why) => return Some((Pane::Inspector, None)),

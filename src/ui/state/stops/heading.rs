@@ -58,10 +58,11 @@ fn name_story(model: &Model) -> String {
     match model.activity() {
         Activity::Story(Story::Scenario(scenario)) => scenario_text(scenario.title).into(),
         Activity::Story(Story::Situation(example)) => translate(example.title),
-        Activity::Story(Story::Demo)
+        Activity::Story(Story::Mistake(_) | Story::Demo)
         | Activity::FreePlay
         | Activity::Course
         | Activity::Puzzles
+        | Activity::Decide
         | Activity::Live => translate(&model.runs.name),
     }
 }
@@ -81,11 +82,12 @@ fn name_story_left(activity: Activity) -> (Phrase, Phrase) {
 fn name_place(kind: Option<&Kind>) -> (Phrase, Phrase) {
     match kind {
         None | Some(Kind::FreePlay | Kind::Demo) => (phrase!("back.run"), phrase!("back.run.short")),
-        Some(Kind::Scenario(_) | Kind::Situation(_)) => {
+        Some(Kind::Scenario(_) | Kind::Situation(_) | Kind::Mistake(_)) => {
             (phrase!("back.scenario"), phrase!("back.scenario.short"))
         }
         Some(Kind::Course) => (phrase!("back.lesson"), phrase!("back.lesson.short")),
         Some(Kind::Puzzles) => (phrase!("puzzle.back"), phrase!("back.puzzle.short")),
+        Some(Kind::Decide) => (phrase!("decide.back"), phrase!("decide.back.short")),
         Some(Kind::Live) => (phrase!("back.live"), phrase!("live.real_servers")),
     }
 }

@@ -94,6 +94,8 @@ fn next(learning: &LessonState, is_playing: bool) -> Control<Msg> {
     };
     if is_playing && matches!(learning.at.answer, AnswerState::Given(_)) {
         control(&phrase!("lesson.skip_end"), LessonMsg::Skip)
+    } else if let Some(next) = learning.is_review.then(|| learning.find_next_missed()).flatten() {
+        Control::new(phrase!("practice.next_missed").text(), Msg::Stage(StageMsg::Practice(next.ask_again())))
     } else if learning.is_review {
         control(&phrase!("lesson.done"), LessonMsg::Leave)
     } else if learning.at.step + 1 < lesson.steps.len() {

@@ -80,7 +80,8 @@ fn list_entrances_to(activity: Activity) -> Vec<Entrance> {
             Entrance::link("a shared run", &link_to_a_run()),
             Entrance::button("a script", open_file("a.raft", "cluster 5\nrun 300ms\nexpect safe\n".into())),
         ],
-        Activity::Story(Story::Scenario(_) | Story::Situation(_) | Story::Demo) => vec![
+        Activity::Story(Story::Scenario(_) | Story::Situation(_) | Story::Mistake(_) | Story::Demo) => vec![
+            Entrance { presses: vec![NEXT, NEXT], ..Entrance::link("a mistake", &decide::link_to_story()) },
             Entrance::button("a scenario", Msg::Runs(RunsMsg::Scenario("crash"))),
             Entrance::link("a scenario's link", "#scenario=figure-8"),
             Entrance::button("a situation", stops::open_situation(&EXAMPLES[0])),
@@ -101,6 +102,7 @@ fn list_entrances_to(activity: Activity) -> Vec<Entrance> {
             },
         ],
         Activity::Puzzles => vec![Entrance::link("a puzzle", "#puzzle=4")],
+        Activity::Decide => vec![Entrance::link("a round", "#decide=7")],
         Activity::Live => vec![Entrance::link("real servers", "#live")],
     }
 }
@@ -111,6 +113,7 @@ fn list_entrances() -> Vec<Entrance> {
         Activity::Story(Story::Demo),
         Activity::Course,
         Activity::Puzzles,
+        Activity::Decide,
         Activity::Live,
     ];
     kinds.into_iter().flat_map(list_entrances_to).collect()
@@ -133,7 +136,7 @@ fn use_at_random(tab: &mut Tab, seed: u64) {
             _ => NEXT,
         };
         // A comparison hides the run's buttons and its command field. A puzzle also hides the controls of time.
-        let is_puzzle = tab.model.activity() == Activity::Puzzles;
+        let is_puzzle = tab.model.shows_puzzles();
         let is_hidden = match msg {
             Msg::Act(_) | Msg::Stage(StageMsg::Run(_)) => is_puzzle || tab.model.comparison_shown().is_some(),
             Msg::Speed(_) | Msg::PlayOrPause => is_puzzle,
@@ -163,6 +166,9 @@ fn describe(model: &Model) -> String {
         Some(Narrator::Script) => format!("{:?}", model.stepping),
         Some(Narrator::Puzzle) => {
             format!("{:?}", model.puzzles.as_ref().map(|it| (it.question, it.progress)))
+        }
+        Some(Narrator::Case) => {
+            format!("{:?}", model.round.as_ref().map(|it| (&it.state, it.shown.is_some())))
         }
         Some(Narrator::Card) | None => String::new(),
     };

@@ -31,7 +31,7 @@ use crate::ui::state::run::runs::RunsMsg;
 use crate::words::{self, Weight};
 
 /// The course as the page loads it.
-pub(super) fn files() -> &'static BTreeMap<String, String> {
+pub(crate) fn files() -> &'static BTreeMap<String, String> {
     static FILES: OnceLock<BTreeMap<String, String>> = OnceLock::new();
     FILES.get_or_init(|| {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons");

@@ -1,8 +1,9 @@
 //! Tests the log puzzles: their links, the clicker, and the way to a run and back.
 
 use super::*;
-use crate::puzzle::{Guess, Run, Solution, Table};
+use crate::puzzle::{Guess, Puzzle, Run, Solution, Table};
 use crate::ui::state::lesson::effects::LessonEffect;
+use crate::ui::state::puzzles::find_neighbour;
 use crate::ui::state::types::puzzles::{Disclosure, Mode, PuzzleMsg};
 
 fn open(fragment: &str) -> Model {
@@ -87,4 +88,28 @@ fn a_lock_on_solutions_hides_the_answer() {
     update(&mut model, Msg::Puzzle(PuzzleMsg::Watch(Run::Past)));
     update(&mut model, Msg::Page(Direction::Onward));
     assert!(model.shows_puzzles() && model.puzzles.as_ref().unwrap().answer().is_none());
+}
+
+#[test]
+fn the_trap_of_figure_8_comes_early_and_often_and_every_puzzle_comes_once() {
+    let order = std::iter::successors(Some(1), |number| Some(find_neighbour(*number, Direction::Onward)));
+    let mut order: Vec<u32> = order.take(100).collect();
+    let is_trap = |number: &&u32| {
+        let puzzle = Puzzle::numbered(**number);
+        let mut blamed = (0..8).filter_map(|count| puzzle.judge(Some(&Guess::Safe(count))).misconception);
+        *number % 3 == 2 && blamed.any(|name| name == "an-entry-on-a-majority-is-committed")
+    };
+    assert_eq!(Vec::from_iter(order[..15].iter().filter(is_trap)), [&20, &44, &50]);
+    assert!(order.windows(2).all(|pair| find_neighbour(pair[1], Direction::Back) == pair[0]));
+    order.sort();
+    assert_eq!(order, Vec::from_iter(1..=100));
+}
+
+#[test]
+fn only_the_first_answer_to_a_puzzle_counts() {
+    let mut model = open("#puzzle=20");
+    for guess in [None, Some(Guess::Safe(3)), Some(Guess::Safe(2))] {
+        update(&mut model, Msg::Puzzle(PuzzleMsg::Answer(guess)));
+    }
+    assert!(model.learning.progress.write().ends_with("\npuzzle 20 wrong\n"));
 }

@@ -124,10 +124,10 @@ pub(crate) fn tell(model: &mut Model) {
 /// Returns whether the run is a story. While presenting, any simulated run with captions is one.
 fn is_story(model: &Model) -> bool {
     match model.activity() {
-        Activity::Story(Story::Scenario(_) | Story::Situation(_)) => true,
+        Activity::Story(Story::Scenario(_) | Story::Situation(_) | Story::Mistake(_)) => true,
         Activity::Story(Story::Demo) => exist(model) || find_story(model).is_some(),
         Activity::FreePlay => model.screen.present && !model.player.recording().is_real() && exist(model),
-        Activity::Course | Activity::Puzzles | Activity::Live => false,
+        Activity::Course | Activity::Puzzles | Activity::Decide | Activity::Live => false,
     }
 }
 

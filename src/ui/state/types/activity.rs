@@ -15,6 +15,8 @@ pub(crate) enum Activity {
     /// A lesson, a challenge, a lecture plan, homework, or the run that shows a puzzle's answer.
     Course,
     Puzzles,
+    /// *Be a server*.
+    Decide,
     /// Real servers.
     Live,
 }
@@ -24,6 +26,8 @@ pub(crate) enum Activity {
 pub(crate) enum Story {
     Scenario(&'static Scenario),
     Situation(&'static Example),
+    /// The wrong answer to the case of *Be a server* that has this number.
+    Mistake(u32),
     /// A run that the visitor has captioned, found with the search, or opened from a link or a file.
     Demo,
 }
@@ -34,9 +38,13 @@ impl Activity {
         matches!(self, Activity::FreePlay | Activity::Story(Story::Demo))
     }
 
-    /// Returns whether the activity is a scenario or a situation.
+    /// Returns whether the activity is a scenario, a situation or the mistake in a case.
     pub fn is_built_in_story(self) -> bool {
-        matches!(self, Activity::Story(Story::Scenario(_) | Story::Situation(_)))
+        matches!(self, Activity::Story(Story::Scenario(_) | Story::Situation(_) | Story::Mistake(_)))
+    }
+
+    pub fn is_mistake(self) -> bool {
+        matches!(self, Activity::Story(Story::Mistake(_)))
     }
 
     pub fn scenario(self) -> Option<&'static Scenario> {

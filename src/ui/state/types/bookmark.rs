@@ -8,6 +8,7 @@ use crate::raft::ServerId;
 use crate::story::turning::stops::Position;
 use crate::ui::state::types::activity::PlaceId;
 use crate::ui::state::types::compare_runs::ComparisonBookmark;
+use crate::ui::state::types::decide::RoundState;
 use crate::ui::state::types::lesson::StepBookmark;
 use crate::ui::state::types::puzzles::Disclosure;
 use crate::ui::state::types::runs::TextHash;
@@ -41,6 +42,7 @@ pub(crate) struct Bookmark {
     pub script: Option<ScriptBookmark>,
     pub step: Option<StepBookmark>,
     pub puzzle: Option<PuzzleBookmark>,
+    pub round: Option<RoundState>,
     pub comparison: Option<ComparisonBookmark>,
     /// The result codes that were pasted for checking; `None` if their table was never opened.
     pub result_codes: Option<String>,
@@ -64,6 +66,9 @@ pub(crate) enum Kind {
     Course,
     Puzzles,
     Live,
+    Decide,
+    /// The mistake in the case with this number.
+    Mistake(u32),
 }
 
 /// How the run was shown and played.

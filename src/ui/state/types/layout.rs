@@ -29,7 +29,7 @@ pub(crate) enum Picture {
     /// The same, but that small screen shows only the logs.
     Logs,
     History,
-    /// The table of a log puzzle.
+    /// The table of a log puzzle, or a case of *Be a server*.
     Puzzle,
 }
 
@@ -44,6 +44,8 @@ pub(crate) enum Narrator {
     /// A lesson or a challenge.
     Lesson,
     Puzzle,
+    /// A case of *Be a server*, which has its words beside its cards and needs no guide.
+    Case,
 }
 
 /// A tool at the side of the picture. At most one is open.
@@ -147,6 +149,7 @@ pub enum Shelf {
     Scenarios,
     Lessons,
     Challenges,
+    Practice,
     Runs,
     Teaching,
 }

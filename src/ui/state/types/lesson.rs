@@ -1,9 +1,11 @@
 //! The state and messages of the Learn panel.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::decide::Bank;
 use crate::lesson::attempt::Assignment;
 use crate::lesson::code::VerifyError;
 use crate::lesson::pasted::Submission;
@@ -12,8 +14,9 @@ use crate::raft::ServerId;
 use crate::ui::state::lesson::data::{self, Definitions, Index, Lesson, Part, Sheet, Task};
 use crate::ui::state::lesson::link::Link;
 use crate::ui::state::lesson::place::{AnswerState, StepState};
-use crate::ui::state::lesson::progress::Progress;
+use crate::ui::state::lesson::progress::{Practice, Progress};
 use crate::ui::state::lesson::stage::Moment;
+use crate::ui::state::types::decide::PracticeMsg;
 use crate::ui::state::types::plan::Plan;
 use crate::ui::state::types::stretch::StretchKind;
 
@@ -54,6 +57,8 @@ pub struct LessonState {
     pub(crate) is_own_course: bool,
     /// The progress in the course, while other lessons are open. Their names may be the same as ours.
     pub(crate) course_progress: Option<Progress>,
+    /// The cases of *Be a server*.
+    pub(crate) bank: LoadState<Bank>,
 }
 
 /// The stop within a step, as far as the step's address doesn't name it.
@@ -95,6 +100,8 @@ pub(crate) struct ReviewState {
     pub review: Option<Review>,
     /// Whether today's challenge opens as soon as the date and the index are known.
     pub wants_daily: bool,
+    /// The lessons in which questions were missed, by their ids. They are loaded for the list of those questions.
+    pub lessons: BTreeMap<String, LoadState<Lesson>>,
 }
 
 /// A question that was missed in an earlier visit.
@@ -103,6 +110,12 @@ pub(crate) struct Review {
     /// Its lesson, with the servers renamed if possible.
     pub lesson: Rc<Lesson>,
     pub step: usize,
+}
+
+impl Review {
+    pub fn ask_again(&self) -> PracticeMsg {
+        PracticeMsg::AskAgain(self.lesson.id.clone(), self.lesson.steps[self.step].id.clone())
+    }
 }
 
 /// Pasted result codes and their verdicts.
@@ -123,6 +136,33 @@ impl LessonState {
         learning.review_state.is_returning = !learning.progress.is_empty();
         learning.review_state.candidates = learning.progress.missed().cloned().collect();
         learning
+    }
+
+    /// Returns the results of practice. They are kept with the course's progress, also while other lessons are open.
+    pub(crate) fn practice(&self) -> &Practice {
+        &self.course_progress.as_ref().unwrap_or(&self.progress).practice
+    }
+
+    pub(crate) fn practice_mut(&mut self) -> &mut Practice {
+        &mut self.course_progress.as_mut().unwrap_or(&mut self.progress).practice
+    }
+
+    /// Returns the missed questions of the lessons that have loaded, in the order of the course.
+    pub(crate) fn list_missed(&self) -> Vec<Review> {
+        let mut missed = Vec::new();
+        for (lesson, step) in self.progress.missed() {
+            let Some(LoadState::Here(lesson)) = self.review_state.lessons.get(lesson) else { continue };
+            let step = lesson.steps.iter().position(|it| it.id == *step && matches!(it.part, Part::Ask(_)));
+            missed.extend(step.map(|step| Review { lesson: lesson.clone(), step }));
+        }
+        missed.sort_by(|a, b| (&a.lesson.id, a.step).cmp(&(&b.lesson.id, b.step)));
+        missed
+    }
+
+    /// Returns the missed question after the open one.
+    pub(crate) fn find_next_missed(&self) -> Option<Review> {
+        let open = (&self.lesson.as_ref()?.id, self.at.step);
+        self.list_missed().into_iter().find(|it| (&it.lesson.id, it.step) > open)
     }
 
     /// Returns the open step.

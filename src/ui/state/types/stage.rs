@@ -8,6 +8,7 @@ use crate::sim::statement::Statement;
 use crate::story::turning::stops::Position;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::types::activity::HistoryEntry;
+use crate::ui::state::types::decide::PracticeMsg;
 use crate::ui::state::types::demo::DemoMsg;
 use crate::ui::state::types::inside::InsideMsg;
 use crate::ui::state::types::layout::{Section, Shelf, Tool};
@@ -155,6 +156,8 @@ pub enum StageMsg {
     LeaveCourse,
     #[doc(hidden)] // internal
     Inside(InsideMsg),
+    #[doc(hidden)] // internal
+    Practice(PracticeMsg),
     #[doc(hidden)] // internal
     Playlist(PlaylistMsg),
     #[doc(hidden)] // internal

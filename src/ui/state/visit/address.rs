@@ -15,6 +15,7 @@ use crate::ui::state::run::assignment::append_locks;
 use crate::ui::state::run::sharing;
 use crate::ui::state::types::activity::{Activity, HistoryChange, HistoryEntry, Move, PlaceId, Story};
 use crate::ui::state::types::bookmark::Kind;
+use crate::ui::state::types::decide::Source;
 use crate::ui::state::types::layout::Shelf;
 use crate::ui::state::types::screen::{Dialog, Screen};
 use crate::ui::state::visit::{AddressBar, Visit};
@@ -37,6 +38,8 @@ pub(super) fn of_place(model: &Model) -> String {
     let fragment = match model.activity() {
         Activity::Live => return live::FRAGMENT.into(),
         Activity::Puzzles => return puzzle.unwrap_or_default(),
+        Activity::Decide => model.round.as_ref().map(|round| round.source.fragment()).unwrap_or_default(),
+        Activity::Story(Story::Mistake(number)) => Source::Single(number).fragment() + "&watch",
         Activity::Course if let Some(puzzle) = puzzle => return puzzle + "&watch",
         Activity::Course => {
             let Some(link) = &model.learning.link else { return String::new() };

@@ -34,7 +34,7 @@ pub(super) fn write(model: &Model) -> Bookmark {
     let has_run = match here.activity {
         Activity::FreePlay | Activity::Story(_) => true,
         Activity::Course => lesson::bookmark::has_own_run(model),
-        Activity::Puzzles => false,
+        Activity::Puzzles | Activity::Decide => false,
         Activity::Live => !model.branches.all.is_empty(),
     };
     let is_in_real_past =
@@ -57,6 +57,7 @@ pub(super) fn write(model: &Model) -> Bookmark {
         script: model.stepping.as_deref().map(write_script),
         step: lesson::bookmark::write(model),
         puzzle: model.puzzles.as_ref().map(|open| open.bookmark(model.learning.at.step)),
+        round: model.round.as_ref().map(|round| round.state.clone()),
         comparison: model.comparison_shown().map(compare_runs::bookmark::write),
         result_codes: model.learning.results.as_ref().map(|results| results.text.clone()),
         shows_result_codes: model.screen.shelf() == Some(Shelf::Teaching),
@@ -79,6 +80,8 @@ fn describe(activity: Activity) -> Kind {
         Activity::Story(Story::Demo) => Kind::Demo,
         Activity::Course => Kind::Course,
         Activity::Puzzles => Kind::Puzzles,
+        Activity::Decide => Kind::Decide,
+        Activity::Story(Story::Mistake(number)) => Kind::Mistake(number),
         Activity::Live => Kind::Live,
     }
 }
@@ -95,6 +98,8 @@ fn find_activity(kind: &Kind) -> Activity {
         Kind::Demo => Activity::Story(Story::Demo),
         Kind::Course => Activity::Course,
         Kind::Puzzles => Activity::Puzzles,
+        Kind::Decide => Activity::Decide,
+        Kind::Mistake(number) => Activity::Story(Story::Mistake(*number)),
         Kind::Live => Activity::Live,
     }
 }
@@ -163,6 +168,10 @@ fn open_address(model: &mut Model, bookmark: &Bookmark) -> Activity {
     let trouble = model.runs.trouble.take();
     sharing::open(model, &bookmark.address);
     bookmark.puzzle.iter().for_each(|puzzle| puzzles::restore(model, puzzle));
+    if let Some((round, state)) = model.round.as_mut().map(Rc::make_mut).zip(bookmark.round.clone()) {
+        round.state = state;
+        round.sync(&model.learning);
+    }
     model.runs.trouble = trouble;
     let Visit { here, .. } = std::mem::replace(&mut model.visit, visit);
     here.activity

@@ -60,8 +60,10 @@ impl Model {
 
 fn open(model: &mut Model, activity: Activity) -> bool {
     // A look at a scenario or a puzzle loses nothing, because the latest own run is always remembered.
-    let is_glance = matches!(activity, Activity::Story(Story::Scenario(_)) | Activity::Puzzles)
-        && (model.activity().is_own() || !autosave::needs_saving(model));
+    let is_glance = matches!(
+        activity,
+        Activity::Story(Story::Scenario(_) | Story::Mistake(_)) | Activity::Puzzles | Activity::Decide
+    ) && (model.activity().is_own() || !autosave::needs_saving(model));
     if !is_glance && !autosave::may_leave(&mut model.runs) {
         // The storage is full or forbidden, so the visitor has to choose.
         let discard = Msg::Runs(RunsMsg::Forget(model.runs.name.clone()));

@@ -64,6 +64,7 @@ pub(super) fn carry_over(from: &mut Model, to: &mut Model) {
         demo: _,
         inside: _,
         puzzles: _,
+        round: _,
         last_key: _,
         hand_moved: _,
         // Only programs of earlier releases use these, and they have measured them.
@@ -108,6 +109,7 @@ fn carry_course(from: &LessonState, to: &mut LessonState) {
     to.glossary = from.glossary.clone();
     to.misconceptions = from.misconceptions.clone();
     to.editions = from.editions.clone();
+    to.bank = from.bank.clone();
     to.is_own_course = from.is_own_course;
     to.progress = from.progress.clone();
     to.course_progress = from.course_progress.clone();

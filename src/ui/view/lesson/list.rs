@@ -14,7 +14,6 @@ use crate::ui::state::msg::Msg;
 use crate::ui::state::types::plan::{FIRST_LESSON, PLANS};
 use crate::ui::view::lesson::homework::HomeworkForm;
 use crate::ui::view::lesson::{button, drafts, review};
-use crate::ui::view::puzzles;
 use crate::words::language::{phrase, translate};
 
 /// Draws one of the library's tabs from the course's index, once that index has loaded.
@@ -54,7 +53,6 @@ pub(crate) fn challenges(index: &Index, learning: &LessonState, _: &Callback<Msg
     let solved = index.challenges.iter().filter(|listed| progress.solution(&listed.id).is_some()).count();
     html! {
         <>
-            <p class="row"><b>{ phrase!("puzzle.title").text() }</b>{ puzzles::links() }</p>
             <p>{ phrase!("course.solved", n = solved, all = index.challenges.len()).to_string() }</p>
             <ol>{ for index.challenges.iter().map(|listed| challenge(listed, progress)) }</ol>
         </>
@@ -85,6 +83,10 @@ fn lesson(position: usize, listed: &IndexEntry, progress: &Progress) -> Html {
         0 => phrase!("course.minutes", n = listed.weight).to_string(),
         seen if seen == all => phrase!("course.all_steps").text().into(),
         seen => phrase!("course.seen", n = seen, all = all).to_string(),
+    };
+    let state = match progress.missed().filter(|(lesson, _)| *lesson == listed.id).count() {
+        0 => state,
+        missed => phrase!("practice.count_missed", state = state, n = missed).to_string(),
     };
     let builders =
         listed.for_builders.then(|| html! { <small>{ phrase!("course.people_who").text() }</small> });

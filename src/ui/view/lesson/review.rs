@@ -9,6 +9,7 @@ use crate::ui::state::lesson::data::Part;
 use crate::ui::state::lesson::link::Link;
 use crate::ui::state::lesson::{LessonMsg, LessonState, LoadState};
 use crate::ui::state::msg::Msg;
+use crate::ui::state::types::lesson::Review;
 use crate::ui::view::lesson::prose;
 use crate::words::language::phrase;
 
@@ -54,22 +55,21 @@ struct Offer {
 }
 
 fn review_offer(learning: &LessonState) -> Option<Offer> {
-    let review = learning.review_state.review.as_ref()?;
-    let Part::Ask(ask) = &review.lesson.steps[review.step].part else { return None };
-    // A button may hold neither paragraphs nor links.
-    let words: String = ask.html.split(['<', '>']).step_by(2).collect();
-    Some(Offer {
-        label: phrase!("course.missed_one").text(),
-        text: prose(&words),
-        msg: LessonMsg::OpenReview,
-    })
+    let text = draw_question(learning.review_state.review.as_ref()?);
+    Some(Offer { label: phrase!("course.missed_one").text(), text, msg: LessonMsg::OpenReview })
+}
+
+/// Draws a missed question for a button, which may hold neither paragraphs nor links.
+pub(super) fn draw_question(review: &Review) -> Html {
+    let Part::Ask(ask) = &review.lesson.steps[review.step].part else { return Html::default() };
+    prose(&ask.html.split(['<', '>']).step_by(2).collect::<String>())
 }
 
 /// Offers the step at which the learner left the course.
 fn next_step(learning: &LessonState) -> Option<Offer> {
     let LoadState::Here(index) = &learning.index else { return None };
     let (lesson, step) = index.step_to_continue(&learning.progress)?;
-    let label = if learning.progress.is_empty() {
+    let label = if !learning.progress.has_begun_course() {
         phrase!("course.start_here").text()
     } else {
         phrase!("course.continue_course").text()

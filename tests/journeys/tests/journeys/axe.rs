@@ -81,6 +81,7 @@ async fn check_screen(page: &Page, screen: &Screen) -> Vec<String> {
     violations.extend(check_branches(page, screen).await);
     violations.extend(check_search(page, screen).await);
     violations.extend(check_lesson(page, screen).await);
+    violations.extend(check_practice(page, screen).await);
     violations
 }
 
@@ -100,6 +101,21 @@ async fn check_lesson(page: &Page, screen: &Screen) -> Vec<String> {
     page.wait_for("the lesson", async |page| page.text().await.contains("Nobody leads yet").then_some(()))
         .await;
     page_violations(page, &format!("{}, a lesson", screen.name)).await
+}
+
+/// Checks a case of *Be a server* before and after a wrong answer, and the library's tab for practice.
+async fn check_practice(page: &Page, screen: &Screen) -> Vec<String> {
+    page.eval::<()>("location.hash = '#case=3'", vec![]).await;
+    page.wait_until("document.querySelector('[data-choice]')").await;
+    let mut violations = page_violations(page, &format!("{}, a case", screen.name)).await;
+    page.click_button("Grant").await;
+    page.wait_until("document.querySelector('[data-marked=wrong]')").await;
+    violations.extend(violations_in(page, ".decide", &format!("{}, a verdict", screen.name)).await);
+    page.run_palette_command("lessons and challenges").await;
+    page.click_button("Practice").await;
+    page.wait_until("document.querySelector('.practice .mix-up, [data-mode=present] .practice')").await;
+    violations.extend(violations_in(page, DIALOG_SELECTOR, &format!("{}, Practice", screen.name)).await);
+    violations
 }
 
 /// Checks the History as a diagram and as a list, and returns to the ring.

@@ -123,7 +123,7 @@ fn settings_and_progress_are_kept() {
         page.wait_until("document.querySelector('#command').value === 'GET city'").await;
         page.eval::<()>("location.hash = '#lessons'", vec![]).await;
         page.wait_for_text("2 of 8 steps").await;
-        page.click_button("Challenges").await;
+        page.click_button("Practice").await;
         page.wait_until("document.querySelector('a[href=\"#puzzle=7\"]')").await;
 
         reload_tab(&page, "language", &[]).await;

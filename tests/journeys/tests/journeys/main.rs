@@ -4,6 +4,7 @@ mod axe;
 mod classroom;
 mod cluster;
 mod console;
+mod decide;
 mod demos;
 mod deployment;
 mod earlier_release;

@@ -14,8 +14,10 @@ use crate::ui::state::run::branches::BranchMsg;
 use crate::ui::state::run::compare_runs::CompareMsg;
 use crate::ui::state::run::plan::{CLUSTER_SIZES, Plan};
 use crate::ui::state::run::presets::PRESETS;
+use crate::ui::state::types::decide::PracticeMsg;
 use crate::ui::state::types::puzzles::PuzzleMsg;
 use crate::ui::state::types::runs::RunsMsg;
+use crate::ui::state::types::stage::StageMsg;
 use crate::words::language::{Phrase, phrase, scenario_text, translate};
 
 /// The literature's names for what a lesson, a scenario or a setting is about, where its own words don't have them. They are the same in
@@ -45,6 +47,12 @@ pub fn all(model: &Model) -> Vec<Item> {
     scenarios()
         .chain(situations())
         .chain(lessons(model))
+        .chain([Item::new(
+            "Lessons",
+            phrase!("palette.decide").text(),
+            phrase!("palette.decide.hint").text(),
+            Msg::Stage(StageMsg::Practice(PracticeMsg::Start(None))),
+        )])
         .chain([Item::new(
             "Lessons",
             phrase!("palette.puzzles").text(),

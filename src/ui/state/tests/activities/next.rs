@@ -27,7 +27,7 @@ fn find_next_button(model: &Model) -> Option<Msg> {
         Narrator::Lesson => stops::lesson::of(&model.learning, is_playing, model.screen.present).next.msg,
         Narrator::Script => stops::of_script(model.stepping.as_ref()?).next.msg,
         Narrator::Puzzle => stops::of_puzzles(model.puzzles.as_ref()?, false).next.msg,
-        Narrator::Card => None,
+        Narrator::Card | Narrator::Case => None,
     }
 }
 

@@ -3,11 +3,13 @@
 use std::collections::BTreeMap;
 
 use crate::ui::state::lesson::LessonMsg;
+use crate::ui::state::lesson::LoadState;
 use crate::ui::state::lesson::effects::LessonEffect;
 use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::run::runs::{self, RunsMsg, SavedRunInfo, hash_text};
 use crate::ui::state::run::saved_run;
+use crate::ui::state::tests::decide;
 use crate::ui::state::tests::lesson::files;
 use crate::ui::state::types::activity::{HistoryChange, HistoryEntry, PlaceId};
 use crate::ui::state::types::stage::StageMsg;
@@ -139,6 +141,10 @@ impl Tab {
         }
         for effect in std::mem::take(&mut self.model.errands) {
             self.run_effect(effect);
+        }
+        // In the page, the view of a round fetches the bank.
+        if self.model.round.is_some() && matches!(self.model.learning.bank, LoadState::Not) {
+            self.send(decide::deliver_bank());
         }
     }
 

@@ -7,6 +7,10 @@ use crate::long_runs::sized;
 use crate::ui::state::lesson::data;
 use crate::ui::state::lesson::progress::FILE_HEADER;
 use crate::ui::state::lesson::renaming::rename_servers;
+use crate::ui::state::stops;
+use crate::ui::state::types::decide::PracticeMsg;
+use crate::ui::state::types::layout::Shelf;
+use crate::ui::state::types::stage::StageMsg;
 
 fn visit(progress: String, day: u32) -> Model {
     let mut model = Model::new(StartupInput { progress, ..StartupInput::default() });
@@ -42,6 +46,33 @@ fn a_missed_question_returns_with_other_names_until_it_is_answered_correctly() {
     let step = third.learning.at.step;
     learn(&mut third, LessonMsg::Step(step));
     assert!(third.learning.step().unwrap().html.contains("S2 voted for S1"), "the lesson keeps its names");
+}
+
+#[test]
+fn all_missed_questions_are_listed_and_asked_in_the_order_of_the_course() {
+    let lines = [
+        "03-split-votes question-2",
+        "02-leader-election question-1",
+        "02-leader-election why-a-majority",
+        "gone a",
+    ];
+    let progress = format!("{FILE_HEADER}\n{}", lines.map(|step| format!("step {step} wrong\n")).concat());
+    let mut model = Model::new(StartupInput { progress, ..StartupInput::default() });
+    update(&mut model, Msg::Stage(StageMsg::Practice(PracticeMsg::LoadMissed)));
+    serve_requested_files(&mut model);
+    let first = model.learning.list_missed()[0].ask_again();
+    update(&mut model, Msg::Stage(StageMsg::Practice(first)));
+    let mut asked = Vec::new();
+    while model.learning.is_asking() {
+        asked.push(model.learning.step().unwrap().id.clone());
+        if asked.len() == 3 {
+            press(&mut model, 5); // Right, under the names that a review has while the date is unknown.
+        }
+        let next = stops::lesson::of(&model.learning, false, false).next.msg.unwrap();
+        update(&mut model, next);
+    }
+    assert_eq!(asked, ["why-a-majority", "question-1", "question-2"]);
+    assert_eq!((model.screen.shelf(), model.learning.list_missed().len()), (Some(Shelf::Practice), 2));
 }
 
 /// Returns the address of the step that *Continue the course* opens in a later visit.

@@ -53,6 +53,12 @@ fn main() {
         save_screenshot(&page, "puzzles").await;
 
         open_fresh_page(&page, &LECTURE_SCREEN).await;
+        let _: Value = page.eval("location.hash = '#case=34'", vec![]).await;
+        page.click_button("Grant").await;
+        page.wait_for_text("The longest log wins").await;
+        save_screenshot(&page, "practice").await;
+
+        open_fresh_page(&page, &LECTURE_SCREEN).await;
         page.click_button("Present").await;
         let _: Value =
             page.eval("location.hash = '#lesson=08-repairing-logs&step=the-first-try'", vec![]).await;
@@ -82,7 +88,11 @@ async fn open_fresh_page(page: &Page, screen: &Screen) {
     let forget_lesson = "history.replaceState(null, '', location.pathname); sessionStorage.clear()";
     let _: Value = page.eval(forget_lesson, vec![]).await;
     page.reload_on_screen(screen, "light").await;
-    assert_eq!(page.count(".tells-lesson, .tells-puzzle").await, 0, "a lesson or a puzzle is still open");
+    assert_eq!(
+        page.count(".tells-lesson, .tells-puzzle, .tells-case").await,
+        0,
+        "a lesson or a puzzle is still open"
+    );
 }
 
 /// Shows the whole scenario of Figure 8 in the History.

@@ -1,0 +1,20 @@
+//! Tells a case of *Be a server* as a story: from the arrival of its message, through the one mistake, to the harm.
+
+use super::captions::{self, Caption};
+use super::found_run::FoundRun;
+use super::staging;
+use crate::check::Invariant;
+use crate::recording::{Player, Recording};
+use crate::sim::statement::Statement;
+use crate::words::language::phrase;
+
+/// Returns a player at the story's end. `mistaken` must switch one rule off for one message, and violate `harm`.
+pub(crate) fn write(mistaken: &Recording, harm: Invariant) -> Option<Player> {
+    let rule = mistaken.ever_broken().broken().next()?;
+    let run = FoundRun::of(mistaken, harm)?;
+    let history = run.steps.iter().position(|(_, statement)| matches!(statement, Statement::Break(_)))?;
+    let mut captions = captions::write(&run, rule)?;
+    captions.retain(|caption| caption.played_steps > history + 1);
+    captions.insert(0, Caption { played_steps: history, text: phrase!("decide.story.opening").to_string() });
+    staging::record(&run, &captions)
+}

@@ -1,0 +1,231 @@
+//! Tests *Be a server*: its links, marking, the clicker, the way to a mistake and back, and the saved progress.
+
+use std::collections::BTreeSet;
+use std::rc::Rc;
+use std::sync::LazyLock;
+
+use super::*;
+use crate::decide::{Bank, Case, Decision, HARMS, Knowledge, LEARNER, SENDER, Topic};
+use crate::long_runs::sized;
+use crate::ui::state::decide::controls::tell_mistake;
+use crate::ui::state::find::palette;
+use crate::ui::state::lesson::LoadState;
+use crate::ui::state::lesson::effects::LessonEffect;
+use crate::ui::state::lesson::link::Link;
+use crate::ui::state::stops;
+use crate::ui::state::time::notes;
+use crate::ui::state::types::decide::{Asked, PracticeMsg, Replayed, Round};
+use crate::ui::state::types::press::{Focus, KeyPress};
+use crate::ui::state::types::puzzles::Disclosure;
+use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::visit::address;
+
+const TEXT: &str = include_str!("../../../../public/cases.txt");
+static BANK: LazyLock<Bank> = LazyLock::new(|| Bank::parse(TEXT).unwrap());
+
+const NEXT: Msg = Msg::Page(Direction::Onward);
+const BACK: Msg = Msg::Page(Direction::Back);
+
+pub(super) fn deliver_bank() -> Msg {
+    Msg::Stage(StageMsg::Practice(PracticeMsg::Loaded(Ok(TEXT.into()))))
+}
+
+/// Returns a case in which a vote for the longer log loses a write.
+fn find_longer_log() -> &'static Case {
+    BANK.cases().iter().find(|case| case.topic == Topic::LastTerm && case.sequel.is_some()).unwrap()
+}
+
+pub(super) fn link_to_story() -> String {
+    format!("#case={}", find_longer_log().number)
+}
+
+/// Opens one case for each topic and answer.
+pub(crate) fn show_each_kind_of_case() -> Vec<Rc<Replayed>> {
+    let mut model = open("#decide");
+    let firsts = Topic::ALL.map(|topic| BANK.cases().iter().find(|case| case.topic == topic).unwrap());
+    let show = |number| {
+        update(&mut model, Msg::Linked(format!("#case={number}")));
+        round(&model).shown.clone().unwrap()
+    };
+    firsts.into_iter().flat_map(|case| [case.number, case.twin_number()]).map(show).collect()
+}
+
+fn open_with(fragment: &str, progress: String) -> Model {
+    let mut model =
+        Model::new(StartupInput { fragment: fragment.into(), progress, ..StartupInput::default() });
+    update(&mut model, deliver_bank());
+    model
+}
+
+fn open(fragment: &str) -> Model {
+    open_with(fragment, String::new())
+}
+
+fn practise(model: &mut Model, msg: PracticeMsg) {
+    update(model, Msg::Stage(StageMsg::Practice(msg)));
+}
+
+fn round(model: &Model) -> &Round {
+    model.round.as_ref().unwrap()
+}
+
+fn asked(model: &Model) -> Asked {
+    round(model).asked().unwrap()
+}
+
+fn list_numbers(model: &Model) -> Vec<u32> {
+    round(model).state.cases.iter().map(|asked| asked.number).collect()
+}
+
+fn find_saved_progress(model: &Model) -> Option<String> {
+    model.errands.iter().rev().find_map(|effect| {
+        if let SideEffect::Learn(LessonEffect::Keep(text)) = effect { Some(text.clone()) } else { None }
+    })
+}
+
+#[test]
+fn a_wrong_vote_is_played_until_a_write_is_lost_and_leads_back_to_its_case() {
+    let mut model = open(&link_to_story());
+    practise(&mut model, PracticeMsg::Watch);
+    assert!(model.round.is_some(), "the story would give the answer away");
+    practise(&mut model, PracticeMsg::Answer(true));
+    practise(&mut model, PracticeMsg::Answer(false));
+    assert_eq!(asked(&model).given.map(|it| (it.answer, it.is_right)), Some((true, false)));
+
+    update(&mut model, Msg::Still(true));
+    practise(&mut model, PracticeMsg::Watch);
+    assert_eq!(address::derive(&model), link_to_story() + "&watch");
+    let mut sentences = Vec::new();
+    while model.round.is_none() && sentences.len() < 10 {
+        sentences.push(stops::of_notes(&model).1);
+        update(&mut model, NEXT);
+    }
+    assert!(sentences[0].starts_with("This is your case"), "{sentences:#?}");
+    assert!(
+        sentences[1].contains("S2 votes for S1") && sentences.concat().contains("lost"),
+        "{sentences:#?}"
+    );
+    assert_eq!((address::derive(&model), asked(&model).disclosure), (link_to_story(), Disclosure::Played));
+    assert_eq!(model.learning.practice().mastery.of(Topic::LastTerm).answers, 1);
+}
+
+#[test]
+fn every_mistake_is_told_from_its_case_to_its_harm() {
+    let mut topics = BTreeSet::new();
+    let takes_all = sized(false, true);
+    for case in BANK.cases().iter().filter(|case| case.sequel.is_some()) {
+        if !topics.insert(case.topic) && !takes_all {
+            continue;
+        }
+        let mut player = tell_mistake(case).unwrap_or_else(|| panic!("case {} has no story", case.number));
+        assert!(HARMS.iter().any(|harm| player.checked().witness.violated(*harm)), "case {}", case.number);
+        assert!((2..=9).contains(&notes::in_run(&player).count()), "case {}", case.number);
+        player.go_to(player.recording().first_note().unwrap());
+        let cluster = &player.checked().cluster;
+        let Decision { before, message, .. } = case.decide().unwrap();
+        assert_eq!(Knowledge::of(&cluster.machines[&LEARNER].host.as_ref().unwrap().server), before);
+        let mut flying = cluster.network.in_flight.values().map(|flight| &flight.packet);
+        let ends = (SENDER.into(), LEARNER.into());
+        assert!(
+            flying.any(|it| (it.from, it.to) == ends && it.kind() == message.kind()),
+            "case {}",
+            case.number
+        );
+    }
+}
+
+#[test]
+fn a_misconception_is_saved_and_begins_the_next_round_but_no_numbered_one() {
+    let mut model = open(&link_to_story());
+    practise(&mut model, PracticeMsg::Answer(true));
+    let saved = find_saved_progress(&model).unwrap();
+    assert!(saved.ends_with("decided last-term 1 0 0 yes\n"), "{saved}");
+    let later = open_with("#decide", saved.clone());
+    assert_eq!(round(&later).shown.as_ref().unwrap().case.topic, Topic::LastTerm);
+    assert_eq!(list_numbers(&open_with("#decide=7", saved)), BANK.numbered_round(7));
+}
+
+#[test]
+fn a_round_ends_after_ten_cases_and_the_next_has_others() {
+    let mut model = open("#decide=committing");
+    let first = list_numbers(&model);
+    assert!(first.iter().all(|number| BANK.get(*number).unwrap().topic >= Topic::CopyMajority));
+    for _ in 0..10 {
+        let right = round(&model).shown.as_ref().unwrap().right_answer();
+        practise(&mut model, PracticeMsg::Answer(right));
+        update(&mut model, NEXT);
+    }
+    assert!(round(&model).is_over() && round(&model).state.cases.iter().all(|it| it.given.unwrap().is_right));
+    update(&mut model, NEXT);
+    assert_eq!(address::derive(&model), "#decide=committing");
+    assert!(list_numbers(&model).len() == 10 && list_numbers(&model) != first);
+}
+
+#[test]
+fn a_clicker_reveals_plays_the_mistakes_and_goes_on_without_a_score() {
+    let mut model = open("#decide=7");
+    update(&mut model, Msg::Present);
+    update(&mut model, Msg::Still(true));
+    update(&mut model, NEXT);
+    assert_eq!(asked(&model).disclosure, Disclosure::Revealed);
+    update(&mut model, BACK);
+    assert_eq!(asked(&model).disclosure, Disclosure::Hidden);
+    practise(&mut model, PracticeMsg::Answer(true));
+    let mut stories = BTreeSet::new();
+    for _ in 0..100 {
+        if model.round.as_ref().is_some_and(|round| round.is_over()) {
+            break;
+        }
+        update(&mut model, NEXT);
+        stories.extend(model.activity().is_mistake().then(|| address::derive(&model)));
+    }
+    let harmful =
+        list_numbers(&model).into_iter().filter(|number| BANK.get(*number).unwrap().sequel.is_some());
+    assert_eq!(stories, harmful.map(|number| format!("#case={number}&watch")).collect());
+    assert!(round(&model).is_over() && model.learning.progress.is_empty());
+}
+
+#[test]
+fn the_twin_and_the_lesson_lead_back_to_the_answered_case() {
+    let mut model = open("#case=1");
+    let shown = |model: &Model| round(model).shown.as_ref().unwrap().case.number;
+    practise(&mut model, PracticeMsg::SwitchTwin);
+    assert_eq!(shown(&model), 1, "the twin would give the answer away");
+    let press = KeyPress { key: "n".into(), shift: false, command: false, on: Focus::Page, letters: true };
+    update(&mut model, Msg::Key { press, at: 0.0 });
+    practise(&mut model, PracticeMsg::SwitchTwin);
+    assert_eq!(shown(&model), 2);
+    update(&mut model, BACK);
+    update(&mut model, Msg::Learn(LessonMsg::Open(Link::lesson("08-repairing-logs", None))));
+    update(&mut model, Msg::Learn(LessonMsg::Leave));
+    assert_eq!((shown(&model), asked(&model).given.map(|it| it.answer)), (1, Some(false)));
+    assert_eq!(model.screen.sheet(), None);
+}
+
+#[test]
+fn an_unknown_number_or_a_damaged_bank_shows_no_case_and_offers_a_way_on() {
+    for fragment in ["#case=0", "#case=99999", "#case=x", "#case=99999999999", "#decide=-1"] {
+        let mut model = open(fragment);
+        practise(&mut model, PracticeMsg::Answer(true));
+        assert!(round(&model).shown.is_none() && !round(&model).is_over(), "{fragment}");
+        assert_eq!(address::derive(&model), fragment);
+        update(&mut model, NEXT);
+        assert_eq!(list_numbers(&model).len(), 10, "{fragment}");
+    }
+    let mut model = Model::new(StartupInput { fragment: "#case=88.".into(), ..StartupInput::default() });
+    for text in ["", "<html>"] {
+        practise(&mut model, PracticeMsg::Loaded(Ok(text.into())));
+        update(&mut model, NEXT);
+        assert_eq!(model.learning.bank, LoadState::Failed("line 1 of the file is damaged".into()));
+    }
+    update(&mut model, deliver_bank());
+    assert_eq!(list_numbers(&model), [88]);
+}
+
+#[test]
+fn the_search_field_finds_it() {
+    for words in ["guess", "figure 2", "be a server"] {
+        let found = palette::best_match(&new_model(), words).unwrap();
+        assert!(found.starts_with("Be a server"), "{words}: {found}");
+    }
+}

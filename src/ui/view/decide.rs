@@ -1,0 +1,258 @@
+//! *Be a server*: a case with its question or its verdict, and the summary of a round.
+
+mod cards;
+pub(crate) mod skills;
+mod words;
+
+use std::rc::Rc;
+
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use crate::decide::{Bank, Mastery};
+use crate::ui::browser::fetching::download_text;
+use crate::ui::state::lesson::LoadState;
+use crate::ui::state::model::Model;
+use crate::ui::state::msg::Msg;
+use crate::ui::state::types::decide::{Asked, PracticeMsg, Replayed, Round, Source};
+use crate::ui::state::types::puzzles::Disclosure;
+use crate::ui::state::types::stage::StageMsg;
+use crate::ui::view::lesson::focus_heading;
+use crate::ui::view::puzzles::use_stylesheet;
+use crate::words::language::{Phrase, phrase, translate};
+use crate::words::with_gap;
+
+const BANK_ADDRESS: &str = "./cases.txt";
+
+/// Draws the whole stage.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn view(round: &Rc<Round>, model: &Model, send: &Callback<Msg>) -> Html {
+    let learning = &model.learning;
+    let content = match (&learning.bank, round.asked().zip(round.shown.as_ref())) {
+        (LoadState::Not | LoadState::Coming, _) => {
+            html! { <div class="case-side"><p class="loading">{ phrase!("decide.loading").text() }</p></div> }
+        }
+        (LoadState::Failed(why), _) => trouble(
+            &phrase!("decide.not_loaded"),
+            &phrase!("lesson.why", why = translate(why)),
+            press(&phrase!("course.try_again"), true, PracticeMsg::Retry, send),
+        ),
+        (LoadState::Here(_), Some((asked, shown))) => case(round, asked, shown, model, send),
+        (LoadState::Here(_), None) if round.is_over() => {
+            summary(round, (!model.screen.present).then_some(&learning.practice().mastery), send)
+        }
+        (LoadState::Here(bank), None) => unknown(round, bank, send),
+    };
+    let needs_bank = matches!(learning.bank, LoadState::Not);
+    html! { <Screen round={round.clone()} {needs_bank} send={send.clone()}>{ content }</Screen> }
+}
+
+#[derive(Properties, PartialEq)]
+struct Props {
+    round: Rc<Round>,
+    needs_bank: bool,
+    children: Html,
+    send: Callback<Msg>,
+}
+
+/// Fetches the bank and the stylesheet, and keeps the focus on the newest heading.
+#[component]
+fn Screen(Props { round, needs_bank, children, send }: &Props) -> Html {
+    let (stylesheet, is_styled) = use_stylesheet();
+    let send = send.clone();
+    use_effect_with(*needs_bank, move |needs_bank| {
+        if *needs_bank {
+            spawn_local(fetch_bank(send));
+        }
+    });
+    use_effect_with((round.state.clone(), *needs_bank, is_styled), |_| {
+        focus_heading(".decide h2[tabindex]");
+    });
+    let number = round.shown.as_ref().map(|shown| shown.case.number.to_string());
+    // The key replaces the buttons, so that a key that is held down doesn't answer the next case too.
+    let key = format!("{number:?} {:?}", round.asked().map(|asked| asked.disclosure));
+    html! {
+        <>
+            { stylesheet }
+            if is_styled {
+                <section {key} class="decide" aria-label={phrase!("decide.title").text()} data-case={number} data-announce="">{ children.clone() }</section>
+            }
+        </>
+    }
+}
+
+async fn fetch_bank(send: Callback<Msg>) {
+    let text = download_text(BANK_ADDRESS).await;
+    if let (Ok(_), Some(window), Ok(event)) = (&text, web_sys::window(), Event::new("cases-loaded")) {
+        // `public/offline.js` then has the file kept. Only an event that is under way can't be dispatched.
+        let _ = window.dispatch_event(&event);
+    }
+    send.emit(wrap(PracticeMsg::Loaded(text)));
+}
+
+pub(crate) fn wrap(msg: PracticeMsg) -> Msg {
+    Msg::Stage(StageMsg::Practice(msg))
+}
+
+/// Returns a click handler that ignores the second click of a double click, which was meant for the button before.
+fn on_press(msg: PracticeMsg, send: &Callback<Msg>) -> Callback<MouseEvent> {
+    let send = send.clone();
+    Callback::from(move |event: MouseEvent| {
+        if event.detail() < 2 {
+            send.emit(wrap(msg.clone()));
+        }
+    })
+}
+
+fn press(label: &Phrase, is_primary: bool, msg: PracticeMsg, send: &Callback<Msg>) -> Html {
+    let class = classes!("btn", is_primary.then_some("primary"));
+    html! { <button {class} onclick={on_press(msg, send)}>{ label.text() }</button> }
+}
+
+fn heading(text: &Phrase) -> Html {
+    html! { <h2 tabindex="-1" data-quiet="">{ text.to_string() }</h2> }
+}
+
+fn case(round: &Round, asked: Asked, shown: &Replayed, model: &Model, send: &Callback<Msg>) -> Html {
+    let is_revealed = asked.disclosure != Disclosure::Hidden;
+    html! {
+        <>
+            { cards::view(shown, is_revealed) }
+            if !is_revealed {
+                { question(shown, model.screen.present, send) }
+            } else if round.state.shows_twin {
+                { twin(round, shown, send) }
+            } else {
+                { verdict(round, asked, shown, !model.learning.is_own_course, send) }
+            }
+        </>
+    }
+}
+
+fn question(shown: &Replayed, is_presenting: bool, send: &Callback<Msg>) -> Html {
+    let [question, yes, no] = words::ask(&shown.case);
+    let choice = |label: Phrase, answer, name: &'static str| {
+        html! {
+            <button class="btn" data-choice={name} aria-keyshortcuts={&name[..1]} onclick={on_press(PracticeMsg::Answer(answer), send)}>{ label.text() }</button>
+        }
+    };
+    html! {
+        <div class="case-side">
+            { heading(&question) }
+            if is_presenting { <p class="aside">{ phrase!("decide.hands").text() }</p> }
+            <div class="case-buttons choices">{ choice(yes, true, "yes") }{ choice(no, false, "no") }</div>
+        </div>
+    }
+}
+
+fn verdict(round: &Round, asked: Asked, shown: &Replayed, has_lessons: bool, send: &Callback<Msg>) -> Html {
+    let act = words::describe_answer(&shown.case, shown.right_answer());
+    let (title, mark) = match asked.given.map(|given| given.is_right) {
+        Some(true) => (phrase!("decide.right", act = act), Some("right")),
+        Some(false) => (phrase!("decide.wrong", act = act), Some("wrong")),
+        None => (phrase!("decide.revealed", act = act), None),
+    };
+    let is_right = asked.given.is_some_and(|given| given.is_right);
+    let is_due = !is_right && asked.disclosure != Disclosure::Played;
+    let more = match (shown.case.sequel.is_some(), mark) {
+        (true, Some("wrong")) => press(&phrase!("decide.see"), is_due, PracticeMsg::Watch, send),
+        (true, _) => press(&phrase!("decide.play"), is_due, PracticeMsg::Watch, send),
+        (false, _) => press(&phrase!("decide.twin"), is_due, PracticeMsg::SwitchTwin, send),
+    };
+    html! {
+        <div class="case-side" data-marked={mark}>
+            { heading(&title) }
+            { deciding_check(shown) }
+            if !is_right { { mix_up(shown, has_lessons) } }
+            <div class="case-buttons">{ more }{ next(round, !is_due, send) }</div>
+        </div>
+    }
+}
+
+fn twin(round: &Round, shown: &Replayed, send: &Callback<Msg>) -> Html {
+    html! {
+        <div class="case-side">
+            { heading(&phrase!("decide.here", act = words::describe_answer(&shown.case, shown.right_answer()))) }
+            { deciding_check(shown) }
+            <div class="case-buttons">
+                { press(&phrase!("decide.twin.back"), false, PracticeMsg::SwitchTwin, send) }{ next(round, true, send) }
+            </div>
+        </div>
+    }
+}
+
+fn next(round: &Round, is_primary: bool, send: &Callback<Msg>) -> Html {
+    let is_single = matches!(round.source, Source::Single(_));
+    press(
+        &if is_single { phrase!("decide.start") } else { phrase!("dock.next") },
+        is_primary,
+        PracticeMsg::Next,
+        send,
+    )
+}
+
+fn deciding_check(shown: &Replayed) -> Html {
+    let outcome = if shown.right_answer() { phrase!("inside.yes") } else { phrase!("inside.no") };
+    html! {
+        <div class="case-check" data-topic={shown.case.topic.id()}>
+            <p><b>{ words::name_check(shown.case.topic).text() }</b>{ " " }<b>{ outcome.text() }</b></p>
+            <p class="aside">{ words::compare_values(shown) }</p>
+        </div>
+    }
+}
+
+/// Names the belief that leads to the wrong answer, and says so if that answer has no story.
+fn mix_up(shown: &Replayed, has_lessons: bool) -> Html {
+    let (topic, wrong_answer) = (shown.case.topic, !shown.right_answer());
+    let remark = match topic.rule_against(wrong_answer) {
+        _ if shown.case.sequel.is_some() => String::new(),
+        Some(_) => with_gap(phrase!("decide.no_harm").text()),
+        None => with_gap(words::describe_caution(topic.skill()).text()),
+    };
+    html! {
+        <div>
+            <p>{ with_gap(phrase!("decide.mix_up").text()) }<b>{ words::quote_belief(topic, wrong_answer).to_string() }</b></p>
+            <p class="aside">
+                { remark }
+                if has_lessons { <a href={words::find_lesson(topic, wrong_answer).fragment()}>{ phrase!("decide.lesson").text() }</a> }
+            </p>
+        </div>
+    }
+}
+
+/// Draws the end of a round. A class has no mastery to show.
+fn summary(round: &Round, mastery: Option<&Mastery>, send: &Callback<Msg>) -> Html {
+    let given = || round.state.cases.iter().filter_map(|asked| asked.given);
+    let title = match given().count() {
+        0 => phrase!("decide.over"),
+        all => phrase!("decide.score", n = given().filter(|it| it.is_right).count(), all = all),
+    };
+    html! {
+        <>
+            <div class="case-cards">{ heading(&title) }{ for mastery.map(|mastery| skills::list(mastery, send)) }</div>
+            <div class="case-side">
+                if mastery.is_some() { <p class="aside">{ phrase!("decide.circles").text() }</p> }
+                <div class="case-buttons">{ press(&phrase!("decide.more"), true, PracticeMsg::Next, send) }</div>
+            </div>
+        </>
+    }
+}
+
+fn unknown(round: &Round, bank: &Bank, send: &Callback<Msg>) -> Html {
+    let title = match round.asked() {
+        Some(asked) => phrase!("decide.no_case", n = asked.number),
+        None => phrase!("decide.no_number"),
+    };
+    let start = press(&phrase!("decide.start"), true, PracticeMsg::Start(None), send);
+    trouble(&title, &phrase!("decide.numbers", last = bank.cases().len()), start)
+}
+
+fn trouble(title: &Phrase, text: &Phrase, button: Html) -> Html {
+    html! {
+        <div class="case-side case-trouble">
+            { heading(title) }
+            <p>{ text.to_string() }</p>
+            <div class="case-buttons">{ button }</div>
+        </div>
+    }
+}

@@ -1,0 +1,124 @@
+//! The two cards of a case: what the learner's server knows, and the message that arrives.
+
+use yew::prelude::*;
+
+use crate::decide::{Knowledge, LEARNER, SENDER, Skill, Standing};
+use crate::raft::{Message, Term};
+use crate::story::inside::logs::LineKind;
+use crate::ui::base::term::hue;
+use crate::ui::state::types::decide::Replayed;
+use crate::ui::view::aligned_logs;
+use crate::words::language::{Phrase, Slot, phrase};
+
+/// The fields of Figure 2 that each kind of message shows. The term and the entries are drawn instead.
+const VOTE_FIELDS: &[&str] = &["lastLogIndex", "lastLogTerm"];
+const BALLOT_FIELDS: &[&str] = &["voteGranted"];
+const ENTRIES_FIELDS: &[&str] = &["prevLogIndex", "prevLogTerm", "leaderCommit"];
+const RECEIPT_FIELDS: &[&str] = &["success", "matchIndex"];
+const REFUSAL_FIELDS: &[&str] = &["success"];
+
+pub(super) fn view(shown: &Replayed, is_revealed: bool) -> Html {
+    let Replayed { case, decision, .. } = shown;
+    let (own, message) = (&decision.before, &decision.message);
+    let logs = if is_revealed { &shown.logs_after } else { &shown.logs_before };
+    let sent = logs.only(&[LineKind::Candidate, LineKind::Entries]);
+    let (title, fields) = describe_message(message);
+    let fields = fields.iter().filter_map(|name| Some((*name, message.field(name)?.to_string())));
+    let you = phrase!("decide.you", s = LEARNER, role = name_role(&own.standing));
+    let servers = phrase!("count.servers", n = own.servers);
+    html! {
+        <div class="case-cards">
+            <div class={classes!("case-card", "own", hue(own.term))}>
+                <p class="case-title"><b>{ you.to_string() }</b>{ " " }<span class="aside">{ servers.to_string() }</span>{ " " }{ term(own.term) }</p>
+                { values(list_state(own, case.topic.skill())) }
+                { aligned_logs::view(&logs.only(&[LineKind::Before, LineKind::After])) }
+                <p class="out-of-sight">{ phrase!("decide.spoken.log", terms = Slot::list(&own.log)).to_string() }</p>
+                if let Some(change) = describe_change(shown).filter(|_| is_revealed) { <p class="aside">{ change.to_string() }</p> }
+            </div>
+            <div class="case-card">
+                <p class="case-title"><b>{ title.to_string() }</b>{ " " }{ term(message.term()) }</p>
+                if !sent.lines.is_empty() { { aligned_logs::view(&sent) } }
+                if let Some(terms) = list_new_terms(message) { <p class="out-of-sight">{ phrase!("decide.spoken.entries", terms = terms).to_string() }</p> }
+                { values(fields.collect()) }
+            </div>
+            <p class="aside case-number">{ phrase!("decide.case", n = case.number).to_string() }</p>
+        </div>
+    }
+}
+
+/// Lists the terms of a message's entries for a screen reader, which doesn't announce the tables.
+fn list_new_terms(message: &Message) -> Option<Slot> {
+    let Message::AppendEntries(request) = message else { return None };
+    (!request.entries.is_empty()).then(|| Slot::list(request.entries.iter().map(|entry| entry.term)))
+}
+
+fn term(term: Term) -> Html {
+    html! { <span class={classes!("case-term", hue(term))}>{ phrase!("label.term", term = term).to_string() }</span> }
+}
+
+fn values(values: Vec<(&str, String)>) -> Html {
+    let draw = |(name, value): &(&str, String)| html! { <span>{ name.to_string() }{ " " }<b>{ value }</b>{ " " }</span> };
+    html! { if !values.is_empty() { <p class="case-values aside">{ for values.iter().map(draw) }</p> } }
+}
+
+fn name_role(standing: &Standing) -> Phrase {
+    match standing {
+        Standing::Follower => phrase!("role.follower"),
+        Standing::Candidate(_) => phrase!("role.candidate"),
+        Standing::Leader(_) => phrase!("role.leader"),
+    }
+}
+
+fn name_vote(own: &Knowledge) -> String {
+    own.voted_for.map_or_else(|| phrase!("decide.nobody").to_string(), |id| id.to_string())
+}
+
+/// Returns the parts of a server's state that a skill's question can depend on, apart from its term and its log.
+fn list_state(own: &Knowledge, skill: Skill) -> Vec<(&'static str, String)> {
+    let commit = (phrase!("decide.state.commit").text(), own.commit_index.to_string());
+    match (skill, &own.standing) {
+        (Skill::Vote, _) => vec![(phrase!("decide.state.vote").text(), name_vote(own))],
+        (Skill::Lead, Standing::Candidate(votes)) => {
+            vec![(
+                phrase!("decide.state.votes").text(),
+                phrase!("decide.list", all = Slot::list(votes)).to_string(),
+            )]
+        }
+        (Skill::Lead, Standing::Follower | Standing::Leader(_)) => Vec::new(),
+        (Skill::Commit, Standing::Leader(matched)) => {
+            let each: Vec<String> = matched.iter().map(|(id, index)| format!("{id}:\u{a0}{index}")).collect();
+            vec![commit, (phrase!("decide.state.matched").text(), each.join(", "))]
+        }
+        (Skill::Accept | Skill::Keep | Skill::Commit, _) => vec![commit],
+    }
+}
+
+/// Describes the state afterwards, where the logs don't show what the question was about.
+fn describe_change(shown: &Replayed) -> Option<Phrase> {
+    let after = &shown.decision.after;
+    let role = name_role(&after.standing);
+    match shown.case.topic.skill() {
+        Skill::Vote => {
+            Some(phrase!("decide.after.vote", role = role, term = after.term, vote = name_vote(after)))
+        }
+        Skill::Lead => Some(phrase!("decide.after", role = role, term = after.term)),
+        Skill::Accept | Skill::Keep | Skill::Commit => None,
+    }
+}
+
+fn describe_message(message: &Message) -> (Phrase, &'static [&'static str]) {
+    let s = SENDER;
+    match message {
+        Message::RequestVote(_) => (phrase!("decide.message.vote", s = s), VOTE_FIELDS),
+        Message::RequestVoteReply(_) => (phrase!("decide.message.ballot", s = s), BALLOT_FIELDS),
+        Message::AppendEntriesReply(reply) => (
+            phrase!("decide.message.reply", s = s),
+            if reply.success { RECEIPT_FIELDS } else { REFUSAL_FIELDS },
+        ),
+        Message::AppendEntries(it) if it.entries.is_empty() => {
+            (phrase!("decide.message.heartbeat", s = s), ENTRIES_FIELDS)
+        }
+        // A case has no message that Figure 2 lacks.
+        _ => (phrase!("decide.message.entries", s = s), ENTRIES_FIELDS),
+    }
+}

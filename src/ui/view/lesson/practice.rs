@@ -1,0 +1,102 @@
+//! The library's tab for practice: *Be a server*, the questions that were missed in the course, and the log puzzles.
+
+use yew::prelude::*;
+
+use crate::decide::Mastery;
+use crate::ui::state::lesson::{LessonState, LoadState};
+use crate::ui::state::msg::Msg;
+use crate::ui::state::types::decide::PracticeMsg;
+use crate::ui::state::types::lesson::Review;
+use crate::ui::view::button::{button, send_on_click};
+use crate::ui::view::decide::{skills, wrap};
+use crate::ui::view::lesson::review::draw_question;
+use crate::ui::view::puzzles::{self, use_stylesheet};
+use crate::words::language::phrase;
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn view(learning: &LessonState, send: &Callback<Msg>) -> Html {
+    let practice = learning.practice();
+    let right = practice.puzzles.values().filter(|is_right| **is_right).count();
+    html! {
+        <Shelf send={send.clone()}>
+            <section>{ rounds(&practice.mastery, send) }</section>
+            <section>
+                <h2>{ phrase!("practice.missed").text() }</h2>
+                { missed(learning, send) }
+                <h2>{ phrase!("puzzle.title").text() }</h2>
+                <p>{ phrase!("puzzle.invitation").text() }</p>
+                <p class="row">
+                    { puzzles::links() }
+                    if !practice.puzzles.is_empty() { <span>{ phrase!("decide.score", n = right, all = practice.puzzles.len()).to_string() }</span> }
+                </p>
+            </section>
+        </Shelf>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct Props {
+    children: Html,
+    send: Callback<Msg>,
+}
+
+/// Asks for the missed questions when it is mounted, and draws its content once the stylesheet has loaded.
+#[component]
+fn Shelf(Props { children, send }: &Props) -> Html {
+    let (stylesheet, is_styled) = use_stylesheet();
+    let send = send.clone();
+    use_effect_with((), move |()| send.emit(wrap(PracticeMsg::LoadMissed)));
+    html! { <>{ stylesheet }if is_styled { <div class="lesson-list practice">{ children.clone() }</div> }</> }
+}
+
+fn rounds(mastery: &Mastery, send: &Callback<Msg>) -> Html {
+    let weakest = mastery.weakest_skill().filter(|_| !mastery.0.is_empty());
+    html! {
+        <>
+            <h2>{ phrase!("decide.title").text() }</h2>
+            <p>{ phrase!("decide.about").text() }</p>
+            <p class="row">
+                { button("btn primary", phrase!("decide.start").text(), wrap(PracticeMsg::Start(None)), send) }
+                if let Some(skill) = weakest {
+                    { button("btn", &phrase!("practice.next", skill = skills::name(skill)).to_string(), wrap(PracticeMsg::Start(Some(skill))), send) }
+                }
+            </p>
+            { skills::list(mastery, send) }
+            <p class="aside">{ phrase!("decide.circles").text() }</p>
+        </>
+    }
+}
+
+fn missed(learning: &LessonState, send: &Callback<Msg>) -> Html {
+    let questions = learning.list_missed();
+    let lessons = &learning.review_state.lessons;
+    // Imported progress may name a lesson that this course lacks.
+    let is_listed = |id: &String| match &learning.index {
+        LoadState::Here(index) => index.lessons.iter().any(|listed| listed.id == *id),
+        LoadState::Not | LoadState::Coming | LoadState::Failed(_) => true,
+    };
+    let has_failed =
+        lessons.iter().any(|(id, lesson)| matches!(lesson, LoadState::Failed(_)) && is_listed(id));
+    let draw = |review: &Review| {
+        html! {
+            <li>
+                <button onclick={send_on_click(wrap(review.ask_again()), send)}><small>{ &review.lesson.title }</small>{ draw_question(review) }</button>
+            </li>
+        }
+    };
+    html! {
+        <>
+            if let Some(first) = questions.first() {
+                <p class="row">{ button("btn", phrase!("practice.ask_all").text(), wrap(first.ask_again()), send) }</p>
+                <ul class="missed">{ for questions.iter().map(draw) }</ul>
+            } else if lessons.values().any(|lesson| matches!(lesson, LoadState::Coming)) {
+                <p class="loading">{ phrase!("course.loading_lessons").text() }</p>
+            } else if !has_failed {
+                <p>{ phrase!("practice.none_missed").text() }</p>
+            }
+            if has_failed {
+                <p class="row">{ phrase!("course.lessons_didnt").text() }{ button("btn", phrase!("course.try_again").text(), wrap(PracticeMsg::LoadMissed), send) }</p>
+            }
+        </>
+    }
+}

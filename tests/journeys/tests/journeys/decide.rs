@@ -1,0 +1,80 @@
+//! A student plays *Be a server*: on a phone, by keyboard, and offline.
+
+use journeys::{Page, journey, journey_with_site, sized};
+
+/// In case 3, S2 has given its vote to another candidate.
+const SECOND_VOTE: &str = "#case=3";
+
+const FITS: &str = "const stage = document.querySelector('.decide');
+    const fits = it => it.scrollHeight <= it.clientHeight + 1 && it.scrollWidth <= it.clientWidth + 1;
+    return fits(stage) && fits(document.documentElement)";
+
+async fn wait_for_selector(page: &Page, selector: &str) {
+    page.wait_until(&format!("document.querySelector('{selector}')")).await;
+}
+
+#[test]
+fn a_wrong_vote_by_keyboard_elects_two_leaders_and_is_remembered() {
+    journey("be a server", async |page: Page| {
+        let here = page.address().await;
+        page.navigate(&format!("{here}{SECOND_VOTE}")).await;
+        page.wait_until("document.activeElement.textContent === 'Do you vote for S1?'").await;
+        page.press_key("Tab").await;
+        page.press_key("Enter").await;
+        page.wait_until("document.activeElement.matches('[data-case=\"3\"] [data-marked=wrong] h2')").await;
+        page.wait_for_text("A server may change its vote").await;
+        page.click_button("See what happens").await;
+        page.wait_for_text("This is your case").await;
+        page.send_shortcut("End").await;
+        page.wait_until("document.querySelectorAll('[data-server][data-role=leader]').length >= 2").await;
+        page.click_button("Back to the round").await;
+        wait_for_selector(&page, "[data-marked=wrong]").await;
+
+        page.navigate("about:blank").await;
+        page.navigate(&format!("{here}#lessons")).await;
+        page.click_button("Practice").await;
+        page.wait_for_text("Mix-up: “A server may change its vote”").await;
+        page.click_button("Practise next: Voting").await;
+        page.wait_for_text("Do you vote for S1?").await;
+
+        page.eval::<()>("location.hash = '#case=9999'", vec![]).await;
+        page.wait_for_text("There is no case 9999").await;
+    });
+}
+
+#[test]
+fn cases_and_their_verdicts_fit_a_phone_in_every_language() {
+    journey("be a server on a phone", async |page: Page| {
+        let here = page.address().await;
+        page.set_viewport(390, 664).await;
+        for language in ["en", "es", "zh"] {
+            page.navigate(&format!("{here}?lang={language}{SECOND_VOTE}")).await;
+            for number in 1..=sized(12, 120) {
+                page.eval::<()>(&format!("location.hash = '#case={number}'"), vec![]).await;
+                wait_for_selector(&page, &format!("[data-case=\"{number}\"] [data-choice=yes]")).await;
+                assert!(page.eval::<bool>(FITS, vec![]).await, "case {number} in {language}");
+                // A revealed answer has as much text as a wrong one.
+                page.press_key("PageDown").await;
+                wait_for_selector(&page, "[data-topic]").await;
+                assert!(page.eval::<bool>(FITS, vec![]).await, "the verdict of case {number} in {language}");
+            }
+        }
+    });
+}
+
+#[test]
+fn the_cases_are_fetched_on_first_use_and_then_work_offline() {
+    const IS_KEPT: &str = "caches.match(arguments[0]).then(hit => arguments[1](!!hit))";
+    journey_with_site("be a server offline", async |page: Page, site| {
+        let is_kept =
+            async |page: &Page, file: &str| page.eval_async::<bool>(IS_KEPT, vec![file.into()]).await;
+        page.wait_for("the offline copy", async |page| is_kept(&page, "./").await.then_some(())).await;
+        assert!(!is_kept(&page, "cases.txt").await);
+        page.eval::<()>("location.hash = '#decide'", vec![]).await;
+        page.wait_for("the kept cases", async |page| is_kept(&page, "cases.txt").await.then_some(())).await;
+        site.go_offline();
+        page.navigate("about:blank").await;
+        page.navigate(&format!("{}#case=88", site.address)).await;
+        wait_for_selector(&page, "[data-case=\"88\"] [data-choice=no]").await;
+    });
+}
