@@ -34,7 +34,7 @@ fn start(model: &mut Model, source: Source) {
     if model.go(Move::Open(Activity::Decide)) {
         // A place's id begins with the time of the visit, so every round is another.
         let mut round =
-            Round { source, seed: model.visit.here.id.0, state: RoundState::default(), shown: None };
+            Round { source, seed: model.visit.place().0, state: RoundState::default(), shown: None };
         round.sync(&model.learning);
         model.round = Some(Rc::new(round));
         model.playback.pause(Pause::Waiting);

@@ -123,6 +123,10 @@ impl Visit {
         (self.undo_target().is_some(), self.redo_target().is_some())
     }
 
+    pub fn place(&self) -> PlaceId {
+        self.here.id
+    }
+
     pub fn forget_redo(&mut self) {
         self.undone = None;
     }
