@@ -6,7 +6,7 @@ use crate::story::{self, Action};
 use crate::ui::base::moment::Moment;
 use crate::ui::page::App;
 use crate::ui::state::guide::second_line::{self, ShownLine};
-use crate::ui::state::lesson::{LessonMsg, answers, requests};
+use crate::ui::state::lesson::{AnswerState, LessonMsg, answers, requests};
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::set_button::NextSetCommand;
 use crate::ui::state::time::notes;
@@ -74,6 +74,8 @@ impl App {
             ("has-tool", layout.tool.is_some()),
             ("has-inside", layout.tool == Some(Tool::Inside)),
             ("has-commands", layout.tool == Some(Tool::Commands)),
+            ("has-events", layout.tool == Some(Tool::Events)),
+            ("has-feedback", matches!(model.learning.at.answer, AnswerState::Told(..))),
             ("has-transcript", field::shows_transcript(model)),
             ("folds-logs", lesson::subject::folds_logs(&model.learning)),
             ("is-bare", layout.host != Host::Page),

@@ -3,7 +3,7 @@
 
 use crate::lesson::Goal;
 use crate::raft::Index;
-use crate::raft::log::Log;
+use crate::raft::log::{Log, Payload};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 use crate::ui::state::lesson::LessonState;
@@ -14,7 +14,7 @@ use crate::ui::state::model::Model;
 /// What scripts and conditions contain if they are about the data.
 const DATA_WORDS: [&str; 6] = ["holds ", "lacks ", "GET ", "INCR ", "agree", "applied"];
 /// What conditions contain if they are about the logs.
-const LOG_WORDS: [&str; 5] = [" log", " last", " first", " snapshot", " commit"];
+const LOG_WORDS: [&str; 7] = [" log", " last", " first", " snapshot", " commit", " match(", " next("];
 /// What scripts contain if they add entries to the logs.
 const WRITE_WORDS: [&str; 6] = ["SET ", "DEL ", "INCR ", "CAS ", "add S", "remove S"];
 
@@ -117,17 +117,25 @@ pub(super) fn needs_logs(learning: &LessonState, at_end: &Cluster) -> bool {
     if learning.task().is_some_and(|task| texts_of_task(task).into_iter().any(changes_logs)) {
         return true;
     }
-    let is_subject = learning.step().is_some_and(|step| match &step.part {
-        Part::Ask(ask) if learning.at.answer != AnswerState::Open && changes_logs(&ask.reveal) => true,
-        Part::Read | Part::Ask(_) | Part::Do(_) | Part::Challenge(_) => is_about_logs(step),
+    let is_subject = learning.step().is_some_and(|step| {
+        let is_revealed = learning.at.answer != AnswerState::Open;
+        let reveals_change = matches!(&step.part, Part::Ask(ask) if is_revealed && changes_logs(&ask.reveal));
+        reveals_change || is_about_logs(step) || spells_out_logs(step)
     });
     // The first leader's no-op alone decides nothing.
-    let has_entries = at_end.machines.values().any(|machine| machine.log().last_index() > Index(1));
+    let has_entries = at_end.machines.values().map(Machine::log).any(|log| {
+        log.last_index() > Index(1) || log.iter().any(|(_, entry)| entry.payload != Payload::Noop)
+    });
     match summarize_logs(at_end) {
         LogSummary::Empty => false,
         LogSummary::Equal(_) => is_subject,
         LogSummary::Different => is_subject || has_entries,
     }
+}
+
+/// Returns whether a step's script checks the terms in a log, as it does when the step's text describes that log.
+fn spells_out_logs(step: &Step) -> bool {
+    step.show.lines().any(|line| line.starts_with("expect ") && line.contains(" log="))
 }
 
 /// Returns whether a phone shows one line in place of the logs.

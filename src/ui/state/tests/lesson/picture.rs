@@ -24,6 +24,9 @@ fn logs_are_folded_unless_they_are_evidence() {
     assert_eq!(folded("13-reads", "whom-to-ask"), None, "the logs differ");
     assert_eq!(folded("01-one-server", "it-crashes"), Some(LogSummary::Equal(crate::raft::Index(2))));
     assert_eq!(folded("08-repairing-logs", "the-leader-dies"), None, "the logs decide the votes");
+    assert_eq!(folded("05-replication", "a-guess-and-a-fact"), None, "the question is about matchIndex");
+    assert_eq!(folded("15-membership", "the-bug-of-2015"), None, "the only entries change the members");
+    assert_eq!(folded("11-crash-and-disk", "if-the-disk-is-lost"), None, "one log is gone");
     assert_eq!(folded("01-one-server", "one-server-one-store"), None, "the task is to write");
 }
 

@@ -95,7 +95,8 @@ function* ringFaults(frame) {
 function* guideFaults(frame) {
   const [text] = shown('.guide-text', frame),
     [note] = shown('.note', frame);
-  if (!text && !shown('.told, .health, .replies, .ask', frame).length) yield 'no sentence is in sight';
+  if (!text && !shown('.told, .health, .replies, .ask, .tells-notes .event-list', frame).length)
+    yield 'no sentence is in sight';
   if (!text || frame.matches('.has-tool, .has-history')) return;
   if (note && !fits(boxOf(note), boxOf(text))) yield `"${note.textContent.slice(0, 30)}" needs scrolling`;
   const [question, options] = shown('.ask-card > :is(.asked, .answers)', frame).map(boxOf);
