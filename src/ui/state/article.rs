@@ -76,7 +76,7 @@ fn run_line(model: &mut Model, line: &str) -> Result<(), String> {
     if !command::run_command_line(model, line) {
         return Err(model.talk.latest_error().unwrap_or_default().into());
     }
-    commands::keep_watching(model);
+    commands::keep_watching(&mut model.playhead());
     Ok(())
 }
 

@@ -8,6 +8,7 @@ use crate::story;
 use crate::ui::state::model::Model;
 use crate::ui::state::stage::queue;
 use crate::ui::state::statements::{apply_from_ui, apply_statement};
+use crate::ui::state::time::playhead::Playhead;
 use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::types::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
 
@@ -93,7 +94,7 @@ pub(crate) fn release_due(model: &mut Model) -> bool {
     if has_run {
         // `expect` and `run until` still ask about the line that the user entered last.
         model.heard = LastStatement { after, refused, asker: model.heard.asker };
-        keep_watching(model);
+        keep_watching(&mut model.playhead());
     }
     has_run
 }
@@ -127,7 +128,7 @@ pub(crate) fn release_until(model: &mut Model, end: Time) {
 }
 
 /// Keeps the headline and the short waits, which a statement from elsewhere ends.
-pub(crate) fn keep_watching(model: &mut Model) {
-    model.guide.statement_event = None;
-    model.guide.shortens_waits = model.learning.link.is_none();
+pub(crate) fn keep_watching(playhead: &mut Playhead) {
+    playhead.guide.statement_event = None;
+    playhead.guide.shortens_waits = !playhead.is_in_lesson;
 }

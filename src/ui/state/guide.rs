@@ -5,6 +5,7 @@ pub(crate) mod second_line;
 use std::rc::Rc;
 
 use crate::raft::ServerId;
+use crate::recording::Player;
 use crate::sim::event::Trigger;
 use crate::sim::statement::{Setup, Statement};
 use crate::story::card::Card;
@@ -19,9 +20,12 @@ use crate::ui::state::run::runs::{self, NewPace};
 use crate::ui::state::screen::{self};
 use crate::ui::state::statements::apply_from_ui;
 use crate::ui::state::time::notes;
-use crate::ui::state::time::playback::Pause;
+use crate::ui::state::time::playback::{Pause, Playback};
+use crate::ui::state::time::playhead::Playhead;
 use crate::ui::state::types::activity::Activity;
+use crate::ui::state::types::guide::Guide;
 use crate::ui::state::types::layout::{Narrator, Tool};
+use crate::ui::state::types::screen::Screen;
 use crate::ui::state::types::stretch::is_note;
 
 /// Idle microseconds after which a client writes.
@@ -39,13 +43,13 @@ pub(crate) fn adapt_offer(model: &Model, offer: Offer) -> Offer {
 
 /// Resumes playback after an action on the stage, so that the user can watch the result. If the user chose to pause,
 /// playback stays paused.
-pub(crate) fn resume(model: &mut Model) {
-    keep_watching(model);
+pub(crate) fn resume(playhead: &mut Playhead, screen: &mut Screen) {
+    keep_watching(playhead);
     // A lesson controls playback itself, and counts every statement as an action.
-    if model.learning.link.is_none() {
-        model.playback.resume();
-        model.screen.close_if_open(Tool::Why);
-        screen::close_menu(model);
+    if !playhead.is_in_lesson {
+        playhead.playback.resume();
+        screen.close_if_open(Tool::Why);
+        screen::close_menu(screen, playhead.selection);
     }
 }
 
@@ -146,40 +150,36 @@ pub(crate) fn suggestion(model: &Model) -> Option<ServerId> {
         .and_then(|_| model.frame.cluster.leader())
 }
 
-/// Advances the guide by `wall` real microseconds.
-pub(crate) fn tick(model: &mut Model, wall: f64) {
-    model.guide.idle_time = model.guide.idle_time.map(|idle| idle + wall.min(MAX_FRAME_DURATION));
-    if model.guide.idle_time.is_some_and(|idle| idle >= IDLE_TIME_BEFORE_WRITE)
-        && !model.guide.has_only_auto_write
-        && let Some(leader) = model.player.checked().cluster.leader()
+/// Advances the guide by `wall` real microseconds. Returns whether it has added a statement that must be saved.
+pub(crate) fn tick(playhead: &mut Playhead, wall: f64) -> bool {
+    playhead.guide.idle_time = playhead.guide.idle_time.map(|idle| idle + wall.min(MAX_FRAME_DURATION));
+    if playhead.guide.idle_time.is_some_and(|idle| idle >= IDLE_TIME_BEFORE_WRITE)
+        && !playhead.guide.has_only_auto_write
+        && let Some(leader) = playhead.player.checked().cluster.leader()
     {
-        model.guide.has_only_auto_write = model.player.act(story::first_write(leader)).is_ok();
+        playhead.guide.has_only_auto_write = playhead.player.act(story::first_write(leader)).is_ok();
     }
-    if model.guide.shortens_waits && !Rc::ptr_eq(&model.player.frame(), &model.frame) {
-        shorten_waits(model);
-    }
+    playhead.guide.shortens_waits
+        && !Rc::ptr_eq(&playhead.player.frame(), playhead.frame)
+        && shorten_waits(playhead)
 }
 
-/// Fast-forwards to an election, and lets a client give up on a dead server.
-fn shorten_waits(model: &mut Model) {
-    let cluster = &model.player.checked().cluster;
+/// Fast-forwards to an election, and lets a client give up on a dead server. Returns whether a client has given up.
+fn shorten_waits(playhead: &mut Playhead) -> bool {
+    let cluster = &playhead.player.checked().cluster;
     let scene = Scene::of(cluster);
     let is_electing = cluster.network.in_flight.values().any(|flight| flight.packet.kind().contains("Vote"));
-    model.playback.fast_forwards =
+    playhead.playback.fast_forwards =
         scene.working_leader().is_none() && scene.majority_side.is_some() && !is_electing;
     // A statement at an earlier playhead position would replace the rest of the run.
-    let is_present = model.player.now() > model.latest;
-    if story::prompt_retry(cluster).is_some_and(|timeout| is_present && model.player.act(timeout).is_ok()) {
-        runs::schedule_save(model);
-    }
+    let is_present = playhead.player.now() > *playhead.latest;
+    story::prompt_retry(cluster).is_some_and(|timeout| is_present && playhead.player.act(timeout).is_ok())
 }
 
 /// Updates what depends on the rest of the model, after each message.
-pub(crate) fn sync(model: &mut Model) {
+pub(crate) fn sync(guide: &mut Guide, playback: &mut Playback, player: &Player, is_connected: bool) {
     // Real servers don't pause. With them, a pause never counts as chosen, so that the next action resumes playback.
-    let is_real = model.live.is_some() && model.player.recording().is_real();
-    let Model { guide, playback, .. } = model;
-    if is_real {
+    if is_connected && player.recording().is_real() {
         playback.forget_choice();
     }
     guide.shows_events &= !playback.playing;

@@ -4,12 +4,16 @@ use crate::diagram::svg::Paint;
 use crate::diagram::{self, Level};
 use crate::lesson::view::View;
 use crate::sim::event::EventId;
+use crate::ui::base::selection::Selection;
 use crate::ui::state::model::Model;
 use crate::ui::state::picture::Drawing;
 use crate::ui::state::time::room::{Needs, Room};
 use crate::ui::state::time::viewport::{Present, Viewport};
+use crate::ui::state::types::inside::Inside;
 use crate::ui::state::types::layout::Tool;
+use crate::ui::state::types::lesson::LessonState;
 use crate::ui::state::types::panes::Pane;
+use crate::ui::state::types::screen::Screen;
 use crate::ui::state::{inside, lesson};
 use crate::words::format_time;
 use crate::words::language::phrase;
@@ -34,7 +38,7 @@ impl Model {
 /// History.
 pub(crate) fn sync(model: &mut Model, wall: Option<f64>) {
     if model.learning.link.is_some() || model.screen.lesson_view.is_some() {
-        follow_lesson(model);
+        follow_lesson(&mut model.screen, &mut model.inside, &mut model.selection, &model.learning);
     }
     match model.shows_history() {
         true => {
@@ -48,8 +52,12 @@ pub(crate) fn sync(model: &mut Model, wall: Option<f64>) {
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn follow_lesson(model: &mut Model) {
-    let learning = &model.learning;
+fn follow_lesson(
+    screen: &mut Screen,
+    inside: &mut Inside,
+    selection: &mut Option<Selection>,
+    learning: &LessonState,
+) {
     let view = match (&learning.link, &learning.sheet, &learning.lesson) {
         (None, ..) => None,
         (_, Some(sheet), _) => {
@@ -68,14 +76,14 @@ fn follow_lesson(model: &mut Model) {
     // Until the answer, the close-up would show an earlier decision, or give the answer away.
     let view =
         view.map(|it| if matches!(it, View::Inside(_)) && learning.is_asking() { View::Ring } else { it });
-    let before = std::mem::replace(&mut model.screen.lesson_view, view);
+    let before = std::mem::replace(&mut screen.lesson_view, view);
     if before != view {
         match (before, view) {
-            (_, Some(View::Inside(server))) => inside::open(model, server),
-            (Some(View::Inside(_)), _) => model.screen.close_if_open(Tool::Inside),
+            (_, Some(View::Inside(server))) => inside::show_server(screen, inside, selection, server),
+            (Some(View::Inside(_)), _) => screen.close_if_open(Tool::Inside),
             (None | Some(View::Ring | View::History), _) => {}
         }
-        model.screen.open.set(Pane::History, view == Some(View::History));
+        screen.open.set(Pane::History, view == Some(View::History));
     }
 }
 

@@ -4,18 +4,19 @@ use std::rc::Rc;
 
 use crate::raft::ServerId;
 use crate::raft::server::Effect;
-use crate::recording::Moment;
+use crate::recording::{Frame, Moment, Player};
 use crate::sim::event::{Event, EventId};
 use crate::sim::packet::{MessageId, Packet};
 use crate::sim::statement::{Party, Statement};
 use crate::story::inside::{Cause, CloseUp, decisions};
 use crate::ui::base::direction::Direction;
 use crate::ui::base::selection::Selection;
-use crate::ui::state::model::Model;
-use crate::ui::state::time::seek;
+use crate::ui::state::model::{Model, find_selected_server};
+use crate::ui::state::time::playhead::{Playhead, playhead};
 use crate::ui::state::types::inside::{Inside, InsideMsg, Viewpoint};
 use crate::ui::state::types::last_statement::last_event_id;
 use crate::ui::state::types::layout::Tool;
+use crate::ui::state::types::screen::Screen;
 use crate::words::language::phrase;
 
 /// The number of events that are searched for the latest decision, so that a long run opens as fast as a short one.
@@ -25,18 +26,33 @@ const MIN_READING_TIME: f64 = 900_000.0;
 
 /// Opens the tool at a server.
 pub(crate) fn open(model: &mut Model, server: ServerId) {
-    model.screen.open_tool(Tool::Inside);
-    model.selection = None;
-    model.inside.server = Some(server);
+    show_server(&mut model.screen, &mut model.inside, &mut model.selection, server);
+}
+
+/// Like [`open`], for a caller that has only these fields.
+pub(crate) fn show_server(
+    screen: &mut Screen,
+    inside: &mut Inside,
+    selection: &mut Option<Selection>,
+    server: ServerId,
+) {
+    screen.open_tool(Tool::Inside);
+    *selection = None;
+    inside.server = Some(server);
 }
 
 /// Opens the tool at the last input that a server has handled, even if that was only a heartbeat.
-pub(crate) fn open_at_last_input(model: &mut Model, server: ServerId) {
-    open(model, server);
-    let last = model.player.events().iter().rfind(|event| decisions::find_actor(event) == Some(server));
-    if let Some(close_up) = last.and_then(|event| CloseUp::of(&model.player, event.id, server)) {
-        model.inside.shown = Some(Rc::new(close_up));
-        model.inside.valid_at = Some(viewpoint(model));
+pub(crate) fn open_at_last_input(
+    playhead: &mut Playhead,
+    screen: &mut Screen,
+    inside: &mut Inside,
+    server: ServerId,
+) {
+    show_server(screen, inside, playhead.selection, server);
+    let last = playhead.player.events().iter().rfind(|event| decisions::find_actor(event) == Some(server));
+    if let Some(close_up) = last.and_then(|event| CloseUp::of(playhead.player, event.id, server)) {
+        inside.shown = Some(Rc::new(close_up));
+        inside.valid_at = Some(find_viewpoint(inside, playhead.player, playhead.frame, *playhead.selection));
     }
 }
 
@@ -50,14 +66,23 @@ pub(crate) fn sync(model: &mut Model, wall: Option<f64>) {
 }
 
 fn viewpoint(model: &Model) -> Viewpoint {
+    find_viewpoint(&model.inside, &model.player, &model.frame, model.selection)
+}
+
+fn find_viewpoint(
+    inside: &Inside,
+    player: &Player,
+    frame: &Frame,
+    selection: Option<Selection>,
+) -> Viewpoint {
     let mut now = Viewpoint {
-        edition: model.player.edition(),
-        event: last_event_id(&model.player),
-        server: model.selected_server().or(model.inside.server),
+        edition: player.edition(),
+        event: last_event_id(player),
+        server: find_selected_server(selection).or(inside.server),
         message: None,
     };
-    if let Some(Selection::Message(id)) = model.selection
-        && let Some(flight) = model.frame.cluster.network.in_flight.get(&id)
+    if let Some(Selection::Message(id)) = selection
+        && let Some(flight) = frame.cluster.network.in_flight.get(&id)
         && let Party::Server(receiver) = flight.packet.to
     {
         now.server = Some(receiver);
@@ -127,126 +152,150 @@ pub(crate) fn current(model: &Model) -> Option<&Rc<CloseUp>> {
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn update(model: &mut Model, msg: InsideMsg) {
+    let playhead = &mut playhead!(model);
+    let Model { screen, inside, .. } = model;
     match msg {
-        InsideMsg::Step(direction) => step(model, direction),
-        InsideMsg::Follow(message) => follow(model, message),
-        InsideMsg::FollowWaiting(position) => follow_waiting(model, position),
-        InsideMsg::Visit(server, event) => visit(model, server, event),
+        InsideMsg::Step(direction) => step(playhead, screen, inside, direction),
+        InsideMsg::Follow(message) => follow(playhead, screen, inside, message),
+        InsideMsg::FollowWaiting(position) => follow_waiting(playhead, screen, inside, position),
+        InsideMsg::Visit(server, event) => visit(playhead, screen, inside, server, event),
         InsideMsg::SwitchGuessing => {
-            model.inside.guesses_first ^= true;
-            if model.inside.uncovered.take().is_some() {
-                model.inside.valid_at = None;
+            inside.guesses_first ^= true;
+            if inside.uncovered.take().is_some() {
+                inside.valid_at = None;
             }
         }
     }
 }
 
-fn step(model: &mut Model, direction: Direction) {
-    let Some(shown) = model.inside.shown.clone() else { return };
+fn step(playhead: &mut Playhead, screen: &mut Screen, inside: &mut Inside, direction: Direction) {
+    let Some(shown) = inside.shown.clone() else { return };
     let server = shown.server;
     let event = shown.event.as_ref().map(|event| event.id);
-    match (direction, model.inside.uncovered.zip(event), viewpoint(model).message) {
+    let selected = find_viewpoint(inside, playhead.player, playhead.frame, *playhead.selection).message;
+    match (direction, inside.uncovered.zip(event), selected) {
         (Direction::Onward, Some((count, _)), _) if count < shown.count_answers() => {
-            model.inside.uncovered = Some(count + 1)
+            inside.uncovered = Some(count + 1)
         }
-        (Direction::Onward, Some((_, event)), _) => visit(model, server, event),
-        (Direction::Onward, None, Some(message)) => follow(model, message),
-        (Direction::Onward, None, None) => match decisions::find_next(&model.player, server) {
-            Some(next) => approach(model, server, next),
-            None => model.telling.remark(model.now, phrase!("inside.no_next", s = server).to_string()),
+        (Direction::Onward, Some((_, event)), _) => visit(playhead, screen, inside, server, event),
+        (Direction::Onward, None, Some(message)) => follow(playhead, screen, inside, message),
+        (Direction::Onward, None, None) => match decisions::find_next(playhead.player, server) {
+            Some(next) => approach(playhead, screen, inside, server, next),
+            None => playhead.telling.remark(*playhead.now, phrase!("inside.no_next", s = server).to_string()),
         },
-        (Direction::Back, Some((count @ 1.., _)), _) => model.inside.uncovered = Some(count - 1),
+        (Direction::Back, Some((count @ 1.., _)), _) => inside.uncovered = Some(count - 1),
         (Direction::Back, ..) => {
-            let events = model.player.events();
+            let events = playhead.player.events();
             let earlier = &events[..events.partition_point(|it| event.is_none_or(|event| it.id < event))];
             match decisions::find_latest(earlier, earlier.len(), Some(server)) {
-                Some((previous, _)) => visit(model, server, previous),
-                None => {
-                    model.telling.remark(model.now, phrase!("inside.no_previous", s = server).to_string())
-                }
+                Some((previous, _)) => visit(playhead, screen, inside, server, previous),
+                None => playhead
+                    .telling
+                    .remark(*playhead.now, phrase!("inside.no_previous", s = server).to_string()),
             }
         }
     }
 }
 
-fn follow(model: &mut Model, message: MessageId) {
-    let sent_in = model.inside.shown.as_ref().and_then(|it| it.event.as_ref()).map(|event| event.id);
+fn follow(playhead: &mut Playhead, screen: &mut Screen, inside: &mut Inside, message: MessageId) {
+    let sent_in = inside.shown.as_ref().and_then(|it| it.event.as_ref()).map(|event| event.id);
     let Some(end) =
-        decisions::find_end(&model.player, sent_in.unwrap_or(last_event_id(&model.player)), message)
+        decisions::find_end(playhead.player, sent_in.unwrap_or(last_event_id(playhead.player)), message)
     else {
-        return model.telling.remark(model.now, phrase!("inside.no_arrival").to_string());
+        return playhead.telling.remark(*playhead.now, phrase!("inside.no_arrival").to_string());
     };
     match decisions::find_actor(&end) {
-        Some(receiver) => approach(model, receiver, end.id),
+        Some(receiver) => approach(playhead, screen, inside, receiver, end.id),
         // The headline says that the message was lost, or waits at a paused server.
-        None => model.playhead().go_to_event_id(end.id),
+        None => playhead.go_to_event_id(end.id),
     }
 }
 
 /// Follows a message that waits for its sender's disk. If the sender crashes first, goes to that crash.
-fn follow_waiting(model: &mut Model, position: usize) {
-    let Some(shown) = model.inside.shown.clone() else { return };
+fn follow_waiting(playhead: &mut Playhead, screen: &mut Screen, inside: &mut Inside, position: usize) {
+    let Some(shown) = inside.shown.clone() else { return };
     let effect = shown.after.host.as_ref().and_then(|host| host.held_back().nth(position));
     let Some(Effect::Send { to, message, .. }) = effect else { return };
     let is_message = |it: &Packet| {
         it.from == shown.server.into() && it.to == (*to).into() && it.message() == Some(message)
     };
-    let since = shown.event.as_ref().map_or(last_event_id(&model.player), |event| event.id);
-    let Some(release) = decisions::find_release(&model.player, since, shown.server, &is_message) else {
-        return model.telling.remark(model.now, phrase!("inside.no_release", s = shown.server).to_string());
+    let since = shown.event.as_ref().map_or(last_event_id(playhead.player), |event| event.id);
+    let Some(release) = decisions::find_release(playhead.player, since, shown.server, &is_message) else {
+        return playhead
+            .telling
+            .remark(*playhead.now, phrase!("inside.no_release", s = shown.server).to_string());
     };
     match release.sent().find(|packet| is_message(packet)) {
-        Some(packet) => follow(model, packet.id),
-        None => visit(model, shown.server, release.id),
+        Some(packet) => follow(playhead, screen, inside, packet.id),
+        None => visit(playhead, screen, inside, shown.server, release.id),
     }
 }
 
 /// Goes to a decision. With *Guess first*, stops just before the decision, so that no other view gives its outcome away.
-fn approach(model: &mut Model, server: ServerId, event: EventId) {
+fn approach(
+    playhead: &mut Playhead,
+    screen: &mut Screen,
+    inside: &mut Inside,
+    server: ServerId,
+    event: EventId,
+) {
     let coming =
-        model.inside.guesses_first.then(|| model.player.observe(event, server)).flatten().map(CloseUp::from);
-    let Some(coming) = coming.filter(|it| it.count_answers() > 0) else { return visit(model, server, event) };
-    model.playhead().go_to_event_id(EventId(event.0 - 1));
+        inside.guesses_first.then(|| playhead.player.observe(event, server)).flatten().map(CloseUp::from);
+    let Some(coming) = coming.filter(|it| it.count_answers() > 0) else {
+        return visit(playhead, screen, inside, server, event);
+    };
+    playhead.go_to_event_id(EventId(event.0 - 1));
     // A timer must be seen to have run out. A message is easier to see on its way.
     if let (Some(Event { at, .. }), Cause::Input(_)) = (&coming.event, &coming.cause)
-        && *at > model.now
+        && *at > *playhead.now
     {
-        model.player.go_to(Moment { at: *at, after: Some(0) });
-        seek::sync_with_player(model);
+        playhead.player.go_to(Moment { at: *at, after: Some(0) });
+        playhead.sync();
     }
-    pin(model, coming);
-    model.inside.uncovered = Some(0);
+    pin(playhead, screen, inside, coming);
+    inside.uncovered = Some(0);
 }
 
-fn visit(model: &mut Model, server: ServerId, event: EventId) {
-    if let Some(close_up) = CloseUp::of(&model.player, event, server) {
-        model.playhead().go_to_event_id(event);
-        pin(model, close_up);
+fn visit(
+    playhead: &mut Playhead,
+    screen: &mut Screen,
+    inside: &mut Inside,
+    server: ServerId,
+    event: EventId,
+) {
+    if let Some(close_up) = CloseUp::of(playhead.player, event, server) {
+        playhead.go_to_event_id(event);
+        pin(playhead, screen, inside, close_up);
     }
 }
 
 /// Shows this close-up until its server decides something else.
-fn pin(model: &mut Model, close_up: CloseUp) {
+fn pin(playhead: &mut Playhead, screen: &mut Screen, inside: &mut Inside, close_up: CloseUp) {
     let server = Some(close_up.server);
-    model.selection = server.map(Selection::Server);
-    model.screen.hides_menu = true;
-    model.guide.shows_events = true;
-    let valid_at = Some(viewpoint(model));
-    model.inside = Inside {
+    *playhead.selection = server.map(Selection::Server);
+    screen.hides_menu = true;
+    playhead.guide.shows_events = true;
+    let valid_at = Some(find_viewpoint(inside, playhead.player, playhead.frame, *playhead.selection));
+    *inside = Inside {
         server,
         shown: Some(Rc::new(close_up)),
         valid_at,
-        guesses_first: model.inside.guesses_first,
+        guesses_first: inside.guesses_first,
         ..Inside::default()
     };
 }
 
 /// Shows the checks by which a server has refused a statement, if the tool is open.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn show_refusal(model: &mut Model, statement: &Statement) {
-    if model.screen.tool() == Some(Tool::Inside)
-        && let Some(refusal) = model.player.observe_refusal(statement)
+pub(crate) fn show_refusal(
+    playhead: &mut Playhead,
+    screen: &mut Screen,
+    inside: &mut Inside,
+    statement: &Statement,
+) {
+    if screen.tool() == Some(Tool::Inside)
+        && let Some(refusal) = playhead.player.observe_refusal(statement)
     {
-        pin(model, refusal.into());
+        pin(playhead, screen, inside, refusal.into());
     }
 }

@@ -207,14 +207,16 @@ impl Model {
 
     /// Returns the selected server, or the owner of the selected entry.
     pub fn selected_server(&self) -> Option<ServerId> {
-        match self.selection {
-            Some(Selection::Server(id) | Selection::Entry(id, _)) => Some(id),
-            _ => None,
-        }
+        find_selected_server(self.selection)
     }
 }
 
 /// Returns the goal of an unfinished seek if it is within the known run.
 pub(crate) fn find_drag_target(goal: Option<Time>, player: &Player) -> Option<Time> {
     goal.filter(|goal| *goal <= player.timeline().until())
+}
+
+/// Returns the selected server, or the owner of the selected entry.
+pub(crate) fn find_selected_server(selection: Option<Selection>) -> Option<ServerId> {
+    if let Some(Selection::Server(id) | Selection::Entry(id, _)) = selection { Some(id) } else { None }
 }

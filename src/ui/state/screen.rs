@@ -123,10 +123,10 @@ pub(crate) fn sync(playhead: &mut Playhead, screen: &mut Screen, stage: &Stage) 
 }
 
 /// Closes the selection's menu. *Inside* goes on showing the selection.
-pub(crate) fn close_menu(model: &mut Model) {
-    model.screen.hides_menu = true;
-    if model.screen.tool() != Some(Tool::Inside) {
-        model.selection = None;
+pub(crate) fn close_menu(screen: &mut Screen, selection: &mut Option<Selection>) {
+    screen.hides_menu = true;
+    if screen.tool() != Some(Tool::Inside) {
+        *selection = None;
     }
 }
 
@@ -224,16 +224,15 @@ pub(crate) fn message_for_escape(model: &Model, focus: Focus) -> Msg {
 }
 
 /// Closes the dialog, or ends grouping, or else clears the selection.
-pub(crate) fn escape(model: &mut Model) {
-    let screen = &mut model.screen;
+pub(crate) fn escape(screen: &mut Screen, selection: &mut Option<Selection>, errands: &mut Vec<SideEffect>) {
     if screen.sheet().is_some() {
         screen.dialog = None;
     } else if screen.parting {
         screen.parting = false;
     } else {
         screen.close_if_open(Tool::Why);
-        close_menu(model);
-        model.errands.push(SideEffect::LeaveLine);
+        close_menu(screen, selection);
+        errands.push(SideEffect::LeaveLine);
     }
 }
 

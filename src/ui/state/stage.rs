@@ -38,6 +38,7 @@ use crate::ui::state::run::runs::{NewPace, playlist};
 use crate::ui::state::run::scenario;
 use crate::ui::state::story::{go, go_to_stop, resume};
 use crate::ui::state::time::notes;
+use crate::ui::state::time::playhead::playhead;
 use crate::ui::state::types::activity::Move;
 use crate::ui::state::types::layout::Tool;
 use crate::ui::state::types::screen::Screen;
@@ -190,7 +191,7 @@ pub(crate) fn press_button(model: &mut Model, action: Action) {
         }
         commands::submit(model, statement, Manner::Managed);
     }
-    guide::resume(model);
+    guide::resume(&mut playhead!(model), &mut model.screen);
 }
 
 fn open_tool(model: &mut Model, tool: Tool) {
@@ -215,7 +216,7 @@ fn run_button(model: &mut Model, lines: &str) {
     if model.stage.mistake.take().is_some() {
         Rc::make_mut(&mut model.talk).take_input();
     }
-    screen::close_menu(model);
+    screen::close_menu(&mut model.screen, &mut model.selection);
     for line in lines.lines() {
         let parsed = script::parse_line(line);
         // A wall needs the ring's full size, and the next press is usually *Write*.
@@ -332,7 +333,7 @@ fn run_script_line(model: &mut Model, text: &str) -> bool {
         commands::submit(model, statement, manner);
         succeeded &= model.heard.refused.is_none();
     }
-    guide::resume(model);
+    guide::resume(&mut playhead!(model), &mut model.screen);
     succeeded
 }
 

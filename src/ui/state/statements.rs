@@ -83,7 +83,7 @@ pub(crate) fn simulate(model: &mut Model, statement: Statement) {
         Ok(change) => change,
         Err(why) => {
             refuse(&mut playhead!(model), &mut model.heard, &why);
-            inside::show_refusal(model, &statement);
+            inside::show_refusal(&mut playhead!(model), &mut model.screen, &mut model.inside, &statement);
             if let Some(offer) = offer_to_break_rule(model, statement) {
                 model.notice = Some(offer);
             }

@@ -19,8 +19,11 @@ use crate::ui::state::run::notes::open_story;
 use crate::ui::state::run::runs::playlist;
 use crate::ui::state::time::notes;
 use crate::ui::state::time::playback::Pause;
+use crate::ui::state::time::playhead::{Playhead, playhead};
 use crate::ui::state::time::stop_search::PressKind;
 use crate::ui::state::types::activity::{Activity, Move, Story};
+use crate::ui::state::types::inside::Inside;
+use crate::ui::state::types::screen::Screen;
 use crate::ui::state::types::stretch::{Stretch, StretchKind, is_note};
 
 /// For how many election timeouts *Next* shows a "what if" that never settles, before it returns to the story.
@@ -29,7 +32,7 @@ const MAX_REPEATED_TIMEOUTS: u64 = 2;
 /// Plays to the next stop, or returns to the previous one. At either end, it goes on with the playlist.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn go(model: &mut Model, direction: Direction) {
-    if direction == Direction::Onward && arrive_at_once(model) {
+    if direction == Direction::Onward && model.navigator().arrive_at_once() {
         return;
     }
     model.playhead().finish_seek();
@@ -49,7 +52,7 @@ pub(crate) fn go(model: &mut Model, direction: Direction) {
             Direction::Back => found.is_none_or(|(at, _)| at <= left_at),
             Direction::Onward => found.is_none() || only_repeats(model),
         };
-        return if returns { resume(model) } else { go_to_outcome(model, direction, outcome) };
+        return if returns { resume(model) } else { model.navigator().go_to_outcome(direction, outcome) };
     }
     let is_at_end = match direction {
         Direction::Back => model.player.events().is_empty(),
@@ -61,7 +64,7 @@ pub(crate) fn go(model: &mut Model, direction: Direction) {
         }
     };
     if !(is_at_end && playlist::open_neighbour(model, direction)) {
-        go_to_outcome(model, direction, outcome);
+        model.navigator().go_to_outcome(direction, outcome);
     }
 }
 
@@ -105,29 +108,11 @@ fn go_to_caption(model: &mut Model, direction: Direction) {
     }
     notes::update_ending(model);
     match (notes::find(model, direction), direction) {
-        (Some(position), Direction::Onward) => play_to(model, position, None),
-        (Some(position), Direction::Back) => arrive(model, position, None),
+        (Some(position), Direction::Onward) => model.navigator().play_to(position, None),
+        (Some(position), Direction::Back) => model.navigator().arrive(position, None),
         (None, Direction::Back) if model.activity().is_mistake() => _ = model.go(Move::Leave),
         (None, Direction::Back) if model.is_prepared() => go_to_stop(model, 0),
         (None, _) => _ = playlist::open_neighbour(model, direction),
-    }
-}
-
-/// Goes to the next or previous automatic stop, even if the run has captions.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn go_to_automatic_stop(model: &mut Model, direction: Direction) {
-    model.playhead().finish_seek();
-    if direction == Direction::Onward && arrive_at_once(model) {
-        return;
-    }
-    let outcome = model.playhead().search_stop(direction, PressKind::TurningPoint);
-    go_to_outcome(model, direction, outcome);
-}
-
-fn go_to_outcome(model: &mut Model, direction: Direction, outcome: Outcome) {
-    match (outcome, direction) {
-        (Outcome::Found(stop), Direction::Onward) => play_to(model, stop.position, stop.sentence),
-        (outcome, _) => model.playhead().jump_to_outcome(outcome),
     }
 }
 
@@ -145,54 +130,102 @@ pub(crate) fn go_to_stop(model: &mut Model, number: usize) {
         notes::tell(model);
     }
     notes::go_to_number(&mut model.playhead(), number);
-    on_caption(model);
+    model.navigator().on_caption();
 }
 
-fn play_to(model: &mut Model, position: Position, sentence: Option<String>) {
-    // A lesson has its own stretch, and real servers have their own clock.
-    let jumps = model.playback.still || model.learning.is_staged() || model.live.is_some();
-    let stretch =
-        if jumps { None } else { Stretch::to_stop(&model.player, position, model.playback.slowdown()) };
-    if stretch.is_none() {
-        return arrive(model, position, sentence);
+/// What is needed to go to a stop of the open run. It can't leave the run.
+pub(crate) struct Navigator<'a> {
+    playhead: Playhead<'a>,
+    /// A stop of a counterexample opens or closes *Inside*.
+    screen: &'a mut Screen,
+    inside: &'a mut Inside,
+    are_captions_told: bool,
+    /// Whether a lesson's stretch or the real servers move time, so that *Next* can only jump.
+    has_other_clock: bool,
+}
+
+impl Model {
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(crate) fn navigator(&mut self) -> Navigator<'_> {
+        Navigator {
+            are_captions_told: notes::are_told(self),
+            has_other_clock: self.learning.is_staged() || self.live.is_some(),
+            playhead: playhead!(self),
+            screen: &mut self.screen,
+            inside: &mut self.inside,
+        }
     }
-    model.stretch = stretch;
-    model.guide.upcoming_sentence = sentence;
-    // Shortening a wait adds a statement, which would move the stop.
-    model.guide.shortens_waits = false;
-    model.playback.reading_time_left = 0.0;
-    model.playback.play();
-    model.viewport.is_panned = false;
-    model.telling.allow_replacement();
+}
+
+impl Navigator<'_> {
+    /// Goes to the next or previous automatic stop, even if the run has captions.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(crate) fn go_to_automatic_stop(&mut self, direction: Direction) {
+        self.playhead.finish_seek();
+        if direction == Direction::Onward && self.arrive_at_once() {
+            return;
+        }
+        let outcome = self.playhead.search_stop(direction, PressKind::TurningPoint);
+        self.go_to_outcome(direction, outcome);
+    }
+
+    fn go_to_outcome(&mut self, direction: Direction, outcome: Outcome) {
+        match (outcome, direction) {
+            (Outcome::Found(stop), Direction::Onward) => self.play_to(stop.position, stop.sentence),
+            (outcome, _) => self.playhead.jump_to_outcome(outcome),
+        }
+    }
+
+    fn play_to(&mut self, position: Position, sentence: Option<String>) {
+        let jumps = self.playhead.playback.still || self.has_other_clock;
+        let stretch = if jumps {
+            None
+        } else {
+            Stretch::to_stop(self.playhead.player, position, self.playhead.playback.slowdown())
+        };
+        if stretch.is_none() {
+            return self.arrive(position, sentence);
+        }
+        *self.playhead.stretch = stretch;
+        self.playhead.guide.upcoming_sentence = sentence;
+        // Shortening a wait adds a statement, which would move the stop.
+        self.playhead.guide.shortens_waits = false;
+        self.playhead.playback.reading_time_left = 0.0;
+        self.playhead.playback.play();
+        self.playhead.viewport.is_panned = false;
+        self.playhead.telling.allow_replacement();
+    }
+
+    /// Skips to the stop that *Next* is playing to. Returns `false` if there is none.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(crate) fn arrive_at_once(&mut self) -> bool {
+        let Some(stretch) = self.playhead.stretch.take_if(|stretch| stretch.kind == StretchKind::Story)
+        else {
+            return false;
+        };
+        let sentence = self.playhead.guide.upcoming_sentence.take();
+        self.arrive(stretch.end, sentence);
+        true
+    }
+
+    fn arrive(&mut self, position: Position, sentence: Option<String>) {
+        self.playhead.go_to_stop(position, sentence);
+        if self.playhead.player.events().last().is_some_and(is_note) {
+            // Without a guide, the headline has the caption.
+            self.playhead.guide.shows_events |= !self.are_captions_told;
+            self.on_caption();
+        }
+    }
+
+    fn on_caption(&mut self) {
+        let number = notes::count_passed(self.playhead.player, self.playhead.guide);
+        search::on_arrival(&mut self.playhead, self.screen, self.inside, number);
+    }
 }
 
 /// Returns whether *Next* is playing to a stop.
 pub(crate) fn is_under_way(model: &Model) -> bool {
     model.stretch.as_ref().is_some_and(|stretch| stretch.kind == StretchKind::Story)
-}
-
-/// Skips to the stop that *Next* is playing to. Returns `false` if there is none.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn arrive_at_once(model: &mut Model) -> bool {
-    let Some(stretch) = model.stretch.take_if(|stretch| stretch.kind == StretchKind::Story) else {
-        return false;
-    };
-    let sentence = model.guide.upcoming_sentence.take();
-    arrive(model, stretch.end, sentence);
-    true
-}
-
-fn arrive(model: &mut Model, position: Position, sentence: Option<String>) {
-    model.playhead().go_to_stop(position, sentence);
-    if model.player.events().last().is_some_and(is_note) {
-        // Without a guide, the headline has the caption.
-        model.guide.shows_events |= !notes::are_told(model);
-        on_caption(model);
-    }
-}
-
-fn on_caption(model: &mut Model) {
-    search::on_arrival(model, notes::slide(model).number);
 }
 
 /// Ends the way to a stop once playback has paused, and makes *Play* wait at captions: long enough to read them, or
@@ -216,7 +249,7 @@ fn sync_captions(model: &mut Model) {
     demo::update_marks(&mut model.demo, &model.player);
     notes::update_ending(model);
     if std::mem::take(&mut model.playback.has_reached_note) {
-        on_caption(model);
+        model.navigator().on_caption();
         let is_last =
             model.activity().scenario().is_none() && notes::find(model, Direction::Onward).is_none();
         if model.screen.present || is_last {

@@ -235,7 +235,7 @@ fn dispatch(model: &mut Model, msg: Msg) {
     match msg {
         Msg::Tick(wall) => tick(model, wall),
         Msg::Step(direction) => model.playhead().step(direction),
-        Msg::Turn(direction) => story::go_to_automatic_stop(model, direction),
+        Msg::Turn(direction) => model.navigator().go_to_automatic_stop(direction),
         Msg::Start => model.playhead().go_to_start(),
         Msg::Latest => story::go_to_end(model),
         Msg::Seek(time) => model.playhead().seek(time),
@@ -337,7 +337,7 @@ fn dispatch(model: &mut Model, msg: Msg) {
             if article::takes_escape(model) {
                 article::pass_key(&mut model.article, "Escape");
             }
-            screen::escape(model);
+            screen::escape(&mut model.screen, &mut model.selection, &mut model.errands);
         }
         Msg::Act(action) => stage::press_button(model, action),
         Msg::StartOver => guide::start_over(model, None, runs::NewPace::AsBefore),
@@ -396,7 +396,7 @@ fn apply_palette_input(model: &mut Model, change: palette::PaletteMsg) {
 fn sync_views(model: &mut Model, wall: Option<f64>) {
     lesson::sync::sync_step(model);
     story::sync(model);
-    guide::sync(model);
+    guide::sync(&mut model.guide, &mut model.playback, &model.player, model.live.is_some());
     screen::sync(&mut playhead!(model), &mut model.screen, &model.stage);
     let is_real_time = model.min_visible_flight().0 > 0;
     let is_dragged = model.viewport.is_scrubbing();
@@ -497,10 +497,12 @@ fn tick(model: &mut Model, wall: f64) {
         if !lesson::show::advance(model, wall) {
             model.playback.advance(&mut model.player, wall);
         } else if !model.playback.playing {
-            story::arrive_at_once(model);
+            model.navigator().arrive_at_once();
         }
         model.telling.age(wall);
-        guide::tick(model, wall);
+        if guide::tick(&mut model.playhead(), wall) {
+            runs::schedule_save(model);
+        }
         sync_with_player(model);
     }
 }

@@ -22,7 +22,10 @@ use crate::ui::state::model::Model;
 use crate::ui::state::msg::SideEffect;
 use crate::ui::state::run::runs::{self, RunsMsg};
 use crate::ui::state::time::notes;
+use crate::ui::state::time::playhead::Playhead;
+use crate::ui::state::types::inside::Inside;
 use crate::ui::state::types::layout::Tool;
+use crate::ui::state::types::screen::Screen;
 use crate::words::language::phrase;
 use found_run::FoundRun;
 
@@ -131,11 +134,16 @@ fn write_story(found: &Recording, rule: Rule) -> Option<String> {
 /// Opens the close-up at the caption where the missing rule would have stepped in, and closes it at the story's other captions.
 /// Captions are counted from 1.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn on_arrival(model: &mut Model, note_number: usize) {
-    let Some((position, server)) = mistake_caption::find(&model.player) else { return };
+pub(crate) fn on_arrival(
+    playhead: &mut Playhead,
+    screen: &mut Screen,
+    inside: &mut Inside,
+    note_number: usize,
+) {
+    let Some((position, server)) = mistake_caption::find(playhead.player) else { return };
     if position + 1 == note_number {
-        inside::open_at_last_input(model, server);
+        inside::open_at_last_input(playhead, screen, inside, server);
     } else {
-        model.screen.close_if_open(Tool::Inside);
+        screen.close_if_open(Tool::Inside);
     }
 }

@@ -6,6 +6,7 @@ use crate::ui::state::find::search::{self, SearchMsg, SearchStatus};
 use crate::ui::state::find::worker::{BestRun, SearchRequest, WorkerReport};
 use crate::ui::state::stage::faults;
 use crate::ui::state::time::notes;
+use crate::ui::state::time::playhead::playhead;
 use crate::ui::state::types::layout::Tool;
 
 fn step(model: &mut Model, step: SearchMsg) {
@@ -78,7 +79,7 @@ fn result_opens_as_a_story_with_a_close_up_of_the_mistake() {
         let mut tools = Vec::new();
         for number in 2..=notes::slide(model).count {
             notes::go_to_number(&mut model.playhead(), number);
-            search::on_arrival(model, number);
+            search::on_arrival(&mut playhead!(model), &mut model.screen, &mut model.inside, number);
             tools.push(model.screen.tool());
         }
         assert_eq!(tools, [None, Some(Tool::Inside), None]);

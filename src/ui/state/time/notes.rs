@@ -75,10 +75,15 @@ pub(crate) fn slide(model: &Model) -> Slide {
             .filter(|(position, _)| *position <= model.player.time_and_event_count())
     };
     Slide {
-        number: passed().count(),
+        number: count_passed(&model.player, &model.guide),
         count: captions(&model.player, &model.guide).count(),
         text: passed().next_back().map(|(_, text)| scenario_text(text).into()),
     }
+}
+
+/// Returns the number of captions up to the playhead.
+pub(crate) fn count_passed(player: &Player, guide: &Guide) -> usize {
+    captions(player, guide).filter(|(position, _)| *position <= player.time_and_event_count()).count()
 }
 
 /// Returns the position of the next or previous caption.

@@ -100,7 +100,7 @@ impl Playhead<'_> {
     /// Pauses because the user wants to look at a moment. In a lesson this doesn't count as a pause that the user chose, so
     /// the next action still plays on to show its effect.
     pub(crate) fn pause_to_look(&mut self) {
-        self.playback.pause(if !self.is_in_lesson { Pause::Chosen } else { Pause::Waiting });
+        self.playback.pause(if self.is_in_lesson { Pause::Waiting } else { Pause::Chosen });
     }
 
     /// Pauses and ends any unfinished seek.

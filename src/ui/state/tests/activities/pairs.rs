@@ -93,7 +93,7 @@ fn a_reload_restores_every_activity_and_the_way_back() {
         let mut reloaded = tab.clone();
         reloaded.reload();
         // A reload arrives where Next was going.
-        if crate::ui::state::story::arrive_at_once(&mut tab.model) {
+        if tab.model.navigator().arrive_at_once() {
             tab.send(Msg::Dismiss);
         }
         if tab.model.comparison_shown().is_some_and(|both| both.leg.is_some()) {
