@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::sync::LazyLock;
 
 use regex::Regex;
 
@@ -93,6 +94,34 @@ const FEATURES: &[&[&str]] = &[
     &["pace", "startup", "typing"],
     &["update"],
     &["film"],
+];
+
+/// For each feature, by its first module, how many functions may change the whole model. A feature that isn't listed has
+/// none. Lower a number when you narrow a function.
+const MAX_WHOLE_MODEL_FUNCTIONS: &[(&str, usize)] = &[
+    ("model", 1),
+    ("time", 6),
+    ("inside", 4),
+    ("run", 26),
+    ("demo", 2),
+    ("lesson", 52),
+    ("screen", 8),
+    ("puzzles", 11),
+    ("live", 9),
+    ("commands", 10),
+    ("history", 1),
+    ("find", 8),
+    ("console", 29),
+    ("run::runs", 31),
+    ("find::search", 4),
+    ("story", 12),
+    ("guide", 3),
+    ("demo::editor", 2),
+    ("stage", 15),
+    ("next", 2),
+    ("visit::address", 31),
+    ("pace", 7),
+    ("update", 10),
 ];
 
 /// The maximum number of files that may all reach each other through their imports.
@@ -209,6 +238,30 @@ fn features_of_the_state_use_only_earlier_ones() {
         }
     }
     assert!(faults.is_empty(), "return what changed, and let a later feature act:\n{}", faults.join("\n"));
+}
+
+#[test]
+fn few_functions_may_change_the_whole_model() {
+    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    for (file, text) in files_of("ui/state") {
+        let count = count_whole_model_functions(&text);
+        if count > 0 {
+            *counts.entry(FEATURES[feature_position(&module_of(&file))][0]).or_default() += count;
+        }
+    }
+    let limits = BTreeMap::from_iter(MAX_WHOLE_MODEL_FUNCTIONS.iter().copied());
+    counts.retain(|feature, count| *count > limits.get(feature).copied().unwrap_or(0));
+    assert!(
+        counts.is_empty(),
+        "take `&Model`, a `Playhead` or single fields, or return an outcome: {counts:?}"
+    );
+}
+
+#[test]
+fn functions_that_may_change_the_whole_model_are_found_in_every_spelling() {
+    let code = "fn a(\n    m: &mut Model,\n    f: fn(&mut Model),\n) {}\nfn b<'a>(n: [u8; 2], m: &'a mut Model) {}\n\
+        fn c(m: &Model) {}\nimpl Model {\n    fn d(&mut self) {\n    }\n    fn e(&self) {}\n}\nimpl F {\n    fn g(&mut self) {}\n}\n";
+    assert_eq!(count_whole_model_functions(code), 3);
 }
 
 #[test]
@@ -342,6 +395,16 @@ fn is_changed(code: &str, field: &str) -> bool {
     let assignment =
         format!(r"{path} [|&^+-]?= |(?m)^\s*\([\w., ]*{path}\b[\w., ]*\) =\s|&mut [\w.]*{path}\b");
     Regex::new(&assignment).unwrap().is_match(code)
+}
+
+/// Returns the number of functions that take `&mut Model`, also as `&mut self`.
+fn count_whole_model_functions(code: &str) -> usize {
+    static FUNCTION: LazyLock<Regex> =
+        LazyLock::new(|| Regex::new(r"fn \w+[^{]*&('\w+ )?mut Model\b").unwrap());
+    let blocks = code.split("impl Model {").skip(1).filter_map(|rest| rest.split("\n}").next());
+    let methods: usize =
+        blocks.map(|block| block.matches("&mut self,").count() + block.matches("&mut self)").count()).sum();
+    FUNCTION.find_iter(code).count() + methods
 }
 
 /// Returns the position in [`FEATURES`] of a module of `ui::state`.
