@@ -12,7 +12,7 @@ mod tests;
 
 use super::{Bytes, Command, Response, text};
 
-pub use keys::key;
+pub use keys::{KeyNames, key};
 
 const ISOLATE: char = '\u{2068}';
 const END_ISOLATE: char = '\u{2069}';

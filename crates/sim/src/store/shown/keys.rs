@@ -1,5 +1,8 @@
 //! Shortens keys, so that different keys stay different.
 
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+
 use super::{Bytes, isolate, make_visible};
 
 /// The room that a shortened key takes even if it is given less, in characters.
@@ -19,28 +22,84 @@ pub fn key(key: &[u8], room: usize, others: &[Bytes]) -> String {
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn shorten_among(key: &[u8], room: usize, others: &[Bytes]) -> String {
-    let mut keys = vec![key];
-    for other in others {
-        if !keys.contains(&other.as_slice()) {
-            keys.push(other);
+    let keys = others.iter().map(Vec::as_slice).chain([key]);
+    shorten_all(keys, room).remove(key).unwrap_or_default()
+}
+
+/// The names of many keys, as [`key`] prints them among each other. The keys are compared only once for each room, so a
+/// table that names all of them takes hardly longer than one name.
+#[doc(hidden)] // internal
+pub struct KeyNames<'a> {
+    keys: &'a [Bytes],
+    by_room: RefCell<Vec<(usize, Names<'a>)>>,
+}
+
+/// The shortened name of each key.
+type Names<'a> = BTreeMap<&'a [u8], String>;
+
+impl<'a> KeyNames<'a> {
+    pub fn new(keys: &'a [Bytes]) -> KeyNames<'a> {
+        KeyNames { keys, by_room: RefCell::default() }
+    }
+
+    /// Prints one of the keys in `room` characters.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn print(&self, key: &[u8], room: usize) -> String {
+        let room = room.max(MIN_ROOM);
+        let mut by_room = self.by_room.borrow_mut();
+        let position = by_room.iter().position(|(known, _)| *known == room).unwrap_or_else(|| {
+            by_room.push((room, shorten_all(self.keys.iter().map(Vec::as_slice), room)));
+            by_room.len() - 1
+        });
+        isolate(by_room[position].1.get(key).cloned().unwrap_or_default())
+    }
+
+    /// Returns how often the keys have been compared.
+    #[cfg(test)]
+    pub(super) fn count_comparisons(&self) -> usize {
+        self.by_room.borrow().len()
+    }
+}
+
+/// Names each of the keys in `room` characters.
+fn shorten_all<'a>(keys: impl Iterator<Item = &'a [u8]>, room: usize) -> Names<'a> {
+    let mut names = Names::new();
+    for key in keys {
+        names.insert(key, String::new());
+    }
+    let wholes: Vec<Vec<char>> = names.keys().map(|key| make_visible(key).chars().collect()).collect();
+    let mut short: Vec<String> = wholes.iter().map(|whole| drop_middle(whole, room)).collect();
+    for alike in group_equal(&short) {
+        let count_shared =
+            |nth: &usize| wholes[alike[0]].iter().zip(&wholes[*nth]).take_while(|(a, b)| a == b).count();
+        let shared = alike.iter().map(count_shared).min().unwrap_or(0);
+        for nth in alike.iter().filter(|nth| wholes[**nth].len() > room) {
+            short[*nth] = show_around(&wholes[*nth], shared, room);
         }
     }
-    let wholes: Vec<Vec<char>> = keys.iter().map(|key| make_visible(key).chars().collect()).collect();
-    let usual: Vec<String> = wholes.iter().map(|whole| drop_middle(whole, room)).collect();
-    let mut names = usual.clone();
-    for (nth, whole) in wholes.iter().enumerate().filter(|(_, whole)| whole.len() > room) {
-        let alike = (0..keys.len()).filter(|other| *other != nth && usual[*other] == usual[nth]);
-        let shared = alike.map(|other| whole.iter().zip(&wholes[other]).take_while(|(a, b)| a == b).count());
-        if let Some(shared) = shared.min() {
-            names[nth] = show_around(whole, shared, room);
-        }
+    for nth in group_equal(&short).into_iter().flatten().filter(|nth| wholes[*nth].len() > room) {
+        short[nth] = add_rank(&short[nth], nth + 1, room);
     }
-    if !names[1..].contains(&names[0]) {
-        return names.swap_remove(0);
+    for (name, short) in names.values_mut().zip(short) {
+        *name = short;
     }
-    let rank = (1 + keys.iter().filter(|other| **other < key).count()).to_string();
+    names
+}
+
+/// Returns the positions of each name that occurs more than once.
+fn group_equal(names: &[String]) -> Vec<Vec<usize>> {
+    let mut groups: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+    for (nth, name) in names.iter().enumerate() {
+        groups.entry(name).or_default().push(nth);
+    }
+    groups.into_values().filter(|group| group.len() > 1).collect()
+}
+
+/// Replaces the end of a name by the key's rank among the sorted keys.
+fn add_rank(name: &str, rank: usize, room: usize) -> String {
+    let rank = rank.to_string();
     let digits = rank.bytes().map(|digit| SUPERSCRIPTS[usize::from(digit - b'0')]);
-    names[0].chars().take(room.saturating_sub(rank.len() + 1)).chain(['…']).chain(digits).collect()
+    name.chars().take(room.saturating_sub(rank.len() + 1)).chain(['…']).chain(digits).collect()
 }
 
 /// Keeps a key's end, and its beginning or its last number. Keys such as `user:1001:profile` differ in that number.

@@ -37,6 +37,18 @@ fn a_long_key_keeps_the_part_that_tells_it_apart() {
     assert_eq!(key(b"/app/blue/config/host", 11, &[b"/app/green/config/host".into()]), "…p/blue/co…");
 }
 
+#[test]
+fn a_table_of_long_keys_compares_them_once_and_names_each_differently() {
+    let name =
+        |nth| format!("/registry/pods/team-{}/checkout-{nth:03}/containers/main/status/ready", nth % 3);
+    let keys: Vec<Bytes> = (0..200).map(|nth| name(nth).into_bytes()).collect();
+    let names = KeyNames::new(&keys);
+    let printed: Vec<String> = keys.iter().map(|key| names.print(key, 6)).collect();
+    assert_eq!(names.count_comparisons(), 1);
+    assert_eq!(BTreeSet::from_iter(&printed).len(), keys.len());
+    assert_eq!([&printed[7], &printed[150]], [&key(&keys[7], 6, &keys), &key(&keys[150], 6, &keys)]);
+}
+
 proptest! {
     #[test]
     fn visible_text_is_shown_unchanged(name in "[!-~éא-ת你🙂]{1,20}", value in r#"[{}"'\\nع-ي1]{1,20}"#) {
