@@ -68,13 +68,25 @@ fn every_script_line_round_trips() {
     }
 }
 
+/// The keys of the phrases that visits have shown.
+type Shown = BTreeSet<&'static str>;
+
+/// Plays a visit for each seed, and prints each result, so that one run shows all false sentences.
+fn play_visits(seeds: Range<u64>, play: fn(u64, &mut Shown) -> Result<audit::Played, String>) -> Shown {
+    let mut shown = Shown::new();
+    let mut failed = Vec::new();
+    for seed in seeds {
+        let checked = play(seed, &mut shown).and_then(|played| check_labels(&played));
+        println!("visit {seed}: {}", checked.as_ref().err().map_or("ok", String::as_str));
+        failed.extend(checked.is_err().then_some(seed));
+    }
+    assert!(failed.is_empty(), "something false was said in the visits {failed:?}");
+    shown
+}
+
 /// Plays random visits, and checks that they reach the situations that are hardest to describe.
 fn audit_visits(seeds: Range<u64>) {
-    let mut shown = BTreeSet::new();
-    for seed in seeds {
-        let checked = audit::play(seed, &mut shown).and_then(|played| check_labels(&played));
-        checked.unwrap_or_else(|fault| panic!("{fault}"));
-    }
+    let shown = play_visits(seeds, audit::play);
     let wanted = [
         "card.topples",
         "card.ignored",
@@ -104,4 +116,13 @@ fn nothing_false_is_said_in_600_random_visits() {
 #[test]
 fn nothing_false_is_said_in_another_600() {
     audit_visits(600..sized(601, 1_200));
+}
+
+#[test]
+fn nothing_false_is_said_about_learners_stuck_disks_held_messages_or_mended_rules() {
+    let shown = play_visits(0..sized(2, 100), audit::play_with_episodes);
+    let wanted = ["story.behind", "story.sends.disk", "story.too_few.voters", "story.unnoticed"];
+    for name in wanted.into_iter().filter(|_| is_long_run()) {
+        assert!(shown.contains(name), "no visit showed {name}");
+    }
 }

@@ -6,6 +6,8 @@
 //! | What has a client heard? | [`Reply`] |
 //! | What became of this write? | [`Trace`], with its [`WriteState`] and [`Location`] |
 //! | Is this entry saved, and who has it? | [`SavedEntries`], [`Replication`] |
+//! | Was a saved entry lost? | [`lost_entries`] |
+//! | Has this server sent it yet? | [`Sending`], [`is_announcing_commit`], [`is_sending_log`] |
 //! | What became of this change of members, or handover? | [`ChangeState`] |
 //! | Is this server a member? | [`Standing`] |
 //! | How did this election end? | [`Election`] |
@@ -17,9 +19,9 @@
 //! | Will a new write be saved? | [`prospects`] |
 //! | Which keys could a shortened key be mistaken for? | [`list_long_keys`] |
 //!
-//! Where the cluster's state doesn't hold the answer, the simulator keeps a record: see `committed.rs`, `changes.rs`,
-//! `leaders.rs` and `observed.rs` in `sim/`. The audit of the page's sentences doesn't use this module, so that a
-//! mistake here can't hide from it.
+//! Where the cluster's state doesn't hold the answer, the simulator keeps a record: see `committed.rs`, `lost.rs`,
+//! `changes.rs`, `leaders.rs` and `observed.rs` in `sim/`. The audit of the page's sentences doesn't use this module, so
+//! that a mistake here can't hide from it.
 
 mod activity;
 mod changes;
@@ -32,18 +34,20 @@ mod regions;
 mod replication;
 mod reply;
 mod saved;
+mod sending;
 mod servers;
 mod standing;
 mod trace;
 
 pub use crate::sim::changes::{ChangeFailure, ChangeGoal, ChangeRequest, ChangeState};
+pub use crate::sim::committed::CommittedEntry;
 pub use crate::sim::fate::request_in_entry;
 pub use crate::sim::observed::{Freshness, Repeat};
 #[doc(hidden)] // internal
 pub use regions::{RegionDelay, Regions};
 pub use {
     activity::*, changes::*, elections::*, faults::*, keys::*, majority::*, replication::*, reply::*,
-    saved::*, servers::*, standing::*, trace::*,
+    saved::*, sending::*, servers::*, standing::*, trace::*,
 };
 
 #[cfg(test)]

@@ -29,6 +29,7 @@ mod leader;
 #[doc(hidden)] // internal
 pub mod leaders;
 pub mod load;
+mod lost;
 #[doc(hidden)] // internal
 pub mod observed;
 #[doc(hidden)] // internal

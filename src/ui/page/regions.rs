@@ -148,8 +148,8 @@ impl App {
             is_troubled: !telling.is_healthy,
             headline: if model.learning.is_asking() {
                 phrase!("story.question").to_string().into()
-            } else if is_modified(&frame.cluster) {
-                // The headline assumes that all of Raft's rules are on.
+            } else if is_modified(&frame.cluster) && !frame.cluster.has_lost_committed_entry() {
+                // Every other headline assumes that all of Raft's rules are on.
                 telling.verdict.into()
             } else {
                 telling.headline.into()

@@ -197,7 +197,9 @@ pub(crate) fn shows_headline(model: &Model) -> bool {
     if model.learning.link.is_none() && !is_remark && notes::are_told(model) {
         return !model.guide.shows_events || model.player.events().last().is_some_and(is_note);
     }
-    if model.learning.is_for_beginners() && !model.guide.shows_events {
+    // Later events must not make a cluster look healthy that has lost a saved entry.
+    let has_loss = model.frame.cluster.has_lost_committed_entry() && !shown.broken;
+    if (model.learning.is_for_beginners() || has_loss) && !model.guide.shows_events {
         return !is_remark;
     }
     // Before a task's first action, the latest event is only a leftover of its set-up.

@@ -4,6 +4,7 @@
 //! underlined once its server has applied it.
 
 mod captions;
+mod lost;
 pub(crate) mod row;
 
 use web_sys::Element;
@@ -91,6 +92,7 @@ fn use_logs(props: &Props, has_terms: bool) -> Html {
     // Where the height is short, the braces go before the rows get too thin.
     let sides = table.groups.len();
     let bare = table.groups.iter().map(|it| 100 * it.rows.len()).sum::<usize>()
+        + 100 * usize::from(!table.lost.is_empty())
         + WALL_HEIGHT * sides.saturating_sub(1);
     let has_braces = bare + BRACE_HEIGHT * sides <= free_height;
     use_effect_with(
@@ -243,6 +245,7 @@ pub(crate) fn draw_table(
                 if has_numbers { { number_headings(edges.letter) } }
             </tr></thead>
             <>{ for table.groups.iter().enumerate().map(group) }</>
+            if !table.lost.is_empty() { { lost::draw(table) } }
         </table>
     }
 }

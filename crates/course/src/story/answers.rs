@@ -55,6 +55,9 @@ impl Answer {
             ChangeGoal::Handover(to) => (phrase!("result.hands_over"), phrase!("result.leads", s = to)),
         };
         match request.state {
+            ChangeState::Preparing if request.given_up.is_some() => {
+                pending(phrase!("result.order_under_way", s = request.leader))
+            }
             ChangeState::Preparing | ChangeState::Saving if facts::best_minority(cluster).is_some() => {
                 pending(phrase!("result.waits.majority"))
             }

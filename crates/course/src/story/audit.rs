@@ -9,6 +9,7 @@
 
 mod claims;
 mod console;
+mod episodes;
 mod facts;
 mod forecasts;
 mod labels;
@@ -104,7 +105,18 @@ pub struct Played {
 /// # Errors
 /// If a sentence is false. The message ends with a script that plays the run up to that moment.
 pub fn play(seed: u64, shown: &mut BTreeSet<&'static str>) -> Result<Played, String> {
-    let mut visitor = Visitor::new(seed);
+    play_visit(Visitor::new(seed), seed, shown)
+}
+
+/// Like [`play`], with a visitor who often adds learners, stops disks, holds messages, and mends rules.
+///
+/// # Errors
+/// If a sentence is false.
+pub fn play_with_episodes(seed: u64, shown: &mut BTreeSet<&'static str>) -> Result<Played, String> {
+    play_visit(Visitor::new(seed).with_episodes(), seed, shown)
+}
+
+fn play_visit(mut visitor: Visitor, seed: u64, shown: &mut BTreeSet<&'static str>) -> Result<Played, String> {
     let setup = Setup { servers: visitor.choose_size(), seed, ..Setup::default() };
     let checked = CheckedCluster::new(&setup).map_err(|refused| refused.to_string())?;
     let run =
@@ -209,7 +221,7 @@ impl Visit<'_> {
             card,
             is_card_new,
         };
-        if record.is_tampered {
+        if record.is_tampered || cluster.rules.are_modified() {
             tables::check_lost_entries(&moment.facts, || {
                 narrate_run(cluster, checked.witness.violations(), events)
             })?;
@@ -231,7 +243,7 @@ impl Visit<'_> {
         let Run { checked, events, record, statements, .. } = &self.run;
         let (facts, violations) = (Facts::of(&checked.cluster, record), checked.witness.violations());
         remedies::check_answers(&facts, violations, events)?;
-        if record.is_tampered {
+        if record.is_tampered || checked.cluster.rules.are_modified() {
             return Ok(());
         }
         remedies::check_short_answer(&facts, violations, events)?;

@@ -2,7 +2,7 @@
 
 use super::sides::sides;
 use super::voters::describe_joint_event;
-use crate::facts::{self, Majority, Reply};
+use crate::facts::{self, ChangeState, Majority, Reply};
 use crate::raft::message::Message;
 use crate::raft::note::Note;
 use crate::raft::rules::Rule;
@@ -20,6 +20,7 @@ pub fn describe_event(cluster: &Cluster, before: &[Event], event: &Event, is_lat
     let is_unusual = cluster.network.any_cut() || !cluster.clients.is_empty();
     let phrase =
         is_unusual.then(|| describe_with_state(cluster, event, is_latest)).flatten().unwrap_or(phrase);
+    let phrase = describe_switching_off(cluster, event).unwrap_or(phrase);
     let text = phrase.in_selected_words().to_string();
     let candidate = defeats::answered_in(event).filter(|_| is_latest);
     match candidate.and_then(|id| defeats::describe_result(cluster, id, |rivals| Slot::list(rivals))) {
@@ -33,6 +34,15 @@ fn describe_with_state(cluster: &Cluster, event: &Event, is_latest: bool) -> Opt
     describe_split(cluster, event)
         .or_else(|| describe_timeout(cluster, event))
         .or_else(|| describe_confirmation(cluster, event).filter(|_| is_latest))
+}
+
+/// Describes the end of a server whose removal was committed before, which is no crash.
+fn describe_switching_off(cluster: &Cluster, event: &Event) -> Option<Phrase> {
+    let Trigger::Act(statement) = &event.trigger else { return None };
+    let Statement::Kill(id) = **statement else { return None };
+    let removal = facts::latest_removal(cluster, id)?;
+    (removal.state == ChangeState::Done && removal.updated_at <= event.at && facts::is_removed(cluster, id))
+        .then(|| phrase!("crashed.removed", s = id))
 }
 
 /// Describes a cut link that lies between two sides of a split. A wall is drawn by cutting its links one by one.

@@ -51,7 +51,7 @@ pub enum Agreement {
     Agree,
     /// Some have not applied all saved writes.
     Behind,
-    /// Two hold other data at the same index, which breaks a guarantee.
+    /// Two hold other data at the same index, or a committed entry is lost. Both break a guarantee.
     Disagree,
 }
 
@@ -105,13 +105,19 @@ impl Data {
         let mut stores = Stores { all: members.iter().filter_map(store).collect(), saved: None, is_suspect };
         stores.all.sort_by_key(|(_, store)| Reverse(store.applied()));
         let ahead = stores.all.first().map(|(_, store)| *store);
-        if !is_suspect && !sight.is_quiz && ahead.map_or(0, Store::applied) < saved.last_index().0 {
+        let has_lost = cluster.has_lost_committed_entry();
+        // A wrong answer to a client is no reason to doubt the logs.
+        let is_log_sound = !is_suspect || !has_lost && !cluster.rules.are_modified();
+        if is_log_sound && !sight.is_quiz && ahead.map_or(0, Store::applied) < saved.last_index().0 {
             stores.saved = apply_saved_entries(cluster, &saved, ahead);
         }
         let down: Vec<ServerId> = members.iter().copied().filter(|id| store(id).is_none()).collect();
         let writes = saved.newest.map_or_else(Vec::new, |log| recent_writes(log, saved.last_index()));
         let (agreement, verdict) = match stores.find_lost_write(cluster, &saved) {
             Some(id) => (Agreement::Disagree, phrase!("data.lost", s = id)),
+            None if has_lost && stores.find_disagreement().is_none() => {
+                (Agreement::Disagree, phrase!("data.lost.entry"))
+            }
             None => stores.judge(cluster, &writes, &down),
         };
         let (lines, has_more) = stores.lines(cluster, &writes, sight);

@@ -2,10 +2,10 @@
 
 use super::news;
 use super::scene::{Scene, name_servers};
-use super::writes::latest_write;
+use super::writes::{describe_loss, latest_write};
 use crate::facts::prospects::Doubt;
 use crate::facts::{
-    self, Election, ProcessState, Standing, WriteState, leadership, running_server, running_servers,
+    self, Election, ProcessState, Sending, Standing, WriteState, leadership, running_server, running_servers,
 };
 use crate::raft::ServerId;
 use crate::raft::server::Server;
@@ -15,6 +15,9 @@ use crate::words::language::{Phrase, phrase};
 
 /// Returns the headline.
 pub(super) fn headline(cluster: &Cluster, scene: &Scene) -> Phrase {
+    if cluster.has_lost_committed_entry() {
+        return describe_loss(cluster);
+    }
     if Doubt::of(cluster) == Some(Doubt::TotalLoss) {
         return phrase!("story.loss.all");
     }
@@ -49,6 +52,10 @@ pub(super) fn headline(cluster: &Cluster, scene: &Scene) -> Phrase {
             0 if running_servers(cluster).next().is_none() => phrase!("story.none_runs"),
             _ if scene.is_joint() => phrase!("story.too_few.joint"),
             run if run >= scene.majority_size() => phrase!("story.too_few.links"),
+            0 if scene.has_learners() => phrase!("story.no_voter_runs"),
+            run if scene.has_learners() => {
+                phrase!("story.too_few.voters", n = run, voters = scene.voters.len())
+            }
             run => phrase!("story.too_few", n = run, voters = scene.voters.len()),
         },
     }
@@ -91,9 +98,11 @@ fn describe_write(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Option<
         WriteState::Pending => {
             let waits_for_receipts = scene.all_voters().iter().all(|id| write.is_copied_to(*id))
                 && write.receipts(cluster).is_some_and(|got| got.leader == leader && got.are_too_few());
-            Some(match waits_for_receipts {
-                true => phrase!("story.copied", s = leader, what = what),
-                false => phrase!("story.sends", s = leader, what = what),
+            Some(match Sending::of(cluster, leader, &write)? {
+                _ if waits_for_receipts => phrase!("story.copied", s = leader, what = what),
+                Sending::Sent => phrase!("story.sends", s = leader, what = what),
+                Sending::AwaitsDisk => phrase!("story.sends.disk", s = leader, what = what),
+                Sending::Idle => phrase!("story.appended", s = leader, what = what),
             })
         }
         WriteState::Saved if write.has_failed() || write.repeat().is_some() => None,
@@ -105,14 +114,19 @@ fn describe_write(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Option<
             let waits = |id: &ServerId| {
                 *id != leader && cluster.can_talk(leader, *id) && !write.is_applied_on(cluster, *id)
             };
-            (is_recent && scene.voters.iter().any(waits))
-                .then(|| phrase!("story.tells", s = leader, what = what))
+            let is_announced = |index| facts::is_announcing_commit(cluster, leader, index);
+            (is_recent && scene.voters.iter().any(waits)).then(|| {
+                match write.committed_at.is_some_and(is_announced) {
+                    true => phrase!("story.tells", s = leader, what = what),
+                    false => phrase!("story.unapplied", what = what),
+                }
+            })
         }
         WriteState::Lost | WriteState::Refused => None,
     }
 }
 
-/// Names the servers to which the leader sends the log, because they are new or have missed committed entries.
+/// Names the servers that need the leader's log, because they are new or have missed committed entries.
 fn describe_catch_up(cluster: &Cluster, leader: &Server) -> Option<Phrase> {
     let state = leadership(cluster, leader.id)?;
     let is_new = |id| state.catch_up.as_ref().is_some_and(|change| change.servers.contains(&id));
@@ -128,10 +142,17 @@ fn describe_catch_up(cluster: &Cluster, leader: &Server) -> Option<Phrase> {
     };
     let behind: Vec<ServerId> =
         running_servers(cluster).filter(is_catching_up).map(|server| server.id).collect();
+    let served: Vec<ServerId> =
+        behind.iter().copied().filter(|id| facts::is_sending_log(cluster, leader.id, *id)).collect();
+    if served.is_empty() {
+        let n = behind.len();
+        return (n > 0)
+            .then(|| phrase!("story.behind", s = leader.id, servers = name_servers(&behind), n = n));
+    }
     let needs_snapshot = |id: &ServerId| state.progress[id].snapshot.is_some();
-    let servers = name_servers(&behind);
-    let n = behind.len();
-    (n > 0).then(|| match behind.iter().all(needs_snapshot) {
+    let servers = name_servers(&served);
+    let n = served.len();
+    Some(match served.iter().all(needs_snapshot) {
         true => phrase!("story.catches_up.snapshot", servers = servers, n = n, s = leader.id),
         false => phrase!("story.catches_up", servers = servers, n = n, s = leader.id),
     })
@@ -156,7 +177,7 @@ fn election_headline(cluster: &Cluster, scene: &Scene) -> Phrase {
     let asking: Vec<_> = open().filter(|it| Some(it.current_term) == newest).map(|it| it.id).collect();
     let asks = match asking[..] {
         [_, _, ..] => phrase!("story.asks.several", servers = name_servers(&asking)),
-        [candidate] => phrase!("story.asks", s = candidate),
+        [candidate] => describe_candidate(cluster, candidate),
         [] => match describe_defeat(cluster) {
             Some(defeat) => return defeat,
             None if cluster.settings.timers => phrase!("story.timers"),
@@ -166,6 +187,14 @@ fn election_headline(cluster: &Cluster, scene: &Scene) -> Phrase {
     match &scene.voters_that_are(cluster, ProcessState::Crashed)[..] {
         [] => asks,
         down => phrase!("story.crashed", servers = name_servers(down), n = down.len(), then = asks),
+    }
+}
+
+/// Says what a candidate is doing whose election is open.
+pub(super) fn describe_candidate(cluster: &Cluster, id: ServerId) -> Phrase {
+    match facts::is_storing_own_vote(cluster, id) {
+        true => phrase!("story.asks.disk", s = id),
+        false => phrase!("story.asks", s = id),
     }
 }
 

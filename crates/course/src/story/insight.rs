@@ -185,6 +185,9 @@ fn explain_disturber(removed: ServerId) -> Reason {
 fn title_and_text(scene: &Scene, latest: Option<Action>) -> (Phrase, Phrase) {
     let half = match scene.is_joint() {
         true => phrase!("idea.half.joint"),
+        false if scene.has_learners() => {
+            phrase!("idea.half.voters", needed = scene.majority_size(), voters = scene.voters.len())
+        }
         false => phrase!("idea.half", needed = scene.majority_size(), voters = scene.voters.len()),
     };
     if scene.majority_side.is_none() || scene.stuck_leader().is_some() {

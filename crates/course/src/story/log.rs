@@ -3,6 +3,7 @@
 
 mod columns;
 mod labels;
+mod lost;
 
 use super::data::describe_snapshot;
 use super::outsiders::outsider_label;
@@ -10,7 +11,7 @@ use super::sides::sides;
 use super::tallies::CountRow;
 use crate::facts::{
     Repeat, RepeatedEntry, SavedEntries, Status, counts_receipts_for, highest_index, is_old_leader,
-    list_receipts, list_repeats, log_of as log,
+    list_receipts, list_repeats, log_of as log, lost_entries,
 };
 use crate::raft::log::Log;
 use crate::raft::server::Role;
@@ -25,6 +26,7 @@ pub use columns::{Column, SNAPSHOT_LETTERS};
 pub(crate) use labels::label as entry_label;
 pub use labels::{Label, key_name, label_changes, name_members};
 pub(super) use labels::{command_label, name_servers};
+pub use lost::LostCell;
 
 /// The characters that a row keeps free for its server's name, for the name with a role, and for the receipt.
 const NAME_LETTERS: usize = 5;
@@ -54,6 +56,8 @@ pub struct LogTable {
     pub has_precandidates: bool,
     /// The entries whose request is also in an earlier entry, oldest first.
     pub repeats: Vec<RepeatedEntry>,
+    /// The lost entry of each column; empty if none is in sight.
+    pub lost: Vec<Option<LostCell>>,
 }
 
 /// The logs on one side of a wall.
@@ -197,6 +201,7 @@ impl LogTable {
             columns::widen_snapshot(&mut columns, row, room.letters.saturating_sub(head + RECEIPT_LETTERS));
         }
         LogTable {
+            lost: builder.list_lost(&columns),
             columns,
             hidden,
             has_roles,
@@ -231,7 +236,7 @@ impl LogTable {
 
     /// Returns whether no log has anything in sight.
     pub fn is_empty(&self) -> bool {
-        self.rows().flat_map(|row| &row.cells).all(|cell| *cell == LogCell::Missing)
+        self.lost.is_empty() && self.rows().flat_map(|row| &row.cells).all(|cell| *cell == LogCell::Missing)
     }
 
     /// Returns whether every repeated entry in sight shows its command.
@@ -243,6 +248,7 @@ impl LogTable {
     /// Returns the number of rows, braces and walls.
     pub fn height(&self) -> usize {
         self.groups.iter().map(|group| group.rows.len() + 2).sum::<usize>() - 1
+            + usize::from(!self.lost.is_empty())
     }
 
     /// Returns its width, in characters.
@@ -310,6 +316,7 @@ impl<'a> Builder<'a> {
         let servers = cluster.machines.keys().copied().filter(is_shown).collect();
         let has_crowns = !cluster.machines.values().map(log).any(labels::has_placeholders);
         let (leader, end) = (cluster.leader(), highest_index(cluster));
+        let end = lost_entries(cluster).last().map_or(end, |lost| end.max(lost.index));
         let last = room.until.unwrap_or(end).0;
         let newest = cluster.machines.values().map(log).max_by_key(|it| (it.last_term(), it.last_index()));
         let range = last.saturating_sub(MAX_SEARCHED_REPEATS)..=last;

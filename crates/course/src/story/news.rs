@@ -17,7 +17,7 @@ const NEWS_IN_HEARTBEATS: u64 = 3;
 /// The number of events after a release among which the released messages are looked for.
 const MAX_EVENTS_AFTER_RELEASE: usize = 200;
 
-/// Says that an old leader steps down or has just done so, and which of its writes is discarded.
+/// Says that an old leader hasn't noticed its successor or has just stepped down, and which of its writes is discarded.
 pub(super) fn describe_old_leader(cluster: &Cluster, leader: &Server) -> Option<Phrase> {
     let old_leader = OldLeader::of(cluster, leader)?;
     let writes = recent_writes(cluster);
@@ -34,13 +34,19 @@ pub(super) fn describe_old_leader(cluster: &Cluster, leader: &Server) -> Option<
     let own = writes.iter().filter(|(_, call)| call.asked == s);
     let traces = own.map(|(client, call)| Trace::of(cluster, *client, call));
     let discarded: Vec<Trace> = traces.filter(|write| write.is_discarded_from(cluster, s)).collect();
-    let role = match old_leader {
-        OldLeader::AboutToStepDown(_) => phrase!("story.gives_way", s = s),
-        OldLeader::SteppedDown { .. } => phrase!("story.gave_way", s = s),
+    let OldLeader::SteppedDown { has_overlapped, .. } = old_leader else {
+        return Some(match discarded.iter().find(|write| write.is_copied_to(s)) {
+            Some(write) => phrase!("story.unnoticed.doomed", s = leader.id, old = s, what = write.label()),
+            None => phrase!("story.unnoticed", s = leader.id, old = s),
+        });
     };
+    let role = phrase!("story.gave_way", s = s);
     Some(match &discarded[..] {
-        [] if matches!(old_leader, OldLeader::SteppedDown { has_overlapped: false, .. }) => return None,
+        [] if !has_overlapped => return None,
         [] => phrase!("story.discards.nothing", role = role, s = leader.id),
+        [write, ..] if write.is_copied_to(s) => {
+            phrase!("story.discards.later", role = role, what = write.label())
+        }
         [write] => phrase!("story.discards", role = role, what = write.label()),
         [write, ..] => phrase!("story.discards.several", role = role, what = write.label()),
     })

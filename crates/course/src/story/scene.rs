@@ -36,6 +36,8 @@ pub struct Scene {
     leader_has_majority: bool,
     /// The old voters of a joint change; empty if there is no such change.
     old_voters: Vec<ServerId>,
+    /// The members without a vote.
+    learners: Vec<ServerId>,
     /// Two servers that need different majorities, each with its number of voters. The second has the voters above.
     /// `None` if there are no such servers, or if the first is only a follower that lags behind a working leader.
     disagreement: Option<[(ServerId, usize); 2]>,
@@ -81,6 +83,7 @@ impl Scene {
             leader_has_majority,
             disagreement: find_disagreement(cluster, leader_has_majority),
             old_voters,
+            learners: facts::list_learners(cluster),
             voters,
         }
     }
@@ -93,6 +96,11 @@ impl Scene {
     /// Returns whether a joint change is under way.
     pub(super) fn is_joint(&self) -> bool {
         !self.old_voters.is_empty()
+    }
+
+    /// Returns whether some members have no vote, so that a count of voters must not call them servers.
+    pub(super) fn has_learners(&self) -> bool {
+        !self.learners.is_empty()
     }
 
     /// Returns whether all servers need the same majority. Otherwise the smaller side of a split may be the one that elects.
@@ -152,10 +160,13 @@ impl Scene {
     }
 
     /// Returns `usual`, a sentence that assumes one majority for all servers. During a change of members that may be
-    /// wrong, so it then returns a sentence that names both majorities instead.
+    /// wrong, so it then returns a sentence that names both majorities instead. Beside learners, it returns one that
+    /// counts voters.
     pub(super) fn unless_changing(&self, usual: Phrase) -> Phrase {
         if !self.is_joint() {
-            let Some([(other, voters), (s, own)]) = self.disagreement else { return usual };
+            let Some([(other, voters), (s, own)]) = self.disagreement else {
+                return self.describe_learners().unwrap_or(usual);
+            };
             return phrase!(
                 "story.disagree",
                 other = other,
@@ -167,6 +178,19 @@ impl Scene {
         }
         let (old, new) = (self.old_voters.len(), self.voters.len());
         phrase!("story.joint", of_old = majority(old), old = old, of_new = majority(new), new = new)
+    }
+
+    /// Says that the learners don't count; `None` if there are none.
+    fn describe_learners(&self) -> Option<Phrase> {
+        self.has_learners().then(|| {
+            phrase!(
+                "story.learners",
+                servers = name_servers(&self.learners),
+                n = self.learners.len(),
+                needed = self.majority_size(),
+                voters = self.voters.len()
+            )
+        })
     }
 
     /// Returns whether cut links divide the voters.

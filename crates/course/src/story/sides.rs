@@ -79,7 +79,9 @@ fn judge_side(cluster: &Cluster, servers: Vec<ServerId>) -> Option<Side> {
     let reason = match count {
         _ if group == VoterSet::Old => phrase!("side.old", n = n, all = all),
         _ if group == VoterSet::New => phrase!("side.new", n = n, all = all),
-        _ if count == servers.iter().filter(|id| !is_gone(cluster, **id)).count() => {
+        _ if configuration.learners.is_empty()
+            && count == servers.iter().filter(|id| !is_gone(cluster, **id)).count() =>
+        {
             phrase!("side.servers", n = n, all = all)
         }
         _ if count == present().count() => phrase!("side.voters", n = n, all = all),

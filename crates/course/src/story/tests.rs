@@ -501,7 +501,7 @@ fn a_removed_server_topples_leaders_until_it_is_switched_off_or_ignored() {
         );
         for _ in 0..20 {
             visit.run(Micros::millis(50));
-            assert_eq!(narrate(visit.cluster()).verdict, "S3 disturbs the others.");
+            assert_eq!(narrate(visit.cluster()).verdict, "S3 can disturb the others.");
         }
         assert_eq!(reason(visit.cluster(), &[], &visit.events).remedy, [Statement::Kill(ServerId(3))]);
         visit.press_on_card(cure);

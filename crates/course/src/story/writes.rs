@@ -1,7 +1,7 @@
 //! Describes what happened to recent writes, claiming no more than the logs show.
 
 use super::scene::{Scene, name_servers};
-use crate::facts::{Location, Trace, WriteState, request_in_entry, running_servers};
+use crate::facts::{self, Location, Trace, WriteState, request_in_entry, running_servers};
 use crate::host::system_command;
 use crate::raft::log::{Entry, Payload};
 use crate::raft::{Index, ServerId};
@@ -10,7 +10,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::event::Outcome;
 use crate::sim::packet::{Body, Packet};
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
-use crate::store::{Command, Contents};
+use crate::store::{Command, Contents, decode_command};
 use crate::words::language::{Phrase, phrase};
 
 /// Maximum number of recent calls examined per client. It bounds the cost in long runs.
@@ -120,6 +120,20 @@ pub(super) fn describe_previous_write(cluster: &Cluster, scene: &Scene) -> Optio
         .as_ref()
         .is_some_and(|end| matches!(end.outcome, Outcome::Answered(_)) && end.at <= latest.invoked_at);
     (!is_over).then(|| describe_outcome(cluster, scene, &Trace::of(cluster, client, call)))
+}
+
+/// Says that a committed entry is lost, and names it if it is a write.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn describe_loss(cluster: &Cluster) -> Phrase {
+    for entry in facts::lost_entries(cluster).iter().rev() {
+        if let Payload::Command(bytes) = &entry.payload
+            && let Ok((request, _)) = decode_command(bytes)
+            && !request.command.reads_only()
+        {
+            return phrase!("story.lost.write", what = facts::label(&request.command));
+        }
+    }
+    phrase!("story.lost")
 }
 
 /// Says what became of a write. Only a lost or refused one is "not saved" without a "yet".

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::explanation::{Explanation, RootCause, Sentences};
 use super::stalls;
-use crate::facts::is_removed;
+use crate::facts::{is_removed, reaches_majority, running_server, would_win};
 use crate::raft::message::Message;
 use crate::raft::note::{Note, SteppedDown};
 use crate::raft::{Micros, ServerId, Term};
@@ -68,16 +68,19 @@ pub(super) fn explain(cluster: &Cluster, events: &[Event]) -> Option<Explanation
     }
     let commonest = found.into_iter().max_by_key(|(_, times)| *times).filter(|(_, times)| *times > 1);
     match commonest {
-        Some((missed, _)) => Some(missed.explain(cluster, was_leader_deposed(recent))),
+        Some((missed, _)) => {
+            Some(missed.explain(cluster, was_deposed(recent, missed.leader) && !missed.is_harmless(cluster)))
+        }
         None => explain_settings(cluster),
     }
 }
 
 /// Like [`explain`], but only if the elections do harm: a leader had to step down, or there is none.
 pub(super) fn explain_instability(cluster: &Cluster, events: &[Event]) -> Option<Explanation> {
+    let steps_down = |(_, note): (ServerId, &Note)| matches!(note, Note::SteppedDown { was: "leader", .. });
     let does_harm = || {
         cluster.leader().is_none()
-            || reasons_for_stepping_down(recent_events(cluster, events)).next().is_some()
+            || recent_events(cluster, events).iter().flat_map(Event::notes).any(steps_down)
     };
     explain(cluster, events).filter(|_| does_harm())
 }
@@ -130,16 +133,10 @@ fn recent_events<'a>(cluster: &Cluster, events: &'a [Event]) -> &'a [Event] {
     &events[events.partition_point(|event| event.at + span < cluster.now)..]
 }
 
-fn was_leader_deposed(events: &[Event]) -> bool {
-    reasons_for_stepping_down(events).any(|why| why == SteppedDown::HigherTerm)
-}
-
-/// Returns the reason for each time that a leader stepped down.
-fn reasons_for_stepping_down(events: &[Event]) -> impl Iterator<Item = SteppedDown> {
-    events.iter().flat_map(Event::notes).filter_map(|(_, note)| match note {
-        Note::SteppedDown { was: "leader", why, .. } => Some(*why),
-        _ => None,
-    })
+/// Returns whether a higher term has made this leader step down.
+fn was_deposed(events: &[Event], leader: ServerId) -> bool {
+    let deposed = Note::SteppedDown { was: "leader", why: SteppedDown::HigherTerm };
+    events.iter().flat_map(Event::notes).any(|(id, note)| id == leader && *note == deposed)
 }
 
 /// Returns the server whose timer started an election or pre-vote in this event.
@@ -265,6 +262,15 @@ impl MissedLeader {
         }
     }
 
+    /// Returns whether the leader still leads, and the server can't depose it, because it would lose every pre-vote for
+    /// its outdated log.
+    fn is_harmless(self, cluster: &Cluster) -> bool {
+        cluster.settings.server.prevote
+            && cluster.leader() == Some(self.leader)
+            && reaches_majority(cluster, self.server)
+            && running_server(cluster, self.server).is_some_and(|server| !would_win(cluster, server))
+    }
+
     /// Builds the explanation. `deposes` says whether the election made a leader step down.
     fn explain(self, cluster: &Cluster, deposes: bool) -> Explanation {
         let MissedLeader { silence, leader, server: s } = self;
@@ -280,6 +286,7 @@ impl MissedLeader {
         let follows = match (deposes, is_over) {
             (true, false) => phrase!("follows.deposes", s = s, leader = leader),
             (true, true) => phrase!("follows.deposed", s = s, leader = leader),
+            (false, false) if self.is_harmless(cluster) => phrase!("follows.loses", s = s, leader = leader),
             (false, _) => phrase!("follows.stands", s = s),
         };
         let advice = vec![help];

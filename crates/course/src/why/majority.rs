@@ -2,8 +2,8 @@
 
 use super::explanation::{Explanation, RootCause, Sentences};
 use crate::facts::{
-    Connection, DiskState, Majority, NextElection, ProcessState, Turnout, VoterSet, is_removed, may_lead,
-    prospects, reaches_majority, running_server, running_servers, would_win,
+    Connection, DiskState, Majority, NextElection, ProcessState, Turnout, VoterSet, is_removed,
+    list_learners, may_lead, prospects, reaches_majority, running_server, running_servers, would_win,
 };
 use crate::raft::ServerId;
 use crate::raft::quorum::majority;
@@ -18,6 +18,8 @@ struct Reachability {
     server: ServerId,
     voters: usize,
     group: VoterSet,
+    /// The members that have no vote.
+    learners: Vec<ServerId>,
     /// Voters that can store and acknowledge entries, which may include the server itself.
     available: Vec<ServerId>,
     down: Vec<ServerId>,
@@ -52,6 +54,7 @@ impl Reachability {
             server,
             voters: voters.len(),
             group,
+            learners: list_learners(cluster),
             available: Vec::new(),
             down: Vec::new(),
             paused: Vec::new(),
@@ -133,6 +136,12 @@ impl Reachability {
         }
     }
 
+    /// Says that the learners are no way out; `None` if there are none.
+    fn describe_learners(&self) -> Option<Phrase> {
+        let n = self.learners.len();
+        (n > 0).then(|| phrase!("follows.learners", servers = Slot::list(&self.learners), n = n))
+    }
+
     /// Says that removing the crashed servers is no way out; `None` if the others would be a majority.
     fn describe_lasting_loss(&self) -> Option<Phrase> {
         (self.voters - self.down.len() < majority(self.voters)).then(|| phrase!("follows.no_removal"))
@@ -200,13 +209,14 @@ pub(super) fn explain_leader(cluster: &Cluster, id: ServerId) -> Option<Explanat
         let host = cluster.machines.get(other).and_then(|machine| machine.host.as_ref());
         host.is_some_and(|host| host.server.current_term > server.current_term)
     });
-    let mut follows = vec![reach.describe_joint().unwrap_or(phrase!(
-        "follows.leader",
-        s = id,
-        needed = majority(reach.voters),
-        voters = reach.voters,
-        reached = reach.available.len()
-    ))];
+    let (needed, voters, reached) = (majority(reach.voters), reach.voters, reach.available.len());
+    let mut follows = vec![reach.describe_joint().unwrap_or(match reach.learners.is_empty() {
+        true => phrase!("follows.leader", s = id, needed = needed, voters = voters, reached = reached),
+        false => {
+            phrase!("follows.leader.learners", s = id, needed = needed, voters = voters, reached = reached)
+        }
+    })];
+    follows.extend(reach.describe_learners().filter(|_| newer.is_none()));
     follows.extend(Majority::of_read(server).map(|_| phrase!("follows.leader.read", s = id)));
     let is_leaving = !server.configuration().contains(id);
     follows.extend(is_leaving.then(|| phrase!("follows.leader.leaving", s = id)));
@@ -289,6 +299,12 @@ pub(super) fn explain_cluster(cluster: &Cluster) -> Option<Explanation> {
             return is_doubtful.then(|| explain_outdated_hubs(cluster))?;
         }
     }
+    if minorities.is_empty() {
+        // Only learners run, so one of them speaks for the cluster.
+        let learners = list_learners(cluster).into_iter().filter(|id| running_server(cluster, *id).is_some());
+        minorities
+            .extend(learners.filter_map(|id| Reachability::of(cluster, id)).filter(|it| !it.has_majority()));
+    }
     let leader = cluster.leader();
     let best = minorities.into_iter().max_by_key(|reach| {
         let leads = Some(reach.server) == leader;
@@ -306,9 +322,12 @@ pub(super) fn explain_cluster(cluster: &Cluster) -> Option<Explanation> {
     let is_hopeless = prospects::is_hopeless(cluster, &|_| true);
     let mut follows = vec![match best.describe_joint() {
         Some(joint) => joint,
-        None if is_hopeless && !prospects::has_open_change(cluster) => {
-            phrase!("follows.nobody", needed = needed, voters = best.voters, reached = reached)
-        }
+        None if is_hopeless && !prospects::has_open_change(cluster) => match best.learners.is_empty() {
+            true => phrase!("follows.nobody", needed = needed, voters = best.voters, reached = reached),
+            false => {
+                phrase!("follows.nobody.learners", needed = needed, voters = best.voters, reached = reached)
+            }
+        },
         None => phrase!(
             "follows.needs",
             s = best.server,
@@ -317,6 +336,7 @@ pub(super) fn explain_cluster(cluster: &Cluster) -> Option<Explanation> {
             reached = reached
         ),
     }];
+    follows.extend(best.describe_learners());
     follows.extend(best.describe_lasting_loss().filter(|_| is_hopeless));
     let (advice, remedy) = best.remedy(cluster);
     Some(Sentences { cause: best.causes(), consequence: follows, advice }.explain(best.root_cause(), remedy))

@@ -105,6 +105,9 @@ fn related_rule(note: &Note) -> Option<Rule> {
 /// Returns the persistence rule that made a message wait for the disk.
 fn persistence_rule(packet: &Packet) -> Option<Rule> {
     Some(match packet.message()? {
+        // A refusal stores no vote and no entry, but it carries a term.
+        Message::RequestVoteReply(reply) if !reply.vote_granted => Rule::PersistTerm,
+        Message::AppendEntriesReply(reply) if !reply.success => Rule::PersistTerm,
         Message::RequestVote(_) | Message::RequestVoteReply(_) => Rule::PersistVote,
         Message::AppendEntries(_) | Message::AppendEntriesReply(_) => Rule::PersistEntries,
         Message::InstallSnapshotReply(_) => Rule::StateWithItsIndex,

@@ -45,6 +45,18 @@ fn a_leader_is_explained_by_its_votes() {
 }
 
 #[test]
+fn a_refusal_waits_for_the_disk_because_of_its_term_and_a_vote_because_of_itself() {
+    let player =
+        play(&format!("{ELECT_S1}\nkill S3\nSET x 1\nrun 100ms\nkill S1\nstart S3\ntimeout S3\nrun 50ms"));
+    let rule_of = |words: &str| {
+        let event = player.events().iter().find(|event| words::caption(event).text.contains(words));
+        ask(&player, Subject::Event(event.expect(words).id)).rule
+    };
+    assert_eq!(rule_of("S2 has term 2 on its disk, and now sends S3 its refusal."), Some(Rule::PersistTerm));
+    assert_eq!(rule_of("so now it gives S1 its vote"), Some(Rule::PersistVote));
+}
+
+#[test]
 fn the_answer_picks_the_effect_that_was_asked_about() {
     let mut player = play(&format!("{ELECT_S1}\nSET x 1"));
     let why = ask(&player, Subject::Role(ServerId(2)));

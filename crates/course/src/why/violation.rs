@@ -103,7 +103,9 @@ fn still_leads(before: &[Event], server: ServerId) -> bool {
 /// Explains a wrong answer by a request that was executed twice, if there is one.
 fn explain_repetition(cluster: &Cluster, before: &[Event]) -> Option<Explanation> {
     let (first, second, command) = find_request_applied_twice(before)?;
-    let rule = cluster.rules.broken().any(|rule| rule == Rule::SessionOnce);
+    let mut statements = before.iter().filter_map(statement_of);
+    let rule = cluster.rules.broken().any(|rule| rule == Rule::SessionOnce)
+        || statements.any(|it| matches!(it, Statement::Break(rules) if rules.contains(&Rule::SessionOnce)));
     let (cause, root, remedy) = match rule {
         true => (
             phrase!("cause.once.rule", command = &command, first = first, second = second),
@@ -206,13 +208,18 @@ fn blame_disabled_rules(before: &[Event], cluster: &Cluster, invariant: Invarian
     if off.iter().any(protects) {
         off.retain(protects);
     }
-    let cause = match off[..] {
-        [] => return None,
-        [rule] => phrase!("cause.rule", id = Slot::rule_names(&off), rule = rule),
-        _ => phrase!("cause.rules", rules = Slot::rule_names(&off)),
+    let still_off: Vec<Rule> = cluster.rules.broken().filter(|rule| off.contains(rule)).collect();
+    let cause = match (&off[..], still_off.len() == off.len()) {
+        ([], _) => return None,
+        ([rule], true) => phrase!("cause.rule", id = Slot::rule_names(&off), rule = *rule),
+        ([rule], false) => phrase!("cause.rule.past", id = Slot::rule_names(&off), rule = *rule),
+        (_, true) => phrase!("cause.rules", rules = Slot::rule_names(&off)),
+        (_, false) => phrase!("cause.rules.past", rules = Slot::rule_names(&off)),
     };
-    let help = phrase!("helps.rules", n = off.len());
-    let remedy = vec![Statement::Mend(off.clone())];
+    let (help, remedy) = match still_off.len() {
+        0 => (phrase!("helps.rules.past", n = off.len()), Vec::new()),
+        n => (phrase!("helps.rules", n = n), vec![Statement::Mend(still_off)]),
+    };
     Some((cause, RootCause::Rules(off), help, remedy))
 }
 

@@ -7,7 +7,6 @@ use crate::raft::server::{Effect, Role, Server};
 use crate::raft::{ServerId, Term, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventId;
-use crate::sim::machine::InboxItem;
 use crate::sim::packet::Packet;
 
 /// The state of one candidate's election or pre-vote.
@@ -121,14 +120,14 @@ fn may_logs_change(cluster: &Cluster, hubs: &[ServerId]) -> bool {
     let brings_entries = |packet: &Packet| {
         packet.message().is_some_and(has_entries) && near.iter().any(|id| packet.to == (*id).into())
     };
-    running_servers(cluster).any(may_send) || packets_under_way(cluster).any(brings_entries)
+    running_servers(cluster).any(may_send) || cluster.packets_under_way().any(brings_entries)
 }
 
 /// Returns whether a candidate has a majority if the votes of servers that it no longer reaches are counted too.
 fn may_win_this_term(cluster: &Cluster, server: &Server) -> bool {
     let Role::Candidate { votes } = &server.role else { return false };
     let is_vote_under_way = |id: ServerId| {
-        packets_under_way(cluster).any(|packet| {
+        cluster.packets_under_way().any(|packet| {
             let is_granted =
                 matches!(packet.message(), Some(Message::RequestVoteReply(it)) if it.vote_granted);
             is_granted && packet.from == id.into() && packet.to == server.id.into()
@@ -186,13 +185,6 @@ fn candidate(cluster: &Cluster, id: ServerId) -> Option<&Server> {
     running_server(cluster, id).filter(|server| server.votes().is_some())
 }
 
-/// Returns the messages that are in flight, or wait at a paused or blocked server.
-pub(super) fn packets_under_way(cluster: &Cluster) -> impl Iterator<Item = &Packet> {
-    let flying = cluster.network.in_flight.values().map(|flight| &flight.packet);
-    let queued = cluster.machines.values().flat_map(|machine| &machine.inbox).filter_map(InboxItem::packet);
-    flying.chain(queued).map(|packet| &**packet)
-}
-
 /// Returns whether a server is a candidate with too few votes, and no request or answer of its election is under way.
 fn has_lost(cluster: &Cluster, id: ServerId) -> bool {
     let Some(server) = candidate(cluster, id) else { return false };
@@ -208,7 +200,7 @@ fn has_lost(cluster: &Cluster, id: ServerId) -> bool {
         .values()
         .filter(|it| !it.disk.pending.is_empty() || it.paused && !it.inbox.is_empty());
     let may_answer = |voter: &Server| voter.current_term >= server.current_term || is_pre(server);
-    !packets_under_way(cluster).any(is_of_election)
+    !cluster.packets_under_way().any(is_of_election)
         && !busy.any(|machine| machine.host.as_ref().is_some_and(|host| may_answer(&host.server)))
 }
 

@@ -6,6 +6,7 @@ use crate::raft::log::Log;
 use crate::raft::server::Server;
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
+use crate::sim::committed::CommittedEntry;
 use crate::sim::machine::Machine;
 
 /// The progress of an entry.
@@ -44,6 +45,11 @@ pub fn log_of(machine: &Machine) -> &Log {
 pub fn newest_log<'a>(cluster: &'a Cluster, servers: &[ServerId]) -> Option<&'a Log> {
     let logs = servers.iter().filter_map(|id| cluster.machines.get(id)).map(log_of);
     logs.max_by_key(|log| (log.last_term(), log.last_index()))
+}
+
+/// Returns the entries that were committed and then lost, by index; empty while Raft's guarantees hold.
+pub fn lost_entries(cluster: &Cluster) -> &[CommittedEntry] {
+    cluster.committed().lost()
 }
 
 /// The saved entries of a cluster at one moment.

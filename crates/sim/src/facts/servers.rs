@@ -41,3 +41,8 @@ pub fn configuration(cluster: &Cluster) -> Option<&Configuration> {
 pub fn is_member(cluster: &Cluster, id: ServerId) -> bool {
     configuration(cluster).is_none_or(|configuration| configuration.contains(id))
 }
+
+/// Returns the learners of the cluster's [`configuration`]. While there are any, a count of voters must say "voters".
+pub fn list_learners(cluster: &Cluster) -> Vec<ServerId> {
+    configuration(cluster).into_iter().flat_map(|members| &members.learners).copied().collect()
+}

@@ -2,14 +2,13 @@
 
 use std::ops::RangeInclusive;
 
-use super::elections::packets_under_way;
 use super::{Receipts, Repeat, Replication, SavedEntries, is_long_key, list_long_keys, log_of};
 use crate::raft::log::{Entry, Log, Payload};
 use crate::raft::quorum::majority;
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
-use crate::sim::committed::Commitment;
+use crate::sim::committed::{Commitment, CommittedEntry};
 use crate::sim::event::Outcome;
 use crate::sim::fate::{Fate, request_in_entry};
 use crate::sim::machine::Machine;
@@ -119,9 +118,13 @@ impl<'a> Trace<'a> {
             && !cluster.can_commit_request(self.client, self.call.sequence)
     }
 
-    /// Returns whether the write was saved, but no log has it any more. That takes a broken rule or lost disks.
+    /// Returns whether the write was saved, but is lost. That takes a broken rule or lost disks.
     pub fn is_erased(&self, cluster: &Cluster) -> bool {
+        let request = Some((self.client.0, self.call.sequence));
+        let is_own =
+            |lost: &CommittedEntry| Some(lost.index) == self.committed_at && lost.request() == request;
         self.committed_at.is_some() && self.copies.is_empty() && !cluster.is_replay()
+            || cluster.committed().lost().iter().any(is_own)
     }
 
     /// Returns where the write is. If its client sent it twice, that is the copy that has come furthest.
@@ -176,7 +179,12 @@ impl<'a> Trace<'a> {
 
     /// Returns whether this server has a copy.
     pub fn is_copied_to(&self, id: ServerId) -> bool {
-        self.copies.iter().any(|(holder, _)| *holder == id)
+        self.index_on(id).is_some()
+    }
+
+    /// Returns the index of this server's copy; `None` if it has none.
+    pub(super) fn index_on(&self, id: ServerId) -> Option<Index> {
+        self.copies.iter().find(|(holder, _)| *holder == id).map(|(_, index)| *index)
     }
 
     /// Returns whether the write is in this server's data.
@@ -267,7 +275,7 @@ fn is_ruled_out(cluster: &Cluster, client: ClientId, call: &Call) -> bool {
 }
 
 fn is_request_in_flight(cluster: &Cluster, client: ClientId, call: &Call) -> bool {
-    packets_under_way(cluster).any(|packet| matches!(&packet.body, Body::Request(it) if it.client_id == client && it.sequence_num == call.sequence))
+    cluster.packets_under_way().any(|packet| matches!(&packet.body, Body::Request(it) if it.client_id == client && it.sequence_num == call.sequence))
 }
 
 /// Returns the index of a request in a server's log. Once it is applied, only that index counts.

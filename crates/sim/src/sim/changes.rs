@@ -8,11 +8,14 @@ use std::sync::Arc;
 use super::cluster::Cluster;
 use super::committed::Commitment;
 use super::event::{Event, EventId};
+use super::packet::Packet;
+use super::statement::Party;
 use crate::raft::configuration::Configuration;
 use crate::raft::membership::Change;
+use crate::raft::message::Message;
 use crate::raft::note::{GivenUp, Note};
 use crate::raft::progress::Leader;
-use crate::raft::server::Role;
+use crate::raft::server::{Effect, Role};
 use crate::raft::{Index, ServerId, Term, Time};
 
 /// The number of requests that are remembered.
@@ -28,6 +31,9 @@ pub struct ChangeRequest {
     pub leader: ServerId,
     term: Term,
     entries: ChangeEntries,
+    /// Why the leader has given a handover up; `None` if it hasn't. The handover stays open while the leader's order
+    /// can still take effect.
+    pub given_up: Option<ChangeFailure>,
     pub state: ChangeState,
     /// When `state` last changed.
     pub updated_at: Time,
@@ -103,6 +109,7 @@ impl Cluster {
             leader,
             term,
             entries: ChangeEntries::default(),
+            given_up: None,
             state: ChangeState::Preparing,
             updated_at: self.now,
         });
@@ -117,16 +124,21 @@ impl Cluster {
                 continue;
             }
             let mut entries = request.entries;
+            let mut given_up = request.given_up;
             let state = match &request.goal {
                 ChangeGoal::Members(change) => {
                     entries = request.find_entries(change, event);
                     request.judge_members(self, change, entries, event)
                 }
-                ChangeGoal::Handover(to) => request.judge_handover(self, *to, event),
+                ChangeGoal::Handover(to) => {
+                    given_up = given_up.or_else(|| request.find_handover_failure(self, *to, event));
+                    request.judge_handover(self, *to, given_up)
+                }
             };
-            if state != request.state || entries != request.entries {
+            if state != request.state || entries != request.entries || given_up != request.given_up {
                 let request = &mut Arc::make_mut(&mut self.changes)[position];
                 request.entries = entries;
+                request.given_up = given_up;
                 request.state = state;
                 request.updated_at = event.at;
             }
@@ -207,18 +219,50 @@ impl ChangeRequest {
         })
     }
 
-    fn judge_handover(&self, cluster: &Cluster, to: ServerId, event: &Event) -> ChangeState {
-        let successor = cluster.leaders.iter().find(|leader| leader.term > self.term);
-        let is_abandoned = |leader: &Leader| leader.transfer.is_none_or(|transfer| transfer.to != to);
-        ChangeState::NotDone(match successor {
-            Some(successor) if successor.server == to => return ChangeState::Done,
-            Some(_) => ChangeFailure::LeaderChanged,
-            None if self.leaders_notes(event).any(|note| *note == Note::TransferGivenUp { to }) => {
-                ChangeFailure::TooSlow
+    /// Returns why the leader gives the handover up in this event; `None` if it doesn't.
+    fn find_handover_failure(&self, cluster: &Cluster, to: ServerId, event: &Event) -> Option<ChangeFailure> {
+        if self.leaders_notes(event).any(|note| *note == Note::TransferGivenUp { to }) {
+            return Some(ChangeFailure::TooSlow);
+        }
+        let is_abandoned = self.leadership(cluster)?.transfer.is_none_or(|transfer| transfer.to != to);
+        is_abandoned.then_some(ChangeFailure::Replaced)
+    }
+
+    fn judge_handover(
+        &self,
+        cluster: &Cluster,
+        to: ServerId,
+        given_up: Option<ChangeFailure>,
+    ) -> ChangeState {
+        match (cluster.leaders.iter().find(|leader| leader.term > self.term), given_up) {
+            (Some(successor), _) if successor.server == to => ChangeState::Done,
+            (Some(_), _) => ChangeState::NotDone(given_up.unwrap_or(ChangeFailure::LeaderChanged)),
+            (None, Some(why)) if !self.may_order_succeed(cluster, to) => ChangeState::NotDone(why),
+            (None, _) => ChangeState::Preparing,
+        }
+    }
+
+    /// Returns whether the leader's TimeoutNow can still reach `to` in time, or `to` is in the election that it started.
+    fn may_order_succeed(&self, cluster: &Cluster, to: ServerId) -> bool {
+        let Some(target) = cluster.machines.get(&to) else { return false };
+        let server = target.host.as_ref().map(|host| &host.server);
+        let term = server.map_or(target.disk.durable.current_term, |server| server.current_term);
+        let is_candidate = server.is_some_and(|server| matches!(server.role, Role::Candidate { .. }));
+        let matters = |receiver: Party, message: &Message| match message {
+            Message::TimeoutNow(order) => {
+                receiver == to.into() && order.term == self.term && term <= self.term
             }
-            None if self.leadership(cluster).is_some_and(is_abandoned) => ChangeFailure::Replaced,
-            None => return ChangeState::Preparing,
-        })
+            Message::RequestVote(request) => {
+                is_candidate && request.candidate_id == to && request.term == term
+            }
+            Message::RequestVoteReply(reply) => is_candidate && receiver == to.into() && reply.term == term,
+            _ => false,
+        };
+        let is_sent = |packet: &Packet| packet.message().is_some_and(|message| matters(packet.to, message));
+        let is_unsent = |effect: &Effect| matches!(effect, Effect::Send { to, message, .. } if matters((*to).into(), message));
+        let mut hosts = cluster.machines.values().flat_map(|machine| &machine.host);
+        term.0 <= self.term.0 + 1
+            && (cluster.packets_under_way().any(is_sent) || hosts.any(|host| host.held_back().any(is_unsent)))
     }
 }
 

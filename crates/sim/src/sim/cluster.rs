@@ -294,6 +294,7 @@ impl Cluster {
         if !self.changes.is_empty() {
             self.update_changes(&event);
         }
+        self.update_lost_entries(&event);
         self.events.push(event);
         self.events_now += 1;
     }

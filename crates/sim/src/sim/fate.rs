@@ -12,7 +12,7 @@ use std::sync::Arc;
 use super::cluster::Cluster;
 use super::event::{EventDetail, Outcome};
 use super::machine::InboxItem;
-use super::packet::Body;
+use super::packet::{Body, Packet};
 use super::statement::ClientId;
 use crate::raft::log::{Entry, Payload};
 use crate::raft::message::Message;
@@ -139,12 +139,17 @@ impl Cluster {
         self.pending_requests(Term(0)).any(|asked| asked == (id.0, sequence))
     }
 
+    /// Returns the messages that are in flight, or wait at a paused or blocked server.
+    pub(crate) fn packets_under_way(&self) -> impl Iterator<Item = &Packet> {
+        let flying = self.network.in_flight.values().map(|flight| &flight.packet);
+        let queued = self.machines.values().flat_map(|machine| &machine.inbox).filter_map(InboxItem::packet);
+        flying.chain(queued).map(|packet| &**packet)
+    }
+
     /// Returns the requests in messages, and in unapplied entries and pending writes from `min_term` on, possibly with
     /// repeats. That also covers messages that wait for a disk.
     fn pending_requests(&self, min_term: Term) -> impl Iterator<Item = RequestKey> {
-        let flying = self.network.in_flight.values().map(|flight| &flight.packet.body);
-        let bodies = flying
-            .chain(self.machines.values().flat_map(|machine| &machine.inbox).filter_map(queued_message));
+        let bodies = self.packets_under_way().map(|packet| &packet.body);
         let applied = self.highest_applied;
         let hosts = self.machines.values().filter_map(|machine| machine.host.as_ref());
         let disks = self.machines.values().map(|machine| &machine.disk);
@@ -157,14 +162,6 @@ impl Cluster {
         bodies.flat_map(move |body| requests_in_message(body, applied, min_term)).chain(
             writes.chain(logs).filter(move |entry| entry.term >= min_term).filter_map(request_in_entry),
         )
-    }
-}
-
-/// Returns the message in an inbox item, or `None` for a finished write.
-fn queued_message(arrived: &InboxItem) -> Option<&Body> {
-    match arrived {
-        InboxItem::Message(packet) => Some(&packet.body),
-        InboxItem::Written(_) => None,
     }
 }
 

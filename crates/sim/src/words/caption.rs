@@ -9,7 +9,7 @@ use std::iter::once;
 use super::language::{Language, Phrase, Slot, phrase};
 use super::{CitedPhrase, Sentence, act, client, describe_detail, message, note};
 use crate::raft::ServerId;
-use crate::raft::message::Message;
+use crate::raft::message::{AppendEntriesReply, Message, VoteReply};
 use crate::raft::note::{CommittedBy, Note, Refusal, SteppedDown};
 use crate::sim::event::{Event, EventDetail, Trigger};
 use crate::sim::packet::Packet;
@@ -296,7 +296,14 @@ fn describe_finished_write(event: &Event, server: ServerId) -> CitedPhrase {
         event.sent().map(|packet| &**packet).filter(|packet| packet.from == server.into()).collect();
     let phrase = match sent.as_slice() {
         [] => phrase!("write.ended", s = server),
-        [only] => phrase!("write.ended.speaks", s = server, what = message::verb_phrase(only)),
+        [only] => match only.message() {
+            // The refusal was decided earlier. It only waited for the disk.
+            Some(
+                Message::RequestVoteReply(VoteReply { vote_granted: false, term, .. })
+                | Message::AppendEntriesReply(AppendEntriesReply { success: false, term, .. }),
+            ) => phrase!("write.ended.refuses", s = server, term = *term, to = only.to),
+            _ => phrase!("write.ended.speaks", s = server, what = message::verb_phrase(only)),
+        },
         [first, ..] => {
             let alike = sent.iter().filter(|packet| packet.kind() == first.kind());
             let mut receivers = Vec::new();

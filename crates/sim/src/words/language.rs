@@ -26,11 +26,12 @@ use std::sync::LazyLock;
 use crate::raft::rules::Rule;
 
 /// The names of phrases that were removed from English. A translation that still has these phrases stays valid.
-const RETIRED_PHRASES: [&str; 155] = [
+const RETIRED_PHRASES: [&str; 156] = [
     "fault.scenario",
     "lesson.come_back",
     "message.turning_point",
     "notes.title",
+    "story.gives_way",
     "inside.then.adopt",
     "inside.then.stand",
     "inside.then.follow",

@@ -167,6 +167,9 @@ pub fn describe_minority(cluster: &Cluster) -> Option<Phrase> {
     let voters = best.voters.len();
     let reached = best.count;
     Some(match best.group {
+        VoterSet::All if !facts::list_learners(cluster).is_empty() => {
+            phrase!("no_majority.voters", needed = needed, voters = voters, reached = reached)
+        }
         VoterSet::All => phrase!("no_majority", needed = needed, voters = voters, reached = reached),
         VoterSet::Old => phrase!("no_majority.old", needed = needed, voters = voters, reached = reached),
         VoterSet::New => phrase!("no_majority.new", needed = needed, voters = voters, reached = reached),

@@ -31,7 +31,11 @@ pub(super) fn view(task: &Task, props: &Props, action_buttons: &Html) -> Html {
     let needs_write = task_write(learning).is_some();
     html! {
         <>
-            <div class="asked">{ prose(&task.html) }</div>
+            <div class="asked">
+                // A challenge's goal is worded as a fact, which isn't true yet.
+                if challenge.is_some() { <b class="goal-label">{ phrase!("task.goal").text() }</b> }
+                { prose(&task.html) }
+            </div>
             if needs_write { { action_buttons.clone() } }
             <TaskControls controls={at.outlook.controls.clone()} send={send.clone()}>{ run_buttons(task, props) }</TaskControls>
             if let Some(dial) = &task.dial {

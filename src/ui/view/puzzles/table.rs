@@ -53,6 +53,7 @@ fn lay_out(table: &Table) -> LogTable {
     let group = LogGroup { rows: table.logs.iter().zip(1..).map(line).collect(), ..LogGroup::default() };
     let columns = (1..=table.width() as u64).map(column).collect();
     LogTable {
+        lost: Vec::new(),
         columns,
         hidden: (0, 0),
         has_roles: true,

@@ -85,9 +85,9 @@ pub(crate) fn DataSheet(Props { moment, quiz, has_example, send }: &Props) -> Ht
     let letters = count_fitting(room.0 - holders, letter, 0).saturating_sub(PADDING_LETTERS);
     let toggle =
         Callback::from(move |key: Bytes| opened.set(Some(key).filter(|key| opened.as_ref() != Some(key))));
-    let line = |(nth, it): (usize, &DataLine)| {
+    let line = |(nth, (it, name)): (usize, (&DataLine, String))| {
         let is_open = sight.opened.as_ref() == Some(&it.key);
-        let name = if is_open { shown::whole(&it.key) } else { fit_key(&it.key, &data, letters) };
+        let name = if is_open { shown::whole(&it.key) } else { name };
         let head = line_head(it, name, is_open, tab_index(nth), &toggle);
         line(it, head, &data, has_dots)
     };
@@ -109,7 +109,7 @@ pub(crate) fn DataSheet(Props { moment, quiz, has_example, send }: &Props) -> Ht
                 <div class="sheet" onscroll={extend_at_end(further, data.lines.len() > lines)}>
                     <table aria-label={title}>
                         <thead><tr>{ verdict(&data, *quiz) }{ heads(&data, has_dots) }</tr></thead>
-                        <tbody onkeydown={move_focus_with_arrows(".sheet tbody button")}>{ for data.lines.iter().enumerate().map(line) }</tbody>
+                        <tbody onkeydown={move_focus_with_arrows(".sheet tbody button")}>{ for data.lines.iter().zip(fit_keys(&data, letters)).enumerate().map(line) }</tbody>
                     </table>
                     if data.lines.is_empty() {
                         <p>{ describe_emptiness(&data, &prefix) }</p>
@@ -131,22 +131,26 @@ fn extend_at_end(further: UseStateHandle<usize>, has_more: bool) -> impl Fn(Even
 }
 
 /// Draws the newest values and the verdict as a button that opens the table. Without a key there is nothing to agree on.
+/// A saved value that no running server has applied is listed too, and its remark replaces the verdict.
 fn one_line(data: &Data, quiz: bool, send: &Callback<Msg>) -> Html {
-    let newest = data.lines.iter().filter(|line| !line.is_old && !line.holders.is_empty());
+    let newest = data.lines.iter().filter(|line| !line.is_old);
     let (mut values, mut letters) = (Vec::new(), 0);
-    for (key, value) in
-        newest.filter_map(|line| Some((&line.key, line.value.as_ref()?))).take(MAX_BRIEF_VALUES)
-    {
-        let words = format!("{} = {value}", shown::key(key, MAX_BRIEF_KEY_LETTERS, &data.keys()));
+    let mut has_unapplied = false;
+    for (line, value) in newest.filter_map(|line| Some((line, line.value.as_ref()?))).take(MAX_BRIEF_VALUES) {
+        let words = format!("{} = {value}", shown::key(&line.key, MAX_BRIEF_KEY_LETTERS, &data.keys()));
         letters += count_letters(&words);
         if letters > MAX_BRIEF_LETTERS && !values.is_empty() {
             break;
         }
-        values.push(html! { <code data-key={text::escaped(key)}>{ words }</code> });
+        has_unapplied |= line.holders.is_empty();
+        let class = line.holders.is_empty().then_some("unapplied");
+        values.push(html! { <code {class} data-key={text::escaped(&line.key)}>{ words }</code> });
     }
     let verdict = match (values.is_empty(), quiz) {
+        (_, false) if data.agreement == Agreement::Disagree => &data.verdict,
         (true, _) => describe_emptiness(data, ""),
         (false, true) => "",
+        (false, false) if has_unapplied => phrase!("data.only_saved").text(),
         (false, false) => &data.verdict,
     };
     let agreement = if quiz { "hidden" } else { name_agreement(data.agreement) };
@@ -216,18 +220,25 @@ fn line(line: &DataLine, head: Html, data: &Data, has_dots: bool) -> Html {
     }
 }
 
-/// Shortens a key for a line of this many letters. Its values and their remarks keep up to a third of the line.
-fn fit_key(key: &[u8], data: &Data, letters: usize) -> String {
-    let whole = shown::whole(key);
+/// Shortens the key of each line to fit a line of this many letters. A key's values and their remarks keep up to a third
+/// of the line.
+fn fit_keys(data: &Data, letters: usize) -> Vec<String> {
+    let keys = data.keys();
+    let names = shown::KeyNames::new(&keys);
     let width =
         |line: &DataLine| line.value.as_deref().map_or(0, count_letters) + count_letters(&line.remark);
-    let wanted = data.lines.iter().filter(|line| line.key == key).map(width).max().unwrap_or(0);
-    let room = (letters - wanted.min(letters / 3)).max(MIN_KEY_LETTERS);
-    if count_letters(&whole) <= room {
-        return whole;
+    let mut fitted = Vec::new();
+    for lines in data.lines.chunk_by(|one, next| one.key == next.key) {
+        let key = &lines[0].key;
+        let wanted = lines.iter().map(width).max().unwrap_or(0);
+        let room = (letters - wanted.min(letters / 3)).max(MIN_KEY_LETTERS);
+        let mut name = shown::whole(key);
+        if count_letters(&name) > room {
+            name = shown::fit(room, &|room| names.print(key, room), &|name| count_letters(name) <= room);
+        }
+        fitted.extend(std::iter::repeat_n(name, lines.len()));
     }
-    let keys = data.keys();
-    shown::fit(room, &|room| shown::key(key, room, &keys), &|name| count_letters(name) <= room)
+    fitted
 }
 
 /// Draws the key and its value, as a button that shows them whole.

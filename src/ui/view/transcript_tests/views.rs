@@ -198,6 +198,8 @@ fn logs(model: &Model) -> Vec<String> {
     lines.extend(
         table.repeats.iter().map(|it| format!("{} repeats {}: {:?}", it.index, it.original, it.effect)),
     );
+    let lost = table.lost.iter().flatten().map(|it| format!("lost: entry {} of term {}", it.index, it.term));
+    lines.push(join(lost, " | "));
     for group in table.groups {
         let with_snapshot = group.rows.iter().filter(|row| !row.snapshot_data.is_empty());
         lines.push(join(

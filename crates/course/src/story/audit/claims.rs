@@ -68,9 +68,11 @@ const GENERAL: &[&str] = &[
 pub(super) fn is_true(facts: &Facts, phrase: &Phrase) -> Option<bool> {
     let slots = Slots(phrase);
     let is_about_request = || {
-        // A sentence names a write by its label, which a repeated write shares. Otherwise it means the latest.
+        // A sentence names a write by its label, which a repeated write shares. Otherwise it means the one that
+        // the visitor sent last, although a request that waited for its client may have begun later.
         let mut requests = facts.record.requests.iter().rev();
-        let verdict = about_request(facts, requests.clone().next()?, &slots)?;
+        let latest = requests.clone().find(|request| Some(request.key.0) == facts.record.last_client);
+        let verdict = about_request(facts, latest?, &slots)?;
         Some(match slots.get("what") {
             Some(Slot::Word(what)) => requests
                 .any(|request| request.label == *what && about_request(facts, request, &slots) == Some(true)),
@@ -120,7 +122,8 @@ fn about_leader(facts: &Facts, slots: &Slots) -> Option<bool> {
             facts.can_save(s) && facts.is_newer(slots.server("rival"), s)
         }
         "story.changing" => facts.leader().is_some_and(|leader| !facts.is_unchallenged(leader)),
-        "story.asks" => is_candidate(s) && facts.is_anything_under_way(),
+        "story.asks" => is_candidate(s) && facts.is_anything_under_way() && facts.has_asked_for_votes(s),
+        "story.asks.disk" => is_candidate(s) && facts.is_writing(s),
         "card.election.text" => facts.cluster.settings.timers,
         "card.election.no_timers" => !facts.cluster.settings.timers,
         "story.timers.off" => !facts.anyone_can_save() && !facts.cluster.settings.timers,
@@ -142,10 +145,11 @@ fn about_leader(facts: &Facts, slots: &Slots) -> Option<bool> {
         "story.deadlock" => !facts.anyone_can_save(),
         "story.deadlock.means" => slots
             .names_only("servers", |id| facts.has_own_majority(id, |_| true) && !facts.would_be_elected(id)),
-        "story.gives_way" => {
-            is_stale(s) && facts.leader().is_some_and(|new| new != s && !facts.is_cut(new, s))
+        "story.unnoticed" => {
+            let old = slots.server("old");
+            facts.leader() == Some(s) && is_stale(old) && facts.is_newer(s, old)
         }
-        "story.gave_way" => facts.record.elected_in.contains_key(&s) && facts.leadership(s).is_none(),
+        "story.gave_way" => facts.record.deposed.contains(&s) && facts.leadership(s).is_none(),
         "story.discards.nothing" => facts.can_save(s),
         "story.two_leaders" => facts.running.iter().filter(|server| server.is_leader()).count() > 1,
         "story.two_leaders.means" => is_stale(slots.server("old")) && facts.is_newer(s, slots.server("old")),
@@ -200,13 +204,16 @@ fn about_faults(facts: &Facts, slots: &Slots) -> Option<bool> {
                 && slots.names_all("paused", voters(), |id| facts.is_paused(id))
         }
         "story.none_runs" => facts.running.is_empty(),
-        "story.too_few" => {
-            (slots.number("n"), slots.number("voters")) == (running, facts.voters.len()) && running < needed
+        "story.too_few" | "story.too_few.voters" => {
+            (slots.number("n"), slots.number("voters")) == (running, facts.voters.len())
+                && running < needed
+                && facts.learners.is_empty() == (slots.0.name == "story.too_few")
         }
+        "story.no_voter_runs" => running == 0,
         "story.too_few.links" => has_cuts() && !facts.anyone_can_save() && !facts.anyone_can_win(),
         "story.stuck" | "story.stuck.alone" => !facts.anyone_can_save(),
         "story.stuck.means" | "story.takes" | "card.stuck.text" | "card.down.text" | "card.split.text"
-        | "card.slow.text" => is_quorum_right() && facts.old_voters.is_empty(),
+        | "card.slow.text" => is_quorum_right() && facts.old_voters.is_empty() && facts.learners.is_empty(),
         "story.joint" => {
             let (old, new) = (facts.old_voters.len(), facts.voters.len());
             ["of_old", "old", "of_new", "new"].map(|slot| slots.number(slot))
@@ -300,6 +307,7 @@ fn about_members(facts: &Facts, slots: &Slots) -> Option<bool> {
     let (s, other) = (slots.server("s"), slots.server("other"));
     let change = || facts.leadership(facts.leader()?)?.catch_up.as_ref();
     let is_joining = |id| change().is_some_and(|change| change.servers.contains(&id));
+    let is_behind = |id| facts.talk(s, id) && (is_joining(id) || facts.lags(id, s));
     let is_leaving = |id| !facts.is_member(id) && !facts.is_out(id);
     let has_saved_vote = || {
         facts.record.configuration.as_ref().map_or(facts.voters.contains(&s), |members| members.is_voter(s))
@@ -307,10 +315,10 @@ fn about_members(facts: &Facts, slots: &Slots) -> Option<bool> {
     let is_between_steps = || facts.record.configuration.as_ref().is_some_and(|members| members.is_joint());
     let (voters, needed) = (facts.voters.len(), facts.needed());
     Some(match slots.0.name {
+        "story.behind" => facts.is_unchallenged(s) && slots.names_only("servers", is_behind),
         "story.catches_up" | "story.catches_up.snapshot" => {
             facts.is_unchallenged(s)
-                && slots
-                    .names_only("servers", |id| facts.talk(s, id) && (is_joining(id) || facts.lags(id, s)))
+                && slots.names_only("servers", |id| is_behind(id) && facts.is_served(id, s))
         }
         "story.learners" => {
             slots.names_all("servers", facts.learners.iter().copied(), |_| true)
@@ -370,9 +378,20 @@ pub(super) fn about_request(facts: &Facts, request: &Request, slots: &Slots) -> 
             is_saved
                 && !matches!(request.end, Some((Outcome::Answered(Response::Error(_)), _)))
                 && facts.can_save(s)
+                && facts.record.announced.get(&s).copied() >= request.committed_at
                 && facts.voters.iter().any(|id| facts.talk(s, *id) && !has_applied(*id))
         }
-        "story.sends" => is_unsaved && facts.can_save(s) && has_copy(s),
+        "story.unapplied" => is_saved && facts.voters.iter().any(|id| !has_applied(*id)),
+        "story.appended" => is_unsaved && facts.can_save(s) && has_copy(s),
+        "story.sends" => is_unsaved && facts.can_save(s) && has_copy(s) && request.sent_by.contains(&s),
+        "story.sends.disk" => is_unsaved && facts.can_save(s) && has_copy(s) && facts.is_writing(s),
+        "story.unnoticed.doomed" => {
+            let old = slots.server("old");
+            facts.leadership(old).is_some()
+                && facts.is_newer(s, old)
+                && has_copy(old)
+                && facts.has_no_live_copy(request)
+        }
         "story.copied" => {
             facts.voters.iter().all(|id| has_copy(*id))
                 && facts
@@ -430,6 +449,11 @@ pub(super) struct Slots<'a>(pub &'a Phrase);
 impl Slots<'_> {
     fn get(&self, name: &str) -> Option<&Slot> {
         self.0.slots.iter().find(|(known, _)| *known == name).map(|(_, slot)| slot)
+    }
+
+    /// Returns the server that the phrase in a slot names.
+    pub fn server_within(&self, name: &str) -> ServerId {
+        if let Some(Slot::Phrase(inner)) = self.get(name) { Slots(inner).server("s") } else { ServerId(0) }
     }
 
     pub fn server(&self, name: &str) -> ServerId {

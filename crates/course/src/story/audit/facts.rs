@@ -2,9 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::check::Invariant;
 use crate::facts::label;
 use crate::raft::configuration::Configuration;
 use crate::raft::log::{Entry, Log, Payload};
+use crate::raft::message::Message;
 use crate::raft::note::{CommittedBy, Note};
 use crate::raft::progress::Leader;
 use crate::raft::rules::Rule;
@@ -14,7 +16,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, EventId, Outcome, Trigger};
 use crate::sim::machine::Machine;
 use crate::sim::network::Flight;
-use crate::sim::packet::{Body, Pattern};
+use crate::sim::packet::{Body, Packet, Pattern};
 use crate::sim::settings::Reads;
 use crate::sim::statement::{ClientId, DiskFault, Ends, Party, Statement};
 use crate::store::wire::client_and_sequence;
@@ -46,16 +48,26 @@ pub(super) struct Record {
     pub changes: Vec<AskedChange>,
     /// The event of the latest `heal`, `partition` or `add`.
     pub changed_in: EventId,
+    /// The client of the latest statement that sent a request.
+    pub last_client: Option<u32>,
     /// The two ends of the link that was cut last.
     pub cut: Option<[ServerId; 2]>,
     /// The latest handover: from and to.
     pub handover: Option<(ServerId, ServerId)>,
     /// Each vote that was given: its term, the voter and the candidate.
     pub votes: BTreeSet<(Term, ServerId, ServerId)>,
+    /// The term in which each server last sent a request for votes, or a pre-vote about that term.
+    pub asked_for_votes: BTreeMap<ServerId, Term>,
+    /// The highest commit index that each leader has sent to anybody.
+    pub announced: BTreeMap<ServerId, Index>,
+    /// The senders and receivers of entries and snapshots.
+    pub sent_log: BTreeSet<(ServerId, Party)>,
+    /// The leaders that have stepped down at some time.
+    pub deposed: BTreeSet<ServerId>,
     /// Whether a `hold` of future messages is in force.
     holds: bool,
-    /// Whether Raft's guarantees no longer apply, because at some time a rule was switched off, a disk forgot data, or
-    /// every copy of a committed entry was wiped.
+    /// Whether Raft's guarantees no longer apply, because at some time a rule that protects an invariant was switched
+    /// off, a disk forgot data, or every copy of a committed entry was wiped.
     pub is_tampered: bool,
     /// Whether a clock's speed or time was ever changed.
     pub has_touched_clocks: bool,
@@ -88,6 +100,8 @@ pub(super) struct Request {
     pub was_applied: bool,
     /// The servers that have applied it since their last crash.
     pub applied_on: BTreeSet<ServerId>,
+    /// The servers that have sent an entry with it.
+    pub sent_by: BTreeSet<ServerId>,
     /// The server that was asked last.
     pub asked: ServerId,
     /// How it ended, and the server whose answer ended it.
@@ -149,8 +163,14 @@ impl Record {
             }
             Statement::Hold(Pattern::Fits { .. }) => self.holds = true,
             Statement::Clock(..) | Statement::ClockJump { .. } => self.has_touched_clocks = true,
+            Statement::Ask { client, .. } => self.last_client = Some(client.0),
             Statement::Release(None) => self.holds = false,
-            Statement::Break(_) | Statement::DiskFault(_, DiskFault::Forgets) => self.is_tampered = true,
+            Statement::Break(rules) => {
+                let protects =
+                    |rule: &Rule| rule.info().breaks.is_none_or(|it| Invariant::named(it).is_some());
+                self.is_tampered |= rules.iter().any(protects);
+            }
+            Statement::DiskFault(_, DiskFault::Forgets) => self.is_tampered = true,
             _ => {}
         }
     }
@@ -163,6 +183,7 @@ impl Record {
                 self.winners.insert(*term, (id, event));
             }
             Note::VoteGranted { to, term, pre: false } => drop(self.votes.insert((*term, id, *to))),
+            Note::SteppedDown { was: "leader", .. } => drop(self.deposed.insert(id)),
             Note::TransferStarted { to } => self.handover = Some((id, *to)),
             _ => {}
         }
@@ -209,6 +230,7 @@ impl Record {
                 answered_from: None,
                 was_applied: false,
                 applied_on: BTreeSet::new(),
+                sent_by: BTreeSet::new(),
                 asked: ServerId(0),
                 end: None,
             }),
@@ -229,6 +251,7 @@ impl Record {
                 }
             }
             EventDetail::Sent(packet) => {
+                self.add_message(packet);
                 if let (Party::Server(id), Party::Client(client), Body::Reply(reply)) =
                     (packet.from, packet.to, &packet.body)
                     && let Some(request) = self.find(Some((client.0, reply.sequence_num)))
@@ -244,6 +267,34 @@ impl Record {
             }
             _ => {}
         }
+    }
+
+    fn add_message(&mut self, packet: &Packet) {
+        let Party::Server(from) = packet.from else { return };
+        match packet.message() {
+            Some(Message::RequestVote(request) | Message::PreVote(request)) => {
+                self.asked_for_votes.insert(from, request.term);
+            }
+            Some(Message::InstallSnapshot(snapshot)) => {
+                self.announce(from, snapshot.last_included_index);
+                self.sent_log.insert((from, packet.to));
+            }
+            Some(Message::AppendEntries(append)) => {
+                self.announce(from, append.leader_commit);
+                for entry in &append.entries {
+                    self.sent_log.insert((from, packet.to));
+                    if let Some(request) = self.find(request_key(&entry.payload)) {
+                        request.sent_by.insert(from);
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn announce(&mut self, leader: ServerId, commit: Index) {
+        let highest = self.announced.entry(leader).or_default();
+        *highest = commit.max(*highest);
     }
 
     fn find(&mut self, key: Option<(u32, u64)>) -> Option<&mut Request> {
@@ -340,6 +391,33 @@ impl<'a> Facts<'a> {
     pub fn is_anything_under_way(&self) -> bool {
         let is_busy = |machine: &Machine| !machine.inbox.is_empty() || !machine.disk.pending.is_empty();
         !self.cluster.network.in_flight.is_empty() || self.cluster.machines.values().any(is_busy)
+    }
+
+    /// Returns the messages that are in flight or wait in a server's inbox.
+    pub fn packets(&self) -> impl Iterator<Item = &'a Packet> {
+        let flying = self.cluster.network.in_flight.values().map(|flight| &flight.packet);
+        let inboxes = self.cluster.machines.values().flat_map(|machine| &machine.inbox);
+        flying.chain(inboxes.filter_map(|item| item.packet())).map(|packet| &**packet)
+    }
+
+    /// Returns whether a candidate has sent the requests of its current election or pre-vote.
+    pub fn has_asked_for_votes(&self, id: ServerId) -> bool {
+        let terms = self.server(id).zip(self.record.asked_for_votes.get(&id));
+        terms.is_some_and(|(server, asked)| *asked >= server.current_term)
+    }
+
+    /// Returns whether a leader has sent its log to a server, and their exchange goes on.
+    pub fn is_served(&self, id: ServerId, leader: ServerId) -> bool {
+        let ends: [Party; 2] = [id.into(), leader.into()];
+        let is_between = |packet: &Packet| ends.contains(&packet.from) && ends.contains(&packet.to);
+        self.record.sent_log.contains(&(leader, id.into()))
+            && (self.packets().any(is_between) || self.is_writing(id))
+    }
+
+    /// Returns whether a server waits for its disk.
+    pub fn is_writing(&self, id: ServerId) -> bool {
+        let machine = &self.cluster.machines[&id];
+        !machine.disk.pending.is_empty() || !machine.inbox.is_empty()
     }
 
     /// Returns whether a server is a candidate that won't win this term's election, even if all messages are delivered.

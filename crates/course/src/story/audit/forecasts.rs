@@ -79,6 +79,8 @@ fn read(phrase: &Phrase) -> Option<Forecast> {
         "story.stuck"
         | "story.deadlock"
         | "story.too_few"
+        | "story.too_few.voters"
+        | "story.no_voter_runs"
         | "story.too_few.links"
         | "story.split.none"
         | "story.none_runs"

@@ -4,9 +4,11 @@ use super::claims::Slots;
 use super::facts::{AskedChange, Facts, Request};
 use super::{Moment, require};
 use crate::facts::change_in;
-use crate::raft::Index;
 use crate::raft::configuration::Configuration;
+use crate::raft::message::Message;
+use crate::raft::{Index, ServerId};
 use crate::sim::event::Outcome;
+use crate::sim::packet::Packet;
 use crate::sim::statement::{ClientId, Statement};
 use crate::story::answers::{Answer, AnswerState};
 use crate::story::clients::RealOutcome;
@@ -69,6 +71,9 @@ fn is_state_true(facts: &Facts, change: &AskedChange, state: AnswerState) -> boo
     let since = &record.configurations[change.configurations_before..];
     let is_latest = record.changes.last().is_some_and(|last| last.event == change.event);
     match (state, &change.statement) {
+        (AnswerState::Pending, Statement::Transfer { to, .. }) if may_order_succeed(facts, change, *to) => {
+            true
+        }
         (AnswerState::Pending, _) => !has_idle_leader(facts),
         (AnswerState::Finished, Statement::Transfer { to, .. }) => {
             let led_already = record
@@ -79,11 +84,37 @@ fn is_state_true(facts: &Facts, change: &AskedChange, state: AnswerState) -> boo
             led_already || record.winners.values().any(|(id, event)| id == to && *event > change.event)
         }
         (AnswerState::Finished, statement) => since.iter().any(|members| grants(members, statement)),
+        // A later request may have sent an order of its own.
+        (AnswerState::Failed, Statement::Transfer { to, .. }) => {
+            !is_latest || !is_order_under_way(facts, change, *to)
+        }
         // A later request may have succeeded, and the members may have been as wanted all along.
         (AnswerState::Failed, statement) => {
             !is_latest || since.last().is_none_or(|members| !grants(members, statement))
         }
     }
+}
+
+/// Returns whether a handover's TimeoutNow can still make its target a candidate, before anybody else has been elected.
+fn is_order_under_way(facts: &Facts, change: &AskedChange, to: ServerId) -> bool {
+    let is_order = |packet: &Packet| {
+        let Some(Message::TimeoutNow(order)) = packet.message() else { return false };
+        packet.to == to.into()
+            && packet.sent_in >= change.event
+            && facts.record.winners.last_key_value().is_some_and(|(term, _)| *term == order.term)
+            && facts.server(to).is_some_and(|server| server.current_term <= order.term)
+    };
+    facts.record.winners.values().all(|(_, event)| *event < change.event) && facts.packets().any(is_order)
+}
+
+/// Returns whether anything may be left of a handover: its order, or the election that the order has started.
+fn may_order_succeed(facts: &Facts, change: &AskedChange, to: ServerId) -> bool {
+    let host = facts.cluster.machines[&to].host.as_ref();
+    let is_order = |packet: &Packet| matches!(packet.message(), Some(Message::TimeoutNow(_)));
+    facts.record.winners.values().all(|(_, event)| *event < change.event)
+        && (facts.packets().any(is_order)
+            || facts.leader().is_some_and(|leader| facts.is_writing(leader))
+            || host.is_some_and(|host| host.server.votes().is_some()))
 }
 
 /// Returns whether the latest leader has committed its whole log, with an entry of its own, and plans no change.
@@ -143,9 +174,10 @@ pub(super) fn about_answer(facts: &Facts, request: &Request, slots: &Slots) -> O
         "result.old" | "result.maybe_old" | "card.read.old" | "card.read.maybe_old" => {
             request.answered_from.is_some_and(|applied| applied < request.committed_before)
         }
-        "story.discards" | "story.discards.several" | "fate.nowhere" | "fate.retries" => {
-            facts.has_no_live_copy(request)
+        "story.discards" | "story.discards.several" => {
+            facts.has_no_live_copy(request) && facts.copy_on(slots.server_within("role"), request).is_none()
         }
+        "story.discards.later" | "fate.nowhere" | "fate.retries" => facts.has_no_live_copy(request),
         "fate.committed" => request.committed_at == Some(index),
         "fate.copied" | "fate.copied.enough" => {
             !is_saved && are_holders() && !facts.has_no_live_copy(request)

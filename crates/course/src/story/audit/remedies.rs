@@ -144,6 +144,8 @@ fn check_tense(facts: &Facts, answer: &Reason, violations: &[Violation]) -> Resu
             facts.is_left_to_chance()
                 || facts.cluster.network.own_settings().any(|(_, link)| link.loss.0 > 0),
         ),
+        (" is switched off", facts.cluster.rules.are_modified()),
+        (" are switched off", facts.cluster.rules.are_modified()),
         (" won the vote, so it leads", facts.leader().is_some() && !facts.loses_everything()),
     ];
     for (words, is_true) in claims {
@@ -154,6 +156,13 @@ fn check_tense(facts: &Facts, answer: &Reason, violations: &[Violation]) -> Resu
         let has_stopped = [" has crashed", " is paused"].iter().any(|words| answer.cause.contains(words));
         require(leads || has_stopped, || format!("{id} doesn't lead: {answer:?}"))?;
     }
+    for id in
+        facts.cluster.machines.keys().filter(|id| answer.consequence.contains(&format!("{id} step down")))
+    {
+        require(facts.record.deposed.contains(id), || format!("{id} never stepped down: {answer:?}"))?;
+    }
+    let counts_servers = answer.consequence.contains(&format!(" of the {} servers", facts.voters.len()));
+    require(facts.learners.is_empty() || !counts_servers, || format!("learners don't count: {answer:?}"))?;
     let mut copy = facts.cluster.clone();
     for statement in &answer.remedy {
         // After a violation, the advice is to fix the cause and start over, so a statement may change nothing right

@@ -34,8 +34,9 @@ pub(super) fn check_log(Moment { facts, events, .. }: &Moment) -> Result<(), Str
     })
 }
 
-/// Checks that every committed entry is still in some log and shown as saved, unless the page reports a lost entry.
-/// This check is for runs that are `is_tampered`, for example because a rule was switched off.
+/// Checks that every committed entry is still in some log and shown as saved, unless the headline, the line
+/// below it and the data all report a loss. This check is for runs that are `is_tampered`, for example because a rule was
+/// switched off.
 pub(super) fn check_lost_entries(facts: &Facts, narrate: impl Fn() -> Narration) -> Result<(), String> {
     let saved = SavedEntries::of(facts.cluster);
     let is_kept = |(index, term): (&Index, &Term)| {
@@ -44,8 +45,10 @@ pub(super) fn check_lost_entries(facts: &Facts, narrate: impl Fn() -> Narration)
             && logs.any(|log| log.term(*index) == Some(*term) || log.prefix.index > *index)
     };
     let is_reported = || {
-        let Narration { verdict, meaning, .. } = narrate();
+        let Narration { headline, verdict, meaning, .. } = narrate();
         (verdict + &meaning).contains(phrase!("story.lost").text())
+            && headline.ends_with(" lost.")
+            && Data::of(facts.cluster, true, &Sight::default()).agreement == Agreement::Disagree
     };
     require(facts.record.committed_terms.iter().all(is_kept) || is_reported(), || {
         format!("a committed entry is lost, but: {}", narrate().verdict)

@@ -20,11 +20,23 @@ pub(super) struct Visitor {
     rng: Pcg32,
     typed_commands: usize,
     uses_console: bool,
+    /// The actions that are left of the current episode, last first; `None` for a visitor who plays no episodes.
+    episode: Option<Vec<Vec<Statement>>>,
 }
 
 impl Visitor {
     pub fn new(seed: u64) -> Visitor {
-        Visitor { rng: Pcg32::new(seed, 0), typed_commands: 0, uses_console: !seed.is_multiple_of(3) }
+        Visitor {
+            rng: Pcg32::new(seed, 0),
+            typed_commands: 0,
+            uses_console: !seed.is_multiple_of(3),
+            episode: None,
+        }
+    }
+
+    /// Makes about half of the visitor's actions parts of episodes.
+    pub fn with_episodes(self) -> Visitor {
+        Visitor { episode: Some(Vec::new()), ..self }
     }
 
     /// Returns the number of servers to begin with.
@@ -51,6 +63,9 @@ impl Visitor {
     /// Returns the statements of an action, which the cluster may refuse, and whether a removed server is switched off
     /// afterwards.
     pub fn choose_action(&mut self, cluster: &Cluster, card: Option<&Card>) -> (Vec<Statement>, bool) {
+        if self.episode.is_some() && self.below(3) > 0 {
+            return (self.continue_episode(cluster), true);
+        }
         let buttons = card.map_or(&[][..], |card| &card.buttons[..]);
         let statements = match self.below(12) {
             _ if self.uses_console && self.below(2) == 0 => self.use_console(cluster),
@@ -63,6 +78,18 @@ impl Visitor {
             _ => vec![self.press_server(cluster)],
         };
         (statements, self.below(3) > 0)
+    }
+
+    /// Returns the next action of the current episode, or the first of a new one.
+    fn continue_episode(&mut self, cluster: &Cluster) -> Vec<Statement> {
+        let mut left = self.episode.take().unwrap_or_default();
+        if left.is_empty() {
+            left = self.choose_episode(cluster);
+            left.reverse();
+        }
+        let next = left.pop().unwrap_or_default();
+        self.episode = Some(left);
+        next
     }
 
     fn type_command(&mut self, cluster: &Cluster) -> Statement {

@@ -10,6 +10,7 @@ use crate::raft::quorum::majority;
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::story::answers::describe_failure;
+use crate::story::headline::describe_candidate;
 use crate::words::language::{Phrase, phrase};
 
 /// Builds the card for `add`.
@@ -115,7 +116,7 @@ pub(super) fn handed_over(now: &Situation, request: &ChangeRequest, to: ServerId
     let status = match request.state {
         ChangeState::Done if now.scene.leader == Some(to) => phrase!("card.won", s = to),
         ChangeState::Preparing if has_let_go && Election::of(now.cluster, to) == Some(Election::Open) => {
-            phrase!("story.asks", s = to)
+            describe_candidate(now.cluster, to)
         }
         ChangeState::NotDone(_) => return card_with_outcome(title, text, now, request),
         ChangeState::Preparing | ChangeState::Saving | ChangeState::Undoing | ChangeState::Done => {

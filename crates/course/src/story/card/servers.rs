@@ -78,7 +78,7 @@ fn explain_size(now: &Situation) -> Option<Phrase> {
         && !now.cluster.network.any_cut()
         && Doubt::of(now.cluster).is_none();
     let is_in_tour = matches!(now.next.step, Step::Act(_) | Step::Wait);
-    (is_in_tour && is_whole && !scene.is_joint() && voters > needed)
+    (is_in_tour && is_whole && !scene.is_joint() && !scene.has_learners() && voters > needed)
         .then(|| phrase!("card.why.size", voters = voters, n = voters - needed, needed = needed))
 }
 

@@ -6,8 +6,9 @@
 //! 3. The oldest columns are left out, and the reader turns back to them.
 
 use super::{Builder, Label, LogCell, LogLine, labels, log, name_repeat};
+use crate::facts::lost_entries;
 use crate::raft::log::Payload;
-use crate::raft::{Index, ServerId};
+use crate::raft::{Index, ServerId, Term};
 use crate::words::count_letters;
 use crate::words::language::phrase;
 
@@ -312,10 +313,15 @@ impl Builder<'_> {
     }
 
     /// Returns the last index that may be folded: at most `limit`, and before this number of newest entries. A recent entry
-    /// that was repeated stays, so that both can be compared.
+    /// that was repeated or lost stays, so that both can be compared.
     fn find_foldable(&self, limit: u64, unfolded: u64) -> u64 {
-        let originals =
-            self.repeats.iter().map(|it| it.original.0).filter(|it| it + MAX_ORIGINAL_AGE > self.end.0);
+        let lost = lost_entries(self.cluster).iter().map(|it| it.index.0);
+        let originals = self
+            .repeats
+            .iter()
+            .map(|it| it.original.0)
+            .chain(lost)
+            .filter(|it| it + MAX_ORIGINAL_AGE > self.end.0);
         originals.map(|it| it - 1).fold(limit.min(self.end.0.saturating_sub(unfolded)), u64::min)
     }
 
@@ -388,16 +394,22 @@ impl Builder<'_> {
             return Column { letters: column.letters.max(SNAPSHOT_LETTERS), has_label: true, ..column };
         }
         let (mut terms, mut widest) = (Vec::new(), 0);
+        let width = |term: Term, label: Label| match label {
+            Label::Blank => 0,
+            // A term's first entry always shows the term's number, because the colours of terms repeat.
+            Label::Crown => count_digits(term.0) + CROWN_LETTERS + PADDING_LETTERS - 1,
+            Label::Words(words) => {
+                let term = if self.room.shows_terms() { count_digits(term.0) + 1 } else { 0 };
+                term + count_letters(&words) + PADDING_LETTERS
+            }
+        };
         for log in self.machines().map(log).filter(|_| column.count == 1) {
             let Some(entry) = log.get(column.index).filter(|it| !terms.contains(&it.term)) else { continue };
             terms.push(entry.term);
-            let term = if self.room.shows_terms() { count_digits(entry.term.0) + 1 } else { 0 };
-            widest = widest.max(match self.label(log, column.index) {
-                Label::Blank => 0,
-                // A term's first entry always shows the term's number, because the colours of terms repeat.
-                Label::Crown => count_digits(entry.term.0) + CROWN_LETTERS + PADDING_LETTERS - 1,
-                Label::Words(words) => term + count_letters(&words) + PADDING_LETTERS,
-            });
+            widest = widest.max(width(entry.term, self.label(log, column.index)));
+        }
+        if let Some(lost) = self.find_lost(column).filter(|_| column.count == 1) {
+            widest = widest.max(width(lost.term, lost.label));
         }
         if terms.len() > 1 && widest > 0 && self.room.shows_terms() && self.begins_difference(column.index) {
             widest += CONFLICT_LETTERS;

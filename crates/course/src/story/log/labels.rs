@@ -49,6 +49,11 @@ pub(super) fn key_of(payload: &Payload) -> Option<String> {
     command(payload).map(|command| key_name(command.key()))
 }
 
+/// Names a client's command without regard to other keys; `None` for any other entry.
+pub(super) fn name_command(payload: &Payload) -> Option<String> {
+    command(payload).map(|command| shown::label(&command, USUAL_LETTERS, &[]))
+}
+
 fn command(payload: &Payload) -> Option<Command> {
     let Payload::Command(bytes) = payload else { return None };
     Some(store::decode_command(bytes).ok()?.0.command)

@@ -1,0 +1,71 @@
+//! Finds the committed entries that have been lost, which takes a broken rule or disks that lose data. No log shows
+//! them afterwards. This record only observes the run, and never affects what happens.
+
+use std::sync::Arc;
+
+use super::cluster::Cluster;
+use super::committed::CommittedEntry;
+use super::event::{Event, EventDetail, Trigger};
+use super::machine::Machine;
+use super::statement::Statement;
+use crate::raft::note::Note;
+
+impl Cluster {
+    /// Brings the lost entries up to date after an event.
+    pub(super) fn update_lost_entries(&mut self, event: &Event) {
+        let may_delete = |news: &EventDetail| {
+            matches!(
+                news,
+                EventDetail::Crashed { .. }
+                    | EventDetail::Server(_, Note::Deleted { .. } | Note::SnapshotInstalled { .. })
+            )
+        };
+        let is_wipe = matches!(&event.trigger, Trigger::Act(act) if matches!(**act, Statement::Wipe(_)));
+        // Without some rules, a server deletes entries and doesn't report that.
+        let is_suspect =
+            self.committed.has_diverged || !self.committed.lost.is_empty() || self.rules.are_modified();
+        // The journals of real servers may not show what is on every disk.
+        if (is_suspect || is_wipe || event.news.iter().any(may_delete)) && !self.is_replay() {
+            self.find_lost_entries();
+        }
+    }
+
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    fn find_lost_entries(&mut self) {
+        let machines = self.machines.values();
+        let Some(newest) = machines.max_by_key(|it| (it.log().last_term(), it.log().last_index(), leads(it)))
+        else {
+            return;
+        };
+        let mut lost = self.committed.lost.to_vec();
+        // A message that was still in flight may have brought an entry back.
+        lost.retain(|entry| newest.log().term(entry.index) != Some(entry.term));
+        for entry in self.committed.latest.iter() {
+            if (self.is_in_no_log(entry) || has_replaced(newest, entry)) && !lost.contains(entry) {
+                lost.insert(lost.partition_point(|other| other.index <= entry.index), entry.clone());
+            }
+        }
+        if lost != *self.committed.lost {
+            self.committed.lost = Arc::new(lost);
+        }
+    }
+
+    fn is_in_no_log(&self, entry: &CommittedEntry) -> bool {
+        let mut logs = self.machines.values().map(Machine::log);
+        !logs.any(|log| entry.index < log.prefix.index || log.term(entry.index) == Some(entry.term))
+    }
+}
+
+fn leads(machine: &Machine) -> bool {
+    machine.host.as_ref().is_some_and(|host| host.server.is_leader())
+}
+
+/// Returns whether a server leads a later term than the entry's, and has committed another entry in its place.
+fn has_replaced(machine: &Machine, entry: &CommittedEntry) -> bool {
+    let Some(host) = &machine.host else { return false };
+    let server = &host.server;
+    server.is_leader()
+        && server.current_term > entry.term
+        && server.commit_index >= entry.index
+        && server.log.term(entry.index).is_some_and(|term| term != entry.term)
+}
