@@ -8,6 +8,7 @@ mod found_run;
 mod harm;
 mod mistake_caption;
 mod mistakes;
+mod overwrite;
 mod staging;
 #[cfg(test)]
 mod tests;
@@ -126,8 +127,8 @@ fn open_result(model: &mut Model) {
 /// between its steps.
 fn write_story(found: &Recording, rule: Rule) -> Option<String> {
     let run = list_harms(rule).into_iter().rev().find_map(|harm| FoundRun::of(found, harm))?;
-    let captions = captions::write(&run, rule)?;
-    let player = staging::record(&run, &captions)?;
+    let record = |run: &FoundRun| staging::record(run, &captions::write(run, rule)?);
+    let player = overwrite::extend(&run).as_ref().and_then(record).or_else(|| record(&run))?;
     Some(player.recording().to_script(player.now()))
 }
 

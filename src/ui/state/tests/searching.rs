@@ -82,7 +82,7 @@ fn result_opens_as_a_story_with_a_close_up_of_the_mistake() {
             search::on_arrival(&mut playhead!(model), &mut model.screen, &mut model.inside, number);
             tools.push(model.screen.tool());
         }
-        assert_eq!(tools, [None, Some(Tool::Inside), None]);
+        assert_eq!(tools, [Some(Tool::Inside), None], "the first lone victory is the mistake");
     }
     assert!(
         notes::slide(&model).text.unwrap().starts_with("Two leaders!") && !model.frame.violations.is_empty()

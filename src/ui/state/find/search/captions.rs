@@ -1,8 +1,10 @@
-//! Writes the captions of a found run: the missing rule, how the situation arises, the decisive mistake, and the harm.
+//! Writes the captions of a found run: the missing rule, how the situation arises, the decisive mistake, the harm, and
+//! what it leads to.
 
 use super::found_run::FoundRun;
-use super::harm::describe_harm;
+use super::harm::{describe_harm, describe_overwrite};
 use super::mistakes::describe_mistake;
+use crate::check::CheckedCluster;
 use crate::raft::configuration::Configuration;
 use crate::raft::log::Payload;
 use crate::raft::note::{CommittedBy, Note};
@@ -54,8 +56,31 @@ pub(super) fn write(run: &FoundRun, rule: Rule) -> Option<Vec<Caption>> {
     }
     captions.extend(join_short(untold.into_iter().map(|(caption, _)| caption)));
     let cause = describe_statement(&played.last()?.0).filter(|_| decisive + 1 < played.len());
-    let harm = describe_harm(rule, run.harm, &played)?;
+    let harm = describe_harm(rule, run, &played)?;
     captions.push(Caption::new(played.len(), join_sentences(cause.into_iter().chain([harm]))));
+    if !run.aftermath.is_empty() {
+        captions.extend(write_aftermath(&run.replay_all()?, played.len())?);
+    }
+    Some(captions)
+}
+
+/// Returns the captions of the steps from `first` on, which overwrite a lost entry. Copying goes without saying by now.
+fn write_aftermath(played: &[(Event, CheckedCluster)], first: usize) -> Option<Vec<Caption>> {
+    let is_telling = |detail: &EventDetail| {
+        matches!(
+            detail,
+            EventDetail::Server(_, Note::Deleted { .. } | Note::Appended { .. })
+                | EventDetail::Started { .. }
+        )
+    };
+    let mut told = Vec::new();
+    for (step, (event, after)) in played.iter().enumerate().take(played.len() - 1).skip(first) {
+        if event.news.iter().any(is_telling) {
+            told.push(Caption::new(step + 1, describe_step(event, &after.cluster, false)));
+        }
+    }
+    let mut captions = join_short(told.into_iter());
+    captions.push(Caption::new(played.len(), describe_overwrite(&played.last()?.1.cluster)?.to_string()));
     Some(captions)
 }
 

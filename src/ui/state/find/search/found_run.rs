@@ -1,5 +1,7 @@
 //! A run that the search has found, and the experiments that tell where its missing rule matters.
 
+use std::ops::Range;
+
 use crate::check::{CheckedCluster, Invariant};
 use crate::raft::rules::Rule;
 use crate::raft::{ServerId, Time};
@@ -14,6 +16,8 @@ pub(super) struct FoundRun {
     pub setup: Setup,
     /// The statements with their times. The last one does the harm.
     pub steps: Vec<(Time, Statement)>,
+    /// The statements that go on until a lost entry is overwritten; empty if the run ends with the harm.
+    pub aftermath: Vec<(Time, Statement)>,
     /// The invariant whose violation is the harm.
     pub harm: Invariant,
 }
@@ -22,7 +26,7 @@ impl FoundRun {
     /// Returns the part of a recording that leads up to the harm; `None` if the recording doesn't violate that invariant.
     pub fn of(recording: &Recording, harm: Invariant) -> Option<FoundRun> {
         let steps = recording.acts.iter().map(|act| (act.at, act.statement.clone())).collect();
-        let whole = FoundRun { setup: recording.setup.clone(), steps, harm };
+        let whole = FoundRun { setup: recording.setup.clone(), steps, aftermath: Vec::new(), harm };
         // The search gives some keys a lifetime. That only distracts, unless the harm depends on it.
         [whole.without_lifetimes(), whole].into_iter().find_map(|mut run| {
             run.steps.truncate(run.replay()?.len());
@@ -57,21 +61,46 @@ impl FoundRun {
         None
     }
 
-    /// Returns the position of the last step at which the rule could still have prevented the harm.
-    ///
-    /// The first step at which the rule makes a difference would often be the wrong one to show. Without `persist-vote`, for
-    /// example, no vote reaches a disk in time, but only the vote that a crash erases matters.
-    pub fn find_decisive_step(&self, rule: Rule) -> Option<usize> {
-        let played = self.replay()?;
-        (0..self.steps.len())
-            .rev()
-            .find(|&step| step == 0 || !self.does_harm_with(rule, played[step - 1].1.clone(), step))
+    /// Like [`FoundRun::replay`], with the aftermath.
+    pub fn replay_all(&self) -> Option<Vec<(Event, CheckedCluster)>> {
+        let mut played = self.replay()?;
+        let mut checked = played.last()?.1.clone();
+        for (at, statement) in &self.aftermath {
+            run_to(&mut checked, *at);
+            played.push((checked.act(statement).ok()?.into_iter().next()?, checked.clone()));
+        }
+        Some(played)
     }
 
-    /// Switches the rule on, plays the steps from `first` on as far as possible, and returns whether the harm is still done.
-    fn does_harm_with(&self, rule: Rule, mut checked: CheckedCluster, first: usize) -> bool {
+    /// Returns the position of the first breach that the harm needs: the first step such that keeping the rule in that
+    /// step alone prevents the harm.
+    ///
+    /// Not every breach is needed. Without `persist-vote`, for example, no vote reaches a disk in time, but only the vote that
+    /// a crash erases matters. If several breaches can each replace the others, the result is the last step from which on the
+    /// rule would still prevent the harm.
+    pub fn find_decisive_step(&self, rule: Rule) -> Option<usize> {
+        let played = self.replay()?;
+        let start = CheckedCluster::new(&self.setup).ok()?;
+        let before = |step: usize| step.checked_sub(1).map_or(&start, |previous| &played[previous].1);
+        let end = self.steps.len();
+        let last =
+            (0..end).rev().find(|&step| step == 0 || !self.does_harm_with(rule, before(step), step..end))?;
+        let is_needed = |&step: &usize| {
+            !before(step).cluster.rules.keep(rule) && !self.does_harm_with(rule, before(step), step..step + 1)
+        };
+        Some((0..last).find(is_needed).unwrap_or(last))
+    }
+
+    /// Plays the steps from the start of `kept` on as far as possible, with the rule switched on for the steps in `kept`.
+    /// Returns whether the harm is still done.
+    fn does_harm_with(&self, rule: Rule, before: &CheckedCluster, kept: Range<usize>) -> bool {
+        let mut checked = before.clone();
+        let mut steps = self.steps.clone();
+        if let Some((at, _)) = self.steps.get(kept.end) {
+            steps.insert(kept.end, (*at, Statement::Break(vec![rule])));
+        }
         let mending = (checked.cluster.now, Statement::Mend(vec![rule]));
-        for (at, statement) in [&mending].into_iter().chain(&self.steps[first..]) {
+        for (at, statement) in [&mending].into_iter().chain(&steps[kept.start..]) {
             run_to(&mut checked, *at);
             // With the rule, a message may wait for a disk. That alone only postpones the harm.
             if checked.act(statement).is_err() && matches!(statement, Statement::Deliver(_)) {
@@ -85,7 +114,7 @@ impl FoundRun {
     }
 }
 
-fn run_to(checked: &mut CheckedCluster, end: Time) {
+pub(super) fn run_to(checked: &mut CheckedCluster, end: Time) {
     while checked.cluster.next_at().is_some_and(|at| at <= end) {
         checked.step();
     }

@@ -1,25 +1,29 @@
 //! Describes in plain words the harm with which a found run ends.
 
+use super::found_run::FoundRun;
+use super::overwrite::find_worst_loss;
 use crate::check::{CheckedCluster, Invariant, Violation};
 use crate::raft::log::Payload;
 use crate::raft::rules::Rule;
+use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, Outcome};
 use crate::words;
 use crate::words::language::{Phrase, phrase, translate};
 
-/// Describes the violation of `harm` in the last of the played steps; `None` if there is no such violation.
+/// Describes the violation of the run's harm in the last of the played steps; `None` if there is no such violation.
 pub(super) fn describe_harm(
     rule: Rule,
-    harm: Invariant,
+    run: &FoundRun,
     played: &[(Event, CheckedCluster)],
 ) -> Option<String> {
+    let harm = run.harm;
     let (event, end) = played.last()?;
     let violation = end.witness.violations().iter().find(|violation| violation.invariant == harm)?;
     let plain = match (harm, &violation.servers[..], violation.terms.first(), violation.index) {
         (Invariant::ElectionSafety, &[a, b], Some(&term), _) => {
             Some(phrase!("found.harm.leaders", a = a, b = b, term = term))
         }
-        (Invariant::LeaderCompleteness, ..) => describe_loss(violation, played),
+        (Invariant::LeaderCompleteness, ..) => describe_loss(run, violation, played),
         (Invariant::StateMachineSafety, &[a, b], _, Some(index)) if a == b => {
             Some(phrase!("found.harm.changed", s = a, index = index))
         }
@@ -33,17 +37,40 @@ pub(super) fn describe_harm(
 }
 
 /// Describes a leader that lacks a committed entry.
-fn describe_loss(violation: &Violation, played: &[(Event, CheckedCluster)]) -> Option<Phrase> {
+fn describe_loss(
+    run: &FoundRun,
+    violation: &Violation,
+    played: &[(Event, CheckedCluster)],
+) -> Option<Phrase> {
     let (&[s, by], &[term, entry_term, _]) = (&violation.servers[..], &violation.terms[..]) else {
         return None;
     };
     let index = violation.index?;
     let mut copies = played.iter().filter_map(|(_, after)| after.cluster.machines.get(&by)?.log().get(index));
     let loss = phrase!("found.harm.lacks", s = s, term = term, index = index, old = entry_term, by = by);
-    Some(match &copies.find(|entry| entry.term == entry_term)?.payload {
-        write @ Payload::Command(_) => phrase!("found.harm.write", what = words::payload(write), loss = loss),
-        Payload::Noop | Payload::Configuration(_) => phrase!("found.harm.entry", loss = loss),
+    let payload = &copies.find(|entry| entry.term == entry_term)?.payload;
+    Some(match run.aftermath.is_empty() && played.last()?.1.cluster.has_lost_committed_entry() {
+        true => announce_loss(payload, loss),
+        false => phrase!("found.harm.endangered", loss = loss),
     })
+}
+
+/// Describes the lost entry that the leader has replaced, if possible a write whose client got OK.
+pub(super) fn describe_overwrite(end: &Cluster) -> Option<Phrase> {
+    let (entry, client) = find_worst_loss(end)?;
+    let s = end.leader()?;
+    let loss = match client {
+        Some(c) => phrase!("found.harm.answered", c = c, s = s),
+        None => phrase!("found.harm.replaced", s = s, index = entry.index),
+    };
+    Some(announce_loss(&entry.payload, loss))
+}
+
+fn announce_loss(payload: &Payload, loss: Phrase) -> Phrase {
+    match payload {
+        Payload::Command(_) => phrase!("found.harm.write", what = words::payload(payload), loss = loss),
+        Payload::Noop | Payload::Configuration(_) => phrase!("found.harm.entry", loss = loss),
+    }
 }
 
 /// Describes the wrong answer that a client gets in an event.

@@ -29,7 +29,7 @@ fn record_with(latency: Micros, run: &FoundRun, captions: &[Caption]) -> Option<
     let mut player = Player::new(setup).ok()?;
     add_notes(&mut player, captions, 0)?;
     for (position, (at, statement)) in steps.into_iter().enumerate() {
-        if player.checked().witness.violated(run.harm) {
+        if position < run.steps.len() && player.checked().witness.violated(run.harm) {
             return None;
         }
         if position > 0 {
@@ -45,14 +45,16 @@ fn record_with(latency: Micros, run: &FoundRun, captions: &[Caption]) -> Option<
         delay_early(&mut player, &arrivals)?;
         add_notes(&mut player, captions, position + 1)?;
     }
-    player.checked().witness.violated(run.harm).then_some(player)
+    let end = player.checked();
+    let is_complete = run.aftermath.is_empty() || end.cluster.has_lost_committed_entry();
+    (end.witness.violated(run.harm) && is_complete).then_some(player)
 }
 
 /// Returns the steps at least `latency` apart, with their messages named by number.
 fn spread_steps(run: &FoundRun, latency: Micros) -> Option<Vec<(Time, Statement)>> {
     let mut steps: Vec<(Time, Statement)> = Vec::new();
     let mut previous = Time(0);
-    for ((at, statement), (event, _)) in run.steps.iter().zip(run.replay()?) {
+    for ((at, statement), (event, _)) in run.steps.iter().chain(&run.aftermath).zip(run.replay_all()?) {
         let message = event.handled.map(|packet| Pattern::Number(packet.id));
         let statement = match statement {
             Statement::Deliver(_) => Statement::Deliver(message?),

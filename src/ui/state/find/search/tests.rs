@@ -1,6 +1,7 @@
 //! Tests the story of every rule that can be searched for. Searching would take minutes, so the runs come from the rules' scripts.
 
 use super::*;
+use crate::check::Invariant;
 use crate::raft::note::Note;
 use crate::raft::rules::RULES;
 use crate::raft::{Micros, ServerId};
@@ -12,6 +13,9 @@ use crate::sim::statement::{Setup, Statement};
 use crate::words::language::Language;
 
 const HOUR: Micros = Micros::millis(3_600_000);
+/// The rules in whose scripts no client can get OK for the entry in danger, or the later leader can't commit.
+const UNANSWERED: [Rule; 3] =
+    [Rule::CommitOwnTerm, Rule::NewestConfiguration, Rule::RemovedLeaderDoesNotCount];
 
 fn play(text: &str) -> Player {
     let (recording, end) = Recording::of_text(text).unwrap();
@@ -84,6 +88,12 @@ fn every_rule_has_a_story_with_one_mistake_that_ends_with_the_harm() {
             "{}",
             info.id
         );
+        if player.checked().witness.violated(Invariant::LeaderCompleteness)
+            && !UNANSWERED.contains(&info.rule)
+        {
+            assert!(captions.last().unwrap().contains("got OK for it"), "{}: {captions:?}", info.id);
+            assert!(player.checked().cluster.has_lost_committed_entry(), "{}", info.id);
+        }
         let mut flights = player.checked().cluster.network.in_flight.values();
         assert!(flights.all(|it| it.packet.sent_at == player.now()), "{}: a message is stranded", info.id);
     }
@@ -116,7 +126,40 @@ fn a_lost_write_is_named_without_a_lifetime_that_plays_no_part() {
          timeout S2\ndeliver S2 -> S3\ndeliver S3 -> S2",
     );
     let story = write_story(found.recording(), Rule::MajorityCommits).unwrap();
-    assert!(story.contains("The write SET x 1 is lost! S2 leads term 2 without entry 1"), "{story}");
+    assert!(story.contains("A saved entry is in danger! S2 leads term 2 without entry 1"), "{story}");
+    assert!(story.contains("The write SET x 1 is lost! c1 got OK for it, but S2 has saved"), "{story}");
+}
+
+#[test]
+fn the_mistake_is_the_first_of_two_double_votes() {
+    let found = play(
+        "cluster 2\nset timers=off latency=3600s fsync=0ms\nbreak one-vote-a-term\ntimeout S1\ntimeout S2\n\
+         deliver S2 -> S1\ndeliver S1 -> S2\ndeliver S1 -> S2\ndeliver S2 -> S1 RequestVoteReply",
+    );
+    let story = play(&write_story(found.recording(), Rule::OneVoteATerm).unwrap());
+    let (position, server) = mistake_caption::find(&story).unwrap();
+    assert_eq!(server, ServerId(1));
+    assert!(list_captions(&story)[position].starts_with("S1 votes for S2 in term 1. Here the rule"));
+}
+
+#[test]
+fn a_run_that_endangers_an_empty_entry_goes_on_until_an_answered_write_is_overwritten() {
+    let found = play(
+        "cluster 3\nset timers=off latency=3600s fsync=0ms\nbreak vote-for-fresh-log\n\
+         timeout S1\ndeliver S1 -> S3\ndeliver S3 -> S1\ndeliver S1 -> S3\ndeliver S3 -> S1\n\
+         deliver S1 -> S2\ntimeout S2\ndeliver S2 -> S3\ndeliver S3 -> S2",
+    );
+    let story = play(&write_story(found.recording(), Rule::VoteForFreshLog).unwrap());
+    assert_eq!(
+        list_captions(&story).last().unwrap(),
+        "The write SET x 1 is lost! c1 got OK for it, but S2 has saved another entry in its place."
+    );
+    let cluster = &story.checked().cluster;
+    let lost = crate::facts::lost_entries(cluster).iter().map(|entry| (entry.index.0, entry.term.0));
+    assert_eq!(lost.collect::<Vec<_>>(), [(1, 1), (2, 1)]);
+    assert!(
+        cluster.machines.values().all(|machine| machine.log().iter().all(|(_, entry)| entry.term.0 == 2))
+    );
 }
 
 /// Returns English and each translation of the course.

@@ -1,0 +1,289 @@
+//! Continues a found run that ends with a leader that lacks a committed entry, until that harm can be seen.
+//!
+//! The search stops as soon as such a leader is elected. The entry is still in other logs then, and it is often only the
+//! empty entry that begins a term. So a client's write is first added after that entry, and the new leader then goes on until it
+//! has committed another entry in the write's place.
+
+use super::found_run::{FoundRun, run_to};
+use crate::check::{CheckedCluster, Invariant};
+use crate::facts::{self, CommittedEntry, Reply};
+use crate::raft::message::Message;
+use crate::raft::note::Note;
+use crate::raft::{Index, ServerId, Time};
+use crate::sim::cluster::Cluster;
+use crate::sim::event::{Event, EventId};
+use crate::sim::packet::{Body, Packet, Pattern};
+use crate::sim::statement::{ClientId, Operation, Party, ReadMode, Statement};
+use crate::store::{Command, Response};
+
+/// The number of steps after which an attempt to get a write answered, or overwritten, is given up.
+const MAX_ADDED_STEPS: usize = 80;
+/// The keys of the added writes. The first that the run doesn't use is taken.
+const KEYS: [&str; 4] = ["x", "y", "z", "seat"];
+
+/// Returns the run with its aftermath; `None` if it does another harm, or if its last leader can't replace the entry.
+pub(super) fn extend(run: &FoundRun) -> Option<FoundRun> {
+    let played = run.replay().filter(|_| run.harm == Invariant::LeaderCompleteness)?;
+    let plan = Plan::of(run, &played)?;
+    let first = played.iter().position(|(_, after)| after.cluster.committed().last_index() >= plan.index)?;
+    let mut unanswered = None;
+    for addition in Addition::ALL {
+        let end = if addition == Addition::Nothing { first + 1 } else { played.len() };
+        for step in first..end {
+            let Some(draft) = plan.play(addition, step) else { continue };
+            if let Some((_, Some(_))) = find_worst_loss(&draft.checked.cluster) {
+                return draft.finish(run);
+            }
+            unanswered.get_or_insert(draft);
+        }
+    }
+    unanswered?.finish(run)
+}
+
+/// Returns the lost entry that matters most, with the client that got OK for it, if there is one. Only entries that
+/// the leader has replaced count.
+pub(super) fn find_worst_loss(cluster: &Cluster) -> Option<(&CommittedEntry, Option<ClientId>)> {
+    let leader = facts::running_server(cluster, cluster.leader()?)?;
+    let replaced = facts::lost_entries(cluster).iter().filter(|entry| entry.index <= leader.commit_index);
+    let with_clients = replaced.map(|entry| (entry, find_answered_client(cluster, entry.request())));
+    with_clients.max_by_key(|(entry, client)| (client.is_some(), entry.request().is_some()))
+}
+
+fn find_answered_client(cluster: &Cluster, request: Option<(u32, u64)>) -> Option<ClientId> {
+    let (client, sequence) = request?;
+    let call = cluster.clients.get(&ClientId(client))?.call(sequence)?;
+    matches!(Reply::of(call), Reply::Answered(Response::Ok, _)).then_some(ClientId(client))
+}
+
+/// What is added to the run before the harm, so that a client has an OK to lose.
+#[derive(Clone, Copy, PartialEq)]
+enum Addition {
+    Nothing,
+    /// The answers that are in flight arrive.
+    Answers,
+    /// A new write is copied among the servers that have the entry.
+    WriteToHolders,
+    /// A new write is copied among all servers but the later leader.
+    WriteToOthers,
+    /// Like `WriteToOthers`, but messages with entries get lost. Without some rules, a leader commits all the same.
+    WriteToNobody,
+}
+
+impl Addition {
+    /// All additions, in the order in which they are tried.
+    const ALL: [Addition; 5] = [
+        Addition::Nothing,
+        Addition::Answers,
+        Addition::WriteToHolders,
+        Addition::WriteToOthers,
+        Addition::WriteToNobody,
+    ];
+}
+
+/// A found run, and what its violation says about the entry that is in danger.
+struct Plan<'a> {
+    run: &'a FoundRun,
+    played: &'a [(Event, CheckedCluster)],
+    index: Index,
+    /// The server that has committed the entry.
+    committer: ServerId,
+    /// The later leader that lacks it.
+    successor: ServerId,
+    key: &'static str,
+    /// A client that the run doesn't use. Those with higher ids are free too.
+    client: ClientId,
+}
+
+impl<'a> Plan<'a> {
+    fn of(run: &'a FoundRun, played: &'a [(Event, CheckedCluster)]) -> Option<Plan<'a>> {
+        let (_, end) = played.last()?;
+        let violation = end.witness.violations().iter().find(|violation| violation.invariant == run.harm)?;
+        let &[successor, committer] = &violation.servers[..] else { return None };
+        let is_used = |key: &str| {
+            let mut statements = run.steps.iter().map(|(_, statement)| statement);
+            statements.any(|it| matches!(it, Statement::Ask { operation, .. } if operation.command.key() == key.as_bytes()))
+        };
+        let key = KEYS.into_iter().find(|key| !is_used(key))?;
+        let client = ClientId(end.cluster.clients.keys().last().map_or(1, |last| last.0 + 1));
+        Some(Plan { run, played, index: violation.index?, committer, successor, key, client })
+    }
+
+    /// Plays the run with an addition after the step at `position`, and then its aftermath.
+    fn play(&self, addition: Addition, position: usize) -> Option<Draft> {
+        let mut draft = Draft {
+            checked: CheckedCluster::new(&self.run.setup).ok()?,
+            steps: Vec::new(),
+            events: Vec::new(),
+        };
+        let mut new_ids = Vec::new();
+        let mut index = self.index;
+        for (step, (at, statement)) in self.run.steps.iter().enumerate() {
+            run_to(&mut draft.checked, *at);
+            let event = &self.played[step].0;
+            let statement = match &event.handled {
+                Some(packet) => draft.redirect(statement, packet, &new_ids)?,
+                None => statement.clone(),
+            };
+            new_ids.push((event.id, draft.act(statement)?));
+            if step == position {
+                index = self.add(addition, &mut draft)?;
+            }
+        }
+        self.overwrite(index, &mut draft)?;
+        Some(draft)
+    }
+
+    /// Plays an addition, and returns the index of the entry that is then to be overwritten.
+    fn add(&self, addition: Addition, draft: &mut Draft) -> Option<Index> {
+        let cluster = &draft.checked.cluster;
+        let term = cluster.committed().term(self.index);
+        let takes_part = |id: &ServerId| match addition == Addition::WriteToHolders {
+            true => cluster.machines[id].log().term(self.index) == term,
+            false => *id != self.successor,
+        };
+        let servers: Vec<ServerId> = cluster.machines.keys().copied().filter(takes_part).collect();
+        match addition {
+            Addition::Nothing => Some(self.index),
+            Addition::Answers => {
+                while let Some(delivery) = draft.find_delivery(|packet| matches!(packet.body, Body::Reply(_)))
+                {
+                    draft.act(delivery)?;
+                }
+                Some(draft.checked.cluster.committed().last_index())
+            }
+            Addition::WriteToHolders | Addition::WriteToOthers => self.add_write(&servers, false, draft),
+            Addition::WriteToNobody => self.add_write(&servers, true, draft),
+        }
+    }
+
+    /// Lets a client write until it gets OK, and returns the index of its entry.
+    fn add_write(&self, servers: &[ServerId], loses_entries: bool, draft: &mut Draft) -> Option<Index> {
+        facts::leadership(&draft.checked.cluster, self.committer)?;
+        let since = draft.act(self.write(self.client, self.committer))?;
+        for _ in 0..MAX_ADDED_STEPS {
+            let call = draft.checked.cluster.clients[&self.client].latest()?;
+            if call.end.is_some() {
+                return facts::Trace::of(&draft.checked.cluster, self.client, call).committed_at;
+            }
+            let has_entries = |packet: &&Packet| {
+                packet.sent_in >= since
+                    && matches!(packet.message(), Some(Message::AppendEntries(it)) if !it.entries.is_empty())
+            };
+            let loss = draft.packets().filter(|_| loses_entries).find(has_entries);
+            let loss = loss.map(|packet| Statement::Drop(Pattern::Number(packet.id)));
+            // The answer goes first, so that the story doesn't wait for further copies.
+            let answer = draft.find_delivery(|packet| packet.to == self.client.into());
+            let next = answer.or(loss).or_else(|| draft.find_next_step(since, servers));
+            draft.act(next.unwrap_or(Statement::Beat(self.committer)))?;
+        }
+        None
+    }
+
+    /// Lets the successor go on until it has committed another entry at this index.
+    fn overwrite(&self, index: Index, draft: &mut Draft) -> Option<()> {
+        let is_victory =
+            |(id, note): (ServerId, &Note)| id == self.successor && matches!(note, Note::Elected { .. });
+        let since = draft.events.iter().rfind(|event| event.notes().any(is_victory))?.id;
+        let servers: Vec<ServerId> = draft.checked.cluster.machines.keys().copied().collect();
+        for _ in 0..MAX_ADDED_STEPS {
+            let cluster = &draft.checked.cluster;
+            let leader =
+                facts::running_server(cluster, self.successor).filter(|server| server.is_leader())?;
+            if leader.commit_index >= index && find_worst_loss(cluster).is_some() {
+                return Some(());
+            }
+            let needs_entry = leader.log.last_index() < index || leader.log.last_term() < leader.current_term;
+            let client = ClientId(cluster.clients.keys().last().map_or(1, |last| last.0 + 1));
+            let write = || needs_entry.then(|| self.write(client, self.successor));
+            let is_down =
+                |id: &&ServerId| cluster.machines[id].host.is_none() && !cluster.machines[id].disk.wiped;
+            let restart = || servers.iter().find(is_down).map(|id| Statement::Start(*id));
+            let next = draft.find_next_step(since, &servers).or_else(write).or_else(restart);
+            draft.act(next.unwrap_or(Statement::Beat(self.successor)))?;
+        }
+        None
+    }
+
+    /// Returns a write. Each added client writes once, and the values count up from 1.
+    fn write(&self, client: ClientId, leader: ServerId) -> Statement {
+        let value = (1 + client.0 - self.client.0).to_string();
+        let command = Command::Set { key: self.key.into(), value: value.into(), ttl: None };
+        let operation = Operation { command, at: Some(leader), how: ReadMode::AsSet, revision: None };
+        Statement::Ask { client, operation }
+    }
+}
+
+/// A run that is being put together.
+struct Draft {
+    checked: CheckedCluster,
+    steps: Vec<(Time, Statement)>,
+    /// The event of each step.
+    events: Vec<Event>,
+}
+
+impl Draft {
+    /// Adds a step and returns its event; `None` if the step is refused.
+    fn act(&mut self, statement: Statement) -> Option<EventId> {
+        let event = self.checked.act(&statement).ok()?.into_iter().next()?;
+        let id = event.id;
+        self.steps.push((event.at, statement));
+        self.events.push(event);
+        Some(id)
+    }
+
+    /// Returns a step of the found run for the message that now takes the place of `original`. Added steps change the
+    /// messages' numbers, so the message is found by the step that has sent it. `new_ids` has each step's old and new event.
+    fn redirect(
+        &self,
+        step: &Statement,
+        original: &Packet,
+        new_ids: &[(EventId, EventId)],
+    ) -> Option<Statement> {
+        let sent_in = new_ids.iter().find(|(old, _)| *old == original.sent_in).map(|(_, new)| *new);
+        let is_alike =
+            |it: &&Packet| (it.from, it.to, it.kind()) == (original.from, original.to, original.kind());
+        let alike = || self.packets().filter(is_alike);
+        let message =
+            Pattern::Number(alike().find(|it| Some(it.sent_in) == sent_in).or_else(|| alike().last())?.id);
+        Some(match step {
+            Statement::Deliver(_) => Statement::Deliver(message),
+            Statement::Duplicate(_) => Statement::Duplicate(message),
+            Statement::Drop(_) => Statement::Drop(message),
+            other => other.clone(),
+        })
+    }
+
+    /// Returns the delivery of the oldest message that was sent from the event `since` on, among these servers and the
+    /// clients. If there is none, returns the end of a disk write; `None` if no disk is writing either.
+    fn find_next_step(&self, since: EventId, servers: &[ServerId]) -> Option<Statement> {
+        let cluster = &self.checked.cluster;
+        let takes_part = |party: Party| match party {
+            Party::Server(id) => servers.contains(&id) && cluster.machines[&id].is_running(),
+            Party::Client(_) => true,
+        };
+        let is_writing = |id: &&ServerId| !cluster.machines[id].disk.pending.is_empty();
+        self.find_delivery(|packet| {
+            packet.sent_in >= since && takes_part(packet.from) && takes_part(packet.to)
+        })
+        .or_else(|| servers.iter().find(is_writing).map(|id| Statement::Sync(*id)))
+    }
+
+    fn find_delivery(&self, is_wanted: impl Fn(&Packet) -> bool) -> Option<Statement> {
+        self.packets()
+            .find(|packet| is_wanted(packet))
+            .map(|packet| Statement::Deliver(Pattern::Number(packet.id)))
+    }
+
+    /// Returns the messages in flight, oldest first.
+    fn packets(&self) -> impl Iterator<Item = &Packet> {
+        self.checked.cluster.network.in_flight.values().map(|flight| &*flight.packet)
+    }
+
+    /// Divides the steps into those up to the harm and the aftermath.
+    fn finish(self, original: &FoundRun) -> Option<FoundRun> {
+        let mut run = FoundRun { steps: self.steps, ..original.clone() };
+        let until_harm = run.replay()?.len();
+        run.aftermath = run.steps.split_off(until_harm);
+        Some(run)
+    }
+}
