@@ -104,6 +104,7 @@ fn Diagram(props: &Props) -> Html {
         false => format!(r#"<g transform="translate({} 0)">{}</g>"#, room.start, layers.names()),
     };
     let key = (room.has_key && words.is_none()).then(|| svg::draw_key(&scene.figure, &paint, room.width));
+    let end = props.visible.map_or(i32::MAX, |(_, to)| to);
     let foreground = layers.foreground_within(props.visible);
     let handlers = pointer::use_handlers(props);
     let ends = ends::use_ends(props, &paint);
@@ -115,7 +116,7 @@ fn Diagram(props: &Props) -> Html {
                 <div class="history-past" onpointerdown={handlers.down} onpointermove={handlers.moved} onpointerup={handlers.up.clone()}
                     onpointercancel={handlers.up} onpointerleave={handlers.left} ontouchmove={handlers.touch} onwheel={handlers.wheel}>
                     <div class="history-scroll" ref={moving.scroll}>
-                        <div>{ raw_svg("history-layer", &layers.background(scene.range.0.max(scene.figure.begin), scene.range.1)) }</div>
+                        <div>{ raw_svg("history-layer", &layers.background_until(scene.range.0.max(scene.figure.begin), scene.range.1, end)) }</div>
                         <i class="history-veil" ref={moving.veil}></i><i class="history-unknown" ref={moving.unknown}></i>
                         <svg class="history-layer" aria-hidden="true" ref={moving.live}></svg>
                         <div>{ raw_svg("history-layer", &(foreground + &layers.highlights(lines, points))) }</div>

@@ -52,7 +52,7 @@ use crate::sim::statement::ClientId;
 use crate::sim::statement::Statement;
 use crate::story::log::label_changes;
 use crate::story::sides::{Side, sides};
-use crate::story::tallies::Tallies;
+use crate::story::tallies::{Delivery, Tallies};
 use crate::story::voters::voter_groups;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
@@ -229,7 +229,7 @@ pub fn Ring(props: &Props) -> Html {
         in_split.map(|mark| abbreviate_answer(&props.frame.cluster, mark.id)).collect();
     let picture = html! {
         <Picture scene={scene.clone()} plan={plan.clone()} now={props.now} still={props.still} blink={props.blink} selection={props.selection}
-            lost={props.lost.clone()} latest={event.map(|event| event.at)} pulse={event.and_then(pulse_target)} groups={(*groups).clone()}
+            lost={list_shown_losses(props, &tallies)} latest={event.map(|event| event.at)} pulse={event.and_then(pulse_target)} groups={(*groups).clone()}
             scenery={scenery.clone()} {wording} {calls} {labels} {answers} keys={list_long_keys(&props.frame.cluster)} misled={find_misled(&props.frame)} carried={drag.and_then(|drag| drag.dragged_message())}
             pulled={drag.and_then(|drag| drag.dragged_server())}
             {stroke} {label_boxes} playing={props.playing}
@@ -249,6 +249,20 @@ pub fn Ring(props: &Props) -> Html {
             if groups.is_some() { { bar(&scene, props, groups.as_ref(), &bar_action(props)) } }
         </div>
     }
+}
+
+/// Returns the lost messages to draw. A still picture leaves out the answers whose loss is marked on their vote's arrow.
+fn list_shown_losses(props: &Props, tallies: &Tallies) -> Rc<Vec<LostMark>> {
+    if props.playing || tallies.ballots.is_empty() {
+        return props.lost.clone();
+    }
+    let is_marked = |LostMark { packet, .. }: &LostMark| {
+        let mut arrows =
+            tallies.ballots.iter().filter(|it| it.delivery == Delivery::Lost && !it.is_link_reused);
+        packet.kind().ends_with("VoteReply")
+            && arrows.any(|it| (packet.from, packet.to) == (it.voter.into(), it.candidate.into()))
+    };
+    Rc::new(props.lost.iter().filter(|mark| !is_marked(mark)).cloned().collect())
 }
 
 /// Lays out the scene in a box of this size.

@@ -23,6 +23,10 @@ const MAX_CARDS: usize = 4;
 /// and cards have room.
 const RING_INSETS: [f64; 5] = [0.0, 0.05, 0.1, 0.15, 0.2];
 
+/// The free room above a split: a fraction of the stage's height, and at most this many em.
+const HEADROOM_SHARE: f64 = 0.1;
+const MAX_HEADROOM_EM: f64 = 2.8;
+
 /// Everything that a layout depends on.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct LayoutInput {
@@ -116,10 +120,18 @@ impl Layout {
     /// Lays out a split's servers and walls. `inset` is the fraction of the width that the ring leaves free on each side.
     fn with_walls(input: &LayoutInput, tags: &[ClientId], inset: f64) -> Layout {
         let LayoutInput { size, servers, groups, .. } = input;
-        let scale = Scale::of(*size, servers.len(), input.presenting);
-        let inner = Size { width: size.width * (1.0 - 2.0 * inset), ..*size };
+        let usual = Scale::of(*size, servers.len(), input.presenting);
+        // The wall takes one side of the uppermost server and a link the other, so its count needs room above.
+        let has_headroom = usual.roles && !size.is_cramped();
+        let top =
+            if has_headroom { (HEADROOM_SHARE * size.height).min(MAX_HEADROOM_EM * usual.font) } else { 0.0 };
+        let lower = Size { height: size.height - top, ..*size };
+        let scale =
+            usual.with_radius(usual.radius.min((usual.radius * lower.height / size.height).max(MIN_RADIUS)));
+        let inner = Size { width: size.width * (1.0 - 2.0 * inset), ..lower };
+        let corner = Point { x: size.width * inset, y: top };
         let Split { scale, positions, floors, walls } =
-            wall::arrange(inner, size.width * inset, scale, servers, groups).moved_right(size.width * inset);
+            wall::arrange(inner, corner.x, scale, servers, groups).moved_by(corner);
         let plan = Rc::new(Plan::with_places(*size, scale, positions, tags));
         let mut layout = Layout { plan, cards: Vec::new(), walls, floors, verdict_boxes: Vec::new() };
         layout.route_links();

@@ -141,8 +141,14 @@ impl Obstacles<'_> {
         let position = self.layout.plan.servers.get(&request.server)?;
         let size = request.sizes[version];
         let font = self.layout.plan.scale.font;
-        let distances: &[f64] =
-            if licence == Licence::Stray { &[-6.0, font, 2.0 * font, 4.0 * font] } else { &[0.0] };
+        let distances: &[f64] = match licence {
+            Licence::Stray => &[-6.0, font, 2.0 * font, 4.0 * font],
+            // A count would rather be a little further from its disc than lose its words.
+            Licence::Nothing if request.need == Need::Always && version + 1 < request.sizes.len() => {
+                &[0.0, font]
+            }
+            Licence::Nothing | Licence::CoverLinks => &[0.0],
+        };
         let home = self.home(position, size).filter(|_| request.is_at_home);
         let around = distances.iter().flat_map(|further| self.around(position, size, *further));
         let is_apart = |rect: &Rect, (server, other): &(ServerId, Place)| {

@@ -29,7 +29,7 @@ impl Rect {
     }
 
     /// Returns how deep a thick line reaches into it; zero if they don't touch.
-    pub(super) fn line_overlap(self, from: Point, to: Point, half_width: f64) -> f64 {
+    pub(crate) fn line_overlap(self, from: Point, to: Point, half_width: f64) -> f64 {
         let (Point { x, y }, Size { width, height }) = (self.corner(), self.size);
         let corners =
             [(x, y), (x + width, y), (x, y + height), (x + width, y + height)].map(|(x, y)| Point { x, y });

@@ -94,12 +94,12 @@ pub(super) fn arrange(
 }
 
 impl Split {
-    /// Returns it with everything moved to the right.
-    pub fn moved_right(mut self, by: f64) -> Split {
+    /// Returns it with everything moved right and down.
+    pub fn moved_by(mut self, by: Point) -> Split {
         let centres =
             self.positions.values_mut().map(|place| &mut place.at).chain(self.floors.iter_mut().flatten());
         let ends = self.walls.iter_mut().flat_map(|wall| [&mut wall.from, &mut wall.to]);
-        centres.chain(ends).for_each(|point| point.x += by);
+        centres.chain(ends).for_each(|point| *point = Point { x: point.x + by.x, y: point.y + by.y });
         self
     }
 

@@ -190,3 +190,21 @@ fn the_palette_finds_the_history_under_its_other_names() {
         assert_eq!(model.palette.shown[0].does, Msg::Toggle(Pane::History), "{word}");
     }
 }
+
+#[test]
+fn a_pressed_event_stays_in_the_middle_when_its_explanation_narrows_the_picture() {
+    let mut model = showing(&writes(8));
+    let (from, to) = model.viewport.visible();
+    let mut points = (20..(to - from) / 3)
+        .step_by(4)
+        .flat_map(|x| (0..400).step_by(4).map(move |y| (f64::from(x), f64::from(y))));
+    let is_event =
+        |(x, y): &(f64, f64)| matches!(model.viewport.target_at(*x, *y, model.now), Some(Target::Event(_)));
+    let point = points.find(is_event).unwrap();
+    press(&mut model, point);
+    for width in [1_276.0, 900.0] {
+        update(&mut model, Msg::Measured { width, height: 520.0 });
+        let (from, to) = model.viewport.visible();
+        assert!((model.viewport.offsets().playhead - f64::from(from + to) / 2.0).abs() <= 1.0, "{width}");
+    }
+}

@@ -8,7 +8,7 @@ use crate::ui::draw::geometry::layout::Layout;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::resting::Room;
 use crate::ui::draw::geometry::text::text_width;
-use crate::ui::draw::geometry::{Lane, Point, Size, TIMER_RADIUS};
+use crate::ui::draw::geometry::{Lane, Point, Size};
 use crate::ui::draw::glyph::{px, svg_translate};
 use crate::ui::view::ring::outline::path_around;
 use crate::words::language::phrase;
@@ -16,6 +16,8 @@ use crate::words::span;
 
 /// The places along a link at which its delay is tried, as fractions of its length.
 const LABEL_PLACES: [f64; 5] = [0.5, 0.42, 0.58, 0.34, 0.66];
+/// How far a message without words reaches from its link, in pixels.
+const MESSAGE_REACH: f64 = 8.0;
 /// With more regions than this, the delays would fill the ring, so only a screen reader gets them.
 const MAX_LABELLED_REGIONS: usize = 5;
 
@@ -66,10 +68,16 @@ fn delay_font(layout: &Layout) -> f64 {
     (0.9 * layout.plan.scale.font).max(12.0)
 }
 
-/// Returns each delay with a free box on the shortest link between its regions that has one. A delay is left out if walls
+/// Returns how far from a link the centre of a box must be to let messages pass.
+fn measure_reach(link: &Lane, size: Size) -> f64 {
+    (link.along.y.abs() * size.width + link.along.x.abs() * size.height) / 2.0 + MESSAGE_REACH
+}
+
+/// Returns each delay with a free box at the shortest link between its regions that has one. A delay is left out if walls
 /// cut all of those links.
 fn place_delays(regions: &Regions, layout: &Layout, taken: &[Rect]) -> Vec<(String, Rect)> {
     let mut room = Room::new(layout, taken);
+    let lines = layout.obstacles().lines;
     let mut placed = Vec::new();
     for delay in regions.delays.iter().filter(|_| regions.groups.len() <= MAX_LABELLED_REGIONS) {
         let (some, others) = (&regions.groups[delay.between.0], &regions.groups[delay.between.1]);
@@ -83,7 +91,13 @@ fn place_delays(regions: &Regions, layout: &Layout, taken: &[Rect]) -> Vec<(Stri
             (0..links.len()).min_by_key(|nth| links[*nth].start.distance(links[*nth].end) as u32)
         {
             let link = links.remove(nth);
-            let mut boxes = LABEL_PLACES.iter().map(|share| Rect { center: link.at(*share), size });
+            // Messages fly on the link, so the delay stands beside it, unless another link is there.
+            let beside = [-1.0, 1.0]
+                .map(|side| Rect { center: link.beside(0.5, side * measure_reach(&link, size)), size });
+            let is_clear =
+                |rect: &Rect| lines.iter().all(|(from, to)| rect.line_overlap(*from, *to, 4.0) == 0.0);
+            let on_link = LABEL_PLACES.iter().map(|share| Rect { center: link.at(*share), size });
+            let mut boxes = beside.into_iter().filter(is_clear).chain(on_link);
             if let Some(rect) = boxes.find(|rect| room.take_if_free(*rect)) {
                 placed.push((words, rect));
                 break;
@@ -107,7 +121,7 @@ fn list_parts(group: &[ServerId], layout: &Layout) -> Vec<Vec<Point>> {
 /// Draws the regions, and adds the boxes of their delays to `taken`.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn draw(regions: &Regions, layout: &Layout, taken: &mut Vec<Rect>) -> Html {
-    let margin = layout.plan.scale.radius * TIMER_RADIUS + 4.0;
+    let margin = layout.plan.scale.floor_radius() - 2.0;
     let outline = |group: &Vec<ServerId>| {
         let parts = list_parts(group, layout);
         let d: String = parts.iter().map(|corners| path_around(corners, margin)).collect();
@@ -174,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn every_delay_is_on_a_link_between_its_regions_at_every_size() {
+    fn every_delay_is_at_a_link_between_its_regions_at_every_size() {
         let regions = regions("12|34|5");
         for (width, height) in [(750.0, 400.0), (382.0, 240.0), (367.0, 165.0)] {
             let input =
@@ -188,7 +202,10 @@ mod tests {
             for ((_, rect), ends) in placed.iter().zip(["23", "15", "45"]) {
                 let ends = ids(ends);
                 let link = layout.plan.link(ends[0].into(), ends[1].into()).unwrap();
-                assert!(rect.circle_overlap(link.at(0.5), 1.0) > 0.0, "{ends:?} in {width}");
+                assert!(
+                    rect.circle_overlap(link.at(0.5), 2.0 * MESSAGE_REACH + 4.0) > 0.0,
+                    "{ends:?} in {width}"
+                );
             }
         }
     }

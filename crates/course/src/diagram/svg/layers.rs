@@ -47,6 +47,12 @@ impl Layers<'_> {
     /// Draws everything that has a duration, such as terms, roles and cut links, between the positions `from` and `to`.
     /// Also draws the events that haven't happened yet.
     pub fn background(&self, from: i32, to: i32) -> String {
+        self.background_until(from, to, i32::MAX)
+    }
+
+    /// Like `background`, for a picture that ends at `end`. Leaves out the labels that the end would cut.
+    #[doc(hidden)] // internal
+    pub fn background_until(&self, from: i32, to: i32, end: i32) -> String {
         let Layers { figure, paint, .. } = self;
         let (clients, ribbon) = (figure.style.clients_at, self.ribbon_width());
         let clamp = |begin: i32, end: Option<i32>| (begin.max(from), end.unwrap_or(to).min(to));
@@ -73,7 +79,7 @@ impl Layers<'_> {
             }),
             all(&figure.ticks, |tick| paint.mark(tick.x, figure.y(tick.row), tick.mark)),
         ];
-        self.turn(shapes.concat()) + &self.axis(from, to) + &self.events(false, (i32::MIN, i32::MAX))
+        self.turn(shapes.concat()) + &self.axis(from, to) + &self.events(false, (i32::MIN, end))
     }
 
     /// Draws the arrows, marks and labels of the events that have happened.

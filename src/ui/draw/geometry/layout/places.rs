@@ -148,7 +148,8 @@ impl Layout {
             let is_bad = self.is_behind_wall(rect, centre) || self.is_taken(rect) || crosses(rect, &links);
             f64::from(u8::from(is_bad)) * COLLISION_COST
                 + 30.0 * self.overlap_depth(rect)
-                + 5.0 * (on_links + rect.circle_overlap(middle, self.plan.size.height / 4.0))
+                + 15.0 * on_links
+                + 5.0 * rect.circle_overlap(middle, self.plan.size.height / 4.0)
                 + measure_crowding(rect, &counts)
                 + rect.center.distance(centre)
         };
