@@ -128,7 +128,7 @@ fn open_result(model: &mut Model) {
 fn write_story(found: &Recording, rule: Rule) -> Option<String> {
     let run = list_harms(rule).into_iter().rev().find_map(|harm| FoundRun::of(found, harm))?;
     let record = |run: &FoundRun| staging::record(run, &captions::write(run, rule)?);
-    let player = overwrite::extend(&run).as_ref().and_then(record).or_else(|| record(&run))?;
+    let player = overwrite::extend(&run, 0).as_ref().and_then(record).or_else(|| record(&run))?;
     Some(player.recording().to_script(player.now()))
 }
 

@@ -188,7 +188,7 @@ pub fn open(model: &mut Model, fragment: &str) {
             model.playlist.status.clear();
             return screen::open_library(model, Shelf::Runs);
         }
-        Some(Err(why)) => return show_error(model, why),
+        Some(Err(why)) => return show_error(&mut model.runs, &mut model.notice, why),
         None => {}
     }
     if let Some(plan) = Plan::read(fragment) {

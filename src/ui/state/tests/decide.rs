@@ -96,7 +96,7 @@ fn a_wrong_vote_is_played_until_a_write_is_lost_and_leads_back_to_its_case() {
     practise(&mut model, PracticeMsg::Watch);
     assert_eq!(address::derive(&model), link_to_story() + "&watch");
     let mut sentences = Vec::new();
-    while model.round.is_none() && sentences.len() < 10 {
+    while model.round.is_none() && sentences.len() < 20 {
         sentences.push(stops::of_notes(&model).1);
         update(&mut model, NEXT);
     }
@@ -119,7 +119,7 @@ fn every_mistake_is_told_from_its_case_to_its_harm() {
         }
         let mut player = tell_mistake(case).unwrap_or_else(|| panic!("case {} has no story", case.number));
         assert!(HARMS.iter().any(|harm| player.checked().witness.violated(*harm)), "case {}", case.number);
-        assert!((2..=9).contains(&notes::in_run(&player).count()), "case {}", case.number);
+        assert!((2..=12).contains(&notes::in_run(&player).count()), "case {}", case.number);
         player.go_to(player.recording().first_note().unwrap());
         let cluster = &player.checked().cluster;
         let Decision { before, message, .. } = case.decide().unwrap();

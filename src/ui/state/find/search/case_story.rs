@@ -2,7 +2,7 @@
 
 use super::captions::{self, Caption};
 use super::found_run::FoundRun;
-use super::staging;
+use super::{overwrite, staging};
 use crate::check::Invariant;
 use crate::recording::{Player, Recording};
 use crate::sim::statement::Statement;
@@ -13,8 +13,13 @@ pub(crate) fn write(mistaken: &Recording, harm: Invariant) -> Option<Player> {
     let rule = mistaken.ever_broken().broken().next()?;
     let run = FoundRun::of(mistaken, harm)?;
     let history = run.steps.iter().position(|(_, statement)| matches!(statement, Statement::Break(_)))?;
-    let mut captions = captions::write(&run, rule)?;
-    captions.retain(|caption| caption.played_steps > history + 1);
-    captions.insert(0, Caption { played_steps: history, text: phrase!("decide.story.opening").to_string() });
-    staging::record(&run, &captions)
+    let record = |run: &FoundRun| {
+        let mut captions = captions::write(run, rule)?;
+        captions.retain(|caption| caption.played_steps > history + 1);
+        captions
+            .insert(0, Caption { played_steps: history, text: phrase!("decide.story.opening").to_string() });
+        staging::record(run, &captions)
+    };
+    // The message and `mend` follow `break`. A write that is added before them would make it another case.
+    overwrite::extend(&run, history + 2).as_ref().and_then(record).or_else(|| record(&run))
 }

@@ -22,10 +22,12 @@ const MAX_ADDED_STEPS: usize = 80;
 const KEYS: [&str; 4] = ["x", "y", "z", "seat"];
 
 /// Returns the run with its aftermath; `None` if it does another harm, or if its last leader can't replace the entry.
-pub(super) fn extend(run: &FoundRun) -> Option<FoundRun> {
+/// Nothing is added before the step at position `earliest`.
+pub(super) fn extend(run: &FoundRun, earliest: usize) -> Option<FoundRun> {
     let played = run.replay().filter(|_| run.harm == Invariant::LeaderCompleteness)?;
     let plan = Plan::of(run, &played)?;
     let first = played.iter().position(|(_, after)| after.cluster.committed().last_index() >= plan.index)?;
+    let first = first.max(earliest);
     let mut unanswered = None;
     for addition in Addition::ALL {
         let end = if addition == Addition::Nothing { first + 1 } else { played.len() };
