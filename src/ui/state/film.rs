@@ -119,7 +119,7 @@ impl Film {
         self.frames_moved = 0;
         // The list of one of our own stories begins with its beginning, and any other with its first caption.
         let number = stop - usize::from(self.model.is_prepared());
-        story::arrive_at_once(&mut self.model);
+        self.model.navigator().arrive_at_once();
         story::go_to_stop(&mut self.model, number);
         // A long run takes several frames to seek in.
         while self.model.goal.is_some() {
