@@ -21,16 +21,18 @@ struct Shape {
     column: usize,
 }
 
-/// Returns the rows of tables that have none of the lines in `reported`, except for each table's heading.
+/// Returns the rows of tables that have none of the lines in `reported`, except for each table's heading and the
+/// titles above it.
 pub(super) fn find_unreported_rows<'a>(rows: &'a [Row], reported: &BTreeSet<usize>) -> Vec<&'a Row> {
     let mut unreported = Vec::new();
     for paragraph in rows.split(|row| row.text.trim().is_empty()) {
-        let Some(Shape { delimiter, column }) = find_shape(paragraph) else { continue };
-        let has_cells = |row: &Row| row.text.contains(delimiter);
-        let first = paragraph.iter().position(has_cells).unwrap_or_default();
+        let Some(shape) = find_shape(paragraph) else { continue };
+        let has_cells = |row: &Row| row.text.contains(shape.delimiter);
         let is_reported = |row: &Row| row.lines.clone().any(|line| reported.contains(&line));
-        let title = cells(&paragraph[first], delimiter).nth(column).unwrap_or_default();
-        let has_heading = !title.trim_matches([' ', '"']).is_empty() && !is_reported(&paragraph[first]);
+        let top = paragraph.iter().take_while(|row| !is_reported(row)).count();
+        let heading = find_heading(&paragraph[..top], &shape);
+        let has_heading = heading.is_some();
+        let first = heading.or(paragraph.iter().position(has_cells)).unwrap_or_default();
         // Under a heading, even a name alone is a row. After a mere list, such a line is more likely a signature.
         let last = paragraph.iter().rposition(|row| has_heading || has_cells(row)).unwrap_or_default();
         for row in &paragraph[first + usize::from(has_heading)..=last] {
@@ -40,6 +42,26 @@ pub(super) fn find_unreported_rows<'a>(rows: &'a [Row], reported: &BTreeSet<usiz
         }
     }
     unreported
+}
+
+/// Returns the position of the heading among the rows above a table's first code; `None` if they are all students.
+fn find_heading(rows: &[Row], &Shape { delimiter, column }: &Shape) -> Option<usize> {
+    let mut heading = None;
+    for (position, row) in rows.iter().enumerate().filter(|(_, row)| row.text.contains(delimiter)) {
+        let cells: Vec<&str> = cells(row, delimiter).map(|cell| cell.trim_matches([' ', '"'])).collect();
+        let Some(title) = cells.get(column).filter(|title| !title.is_empty()) else { continue };
+        // `Di,sick` under `Ann,` is a second student without a code.
+        let is_excuse = title.starts_with(char::is_lowercase) && cells[0].starts_with(char::is_uppercase);
+        if is_excuse && rows[..position].iter().any(|row| row.text.contains(delimiter)) {
+            break;
+        }
+        // A spreadsheet fills a title's row with empty cells, so a full row is the likelier heading.
+        if cells.iter().skip(1).all(|cell| !cell.is_empty()) {
+            return Some(position);
+        }
+        heading = heading.or(Some(position));
+    }
+    heading
 }
 
 pub(super) fn read_rows(text: &str) -> Vec<Row> {

@@ -49,6 +49,16 @@ fn rows_without_a_code_are_reported_in_their_place() {
 }
 
 #[test]
+fn the_titles_above_a_heading_are_skipped() {
+    for titles in ["Homework 2,,", "Homework 2", "Homework 2,,\n,,\nDue,2026-11-01,", ",Results,"] {
+        let text = format!("{titles}\nName,Code,Date\nAnn,,\nBo,#,May");
+        assert_eq!(report(&text), ["Ann!", "Bo May"], "{titles}");
+    }
+    assert_eq!(report("Homework 2;\nCode;Name\n#;Ann"), ["Ann"]);
+    assert_eq!(report("Ann,\nDi,sick\nBo,#"), ["Ann!", "Di sick!", "Bo"]);
+}
+
+#[test]
 fn prose_names_and_remarks_are_not_taken_for_missing_codes() {
     assert_eq!(report("Hello,\nI solved elect-s3. See elect-s3.txt\nHere, #\nThanks,\nAnn"), ["Here"]);
     assert_eq!(report("Dear all,\n\nname,code\nAnn,#\n\nRegards,\nBo"), ["Ann"]);
