@@ -3,8 +3,8 @@
 
 use super::describe::describe;
 use crate::check::CheckedCluster;
+use crate::facts::{SavedEntries, are_majority};
 use crate::raft::log::Payload;
-use crate::raft::quorum::majority;
 use crate::raft::server::Role;
 use crate::raft::{Index, ServerId, Term};
 use crate::script::line::{Claim, ClaimSubject, Condition, FieldClaim, ServerField, Value};
@@ -80,9 +80,10 @@ fn first_unwanted_entry(cluster: &Cluster, id: ServerId, claim: &FieldClaim) -> 
     };
     let entry = log.get(index)?;
     // Some entry with this index is committed, so it is the one that a majority holds.
-    let copies = cluster.machines.values().filter(|it| it.disk.durable.log.term(index) == Some(entry.term));
-    let is_committed =
-        index <= cluster.highest_applied() && copies.count() >= majority(cluster.machines.len());
+    let has_copy =
+        |id| cluster.machines.get(&id).is_some_and(|it| it.disk.durable.log.term(index) == Some(entry.term));
+    let is_committed = index <= cluster.highest_applied()
+        && are_majority(SavedEntries::of(cluster).configuration()?, has_copy);
     if !is_committed || cluster.rules.are_modified() {
         return None;
     }
@@ -94,4 +95,25 @@ fn first_unwanted_entry(cluster: &Cluster, id: ServerId, claim: &FieldClaim) -> 
         Some((request, _)) => phrase!("late.command", command = &request.command, index = index).to_string(),
         None => phrase!("late.entry", index = index, term = entry.term).to_string(),
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::script::{Line, parse_line};
+    use crate::sim::statement::Setup;
+
+    #[test]
+    fn learners_do_not_count_for_the_majority_that_keeps_an_entry() {
+        let mut checked = CheckedCluster::new(&Setup { servers: 3, ..Setup::default() }).unwrap();
+        let script = "set timers=off fsync=0ms; timeout S1; settle; add S4 learner; settle; add S5 learner; settle; \
+                      kill S3; kill S4; kill S5; SET x 1; settle";
+        for line in script.split("; ") {
+            let Ok(Some(Line::Act(statement))) = parse_line(line) else { panic!("{line}") };
+            assert!(checked.act(&statement).is_ok(), "{line}");
+        }
+        let Ok(Some(Line::Expect(goal))) = parse_line("expect S2 last=3") else { panic!() };
+        let reason = why_too_late(&goal, &checked).expect("two of the three voters have entry 4");
+        assert!(reason.contains("SET x 1 (entry 4)"), "{reason}");
+    }
 }
