@@ -122,6 +122,7 @@ built_in!(
     "commit-alone",
     "depose-without-a-crash",
     "do-it-twice",
+    "earlier/hand-over.1",
     "earlier/outlive-two.1",
     "earlier/stop-the-service.1",
     "elect-s3",

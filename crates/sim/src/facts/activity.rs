@@ -143,6 +143,13 @@ fn find_countdown(cluster: &Cluster, machine: &Machine, now: Time, is_still: boo
         let until = leader.lease_until.filter(|_| server.holds_lease(local_now))?;
         return Some(Activity::HoldsLease(count_down(until, server.lease_length())));
     }
+    // After a vote in a handover, the server still refuses other candidates. But "won't vote" would contradict its vote.
+    let chosen = server.voted_for.and_then(|id| super::running_server(cluster, id));
+    if chosen
+        .is_some_and(|it| it.current_term == server.current_term && matches!(it.role, Role::Candidate { .. }))
+    {
+        return None;
+    }
     let until = server
         .refuses_votes_until()
         .filter(|until| local_now < *until && !server.is_learner() && server.votes().is_none())?;
