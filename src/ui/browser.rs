@@ -178,7 +178,7 @@ pub fn run(effect: SideEffect, model: &Model, send: &Callback<Msg>) {
         SideEffect::FocusRail => with_element(OPEN_TAB_ID, HtmlElement::focus),
         SideEffect::Paint => apply_preferences(&model.screen),
         // If copying is forbidden, the user can still select the text.
-        SideEffect::Copy(text) => clipboard::copy(&text, |_| {}),
+        SideEffect::Copy(text) => copy_text(&text, send),
         SideEffect::KeepLook => {
             save_setting(THEME_KEY, model.screen.look.theme.name());
             save_setting(LETTER_SHORTCUTS_KEY, letter_shortcuts_value(&model.screen));
@@ -376,8 +376,12 @@ fn copy_page_url(fragment: &str, frame: Option<(u32, u32)>, send: &Callback<Msg>
         Some(size) => embed::snippet(page, fragment, size),
         None => format!("{page}{fragment}"),
     };
+    copy_text(&text, send);
+}
+
+fn copy_text(text: &str, send: &Callback<Msg>) {
     let send = send.clone();
-    clipboard::copy(&text, move |done| send.emit(Msg::Share(ShareMsg::Copied(done))));
+    clipboard::copy(text, move |done| send.emit(Msg::Share(ShareMsg::Copied(done))));
 }
 
 /// Opens a file that is dropped anywhere on the page.

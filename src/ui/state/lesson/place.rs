@@ -47,6 +47,8 @@ pub struct StepState {
     pub(crate) goal_reached_revision: u32,
     /// Whether a presenter has taken over the step's run.
     pub(crate) is_improvised: bool,
+    /// Whether the result code was copied, in words. It is empty until the browser has answered, and `None` before a press.
+    pub(crate) copy_status: Option<&'static str>,
 }
 
 /// What a task's card says about the run.

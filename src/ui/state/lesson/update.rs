@@ -27,11 +27,15 @@ pub fn update(model: &mut Model, learn: LessonMsg) {
         LessonMsg::Hint => state_mut(model).at.hints += 1,
         LessonMsg::Export => progress_file::export(&mut model.errands, &model.learning),
         LessonMsg::Import(text) => progress_file::import(&mut model.learning, &mut model.errands, text),
-        LessonMsg::CopyCode => model.errands.extend(result_code(&model.learning).map(SideEffect::Copy)),
+        LessonMsg::CopyCode => {
+            model.errands.extend(result_code(&model.learning).map(SideEffect::Copy));
+            state_mut(model).at.copy_status = Some("");
+        }
         LessonMsg::CopyResultLink => {
             if let Some(code) = result_code(&model.learning) {
                 let fragment = format!("{}={code}", results::VERIFY_FRAGMENT);
                 model.errands.push(SideEffect::CopyAddress { fragment, frame: None });
+                state_mut(model).at.copy_status = Some("");
             }
         }
         LessonMsg::Pick(id) => answers::toggle_pick(&mut model.learning, id),

@@ -1,5 +1,7 @@
 //! Creates and opens links that contain a whole run.
 
+use std::rc::Rc;
+
 use crate::lesson::course::Files;
 use crate::lesson::parcel;
 use crate::recording::link::locks::{Lock, Locks};
@@ -64,6 +66,9 @@ pub fn update(model: &mut Model, share: ShareMsg) {
         ShareMsg::SaveLesson => {
             let name = format!("{}.txt", model.learning.link.as_ref().map_or("lesson", |link| &link.file));
             model.errands.push(SideEffect::HandOver { name, text: model.sharing.fragment.clone() + "\n" });
+        }
+        ShareMsg::Copied(done) if model.learning.at.copy_status == Some("") => {
+            Rc::make_mut(&mut model.learning).at.copy_status = Some(describe_copy(done))
         }
         ShareMsg::Copied(done) => model.sharing.said = describe_copy(done).into(),
     }

@@ -75,6 +75,11 @@ struct NumberFieldProps {
 #[component]
 fn NumberField(props: &NumberFieldProps) -> Html {
     let field = use_node_ref();
+    let input = field.clone();
+    // A second attempt begins with an empty field.
+    use_effect_with(props.is_open, move |is_open| {
+        input.cast::<HtmlInputElement>().filter(|_| *is_open).inspect(|input| input.set_value(""));
+    });
     let answer = {
         let (field, send) = (field.clone(), props.send.clone());
         Callback::from(move |()| {

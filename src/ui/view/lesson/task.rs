@@ -186,6 +186,7 @@ fn verdict(task: &Task, challenge: Option<&Challenge>, Props { learning, send, .
                     <p class="row">
                         { button(send, "", phrase!("task.copy_code").text(), LessonMsg::CopyCode) }
                         { button(send, "", phrase!("task.copy_link").text(), LessonMsg::CopyResultLink) }
+                        <span role="status">{ at.copy_status.unwrap_or_default() }</span>
                     </p>
                 }
             </>

@@ -1,6 +1,8 @@
 //! The table of result codes.
 
 use super::*;
+use crate::ui::state::console::command::run_command_line;
+use crate::ui::state::run::sharing::ShareMsg;
 
 /// Judges all codes, and returns each label with whether its code is confirmed.
 fn table(model: &mut Model) -> Vec<(String, bool)> {
@@ -43,6 +45,19 @@ fn each_pasted_code_gets_a_name_and_a_verdict() {
     assert_eq!(paste(&text), expected.map(|(label, is_confirmed)| (label.to_owned(), is_confirmed)));
     assert_eq!(paste("no code"), [(String::new(), false)]);
     assert_eq!(paste(" \n"), []);
+}
+
+#[test]
+fn copying_a_code_says_whether_it_worked() {
+    let mut model = open(Link::challenge("hand-over"));
+    // The goal doesn't ask for the shortest way.
+    for line in ["transfer S2", "run 300ms", "transfer S3", "run 300ms"] {
+        assert!(run_command_line(&mut model, line), "{line}");
+        update(&mut model, Msg::Tick(1.0));
+    }
+    update(&mut model, Msg::Learn(LessonMsg::CopyCode));
+    update(&mut model, Msg::Share(ShareMsg::Copied(true)));
+    assert_eq!(model.learning.at.copy_status, Some("Copied."));
 }
 
 #[test]
