@@ -22,6 +22,7 @@ mod linearize;
 mod long_runs;
 mod observation;
 mod palette;
+mod pasted_commands;
 mod phrases;
 mod puzzles;
 mod recording;

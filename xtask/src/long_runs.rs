@@ -15,8 +15,10 @@ use crate::command::{cargo, root, run};
 const LIST: &str = "tests/common/long_runs.txt";
 /// The line of [`LIST`] at which `--part` stops.
 const END_OF_PART: &str = "# The tests below are left out by `--part`.";
-/// `cargo xtask upgrade` runs this ignored test, because it needs an older program.
-const UPGRADE_TEST: &str = "a_running_cluster_is_upgraded_one_server_at_a_time";
+/// The ignored tests that need another program. `cargo xtask upgrade` runs the first with an older release, and
+/// `.ci/run --all` the second with Redis.
+const NEED_PROGRAMS: [&str; 2] =
+    ["a_running_cluster_is_upgraded_one_server_at_a_time", "a_pasted_line_stores_what_bash_and_redis_store"];
 
 /// The test `fuzzing_finds_no_fault_and_exercises_everything` has the seeds before these.
 const FUZZ_SEEDS: &str = "300..2000";
@@ -106,7 +108,10 @@ fn select_tests(is_whole: bool) -> Outcome<BTreeMap<Suite, BTreeSet<String>>> {
         // Optimising the analysis crate's tests pays only for its longest ones.
         let suite = if suite == Suite::Analysis && !is_whole { Suite::Unit } else { suite };
         for Function { name, is_property, is_ignored } in find_tests(&read(&file)?) {
-            if listed.contains(name) || is_property || is_ignored && is_whole && name != UPGRADE_TEST {
+            if listed.contains(name)
+                || is_property
+                || is_ignored && is_whole && !NEED_PROGRAMS.contains(&name)
+            {
                 tests.entry(suite).or_default().insert(name.to_owned());
             }
         }
@@ -178,7 +183,8 @@ mod tests {
     fn every_listed_test_exists_and_the_part_leaves_out_the_longest() {
         let (whole, part) = (select_tests(true).unwrap(), select_tests(false).unwrap());
         assert!(whole[&Suite::Integration("servers")].contains("nothing_is_lost_or_stale"));
-        assert!(!whole[&Suite::Integration("servers")].contains(UPGRADE_TEST));
+        assert!(!whole[&Suite::Integration("servers")].contains(NEED_PROGRAMS[0]));
+        assert!(!whole[&Suite::Integration("it")].contains(NEED_PROGRAMS[1]));
         assert!(whole[&Suite::Analysis].contains("larger_worlds_agree"));
         assert!(!part.contains_key(&Suite::Integration("servers")) && !part.contains_key(&Suite::Analysis));
         assert!(part[&Suite::Integration("bytes")].contains("damaged_messages"));

@@ -5,6 +5,7 @@
 //! |---|---|
 //! | What has a client heard? | [`Reply`] |
 //! | What became of this write? | [`Trace`], with its [`WriteState`] and [`Location`] |
+//! | What has this watch received? | [`WatchProgress`] |
 //! | Is this entry saved, and who has it? | [`SavedEntries`], [`Replication`] |
 //! | Was a saved entry lost? | [`lost_entries`] |
 //! | Has this server sent it yet? | [`Sending`], [`is_announcing_commit`], [`is_sending_log`] |
@@ -38,6 +39,7 @@ mod sending;
 mod servers;
 mod standing;
 mod trace;
+mod watches;
 
 pub use crate::sim::changes::{ChangeFailure, ChangeGoal, ChangeRequest, ChangeState};
 pub use crate::sim::committed::CommittedEntry;
@@ -47,7 +49,7 @@ pub use crate::sim::observed::{Freshness, Repeat};
 pub use regions::{RegionDelay, Regions};
 pub use {
     activity::*, changes::*, elections::*, faults::*, keys::*, majority::*, replication::*, reply::*,
-    saved::*, sending::*, servers::*, standing::*, trace::*,
+    saved::*, sending::*, servers::*, standing::*, trace::*, watches::*,
 };
 
 #[cfg(test)]

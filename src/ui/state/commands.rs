@@ -61,7 +61,7 @@ fn send_or_queue(model: &mut Model, statement: Statement) {
 fn send(model: &mut Model, mut statement: Statement) {
     let cluster = &model.player.checked().cluster;
     if let Statement::Ask { client, operation } = &mut statement {
-        *client = story::idle_client(cluster);
+        *client = queue::watcher(cluster, &operation.command).unwrap_or_else(|| story::idle_client(cluster));
         // A client never repeats a request that names its server.
         if operation.how == ReadMode::AsSet {
             operation.at = operation.at.or(queue::target(&model.stage, cluster));

@@ -281,7 +281,9 @@ fn submit(model: &mut Model) {
     console.add_to_history(&line);
     pasting::run(model, &line, run_line);
     let is_name = std::mem::take(&mut model.stage.asks_name) && line.starts_with(NAME_COMMAND);
-    if let Some(quoted) = model.stage.mistake.clone().filter(|_| is_name).and_then(|mistake| mistake.offer) {
+    if let Some(quoted) =
+        model.stage.mistake.clone().filter(|_| is_name).and_then(|it| it.alternative.or(it.offer))
+    {
         Rc::make_mut(&mut model.talk).take_input();
         run_line(model, &quoted);
     }
@@ -354,6 +356,6 @@ fn open_help(stage: &mut Stage, screen: &mut Screen, topic: Option<&str>) {
     };
     match text {
         Ok(text) => stage.help = Some(Help::Topic(text)),
-        Err(reason) => stage.mistake = Some(Mistake { offer: None, reason }),
+        Err(reason) => stage.mistake = Some(Mistake::new(None, reason)),
     }
 }

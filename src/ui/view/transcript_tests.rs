@@ -6,6 +6,7 @@
 //! | step | does |
 //! |---|---|
 //! | `> LINE` | types a line into the command field |
+//! | `paste A ⏎ B` | pastes lines into the command field |
 //! | `press Write` | presses `Write`, `Split` or `Heal`, or `Do it` in *Why?* |
 //! | `menu S1 Reconnect` | presses an item in a server's menu |
 //! | `play 100ms` | plays as the page does, so that waiting commands are sent |
@@ -31,6 +32,7 @@ use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::msg::Msg;
 use crate::ui::state::run::sharing::ShareMsg;
 use crate::ui::state::run::{action_list, saved_run};
+use crate::ui::state::types::editing::Edit;
 use crate::ui::state::types::inside::InsideMsg;
 use crate::ui::state::types::stage::StageMsg;
 use crate::ui::state::update::update;
@@ -91,6 +93,7 @@ fn use_menu(model: &mut Model, words: &str) -> Option<String> {
 fn run_step(model: &mut Model, step: &str) -> Option<String> {
     match step.split_once(' ').unwrap_or((step, "")) {
         (">", line) => _ = update(model, Msg::Stage(StageMsg::Run(line.into()))),
+        ("paste", text) => _ = update(model, Msg::Edit(Edit::Paste(text.replace(" ⏎ ", "\n")))),
         ("press", button) => press(model, button),
         ("play", span) => play(model, parse_span(span)),
         ("back", span) => _ = update(model, Msg::Seek(Time(model.now.0 - parse_span(span).0))),

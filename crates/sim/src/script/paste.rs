@@ -6,6 +6,9 @@
 
 mod ambiguity;
 mod programs;
+mod readings;
+mod remarks;
+mod shell;
 #[cfg(test)]
 mod tests;
 mod transcript;
@@ -15,11 +18,15 @@ use super::parse::{ask, parse_line};
 use super::synonyms;
 use super::text::{self, Word};
 use crate::sim::statement::Statement;
+use crate::store::text::cut;
 use crate::words::language::{Phrase, phrase, translate};
 
 /// The limits within which the end of a quotation is looked for. They bound the work, which is quadratic.
 const MAX_JOINED_LINES: usize = 500;
 const MAX_JOINED_BYTES: usize = 20_000;
+
+/// The number of characters of a word that a message repeats.
+const MAX_WORD_LETTERS: usize = 24;
 
 /// The commands in a text.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -43,18 +50,21 @@ pub struct Problem {
     /// The line at fault, from 1.
     pub number: usize,
     pub reason: String,
-    /// The line that was probably meant, if there is one.
-    pub offer: Option<String>,
+    /// The lines that may have been meant, the likelier first. There are at most two.
+    pub offers: Vec<String>,
 }
 
 impl Problem {
     fn new(reason: Phrase) -> Problem {
-        Problem { number: 1, reason: reason.to_string(), offer: None }
+        Problem { number: 1, reason: reason.to_string(), offers: Vec::new() }
     }
 
     /// Adds an offer, unless the parser would refuse it.
-    fn offering(self, line: String) -> Problem {
-        Problem { offer: parse_line(&line).is_ok().then_some(line), ..self }
+    fn offering(mut self, line: String) -> Problem {
+        if parse_line(&line).is_ok_and(|it| it.is_some()) {
+            self.offers.push(line);
+        }
+        self
     }
 
     fn in_line(self, number: usize) -> Problem {
@@ -79,16 +89,22 @@ pub fn read(text: &str) -> Result<Paste, Problem> {
             paste.answers += 1;
             continue;
         }
-        let line = join_continued(line, has_prompt, &mut rest).map_err(at_fault)?;
-        let command = programs::unwrap(&line).map_err(at_fault)?;
-        let has_program = command.is_some();
-        let text = command.unwrap_or(line);
-        context = transcript::Context::after(&text, has_prompt, has_program);
-        paste.lines.extend((!text.is_empty()).then_some(PastedLine { number, text }));
+        let has_program = programs::is_call(line);
+        let commands = match has_program {
+            true => join_shell_rows(line, has_prompt, &mut rest).and_then(|line| programs::unwrap(&line)),
+            false => join_continued(line, has_prompt, &mut rest).map(|line| vec![line]),
+        };
+        for text in commands.map_err(at_fault)? {
+            if has_program || transcript::has_redis_prompt(row) {
+                ambiguity::check(&text, true).map_err(at_fault)?;
+            }
+            context = transcript::Context::after(&text, has_prompt, has_program);
+            paste.lines.extend((!text.is_empty()).then_some(PastedLine { number, text }));
+        }
     }
     let mut lines = ambiguity::split_at_semicolons(paste.lines)?;
     for line in &mut lines {
-        ambiguity::check(&line.text).map_err(|problem| problem.in_line(line.number))?;
+        ambiguity::check(&line.text, false).map_err(|problem| problem.in_line(line.number))?;
         if line.text.contains('\n')
             && let Ok(Some(parsed)) = parse_line(&line.text)
         {
@@ -101,7 +117,7 @@ pub fn read(text: &str) -> Result<Paste, Problem> {
 /// Appends the rows that continue a command, after an open quote or bracket, or after a shell's backslash.
 fn join_continued(first: &str, has_prompt: bool, rest: &mut &[&str]) -> Result<String, Problem> {
     let mut line = first.to_owned();
-    if !is_request(first) && !programs::is_call(first) {
+    if !is_request(first) {
         return Ok(line.trim().into());
     }
     for _ in 0..MAX_JOINED_LINES {
@@ -110,9 +126,7 @@ fn join_continued(first: &str, has_prompt: bool, rest: &mut &[&str]) -> Result<S
         if !is_open && before_backslash.is_none() {
             return Ok(line.trim().into());
         }
-        let Some(row) = rest.split_off_first().filter(|_| line.len() <= MAX_JOINED_BYTES) else { break };
-        // A shell prompts for the rest of a command with `>`.
-        let row = row.strip_prefix("> ").filter(|_| has_prompt).unwrap_or(row);
+        let Some(row) = take_continuation(&line, has_prompt, rest) else { break };
         line = match before_backslash {
             Some(before) => format!("{before} {row}"),
             // A forgotten quote must not swallow the next command.
@@ -121,6 +135,33 @@ fn join_continued(first: &str, has_prompt: bool, rest: &mut &[&str]) -> Result<S
         };
     }
     Err(Problem::new(phrase!("paste.open")))
+}
+
+/// Like [`join_continued`], by the shell's rules.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn join_shell_rows(first: &str, has_prompt: bool, rest: &mut &[&str]) -> Result<String, Problem> {
+    let mut line = first.to_owned();
+    for _ in 0..MAX_JOINED_LINES {
+        let before_backslash = match shell::find_ending(&line) {
+            shell::Ending::Complete => return Ok(line),
+            shell::Ending::Continued(before) => Some(before),
+            shell::Ending::Open => None,
+        };
+        let Some(row) = take_continuation(&line, has_prompt, rest) else { break };
+        line = match before_backslash {
+            Some(before) => format!("{before}{row}"),
+            None if begins_command(transcript::unwrap(row).1) => break,
+            None => format!("{line}\n{row}"),
+        };
+    }
+    Err(Problem::new(phrase!("paste.open")))
+}
+
+/// Removes the next row, to continue `line`. Returns `None` if there is none, or if the line is too long already.
+fn take_continuation<'a>(line: &str, has_prompt: bool, rest: &mut &[&'a str]) -> Option<&'a str> {
+    let row = *rest.split_off_first().filter(|_| line.len() <= MAX_JOINED_BYTES)?;
+    // A shell prompts for the rest of a command with `>`.
+    Some(row.strip_prefix("> ").filter(|_| has_prompt).unwrap_or(row))
 }
 
 fn begins_command(line: &str) -> bool {
@@ -195,8 +236,8 @@ fn read_transaction(
         match parse_line(command) {
             Ok(line) => commands.extend(line.map(|line| line.to_string())),
             Err(error) => {
-                first_error =
-                    first_error.or(Some(Problem { number, reason: translate(&error.message), offer: None }))
+                let reason = translate(&error.message);
+                first_error = first_error.or(Some(Problem { number, reason, offers: Vec::new() }))
             }
         }
         if exec.is_some() {
@@ -253,4 +294,14 @@ fn end_of(word: &Word) -> usize {
 /// Returns a word as it was typed.
 fn source<'a>(line: &'a str, word: &Word) -> &'a str {
     split_at_column(split_at_column(line, word.span.column).1, word.span.length + 1).0
+}
+
+/// Returns the line with a text in place of the words from `first` to `last`.
+fn replace(line: &str, first: &Word, last: &Word, text: &str) -> String {
+    [split_at_column(line, first.span.column).0, text, split_at_column(line, end_of(last)).1].concat()
+}
+
+/// Prepares a word for a message, which puts it between backticks.
+fn shorten(word: &str) -> String {
+    cut(&word.replace('`', "ˋ"), MAX_WORD_LETTERS)
 }

@@ -9,7 +9,7 @@ use super::observed::Observed;
 use super::packet::Answer;
 use super::settings::Reads;
 use super::statement::{ClientId, Operation};
-use super::watch::{Watch, WatchEvent};
+use super::watch::{Watch, WatchEvent, WatchLog};
 use crate::raft::chunked_vec::ChunkedVec;
 use crate::raft::{Index, ServerId, Time};
 
@@ -29,6 +29,8 @@ pub struct Client {
     pub watches: Vec<Watch>,
     /// The events that its watches received, in order.
     pub heard: ChunkedVec<Arc<WatchEvent>>,
+    /// The same events by watch, in the order of the watches' numbers.
+    pub(crate) watch_logs: ChunkedVec<WatchLog>,
     /// The timeout of the open operation, if there is one.
     pub deadline: Option<Deadline>,
     /// Its position in the retry order S1, S2, …. Only timeouts advance it.
@@ -126,6 +128,7 @@ impl Client {
             closed: ChunkedVec::default(),
             watches: Vec::new(),
             heard: ChunkedVec::default(),
+            watch_logs: ChunkedVec::default(),
             deadline: None,
             retry_server: first,
             unsettled: BTreeSet::new(),

@@ -12,6 +12,7 @@ use super::event::EventDetail;
 use super::packet::{Body, WatchReply, WatchRequest};
 use super::statement::ClientId;
 use crate::raft::ServerId;
+use crate::raft::chunked_vec::ChunkedVec;
 use crate::store::{KeyChange, WatchTarget};
 
 /// A client's watch on a key or prefix.
@@ -39,6 +40,14 @@ pub enum WatchEvent {
     },
 }
 
+/// What one watch has received. It is kept after the watch has ended.
+#[derive(Clone, Debug)]
+pub(crate) struct WatchLog {
+    /// The sequence number of the call that began the watch.
+    pub sequence: u64,
+    pub events: ChunkedVec<Arc<WatchEvent>>,
+}
+
 impl Cluster {
     /// Starts a watch after a revision, replacing any watch on the same keys.
     pub(super) fn begin_watch(&mut self, id: ClientId, watched: WatchTarget, after: u64) {
@@ -46,6 +55,8 @@ impl Cluster {
         let Some(client) = self.clients.get_mut(&id) else { return };
         client.watches.retain(|watch| watch.watched != watched);
         client.next_watch += 1;
+        let sequence = client.closed.last().map_or(0, |call| call.sequence);
+        client.watch_logs.push(WatchLog { sequence, events: ChunkedVec::default() });
         let (number, asked) = (client.next_watch, client.believes);
         client.watches.push(Watch { number, watched, after, asked, deadline });
         self.poll_watch(id, number, asked);
@@ -75,7 +86,11 @@ impl Cluster {
         let missed = reply.report.missed.map(|upto| WatchEvent::Missed { upto });
         let reported = reply.report.told.iter().cloned().map(WatchEvent::Change);
         for heard in missed.into_iter().chain(reported).map(Arc::new) {
-            self.clients.get_mut(&id).into_iter().for_each(|client| client.heard.push(heard.clone()));
+            if let Some(client) = self.clients.get_mut(&id) {
+                client.heard.push(heard.clone());
+                let log = client.watch_logs.get_mut(reply.watch as usize - 1);
+                log.into_iter().for_each(|log| log.events.push(heard.clone()));
+            }
             self.emit(EventDetail::Heard { client: id, watch: reply.watch, heard });
         }
         self.poll_watch(id, reply.watch, by);

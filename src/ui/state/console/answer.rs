@@ -1,15 +1,20 @@
 //! The status of a client's request as the console shows it: `OK index 3 · 3 of 5 · 38 ms`.
 
-use crate::facts::{self, Location, Replication, Reply, Trace, WriteState};
+use crate::facts::{self, Location, Replication, Reply, Trace, WatchProgress, WriteState};
 use crate::raft::{ServerId, Time};
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventId;
 use crate::sim::statement::ClientId;
-use crate::store::{Command, Response, shown};
+use crate::sim::watch::WatchEvent;
+use crate::store::{Command, KeyChange, Response, Value, shown};
 use crate::story::answers::{Answer, describe_missing_result, describe_peculiarity};
 use crate::words;
 use crate::words::language::{Phrase, phrase, translate};
+
+/// The number of a watch's latest changes that are listed, and of the characters of each.
+const MAX_LISTED_CHANGES: usize = 50;
+const MAX_CHANGE_LETTERS: usize = 60;
 
 /// The displayed status of one request.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -60,7 +65,9 @@ impl RequestStatus {
                 .map(ReplicationState)
                 .or_else(|| self.replication.clone().filter(|_| end.is_some())),
         };
+        let watch = call.and_then(|call| WatchProgress::of(cluster, client, call));
         let (answer, more) = match call {
+            _ if let Some(watch) = &watch => (describe_watch(watch), list_changes(watch).join(" · ")),
             Some(call) if call.is_unknown() => {
                 let (answer, more) = describe_call(call, None);
                 (
@@ -78,8 +85,9 @@ impl RequestStatus {
             None => ("…".into(), phrase!("reply.after_previous").text().into()),
         };
         let closed = end.map(|(at, _)| (at, replication.clone())).or_else(|| self.completion.clone());
-        // An unknown outcome is not final, because the simulator may determine it later.
-        let is_final = end.is_some_and(|(_, call)| !call.is_unknown());
+        // An unknown outcome is not final, because the simulator may determine it later. A watch's changes depend on the
+        // playhead.
+        let is_final = end.is_some_and(|(_, call)| !call.is_unknown()) && watch.is_none();
         let new = RequestStatus { answer, more, replication, completion: closed, is_final, change: None };
         (new != *self).then_some(new)
     }
@@ -130,6 +138,44 @@ pub fn describe_call(call: &Call, replication: Option<&ReplicationState>) -> (St
     }
 }
 
+/// Says whether a watch goes on, and where it began.
+pub(crate) fn describe_watch(watch: &WatchProgress) -> String {
+    match watch.is_active {
+        true => phrase!("watch.active", revision = watch.from).to_string(),
+        false => phrase!("watch.ended", revision = watch.from).to_string(),
+    }
+}
+
+/// Describes a watch's latest changes, oldest first. Earlier ones are only counted.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn list_changes(watch: &WatchProgress) -> Vec<String> {
+    let earlier = watch.events.len().saturating_sub(MAX_LISTED_CHANGES);
+    let count = (earlier > 0).then(|| phrase!("watch.earlier", n = earlier));
+    let listed = watch.events.from(earlier).map(|event| match &**event {
+        WatchEvent::Change(change) => describe_change(change),
+        WatchEvent::Missed { upto } => phrase!("watch.missed", revision = *upto),
+    });
+    count.into_iter().chain(listed).map(|phrase| phrase.to_string()).collect()
+}
+
+fn describe_change(change: &KeyChange) -> Phrase {
+    let key = shown::key(&change.key, MAX_CHANGE_LETTERS, &[]);
+    let value = match &change.value {
+        None => return phrase!("watch.gone", key = key, revision = change.revision),
+        Some(Value::String(value)) => value.clone(),
+        Some(Value::Hash(fields)) => {
+            let pairs =
+                fields.iter().take(MAX_CHANGE_LETTERS).map(|(field, value)| [&field[..], value].join(&b':'));
+            pairs.collect::<Vec<_>>().join(&b' ')
+        }
+        Some(Value::Set(members)) => {
+            members.iter().take(MAX_CHANGE_LETTERS).cloned().collect::<Vec<_>>().join(&b' ')
+        }
+    };
+    let value = shown::value(&value, MAX_CHANGE_LETTERS);
+    phrase!("watch.change", key = key, value = value, revision = change.revision)
+}
+
 /// Returns whether a write is only in entries that can never be saved.
 fn is_overruled(cluster: &Cluster, client: ClientId, call: &Call) -> bool {
     !call.operation.command.reads_only()
@@ -153,6 +199,9 @@ fn format_response(command: &Command, response: &Response) -> String {
         }
         (Command::HDel { .. } | Command::SDel { .. } | Command::Del { .. }, Response::Count(count)) => {
             phrase!("reply.removed", n = count.to_string()).to_string()
+        }
+        (Command::Watch { .. }, Response::Count(from)) => {
+            phrase!("watch.active", revision = from.unsigned_abs()).to_string()
         }
         _ => shown::response(response),
     }

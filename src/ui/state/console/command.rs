@@ -108,8 +108,12 @@ fn report_mistake(model: &mut Model, text: &str, error: LineError) {
 }
 
 /// Returns a sentence that suggests the corrected line; `None` if the mistake has no correction.
-pub(crate) fn describe_correction(Mistake { offer, reason }: Mistake) -> Option<String> {
-    Some(phrase!("mistake.corrected", line = offer?, reason = reason).to_string())
+pub(crate) fn describe_correction(Mistake { offer, alternative, reason }: Mistake) -> Option<String> {
+    let sentence = match alternative {
+        Some(other) => phrase!("mistake.corrected.either", line = offer?, other = other, reason = reason),
+        None => phrase!("mistake.corrected", line = offer?, reason = reason),
+    };
+    Some(sentence.to_string())
 }
 
 /// Removes a leading `/`. People often type the shortcut that opens the command line into it.

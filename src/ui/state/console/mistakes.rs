@@ -38,8 +38,8 @@ pub(crate) fn of_syntax(cluster: &Cluster, line: &str, error: &LineError) -> Mis
     let corrections = corrections.into_iter().skip(usize::from(is_short)).flatten();
     let mut corrections = full_width(line).into_iter().chain(corrections);
     match corrections.find(|(line, _)| command::parse(cluster, line).is_ok()) {
-        Some((line, reason)) => Mistake { offer: Some(line), reason },
-        None => Mistake { offer: None, reason: describe(line, error) },
+        Some((line, reason)) => Mistake::new(Some(line), reason),
+        None => Mistake::new(None, describe(line, error)),
     }
 }
 
@@ -81,7 +81,7 @@ pub(crate) fn of_type(cluster: &Cluster, statement: &Statement) -> Option<Mistak
         Kind::Hash => phrase!("mistake.is_hash", key = key),
         Kind::Set => phrase!("mistake.is_set", key = key),
     };
-    (right != *command).then(|| Mistake { offer: Some(right.to_string()), reason: reason.to_string() })
+    (right != *command).then(|| Mistake::new(Some(right.to_string()), reason.to_string()))
 }
 
 /// Returns the command that reads a whole value of this type.

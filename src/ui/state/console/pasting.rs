@@ -46,11 +46,11 @@ fn check_syntax(cluster: &Cluster, lines: &[PastedLine]) -> Result<(), Problem> 
     for PastedLine { number, text } in lines {
         let text = command::without_slash(text);
         let mistake = match page_commands::check(text) {
-            Some(checked) => checked.err().map(|usage| Mistake { offer: None, reason: usage.into() }),
+            Some(checked) => checked.err().map(|usage| Mistake::new(None, usage.into())),
             None => parse_lines_with_cause(text).err().map(|it| mistakes::of_syntax(cluster, text, &it)),
         };
-        if let Some(Mistake { offer, reason }) = mistake {
-            return Err(Problem { number: *number, reason, offer });
+        if let Some(Mistake { offer, reason, .. }) = mistake {
+            return Err(Problem { number: *number, reason, offers: Vec::from_iter(offer) });
         }
     }
     Ok(())
@@ -64,16 +64,25 @@ fn find_unknown_name(cluster: &Cluster, text: &str) -> Option<Mistake> {
     Some(mistakes::of_syntax(cluster, text, &error))
 }
 
-fn refuse(model: &mut Model, text: &str, Problem { number, reason, offer }: Problem) {
+impl From<Problem> for Mistake {
+    fn from(Problem { reason, offers, .. }: Problem) -> Mistake {
+        let mut offers = offers.into_iter();
+        Mistake { offer: offers.next(), alternative: offers.next(), reason }
+    }
+}
+
+fn refuse(model: &mut Model, text: &str, problem: Problem) {
+    let number = problem.number;
+    let mistake = Mistake::from(problem);
     // An offer's button replaces the whole text, so a correction of only a part is given in words.
     if !text.contains('\n') && !text.trim_end_matches(';').contains(';') {
-        return keep(model, text.into(), Mistake { offer, reason });
+        return keep(model, text.into(), mistake);
     }
     let line = text.lines().nth(number - 1).unwrap_or_default().trim().replace('`', "");
     let place = phrase!("paste.refused", n = number, line = cut(&line, MAX_LINE_LETTERS)).to_string();
-    let reason = translate(&reason);
-    let cause = command::describe_correction(Mistake { offer, reason: reason.clone() }).unwrap_or(reason);
-    keep(model, text.into(), Mistake { offer: None, reason: join_sentences([place, cause]) });
+    let reason = translate(&mistake.reason);
+    let cause = command::describe_correction(Mistake { reason: reason.clone(), ..mistake }).unwrap_or(reason);
+    keep(model, text.into(), Mistake::new(None, join_sentences([place, cause])));
 }
 
 /// Puts a text back on the command line, and shows the mistake under it.
@@ -102,11 +111,10 @@ fn run_lines(model: &mut Model, text: &str, Paste { lines, answers }: &Paste, ru
         if mistake.is_none() && !is_statement(&line.text) {
             return stop(model, &lines[index..], text.lines().count());
         }
-        let refusal =
-            || Mistake { offer: None, reason: model.talk.latest_error().unwrap_or_default().into() };
-        let Mistake { offer, reason } = mistake.unwrap_or_else(refusal);
+        let refusal = || Mistake::new(None, model.talk.latest_error().unwrap_or_default().into());
+        let Mistake { offer, reason, .. } = mistake.unwrap_or_else(refusal);
         take_back(model, before);
-        return refuse(model, text, Problem { number: line.number, reason, offer });
+        return refuse(model, text, Problem { number: line.number, reason, offers: Vec::from_iter(offer) });
     }
     if lines.len() != 1 {
         print_line(model, LineContent::Remark(phrase!("console.ran", n = lines.len()).to_string()));
@@ -140,5 +148,5 @@ fn stop(model: &mut Model, left: &[PastedLine], all: usize) {
         .to_string();
     print_line(model, LineContent::Error(place.clone()));
     let texts: Vec<&str> = left.iter().map(|line| line.text.as_str()).collect();
-    keep(model, texts.join("\n"), Mistake { offer: None, reason: join_sentences([place, cause]) });
+    keep(model, texts.join("\n"), Mistake::new(None, join_sentences([place, cause])));
 }

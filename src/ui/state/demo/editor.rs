@@ -199,8 +199,7 @@ fn write_line(before: &Take, draft: &Draft, text: &str, latest: Time) -> Result<
 /// Plays a typed text from the place of `line` on, and returns the time that the text lets pass.
 fn play_typed(take: &mut Take, mut line: Line, text: &str) -> Result<Micros, String> {
     let start = line.at;
-    let pasted = paste::read(command::without_slash(text))
-        .map_err(|it| describe(Mistake { offer: it.offer, reason: it.reason }))?;
+    let pasted = paste::read(command::without_slash(text)).map_err(|it| describe(Mistake::from(it)))?;
     for text in pasted.lines.iter().map(|line| &line.text) {
         let parsed = command::parse(take.cluster(), text);
         for typed in parsed.map_err(|error| describe(mistakes::of_syntax(take.cluster(), text, &error)))? {

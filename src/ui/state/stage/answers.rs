@@ -1,14 +1,16 @@
 //! The answers under the stage's field: what became of the latest commands, as of the playhead.
 
-use crate::facts::{self, ChangeGoal, ChangeState};
+use crate::facts::{self, ChangeGoal, ChangeState, WatchProgress};
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventId;
 use crate::sim::statement::{ClientId, Operation, Party, ReadMode, Statement};
+use crate::sim::watch::WatchEvent;
 use crate::store::{Bytes, Command, Kind, shown};
 use crate::story::Scene;
 use crate::story::answers::{self, AnswerState};
 use crate::story::sides::is_gone;
+use crate::ui::state::console::answer::{describe_watch, list_changes};
 use crate::ui::state::console::state::issued::IssuedCommand;
 use crate::ui::state::console::state::line::{self, LineContent};
 use crate::ui::state::model::Model;
@@ -43,12 +45,15 @@ pub(crate) struct Answer {
     pub has_failed: bool,
     /// Whether the command is a write whose outcome was still unknown when the next command was given.
     pub was_interrupted: bool,
+    /// The latest revision that an active watch has heard of; `None` for any other command.
+    pub watched_revision: Option<u64>,
     /// The label and the action of a button for the next step.
     pub offer: Option<(String, StageMsg)>,
 }
 
 /// Returns the latest answers, newest first, beginning with the commands that still wait in the queue. A recent command
-/// that is pending, has failed or was interrupted is moved up to second place, so that it stays in sight.
+/// that is pending, has failed or was interrupted is moved up to second place, so that it stays in sight. Without such
+/// a command, that place goes to the watch with the latest change.
 pub(crate) fn latest(model: &Model) -> Vec<Answer> {
     let waiting = model.stage.queue.iter().rev().map(|statement| waiting(&model.frame.cluster, statement));
     let commands = model.talk.issued_commands();
@@ -71,9 +76,23 @@ pub(crate) fn latest(model: &Model) -> Vec<Answer> {
     };
     if let Some(nth) = (1..answers.len()).find(needs_attention) {
         answers.swap(1, nth);
+    } else if let Some(watch) = find_latest_watch(&model.frame.cluster, &commands)
+        && !answers.iter().take(MAX_ANSWERS).any(|answer| answer.command == watch.command)
+    {
+        answers.insert(answers.len().min(1), watch);
     }
     answers.truncate(MAX_ANSWERS);
     answers
+}
+
+/// Returns the answer of the active watch that has the latest change; `None` if no watch is active.
+fn find_latest_watch(cluster: &Cluster, commands: &[IssuedCommand]) -> Option<Answer> {
+    let is_watch = |command: &&IssuedCommand| {
+        let Some(Statement::Ask { operation, .. }) = command.statement else { return false };
+        matches!(operation.command, Command::Watch { .. })
+    };
+    let watches = commands.iter().filter(is_watch).map(|command| answer(cluster, command, None));
+    watches.filter(|watch| watch.watched_revision.is_some()).max_by_key(|watch| watch.watched_revision)
 }
 
 /// Returns whether the page has issued a command by itself: a client's timeout, or the `kill` that the answer to `remove`
@@ -254,6 +273,9 @@ fn render(answer: answers::Answer, retry: &dyn Fn() -> (Phrase, String)) -> Answ
 
 /// Describes a request. A write that has succeeded offers to read its value back.
 fn of_call(cluster: &Cluster, client: ClientId, call: &Call) -> Answer {
+    if let Some(watch) = WatchProgress::of(cluster, client, call) {
+        return of_watch(&watch);
+    }
     let command = &call.operation.command;
     let answer = answers::Answer::of_call(cluster, client, call);
     let written = match command {
@@ -268,6 +290,22 @@ fn of_call(cluster: &Cluster, client: ClientId, call: &Call) -> Answer {
         answer.offer = Some((read.clone(), StageMsg::Run(read)));
     }
     answer
+}
+
+/// Describes a watch. The newest change comes first, because the end of a long answer is cut off.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn of_watch(watch: &WatchProgress) -> Answer {
+    let revision = watch.events.last().map_or(watch.from, |event| match &**event {
+        WatchEvent::Change(change) => change.revision,
+        WatchEvent::Missed { upto } => *upto,
+    });
+    let mut parts = list_changes(watch).into_iter().rev().chain([describe_watch(watch)]);
+    Answer {
+        result: parts.next().unwrap_or_default(),
+        detail: parts.map(|part| format!("· {part}")).collect::<Vec<_>>().join(" "),
+        watched_revision: watch.is_active.then_some(revision),
+        ..Answer::default()
+    }
 }
 
 /// Describes a change of members or of the leader that was asked for in `event`; `None` for other statements.

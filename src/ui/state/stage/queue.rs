@@ -10,6 +10,7 @@ use crate::sim::client::Client;
 use crate::sim::cluster::Cluster;
 use crate::sim::packet::Body;
 use crate::sim::statement::{ClientId, ReadMode, Statement};
+use crate::store::Command;
 use crate::story::Scene;
 use crate::ui::state::types::stage::Stage;
 use crate::words::language::phrase;
@@ -80,12 +81,24 @@ fn own_clients(cluster: &Cluster) -> impl Iterator<Item = &Client> {
     cluster.clients.values().filter(|client| !cluster.loads.contains_key(&client.id))
 }
 
+/// Returns the client that has the user's watches, if `command` begins or ends one. `UNWATCH` only ends its own client's.
+pub(crate) fn watcher(cluster: &Cluster, command: &Command) -> Option<ClientId> {
+    let client =
+        own_clients(cluster).find(|client| !client.watches.is_empty() || is_starting_watch(client))?;
+    matches!(command, Command::Watch { .. } | Command::Unwatch).then_some(client.id)
+}
+
+fn is_starting_watch(client: &Client) -> bool {
+    client.open.as_ref().is_some_and(|call| matches!(call.operation.command, Command::Watch { .. }))
+}
+
 /// Returns whether one of the user's requests still waits in the queue, or for its answer.
 pub(crate) fn has_open_request(stage: &Stage, cluster: &Cluster) -> bool {
     stage.queue.iter().any(is_request) || own_clients(cluster).any(|client| client.open.is_some())
 }
 
-/// Returns whether a request sent now could reach a log before one of the user's earlier writes.
+/// Returns whether a request sent now could reach a log before one of the user's earlier writes, or before an
+/// earlier watch has begun.
 fn could_overtake(cluster: &Cluster) -> bool {
     let is_in_flight = |id: ClientId| {
         let mut flights = cluster.network.in_flight.values().filter(|flight| !flight.held);
@@ -95,6 +108,7 @@ fn could_overtake(cluster: &Cluster) -> bool {
         let write = client.open.as_ref().filter(|call| !call.operation.command.reads_only());
         // A request that names no server tries one after the other, until it has its answer.
         write.is_some_and(|call| call.operation.at.is_none() || is_in_flight(client.id))
+            || is_starting_watch(client)
             || client.waiting.iter().any(|operation| !operation.command.reads_only())
     })
 }

@@ -69,7 +69,15 @@ impl Stage {
 pub(crate) struct Mistake {
     /// The command that was probably meant, if there is one.
     pub offer: Option<String>,
+    /// The other reading of an ambiguous line; `None` unless there are two.
+    pub alternative: Option<String>,
     pub reason: String,
+}
+
+impl Mistake {
+    pub fn new(offer: Option<String>, reason: String) -> Mistake {
+        Mistake { offer, alternative: None, reason }
+    }
 }
 
 /// What `help` has opened.

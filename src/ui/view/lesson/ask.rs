@@ -78,7 +78,9 @@ fn NumberField(props: &NumberFieldProps) -> Html {
     let input = field.clone();
     // A second attempt begins with an empty field.
     use_effect_with(props.is_open, move |is_open| {
-        input.cast::<HtmlInputElement>().filter(|_| *is_open).inspect(|input| input.set_value(""));
+        if let Some(input) = input.cast::<HtmlInputElement>().filter(|_| *is_open) {
+            input.set_value("");
+        }
     });
     let answer = {
         let (field, send) = (field.clone(), props.send.clone());

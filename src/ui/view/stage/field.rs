@@ -225,11 +225,14 @@ fn name_offer(label: &str, msg: &StageMsg, key: &[u8], keys: &[Bytes]) -> String
     }
 }
 
-fn mistake(Mistake { offer, reason }: &Mistake, send: &Callback<Msg>) -> Html {
+fn mistake(Mistake { offer, alternative, reason }: &Mistake, send: &Callback<Msg>) -> Html {
     html! {
         <>
             if let Some(command) = offer {
-                <p class="meant"><b>{ phrase!("mistake.offer").to_string() }</b>{ " " }{ command_button(command, send) }</p>
+                <p class="meant">
+                    <b>{ phrase!("mistake.offer").to_string() }</b>{ " " }{ command_button(command, send) }
+                    if let Some(other) = alternative { { phrase!("mistake.offer.or").text() }{ command_button(other, send) } }
+                </p>
             }
             <p class="reason">{ sentence(reason) }</p>
         </>

@@ -99,6 +99,10 @@ fn card(model: &Model) -> Vec<String> {
 }
 
 fn field(model: &Model) -> Vec<String> {
+    if let Some(mistake) = &model.stage.mistake {
+        let offers = mistake.offer.iter().chain(&mistake.alternative).map(|offer| format!("[{offer}]"));
+        return vec![join(offers, " "), mistake.reason.clone()];
+    }
     let print = |answer: answers::Answer| {
         let took = if answer.took.is_empty() { answer.took } else { format!("({})", answer.took) };
         let offer = answer.offer.map_or_else(String::new, |(label, _)| format!("[{label}]"));

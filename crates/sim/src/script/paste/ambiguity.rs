@@ -2,16 +2,16 @@
 //!
 //! Quotes always settle the question, so every value can still be written.
 
-use super::{PastedLine, Problem, end_of, is_store_command, request_words, source, split_at_column};
-use crate::script::text::{self, Word};
-use crate::store::text::{cut, quoted};
+use super::{
+    PastedLine, Problem, end_of, is_store_command, readings, remarks, request_words, shorten, source,
+    split_at_column,
+};
+use crate::script::text::Word;
+use crate::store::text::{quoted, word};
 use crate::words::language::phrase;
 
-/// The number of characters of a word that a message repeats.
-pub(super) const MAX_WORD_LETTERS: usize = 24;
-
-/// The signs with which shells join commands, and with which tutorials append a remark or an answer.
-const SIGNS: [&str; 11] = ["|", "||", "&&", ">", ">>", "<", "//", "--", "=>", "->", "→"];
+/// The signs with which shells join commands.
+const SIGNS: [&str; 6] = ["|", "||", "&&", ">", ">>", "<"];
 
 /// Splits `DEL a; DEL b` into two lines. A semicolon at the end of a line could belong to the value. It is dropped only
 /// after a quote or a space, in a transaction, or if each of several commands has one.
@@ -59,10 +59,13 @@ fn find_separator(word: &Word, is_last: bool) -> Option<usize> {
     (!is_last && is_store_command(&next)).then_some(semicolon.span.column)
 }
 
-/// Refuses a store command that is ambiguous. Any other line passes.
-pub(super) fn check(line: &str) -> Result<(), Problem> {
+/// Refuses a store command that is ambiguous. Any other line passes. `is_for_redis` says that the line was copied from
+/// `redis-cli`.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn check(line: &str, is_for_redis: bool) -> Result<(), Problem> {
     let words = request_words(line);
     let Some((name, arguments)) = words.split_first() else { return Ok(()) };
+    remarks::check(line, &words)?;
     // The parser refuses a second value for these, and the page then offers to put both in quotes.
     let has_one_value = name.is("set") || name.is("put");
     for (nth, word) in arguments.iter().enumerate() {
@@ -72,7 +75,7 @@ pub(super) fn check(line: &str) -> Result<(), Problem> {
             return Err(refuse_option(line, &words, typed));
         }
         if SIGNS.contains(&typed) && !is_last || typed.starts_with("<<") {
-            return Err(Problem::new(phrase!("paste.sign", word = cut(typed, MAX_WORD_LETTERS))));
+            return Err(Problem::new(phrase!("paste.sign", word = shorten(typed))));
         }
         if word.ends_with_unquoted(|it| it == ',') && !is_last && (nth == 0 || !has_one_value) {
             return Err(Problem::new(phrase!("paste.comma")));
@@ -82,7 +85,15 @@ pub(super) fn check(line: &str) -> Result<(), Problem> {
             return Err(Problem::new(phrase!("paste.quotes")).offering(line.replacen(typed, &inner, 1)));
         }
     }
-    check_comment(line)
+    remarks::check_comment(line)?;
+    readings::check(line, is_for_redis)
+}
+
+/// Prints a value so that [`check`] takes it for one.
+pub(super) fn print_value(value: &[u8]) -> String {
+    let printed = word(value);
+    let is_doubtful = is_option(&printed) || remarks::find_start(&printed, &printed).is_some();
+    if is_doubtful { quoted(value) } else { printed }
 }
 
 /// Returns whether a word looks like `--prefix`. Blogs often turn the two hyphens into a dash.
@@ -91,14 +102,54 @@ fn is_option(typed: &str) -> bool {
     name.is_some_and(|name| name.starts_with(|it: char| it.is_ascii_alphabetic()))
 }
 
+/// Refuses a line with an option, and offers the store's own way to do what etcdctl's options would.
 fn refuse_option(line: &str, words: &[Word], option: &str) -> Problem {
-    let problem = Problem::new(phrase!("paste.option", word = cut(option, MAX_WORD_LETTERS)));
-    let key = words[1..].iter().map(|word| source(line, word)).find(|typed| !is_option(typed));
-    match key.filter(|_| option.ends_with("prefix")) {
-        Some(prefix) if words[0].is("get") => problem.offering(format!("KEYS {prefix}")),
-        Some(prefix) if words[0].is("watch") => problem.offering(format!("WATCH PREFIX {prefix}")),
-        Some(_) | None => problem,
+    let word = shorten(option);
+    let problem = Problem::new(phrase!("paste.option.other_way", word = &word));
+    let problem = match translate_options(line, words) {
+        Some(translation) => problem.offering(translation),
+        None => problem,
+    };
+    if problem.offers.is_empty() { Problem::new(phrase!("paste.option", word = word)) } else { problem }
+}
+
+/// Translates a `get` or `watch` with etcdctl's options; `None` if the store can't do what they ask.
+fn translate_options(line: &str, words: &[Word]) -> Option<String> {
+    let mut keys = Vec::new();
+    let mut has_prefix = false;
+    let mut server = "";
+    let mut revision: u64 = 0;
+    let mut arguments = words[1..].iter().map(|word| source(line, word));
+    while let Some(typed) = arguments.next() {
+        if !is_option(typed) {
+            keys.push(typed);
+            continue;
+        }
+        let option = typed.trim_start_matches(['-', '–', '—']);
+        let (name, value) = option.split_once('=').map_or((option, None), |(name, it)| (name, Some(it)));
+        match name {
+            "prefix" => has_prefix = true,
+            "keys-only" => {}
+            "rev" => revision = value.or_else(|| arguments.next())?.parse().ok()?,
+            // A serializable read is answered by any one server, from its own data.
+            "consistency" if value.or_else(|| arguments.next())? == "s" => server = " @S2 local",
+            "consistency" => {}
+            _ => return None,
+        }
     }
+    let [key] = keys[..] else { return None };
+    let is_watch = words[0].is("watch");
+    let name = match (is_watch, has_prefix) {
+        (true, true) => "WATCH PREFIX",
+        (true, false) => "WATCH",
+        (false, _) if !words[0].is("get") => return None,
+        (false, true) => "KEYS",
+        (false, false) => "GET",
+    };
+    // For etcd, revision 0 is the latest. Its watches begin with a revision, and ours after it.
+    let revision =
+        if revision == 0 { String::new() } else { format!(" @{}", revision - u64::from(is_watch)) };
+    Some(format!("{name} {key}{server}{revision}"))
 }
 
 /// Returns whether a word would be stored with its outer quotes, because they close early: `"{"a":1}"`.
@@ -106,16 +157,4 @@ fn has_stray_quotes(typed: &str, word: &Word) -> bool {
     let keeps_quotes = |word: &Word| word.value() != word.bytes();
     let is_field = word.split_once(b':').is_some_and(|(field, _)| !keeps_quotes(&field));
     typed.starts_with(['"', '\'']) && keeps_quotes(word) && !is_field
-}
-
-/// Refuses a comment that could be a value, such as `#raft`. A space after the `#` makes it a comment.
-fn check_comment(line: &str) -> Result<(), Problem> {
-    let Some(span) = text::comment(line) else { return Ok(()) };
-    let (command, comment) = split_at_column(line, span.column);
-    if comment.trim_start_matches('#').starts_with(char::is_whitespace) || comment.starts_with("#=>") {
-        return Ok(());
-    }
-    let quote = |word: &str| if word.starts_with('#') { quoted(word.as_bytes()) } else { word.into() };
-    let values: Vec<String> = comment.split(' ').map(quote).collect();
-    Err(Problem::new(phrase!("paste.comment")).offering(format!("{command}{}", values.join(" "))))
 }

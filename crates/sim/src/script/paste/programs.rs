@@ -1,8 +1,8 @@
 //! Finds the store command in a call of `etcdctl` or `redis-cli`.
 
-use super::{Problem, ambiguity, first_word, source, split_at_column};
-use crate::script::text::{self, Word};
-use crate::store;
+use super::shell::{self, ShellWord};
+use super::{Problem, ambiguity, first_word, is_store_command, remarks, shorten};
+use crate::script::text;
 use crate::words::language::phrase;
 
 const ETCDCTL: &str = "etcdctl";
@@ -49,57 +49,96 @@ fn split_call(line: &str) -> Option<(&'static str, &str)> {
     }
 }
 
-/// Returns the command in a call, which is empty if the call only connects; `None` if the line calls no program.
-pub(super) fn unwrap(line: &str) -> Result<Option<String>, Problem> {
-    let Some((program, line)) = split_call(line) else { return Ok(None) };
-    // The parser reports a wrong escape.
-    let Ok(words) = text::words(line) else { return Ok(Some(line.into())) };
-    let mut kept: Vec<String> = Vec::new();
-    let mut words = words.iter();
-    let mut are_values = false;
-    while let Some(word) = words.next() {
-        let typed = source(line, word);
-        // redis-cli has options only before the command, and etcdctl anywhere before `--`.
-        let is_option = typed.starts_with('-') && !are_values && (program == ETCDCTL || kept.is_empty());
-        let name = typed.split('=').next().unwrap_or(typed);
-        match typed {
-            "--" if is_option => are_values = true,
-            _ if is_option && IGNORED_OPTIONS.contains(&typed) => _ = words.next(),
-            _ if is_option && (IGNORED_OPTIONS.contains(&name) || IGNORED_FLAGS.contains(&name)) => {}
-            _ if is_option && kept.is_empty() => {
-                return Err(Problem::new(phrase!("paste.option", word = name)));
-            }
-            _ if needs_shell(typed) => {
-                return Err(Problem::new(phrase!(
-                    "paste.shell",
-                    word = store::text::cut(typed, ambiguity::MAX_WORD_LETTERS)
-                )));
-            }
-            _ if !is_option && (are_values || typed.contains(['=', '@'])) && !typed.ends_with(';') => {
-                kept.push(store::text::quoted(&word.value()))
-            }
-            _ => kept.push(typed.into()),
-        }
+/// Returns the commands in a line that calls a program. A command is empty if its call only connects.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn unwrap(line: &str) -> Result<Vec<String>, Problem> {
+    let (calls, comment) = shell::split_commands(line);
+    let mut commands: Vec<String> = Vec::new();
+    for call in calls.into_iter().filter(|call| !call.trim().is_empty()) {
+        let Some((program, arguments)) = split_call(call) else {
+            return Err(Problem::new(phrase!("paste.operator", word = ";")));
+        };
+        let command = read_arguments(program, arguments)?;
+        check_command(program, &command)?;
+        commands.push(command);
     }
-    kept.extend(text::comment(line).map(|comment| split_at_column(line, comment.column).1.into()));
-    let command = kept.join(" ");
-    if program == ETCDCTL {
-        ambiguity::check(&command)?;
-        check_etcd_command(&text::words(&command).unwrap_or_default())?;
+    // The comment may have been meant as a value, which `ambiguity` asks about.
+    if let Some(last) = commands.last_mut().filter(|last| !last.is_empty() && !comment.is_empty()) {
+        *last = format!("{last} {comment}");
     }
-    Ok(Some(command))
+    Ok(commands)
 }
 
-/// Returns whether a shell would replace a part of this word by a variable or by a program's output.
-fn needs_shell(typed: &str) -> bool {
-    let is_name =
-        |rest: &str| rest.starts_with(|it: char| it.is_ascii_alphabetic() || matches!(it, '(' | '{'));
-    !typed.starts_with('\'') && (typed.contains('`') || typed.split('$').skip(1).any(is_name))
+/// Translates a program's arguments into a line of the script language.
+fn read_arguments(program: &str, arguments: &str) -> Result<String, Problem> {
+    let mut kept: Vec<String> = Vec::new();
+    let mut are_values = false;
+    let mut is_ignored = false;
+    for word in shell::split_words(arguments)? {
+        // redis-cli has options only before the command, and etcdctl anywhere before `--`.
+        let is_option = is_option(&word) && !are_values && (program == ETCDCTL || kept.is_empty());
+        let name = word.value.split('=').next().unwrap_or_default();
+        if is_option && word.value == "--" {
+            are_values = true;
+            continue;
+        }
+        check_end(&word, arguments, &kept)?;
+        match () {
+            () if is_ignored => is_ignored = false,
+            () if is_option && IGNORED_OPTIONS.contains(&name) => is_ignored = name == word.value,
+            () if is_option && IGNORED_FLAGS.contains(&name) => {}
+            () if is_option && (kept.is_empty() || !name.starts_with("--")) => {
+                return Err(Problem::new(phrase!("paste.option.program", word = shorten(name))));
+            }
+            () if word.has_typographic_quote() => {
+                let problem = Problem::new(phrase!("paste.typographic", word = shorten(word.typed)));
+                return Err(problem.offering(arguments.trim().into()));
+            }
+            () => {
+                let is_pattern =
+                    |name: &String| ["keys", "scan"].iter().any(|it| name.eq_ignore_ascii_case(it));
+                word.check_expansions(kept.first().is_some_and(is_pattern))?;
+                kept.push(match () {
+                    () if is_option => word.value.split_whitespace().collect(),
+                    () if are_values => ambiguity::print_value(word.value.as_bytes()),
+                    () => word.print(),
+                });
+            }
+        }
+    }
+    Ok(kept.join(" "))
+}
+
+/// Returns whether a word is meant as an option. The programs see no quotes, but `"-x y"` and `-5` can only be values.
+fn is_option(word: &ShellWord) -> bool {
+    let is_name = word.value.trim_start_matches('-').starts_with(|it: char| it.is_ascii_alphabetic());
+    let is_long = word.value.starts_with("--") && !word.value.contains(char::is_whitespace);
+    word.typed == "--" || is_name && (word.typed.starts_with('-') || is_long)
+}
+
+/// Refuses a word that ends the command, because it begins a remark, a pipe or a redirection. `kept` are the words before.
+fn check_end(word: &ShellWord, arguments: &str, kept: &[String]) -> Result<(), Problem> {
+    if let Some(start) = remarks::find_start(word.typed, arguments).filter(|_| word.typed != "-") {
+        let (value, remark) = word.typed.split_at(start);
+        return Err(remarks::refuse(remark).offering(format!("{} {value}", kept.join(" ")).trim_end().into()));
+    }
+    if !word.has_operator() {
+        return Ok(());
+    }
+    let problem = Problem::new(phrase!("paste.operator", word = shorten(word.typed)));
+    Err(if word.begins_with_operator() { problem.offering(kept.join(" ")) } else { problem })
 }
 
 /// Refuses what means something else here: `compact 5` would name a server, and `del a c` would leave `b`.
-fn check_etcd_command(words: &[Word]) -> Result<(), Problem> {
-    let is_one_of = |names: &[&str]| words.first().is_some_and(|word| names.iter().any(|name| word.is(name)));
+fn check_command(program: &str, command: &str) -> Result<(), Problem> {
+    let words = text::words(command).unwrap_or_default();
+    let Some(name) = words.first() else { return Ok(()) };
+    if program != ETCDCTL {
+        let unknown = || Problem::new(phrase!("mistake.unknown", word = shorten(first_word(command))));
+        return is_store_command(name).then_some(()).ok_or_else(unknown);
+    }
+    ambiguity::check(command, false)?;
+    let is_one_of = |names: &[&str]| names.iter().any(|it| name.is(it));
     match is_one_of(&["get", "del", "rm", "watch"]) {
         true if words.len() > 2 => Err(Problem::new(phrase!("paste.range"))),
         false if !is_one_of(&["put", "set"]) => Err(Problem::new(phrase!("paste.etcdctl"))),

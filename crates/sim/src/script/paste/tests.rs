@@ -3,7 +3,7 @@
 use proptest::prelude::*;
 
 use super::*;
-use crate::store::random;
+use crate::store::{Command, USAGES, random};
 
 /// Returns the commands of a text in their standard form, with ` | ` between them.
 fn commands(text: &str) -> String {
@@ -40,6 +40,21 @@ fn commands_are_restored() {
         ("SET a 1;\nGET a;", "SET a 1 | GET a"),
         ("DEL a; DEL b;DEL c", "DEL a | DEL b | DEL c"),
         ("SET a \"b\";\nSET c d;e", r#"SET a b | SET c "d;e""#),
+        (r#"redis-cli SET k "C:\temp\new""#, r#"SET k "C:\\temp\\new""#),
+        (r"redis-cli SET k 'it'\''s'", r#"SET k "it's""#),
+        (r"redis-cli SADD s New\ York '//a' \#b", r##"SSET s "New York" //a "#b""##),
+        (r#"redis-cli SET k "Hi! 5$ \$HOME" "EX" 5 # it's ok"#, r#"SET k "Hi! 5$ $HOME" TTL 5s"#),
+        ("redis-cli SET k '$a | `b` > {c,d}*'", r#"SET k "$a | `b` > {c,d}*""#),
+        ("redis-cli SET k a\\\nb", "SET k ab"),
+        ("redis-cli\u{a0}SET\u{a0}k\u{a0}'a b'\u{200b}", r#"SET k "a b""#),
+        ("redis-cli DEL a; redis-cli KEYS user:*;", "DEL a | KEYS user:"),
+        ("redis-cli HSET h user:1 Ada", r#"HSET h "user:1":Ada"#),
+        ("etcdctl put n -5\netcdctl put d '- a'", r#"SET n -5 | SET d "- a""#),
+        ("SADD s http://a.b//c \"//d\" '(e)' f(x) -1", r#"SSET s http://a.b//c //d "(e)" "f(x)" -1"#),
+        ("SET a {\"b\":\"c//d\"}\nSET arrow ->", r#"SET a "{\"b\":\"c//d\"}" | SET arrow "->""#),
+        ("KEYS a/*\nKEYS \"a b\"", "KEYS a/ | KEYS \"a b\""),
+        ("HSET user name:Ada age:36", "HSET user name:Ada age:36"),
+        ("HSET u site:http://a.b home:\"St J\"", "HSET u site:http://a.b \"home:St J\""),
         ("set loss=10% #bad\nkill S1 #why", "set loss=10% | kill S1"),
     ] {
         assert_eq!(commands(text), expected, "{text}");
@@ -47,37 +62,144 @@ fn commands_are_restored() {
 }
 
 #[test]
-fn an_ambiguous_line_is_refused_with_its_number_and_cause() {
-    for (text, number, cause, offer) in [
-        ("GET a\n\nSADD tags news #raft", 3, "comment", Some("SADD tags news \"#raft\"")),
-        ("del --prefix a", 1, "no option `--prefix`", None),
-        ("etcdctl get a –prefix", 1, "no option", Some("KEYS a")),
-        ("redis-cli -n 2 GET a", 1, "no option `-n`", None),
-        ("SET x 1;", 1, "semicolon", Some("SET x 1")),
-        ("SET a '{", 1, "doesn't close", None),
-        ("SET a 'b\nSET c 'd'", 1, "doesn't close", None),
-        ("SET a \"{\"b\":1}\"", 1, "inside", Some(r#"SET a "{\"b\":1}""#)),
-        ("SADD s a, b", 1, "comma", None),
-        ("DEL a // old", 1, "`//`", None),
-        ("GET a\nMULTI\nINCR a", 2, "EXEC", None),
-        ("MULTI\nINCR a\nGTE a\nEXEC", 3, "GTE", None),
-        ("WATCH a\nMULTI\nINCR a\nEXEC", 1, "CAS", None),
-        ("> SET a 1\nSET b 2", 2, "answer", None),
-        ("etcdctl del a c", 1, "range", None),
-        ("etcdctl compact 5", 1, "only", None),
-        ("etcdctl put a \"$HOME\"", 1, "shell", None),
+fn the_documented_examples_run_unasked() {
+    for example in USAGES.iter().flat_map(|usage| usage.examples) {
+        assert_eq!(commands(example), parse_line(example).unwrap().unwrap().to_string());
+    }
+}
+
+/// Checks that a text is refused with these offers, and that each offer can be typed.
+#[track_caller]
+fn assert_refused(text: &str, cause: &str, offers: &[&str]) {
+    let problem = read(text).expect_err(text);
+    assert_eq!(problem.offers, offers, "{text}");
+    assert!(problem.reason.contains(cause), "{text}: {}", problem.reason);
+    offers.iter().for_each(|offer| assert!(read(offer).is_ok(), "{offer}"));
+}
+
+#[test]
+fn an_ambiguous_line_is_refused_with_its_cause() {
+    assert_refused("SADD tags news #raft", "comment", &["SADD tags news \"#raft\"", "SADD tags news"]);
+    assert_refused("SET x 1;", "semicolon", &["SET x 1"]);
+    assert_refused("SET a '{", "doesn't close", &[]);
+    assert_refused("SET a 'b\nSET c 'd'", "doesn't close", &[]);
+    assert_refused("SET a \"{\"b\":1}\"", "inside", &[r#"SET a "{\"b\":1}""#]);
+    assert_refused("SADD s a, b", "comma", &[]);
+    assert_refused("DEL a | b", "`|`", &[]);
+    assert_refused("etcdctl del a c", "range", &[]);
+    assert_refused("etcdctl compact 5", "only", &[]);
+    assert_refused("redis-cli cluster 5", "no command `cluster`", &[]);
+}
+
+#[test]
+fn a_problem_has_the_number_of_its_line() {
+    for (text, number, cause) in [
+        ("GET a\n\nSADD tags news #raft", 3, "comment"),
+        ("GET a\nMULTI\nINCR a", 2, "EXEC"),
+        ("MULTI\nINCR a\nGTE a\nEXEC", 3, "GTE"),
+        ("WATCH a\nMULTI\nINCR a\nEXEC", 1, "CAS"),
+        ("> SET a 1\nSET b 2", 2, "answer"),
+        ("SET a 1\nredis-cli GET a | wc", 2, "`|`"),
     ] {
         let problem = read(text).expect_err(text);
-        assert_eq!((problem.number, problem.offer.as_deref()), (number, offer), "{text}");
-        assert!(problem.reason.contains(cause), "{text}: {}", problem.reason);
+        assert!(problem.number == number && problem.reason.contains(cause), "{text}: {problem:?}");
     }
+}
+
+#[test]
+fn a_remark_is_named_and_left_out_of_the_offer() {
+    for remark in
+        ["// b c", "//b c", "/* b */", "/*b c*/", "(b c)", "(integer) 2", "（b c）", "[b c]", "<- b", "=>2 b"]
+    {
+        for command in ["DEL a", "sadd s a", "hset h f 1"] {
+            let word = format!("`{}`", first_word(remark));
+            assert_refused(&format!("{command} {remark}"), &word, &[command]);
+            assert_refused(&format!("redis-cli {command} {remark}"), &word, &[command]);
+        }
+    }
+    assert_refused("DEL draft//keep final", "`//keep`", &["DEL draft"]);
+    assert_refused("redis-cli DEL draft//keep final", "`//keep`", &["DEL draft"]);
+    assert_refused("DEL \"a\"/* old */", "`/*`", &["DEL \"a\""]);
+    assert_refused("DEL a - the old one", "`-`", &["DEL a"]);
+    assert_refused("c2: DEL a -- old", "`--`", &["c2: DEL a"]);
+    assert_refused("db:6379> sadd s a //两种", "`//两种`", &["sadd s a", "sadd s a \"//两种\""]);
+    assert_refused("set city Oslo //a b", "`//a`", &["set city Oslo", "set city \"Oslo //a b\""]);
+    assert_refused("SET url //a.b", "`//a.b`", &["SET url \"//a.b\""]);
+}
+
+#[test]
+fn an_option_is_translated_if_the_store_can_do_it() {
+    assert_refused("etcdctl get a –prefix", "`–prefix`", &["KEYS a"]);
+    assert_refused("etcdctl watch --prefix a", "`--prefix`", &["WATCH PREFIX a"]);
+    assert_refused("etcdctl get a --rev=1", "`--rev=1`", &["GET a @1"]);
+    assert_refused("etcdctl get a --consistency=\"s\"", "`--consistency=s`", &["GET a @S2 local"]);
+    assert_refused("etcdctl get --rev 3 a --consistency s", "`--rev`", &["GET a @S2 local @3"]);
+    assert_refused("etcdctl watch a --prefix --rev=2", "another way", &["WATCH PREFIX a @1"]);
+    assert_refused("del --prefix a", "no option `--prefix`", &[]);
+    assert_refused("etcdctl del a '--prefix'", "no option `--prefix`", &[]);
+    assert_refused("etcdctl watch -i", "`-i`", &[]);
+    assert_refused("redis-cli -n 2 GET a", "`-n`", &[]);
+}
+
+#[test]
+fn what_only_a_shell_can_do_is_refused() {
+    let expansions =
+        ["$HOME", "\"a$1\"", "\"'$_'\"", "$(date)", "`date`", "$'a'", "${a}", "~/a", "a=~", "$((1+1))"];
+    for word in expansions {
+        assert_refused(&format!("etcdctl put a {word}"), "Only a shell", &[]);
+    }
+    for word in ["{a,b}", "{1..3}", "user:*", "a?", "[ab]", "\"a!b\"", "{\"a\":1}"] {
+        assert_refused(&format!("redis-cli SADD s {word}"), &format!("change `{word}`"), &[]);
+    }
+    for end in ["| wc", "|wc", ">out", "2>&1", "&", "&& ls", "<<EOF"] {
+        assert_refused(&format!("redis-cli DEL a {end}"), first_word(end), &["DEL a"]);
+    }
+    assert_refused("etcdctl put k <v.txt", "`<v.txt`", &[]);
+    assert_refused("redis-cli SET k a>b", "`a>b`", &[]);
+    assert_refused("redis-cli SET k a;b", "`;`", &[]);
+    assert_refused("redis-cli SET k don't", "doesn't close", &[]);
+    assert_refused("redis-cli SET k “a b”", "straight", &["SET k “a b”"]);
+}
+
+#[test]
+fn both_readings_are_offered() {
+    for text in ["redis-cli KEYS '*'", r"redis-cli KEYS \*", "KEYS \"*\""] {
+        assert_refused(text, "star", &["KEYS *", r#"KEYS "\x2a""#]);
+    }
+    assert_refused("KEYS 'u:*' @S1", "star", &["KEYS u:* @S1", r#"KEYS "u:\x2a" @S1"#]);
+    assert_refused("SCAN 0 MATCH \"a b*\"", "star", &["SCAN 0 MATCH \"a b\"", r#"SCAN 0 MATCH "a b\x2a""#]);
+    assert_refused("KEYS \"h?llo\"", "prefix", &[r#"KEYS "h\x3fllo""#]);
+    let json = [r#"HSET h "u:1":"{\"a\":1}""#, r#"HSET h u:"1" "{\"a\"":"1}""#];
+    assert_refused(r#"HSET h u:1 '{"a":1}'"#, "colon", &json);
+    assert_refused(r#"HSET h u:1 {"a":1}"#, "colon", &json);
+    let url = [r#"HSET h "p:1":"http://a.b""#, r#"HSET h p:"1" http:"//a.b""#];
+    assert_refused(r#"HSET h "p:1" "http://a.b""#, "colon", &url);
+    assert_refused("HSET h p:1 http://a.b", "colon", &url);
+    for text in ["redis-cli HSET h a:1 b:2", "127.0.0.1:6379> HSET h a:1 b:2", "HSET h \"a:1\" b:2"] {
+        assert_refused(text, "colon", &[r#"HSET h "a:1":"b:2""#, r#"HSET h a:"1" b:"2""#]);
+    }
+    let times = [r#"MULTI HSET h "a:1":"9:30"; GET x EXEC"#, r#"MULTI HSET h a:"1" 9:"30"; GET x EXEC"#];
+    assert_refused("MULTI HSET h a:1 9:30; GET x EXEC", "colon", &times);
+}
+
+#[test]
+fn the_readings_of_a_hash_store_what_they_say() {
+    let offers = read(r#"HSET users user:1 '{"name":"Ada"}'"#).unwrap_err().offers;
+    let fields = |line: &str| match ask::parse_command_text(line).unwrap() {
+        Command::HSet { fields, .. } => fields,
+        other => panic!("{other}"),
+    };
+    assert_eq!(fields(&offers[0]), [("user:1".into(), r#"{"name":"Ada"}"#.into())]);
+    assert_eq!(fields(&offers[1]), [("user".into(), "1".into()), (r#"{"name""#.into(), r#""Ada"}"#.into())]);
 }
 
 proptest! {
     #[test]
     fn a_command_in_standard_form_keeps_its_meaning(command in random::command()) {
         let line = command.to_string();
-        prop_assume!(!line.contains(" --"));
+        // Some values look like a remark or an option. Only those may be refused.
+        let is_doubtful = line.contains(" -") || line.contains("//") || line.contains("HSET") || line.contains("KEYS");
+        prop_assume!(!is_doubtful || read(&line).is_ok());
         prop_assert_eq!(commands(&line), line);
     }
 
@@ -88,7 +210,7 @@ proptest! {
     }
 
     #[test]
-    fn every_line_number_is_in_the_text(text in r#"((SET |MULTI |EXEC|etcdctl |> |c2:)[aé "'`;:#{\\-]{0,8}\n?){1,5}"#) {
+    fn every_line_number_is_in_the_text(text in r#"((SET |MULTI |EXEC|etcdctl |redis-cli HSET |KEYS |> |c2:)[aé "'`;:#{$/*\\-]{0,8}\n?){1,5}"#) {
         let numbers = read(&text).map_or_else(|it| vec![it.number], |it| it.lines.iter().map(|it| it.number).collect());
         prop_assert!(numbers.iter().all(|number| (1..=text.lines().count()).contains(number)));
     }

@@ -78,6 +78,15 @@ pub(super) fn unwrap(row: &str) -> (bool, &str) {
     }
 }
 
+/// Returns whether a row begins with the prompt of `redis-cli`, such as `127.0.0.1:6379>` or `redis>`.
+pub(super) fn has_redis_prompt(row: &str) -> bool {
+    let (has_prompt, _) = unwrap(row);
+    let Some((prompt, _)) = row.trim_start().split_once('>').filter(|_| has_prompt) else { return false };
+    let has_port = prompt.split_once(':').is_some_and(|(_, port)| port.starts_with(char::is_numeric));
+    let name = prompt.strip_prefix("redis ").unwrap_or(prompt);
+    !name.contains(' ') && (has_port || name == "redis")
+}
+
 /// Strips `>`, `$`, `127.0.0.1:6379(TX)>`, `redis 127.0.0.1:6379>`, `ada@host:~$` or `[root@host ~]#`.
 fn strip_prompt(line: &str) -> Option<&str> {
     let line = ["redis ", "modified ", "PS "].iter().find_map(|name| line.strip_prefix(name)).unwrap_or(line);

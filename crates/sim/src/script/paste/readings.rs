@@ -1,0 +1,91 @@
+//! Finds the commands that Redis reads in one way and the script language in another, and offers both readings.
+//!
+//! Each reading is offered in a spelling that has only this one meaning, so that it can also be typed.
+
+use super::{Problem, replace, request_words, source};
+use crate::script::text::{self, Word};
+use crate::store::text::{quoted, word};
+use crate::words::language::phrase;
+
+/// Refuses a line with two readings. `is_for_redis` says that it came with `redis-cli` or with that program's prompt.
+pub(super) fn check(line: &str, is_for_redis: bool) -> Result<(), Problem> {
+    let words = request_words(line);
+    let commands = match &words[..] {
+        [multi, body @ .., exec] if multi.is("multi") && exec.is("exec") => text::split_at_semicolons(body),
+        _ => vec![words],
+    };
+    for command in &commands {
+        let end = command.iter().position(|word| word.starts_with_unquoted(b'@')).unwrap_or(command.len());
+        match &command[..end] {
+            [name, pattern] if name.is("keys") => check_pattern(line, pattern)?,
+            [name, _, option, pattern, ..] if name.is("scan") && option.is("match") => {
+                check_pattern(line, pattern)?
+            }
+            [name, _, fields @ ..] if name.is("hset") || name.is("hmset") => {
+                check_fields(line, fields, is_for_redis || name.is("hmset"))?
+            }
+            _ => {}
+        }
+    }
+    Ok(())
+}
+
+/// Refuses `KEYS "user:*"`. Quotes make the star a letter here, but not in Redis.
+fn check_pattern(line: &str, pattern: &Word) -> Result<(), Problem> {
+    let has_wildcard = |text: &str| text.contains(['*', '?', '[']);
+    let typed = source(line, pattern);
+    // The parser deals with an unquoted `*` or `?`.
+    if !has_wildcard(typed) || !pattern.is_quoted() && !typed.contains('[') {
+        return Ok(());
+    }
+    let with = |text: &str| replace(line, pattern, pattern, text);
+    let letters = quoted(&pattern.value()).replace('*', r"\x2a").replace('?', r"\x3f").replace('[', r"\x5b");
+    let text = String::from_utf8_lossy(&pattern.value()).into_owned();
+    let prefix = text.trim_end_matches('*');
+    if has_wildcard(prefix) {
+        return Err(Problem::new(phrase!("paste.pattern")).offering(with(&letters)));
+    }
+    let printed = word(prefix.as_bytes());
+    let as_in_redis = if prefix.is_empty() || printed == prefix { &text } else { &printed };
+    Err(Problem::new(phrase!("paste.star")).offering(with(as_in_redis)).offering(with(&letters)))
+}
+
+/// Refuses `HSET links page:1 http://a.b`. Here each word would be a field with its value, and in Redis they alternate.
+fn check_fields(line: &str, words: &[Word], is_for_redis: bool) -> Result<(), Problem> {
+    let values: Vec<Vec<u8>> = words.iter().map(Word::value).collect();
+    let pairs: Option<Vec<_>> = values.iter().map(|value| split_at_colon(value)).collect();
+    let (Some(pairs), Some(first), Some(last)) = (pairs, words.first(), words.last()) else { return Ok(()) };
+    // Only our own form has a colon outside the quotes: `home:"St James's"`.
+    if words.iter().any(|word| word.is_quoted() && word.split_once(b':').is_some()) {
+        return Ok(());
+    }
+    let is_even = words.len().is_multiple_of(2);
+    // A script prints `"home:St James's"`, in quotes that it needs. Any other quotes seem to hold a word together.
+    let has_own_quotes = |it: &Word| it.is_quoted() && source(line, it) != word(&it.value());
+    let is_whole = |(field, value): &(&[u8], &[u8])| {
+        let is_time = field.iter().all(u8::is_ascii_digit) && value.first().is_some_and(u8::is_ascii_digit);
+        let is_prose = field.contains(&b' ') || value.starts_with(b" ");
+        let is_json = field.starts_with(b"{") || field.starts_with(b"[");
+        is_json || value.starts_with(b"//") || is_even && (is_time || is_prose)
+    };
+    if !(is_for_redis || pairs.iter().any(is_whole) || is_even && words.iter().any(has_own_quotes)) {
+        return Ok(());
+    }
+    let mut problem = Problem::new(phrase!("paste.fields"));
+    if is_even {
+        let turns: Vec<String> = values.chunks_exact(2).map(|it| print_field(&it[0], &it[1])).collect();
+        problem = problem.offering(replace(line, first, last, &turns.join(" ")));
+    }
+    let fields: Vec<String> = pairs.iter().map(|(field, value)| print_field(field, value)).collect();
+    Err(problem.offering(replace(line, first, last, &fields.join(" "))))
+}
+
+fn split_at_colon(bytes: &[u8]) -> Option<(&[u8], &[u8])> {
+    let colon = bytes.iter().position(|byte| *byte == b':')?;
+    Some((&bytes[..colon], &bytes[colon + 1..]))
+}
+
+fn print_field(field: &[u8], value: &[u8]) -> String {
+    let is_name = field.iter().all(u8::is_ascii_alphanumeric);
+    format!("{}:{}", if is_name { word(field) } else { quoted(field) }, quoted(value))
+}

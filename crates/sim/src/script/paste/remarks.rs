@@ -1,0 +1,73 @@
+//! Finds the remark or the answer that a tutorial has put after a command. Redis would take it for keys or values.
+
+use super::{Problem, replace, shorten, source, split_at_column};
+use crate::script::parse::parse_line;
+use crate::script::text::{self, Word};
+use crate::store::text::quoted;
+use crate::words::language::phrase;
+
+/// The beginnings of remarks and of answers, such as `//old`, `/* two */` and `(integer) 2`.
+const OPENINGS: [&str; 15] =
+    ["//", "/*", "(", "（", "【", "<!--", "<-", "←", "->", "-->", "=>", "==>", "→", "＃", "／／"];
+
+/// The words that set a remark off. With letters after it, such a sign is an option or a negative number.
+const DASHES: [&str; 7] = ["-", "--", "---", "–", "—", "——", "%"];
+
+/// Returns the offset in a word at which a remark begins, if one does. `rest` is the line from that word on.
+pub(super) fn find_start(typed: &str, rest: &str) -> Option<usize> {
+    let opens_bracket = typed.starts_with('[') && !typed.contains([']', '"']) && rest.contains(']');
+    if OPENINGS.iter().any(|it| typed.starts_with(it)) || DASHES.contains(&typed) || opens_bracket {
+        return Some(0);
+    }
+    // A remark may touch the last argument, as in `DEL a//old`. Within quotes or a URL, slashes belong to the value.
+    let unquoted = typed.rsplit(['"', '\'', '”', '’', '»', '}', ']']).next()?;
+    let slashes = unquoted.find("//").filter(|_| !unquoted.contains("://"));
+    let offset = slashes.or_else(|| unquoted.find("/*").filter(|_| rest.contains("*/")))?;
+    Some(typed.len() - unquoted.len() + offset)
+}
+
+/// Returns the problem of a remark that begins with this word, without an offer.
+pub(super) fn refuse(word: &str) -> Problem {
+    Problem::new(phrase!("paste.remark", word = shorten(word)))
+}
+
+/// Refuses a store command with a remark, and offers the command without it. `words` begins with the command's name.
+pub(super) fn check(line: &str, words: &[Word]) -> Result<(), Problem> {
+    for (nth, word) in words.iter().enumerate().skip(1) {
+        let typed = source(line, word);
+        let (before, rest) = split_at_column(line, word.span.column);
+        let Some(start) = find_start(typed, rest) else { continue };
+        let without = line[..before.len() + start].trim_end();
+        let is_last = nth + 1 == words.len();
+        // In `SET arrow ->`, the sign can only be the value.
+        if is_last && !typed.contains(char::is_alphanumeric) && parse_line(without).is_err() {
+            break;
+        }
+        let problem = refuse(&typed[start..]).offering(without.into());
+        return Err(match words {
+            [name, _, value, .., last] if name.is("set") => problem.offering(quote(line, value, last)),
+            _ if is_last => problem.offering(quote(line, word, word)),
+            _ => problem,
+        });
+    }
+    Ok(())
+}
+
+/// Returns the line with its words from `first` to `last` as one value.
+fn quote(line: &str, first: &Word, last: &Word) -> String {
+    replace(line, first, last, &quoted(&first.up_to(last).bytes()))
+}
+
+/// Refuses a comment that could be a value, such as `#raft`. A space after the `#` makes it a comment.
+pub(super) fn check_comment(line: &str) -> Result<(), Problem> {
+    let Some(span) = text::comment(line) else { return Ok(()) };
+    let (command, comment) = split_at_column(line, span.column);
+    if comment.trim_start_matches('#').starts_with(char::is_whitespace) || comment.starts_with("#=>") {
+        return Ok(());
+    }
+    let quote = |word: &str| if word.starts_with('#') { quoted(word.as_bytes()) } else { word.into() };
+    let values: Vec<String> = comment.split(' ').map(quote).collect();
+    Err(Problem::new(phrase!("paste.comment"))
+        .offering(format!("{command}{}", values.join(" ")))
+        .offering(command.trim_end().into()))
+}
