@@ -278,7 +278,7 @@ fn the_health_line_of_a_joint_change_names_both_majorities() {
 fn a_learner_is_not_counted_among_the_servers_that_must_not_fail() {
     let cluster = cluster("set timers=off\ntimeout S1\nsettle\nadd S4 learner\nsettle\nkill S2");
     let (_, means) = health::describe_health(&cluster, &Scene::of(&cluster));
-    assert_eq!(means.to_string(), "S4 has no vote yet, so saving still takes 2 of 3 servers.");
+    assert_eq!(means.to_string(), "S4 has no vote yet, so saving still takes 2 of 3 voters.");
 }
 
 #[test]
@@ -475,8 +475,9 @@ fn a_new_server_joins_copies_and_votes() {
     let mut visit = at_rest();
     visit.enter("add S6");
     let narration = narrate(visit.cluster());
-    assert_eq!(narration.headline, "S6 is catching up. S1 sends it the log.");
-    assert_eq!(narration.meaning, "S6 has no vote yet, so saving still takes 3 of 5 servers.");
+    assert_eq!(narration.headline, "S1 leads. S6 has yet to catch up.");
+    assert_eq!(narration.meaning, "S6 has no vote yet, so saving still takes 3 of 5 voters.");
+    visit.wait_for(|cluster| narrate(cluster).headline == "S6 is catching up. S1 sends it the log.");
     visit.wait_for_card("S6 starts empty / S6 has caught up, and votes.");
     visit.enter("transfer S6");
     visit.wait_for(|cluster| cluster.leader() == Some(ServerId(6)));

@@ -130,22 +130,36 @@ fn extend_at_end(further: UseStateHandle<usize>, has_more: bool) -> impl Fn(Even
     }
 }
 
-/// Draws the newest values and the verdict as a button that opens the table. Without a key there is nothing to agree on.
-/// A saved value that no running server has applied is listed too, and its remark replaces the verdict.
+/// Draws the newest values and the verdict as a button that opens the table.
 fn one_line(data: &Data, quiz: bool, send: &Callback<Msg>) -> Html {
+    let (values, verdict) = summarize(data, quiz);
+    let value = |(line, words): (&DataLine, String)| {
+        let class = line.holders.is_empty().then_some("unapplied");
+        html! { <code {class} data-key={text::escaped(&line.key)}>{ words }</code> }
+    };
+    let agreement = if quiz { "hidden" } else { name_agreement(data.agreement) };
+    html! {
+        <button class="brief-data" onclick={send_on_click(Msg::Stage(StageMsg::OpenTool(Tool::Data)), send)}>
+            <b>{ phrase!("data.title").text() }</b><>{ for values.into_iter().map(value) }</>
+            <span class="agreement" data-agreement={agreement}>{ verdict }</span>{ OutlineIcon::CHEVRON.view() }
+        </button>
+    }
+}
+
+/// Returns the newest values that fit into one line, each with its words, and the verdict. Without a key there is nothing
+/// to agree on. A saved value that no running server has applied is listed too, and its remark replaces the verdict.
+fn summarize(data: &Data, quiz: bool) -> (Vec<(&DataLine, String)>, &str) {
     let newest = data.lines.iter().filter(|line| !line.is_old);
     let (mut values, mut letters) = (Vec::new(), 0);
-    let mut has_unapplied = false;
     for (line, value) in newest.filter_map(|line| Some((line, line.value.as_ref()?))).take(MAX_BRIEF_VALUES) {
         let words = format!("{} = {value}", shown::key(&line.key, MAX_BRIEF_KEY_LETTERS, &data.keys()));
         letters += count_letters(&words);
         if letters > MAX_BRIEF_LETTERS && !values.is_empty() {
             break;
         }
-        has_unapplied |= line.holders.is_empty();
-        let class = line.holders.is_empty().then_some("unapplied");
-        values.push(html! { <code {class} data-key={text::escaped(&line.key)}>{ words }</code> });
+        values.push((line, words));
     }
+    let has_unapplied = values.iter().any(|(line, _)| line.holders.is_empty());
     let verdict = match (values.is_empty(), quiz) {
         (_, false) if data.agreement == Agreement::Disagree => &data.verdict,
         (true, _) => describe_emptiness(data, ""),
@@ -153,13 +167,7 @@ fn one_line(data: &Data, quiz: bool, send: &Callback<Msg>) -> Html {
         (false, false) if has_unapplied => phrase!("data.only_saved").text(),
         (false, false) => &data.verdict,
     };
-    let agreement = if quiz { "hidden" } else { name_agreement(data.agreement) };
-    html! {
-        <button class="brief-data" onclick={send_on_click(Msg::Stage(StageMsg::OpenTool(Tool::Data)), send)}>
-            <b>{ phrase!("data.title").text() }</b><>{ for values }</>
-            <span class="agreement" data-agreement={agreement}>{ verdict }</span>{ OutlineIcon::CHEVRON.view() }
-        </button>
-    }
+    (values, verdict)
 }
 
 fn name_agreement(agreement: Agreement) -> &'static str {
@@ -290,5 +298,25 @@ fn finder(prefix: &UseStateHandle<String>, key_count: usize) -> Html {
             { OutlineIcon::SEARCH.view() }
             <input aria-label={name.clone()} placeholder={name} value={(**prefix).clone()} autocapitalize="off" spellcheck="false" {oninput} />
         </label>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::recording::{Player, Recording};
+
+    #[test]
+    fn one_line_keeps_a_saved_value_when_the_only_server_that_applied_it_crashes() {
+        let script =
+            "cluster 3\nset timers=off\ntimeout S1\nrun 100ms\nSET x 1\nrun until S1 holds x=1\nkill S1";
+        let (recording, end) = Recording::of_text(script).unwrap();
+        let mut player = Player::open(recording).unwrap();
+        player.seek(end);
+        let sight = Sight { lines: MAX_BRIEF_VALUES, ..Sight::default() };
+        let data = Data::of(&player.checked().cluster, false, &sight);
+        let (values, verdict) = summarize(&data, false);
+        assert_eq!(Vec::from_iter(values.into_iter().map(|(_, words)| words)), ["x = 1"]);
+        assert_eq!(verdict, "saved, not applied yet");
     }
 }
