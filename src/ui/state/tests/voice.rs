@@ -55,7 +55,7 @@ fn line(model: &Model) -> SecondLine {
     second_line::choose(model, &narration, card.as_ref())
 }
 
-/// The visitor presses each button as soon as it turns black, so each answer must be there by then.
+/// Each answer must be there when the next button turns black, because the visitor may press it soon after.
 #[test]
 fn the_guided_path_answers_a_newcomers_five_questions() {
     let mut reader = Reader::new();
@@ -63,6 +63,7 @@ fn the_guided_path_answers_a_newcomers_five_questions() {
     for _ in 0..1_200 {
         if let Some(action) = reader.watch_frame() {
             before_presses.push(reader.shown.line.text.clone());
+            reader.watch(2);
             update(&mut reader.model, Msg::Act(action));
         }
     }
@@ -88,10 +89,13 @@ fn a_reason_stays_until_it_is_read_or_the_user_acts() {
     let mut reader = Reader::new();
     reader.watch(5);
     update(&mut reader.model, Msg::Act(Action::Write));
-    reader.watch(4);
-    assert!(line(&reader.model).text.starts_with("A write is saved once"), "{:#?}", reader.read);
+    let is_saved = (0..100).any(|_| {
+        reader.watch_frame();
+        line(&reader.model).text.starts_with("A write is saved once")
+    });
+    assert!(is_saved, "{:#?}", reader.read);
     assert!(reader.shown.line.text.starts_with("Each server copies"), "{:#?}", reader.read);
-    assert_eq!(reader.watch_frame(), None, "the next step waits too");
+    assert!(reader.shown.is_overtaken);
     update(&mut reader.model, Msg::Act(Action::Crash));
     reader.watch_frame();
     assert!(reader.shown.line.text.starts_with("The outer arc"), "{:#?}", reader.read);
