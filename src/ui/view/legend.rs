@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::diagram::svg::{Paint, list_key};
 use crate::facts::Regions;
 use crate::raft::log::Payload;
-use crate::raft::{ServerId, Term};
+use crate::raft::{Micros, ServerId, Term};
 use crate::sim::cluster::Cluster;
 use crate::story::sides::sides;
 use crate::story::tallies::Delivery;
@@ -184,7 +184,10 @@ fn items(topic: Topic, plain: bool) -> Vec<(Html, &'static str)> {
                 drawing(html! { <rect class="region" x="-22" y="-12" width="44" height="24" rx="12" /> }),
                 phrase!("legend.region").text(),
             ),
-            (drawing(draw_delay("30 ms", Point::default(), 12.0)), phrase!("legend.region.delay").text()),
+            (
+                drawing(draw_delay(&words::span(Micros::millis(30)), Point::default(), 12.0)),
+                phrase!("legend.region.delay").text(),
+            ),
         ],
         Topic::Conflict => {
             vec![(html! { <b class="differs">{ "≠" }</b> }, phrase!("legend.differs_from").text())]

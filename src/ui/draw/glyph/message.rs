@@ -208,7 +208,7 @@ impl Form {
             Shape::Entries { term, is_stack, is_noop } => (
                 entry_boxes(size, term, is_stack),
                 "ink",
-                if is_noop { crown("ink-line empty-crown") } else { Html::default() },
+                if is_noop { crown("empty-crown") } else { Html::default() },
             ),
             Shape::Snapshot => (hexagon(size), "on", Html::default()),
             Shape::VoteRequest { is_pre: false } => (round("filled"), "on", text("?", "on")),
