@@ -208,7 +208,8 @@ impl Navigator<'_> {
         true
     }
 
-    fn arrive(&mut self, position: Position, sentence: Option<String>) {
+    /// Jumps to a stop, and shows what belongs to its caption.
+    pub(crate) fn arrive(&mut self, position: Position, sentence: Option<String>) {
         self.playhead.go_to_stop(position, sentence);
         if self.playhead.player.events().last().is_some_and(is_note) {
             // Without a guide, the headline has the caption.

@@ -251,11 +251,15 @@ fn restore_screen(model: &mut Model, bookmark: &Bookmark) {
 }
 
 fn restore_view(model: &mut Model, view: &ViewBookmark) {
-    let position = view.stop.unwrap_or(model.player.time_and_event_count());
-    if (view.stop.is_some() || view.sentence.is_some()) && model.goal.is_none() {
-        model.playhead().go_to_stop(position, view.sentence.clone());
-    }
+    // The tools come first, because the stop that *Next* was playing to may open or close one.
     restore_tools(model, view);
+    let here = model.player.time_and_event_count();
+    match view.stop {
+        _ if model.goal.is_some() => {}
+        Some(stop) => model.navigator().arrive(stop, view.sentence.clone()),
+        None if view.sentence.is_some() => model.playhead().go_to_stop(here, view.sentence.clone()),
+        None => {}
+    }
     model.playback.choose_speed(view.speed);
     model.playback.play();
     if !view.is_playing {

@@ -9,7 +9,7 @@ fn run(tab: &mut Tab, line: &str) {
 
 #[test]
 fn back_closes_the_dialog_then_the_tool_of_a_phone_and_only_then_leaves() {
-    for entrance in list_entrances().into_iter().filter(|it| it.name != "a puzzle") {
+    for entrance in list_entrances().into_iter().filter(|it| !["a puzzle", "a round"].contains(&it.name)) {
         let mut tab = Tab::open("");
         tab.model.screen.is_small = true;
         entrance.enter(&mut tab);

@@ -144,3 +144,15 @@ fn an_action_after_a_new_caption_extends_the_demo_until_the_presenter_goes_back(
     }
     assert!(find_way_back(&tab.model).is_some());
 }
+
+#[test]
+fn next_leads_from_one_ending_of_figure_8_to_the_other() {
+    let mut tab = Tab::open("#scenario=figure-8");
+    tab.send(Msg::Still(true));
+    let mut captions = (0..20).map(|_| {
+        tab.send(NEXT);
+        stops::of_notes(&tab.model).1
+    });
+    assert!(captions.any(|caption| caption.starts_with("(d)")));
+    assert!(captions.any(|caption| caption.starts_with("(e)")));
+}

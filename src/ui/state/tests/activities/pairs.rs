@@ -48,7 +48,7 @@ fn an_activity_opens_as_in_a_fresh_tab_and_back_and_forward_restore_what_was_lef
             assert_eq!(&describe_fully(&tab), expected, "{pair}");
 
             let opened = describe(&tab.model);
-            let moves = usize::from(second.link.is_some()) + second.presses.len();
+            let moves = usize::from(second.link.is_some()) + usize::from(!second.presses.is_empty());
             (0..moves).for_each(|_| tab.go_back());
             assert_eq!(tab.place(), used.place(), "{pair}");
             // Real servers have gone on meanwhile.
@@ -280,6 +280,9 @@ fn the_adapter_for_earlier_programs_does_what_the_page_does() {
         for msg in entrance.link.iter().cloned().map(Msg::Linked).chain(entrance.presses.clone()) {
             update(&mut model, msg);
             lesson::serve_requested_files(&mut model);
+            if model.round.is_some() {
+                update(&mut model, decide::deliver_bank());
+            }
         }
         for msg in [NEXT, Msg::Toggle(Pane::Legend), Msg::Act(Action::Crash), Msg::Tick(90_000.0), BACK] {
             tab.send(msg.clone());
