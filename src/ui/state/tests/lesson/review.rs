@@ -66,7 +66,7 @@ fn all_missed_questions_are_listed_and_asked_in_the_order_of_the_course() {
     while model.learning.is_asking() {
         asked.push(model.learning.step().unwrap().id.clone());
         if asked.len() == 3 {
-            press(&mut model, 5); // Right, under the names that a review has while the date is unknown.
+            press(&mut model, 1); // Right, under the names that a review has while the date is unknown.
         }
         let next = stops::lesson::of(&model.learning, false, false).next.msg.unwrap();
         update(&mut model, next);
