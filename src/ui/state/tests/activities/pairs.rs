@@ -276,7 +276,6 @@ fn the_adapter_for_earlier_programs_does_what_the_page_does() {
     for entrance in list_entrances() {
         let mut tab = Tab::open("");
         let mut model = new_model();
-        update(&mut model, decide::deliver_bank());
         entrance.enter(&mut tab);
         for msg in entrance.link.iter().cloned().map(Msg::Linked).chain(entrance.presses.clone()) {
             update(&mut model, msg);
