@@ -7,11 +7,14 @@ use crate::story::inside::logs::{AlignedLogs, Cell, Change, Line, LineKind};
 use crate::ui::base::term::hue;
 use crate::words::language::{Phrase, phrase};
 
+/// The highest index that fits above a cell of the usual width.
+const MAX_SHORT_INDEX: u64 = 99;
+
 /// Draws the lines under their indexes. A table with only a message has no indexes, because it stands under another table.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(logs: &AlignedLogs) -> Html {
     let has_log = logs.lines.iter().any(|line| !matches!(line.kind, LineKind::Candidate | LineKind::Entries));
-    let digits = logs.columns.iter().flatten().map(|index| index.to_string().len()).max().unwrap_or(1);
+    let has_long_indexes = logs.columns.iter().flatten().any(|index| index.0 > MAX_SHORT_INDEX);
     let heading = |column: &Option<Index>| match column {
         Some(index) => {
             html! { <th scope="col" class={classes!((*column == logs.marked).then_some("marked"))}>{ index.to_string() }</th> }
@@ -19,7 +22,7 @@ pub(crate) fn view(logs: &AlignedLogs) -> Html {
         None => html! { <td>{ "…" }</td> },
     };
     html! {
-        <table class="aligned-logs" data-quiet="" style={format!("--columns: {}; --digits: {digits}", logs.columns.len().max(1))}>
+        <table class={classes!("aligned-logs", has_long_indexes.then_some("long-indexes"))} data-quiet="">
             if has_log && !logs.columns.is_empty() {
                 <tr class="indexes"><th scope="row">{ phrase!("log.index").text() }</th>{ for logs.columns.iter().map(heading) }</tr>
             }
