@@ -103,9 +103,10 @@ impl Room {
         self.include(drawing, caption);
         let width = f64::from(SLIDE_WIDTH);
         let height = f64::from(SLIDE_HEIGHT) - HEADER_HEIGHT - FOOTER_HEIGHT;
-        let top = self.caption_height.min(height / 2.0);
+        let top = (self.caption_height + MARGIN).min(height / 2.0);
         let scale = ((width - MARGIN) / self.drawing_width).min((height - top) / self.drawing_height);
         let left = (width - scale * self.drawing_width) / 2.0;
+        let top = top + (height - top - scale * self.drawing_height) / 2.0;
         let caption = Caption::fit(caption, width).draw(palette);
         let marks = format!(
             r#"{caption}<g transform="translate({left} {top}) scale({scale})">{}</g>"#,

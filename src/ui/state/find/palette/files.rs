@@ -22,7 +22,16 @@ pub fn all() -> Vec<Item> {
             Item::new("Files", format!("Save as {word}: {name}"), "", Msg::SavePicture(*view, format))
         })
     });
-    exports.into_iter().chain(pictures).chain(share_link_items()).collect()
+    let stories = [
+        Item::new(
+            "Files",
+            "Save the story as an animated GIF",
+            "video, animation, slides",
+            Msg::Share(ShareMsg::Show),
+        ),
+        Item::new("Files", "Print a handout of the story", "PDF", Msg::Share(ShareMsg::Show)),
+    ];
+    exports.into_iter().chain(pictures).chain(stories).chain(share_link_items()).collect()
 }
 
 /// Returns the variants of the share link. The default link is in the table of actions.
