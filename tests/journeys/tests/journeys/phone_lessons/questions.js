@@ -2,6 +2,7 @@
 // the number of them whose whole text is in sight too, and what each of the others lacks. It needs `frame/faults.js`.
 const [stride, done] = arguments;
 const MAX_FRAMES = 8;
+const MAX_HIDDEN_PADDING = 7;
 
 const find = (selector) => document.querySelector(selector);
 const nextFrame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
@@ -56,7 +57,7 @@ async function visit() {
       faults = [...new Set(questionFaults())];
     }
     if (faults.length > 0) exceptions.push(`${question.place}: ${faults.join(', ')}`);
-    else if (!find('.guide-text.unread')) whole++;
+    else if (find('.guide-text').scrollHeight <= find('.guide-text').clientHeight + MAX_HIDDEN_PADDING) whole++;
   }
   return [questions.length, whole, exceptions];
 }
