@@ -11,7 +11,7 @@ use crate::ui::draw::geometry::placement::Obstacles;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::wall::{self, Split, Wall};
 use crate::ui::draw::geometry::{
-    Lane, MAX_SERVERS_WITH_ROLES, MIN_RADIUS, Plan, Point, Scale, Size, TIMER_RADIUS, curve,
+    Lane, MAX_SERVERS_WITH_ROLES, MIN_LAPTOP_WIDTH, MIN_RADIUS, Plan, Point, Scale, Size, TIMER_RADIUS, curve,
 };
 
 /// Maximum number of partition groups that get a sign. With more, only shading shows the majority.
@@ -122,7 +122,8 @@ impl Layout {
         let LayoutInput { size, servers, groups, .. } = input;
         let usual = Scale::of(*size, servers.len(), input.presenting);
         // The wall takes one side of the uppermost server and a link the other, so its count needs room above.
-        let has_headroom = usual.roles && !size.is_cramped();
+        // On a phone, the lower ring would bring that count too near to the next server's label.
+        let has_headroom = usual.roles && size.width >= MIN_LAPTOP_WIDTH;
         let top =
             if has_headroom { (HEADROOM_SHARE * size.height).min(MAX_HEADROOM_EM * usual.font) } else { 0.0 };
         let lower = Size { height: size.height - top, ..*size };
