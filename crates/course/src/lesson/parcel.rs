@@ -95,10 +95,11 @@ mod tests {
 
     #[test]
     fn too_much_text_is_refused_at_both_ends() {
-        let large = files(&"a".repeat(MAX_BYTES));
-        assert_eq!(encode(&large), Err(TOO_LARGE));
-        let packed = compress_to_vec_zlib(serde_json::json!(large).to_string().as_bytes(), 1);
-        assert_eq!(unpack(&[vec![VERSION], packed].concat()), Err(TOO_LARGE));
+        let large = files(&"a".repeat(FORMAT.max_bytes));
+        assert!(encode(&large).unwrap_err().contains("256 KiB"));
+        let generous = Format { max_bytes: 2 * FORMAT.max_bytes, ..FORMAT };
+        let link = generous.pack(&serde_json::json!(large).to_string()).unwrap();
+        assert!(decode(&link).unwrap().unwrap_err().contains("256 KiB"));
     }
 
     #[test]
