@@ -39,9 +39,9 @@ impl SecondLine {
     pub fn of(cluster: &Cluster, narration: &Narration, card: Option<&Card>) -> SecondLine {
         let reason = card.and_then(Card::line);
         // A card's button needs the card's own sentence beside it.
-        let has_cure = card.is_some_and(|card| !card.buttons.is_empty());
+        let has_cure = reason.is_some() && card.is_some_and(|card| !card.buttons.is_empty());
         if !narration.is_healthy
-            && !(has_cure && reason.is_some())
+            && !has_cure
             && let Some(text) = describe_trouble(cluster, narration)
         {
             return SecondLine { topic: Topic::Trouble, text };
