@@ -79,7 +79,8 @@ fn a_zoomed_page_reaches_the_data_the_menu_and_the_end_of_a_dialog() {
         page.emulate_screen(&ZOOMED, THEMES[0]).await;
         page.wait_for_text("Healthy.").await;
         page.click_button("Write x = 1").await;
-        page.click_button("Data").await;
+        page.wait_until("document.querySelector('.sidebar > .data [data-key=x]')").await;
+        page.open_tool("Data").await;
         page.wait_until("document.querySelector('.tool [data-key=x]')").await;
         page.click_button("Menu").await;
         page.wait_until("document.querySelector('.continues .languages')").await;
