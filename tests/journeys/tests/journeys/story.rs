@@ -29,9 +29,8 @@ fn two_demos_play_by_the_arrow_keys_and_survive_a_reload() {
             }
             page.click_button("Start over").await;
         }
-        page.click_button("Menu").await;
-        page.open_more_tools().await;
-        for name in ["Saved runs and files", "Add “Run 1”", "Add “Run 2”", "Present the playlist"] {
+        page.open_runs().await;
+        for name in ["Add “Run 1”", "Add “Run 2”", "Present the playlist"] {
             page.click_button(name).await;
         }
         wait_for_caption(&page, "one").await;
