@@ -200,7 +200,7 @@ impl Job {
 
     async fn draw_handout(&self) -> Result<Vec<HandoutPage>, Failure> {
         let _light = printing::LightTheme::begin();
-        let palette = &Palette { surface: "#ffffff", ..palette::LIGHT };
+        let palette = &palette::PAPER;
         let faces = files::font_face_rules().await;
         let mut film = Film::new(&self.story, self.stops.clone(), Medium::Handout);
         let mut pages = Vec::new();
