@@ -31,8 +31,8 @@ use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::{Array, Function, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
-    Document, DragEvent, Element, Event, HtmlElement, HtmlInputElement, HtmlTextAreaElement, KeyboardEvent,
-    UiEvent, Window,
+    Document, DragEvent, Element, Event, FocusOptions, HtmlElement, HtmlInputElement, HtmlTextAreaElement,
+    KeyboardEvent, UiEvent, Window,
 };
 use yew::Callback;
 
@@ -486,8 +486,10 @@ fn blur_after_click(event: &Event) {
     let button = target.and_then(|target| target.closest("button, .log-scroll").ok().flatten());
     if let Some(button) = button {
         event.prevent_default();
-        // Focus it briefly, so that Tab continues from here.
-        let _ = button.dyn_into::<HtmlElement>().map(|button| button.focus());
+        // Focus it briefly, so that Tab continues from here. Scrolling would take the button from under the pointer.
+        let options = FocusOptions::new();
+        options.set_prevent_scroll(true);
+        let _ = button.dyn_into::<HtmlElement>().map(|button| button.focus_with_options(&options));
         // An iframe receives no keys until its window has the focus.
         let _ = window().focus();
         let focused = document().active_element().and_then(|focused| focused.dyn_into::<HtmlElement>().ok());

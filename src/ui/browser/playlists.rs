@@ -43,10 +43,11 @@ pub(crate) fn copy_link(names: &[String], send: &Callback<Msg>) {
 }
 
 pub(crate) fn save_file(names: &[String], send: &Callback<Msg>) {
-    match make_link(names) {
-        Ok(link) => files::download_text(&format!("{}.txt", phrase!("playlist.title")), &(link + "\n")),
-        Err(why) => send.emit(wrap(PlaylistMsg::Report(why))),
-    }
+    let status = make_link(names).map(|link| {
+        files::download_text(&format!("{}.txt", phrase!("playlist.title")), &(link + "\n"));
+        phrase!("playlist.saved").to_string()
+    });
+    send.emit(wrap(PlaylistMsg::Report(status.unwrap_or_else(|why| why))));
 }
 
 /// Stores all of these runs, or none of them if the storage is too full.

@@ -87,6 +87,8 @@ impl DemoLines {
     fn draw_row(&self, position: usize, row: &Row, close: &Callback<()>) -> Html {
         let Row { text, time, is_caption, is_current, mark } = row;
         let show = self.go(wrap(DemoMsg::Show(position)), close);
+        // A second press on *Insert below* closes the field again.
+        let is_inserting = self.draft.as_ref().is_some_and(|it| it.position == position + 1 && !it.replaces);
         let control = |word: Phrase, label: Phrase, msg| {
             html! { <button class="btn plain" aria-label={label.to_string()} onclick={send_on_click(wrap(msg), &self.send)}>{ word.text() }</button> }
         };
@@ -100,7 +102,7 @@ impl DemoLines {
             <li key={position} {class}>
                 <button class="line" id={is_current.then_some(CURRENT_STOP_ID)} aria-current={is_current.then_some("step")} onclick={show}><span>{ text }</span><small>{ time }</small></button>
                 { control(phrase!("demo.reword"), phrase!("demo.reword.named", line = text), DemoMsg::Write(Some(reword))) }
-                { control(phrase!("demo.insert"), phrase!("demo.insert.named", line = text), DemoMsg::Write(Some(insert))) }
+                { control(phrase!("demo.insert"), phrase!("demo.insert.named", line = text), DemoMsg::Write((!is_inserting).then_some(insert))) }
                 { control(phrase!("runs.delete"), phrase!("runs.delete.named", name = text), DemoMsg::Delete(position)) }
                 if let Some(mark) = mark {
                     <p class="doubt">
@@ -142,13 +144,16 @@ fn LineField(FieldProps { draft, text, send }: &FieldProps) -> Html {
         event.prevent_default();
         wrap(DemoMsg::Submit(field.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default()))
     });
+    // A press takes the focus from the field. What is typed next must not go to the command line.
+    let field = node.clone();
+    let refocus = move |_| _ = field.cast::<HtmlInputElement>().map(|field| field.focus());
     let kind = |is_caption: bool, label: Phrase| {
         let msg = wrap(DemoMsg::Write(Some(Draft { is_caption, mistake: String::new(), ..draft.clone() })));
         html! { <button class="btn" type="button" aria-pressed={(draft.is_caption == is_caption).to_string()} onclick={send_on_click(msg, send)}>{ label.text() }</button> }
     };
     let hint = if draft.is_caption { phrase!("captions.field") } else { phrase!("demo.action.field") };
     html! {
-        <form {onsubmit}>
+        <form {onsubmit} onclick={refocus}>
             <input ref={node} type="text" aria-label={hint.text()} placeholder={hint.text()} maxlength={MAX_LETTERS}
                 autocomplete="off" autocapitalize={(!draft.is_caption).then_some("off")} spellcheck={draft.is_caption.to_string()} />
             <p role="status">{ sentence(&draft.mistake) }</p>

@@ -7,6 +7,7 @@ use crate::ui::draw::auto_scroll::scroll_into_view;
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::types::stops::{Control, Stop, Stops};
 use crate::ui::view::guide::narration::{draw_control, on_press};
+use crate::words::language::phrase;
 
 pub(crate) const CURRENT_STOP_ID: &str = "current-stop";
 
@@ -50,6 +51,7 @@ pub(crate) fn Place<M: Clone + PartialEq + 'static>(props: &Props<M>) -> Html {
                 <button class="btn plain" disabled={!has_list} aria-expanded={has_list.then(|| is_open.to_string())} onclick={move |_| handle.set(!*handle)}>
                     <span>{ &stops.title }</span>
                     if let Some(position) = detour.map(String::from).or(position) { { " " }<b>{ position }</b> }
+                    if own_list.is_some() { <small class="edit-hint">{ phrase!("demo.reword").text() }</small> }
                     if has_list { { OutlineIcon::CHEVRON.view() } }
                 </button>
                 if *is_open {
