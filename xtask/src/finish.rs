@@ -61,9 +61,10 @@ fn without_custom_sections(module: &[u8]) -> Vec<u8> {
 }
 
 /// Stylesheets that are not needed until the cluster moves.
-const DEFERRED_STYLESHEETS: [&str; 22] = [
-    "bars", "console", "data", "desk", "dialogs", "dials", "events", "faults", "figures", "guide", "history",
-    "inside", "lesson", "logs", "marks", "palette", "panels", "parts", "rules", "sheets", "tools", "why",
+const DEFERRED_STYLESHEETS: [&str; 23] = [
+    "bars", "console", "data", "demo", "desk", "dialogs", "dials", "events", "faults", "figures", "guide",
+    "history", "inside", "lesson", "logs", "marks", "palette", "panels", "parts", "rules", "sheets", "tools",
+    "why",
 ];
 
 /// Joins the stylesheets into a small one for the first screen and a complete one that replaces it. This saves requests

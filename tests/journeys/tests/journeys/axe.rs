@@ -120,7 +120,8 @@ async fn check_practice(page: &Page, screen: &Screen) -> Vec<String> {
 
 /// Checks the History as a diagram and as a list, and returns to the ring.
 async fn check_history(page: &Page, screen: &Screen) -> Vec<String> {
-    page.click_button("History").await;
+    // In a story, a phone has no button for the History.
+    page.send_shortcut("v").await;
     page.wait_for("arrows", async |page| (page.count("[data-arrow]").await > 0).then_some(())).await;
     let mut violations = page_violations(page, &format!("{}, the History", screen.name)).await;
     page.click_button("List").await;

@@ -51,7 +51,7 @@ fn a_playlist_arrives_in_another_browser_and_overwrites_nothing() {
         open_demo(&page).await;
         page.click_button("Keep").await;
         page.wait_for_text("is now among your runs").await;
-        page.run_palette_command("saved runs").await;
+        page.open_runs().await;
         page.wait_until("document.querySelector('.playlist .row button')").await;
         page.tap("document.querySelector('.playlist .row button')").await;
         page.eval::<()>(CATCH_OUTPUT, vec![]).await;
