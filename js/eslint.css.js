@@ -39,8 +39,8 @@ const POLISH = {
 // `use-baseline` looks neither into custom properties nor into a function's arguments. So functions and units are also checked
 // against these lists, wherever they are. Look a new one up on MDN before you add it.
 const FUNCTIONS = [
-  'attr|calc|clamp|color-mix|counter|cubic-bezier|fit-content|format|grayscale|inset|linear-gradient|max|min|minmax|polygon',
-  'repeat|repeating-linear-gradient|rgb|rotate|scale|translateX|translateY|url|var',
+  'attr|calc|clamp|color-mix|conic-gradient|counter|cubic-bezier|fit-content|format|grayscale|inset|linear-gradient|max|min',
+  'minmax|polygon|repeat|repeating-linear-gradient|rgb|rotate|scale|translateX|translateY|url|var',
 ].join('|');
 const UNITS = 'ch|cqh|cqw|deg|dvh|em|fr|mm|ms|pt|px|rem|s|vh|vw';
 

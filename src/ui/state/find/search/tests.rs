@@ -66,6 +66,7 @@ fn list_captions(player: &Player) -> Vec<String> {
 
 #[test]
 fn every_rule_has_a_story_with_one_mistake_that_ends_with_the_harm() {
+    let mut unseen_losses = Vec::new();
     for info in
         RULES.iter().filter(|info| !list_harms(info.rule).is_empty()).step_by(crate::long_runs::sized(5, 1))
     {
@@ -88,15 +89,19 @@ fn every_rule_has_a_story_with_one_mistake_that_ends_with_the_harm() {
             "{}",
             info.id
         );
-        if player.checked().witness.violated(Invariant::LeaderCompleteness)
-            && !UNANSWERED.contains(&info.rule)
-        {
-            assert!(captions.last().unwrap().contains("got OK for it"), "{}: {captions:?}", info.id);
-            assert!(player.checked().cluster.has_lost_committed_entry(), "{}", info.id);
+        // A story that ends with two leaders may break Leader Completeness in the same event.
+        let witness = &player.checked().witness;
+        let loses_entry =
+            witness.violated(Invariant::LeaderCompleteness) && !witness.violated(Invariant::ElectionSafety);
+        let shows_loss = captions.last().unwrap().contains("got OK for it")
+            && player.checked().cluster.has_lost_committed_entry();
+        if loses_entry && !shows_loss && !UNANSWERED.contains(&info.rule) {
+            unseen_losses.push((info.id, captions.last().cloned()));
         }
         let mut flights = player.checked().cluster.network.in_flight.values();
         assert!(flights.all(|it| it.packet.sent_at == player.now()), "{}: a message is stranded", info.id);
     }
+    assert_eq!(unseen_losses, []);
 }
 
 #[test]
