@@ -53,11 +53,14 @@ fn mouse_strokes_cut_all_their_links_at_once() {
         page.wait_for("a leader", async |page| page.leader().await).await;
         let server = |id| format!("document.querySelector('button[data-server=S{id}]')");
         let [x, y] = interpolate(page.centre_of(&server(3)).await, page.centre_of(&server(4)).await, 0.5);
-        page.send_mouse_event("mousePressed", [x, y - 105.0]).await;
+        // The stroke begins between the link S2 – S5 and the place where the two diagonals cross.
+        let [_, top] = page.centre_of(&server(2)).await;
+        page.send_mouse_event("mousePressed", [x, y + 0.7 * (top - y)]).await;
         for offset in [-30.0, 0.0, 40.0] {
             page.send_mouse_event("mouseMoved", [x, y + offset]).await;
         }
         page.send_mouse_event("mouseReleased", [x, y + 40.0]).await;
+        page.click_button("Why?").await;
         page.wait_for("one sentence for all links, though time passes", async |page| {
             page.text().await.contains("The links S2 – S4, S3 – S4 and S3 – S5 are cut.").then_some(())
         })
@@ -197,11 +200,14 @@ async fn a_message_is_delayed_delivered_and_dropped(page: &Page) {
 async fn servers_are_partitioned(page: &Page) {
     let [from, onto] = ["S2", "S4"].map(|id| format!("document.querySelector('button[data-server={id}]')"));
     let field = page.centre_of("document.querySelector('.field')").await;
-    let from = page.centre_of(&from).await;
-    drag(page, from, field).await;
+    drag(page, page.centre_of(&from).await, field).await;
     page.wait_for("S2 alone", async |page| page.console_text().await.contains("| S2").then_some(())).await;
-    let onto = page.centre_of(&onto).await;
-    drag(page, from, onto).await;
+    // The split has moved the servers.
+    page.wait_until(
+        "document.querySelector('.wall') && !document.getAnimations().some(it => it.transitionProperty)",
+    )
+    .await;
+    drag(page, page.centre_of(&from).await, page.centre_of(&onto).await).await;
     page.wait_for("S2 together again", async |page| page.console_text().await.contains("heal").then_some(()))
         .await;
 }
