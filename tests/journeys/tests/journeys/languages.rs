@@ -15,8 +15,10 @@ use crate::stage::ENTER;
 const FIND_ENGLISH: &str = include_str!("languages/english.js");
 
 /// The words that stay on the Chinese path besides those of the translation: names, units, keys and commands.
+/// The columns `next` and `match` are short for names of Figure 2.
 const NOT_ENGLISH: &str = "ms kB Ctrl Shift Space Esc Del Home End AppendEntries AppendEntriesReply RequestVote RequestVoteReply
-    PreVote PreVoteReply ClientRequest ClientReply Espa ol English key value duration field hash run until name Ada add kill start heal timeout partition cut drop deliver leader nil development";
+    PreVote PreVoteReply ClientRequest ClientReply Espa ol English key value duration field hash run until name Ada add kill start heal timeout partition cut drop deliver leader nil development
+    next match";
 
 /// Returns the phrases of a file as keys and texts.
 fn phrases(text: &str) -> impl Iterator<Item = (&str, &str)> {
