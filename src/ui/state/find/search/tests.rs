@@ -89,10 +89,11 @@ fn every_rule_has_a_story_with_one_mistake_that_ends_with_the_harm() {
             "{}",
             info.id
         );
-        // A story that ends with two leaders may break Leader Completeness in the same event.
+        // A story that ends with two leaders, or with copies that differ, may break Leader Completeness on its way.
         let witness = &player.checked().witness;
-        let loses_entry =
-            witness.violated(Invariant::LeaderCompleteness) && !witness.violated(Invariant::ElectionSafety);
+        let ends_otherwise = witness.violated(Invariant::ElectionSafety)
+            || captions.last().unwrap().starts_with("The copies differ!");
+        let loses_entry = witness.violated(Invariant::LeaderCompleteness) && !ends_otherwise;
         let shows_loss = captions.last().unwrap().contains("got OK for it")
             && player.checked().cluster.has_lost_committed_entry();
         if loses_entry && !shows_loss && !UNANSWERED.contains(&info.rule) {
