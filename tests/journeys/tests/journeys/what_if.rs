@@ -150,7 +150,7 @@ fn a_lost_reply_takes_four_presses() {
         visitor.press(&["Drop"]).await;
         visitor.page.wait_for_text("drop m").await;
         visitor.press(&["Play"]).await;
-        visitor.page.wait_for_text("A write is saved once a majority").await;
+        visitor.page.wait_for_text("Saved.").await;
         assert_eq!(visitor.count(), 4);
     });
 }
