@@ -64,7 +64,7 @@ fn a_playlist_arrives_in_another_browser_and_overwrites_nothing() {
             localStorage.clear(); localStorage[key] = 'cluster 3\\nat 1s\\n'; return key";
         page.navigate("404.html").await;
         let key: String = page.eval(replace, vec![]).await;
-        page.navigate(&link[link.find('#').expect("the file holds a link")..link.len() - 1]).await;
+        page.navigate(link.trim()).await;
         page.wait_for_text("You have opened a playlist with 1 run").await;
         page.click_button("Keep and present").await;
         page.wait_until(
