@@ -91,7 +91,7 @@ fn place_delays(regions: &Regions, layout: &Layout, taken: &[Rect]) -> Vec<(Stri
             (0..links.len()).min_by_key(|nth| links[*nth].start.distance(links[*nth].end) as u32)
         {
             let link = links.remove(nth);
-            // Messages fly on the link, so the delay stands beside it, unless another link is there.
+            // Messages fly on the link, so the delay is beside the link, unless another link is there.
             let beside = [-1.0, 1.0]
                 .map(|side| Rect { center: link.beside(0.5, side * measure_reach(&link, size)), size });
             let is_clear =
