@@ -58,12 +58,20 @@ pub fn divide(whole: &SourceModule, parts: &[&[u32]], linked: &LinkerInfo) -> Ou
         while at < end {
             let part = home(at);
             let to = (at + 1..end).find(|address| home(*address) != part).unwrap_or(end);
-            let bytes = chunk.bytes[(at - chunk.at) as usize..(to - chunk.at) as usize].to_vec();
-            data[part].push(Chunk { at, bytes });
+            let bytes = &chunk.bytes[(at - chunk.at) as usize..(to - chunk.at) as usize];
+            data[part].extend(trim_zeros(at, bytes));
             at = to;
         }
     }
     Ok(data)
+}
+
+/// Returns the chunk without the zeros at its ends, or `None` if nothing else is left. Memory begins as zeros, and the
+/// padding between objects would otherwise cost the first part a thousand segments.
+fn trim_zeros(at: u32, bytes: &[u8]) -> Option<Chunk> {
+    let first = bytes.iter().position(|byte| *byte != 0)?;
+    let last = bytes.iter().rposition(|byte| *byte != 0)?;
+    Some(Chunk { at: at + first as u32, bytes: bytes[first..=last].to_vec() })
 }
 
 /// Merges objects that overlap or nearly touch.

@@ -2,13 +2,13 @@
 
 use wasm_encoder::reencode::{Error, Reencode, utils};
 use wasm_encoder::{
-    CodeSection, ConstExpr, DataSection, ElementSection, Elements, EntityType, ExportKind, ExportSection,
+    CodeSection, ConstExpr, DataSection, ElementSection, EntityType, ExportKind, ExportSection,
     FunctionSection, GlobalSection, GlobalType, ImportSection, Module, TableSection, TypeSection, ValType,
 };
 
 use crate::Outcome;
 use crate::data::{Chunk, section};
-use crate::stub::{loaded_flag, stubs};
+use crate::stub::{called_slot, copy_noting_slots, element_section, loaded_flag, shared_stubs, stubs};
 use crate::whole::{Part, Plan, SourceModule};
 
 struct FirstPartEncoder<'a> {
@@ -85,6 +85,9 @@ impl Reencode for FirstPartEncoder<'_> {
         for function in self.part().defined.iter().chain(&self.part().stubs) {
             functions.function(self.whole.functions[*function as usize]);
         }
+        for (_, ty) in &self.plan.shared_stubs {
+            functions.function(*ty);
+        }
         Ok(())
     }
 
@@ -112,9 +115,10 @@ impl Reencode for FirstPartEncoder<'_> {
         section: wasmparser::GlobalSectionReader<'_>,
     ) -> WriteResult {
         utils::parse_global_section(self, globals, section)?;
-        let here = GlobalType { val_type: ValType::I32, mutable: true, shared: false };
-        for _ in self.later_parts() {
-            globals.global(here, &ConstExpr::i32_const(0));
+        let number = GlobalType { val_type: ValType::I32, mutable: true, shared: false };
+        // A flag for each later part, and the called slot.
+        for _ in 0..=self.later_parts().len() {
+            globals.global(number, &ConstExpr::i32_const(0));
         }
         Ok(())
     }
@@ -128,6 +132,7 @@ impl Reencode for FirstPartEncoder<'_> {
         for part in self.later_parts() {
             exports.export(&format!("here{part}"), ExportKind::Global, loaded_flag(self.whole, part));
         }
+        exports.export("slot0", ExportKind::Global, called_slot(self.whole, self.plan));
         let mut all = |letter: &str, kind, count: usize| {
             for number in 0..count as u32 {
                 exports.export(&format!("{letter}{number}"), kind, number);
@@ -142,11 +147,9 @@ impl Reencode for FirstPartEncoder<'_> {
     fn parse_element_section(
         &mut self,
         elements: &mut ElementSection,
-        section: wasmparser::ElementSectionReader<'_>,
+        _: wasmparser::ElementSectionReader<'_>,
     ) -> WriteResult {
-        utils::parse_element_section(self, elements, section)?;
-        let (from, called) = self.plan.table_entries(0);
-        elements.active(None, &ConstExpr::i32_const(from as i32), Elements::Functions(called.into()));
+        *elements = element_section(&self.plan.table_entries(self.whole, 0));
         Ok(())
     }
 
@@ -155,11 +158,11 @@ impl Reencode for FirstPartEncoder<'_> {
         code: &mut CodeSection,
         _: wasmparser::CodeSectionReader<'_>,
     ) -> WriteResult {
-        let plan = self.plan;
+        let (whole, plan) = (self.whole, self.plan);
         for &function in &plan.parts[0].defined {
-            self.parse_function_body(code, self.whole.body(function).clone())?;
+            code.function(&copy_noting_slots(self, whole.body(function), called_slot(whole, plan))?);
         }
-        for stub in stubs(self.whole, self.plan, 0) {
+        for stub in stubs(whole, plan, 0).into_iter().chain(shared_stubs(whole, plan)) {
             code.function(&stub);
         }
         Ok(())

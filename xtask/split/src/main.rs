@@ -9,7 +9,7 @@
 //! [`trace`] instruments the module. [`whole`] assigns functions to parts, [`order`] sorts them, and [`data`] assigns
 //! data with the help of [`linked`]. [`first`] and [`rest`] write the parts.
 //!
-//! A [`stub`] replaces each function that loads later. It calls `rest.loadN`, which the page provides, and then calls
+//! A [`stub`] stands for each function that loads later. It calls `rest.loadN`, which the page provides, and then calls
 //! through the table. A later part imports memory, tables, globals and earlier functions from the module `first`, and
 //! adds its own functions to the table. Binaryen's wasm-split works similarly, but doesn't divide data and is
 //! not in npm's `binaryen`.

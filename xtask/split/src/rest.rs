@@ -2,13 +2,12 @@
 
 use wasm_encoder::reencode::{Error, Reencode, RoundtripReencoder, utils};
 use wasm_encoder::{
-    CodeSection, ConstExpr, ElementSection, Elements, EntityType, FunctionSection, GlobalType, ImportSection,
-    Module, TypeSection, ValType,
+    CodeSection, EntityType, FunctionSection, GlobalType, ImportSection, Module, TypeSection, ValType,
 };
 
 use crate::Outcome;
 use crate::data::{Chunk, section};
-use crate::stub::stubs;
+use crate::stub::{called_slot, copy_noting_slots, element_section, stubs};
 use crate::whole::{Part, Plan, SourceModule};
 
 struct LaterPartEncoder<'a>(&'a Part);
@@ -32,13 +31,16 @@ pub fn encode_part(whole: &SourceModule, plan: &Plan, number: usize, data: &[Chu
         functions.function(whole.functions[*function as usize]);
     }
     module.section(&functions);
-    let (from, called) = plan.table_entries(number);
-    let mut elements = ElementSection::new();
-    elements.active(None, &ConstExpr::i32_const(from as i32), Elements::Functions(called.into()));
-    module.section(&elements);
+    module.section(&element_section(&plan.table_entries(whole, number)));
     let mut code = CodeSection::new();
-    for function in &part.defined {
-        rest.parse_function_body(&mut code, whole.body(*function).clone())?;
+    // Once the last part has loaded, no shared stub is left in the table.
+    let is_last = number + 1 == plan.parts.len();
+    for &function in &part.defined {
+        if is_last {
+            rest.parse_function_body(&mut code, whole.body(function).clone())?;
+        } else {
+            code.function(&copy_noting_slots(&mut rest, whole.body(function), called_slot(whole, plan))?);
+        }
     }
     for stub in stubs(whole, plan, number) {
         code.function(&stub);
@@ -76,10 +78,11 @@ fn imports(whole: &SourceModule, plan: &Plan, number: usize) -> Outcome<ImportSe
     for (number, global) in whole.globals.iter().enumerate() {
         import("g", number, EntityType::Global(utils::global_type(&mut RoundtripReencoder, *global)?));
     }
+    let own_global = EntityType::Global(GlobalType { val_type: ValType::I32, mutable: true, shared: false });
     for part in 1..plan.parts.len() {
-        let here = GlobalType { val_type: ValType::I32, mutable: true, shared: false };
-        import("here", part, EntityType::Global(here));
+        import("here", part, own_global);
     }
+    import("slot", 0, own_global);
     for function in &plan.parts[number].imported {
         let ty = whole.functions[*function as usize];
         import("f", plan.table_slots[function] as usize, EntityType::Function(ty));

@@ -3,13 +3,15 @@
 use std::collections::BTreeSet;
 
 use wasm_encoder::{
-    CodeSection, ConstExpr, DataSection, Function, FunctionSection, Instruction as I, MemorySection,
-    MemoryType, Module, TypeSection, ValType,
+    CodeSection, ConstExpr, DataSection, ExportSection, Function, FunctionSection, GlobalSection,
+    ImportSection, Instruction as I, MemorySection, MemoryType, Module, RefType, TableSection, TableType,
+    TypeSection, ValType,
 };
 
 use crate::data::{Chunk, divide};
 use crate::linked::LinkerInfo;
 use crate::order::order_by_similarity;
+use crate::stub::element_section;
 use crate::trace::{ONE_IN_EACH_BYTE, TAG_SHIFT, instrument};
 use crate::whole::SourceModule;
 
@@ -20,6 +22,11 @@ fn module(body: &[I]) -> Vec<u8> {
 
 /// Builds a module of functions from i32 to i32, each with one extra local.
 fn module_of(bodies: &[&[I]]) -> Vec<u8> {
+    module_with_data(bodies, b"0123456789")
+}
+
+/// Builds such a module with these bytes from address 100 on. Its table has the functions in their order, from slot 1 on.
+fn module_with_data(bodies: &[&[I]], bytes: &[u8]) -> Vec<u8> {
     let (mut types, mut functions) = (TypeSection::new(), FunctionSection::new());
     types.ty().function([ValType::I32], [ValType::I32]);
     let mut memories = MemorySection::new();
@@ -39,9 +46,26 @@ fn module_of(bodies: &[&[I]]) -> Vec<u8> {
         }
         code.function(&function);
     }
-    data.active(0, &ConstExpr::i32_const(100), *b"0123456789");
+    data.active(0, &ConstExpr::i32_const(100), bytes.iter().copied());
+    let mut tables = TableSection::new();
+    let minimum = bodies.len() as u64 + 1;
+    tables.table(TableType {
+        element_type: RefType::FUNCREF,
+        table64: false,
+        minimum,
+        maximum: None,
+        shared: false,
+    });
+    let elements = element_section(&(1..).zip(0..bodies.len() as u32).collect());
     let mut module = Module::new();
-    module.section(&types).section(&functions).section(&memories).section(&code).section(&data);
+    module
+        .section(&types)
+        .section(&ImportSection::new())
+        .section(&functions)
+        .section(&tables)
+        .section(&memories);
+    module.section(&GlobalSection::new()).section(&ExportSection::new());
+    module.section(&elements).section(&code).section(&data);
     module.finish()
 }
 
@@ -86,6 +110,49 @@ fn pointers_within_data_are_followed() {
     let addresses: BTreeSet<u32> = data[0].iter().map(|chunk| chunk.at).collect();
     assert_eq!(addresses, BTreeSet::from([100]));
     assert_eq!(data[1][0].bytes, b"123456789");
+}
+
+#[test]
+fn zeros_at_the_ends_of_a_segment_are_left_out() {
+    let bytes = module_with_data(&[&[I::I32Const(0), I::End]], b"\0\0a\0b\0cd\0\0");
+    let linked = LinkerInfo { objects: [(106, 106..108)].into(), ..LinkerInfo::default() };
+    let data = divide(&SourceModule::read(&bytes).unwrap(), &[&[0], &[]], &linked).unwrap();
+    let first: Vec<(u32, &[u8])> = data[0].iter().map(|chunk| (chunk.at, &chunk.bytes[..])).collect();
+    assert_eq!(first, [(102, &b"a\0b"[..])]);
+}
+
+#[test]
+fn pointers_to_a_later_part_share_a_stub_until_that_part_fills_their_slots() {
+    use wasmparser::Operator::{Call, CallIndirect, End, GlobalGet, GlobalSet, I32Const, LocalGet};
+    let calls = [I::LocalGet(0), I::I32Const(3), I::CallIndirect { type_index: 0, table_index: 0 }, I::End];
+    let returns = [I::LocalGet(0), I::End];
+    let bytes = module_of(&[&calls, &returns, &returns, &returns]);
+    let parts = crate::divide(&bytes, &LinkerInfo::default(), "0\n2\n").unwrap();
+    parts.iter().for_each(|part| drop(wasmparser::validate(part).unwrap()));
+
+    // The functions are the two loaders, the caller, and a stub for each later part. The globals are two flags and the slot.
+    let first = SourceModule::read(&parts[0]).unwrap();
+    assert_eq!(first.pointers, [(1, 2), (2, 4), (3, 3), (4, 4)].into());
+    let read =
+        |function| first.body(function).get_operators_reader().unwrap().into_iter().map(Result::unwrap);
+    let parameter = LocalGet { local_index: 0 };
+    let slot = GlobalGet { global_index: 2 };
+    let call = CallIndirect { type_index: 0, table_index: 0 };
+    let noting = [
+        parameter.clone(),
+        I32Const { value: 3 },
+        GlobalSet { global_index: 2 },
+        slot.clone(),
+        call.clone(),
+        End,
+    ];
+    assert_eq!(Vec::from_iter(read(2)), noting);
+    assert_eq!(Vec::from_iter(read(4)), [parameter, slot, Call { function_index: 1 }, call, End]);
+
+    let whole = SourceModule::read(&bytes).unwrap();
+    let plan = whole.plan(3, &[0, 2, 1, 2]).unwrap();
+    let slots = |part| Vec::from_iter(plan.table_entries(&whole, part).into_keys());
+    assert_eq!([1, 2].map(slots), [vec![3], vec![2, 4]]);
 }
 
 #[test]

@@ -2,7 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use wasmparser::{ElementItems, ExternalKind, FuncType, FunctionBody, Operator, Parser, Payload, TypeRef};
+use wasmparser::{
+    ElementItems, ElementKind, ExternalKind, FuncType, FunctionBody, Operator, Parser, Payload, TypeRef,
+};
 
 use crate::Outcome;
 use crate::order;
@@ -22,7 +24,9 @@ pub struct SourceModule<'a> {
     pub globals: Vec<wasmparser::GlobalType>,
     pub tables: Vec<wasmparser::TableType>,
     pub memories: Vec<wasmparser::MemoryType>,
-    /// The functions that are exported or in a table.
+    /// The function in each slot of the first table. Rust's function pointers are such slots.
+    pub pointers: BTreeMap<u32, u32>,
+    /// The functions that JavaScript calls.
     roots: BTreeSet<u32>,
 }
 
@@ -35,6 +39,8 @@ pub struct Plan {
     function_parts: Vec<usize>,
     /// The table slot of each function that another part calls. These follow the original slots.
     pub table_slots: BTreeMap<u32, u32>,
+    /// The part and type of the functions behind each shared stub. These stubs end the first part.
+    pub shared_stubs: Vec<(usize, u32)>,
     pub parts: Vec<Part>,
 }
 
@@ -56,12 +62,25 @@ impl Plan {
         self.function_parts[function as usize]
     }
 
-    /// Returns the first table slot and the local indexes of the functions that other parts call.
-    pub fn table_entries(&self, part: usize) -> (u32, Vec<u32>) {
-        let of_part = self.table_slots.iter().filter(|(function, _)| self.part_of(**function) == part);
-        let numbers = &self.parts[part].local_indexes;
-        let called: BTreeMap<u32, u32> = of_part.map(|(function, slot)| (*slot, numbers[function])).collect();
-        (called.keys().next().copied().unwrap_or_default(), called.into_values().collect())
+    /// Returns the table slots that a part fills, with local function indexes. The first part gives the pointers to later
+    /// functions a shared stub, and the later part then overwrites that slot.
+    pub fn table_entries(&self, whole: &SourceModule, number: usize) -> BTreeMap<u32, u32> {
+        let part = &self.parts[number];
+        let pointers = whole.pointers.iter().map(|(slot, function)| (*slot, *function));
+        let called = self.table_slots.iter().map(|(function, slot)| (*slot, *function));
+        let own = pointers.clone().chain(called).filter(|(_, function)| self.part_of(*function) == number);
+        let mut entries: BTreeMap<u32, u32> =
+            own.map(|(slot, function)| (slot, part.local_indexes[&function])).collect();
+        if number == 0 {
+            let first_stub = part.local_indexes.len() + self.parts.len() - 1;
+            for (slot, function) in pointers {
+                let target = (self.part_of(function), whole.functions[function as usize]);
+                if let Ok(position) = self.shared_stubs.binary_search(&target) {
+                    entries.insert(slot, (first_stub + position) as u32);
+                }
+            }
+        }
+        entries
     }
 }
 
@@ -123,16 +142,28 @@ impl<'a> SourceModule<'a> {
             Payload::StartSection { func, .. } => drop(self.roots.insert(func)),
             Payload::ElementSection(elements) => {
                 for element in elements {
-                    let ElementItems::Functions(functions) = element?.items else {
-                        return Err("a table is filled with more than functions".into());
-                    };
-                    for function in functions {
-                        self.roots.insert(function?);
-                    }
+                    self.read_pointers(element?)?;
                 }
             }
             Payload::CodeSectionEntry(body) => self.bodies.push(body),
             _ => {}
+        }
+        Ok(())
+    }
+
+    fn read_pointers(&mut self, element: wasmparser::Element<'a>) -> Outcome {
+        let (
+            ElementItems::Functions(functions),
+            ElementKind::Active { table_index: None | Some(0), offset_expr },
+        ) = (element.items, element.kind)
+        else {
+            return Err("more is filled than the first table with functions".into());
+        };
+        let Operator::I32Const { value } = offset_expr.get_operators_reader().read()? else {
+            return Err("a table is filled at an offset that isn't constant".into());
+        };
+        for (slot, function) in (value as u32..).zip(functions) {
+            self.pointers.insert(slot, function?);
         }
         Ok(())
     }
@@ -184,8 +215,14 @@ impl<'a> SourceModule<'a> {
             std::iter::repeat_n(0, self.imported as usize).chain(own_homes.iter().copied()).collect();
         let home = |function: &u32| homes[*function as usize];
         let ty = |function: &u32| self.functions[*function as usize];
-        let mut plan =
-            Plan { function_parts: homes.clone(), table_slots: BTreeMap::new(), parts: Vec::new() };
+        let later_pointers = self.pointers.values().filter(|function| home(function) > 0);
+        let shared_stubs: BTreeSet<(usize, u32)> = later_pointers.map(|it| (home(it), ty(it))).collect();
+        let mut plan = Plan {
+            function_parts: homes.clone(),
+            table_slots: BTreeMap::new(),
+            shared_stubs: shared_stubs.into_iter().collect(),
+            parts: Vec::new(),
+        };
         let mut called_elsewhere = BTreeSet::new();
         for number in 0..parts {
             let defined: Vec<u32> =
