@@ -134,7 +134,12 @@ pub(super) fn compare_digest(
             servers: vec![other, id],
             index: Some(index),
             terms: Vec::new(),
-            text: format!("{other} and {id} applied everything up to index {index}, but their states differ"),
+            text: match other == id {
+                true => format!("{id} applied everything up to index {index} twice, with different states"),
+                false => format!(
+                    "{other} and {id} applied everything up to index {index}, but their states differ"
+                ),
+            },
         });
     }
 }
