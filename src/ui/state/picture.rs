@@ -207,6 +207,19 @@ mod tests {
     }
 
     #[test]
+    fn a_lost_write_is_struck_out_under_the_logs() {
+        let saved = "set timers=off fsync=0ms\nbreak vote-for-fresh-log\ntimeout S1\nsettle\n\
+                     partition S1 S2 | S3\nSET x 1\nsettle";
+        let draw = |lines: &str| logs::drawing(&crate::fixture::cluster(lines), &palette::DARK);
+        let before = draw(saved);
+        let after = draw(&format!("{saved}\nheal\ntimeout S3\nsettle"));
+        let count_strokes = |drawn: &Drawing| drawn.marks.matches(r##"stroke="#ff6b6b""##).count();
+        assert_eq!([&before, &after].map(count_strokes), [0, 1]);
+        let (_, row) = after.marks.split_once(">lost<").unwrap();
+        assert!(row.contains("x = 1<"), "{row}");
+    }
+
+    #[test]
     fn text_cannot_break_out_of_a_picture() {
         assert_eq!(escape_xml("<a href=\"x\">&\u{1}"), "&lt;a href=&quot;x&quot;&gt;&amp;\u{fffd}");
     }

@@ -7,7 +7,7 @@ use std::fmt::Write;
 use crate::facts::Status;
 use crate::raft::{Index, Term};
 use crate::sim::cluster::Cluster;
-use crate::story::log::{Column, Label, LogCell, LogLine, LogTable, Room};
+use crate::story::log::{Column, Label, LogCell, LogLine, LogTable, LostCell, Room};
 use crate::ui::state::picture::palette::{self, Palette};
 use crate::ui::state::picture::{Drawing, escape_xml};
 use crate::words::count_letters;
@@ -72,6 +72,10 @@ pub(crate) fn drawing_in_words(cluster: &Cluster, palette: &Palette, has_paper_w
             y += ROW_HEIGHT;
         }
     }
+    if !table.lost.is_empty() {
+        marks += &draw_lost_row(&table, y, palette);
+        y += ROW_HEIGHT;
+    }
     let cells = table.rows().flat_map(|row| &row.cells);
     let term = cells
         .filter_map(|cell| if let LogCell::Entry { term, .. } = cell { Some(*term) } else { None })
@@ -131,6 +135,28 @@ fn draw_row(to: &mut String, table: &LogTable, line: &LogLine, y: f64, palette: 
     let after = table.columns.last().map_or(Index(1), |column| column.index.next());
     point(after, after, Place { x: edge, y, width: 2.0 * LETTER_WIDTH });
     *to += &pointers;
+}
+
+/// Draws the row with the committed entries that were lost, struck out.
+fn draw_lost_row(table: &LogTable, y: f64, palette: &Palette) -> String {
+    let mut drawn =
+        text(MARGIN, y + HEIGHT / 2.0 + 6.0, 16.0, "start", palette.alarm(), phrase!("log.lost").text());
+    for ((column, place), lost) in places(table, y).zip(&table.lost) {
+        let Some(LostCell { term, label, .. }) = lost else { continue };
+        let label = if column.has_label && column.count == 1 { label } else { &Label::Blank };
+        let marks = CellMarks { has_term: table.has_terms, begins_conflict: false, is_repeat: false };
+        drawn += &entry_box(place, *term, Status::Committed, palette);
+        drawn += &hollow(place, palette);
+        drawn += &draw_label(label, *term, place, marks, palette.ink);
+        let _ = write!(
+            drawn,
+            r#"<path d="M{} {y}l{} {HEIGHT}" stroke="{}" stroke-width="2"/>"#,
+            place.x,
+            place.width,
+            palette.alarm()
+        );
+    }
+    drawn
 }
 
 /// Draws the line of commitIndex in the gap after a cell.
@@ -215,29 +241,30 @@ fn draw_entry(cell: &LogCell, column: Column, place: Place, marks: CellMarks, pa
         }
         Label::Blank | Label::Crown | Label::Words(_) => label.clone(),
     };
-    let words = match (&label, marks.has_term) {
-        (Label::Blank | Label::Crown, _) => term.to_string(),
-        (Label::Words(words), true) => format!("{term}|{words}"),
-        (Label::Words(words), false) => words.clone(),
-    };
-    let words = if marks.begins_conflict { format!("≠{words}") } else { words };
-    let crown_width = if label == Label::Crown { 3.0 * LETTER_WIDTH } else { 0.0 };
-    let middle = place.x + (place.width - crown_width) / 2.0;
-    let (y, fill) = (
-        place.y + HEIGHT / 2.0,
-        if *status == Status::Stored || marks.is_repeat {
-            palette.ink
-        } else {
-            palette::term_colours(*term).1
-        },
-    );
+    let is_pale = *status == Status::Stored || marks.is_repeat;
+    let fill = if is_pale { palette.ink } else { palette::term_colours(*term).1 };
     let mut drawn = entry_box(place, *term, *status, palette);
     if marks.is_repeat {
         drawn += &hollow(place, palette);
     } else if *is_unsynced {
         drawn += &hatching(place, *term);
     }
-    if label == Label::Crown {
+    drawn + &draw_label(&label, *term, place, marks, fill)
+}
+
+/// Draws the text and the crown of an entry.
+fn draw_label(label: &Label, term: Term, place: Place, marks: CellMarks, fill: &str) -> String {
+    let words = match (label, marks.has_term) {
+        (Label::Blank | Label::Crown, _) => term.to_string(),
+        (Label::Words(words), true) => format!("{term}|{words}"),
+        (Label::Words(words), false) => words.clone(),
+    };
+    let words = if marks.begins_conflict { format!("≠{words}") } else { words };
+    let crown_width = if *label == Label::Crown { 3.0 * LETTER_WIDTH } else { 0.0 };
+    let middle = place.x + (place.width - crown_width) / 2.0;
+    let y = place.y + HEIGHT / 2.0;
+    let mut drawn = String::new();
+    if *label == Label::Crown {
         let x = middle + count_letters(&words) as f64 * LETTER_WIDTH / 2.0 + crown_width - LETTER_WIDTH;
         drawn += &hollow_crown(x, y, fill);
     }

@@ -50,6 +50,13 @@ pub const DARK: Palette = Palette {
     rule: "#2a2f36",
 };
 
+impl Palette {
+    /// Returns the colour of a broken guarantee.
+    pub(crate) fn alarm(&self) -> &'static str {
+        if *self == DARK { "#ff6b6b" } else { "#b3001b" }
+    }
+}
+
 /// Returns the light or the dark theme.
 pub fn for_theme(dark: bool) -> &'static Palette {
     if dark { &DARK } else { &LIGHT }
@@ -81,6 +88,7 @@ mod tests {
             ("ink-3", LIGHT.ink_3, DARK.ink_3),
             ("edge", LIGHT.edge, DARK.edge),
             ("rule", LIGHT.rule, DARK.rule),
+            ("alarm", LIGHT.alarm(), DARK.alarm()),
         ];
         for (name, light, dark) in pairs {
             check(format!("--{name}: var(--light, {light}) var(--dark, {dark});"));
