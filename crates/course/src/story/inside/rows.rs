@@ -332,16 +332,20 @@ fn find_deciding(rows: &[Row]) -> Option<usize> {
     // A success is often followed by the wait for the next one, as when a new leader has written its first entry.
     let is_result =
         |row: &Row| row.is_final() && (row.outcome() == Outcome::Passed || row.check == RequestIsNew);
+    // These are the usual answers, and say nothing about the message.
+    let is_routine = |row: &Row| {
+        matches!(
+            (row.check, row.outcome()),
+            (LeaderCommitIsHigher, Outcome::Failed) | (RequestIsNew, Outcome::Passed)
+        )
+    };
     rows.iter()
         .rposition(is_result)
         .or_else(|| rows.iter().position(Row::is_late_reply))
         .or_else(|| rows.iter().rposition(Row::is_final))
         .or_else(|| rows.iter().position(Row::is_weighty))
         .or_else(|| rows.iter().position(|row| row.check == YieldsToLeader))
-        // That the leader has committed nothing new is the usual case, and says nothing about the message.
-        .or_else(|| {
-            rows.iter().rposition(|row| (row.check, row.outcome()) != (LeaderCommitIsHigher, Outcome::Failed))
-        })
+        .or_else(|| rows.iter().rposition(|row| !is_routine(row)))
         .or(rows.len().checked_sub(1))
 }
 
