@@ -1,7 +1,7 @@
 //! Describes in plain words the harm with which a found run ends.
 
 use super::found_run::FoundRun;
-use super::overwrite::find_worst_loss;
+use super::overwrite::{find_replacer, find_worst_loss};
 use crate::check::{CheckedCluster, Invariant, Violation};
 use crate::raft::log::Payload;
 use crate::raft::rules::Rule;
@@ -58,7 +58,7 @@ fn describe_loss(
 /// Describes the lost entry that the leader has replaced, if possible a write whose client got OK.
 pub(super) fn describe_overwrite(end: &Cluster) -> Option<Phrase> {
     let (entry, client) = find_worst_loss(end)?;
-    let s = end.leader()?;
+    let s = find_replacer(end)?.id;
     let loss = match client {
         Some(c) => phrase!("found.harm.answered", c = c, s = s),
         None => phrase!("found.harm.replaced", s = s, index = entry.index),

@@ -9,6 +9,7 @@ use crate::check::{CheckedCluster, Invariant};
 use crate::facts::{self, CommittedEntry, Reply};
 use crate::raft::message::Message;
 use crate::raft::note::Note;
+use crate::raft::server::Server;
 use crate::raft::{Index, ServerId, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventId};
@@ -42,11 +43,17 @@ pub(super) fn extend(run: &FoundRun, earliest: usize) -> Option<FoundRun> {
     unanswered?.finish(run)
 }
 
-/// Returns the lost entry that matters most, with the client that got OK for it, if there is one. Only entries that
-/// the leader has replaced count.
+/// Returns the running server that has committed most of the newest log. It is the leader, unless that has removed itself.
+pub(super) fn find_replacer(cluster: &Cluster) -> Option<&Server> {
+    let running = cluster.machines.keys().filter_map(|id| facts::running_server(cluster, *id));
+    running.max_by_key(|server| (server.log.last_term(), server.commit_index, server.is_leader()))
+}
+
+/// Returns the lost entry that matters most, with the client that got OK for it, if there is one. Only entries in whose
+/// place another one is committed count.
 pub(super) fn find_worst_loss(cluster: &Cluster) -> Option<(&CommittedEntry, Option<ClientId>)> {
-    let leader = facts::running_server(cluster, cluster.leader()?)?;
-    let replaced = facts::lost_entries(cluster).iter().filter(|entry| entry.index <= leader.commit_index);
+    let commit_index = find_replacer(cluster)?.commit_index;
+    let replaced = facts::lost_entries(cluster).iter().filter(|entry| entry.index <= commit_index);
     let with_clients = replaced.map(|entry| (entry, find_answered_client(cluster, entry.request())));
     with_clients.max_by_key(|(entry, client)| (client.is_some(), entry.request().is_some()))
 }
@@ -189,11 +196,11 @@ impl<'a> Plan<'a> {
         let servers: Vec<ServerId> = draft.checked.cluster.machines.keys().copied().collect();
         for _ in 0..MAX_ADDED_STEPS {
             let cluster = &draft.checked.cluster;
-            let leader =
-                facts::running_server(cluster, self.successor).filter(|server| server.is_leader())?;
+            let leader = facts::running_server(cluster, self.successor)?;
             if leader.commit_index >= index && find_worst_loss(cluster).is_some() {
                 return Some(());
             }
+            facts::leadership(cluster, self.successor)?;
             let needs_entry = leader.log.last_index() < index || leader.log.last_term() < leader.current_term;
             let client = ClientId(cluster.clients.keys().last().map_or(1, |last| last.0 + 1));
             let write = || needs_entry.then(|| self.write(client, self.successor));

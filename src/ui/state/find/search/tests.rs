@@ -13,9 +13,8 @@ use crate::sim::statement::{Setup, Statement};
 use crate::words::language::Language;
 
 const HOUR: Micros = Micros::millis(3_600_000);
-/// The rules in whose scripts no client can get OK for the entry in danger, or the later leader can't commit.
-const UNANSWERED: [Rule; 3] =
-    [Rule::CommitOwnTerm, Rule::NewestConfiguration, Rule::RemovedLeaderDoesNotCount];
+/// The rules without which a leader commits only an entry whose client it no longer has, or no client's entry at all.
+const UNANSWERED: [Rule; 2] = [Rule::CommitOwnTerm, Rule::RemovedLeaderDoesNotCount];
 
 fn play(text: &str) -> Player {
     let (recording, end) = Recording::of_text(text).unwrap();
@@ -94,9 +93,11 @@ fn every_rule_has_a_story_with_one_mistake_that_ends_with_the_harm() {
         let ends_otherwise = witness.violated(Invariant::ElectionSafety)
             || captions.last().unwrap().starts_with("The copies differ!");
         let loses_entry = witness.violated(Invariant::LeaderCompleteness) && !ends_otherwise;
-        let shows_loss = captions.last().unwrap().contains("got OK for it")
-            && player.checked().cluster.has_lost_committed_entry();
-        if loses_entry && !shows_loss && !UNANSWERED.contains(&info.rule) {
+        let ending =
+            if UNANSWERED.contains(&info.rule) { "has saved another entry" } else { "got OK for it" };
+        let shows_loss =
+            captions.last().unwrap().contains(ending) && player.checked().cluster.has_lost_committed_entry();
+        if loses_entry && !shows_loss {
             unseen_losses.push((info.id, captions.last().cloned()));
         }
         let mut flights = player.checked().cluster.network.in_flight.values();
