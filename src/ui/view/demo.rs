@@ -25,7 +25,7 @@ pub(crate) struct DemoLines {
     /// The stop that shows how the run ends; `None` if the run ends with a caption.
     ending: Option<Stop<Msg>>,
     draft: Option<Draft>,
-    can_undo: bool,
+    can_undo_and_redo: (bool, bool),
     send: Callback<Msg>,
 }
 
@@ -37,7 +37,7 @@ impl DemoLines {
             rows: editor::list_rows(model),
             ending: stops.list.get(notes::in_run(&model.player).count()).cloned(),
             draft: model.demo.draft.clone(),
-            can_undo: model.branches.can_undo_and_redo().0,
+            can_undo_and_redo: model.branches.can_undo_and_redo(),
             send: send.clone(),
         })
     }
@@ -52,7 +52,9 @@ impl DemoLines {
             if let Some(draft) = draft {
                 let text = row.filter(|_| draft.replaces).map(|row| row.text.clone()).unwrap_or_default();
                 let key = format!("draft {position} {}", draft.replaces);
-                items.push(html! { <li {key} class="draft"><LineField draft={draft.clone()} {text} send={self.send.clone()} /></li> });
+                // A caption keeps its number while it is being reworded.
+                let class = classes!("draft", (draft.replaces && draft.is_caption).then_some("is-caption"));
+                items.push(html! { <li {key} {class}><LineField draft={draft.clone()} {text} send={self.send.clone()} /></li> });
             }
             if let Some(row) = row.filter(|_| !draft.is_some_and(|draft| draft.replaces)) {
                 items.push(self.draw_row(position, row, close));
@@ -63,16 +65,23 @@ impl DemoLines {
             items.push(html! { <li key="ending" class="is-caption"><button class="line" {onclick}><span>{ title }</span></button></li> });
         }
         let first = Draft { is_caption: true, ..Draft::default() };
+        let (can_undo, can_redo) = self.can_undo_and_redo;
         html! {
             <>
                 <ol class="demo-lines">{ for items }</ol>
                 <div class="row">
                     { button("btn", phrase!("demo.insert_first").text(), wrap(DemoMsg::Write(Some(first))), &self.send) }
-                    <button class="btn" aria-disabled={(!self.can_undo).then_some("true")}
-                        onclick={self.can_undo.then(|| send_on_click(Msg::Fork(BranchMsg::Undo), &self.send))}>{ phrase!("branches.undo").text() }</button>
+                    { self.draw_step(phrase!("branches.undo"), BranchMsg::Undo, can_undo) }
+                    { self.draw_step(phrase!("branches.redo"), BranchMsg::Redo, can_redo) }
                 </div>
             </>
         }
+    }
+
+    /// Draws *Undo* or *Redo*. It keeps the focus when it becomes unavailable.
+    fn draw_step(&self, label: Phrase, step: BranchMsg, is_possible: bool) -> Html {
+        let onclick = is_possible.then(|| send_on_click(Msg::Fork(step), &self.send));
+        html! { <button class="btn" aria-disabled={(!is_possible).then_some("true")} {onclick}>{ label.text() }</button> }
     }
 
     /// Returns a click handler that closes the list and sends a message.

@@ -116,10 +116,13 @@ pub(crate) fn update(model: &mut Model, msg: DemoMsg) {
         }
         DemoMsg::Keep => {
             autosave::schedule_save(model);
-            let text = phrase!("demo.kept", name = translate(&model.runs.name)).to_string();
-            model.notice = Some(Notice { text, offer: None });
+            model.notice = Some(announce_kept(&model.runs.name));
         }
     }
+}
+
+fn announce_kept(name: &str) -> Notice {
+    Notice { text: phrase!("demo.kept", name = translate(name)).to_string(), offer: None }
 }
 
 /// The lines after an edit, and the time that the edit adds to the run.
@@ -137,6 +140,7 @@ fn edit(
     let take =
         Take::of_lines(&model.player.recording().setup, &lines).filter(|_| lines.len() <= MAX_EDITED_LINES);
     let take = take.ok_or_else(describe_limits)?;
+    let is_from_link = can_keep(model);
     branches::push_step(model);
     remember_backdrops(&mut model.demo, &before);
     let caption = take.captions.range(..=position).next_back().or(take.captions.first_key_value());
@@ -150,6 +154,9 @@ fn edit(
         // Without captions there is no list, and so no button for Undo.
         let text = phrase!("demo.no_captions").to_string();
         model.notice = Some(Notice::new(text, phrase!("branches.undo").text(), Msg::Fork(BranchMsg::Undo)));
+    } else if is_from_link {
+        // The edit saves the demo, and so *Keep* disappears.
+        model.notice = Some(announce_kept(&model.runs.name));
     }
     Ok(())
 }

@@ -7,8 +7,9 @@ use crate::story::second_line::{SecondLine, Topic};
 use crate::ui::state::guide::{awaits_play, shows_headline};
 use crate::ui::state::model::Model;
 use crate::ui::state::types::layout::Narrator;
+use crate::why::{RootCause, explain_main_problem};
 use crate::words::join_sentences;
-use crate::words::language::phrase;
+use crate::words::language::{Slot, phrase};
 
 /// The time to read one byte of a line, in milliseconds. A Chinese character has three bytes, and takes that much longer.
 const READING_MS_PER_BYTE: f64 = 50.0;
@@ -25,23 +26,40 @@ pub(crate) fn choose(model: &Model, narration: &Narration, card: Option<&Card>) 
     // With a rule off, the headline is the verdict.
     let is_verdict_shown =
         cluster.rules.are_modified() && shows_headline(model) && narrator != Some(Narrator::Notes);
-    let health = || match is_verdict_shown {
-        true => narration.meaning.clone(),
-        false => join_sentences([narration.verdict.clone(), narration.meaning.clone()]),
+    let health = |meaning: String| match is_verdict_shown {
+        true => meaning,
+        false => join_sentences([narration.verdict.clone(), meaning]),
     };
     if model.learning.is_asking() {
         SecondLine::default()
     } else if has_alarm(model) {
-        SecondLine { topic: Topic::BrokenGuarantee, text: health() }
+        let meaning = name_guilty_rule(model).unwrap_or_else(|| narration.meaning.clone());
+        SecondLine { topic: Topic::BrokenGuarantee, text: health(meaning) }
     } else if awaits_play(model) {
         SecondLine { topic: Topic::Pause, text: phrase!("time.awaits_play").to_string() }
     } else if !matches!(narrator, None | Some(Narrator::Card | Narrator::Script)) {
         SecondLine::default()
     } else if cluster.rules.are_modified() {
-        SecondLine { topic: Topic::Trouble, text: health() }
+        SecondLine { topic: Topic::Trouble, text: health(narration.meaning.clone()) }
     } else {
         SecondLine::of(cluster, narration, card)
     }
+}
+
+/// Names the rule without which a guarantee was broken; `None` unless one rule is to blame. The narration also quotes the
+/// rule, which doesn't fit on a phone, and is left to *Why?*.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn name_guilty_rule(model: &Model) -> Option<String> {
+    let cluster = &model.frame.cluster;
+    let explanation = explain_main_problem(cluster, &model.frame.violations, model.player.events())?;
+    let RootCause::Rules(rules) = explanation.root_cause else { return None };
+    let &[rule] = &rules[..] else { return None };
+    let id = Slot::rule_names(&rules);
+    let sentence = match cluster.rules.keep(rule) {
+        true => phrase!("story.broken.rule.past", id = id),
+        false => phrase!("story.broken.rule", id = id),
+    };
+    Some(sentence.to_string())
 }
 
 /// The line on the screen. While the run plays, a reason stays until it has been read, and the next line waits.

@@ -109,7 +109,7 @@ fn deleting_an_action_marks_the_action_that_needed_it() {
 fn a_caption_over_other_logs_or_another_leader_is_marked_until_it_is_confirmed() {
     let mut model = record(&SCRIPT);
     write(&mut model, Draft { replaces: true, ..action_at(1) }, "SET x 2");
-    assert_eq!(mark(&model, 2), "The logs under this caption have changed.");
+    assert_eq!(mark(&model, 2), "At this caption, the servers now have other entries than before.");
     assert_eq!(mark(&model, 0), "");
 
     let leader = model.frame.cluster.leader().unwrap();
@@ -179,6 +179,18 @@ fn a_demo_from_a_link_is_kept_with_one_press() {
     assert!(editor::can_keep(&linked));
     send(&mut linked, DemoMsg::Keep);
     assert!(linked.errands.contains(&SideEffect::KeepRun) && !editor::can_keep(&linked));
+}
+
+#[test]
+fn the_first_edit_of_a_demo_from_a_link_says_that_it_is_kept() {
+    let mut model = record(&SCRIPT);
+    update(&mut model, Msg::Share(ShareMsg::Show));
+    let mut linked = Model::new(StartupInput { fragment: model.sharing.fragment, ..StartupInput::default() });
+    send(&mut linked, DemoMsg::Delete(1));
+    assert!(linked.errands.contains(&SideEffect::KeepRun));
+    assert!(linked.notice.take().is_some_and(|notice| notice.text.ends_with("is now among your runs.")));
+    send(&mut linked, DemoMsg::Delete(2));
+    assert!(linked.notice.is_none());
 }
 
 /// Asserts that each caption is the latest event at the position that the recording gives it.

@@ -37,11 +37,22 @@ fn an_inserted_action_keeps_the_rest_of_a_demo_and_can_be_undone() {
         page.wait_until("document.activeElement.matches('.demo-lines input')").await;
         page.type_text("kill S5").await;
         page.press_key("Enter").await;
-        page.wait_for_text("The logs under this caption have changed.").await;
+        page.wait_for_text("At this caption, the servers now have other entries than before.").await;
         assert_eq!(list_lines(&page).await, ["A leader", "kill S5", &before[1], &format!("{CAPTION}!")]);
         page.click_button("Undo").await;
         page.wait_until("!document.querySelector('.demo-lines .is-marked')").await;
         assert_eq!(list_lines(&page).await, before);
+        page.click_button("Redo").await;
+        page.wait_until("document.querySelector('.demo-lines .is-marked')").await;
+        assert_eq!(list_lines(&page).await[1], "kill S5");
+
+        page.click_button("Edit “A leader”").await;
+        page.wait_until("document.activeElement.matches('.demo-lines input')").await;
+        assert_eq!(
+            page.count(".demo-lines .draft.is-caption").await,
+            1,
+            "the later captions keep their numbers"
+        );
     });
 }
 
