@@ -93,8 +93,7 @@ fn every_rule_has_a_story_with_one_mistake_that_ends_with_the_harm() {
         let ends_otherwise = witness.violated(Invariant::ElectionSafety)
             || captions.last().unwrap().starts_with("The copies differ!");
         let loses_entry = witness.violated(Invariant::LeaderCompleteness) && !ends_otherwise;
-        let ending =
-            if UNANSWERED.contains(&info.rule) { "has saved another entry" } else { "got OK for it" };
+        let ending = if UNANSWERED.contains(&info.rule) { " is lost! " } else { "got OK for it" };
         let shows_loss =
             captions.last().unwrap().contains(ending) && player.checked().cluster.has_lost_committed_entry();
         if loses_entry && !shows_loss {
