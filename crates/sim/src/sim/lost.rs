@@ -60,13 +60,12 @@ fn leads(machine: &Machine) -> bool {
     machine.host.as_ref().is_some_and(|host| host.server.is_leader())
 }
 
-/// Returns whether a server has committed a later leader's entry in this one's place. That leader may have stepped down in
-/// the same event, if it has removed itself.
+/// Returns whether a server leads a later term than the entry's, and has committed another entry in its place.
 fn has_replaced(machine: &Machine, entry: &CommittedEntry) -> bool {
     let Some(host) = &machine.host else { return false };
     let server = &host.server;
-    let is_from_later_leader = |term| term > entry.term || (term < entry.term && server.is_leader());
-    server.current_term > entry.term
+    server.is_leader()
+        && server.current_term > entry.term
         && server.commit_index >= entry.index
-        && server.log.term(entry.index).is_some_and(is_from_later_leader)
+        && server.log.term(entry.index).is_some_and(|term| term != entry.term)
 }
