@@ -23,14 +23,17 @@ const SCALE: f64 = 0.7;
 /// Closes the script, which would only clutter the picture.
 const CLOSE_SCRIPT: &str = "document.querySelector('[aria-label=\"Close the script\"]')?.click()";
 
-/// Seeks with the slider of the whole run.
+/// Seeks with the slider of the whole run. The film shows a run that plays, so the way back from a seek is hidden.
 const SEEK: &str = "const [moment, done] = arguments;
     const painted = () => new Promise(then => requestAnimationFrame(() => requestAnimationFrame(then)));
     painted().then(() => {
         const slider = document.querySelector('input[aria-label=Moment]');
         slider.value = moment;
         slider.dispatchEvent(new Event('input', { bubbles: true }));
-    }).then(painted).then(painted).then(() => done(null))";
+    }).then(painted).then(() => {
+        for (const button of document.querySelectorAll('button'))
+            button.style.visibility = button.textContent === 'Back to now' ? 'hidden' : '';
+    }).then(painted).then(() => done(null))";
 
 /// The screen for Figure 7.
 const LECTURE_SCREEN: Screen =
