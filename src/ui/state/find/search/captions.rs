@@ -80,7 +80,7 @@ fn write_aftermath(played: &[(Event, CheckedCluster)], first: usize) -> Option<V
         }
     }
     let mut captions = join_short(told.into_iter());
-    captions.push(Caption::new(played.len(), describe_overwrite(&played.last()?.1.cluster)?.to_string()));
+    captions.push(Caption::new(played.len(), describe_overwrite(&played.last()?.1)?.to_string()));
     Some(captions)
 }
 

@@ -1,11 +1,11 @@
 //! Describes in plain words the harm with which a found run ends.
 
 use super::found_run::FoundRun;
-use super::overwrite::{find_replacer, find_worst_loss};
+use super::overwrite::find_worst_loss;
 use crate::check::{CheckedCluster, Invariant, Violation};
+use crate::facts;
 use crate::raft::log::Payload;
 use crate::raft::rules::Rule;
-use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, Outcome};
 use crate::words;
 use crate::words::language::{Phrase, phrase, translate};
@@ -55,11 +55,15 @@ fn describe_loss(
     })
 }
 
-/// Describes the lost entry that the leader has replaced, if possible a write whose client got OK.
-pub(super) fn describe_overwrite(end: &Cluster) -> Option<Phrase> {
-    let (entry, client) = find_worst_loss(end)?;
-    let s = find_replacer(end)?.id;
+/// Describes the lost entry that the later leader has replaced, if possible a write whose client got OK.
+pub(super) fn describe_overwrite(end: &CheckedCluster) -> Option<Phrase> {
+    let violation =
+        end.witness.violations().iter().find(|it| it.invariant == Invariant::LeaderCompleteness)?;
+    let &s = violation.servers.first()?;
+    let (entry, client) = find_worst_loss(&end.cluster, s)?;
+    let commit_index = facts::running_server(&end.cluster, s)?.commit_index;
     let loss = match client {
+        Some(c) if entry.index > commit_index => phrase!("found.harm.answered.gone", c = c),
         Some(c) => phrase!("found.harm.answered", c = c, s = s),
         None => phrase!("found.harm.replaced", s = s, index = entry.index),
     };

@@ -9,7 +9,6 @@ use crate::check::{CheckedCluster, Invariant};
 use crate::facts::{self, CommittedEntry, Reply};
 use crate::raft::message::Message;
 use crate::raft::note::Note;
-use crate::raft::server::Server;
 use crate::raft::{Index, ServerId, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventId};
@@ -30,31 +29,36 @@ pub(super) fn extend(run: &FoundRun, earliest: usize) -> Option<FoundRun> {
     let first = played.iter().position(|(_, after)| after.cluster.committed().last_index() >= plan.index)?;
     let first = first.max(earliest);
     let mut unanswered = None;
-    for addition in Addition::ALL {
-        let end = if addition == Addition::Nothing { first + 1 } else { played.len() };
-        for step in first..end {
-            let Some(draft) = plan.play(addition, step) else { continue };
-            if let Some((_, Some(_))) = find_worst_loss(&draft.checked.cluster) {
-                return draft.finish(run);
+    // If the later leader wins by its log's length, the added write would stop it, unless it has one more entry too.
+    let padded = plan.find_earlier_leadership().filter(|step| *step >= earliest);
+    for padding in [None].into_iter().chain(padded.map(Some)) {
+        for addition in Addition::ALL {
+            let end = if addition == Addition::Nothing { first + 1 } else { played.len() };
+            for step in first..end {
+                let Some(draft) = plan.play(addition, step, padding) else { continue };
+                if let Some((_, Some(_))) = find_worst_loss(&draft.checked.cluster, plan.successor) {
+                    return draft.finish(run);
+                }
+                unanswered.get_or_insert(draft);
             }
-            unanswered.get_or_insert(draft);
         }
     }
     unanswered?.finish(run)
 }
 
-/// Returns the running server that has committed most of the newest log. It is the leader, unless that has removed itself.
-pub(super) fn find_replacer(cluster: &Cluster) -> Option<&Server> {
-    let running = cluster.machines.keys().filter_map(|id| facts::running_server(cluster, *id));
-    running.max_by_key(|server| (server.log.last_term(), server.commit_index, server.is_leader()))
-}
-
-/// Returns the lost entry that matters most, with the client that got OK for it, if there is one. Only entries in whose
-/// place another one is committed count.
-pub(super) fn find_worst_loss(cluster: &Cluster) -> Option<(&CommittedEntry, Option<ClientId>)> {
-    let commit_index = find_replacer(cluster)?.commit_index;
-    let replaced = facts::lost_entries(cluster).iter().filter(|entry| entry.index <= commit_index);
-    let with_clients = replaced.map(|entry| (entry, find_answered_client(cluster, entry.request())));
+/// Returns the lost entry that matters most, with the client that got OK for it, if there is one. An entry counts once
+/// `successor` has committed another one in its place. An answered write also counts if that has happened to an earlier entry.
+pub(super) fn find_worst_loss(
+    cluster: &Cluster,
+    successor: ServerId,
+) -> Option<(&CommittedEntry, Option<ClientId>)> {
+    let commit_index = facts::running_server(cluster, successor)?.commit_index;
+    let lost = facts::lost_entries(cluster);
+    if lost.first()?.index > commit_index {
+        return None;
+    }
+    let with_clients = lost.iter().map(|entry| (entry, find_answered_client(cluster, entry.request())));
+    let with_clients = with_clients.filter(|(entry, client)| entry.index <= commit_index || client.is_some());
     with_clients.max_by_key(|(entry, client)| (client.is_some(), entry.request().is_some()))
 }
 
@@ -117,8 +121,15 @@ impl<'a> Plan<'a> {
         Some(Plan { run, played, index: violation.index?, committer, successor, key, client })
     }
 
-    /// Plays the run with an addition after the step at `position`, and then its aftermath.
-    fn play(&self, addition: Addition, position: usize) -> Option<Draft> {
+    /// Returns the step in which the successor first becomes leader; `None` if it only does so with the harm.
+    fn find_earlier_leadership(&self) -> Option<usize> {
+        let (_, earlier) = self.played.split_last()?;
+        earlier.iter().position(|(_, after)| facts::leadership(&after.cluster, self.successor).is_some())
+    }
+
+    /// Plays the run with an addition after the step at `position`, and then its aftermath. After the step at `padding`,
+    /// the successor gets a write that it copies to nobody.
+    fn play(&self, addition: Addition, position: usize, padding: Option<usize>) -> Option<Draft> {
         let mut draft = Draft {
             checked: CheckedCluster::new(&self.run.setup).ok()?,
             steps: Vec::new(),
@@ -134,6 +145,12 @@ impl<'a> Plan<'a> {
                 None => statement.clone(),
             };
             new_ids.push((event.id, draft.act(statement)?));
+            if Some(step) == padding {
+                let since = draft.act(self.write(self.find_free_client(&draft), self.successor))?;
+                while let Some(next) = draft.find_next_step(since, &[self.successor]) {
+                    draft.act(next)?;
+                }
+            }
             if step == position {
                 index = self.add(addition, &mut draft)?;
             }
@@ -168,11 +185,12 @@ impl<'a> Plan<'a> {
     /// Lets a client write until it gets OK, and returns the index of its entry.
     fn add_write(&self, servers: &[ServerId], loses_entries: bool, draft: &mut Draft) -> Option<Index> {
         facts::leadership(&draft.checked.cluster, self.committer)?;
-        let since = draft.act(self.write(self.client, self.committer))?;
+        let client = self.find_free_client(draft);
+        let since = draft.act(self.write(client, self.committer))?;
         for _ in 0..MAX_ADDED_STEPS {
-            let call = draft.checked.cluster.clients[&self.client].latest()?;
+            let call = draft.checked.cluster.clients[&client].latest()?;
             if call.end.is_some() {
-                return facts::Trace::of(&draft.checked.cluster, self.client, call).committed_at;
+                return facts::Trace::of(&draft.checked.cluster, client, call).committed_at;
             }
             let has_entries = |packet: &&Packet| {
                 packet.sent_in >= since
@@ -181,14 +199,14 @@ impl<'a> Plan<'a> {
             let loss = draft.packets().filter(|_| loses_entries).find(has_entries);
             let loss = loss.map(|packet| Statement::Drop(Pattern::Number(packet.id)));
             // The answer goes first, so that the story doesn't wait for further copies.
-            let answer = draft.find_delivery(|packet| packet.to == self.client.into());
+            let answer = draft.find_delivery(|packet| packet.to == client.into());
             let next = answer.or(loss).or_else(|| draft.find_next_step(since, servers));
             draft.act(next.unwrap_or(Statement::Beat(self.committer)))?;
         }
         None
     }
 
-    /// Lets the successor go on until it has committed another entry at this index.
+    /// Lets the successor go on until it has committed another entry at this index, or has stepped down.
     fn overwrite(&self, index: Index, draft: &mut Draft) -> Option<()> {
         let is_victory =
             |(id, note): (ServerId, &Note)| id == self.successor && matches!(note, Note::Elected { .. });
@@ -197,13 +215,13 @@ impl<'a> Plan<'a> {
         for _ in 0..MAX_ADDED_STEPS {
             let cluster = &draft.checked.cluster;
             let leader = facts::running_server(cluster, self.successor)?;
-            if leader.commit_index >= index && find_worst_loss(cluster).is_some() {
+            let is_done = leader.commit_index >= index || !leader.is_leader();
+            if is_done && find_worst_loss(cluster, self.successor).is_some() {
                 return Some(());
             }
             facts::leadership(cluster, self.successor)?;
             let needs_entry = leader.log.last_index() < index || leader.log.last_term() < leader.current_term;
-            let client = ClientId(cluster.clients.keys().last().map_or(1, |last| last.0 + 1));
-            let write = || needs_entry.then(|| self.write(client, self.successor));
+            let write = || needs_entry.then(|| self.write(self.find_free_client(draft), self.successor));
             let is_down =
                 |id: &&ServerId| cluster.machines[id].host.is_none() && !cluster.machines[id].disk.wiped;
             let restart = || servers.iter().find(is_down).map(|id| Statement::Start(*id));
@@ -211,6 +229,11 @@ impl<'a> Plan<'a> {
             draft.act(next.unwrap_or(Statement::Beat(self.successor)))?;
         }
         None
+    }
+
+    fn find_free_client(&self, draft: &Draft) -> ClientId {
+        let last = draft.checked.cluster.clients.keys().last();
+        last.map_or(self.client, |last| self.client.max(ClientId(last.0 + 1)))
     }
 
     /// Returns a write. Each added client writes once, and the values count up from 1.

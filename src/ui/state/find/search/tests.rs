@@ -168,6 +168,36 @@ fn a_run_that_endangers_an_empty_entry_goes_on_until_an_answered_write_is_overwr
     );
 }
 
+#[test]
+fn a_leader_that_wins_by_length_gets_a_write_too_so_that_an_answered_one_can_be_lost() {
+    let found = play(
+        "cluster 3\nset timers=off latency=3600s fsync=0ms\nbreak fresh-by-term\n\
+         timeout S1\ndeliver S1 -> S2\ndeliver S2 -> S1\n\
+         timeout S2\ndeliver S2 -> S3\ndeliver S3 -> S2\ndeliver S2 -> S3\ndeliver S3 -> S2\n\
+         deliver S2 -> S1 RequestVote\ntimeout S1\ndeliver S1 -> S2 RequestVote\ndeliver S2 -> S1 RequestVoteReply",
+    );
+    let story = play(&write_story(found.recording(), Rule::FreshByTerm).unwrap());
+    assert_eq!(
+        list_captions(&story).last().unwrap(),
+        "The write SET x 2 is lost! c2 got OK for it, but S1 has saved another entry in its place."
+    );
+}
+
+#[test]
+fn an_answered_write_is_lost_even_if_the_later_leader_steps_down_before_it_fills_that_place() {
+    let copy = "deliver S1 -> S2 AppendEntries entries=1\ndeliver S2 -> S1 AppendEntriesReply";
+    let found = play(&format!(
+        "cluster 3\nset timers=off latency=3600s fsync=0ms\nbreak newest-configuration\n\
+         timeout S1\ndeliver S1 -> S2\ndeliver S2 -> S1\n{copy}\nremove S3\n{copy}\nremove S2\n{copy}\n\
+         add S2 learner\nkill S2\nstart S2\ntimeout S2\ndeliver S2 -> S3 RequestVote\ndeliver S3 -> S2 RequestVoteReply"
+    ));
+    let story = play(&write_story(found.recording(), Rule::NewestConfiguration).unwrap());
+    assert_eq!(
+        list_captions(&story).last().unwrap(),
+        "The write SET x 1 is lost! c1 got OK for it, but no log has it any more."
+    );
+}
+
 /// Returns English and each translation of the course.
 fn read_languages() -> Vec<Language> {
     let folders = std::fs::read_dir(format!("{}/lessons/languages", env!("CARGO_MANIFEST_DIR"))).unwrap();
