@@ -11,12 +11,12 @@ const OPENINGS: [&str; 15] =
     ["//", "/*", "(", "（", "【", "<!--", "<-", "←", "->", "-->", "=>", "==>", "→", "＃", "／／"];
 
 /// The words that set a remark off. With letters after it, such a sign is an option or a negative number.
-const DASHES: [&str; 7] = ["-", "--", "---", "–", "—", "——", "%"];
+const SEPARATORS: [&str; 9] = ["-", "--", "---", "–", "—", "——", "%", ":", "："];
 
 /// Returns the offset in a word at which a remark begins, if one does. `rest` is the line from that word on.
 pub(super) fn find_start(typed: &str, rest: &str) -> Option<usize> {
     let opens_bracket = typed.starts_with('[') && !typed.contains([']', '"']) && rest.contains(']');
-    if OPENINGS.iter().any(|it| typed.starts_with(it)) || DASHES.contains(&typed) || opens_bracket {
+    if OPENINGS.iter().any(|it| typed.starts_with(it)) || SEPARATORS.contains(&typed) || opens_bracket {
         return Some(0);
     }
     // A remark may touch the last argument, as in `DEL a//old`. Within quotes or a URL, slashes belong to the value.

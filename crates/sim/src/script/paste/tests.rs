@@ -121,6 +121,7 @@ fn a_remark_is_named_and_left_out_of_the_offer() {
     assert_refused("redis-cli DEL draft//keep final", "`//keep`", &["DEL draft"]);
     assert_refused("DEL \"a\"/* old */", "`/*`", &["DEL \"a\""]);
     assert_refused("DEL a - the old one", "`-`", &["DEL a"]);
+    assert_refused("DEL a : deletes a", "`:`", &["DEL a"]);
     assert_refused("c2: DEL a -- old", "`--`", &["c2: DEL a"]);
     assert_refused("db:6379> sadd s a //两种", "`//两种`", &["sadd s a", "sadd s a \"//两种\""]);
     assert_refused("set city Oslo //a b", "`//a`", &["set city Oslo", "set city \"Oslo //a b\""]);
