@@ -9,7 +9,7 @@ use crate::check::{CheckedCluster, Invariant};
 use crate::facts::{self, CommittedEntry, Reply};
 use crate::raft::message::Message;
 use crate::raft::note::Note;
-use crate::raft::{Index, ServerId, Time};
+use crate::raft::{Index, ServerId, Term, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventId};
 use crate::sim::packet::{Body, Packet, Pattern};
@@ -28,13 +28,17 @@ pub(super) fn extend(run: &FoundRun, earliest: usize) -> Option<FoundRun> {
     let plan = Plan::of(run, &played)?;
     let first = played.iter().position(|(_, after)| after.cluster.committed().last_index() >= plan.index)?;
     let first = first.max(earliest);
+    // A copy may be deleted even before the entry is committed. The write must then come earlier, which is tried last.
+    let has_entry = |step: &usize| plan.is_held_by(plan.committer, &played[*step].1.cluster);
+    let writing_steps: Vec<usize> =
+        (first..played.len()).chain((earliest..first).rev().filter(has_entry)).collect();
     let mut unanswered = None;
     // If the later leader wins by its log's length, the added write would stop it, unless it has one more entry too.
     let padded = plan.find_earlier_leadership().filter(|step| *step >= earliest);
     for padding in [None].into_iter().chain(padded.map(Some)) {
         for addition in Addition::ALL {
-            let end = if addition == Addition::Nothing { first + 1 } else { played.len() };
-            for step in first..end {
+            let steps = if addition == Addition::Nothing { &[first][..] } else { &writing_steps };
+            for &step in steps {
                 let Some(draft) = plan.play(addition, step, padding) else { continue };
                 if let Some((_, Some(_))) = find_worst_loss(&draft.checked.cluster, plan.successor) {
                     return draft.finish(run);
@@ -98,6 +102,7 @@ struct Plan<'a> {
     run: &'a FoundRun,
     played: &'a [(Event, CheckedCluster)],
     index: Index,
+    term: Term,
     /// The server that has committed the entry.
     committer: ServerId,
     /// The later leader that lacks it.
@@ -118,7 +123,13 @@ impl<'a> Plan<'a> {
         };
         let key = KEYS.into_iter().find(|key| !is_used(key))?;
         let client = ClientId(end.cluster.clients.keys().last().map_or(1, |last| last.0 + 1));
-        Some(Plan { run, played, index: violation.index?, committer, successor, key, client })
+        let &[_, term, _] = &violation.terms[..] else { return None };
+        Some(Plan { run, played, index: violation.index?, term, committer, successor, key, client })
+    }
+
+    /// Returns whether a server's log has the entry that is in danger.
+    fn is_held_by(&self, server: ServerId, cluster: &Cluster) -> bool {
+        cluster.machines.get(&server).is_some_and(|machine| machine.log().term(self.index) == Some(self.term))
     }
 
     /// Returns the step in which the successor first becomes leader; `None` if it only does so with the harm.
@@ -162,9 +173,8 @@ impl<'a> Plan<'a> {
     /// Plays an addition, and returns the index of the entry that is then to be overwritten.
     fn add(&self, addition: Addition, draft: &mut Draft) -> Option<Index> {
         let cluster = &draft.checked.cluster;
-        let term = cluster.committed().term(self.index);
         let takes_part = |id: &ServerId| match addition == Addition::WriteToHolders {
-            true => cluster.machines[id].log().term(self.index) == term,
+            true => self.is_held_by(*id, cluster),
             false => *id != self.successor,
         };
         let servers: Vec<ServerId> = cluster.machines.keys().copied().filter(takes_part).collect();

@@ -198,6 +198,20 @@ fn an_answered_write_is_lost_even_if_the_later_leader_steps_down_before_it_fills
     );
 }
 
+#[test]
+fn a_write_is_added_before_the_commit_if_a_copy_is_already_gone_by_then() {
+    let found = play(
+        "cluster 3\nset timers=off latency=3600s fsync=0ms\nbreak keep-matching\n\
+         timeout S1\ndeliver S1 -> S3\ndeliver S3 -> S1\nbeat S1\ndeliver S1 -> S3\ndeliver S1 -> S3\ndeliver S3 -> S1\n\
+         deliver S1 -> S2\ntimeout S2\ndeliver S2 -> S3\ndeliver S3 -> S2",
+    );
+    let story = play(&write_story(found.recording(), Rule::KeepMatching).unwrap());
+    assert_eq!(
+        list_captions(&story).last().unwrap(),
+        "The write SET x 1 is lost! c1 got OK for it, but S2 has saved another entry in its place."
+    );
+}
+
 /// Returns English and each translation of the course.
 fn read_languages() -> Vec<Language> {
     let folders = std::fs::read_dir(format!("{}/lessons/languages", env!("CARGO_MANIFEST_DIR"))).unwrap();
