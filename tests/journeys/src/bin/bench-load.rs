@@ -4,6 +4,7 @@
 
 use journeys::{Page, files, journey_with_gzip};
 use serde::Deserialize;
+use serde_json::json;
 
 /// A script that records when the picture of the first screen appears, when the timers start moving, when the rest of the page is rendered, and when the
 /// first leader appears.
@@ -66,6 +67,9 @@ fn main() {
 
 /// Loads the page with empty caches and returns the timings.
 async fn visit(page: &Page, url: &str) -> Timings {
+    // The journey has opened the page once. The service worker of that visit may still take over, and isn't throttled.
+    page.devtools("Network.enable", json!({})).await;
+    page.devtools("Network.setBypassServiceWorker", json!({ "bypass": true })).await;
     page.visit_slowly(url, RECORD_TIMINGS).await;
     page.wait_for("a leader", async |page| {
         page.eval::<bool>("return 'leader' in (window.seen ?? {})", vec![]).await.then_some(())
