@@ -213,7 +213,8 @@ mod tests {
         let draw = |lines: &str| logs::drawing(&crate::fixture::cluster(lines), &palette::DARK);
         let before = draw(saved);
         let after = draw(&format!("{saved}\nheal\ntimeout S3\nsettle"));
-        let count_strokes = |drawn: &Drawing| drawn.marks.matches(r##"stroke="#ff6b6b""##).count();
+        let stroke = format!(r#"stroke="{}""#, palette::DARK.alarm());
+        let count_strokes = |drawn: &Drawing| drawn.marks.matches(&stroke).count();
         assert_eq!([&before, &after].map(count_strokes), [0, 1]);
         let (_, row) = after.marks.split_once(">lost<").unwrap();
         assert!(row.contains("x = 1<"), "{row}");
