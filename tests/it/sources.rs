@@ -1,4 +1,4 @@
-//! Finds the source files of the six crates, for tests that read them.
+//! Finds the source files of our crates, for tests that read them.
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -25,7 +25,7 @@ fn workspace() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
 }
 
-/// Returns each source file of the six crates as one line, without comments and tests.
+/// Returns each source file of our crates as one line, without comments and tests.
 fn code_of_all_crates() -> Vec<String> {
     let strip = |text: String| {
         let lines = text.lines().take_while(|line| !line.ends_with("mod tests {"));
