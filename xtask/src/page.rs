@@ -20,20 +20,17 @@ const PAGE_ARGUMENTS: &str = "--locked --target wasm32-unknown-unknown --bin app
 /// Makes the page's version name its commit.
 pub(crate) const RELEASE_VARIABLES: &[(&str, &str)] = &[("RAFTARIUM_RELEASE", "1")];
 
-/// If this variable is set, the lessons are rendered by the command line of the native tests. That saves compiling a
-/// smaller one.
-pub(crate) const REUSE_COMMAND_LINE: &str = "RAFTARIUM_REUSE_COMMAND_LINE";
-
 const RENDERED_FOLDER: &str = "target/lessons";
 
 /// A file that is as old as the start of the last successful rendering. So a source that changed meanwhile is newer.
 const RENDERED_STAMP: &str = "target/lessons.stamp";
 
 /// The folders and files whose changes make a development build render the lessons again.
-const LESSON_SOURCES: [&str; 7] = [
+const LESSON_SOURCES: [&str; 8] = [
     "lessons",
     "crates/course/src/lesson",
     "src/cli/lesson",
+    "xtask/lessons",
     "crates/sim/src/words/languages",
     "styles/fonts.css",
     "styles/plain.css",
@@ -103,14 +100,11 @@ fn render_lessons_into(page: &Path, working: bool) -> Outcome {
     let changed = LESSON_SOURCES.map(|source| latest_change(&root().join(source)));
     if !working || !rendered.is_dir() || changed.iter().max() >= Some(&latest_change(&stamp)) {
         let start = SystemTime::now();
-        println!("xtask: Rendering the lessons (about a minute the first time, on two cores)");
+        println!("xtask: Rendering the lessons (half a minute the first time, on two cores)");
         let _ = fs::remove_file(&stamp);
         let _ = fs::remove_dir_all(&rendered);
-        let mut render = cargo(&["run", "--locked", "--quiet"]);
-        if env::var_os(REUSE_COMMAND_LINE).is_none() {
-            render.args(["--profile", "unoptimised", "--no-default-features", "--features", "cli"]);
-        }
-        run(render.args(["--", "lesson", "build", "lessons"]).arg(&rendered))?;
+        let mut render = cargo(&["run", "--locked", "--quiet", "--package", "raftarium-lessons"]);
+        run(render.args(["--profile", "unoptimised", "--", "lessons"]).arg(&rendered))?;
         let stamped = fs::File::create(&stamp).and_then(|file| file.set_modified(start));
         stamped.map_err(|error| format!("{RENDERED_STAMP}: {error}"))?;
     }

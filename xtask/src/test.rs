@@ -132,11 +132,7 @@ fn test_in_browsers(sections: &mut Sections, browser: &Browser, tiers: &Tiers) -
 
     // The linker and wasm-opt use one core, so other sections run meanwhile.
     let _ = fs::remove_dir_all(root().join(RELEASE_FOLDER));
-    let mut build = xtask(&["build-for-tests"]);
-    if !tiers.all {
-        build.env(page::REUSE_COMMAND_LINE, "1");
-    }
-    let page = sections.start("Building the release page", vec![build]);
+    let page = sections.start("Building the release page", vec![xtask(&["build-for-tests"])]);
     match (find("npm"), tiers.all) {
         (None, _) => {
             sections.leave_out("the lints of JavaScript and CSS, and the npm package, which need npm")
@@ -207,9 +203,7 @@ fn test_journeys(sections: &mut Sections, browser: &Browser, tiers: &Tiers, is_o
     let others = (!others.is_empty()).then(|| sections.start("Firefox and WebKit: journeys", others));
     sections.run("Chromium: journeys on the release page", vec![journeys::in_one_browser(&first)]);
     if tiers.trunk {
-        let mut trunk = xtask(&["trunk", "--release"]);
-        trunk.env(page::REUSE_COMMAND_LINE, "1");
-        sections.run("The release page, built by Trunk", vec![trunk]);
+        sections.run("The release page, built by Trunk", vec![xtask(&["trunk", "--release"])]);
     }
     for started in [others, Some(second), Some(third)].into_iter().flatten() {
         sections.finish(started);

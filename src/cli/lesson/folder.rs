@@ -25,7 +25,7 @@ pub fn read(folder: &Path) -> Result<Files, String> {
 }
 
 /// Like [`read`], with the translations.
-pub(super) fn read_with_languages(folder: &Path) -> Result<Files, String> {
+pub(crate) fn read_with_languages(folder: &Path) -> Result<Files, String> {
     let (mut files, languages) = (read(folder)?, folder.join(FOLDER));
     if languages.is_dir() {
         collect_files(&languages, &format!("{FOLDER}/"), MAX_DEPTH, &["txt"], &mut files)?;

@@ -22,7 +22,7 @@ pub(super) const FOLDER: &str = "languages";
 const PHRASES: &str = "phrases";
 
 /// One language of a course.
-pub(super) struct Translation {
+pub(crate) struct Translation {
     code: String,
     /// The texts that can be shown, by file name and key.
     texts: BTreeMap<(String, String), String>,
@@ -35,7 +35,7 @@ pub(super) struct Translation {
 }
 
 /// Reads every language among a course's files.
-pub(super) fn read(course: &Course, files: &Files) -> Vec<Translation> {
+pub(crate) fn read(course: &Course, files: &Files) -> Vec<Translation> {
     let code_of =
         |path: &'_ String| Some(path.strip_prefix(FOLDER)?.strip_prefix('/')?.split_once('/')?.0.to_owned());
     let codes: BTreeSet<String> = files.keys().filter_map(code_of).collect();
