@@ -38,18 +38,18 @@ use yew::Callback;
 
 use crate::raft::ServerId;
 use crate::ui::base::ids::{COMMAND_LINE_ID, NOTE_FIELD_ID, OPEN_TAB_ID};
-use crate::ui::state::find::highlight::ATTRIBUTES;
-use crate::ui::state::keys::{self, Focus, KeyPress, PhysicalKey};
-use crate::ui::state::lesson::effects::LessonEffect;
-use crate::ui::state::lesson::preview::PreviewMsg;
+use crate::ui::state::activities::lesson::preview::PreviewMsg;
+use crate::ui::state::model::keys::{self, Focus, KeyPress, PhysicalKey};
+use crate::ui::state::model::layout::Tool;
+use crate::ui::state::model::lesson::effects::LessonEffect;
+use crate::ui::state::model::msg::{Msg, SideEffect};
+use crate::ui::state::model::panes::{Pane, Panes};
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::{Model, StartupInput};
-use crate::ui::state::msg::{Msg, SideEffect};
-use crate::ui::state::run::sharing::ShareMsg;
 use crate::ui::state::run::{embed, saved_run};
-use crate::ui::state::screen::{Preferences, Screen, Theme};
-use crate::ui::state::types::layout::Tool;
-use crate::ui::state::types::panes::{Pane, Panes};
-use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::tools::find::highlight::ATTRIBUTES;
+use crate::ui::state::tools::screen::{Preferences, Screen, Theme};
+use crate::ui::state::tools::sharing::ShareMsg;
 use crate::words::language::current::has_paper_words;
 
 const THEME_KEY: &str = "theme";

@@ -9,6 +9,7 @@ pub(crate) mod labelled_server;
 pub(super) mod old_paths;
 pub(crate) mod pips;
 pub mod rail;
+pub(crate) mod run_paths;
 pub(crate) mod scene_buttons;
 pub(crate) mod single_statement;
 pub(crate) mod wrappers;

@@ -19,7 +19,7 @@
 //!   scrolls the History itself.
 //! - **Real time.** There are events in every frame, so most frames draw only the ring's canvas, which has the
 //!   messages and the timers. The ring's other elements, the texts and the History change ten times a second, or less
-//!   often if the device is slow ([`crate::ui::state::time::throttled_frame`]). A server's new role or term shows on
+//!   often if the device is slow ([`crate::ui::state::model::time::throttled_frame`]). A server's new role or term shows on
 //!   the ring at once (`state/time/ring_frame.rs`).
 
 pub(crate) mod frames;
@@ -43,19 +43,20 @@ use crate::ui::draw::glyph::definitions;
 use crate::ui::draw::motion::{DisplayTime, Motion};
 use crate::ui::page::frames::FrameScheduler;
 use crate::ui::page::regions::Story;
-use crate::ui::state::console::script_runner;
-use crate::ui::state::find::{highlight, search};
-use crate::ui::state::lesson::presenter;
-use crate::ui::state::live::banner::Banner;
+use crate::ui::state::activities::lesson::presenter;
+use crate::ui::state::activities::live::banner::Banner;
+use crate::ui::state::activities::story;
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::{Msg, SideEffect, UserAction};
-use crate::ui::state::picture::cells;
-use crate::ui::state::run::runs;
-use crate::ui::state::screen::panes;
+use crate::ui::state::model::live::{LiveMsg, Tracking};
+use crate::ui::state::model::msg::{Msg, SideEffect, UserAction};
+use crate::ui::state::shell::update::apply;
+use crate::ui::state::time::inside;
 use crate::ui::state::time::ring_frame::RingFrame;
-use crate::ui::state::types::live::{LiveMsg, Tracking};
-use crate::ui::state::update::apply;
-use crate::ui::state::{inside, story};
+use crate::ui::state::tools::console::script_runner;
+use crate::ui::state::tools::find::{highlight, search};
+use crate::ui::state::tools::picture::cells;
+use crate::ui::state::tools::runs;
+use crate::ui::state::tools::screen::panes;
 use crate::ui::view;
 use crate::ui::view::guide::narration;
 use crate::words::language::current::{has_paper_words, select_paper_words};

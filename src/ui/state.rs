@@ -39,40 +39,21 @@
 //! imports, so it misses calls of `Model`'s methods. Two such methods concern every feature, and earlier features
 //! call them: `Model::go` changes the activity, and `Model::load_run` replaces the run within an activity.
 
-pub(crate) mod announcements;
-mod article;
-pub mod caption;
-mod commands;
-pub mod console;
-pub(crate) mod decide;
-pub(crate) mod demo;
-pub(crate) mod film;
-pub mod find;
-pub(crate) mod guide;
-pub(crate) mod history;
-pub(crate) mod inside;
-pub(crate) mod items;
-pub mod keys;
-pub mod lesson;
-pub(crate) mod live;
+pub(crate) mod activities;
+pub(crate) mod commands;
+pub(crate) mod first_screen;
 pub mod model;
-pub mod msg;
-mod next;
-pub mod notice;
-mod pace;
-pub mod picture;
-pub(crate) mod puzzles;
 pub mod run;
-pub mod screen;
-pub(crate) mod stage;
-pub(crate) mod startup;
-pub(crate) mod statements;
-pub(crate) mod stops;
-pub(crate) mod story;
+pub(crate) mod shell;
 #[cfg(test)]
 pub(crate) mod tests;
 pub mod time;
-pub mod types;
-pub(crate) mod typing;
-pub mod update;
-pub(crate) mod visit;
+pub(crate) mod tools;
+
+// The paths of earlier releases.
+pub use crate::ui::state::activities::lesson;
+#[doc(hidden)]
+pub use crate::ui::state::model as types;
+pub use crate::ui::state::model::{caption, keys, msg, notice};
+pub use crate::ui::state::shell::update;
+pub use crate::ui::state::tools::{console, find, picture, screen};

@@ -13,14 +13,14 @@ use crate::sources::source_folder_of;
 const ENGLISH: &str = include_str!("../../crates/sim/src/words/languages/english.txt");
 
 /// The modules that draw the stage, its bars and the lessons, or choose their words, each with its submodules.
-const STAGE: &str = "story ui/base ui/draw/glyph ui/page/regions ui/state/announcements ui/state/caption ui/state/guide
-    ui/state/stage ui/state/run/actions ui/state/run/scenario ui/state/run/zone ui/view/action_buttons ui/view/caption
+const STAGE: &str = "story ui/base ui/draw/glyph ui/page/regions ui/state/model/announcements ui/state/model/caption ui/state/first_screen/guide
+    ui/state/first_screen/stage ui/state/commands/queue ui/state/run/actions ui/state/tools/scenario ui/state/run/zone ui/view/action_buttons ui/view/caption
     ui/view/guide ui/view/health ui/view/second_line ui/view/notice ui/view/ring ui/view/scenarios ui/view/stage ui/view/why
-    lesson/describe lesson/too_late ui/state/live/banner ui/view/about ui/view/dialogs ui/view/time_bar ui/view/tool ui/view/library ui/view/main_menu ui/view/header
+    lesson/describe lesson/too_late ui/state/activities/live/banner ui/view/about ui/view/dialogs ui/view/time_bar ui/view/tool ui/view/library ui/view/main_menu ui/view/header
     ui/view/legend ui/view/live ui/view/preferences ui/view/transport ui/view/lesson/aside ui/view/lesson/ask
-    ui/state/stops ui/view/lesson/list ui/view/lesson/review ui/view/diagram/tools ui/view/lesson/task
+    ui/state/first_screen/stops ui/view/lesson/list ui/view/lesson/review ui/view/diagram/tools ui/view/lesson/task
     ui/view/notes ui/view/script_runner ui/view/inspector/entry ui/view/inspector/packet ui/view/lesson/results
-    ui/state/lesson/presenter ui/view/decide ui/view/lesson/practice";
+    ui/state/activities/lesson/presenter ui/view/decide ui/view/lesson/practice";
 
 /// The literals that only look like texts: keys, commands and CSS.
 const NOT_TEXTS: &str = r"^(Arrow\w+|Enter|Escape|Delete|Backspace|Vote|VoteReply|traffic held|link-button swap|AppendEntries|RequestVote|Raftarium|help|remove leader)$|^[A-Z]{3,} |^(add|cut|heal|kill|link|pause|remove|resume|set|start|timeout|transfer) ([{\[]|$)|^(btn|pale dashed|(counts|candidate) pre|onward p|seen [cw]|stored conf|(primary|quiet) wraps|<p|dot |[.(]|body,)|[a-z]\(";

@@ -1,4 +1,4 @@
-//! Reads and changes the browser's history. `state/visit/address.rs` decides what the history should have.
+//! Reads and changes the browser's history. `state/shell/visit/address.rs` decides what the history should have.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -10,10 +10,10 @@ use web_sys::{Element, Event, HtmlElement, MouseEvent};
 use yew::Callback;
 
 use crate::ui::browser::{current_fragment, is_within, matches_media, on_window, window, with_element};
-use crate::ui::state::lesson::link::Link;
-use crate::ui::state::msg::Msg;
-use crate::ui::state::types::activity::{HistoryChange, HistoryEntry, PlaceId};
-use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::model::activity::{HistoryChange, HistoryEntry, PlaceId};
+use crate::ui::state::model::lesson::link::Link;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::stage::StageMsg;
 
 /// The windows in which `styles/frame.css` gives a tool the room of the picture's controls, the logs and the data.
 const SMALL_SCREEN_QUERY: &str =

@@ -16,16 +16,16 @@ use crate::recording::link::{Link as RunLink, has_link};
 use crate::script::Script;
 use crate::ui::browser::fetching::fetch_text;
 use crate::ui::browser::{document, on_window, window};
-use crate::ui::state::lesson::data::{self, Index};
-use crate::ui::state::lesson::link::{Link, read_homework};
-use crate::ui::state::lesson::opening::LESSONS_FRAGMENT;
-use crate::ui::state::lesson::update::LessonMsg;
-use crate::ui::state::live;
-use crate::ui::state::run::runs::playlist_link;
-use crate::ui::state::run::scenario;
-use crate::ui::state::types::decide::Source;
-use crate::ui::state::types::plan::Plan;
-use crate::ui::state::types::puzzles::{LOGS_FRAGMENT, PUZZLE_FRAGMENT};
+use crate::ui::state::activities::lesson::opening::LESSONS_FRAGMENT;
+use crate::ui::state::activities::lesson::update::LessonMsg;
+use crate::ui::state::activities::live;
+use crate::ui::state::model::decide::Source;
+use crate::ui::state::model::lesson::data::{self, Index};
+use crate::ui::state::model::lesson::link::{Link, read_homework};
+use crate::ui::state::model::plan::Plan;
+use crate::ui::state::model::puzzles::{LOGS_FRAGMENT, PUZZLE_FRAGMENT};
+use crate::ui::state::tools::runs::playlist_link;
+use crate::ui::state::tools::scenario;
 
 /// The fragments that this version opens, whatever follows their names.
 const PLAIN_FRAGMENTS: [&str; 6] = ["", "#play", "#marks", LESSONS_FRAGMENT, LOGS_FRAGMENT, live::FRAGMENT];
@@ -113,7 +113,7 @@ fn is_listed(link: &Link, index: &Index) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ui::state::lesson::data::IndexEntry;
+    use crate::ui::state::model::lesson::data::IndexEntry;
 
     #[test]
     fn every_kind_of_address_is_known_unless_it_names_something_new() {

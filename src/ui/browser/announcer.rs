@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
 use crate::ui::browser::document;
-use crate::ui::state::announcements::Announcements;
+use crate::ui::state::model::announcements::Announcements;
 
 /// CSS selector for the lines to announce. A `.row` holds only buttons.
 const LINE_SELECTOR: &str = "[data-announce] :is(h2, h3, p, li, tr, pre):not(.row, li *, [role=option], [data-quiet], [data-quiet] *)";

@@ -7,8 +7,8 @@ use web_sys::{MessageEvent, Window};
 use yew::Callback;
 
 use crate::ui::browser::{on_window, window};
-use crate::ui::state::msg::Msg;
-use crate::ui::state::types::article::ArticleMsg;
+use crate::ui::state::model::article::ArticleMsg;
+use crate::ui::state::model::msg::Msg;
 
 /// Listens to the parent window, and tells it once the page is ready for its requests.
 pub(crate) fn listen(send: &Callback<Msg>) -> [EventListener; 2] {

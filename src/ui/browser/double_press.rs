@@ -9,7 +9,7 @@ use web_sys::{Element, MouseEvent};
 use yew::Callback;
 
 use crate::ui::browser::document;
-use crate::ui::state::msg::{Msg, UserAction};
+use crate::ui::state::model::msg::{Msg, UserAction};
 
 /// Two clicks are a double press if they are at most this many milliseconds and this many pixels apart. The browser's
 /// own click count isn't enough, because some touch screens report every tap as a first click.

@@ -10,9 +10,10 @@ use yew::Callback;
 use crate::lesson::parcel;
 use crate::ui::browser::{document, fetching, picture as page};
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::Msg;
-use crate::ui::state::picture::{self, Format, Title, View, palette, slide};
-use crate::ui::state::{film, history};
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::shell::film;
+use crate::ui::state::tools::history;
+use crate::ui::state::tools::picture::{self, Format, Title, View, palette, slide};
 use crate::words::language::phrase;
 
 /// The family and path of each of the page's fonts.

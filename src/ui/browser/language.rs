@@ -6,7 +6,7 @@ use web_sys::UrlSearchParams;
 
 use crate::ui::browser::fetching::fetch_text;
 use crate::ui::browser::{storage, window};
-use crate::ui::state::types::screen::LanguageChoice;
+use crate::ui::state::model::screen::LanguageChoice;
 use crate::words::language::current;
 
 /// The folder in which `lesson build` puts the languages.

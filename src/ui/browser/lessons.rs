@@ -7,10 +7,10 @@ use yew::Callback;
 
 use crate::ui::browser::fetching::{download_text, read};
 use crate::ui::browser::{address, language, storage};
-use crate::ui::state::lesson::effects::LessonEffect;
-use crate::ui::state::lesson::progress::Progress;
-use crate::ui::state::lesson::update::LessonMsg;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::activities::lesson::update::LessonMsg;
+use crate::ui::state::model::lesson::effects::LessonEffect;
+use crate::ui::state::model::lesson::progress::Progress;
+use crate::ui::state::model::msg::Msg;
 
 /// The storage key of the progress.
 const PROGRESS_KEY: &str = "progress";

@@ -12,8 +12,8 @@ use yew::Callback;
 
 use crate::sim::statement::Statement;
 use crate::ui::browser::window;
-use crate::ui::state::msg::Msg;
-use crate::ui::state::types::live::{LiveMsg, Reply};
+use crate::ui::state::model::live::{LiveMsg, Reply};
+use crate::ui::state::model::msg::Msg;
 
 const RECORDING_URL: &str = "../run?follow";
 const STATEMENT_URL: &str = "../do";

@@ -12,10 +12,10 @@ use web_sys::{BroadcastChannel, MessageEvent, Window};
 use yew::Callback;
 
 use crate::ui::browser::storage;
-use crate::ui::state::lesson::presenter::SpeakerNotes;
-use crate::ui::state::lesson::{LessonState, notes_keys};
+use crate::ui::state::activities::lesson::presenter::SpeakerNotes;
+use crate::ui::state::activities::lesson::{LessonState, notes_keys};
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::msg::Msg;
 use crate::words::language::phrase;
 
 /// The start of the notes window's URL fragment. The channel's name comes after it.

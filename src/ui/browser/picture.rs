@@ -7,7 +7,7 @@ use js_sys::{Function, Reflect};
 use wasm_bindgen::JsCast;
 use web_sys::{CssStyleDeclaration, Document, DomRect, Element, HtmlCanvasElement, Node};
 
-use crate::ui::state::picture::{Drawing, View, escape_xml, portable};
+use crate::ui::state::tools::picture::{Drawing, View, escape_xml, portable};
 
 /// Paint properties and their default values.
 const PAINT_DEFAULTS: [(&str, &str); 11] = [

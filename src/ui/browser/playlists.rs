@@ -4,11 +4,11 @@ use yew::Callback;
 
 use crate::recording::link::MAX_LINK_LENGTH;
 use crate::ui::browser::{clipboard, files, run_storage, window};
-use crate::ui::state::msg::Msg;
-use crate::ui::state::run::runs::{RunsMsg, playlist_link};
-use crate::ui::state::run::sharing::describe_copy;
-use crate::ui::state::types::playlist::{NamedRun, PlaylistMsg};
-use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::playlist::{NamedRun, PlaylistMsg};
+use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::tools::runs::{RunsMsg, playlist_link};
+use crate::ui::state::tools::sharing::describe_copy;
 use crate::words::language::phrase;
 use crate::words::with_gap;
 

@@ -4,10 +4,10 @@ use js_sys::Reflect;
 use web_sys::KeyboardEvent;
 
 use crate::ui::browser::{address, current_fragment, document, storage, window};
-use crate::ui::state::keys::{self, Focus, KeyPress};
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::Msg;
-use crate::ui::state::visit::reload::{self, TabMemory};
+use crate::ui::state::model::keys::{self, Focus, KeyPress};
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::shell::visit::reload::{self, TabMemory};
 
 /// The key of the playlist, which has one run's name on each line.
 const PLAYLIST_KEY: &str = "playlist";

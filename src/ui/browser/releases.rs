@@ -6,7 +6,7 @@ use yew::Callback;
 
 use crate::ui::browser::document;
 use crate::ui::browser::fetching::fetch_text;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::msg::Msg;
 
 /// Sends the URL that opens `fragment` in the release `name`, if that release is deployed.
 pub fn find(name: &'static str, fragment: String, send: Callback<Msg>) {

@@ -8,9 +8,9 @@ use crate::export::history;
 use crate::script::file::MAX_SCRIPT_BYTES;
 use crate::ui::browser::{can_use_storage, fetching, files, message_log, picker, storage};
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::Msg;
-use crate::ui::state::run::runs::{Runs, RunsMsg, SavedRunInfo, hash_text};
+use crate::ui::state::model::msg::Msg;
 use crate::ui::state::run::saved_run;
+use crate::ui::state::tools::runs::{Runs, RunsMsg, SavedRunInfo, hash_text};
 use crate::words::language::{phrase, translate};
 
 /// Prefix of a run's storage key.

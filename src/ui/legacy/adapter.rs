@@ -3,17 +3,17 @@
 //! Those programs may change public fields that describe the layout or the open lesson, and they expect the address as a
 //! side effect. The functions here translate both ways, around the functions that the page calls.
 
-use crate::ui::state::lesson::effects::LessonEffect;
+use crate::ui::state::model::activity::{Activity, HistoryChange, Move};
+use crate::ui::state::model::layout::Tool;
+use crate::ui::state::model::lesson::effects::LessonEffect;
+use crate::ui::state::model::msg::{Msg, SideEffect};
+use crate::ui::state::model::panes::{Pane, Panes};
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::{Model, StartupInput};
-use crate::ui::state::msg::{Msg, SideEffect};
-use crate::ui::state::screen::Rail;
-use crate::ui::state::screen::panes::{self, open_rail};
-use crate::ui::state::types::activity::{Activity, HistoryChange, Move};
-use crate::ui::state::types::layout::Tool;
-use crate::ui::state::types::panes::{Pane, Panes};
-use crate::ui::state::types::stage::StageMsg;
-use crate::ui::state::update::apply;
-use crate::ui::state::visit::address;
+use crate::ui::state::shell::update::apply;
+use crate::ui::state::shell::visit::address;
+use crate::ui::state::tools::screen::Rail;
+use crate::ui::state::tools::screen::panes::{self, open_rail};
 
 impl Model {
     /// Creates the model. It opens the run in the URL or the last saved one, or else a new cluster of five

@@ -8,15 +8,17 @@ pub mod app {
     pub use crate::ui::base::direction::Direction;
     pub use crate::ui::browser::run_storage::import;
     pub use crate::ui::page::{App, AppMsg as Call};
-    pub use crate::ui::state::find::explain::ExplainMsg as Wish;
-    pub use crate::ui::state::lesson::update::LessonMsg as Learn;
+    pub use crate::ui::state::activities::lesson::update::LessonMsg as Learn;
+    pub use crate::ui::state::model::msg::{
+        Msg, SelectableKind as Kind, SideEffect as Errand, UserAction as Deed,
+    };
     pub use crate::ui::state::model::{Model, StartupInput as Remembered};
-    pub use crate::ui::state::msg::{Msg, SelectableKind as Kind, SideEffect as Errand, UserAction as Deed};
     pub use crate::ui::state::run::set_button::NextSetCommand as NextSet;
-    pub use crate::ui::state::screen::{Dialog, Panel, Preferences as Look, Rail, Theme};
-    pub use crate::ui::state::update::update;
+    pub use crate::ui::state::shell::update::update;
+    pub use crate::ui::state::tools::find::explain::ExplainMsg as Wish;
+    pub use crate::ui::state::tools::screen::{Dialog, Panel, Preferences as Look, Rail, Theme};
     pub mod asking {
-        pub use crate::ui::state::find::explain::{
+        pub use crate::ui::state::tools::find::explain::{
             ExplainMsg as Wish, OpenExplanation as Asked, update as ask,
         };
     }
@@ -51,19 +53,21 @@ pub mod app {
         };
     }
     pub mod drafting {
-        pub use crate::ui::state::lesson::preview::{
+        pub use crate::ui::state::activities::lesson::preview::{
             LessonPreview as Drafts, PreviewMsg as Draft, update as draft,
         };
     }
     pub mod editing {
-        pub use crate::ui::state::console::editing::{Edit, edit};
+        pub use crate::ui::state::tools::console::editing::{Edit, edit};
     }
     pub mod hearing {
-        pub use crate::ui::state::console::command::{
+        pub use crate::ui::state::tools::console::command::{
             LastStatement as Heard, known_names as names, run_command_line as hear,
         };
         pub mod own {
-            pub use crate::ui::state::console::command::page_commands::{completions as offers, usage};
+            pub use crate::ui::state::tools::console::command::page_commands::{
+                completions as offers, usage,
+            };
         }
     }
     pub mod kept {
@@ -73,71 +77,73 @@ pub mod app {
     }
     pub mod learning {
         pub use crate::ui::browser::lessons::read_file;
-        pub use crate::ui::state::lesson::LessonState as Learning;
-        pub use crate::ui::state::lesson::loading::LoadState as Load;
-        pub use crate::ui::state::lesson::opening::{on_run_replaced as left, open};
-        pub use crate::ui::state::lesson::place::{
+        pub use crate::ui::state::activities::lesson::LessonState as Learning;
+        pub use crate::ui::state::activities::lesson::loading::LoadState as Load;
+        pub use crate::ui::state::activities::lesson::opening::{on_run_replaced as left, open};
+        pub use crate::ui::state::activities::lesson::update::{LessonMsg as Learn, update as learn};
+        pub use crate::ui::state::model::lesson::place::{
             AnswerState as Answer, SolutionState as Solution, StepState as Place,
         };
-        pub use crate::ui::state::lesson::update::{LessonMsg as Learn, update as learn};
         pub mod data {
-            pub use crate::ui::state::lesson::data::read::{
+            pub use crate::ui::state::model::lesson::data::read::{
                 definitions as words, index, lesson, passage, sheet,
             };
-            pub use crate::ui::state::lesson::data::{
+            pub use crate::ui::state::model::lesson::data::{
                 Ask, Choice, Definitions as Words, Index, IndexEntry as Listed, Lesson, Part, Sheet, Step,
                 Task,
             };
         }
         pub mod follow {
-            pub use crate::ui::state::lesson::sync::{before_action as before_acting, sync_step as follow};
+            pub use crate::ui::state::activities::lesson::sync::{
+                before_action as before_acting, sync_step as follow,
+            };
 
             pub fn acted(model: &mut crate::ui::state::model::Model) {
                 if model.learning.task().is_none() {
-                    crate::ui::state::lesson::opening::adopt_run(model);
+                    crate::ui::state::activities::lesson::opening::adopt_run(model);
                 }
             }
         }
         pub mod link {
-            pub use crate::ui::state::lesson::link::Link;
+            pub use crate::ui::state::model::lesson::link::Link;
         }
         pub mod place {
-            pub use crate::ui::state::lesson::place::{
+            pub use crate::ui::state::model::lesson::place::{
                 AnswerState as Answer, SolutionState as Solution, StepState as Place,
             };
         }
         pub mod progress {
-            pub use crate::ui::state::lesson::progress::{
+            pub use crate::ui::state::model::lesson::progress::{
                 FILE_HEADER as MARK, Progress, StepOutcome as Mark,
             };
         }
         pub mod show {
-            pub use crate::ui::state::lesson::show::{
+            pub use crate::ui::state::activities::lesson::show::{
                 Stretch, advance, finish, is_under_way, play_to as reach,
             };
         }
         pub mod stage {
-            pub use crate::ui::state::lesson::stage::{
+            pub use crate::ui::state::model::lesson::stage::{
                 Moment, StagedRun as Staged, earlier_scripts as before, stage,
             };
         }
         pub mod steps {
-            pub use crate::ui::state::lesson::steps::{
+            pub use crate::ui::state::activities::lesson::steps::{
                 next_lesson, on_loaded as arrived, open_step as go, pending_file as lacking, step,
             };
         }
     }
     pub mod linking {
-        pub use crate::ui::state::find::highlight::{
+        pub use crate::ui::state::tools::find::highlight::{
             ATTRIBUTES, events_of_entry as about, format_attribute as name, highlighted as lit,
             lane_of as lane, parse_attribute as named,
         };
     }
     pub mod listing {
-        pub use crate::ui::state::find::event_list::filter::{Filter, servers};
-        pub use crate::ui::state::find::event_list::found::EventMatches as Found;
-        pub use crate::ui::state::find::event_list::kind::{Kind, note_of};
-        pub use crate::ui::state::find::event_list::{
+        pub use crate::ui::state::model::event_list::filter::{Filter, servers};
+        pub use crate::ui::state::model::event_list::found::EventMatches as Found;
+        pub use crate::ui::state::model::event_list::kind::{Kind, note_of};
+        pub use crate::ui::state::tools::find::event_list::{
             EventList as Listing, EventListMsg as Browse, ListedRow, RowPosition as Place,
             ScanStatus as Farther, is_scanning as looks, sync as follow, update as browse,
         };
@@ -147,7 +153,7 @@ pub mod app {
     }
     pub mod msg {
         pub use crate::ui::base::direction::Direction;
-        pub use crate::ui::state::msg::{
+        pub use crate::ui::state::model::msg::{
             Msg, SelectableKind as Kind, SideEffect as Errand, UserAction as Deed,
         };
     }
@@ -158,48 +164,50 @@ pub mod app {
         pub use crate::ui::browser::picker::{is_supported as is_there, open, save};
     }
     pub mod playback {
-        pub use crate::ui::state::time::playback::{
+        pub use crate::ui::state::model::time::playback::{
             DEFAULT_SPEED as FIRST_STOP, Pace, Playback, SPEEDS as STOPS,
         };
     }
     pub mod presenting {
-        pub use crate::ui::state::lesson::presenter::{PresenterMsg as Wish, SpeakerNotes as Desk};
+        pub use crate::ui::state::activities::lesson::presenter::{
+            PresenterMsg as Wish, SpeakerNotes as Desk,
+        };
     }
     pub mod reading {
-        pub use crate::ui::state::time::throttled_frame::ThrottledFrame as Reading;
+        pub use crate::ui::state::model::time::throttled_frame::ThrottledFrame as Reading;
     }
     pub mod runs {
-        pub use crate::ui::state::run::runs::autosave::{
+        pub use crate::ui::state::run::autosave::{
             branch_off, needs_saving as is_to_be_kept, schedule_save as touched,
         };
-        pub use crate::ui::state::run::runs::opening::resume;
-        pub use crate::ui::state::run::runs::{
+        pub use crate::ui::state::tools::runs::opening::resume;
+        pub use crate::ui::state::tools::runs::{
             Runs, RunsMsg as Change, SavedRunInfo as Shelved, TextHash as Mark, change, hash_text as mark,
         };
     }
     pub mod screen {
-        pub use crate::ui::state::screen::{Dialog, Panel, Preferences as Look, Rail, Screen, Theme};
+        pub use crate::ui::state::tools::screen::{Dialog, Panel, Preferences as Look, Rail, Screen, Theme};
     }
     pub mod searching {
-        pub use crate::ui::state::find::search::{
+        pub use crate::ui::state::tools::find::search::{
             CLUSTER_SIZES as SERVERS, EVENT_LIMITS as EVENTS, RUN_LIMITS as RUNS, SearchMsg as Step,
             SearchState as Searching, SearchStatus as Standing, update as search, with_separators as grouped,
         };
     }
     pub mod sharing {
-        pub use crate::ui::state::run::sharing::{
+        pub use crate::ui::state::tools::sharing::{
             LinkOption as Choice, ShareMsg as Share, Sharing, open, reopen_after_reload as come_back,
             update as share,
         };
     }
     pub mod stepping {
-        pub use crate::ui::state::console::script_runner::{
+        pub use crate::ui::state::tools::console::script_runner::{
             Cases, ScriptMsg as Lines, ScriptRunner as Stepping, is_running as goes, open_and_run as begin,
             run_batch as go_on, stop, update as step,
         };
     }
     pub mod update {
-        pub use crate::ui::state::update::update;
+        pub use crate::ui::state::shell::update::update;
     }
 }
 pub mod beside {
@@ -209,16 +217,16 @@ pub mod branches {
     pub use crate::ui::view::branches::view;
 }
 pub mod caption {
-    pub use crate::ui::state::caption::{CaptionState as Telling, CaptionText as Told};
+    pub use crate::ui::state::model::caption::{CaptionState as Telling, CaptionText as Told};
     pub use crate::ui::view::caption::{Caption, Props};
 }
 pub mod clients {
     pub use crate::ui::view::clients::{Clients, Props, inspector_view as inspected};
     pub mod fate {
-        pub use crate::ui::state::find::fate::{Fate, Fates, Operation};
+        pub use crate::ui::state::model::fate::{Fate, Fates, Operation};
     }
     pub mod trail {
-        pub use crate::ui::state::find::operation_log::{
+        pub use crate::ui::state::model::operation_log::{
             OperationEvent as What, OperationLog as Trails, SharedOperationLog as Shared, Step,
         };
     }
@@ -227,7 +235,7 @@ pub mod console {
     pub use crate::ui::base::ids::COMMAND_LINE_ID as COMMAND;
     pub use crate::ui::view::console::{Console, Props, sentence};
     pub mod answer {
-        pub use crate::ui::state::console::answer::{
+        pub use crate::ui::state::model::console::answer::{
             ReplicationState as Place, RequestStatus as Said, describe_call as told, latest_sequence,
         };
     }
@@ -235,11 +243,11 @@ pub mod console {
         pub use crate::ui::view::console::line::{CommandLine, Props, suggestion_list as offers, usage};
     }
     pub mod offers {
-        pub use crate::ui::state::console::suggestions::Suggestions as Offers;
+        pub use crate::ui::state::model::console::suggestions::Suggestions as Offers;
     }
     pub mod talk {
-        pub use crate::ui::state::console::state::ConsoleState as Talk;
-        pub use crate::ui::state::console::state::line::{
+        pub use crate::ui::state::model::console::ConsoleState as Talk;
+        pub use crate::ui::state::model::console::line::{
             ErrorSpan as Fault, Line, LineContent as Words, sync as follow,
         };
     }
@@ -272,7 +280,7 @@ pub mod faults {
 pub mod figures {
     pub use crate::ui::view::figures::{Figures, Props};
     pub mod chart {
-        pub use crate::ui::state::picture::chart::{
+        pub use crate::ui::state::tools::picture::chart::{
             Chart, HEIGHT, StyledPath as Mark, WIDTH, all, format_availability as share_available,
         };
     }
@@ -371,7 +379,7 @@ pub mod inspector {
     pub use crate::ui::view::inspector::{Inspector, Props};
 }
 pub mod keys {
-    pub use crate::ui::state::keys::{
+    pub use crate::ui::state::model::keys::{
         ACTIONS, Action, Focus, Group, KeyPress as Press, SELECT_SERVER_HELP as SELECT, label,
         message_for as meaning, tooltip as titled,
     };
@@ -384,10 +392,10 @@ pub mod lesson {
 }
 pub mod logs {
     pub use crate::ui::base::term::hue;
-    pub use crate::ui::state::picture::cells::abbreviate_configuration as ids;
+    pub use crate::ui::state::tools::picture::cells::abbreviate_configuration as ids;
     pub use crate::ui::view::logs::{Logs, Props, legend_items, static_view as bare};
     pub mod cells {
-        pub use crate::ui::state::picture::cells::{
+        pub use crate::ui::state::tools::picture::cells::{
             Cell, Columns, Row, Status, Stored, Table, VisibleColumns as Sight, are_logs_long as are_long,
             highest_index as end, log,
         };
@@ -423,42 +431,42 @@ pub mod notes {
     }
 }
 pub mod notice {
-    pub use crate::ui::state::notice::Notice;
+    pub use crate::ui::state::model::notice::Notice;
     pub use crate::ui::view::notice::view;
 }
 pub mod palette {
     use crate::ui::state::model::Model;
-    use crate::ui::state::msg::Msg;
-    use crate::ui::state::update::update;
+    use crate::ui::state::model::msg::Msg;
+    use crate::ui::state::shell::update::update;
 
     /// Does what happens to the palette, and then what was chosen in it.
     pub fn change(model: &mut Model, change: Move) {
         update(model, Msg::Palette(change));
     }
 
-    pub use crate::ui::state::find::palette::items::Item;
-    pub use crate::ui::state::find::palette::{
+    pub use crate::ui::state::tools::find::palette::items::Item;
+    pub use crate::ui::state::tools::find::palette::{
         Palette, PaletteMsg as Move, best_match as first, rebuild as renew,
     };
     pub use crate::ui::view::palette::{PaletteList as List, Props};
     pub mod items {
-        pub use crate::ui::state::find::palette::items::{Item, all};
+        pub use crate::ui::state::tools::find::palette::items::{Item, all};
     }
     pub mod places {
-        pub use crate::ui::state::find::palette::places::{
+        pub use crate::ui::state::time::places::{
             SeekTarget as Place, go_message as said, items, seek_to as go, turning_point_items as turns,
         };
     }
 }
 pub mod picture {
-    pub use crate::ui::state::picture::{
+    pub use crate::ui::state::tools::picture::{
         Drawing, Format, Title, VIEWS, View, drawing, escape_xml as escaped, svg_document as file,
     };
     pub mod charts {
-        pub use crate::ui::state::picture::charts::drawing;
+        pub use crate::ui::state::tools::picture::charts::drawing;
     }
     pub mod logs {
-        pub use crate::ui::state::picture::logs::drawing;
+        pub use crate::ui::state::tools::picture::logs::drawing;
     }
     pub mod menu {
         pub use crate::ui::view::save_picture::view;
@@ -467,7 +475,7 @@ pub mod picture {
         pub use crate::ui::browser::picture::capture_drawing as drawing;
     }
     pub mod palette {
-        pub use crate::ui::state::picture::palette::{
+        pub use crate::ui::state::tools::picture::palette::{
             DARK, LIGHT, Palette, for_theme as of, term_colours as term,
         };
     }
@@ -477,11 +485,11 @@ pub mod rail {
     pub use crate::ui::view::rail::{Props, Rail};
 }
 pub mod reads {
-    pub use crate::ui::state::find::reads::{Comparison, ReadResult as Tried, compare};
+    pub use crate::ui::state::model::reads::{Comparison, ReadResult as Tried, compare};
     pub use crate::ui::view::reads::{Props, ReadComparison as SideBySide};
 }
 pub mod ring {
-    pub use crate::ui::state::time::lost::{LostMark, lost_in};
+    pub use crate::ui::state::model::time::lost::{LostMark, lost_in};
     pub use crate::ui::view::ring::{Props, Ring};
     pub mod bar {
         pub use crate::ui::view::ring::bar::{BarAction as Deed, bar, selection_buttons as chosen};
@@ -510,7 +518,7 @@ pub mod ring {
         pub use crate::ui::view::ring::menu::{menu, open_handler as opens};
     }
     pub mod messages {
-        pub use crate::ui::state::time::lost::{LostMark, MAX_DETAILED_MESSAGES as CROWD, lost_in};
+        pub use crate::ui::state::model::time::lost::{LostMark, MAX_DETAILED_MESSAGES as CROWD, lost_in};
         pub use crate::ui::view::ring::messages::{Flights, FlightsProps, Losses, LossesProps};
     }
     pub mod picture {
@@ -563,7 +571,7 @@ pub mod worker {
     pub use crate::ui::browser::worker::WorkerHandle as Seeker;
     pub use crate::ui::browser::worker_side::serve;
     pub mod words {
-        pub use crate::ui::state::find::worker::{
+        pub use crate::ui::state::model::search::worker::{
             BestRun as Best, DRAFTS_REQUEST_PREFIX as DRAFTS, LOAD_FAILED_MESSAGE as FAILED,
             SearchRequest as Order, WorkerReport as News, protected_invariant as guarded,
         };

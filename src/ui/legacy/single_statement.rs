@@ -5,7 +5,7 @@ use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::UserAction;
+use crate::ui::state::model::msg::UserAction;
 use crate::ui::state::run::{action_list, actions};
 
 /// Returns the statement for a user action, or a message that explains why there is none.

@@ -105,9 +105,9 @@ fn set_text(page: &Document, id: &str, text: &str) {
 mod tests {
     use super::*;
     use crate::ui::state::model::StartupInput;
-    use crate::ui::state::msg::Msg;
-    use crate::ui::state::msg::UserAction;
-    use crate::ui::state::update::update;
+    use crate::ui::state::model::msg::Msg;
+    use crate::ui::state::model::msg::UserAction;
+    use crate::ui::state::shell::update::update;
 
     #[test]
     fn backup_matches_the_current_run() {

@@ -2,15 +2,17 @@
 //!
 //! A managed command may have to wait in the stage's queue. Whatever lets time pass must therefore call [`release_due`].
 
+pub(crate) mod queue;
+pub(crate) mod statements;
+
 use crate::raft::{ServerId, Time};
 use crate::sim::statement::{ReadMode, Statement};
 use crate::story;
+use crate::ui::state::commands::statements::{apply_from_ui, apply_statement};
 use crate::ui::state::model::Model;
-use crate::ui::state::stage::queue;
-use crate::ui::state::statements::{apply_from_ui, apply_statement};
+use crate::ui::state::model::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
 use crate::ui::state::time::playhead::Playhead;
 use crate::ui::state::time::seek::sync_with_player;
-use crate::ui::state::types::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
 
 /// How a statement is run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,20 +4,22 @@ pub(crate) mod action_list;
 pub mod actions;
 pub(crate) mod apply;
 pub mod assignment;
+pub(crate) mod autosave;
 pub mod branches;
 pub mod compare_runs;
+pub(crate) mod demo;
 pub mod embed;
 pub(crate) mod loading;
 pub(crate) mod notes;
 pub mod plan;
 pub mod presets;
-pub mod runs;
 pub mod saved_run;
-pub(crate) mod scenario;
-mod script_link;
 pub mod set_button;
-pub mod sharing;
 pub(crate) mod starting_logs;
 pub mod zone;
+
+// The paths of earlier releases.
+#[doc(hidden)]
+pub use crate::ui::legacy::run_paths::{runs, sharing};
 
 pub use crate::ui::state::time::origins;

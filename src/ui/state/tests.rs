@@ -45,17 +45,17 @@ use crate::raft::{ServerId, Time};
 use crate::sim::statement::{ClientId, Statement};
 use crate::ui::base::direction::Direction;
 use crate::ui::base::selection::Selection;
-use crate::ui::state::console::command;
-use crate::ui::state::console::state::line::LineContent;
-use crate::ui::state::find::explain::ExplainMsg;
-use crate::ui::state::lesson::update::LessonMsg;
+use crate::ui::state::activities::lesson::update::LessonMsg;
+use crate::ui::state::model::console::line::LineContent;
+use crate::ui::state::model::msg::{Msg, SelectableKind, SideEffect, UserAction};
+use crate::ui::state::model::time::playback;
 use crate::ui::state::model::{Model, StartupInput};
-use crate::ui::state::msg::{Msg, SelectableKind, SideEffect, UserAction};
 use crate::ui::state::run::saved_run;
 use crate::ui::state::run::set_button::NextSetCommand;
-use crate::ui::state::screen::{Dialog, Panel, Rail, Theme};
-use crate::ui::state::time::playback;
-use crate::ui::state::update::update;
+use crate::ui::state::shell::update::update;
+use crate::ui::state::tools::console::command;
+use crate::ui::state::tools::find::explain::ExplainMsg;
+use crate::ui::state::tools::screen::{Dialog, Panel, Rail, Theme};
 
 /// Plays at 60 frames per second until `holds` is true, for at most ten seconds. Returns the real
 /// microseconds played.

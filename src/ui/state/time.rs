@@ -1,18 +1,18 @@
 //! Playback, seeking, and the part of the run that the History shows.
 
-pub mod lost;
+pub(crate) mod inside;
 pub(crate) mod notes;
 pub mod origins;
 pub mod overview;
-pub mod playback;
+pub mod places;
 pub(crate) mod playhead;
 pub(crate) mod ring_frame;
-pub(crate) mod room;
 pub(crate) mod scrubbing;
 pub(crate) mod seek;
-pub(crate) mod stop_search;
-pub mod throttled_frame;
-pub(crate) mod viewport;
+
+// The paths of earlier releases.
+#[doc(hidden)]
+pub use crate::ui::state::model::time::{lost, playback, throttled_frame};
 
 #[doc(hidden)]
 pub use crate::ui::legacy::history::{picture, vertical, window};

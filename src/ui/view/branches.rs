@@ -4,7 +4,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::ui::base::clock;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::msg::Msg;
 use crate::ui::state::run::branches::{Branch, BranchMsg, Branches};
 use crate::ui::state::run::compare_runs::CompareMsg;
 use crate::words::language::phrase;

@@ -3,10 +3,10 @@
 use yew::prelude::*;
 
 use crate::sim::statement::Statement;
-use crate::ui::state::keys::tooltip;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::keys::tooltip;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::run::action_list::ListedAction;
-use crate::ui::state::types::stage::StageMsg;
 use crate::words::language::current::has_paper_words;
 use crate::words::language::phrase;
 

@@ -4,9 +4,9 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::ui::state::caption::CaptionText;
-use crate::ui::state::find::explain::ExplainMsg;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::caption::CaptionText;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::tools::find::explain::ExplainMsg;
 use crate::ui::view::button::button;
 use crate::words::language::phrase;
 

@@ -12,11 +12,11 @@ use crate::story::clients::RealOutcome;
 use crate::ui::base::clock;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
-use crate::ui::state::console::answer;
-use crate::ui::state::find::operation_log::{self, OperationEvent, SharedOperationLog};
-use crate::ui::state::find::reads::Comparison;
-use crate::ui::state::msg::Msg;
-use crate::ui::state::run::runs::RunsMsg;
+use crate::ui::state::model::console::answer;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::operation_log::{self, OperationEvent, SharedOperationLog};
+use crate::ui::state::model::reads::Comparison;
+use crate::ui::state::tools::runs::RunsMsg;
 use crate::ui::view::reads::ReadComparison;
 
 /// Maximum number of finished operations listed per client.

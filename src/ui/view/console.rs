@@ -11,10 +11,10 @@ use yew::prelude::*;
 use crate::store::shown;
 use crate::ui::base::clock;
 use crate::ui::draw::auto_scroll::use_auto_scroll;
-use crate::ui::state::console::editing::Edit;
-use crate::ui::state::console::state::ConsoleState;
-use crate::ui::state::console::state::line::{ErrorSpan, Line, LineContent};
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::console::ConsoleState;
+use crate::ui::state::model::console::line::{ErrorSpan, Line, LineContent};
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::tools::console::editing::Edit;
 use crate::ui::view::button::button;
 use crate::words::language::{phrase, translate};
 

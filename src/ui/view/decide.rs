@@ -11,12 +11,12 @@ use yew::prelude::*;
 
 use crate::decide::{Bank, Mastery};
 use crate::ui::browser::fetching::download_text;
-use crate::ui::state::lesson::LoadState;
+use crate::ui::state::activities::lesson::LoadState;
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::Msg;
-use crate::ui::state::types::decide::{Asked, PracticeMsg, Replayed, Round, Source};
-use crate::ui::state::types::puzzles::Disclosure;
-use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::model::decide::{Asked, PracticeMsg, Replayed, Round, Source};
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::puzzles::Disclosure;
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::lesson::focus_heading;
 use crate::ui::view::puzzles::use_stylesheet;
 use crate::words::language::{Phrase, phrase, translate};

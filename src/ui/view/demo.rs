@@ -3,14 +3,14 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::ui::state::demo::editor::{self, Row};
+use crate::ui::state::first_screen::demo_editor::{self as editor, Row};
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::branches::BranchMsg;
+use crate::ui::state::model::demo::{DemoMsg, Draft};
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::model::stops::{Stop, Stops};
 use crate::ui::state::time::notes;
-use crate::ui::state::types::branches::BranchMsg;
-use crate::ui::state::types::demo::{DemoMsg, Draft};
-use crate::ui::state::types::stage::StageMsg;
-use crate::ui::state::types::stops::{Stop, Stops};
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::sentence;
 use crate::ui::view::header::place::CURRENT_STOP_ID;

@@ -25,11 +25,11 @@ use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::measure::use_size;
 use crate::ui::draw::motion::{AnimatedStyle, DisplayTime, use_motion};
-use crate::ui::state::lesson::answers;
+use crate::ui::state::activities::lesson::answers;
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::Msg;
-use crate::ui::state::time::room::Room;
-use crate::ui::state::time::viewport::Scene;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::time::room::Room;
+use crate::ui::state::model::time::viewport::Scene;
 use crate::ui::view::diagram::highlights::Highlights;
 use crate::words::language::phrase;
 

@@ -13,10 +13,12 @@ use crate::ui::base::clock;
 use crate::ui::base::ids::NOTE_FIELD_ID;
 use crate::ui::base::moment::Moment;
 use crate::ui::draw::icons;
-use crate::ui::state::find::event_list::filter::Filter;
-use crate::ui::state::find::event_list::kind::Kind;
-use crate::ui::state::find::event_list::{EventList, EventListMsg, ListedRow, RowPosition, ScanStatus};
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::event_list::filter::Filter;
+use crate::ui::state::model::event_list::kind::Kind;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::tools::find::event_list::{
+    EventList, EventListMsg, ListedRow, RowPosition, ScanStatus,
+};
 use crate::words::Weight;
 use crate::words::language::phrase;
 

@@ -13,7 +13,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Ends, Statement};
 use crate::ui::base::moment::Moment;
 use crate::ui::draw::icons;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::msg::Msg;
 use crate::ui::view::faults::link::LinkEditor;
 use crate::words;
 

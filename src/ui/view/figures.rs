@@ -8,9 +8,9 @@ use crate::figures::{Bucket, Figures as Measured};
 use crate::raft::{Micros, Time};
 use crate::ui::base::clock;
 use crate::ui::base::moment::Moment;
-use crate::ui::state::msg::Msg;
-use crate::ui::state::picture::chart::{self, Chart, HEIGHT, WIDTH};
-use crate::ui::state::screen::Dialog;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::tools::picture::chart::{self, Chart, HEIGHT, WIDTH};
+use crate::ui::state::tools::screen::Dialog;
 use crate::words::span;
 
 const MAX_TABLE_ROWS: usize = 24;

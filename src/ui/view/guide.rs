@@ -4,11 +4,11 @@ pub(crate) mod narration;
 
 use yew::prelude::*;
 
+use crate::ui::state::first_screen::stops;
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::Msg;
-use crate::ui::state::stops;
-use crate::ui::state::types::layout::Narrator;
-use crate::ui::state::types::stops::Stops;
+use crate::ui::state::model::layout::Narrator;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::stops::Stops;
 use crate::ui::view::guide::narration::Narration;
 use crate::ui::view::{lesson, puzzles, script_runner};
 use crate::words::language::phrase;

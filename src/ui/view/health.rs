@@ -8,7 +8,7 @@ use crate::raft::{Term, quorum};
 use crate::recording::Frame;
 use crate::script::settings::changed_settings;
 use crate::sim::cluster::Cluster;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::send_on_click;
 use crate::ui::view::console::sentence;
 use crate::words;

@@ -20,7 +20,7 @@ use crate::ui::draw::glyph::message::{Form, Shape, lost};
 use crate::ui::draw::glyph::server::{RoleMark, ServerMark, StateMark, disc};
 use crate::ui::draw::glyph::timer::timer;
 use crate::ui::draw::glyph::votes::Votes;
-use crate::ui::state::picture::cells::{Stored, Table, VisibleColumns};
+use crate::ui::state::tools::picture::cells::{Stored, Table, VisibleColumns};
 use crate::ui::view::diagram::raw_svg;
 use crate::ui::view::logs::row::{POINTERS, hollow_crown};
 use crate::ui::view::ring::regions::draw_delay;
@@ -251,7 +251,7 @@ fn server(role: RoleMark, state: StateMark, writing: Option<usize>) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ui::state::picture::cells::tests::cluster;
+    use crate::ui::state::tools::picture::cells::tests::cluster;
 
     #[test]
     fn only_marks_on_the_stage_are_listed() {

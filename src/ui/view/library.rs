@@ -5,9 +5,9 @@ mod playlist;
 use yew::prelude::*;
 
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::Msg;
-use crate::ui::state::types::layout::{Shelf, Tool};
-use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::model::layout::{Shelf, Tool};
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::button::{button, tabs};
 use crate::ui::view::lesson::{self, list, practice, results};
 use crate::ui::view::{runs, scenarios};

@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
-use crate::ui::state::live::banner::Banner;
-use crate::ui::state::msg::Msg;
-use crate::ui::state::types::live::{HighlightKind, LiveMsg};
+use crate::ui::state::activities::live::banner::Banner;
+use crate::ui::state::model::live::{HighlightKind, LiveMsg};
+use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::button;
 use crate::words::language::phrase;
 

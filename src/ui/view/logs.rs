@@ -19,7 +19,7 @@ use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::glyph::px;
 use crate::ui::draw::motion::AnimatedStyle;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::msg::Msg;
 use crate::ui::view::logs::captions::Edges;
 use crate::ui::view::stage::{count_fitting, use_measure};
 use crate::words::language::phrase;

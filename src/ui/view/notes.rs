@@ -11,9 +11,9 @@ use yew::prelude::*;
 
 use crate::ui::browser::notes::{CLOSED_MESSAGE, Channel, MARK};
 use crate::ui::browser::{load_letter_shortcuts, read_key};
-use crate::ui::state::keys::KeyPress;
-use crate::ui::state::lesson::notes_keys;
-use crate::ui::state::lesson::presenter::{PresenterMsg, SpeakerNotes};
+use crate::ui::state::activities::lesson::notes_keys;
+use crate::ui::state::activities::lesson::presenter::{PresenterMsg, SpeakerNotes};
+use crate::ui::state::model::keys::KeyPress;
 use crate::words::language::phrase;
 use crate::words::with_gap;
 

@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
-use crate::ui::state::console::script_runner::ScriptRunner;
-use crate::ui::state::msg::Msg;
-use crate::ui::state::notice::Notice;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::notice::Notice;
+use crate::ui::state::tools::console::script_runner::ScriptRunner;
 use crate::ui::view::console::sentence;
 use crate::ui::view::script_runner;
 use crate::words::language::{phrase, translate};

@@ -9,7 +9,7 @@ use crate::raft::{Term, Time};
 use crate::ui::base::clock;
 use crate::ui::base::term::hue;
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::msg::Msg;
 use crate::ui::state::time::overview::Overview;
 use crate::words::language::phrase;
 

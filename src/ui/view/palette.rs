@@ -9,9 +9,9 @@ use yew::prelude::*;
 use crate::ui::base::direction::Direction;
 use crate::ui::browser::{is_for_input_method, language};
 use crate::ui::draw::auto_scroll::scroll_into_view;
-use crate::ui::state::find::palette::{Item, Palette, PaletteMsg};
-use crate::ui::state::msg::Msg;
-use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::tools::find::palette::{Item, Palette, PaletteMsg};
 use crate::words::language::{phrase, translate};
 
 #[derive(Properties, PartialEq)]

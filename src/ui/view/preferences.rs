@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use crate::ui::state::msg::Msg;
-use crate::ui::state::screen::{Preferences, Theme};
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::tools::screen::{Preferences, Theme};
 use crate::words::language::phrase;
 
 /// Renders the preferences.

@@ -11,15 +11,15 @@ use yew::prelude::*;
 use crate::puzzle::{Answer, Question, Solution, Table, run_slice};
 use crate::recording::link::locks::{Lock, Locks};
 use crate::ui::browser::storage;
-use crate::ui::state::lesson::LessonState;
-use crate::ui::state::lesson::data::Lesson;
+use crate::ui::state::activities::lesson::LessonState;
+use crate::ui::state::first_screen::stops;
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::Msg;
-use crate::ui::state::run::assignment::append_locks;
-use crate::ui::state::stops;
-use crate::ui::state::types::puzzles::{
+use crate::ui::state::model::lesson::data::Lesson;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::puzzles::{
     Disclosure, LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, PuzzleMsg, Puzzles,
 };
+use crate::ui::state::run::assignment::append_locks;
 use crate::ui::view::decide::skills;
 use crate::ui::view::guide::narrate;
 use crate::ui::view::lesson::{aside, focus_heading};

@@ -4,8 +4,8 @@ use yew::prelude::*;
 
 use crate::sim::settings::Reads;
 use crate::ui::base::moment::Moment;
-use crate::ui::state::find::reads::{Comparison, ReadResult};
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::reads::{Comparison, ReadResult};
 use crate::words;
 
 /// Explains whether this kind of read can be stale.

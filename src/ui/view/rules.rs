@@ -10,9 +10,9 @@ use yew::prelude::*;
 
 use crate::raft::rules::{RULES, Rule, RuleInfo, Rules as InForce};
 use crate::sim::statement::Statement;
-use crate::ui::state::find::search::{SearchMsg, SearchState};
-use crate::ui::state::find::worker::protected_invariant;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::search::worker::protected_invariant;
+use crate::ui::state::tools::find::search::{SearchMsg, SearchState};
 use crate::words;
 
 /// The title and first rule of each group.

@@ -5,8 +5,8 @@ use yew::prelude::*;
 
 use crate::ui::browser::picker;
 use crate::ui::browser::run_storage::import;
-use crate::ui::state::msg::Msg;
-use crate::ui::state::run::runs::{Runs, RunsMsg, SavedRunInfo};
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::tools::runs::{Runs, RunsMsg, SavedRunInfo};
 use crate::words::language::{phrase, translate};
 
 /// Renders the dialog's content.

@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use crate::ui::state::msg::Msg;
-use crate::ui::state::picture::{Format, VIEWS, View, WHOLE_HISTORY};
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::tools::picture::{Format, VIEWS, View, WHOLE_HISTORY};
 use crate::words::language::{phrase, translate};
 
 /// Renders the dialog's content.

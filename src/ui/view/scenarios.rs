@@ -4,9 +4,9 @@ use yew::prelude::*;
 
 use crate::examples::scenarios::{SCENARIOS, Scenario};
 use crate::examples::{EXAMPLES, Example};
-use crate::ui::state::msg::Msg;
-use crate::ui::state::run::runs::RunsMsg;
-use crate::ui::state::stops::{describe_scenario, open_situation};
+use crate::ui::state::first_screen::stops::{describe_scenario, open_situation};
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::tools::runs::RunsMsg;
 use crate::ui::view::button::send_on_click;
 use crate::words::language::{phrase, scenario_text, translate};
 

@@ -11,8 +11,8 @@ use yew::prelude::*;
 use crate::store::shown;
 use crate::ui::browser::document;
 use crate::ui::draw::measure::use_size;
-use crate::ui::state::msg::Msg;
-use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::button::button;
 
 /// Measures an element that the stylesheet sizes. Both lengths are zero until it is drawn.

@@ -5,15 +5,15 @@
 use yew::prelude::*;
 
 use crate::ui::draw::icons::{self, OutlineIcon};
-use crate::ui::state::keys::tooltip;
-use crate::ui::state::live::banner::Banner;
+use crate::ui::state::activities::live::banner::Banner;
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::Msg;
-use crate::ui::state::screen::Dialog;
-use crate::ui::state::types::event_list::EventListMsg;
-use crate::ui::state::types::layout::{Host, Layout, Picture, Tool};
-use crate::ui::state::types::panes::Pane;
-use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::model::event_list::EventListMsg;
+use crate::ui::state::model::keys::tooltip;
+use crate::ui::state::model::layout::{Host, Layout, Picture, Tool};
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::panes::Pane;
+use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::tools::screen::Dialog;
 use crate::ui::view::button::{icon_button, send_on_click, words_switch};
 use crate::ui::view::transport::{PlaybackButtons, clock_and_slowdown};
 use crate::ui::view::{embed, live, overview, tool};

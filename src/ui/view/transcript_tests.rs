@@ -26,16 +26,16 @@ use crate::raft::{Micros, ServerId, Time};
 use crate::story::{self, Action};
 use crate::ui::base::direction::Direction;
 use crate::ui::base::selection::Selection;
-use crate::ui::state::console::command::run_command_line;
-use crate::ui::state::inside;
+use crate::ui::state::model::editing::Edit;
+use crate::ui::state::model::inside::InsideMsg;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::{Model, StartupInput};
-use crate::ui::state::msg::Msg;
-use crate::ui::state::run::sharing::ShareMsg;
 use crate::ui::state::run::{action_list, saved_run};
-use crate::ui::state::types::editing::Edit;
-use crate::ui::state::types::inside::InsideMsg;
-use crate::ui::state::types::stage::StageMsg;
-use crate::ui::state::update::update;
+use crate::ui::state::shell::update::update;
+use crate::ui::state::time::inside;
+use crate::ui::state::tools::console::command::run_command_line;
+use crate::ui::state::tools::sharing::ShareMsg;
 
 /// The real microseconds of one frame.
 const FRAME: f64 = 100_000.0;

@@ -31,9 +31,9 @@ use crate::ui::legacy::history::view::layers::{FutureLayer, LaneLabels, PastLaye
 use crate::ui::legacy::history::view::pointer::{
     PressOrigin, on_pointer_down, on_pointer_move, on_pointer_up, on_touch_move, on_wheel,
 };
-use crate::ui::state::caption::CaptionText;
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::caption::CaptionText;
+use crate::ui::state::model::msg::Msg;
 use crate::words::language::phrase;
 
 /// How far the ruler's labels may extend beyond the lanes, in pixels.

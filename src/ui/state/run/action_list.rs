@@ -11,7 +11,7 @@ use crate::sim::network::Flight;
 use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::{Ends, Party, Statement};
 use crate::ui::base::selection::Selection;
-use crate::ui::state::msg::UserAction;
+use crate::ui::state::model::msg::UserAction;
 use crate::ui::state::run::zone::Zone;
 use crate::words;
 use crate::words::language::{Phrase, phrase};

@@ -7,7 +7,7 @@ pub use crate::ui::state::run::action_list::has_slow_clock;
 use crate::sim::statement::{Ends, Party, Statement};
 use crate::ui::base::selection::Selection;
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::{SelectableKind, UserAction};
+use crate::ui::state::model::msg::{SelectableKind, UserAction};
 use crate::ui::state::run::action_list;
 use crate::ui::state::run::set_button::NextSetCommand;
 use crate::words::language::phrase;

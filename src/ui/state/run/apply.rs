@@ -5,13 +5,13 @@ use std::rc::Rc;
 use crate::sim::event::{EventId, Trigger};
 use crate::sim::real::RealEvent;
 use crate::sim::statement::Statement;
-use crate::ui::state::console::state::line::LineContent;
 use crate::ui::state::model::Model;
-use crate::ui::state::run::runs::autosave;
+use crate::ui::state::model::console::line::LineContent;
+use crate::ui::state::model::last_statement::{LastStatement, last_event_id};
+use crate::ui::state::run::autosave;
 use crate::ui::state::run::{branches, notes};
 use crate::ui::state::time::notes::are_told;
 use crate::ui::state::time::playhead::Playhead;
-use crate::ui::state::types::last_statement::{LastStatement, last_event_id};
 
 /// What a statement changed in the run.
 pub(crate) struct RunChange {

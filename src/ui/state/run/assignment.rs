@@ -3,16 +3,16 @@
 
 use crate::recording::link::locks::{Lock, Locks};
 use crate::sim::statement::Statement;
-use crate::ui::state::lesson::progress::Progress;
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::Msg;
-use crate::ui::state::notice::Notice;
-use crate::ui::state::types::editing::Edit;
-use crate::ui::state::types::layout::Tool;
-use crate::ui::state::types::lesson::LessonMsg;
-use crate::ui::state::types::log_editor::LogEditorMsg;
-use crate::ui::state::types::runs::RunsMsg;
-use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::model::editing::Edit;
+use crate::ui::state::model::layout::Tool;
+use crate::ui::state::model::lesson::LessonMsg;
+use crate::ui::state::model::lesson::progress::Progress;
+use crate::ui::state::model::log_editor::LogEditorMsg;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::notice::Notice;
+use crate::ui::state::model::runs::RunsMsg;
+use crate::ui::state::model::stage::StageMsg;
 use crate::words::language::{Slot, phrase, translate};
 use crate::words::with_gap;
 

@@ -13,14 +13,14 @@ pub use crate::ui::state::run::branches::undo::{discard_step, push_step, record_
 use crate::raft::Time;
 use crate::sim::statement::Statement;
 use crate::ui::base::clock;
-use crate::ui::state::console::state::line::LineContent;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::console::line::LineContent;
+use crate::ui::state::run::autosave;
 use crate::ui::state::run::branches::undo::{load_state, redo, undo};
 use crate::ui::state::run::notes;
-use crate::ui::state::run::runs::autosave;
 
-pub use crate::ui::state::types::branches::{Branch, BranchMsg, Branches};
-use crate::ui::state::types::branches::{UndoStep, branch, unique_name};
+pub use crate::ui::state::model::branches::{Branch, BranchMsg, Branches};
+use crate::ui::state::model::branches::{UndoStep, branch, unique_name};
 use crate::words::language::{phrase, translate};
 
 /// Applies a user action to the branches.

@@ -15,14 +15,14 @@ use crate::script::{self, Line};
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::ui::state::model::Model;
-use crate::ui::state::time::playback::Pause;
-use crate::ui::state::types::compare_runs::{ComparedStop, ComparedView, OtherRun};
-use crate::ui::state::types::screen::Dialog;
+use crate::ui::state::model::compare_runs::{ComparedStop, ComparedView, OtherRun};
+use crate::ui::state::model::screen::Dialog;
+use crate::ui::state::model::time::playback::Pause;
 use crate::words;
 use crate::words::language::phrase;
 
+pub use crate::ui::state::model::compare_runs::{CompareMsg, RunComparison};
 pub(crate) use crate::ui::state::run::compare_runs::clock::intercept;
-pub use crate::ui::state::types::compare_runs::{CompareMsg, RunComparison};
 
 const MAX_COMPARED_EVENTS: usize = 300_000;
 

@@ -6,13 +6,13 @@ use crate::recording::{Origin, Player};
 use crate::sim::event::{Event, EventId, Trigger};
 use crate::sim::statement::Statement;
 use crate::ui::base::clock;
-use crate::ui::state::console::state::line::{self, LineContent};
 use crate::ui::state::model::Model;
-use crate::ui::state::notice::Notice;
+use crate::ui::state::model::console::line::{self, LineContent};
+use crate::ui::state::model::demo::Demo;
+use crate::ui::state::model::notice::Notice;
+use crate::ui::state::model::time::playback::Pause;
 use crate::ui::state::run::saved_run::SavedRun;
-use crate::ui::state::time::playback::Pause;
 use crate::ui::state::time::seek::sync_with_player;
-use crate::ui::state::types::demo::Demo;
 use crate::words::language::{phrase, translate};
 
 /// Number of a run's last statements that are shown in the console when it opens.

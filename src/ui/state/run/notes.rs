@@ -6,16 +6,16 @@ use crate::recording::{Moment, Recording};
 use crate::sim::event::EventId;
 use crate::sim::statement::{Refused, Statement};
 use crate::ui::base::selection::Selection;
-use crate::ui::state::caption::CaptionState;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::branches::BranchMsg;
+use crate::ui::state::model::caption::CaptionState;
+use crate::ui::state::model::last_statement::last_event_id;
+use crate::ui::state::model::time::playback::Pause;
+use crate::ui::state::run::autosave;
 use crate::ui::state::run::branches;
-use crate::ui::state::run::runs::autosave;
 use crate::ui::state::time::notes::find_story;
-use crate::ui::state::time::playback::Pause;
 use crate::ui::state::time::playhead::Playhead;
 use crate::ui::state::time::seek::sync_with_player;
-use crate::ui::state::types::branches::BranchMsg;
-use crate::ui::state::types::last_statement::last_event_id;
 
 /// Inserts a note into the recording at the playhead.
 ///

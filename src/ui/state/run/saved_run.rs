@@ -5,8 +5,8 @@ pub(crate) mod branches;
 use crate::raft::Time;
 use crate::recording::{Moment, Origin, ReadError, Recording};
 use crate::ui::state::model::Model;
+use crate::ui::state::model::time::playback::SPEEDS;
 use crate::ui::state::run::branches::Branches;
-use crate::ui::state::time::playback::SPEEDS;
 use crate::words;
 
 /// What the first line begins with.

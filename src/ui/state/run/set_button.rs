@@ -5,8 +5,8 @@ use crate::sim::client::Client;
 use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
 use crate::store::Command;
 use crate::ui::base::selection::Selection;
-use crate::ui::state::lesson::requests::task_write;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::lesson::requests::task_write;
 
 /// Number of a client's latest operations that are searched for values of `x`.
 const MAX_SCANNED_OPERATIONS: usize = 32;

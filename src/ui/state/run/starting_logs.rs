@@ -10,14 +10,14 @@ use crate::sim::statement::{Given, GivenEntries, Setup, Statement};
 use crate::store::decode_command;
 use crate::story::sides::is_gone;
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::Msg;
-use crate::ui::state::notice::Notice;
+use crate::ui::state::model::activity::{Activity, Move};
+use crate::ui::state::model::log_editor::StartingLogs;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::notice::Notice;
+use crate::ui::state::model::time::playback::Pause;
+use crate::ui::state::run::autosave;
 use crate::ui::state::run::branches::BranchMsg;
-use crate::ui::state::run::runs::autosave;
-use crate::ui::state::time::playback::Pause;
 use crate::ui::state::time::seek::sync_with_player;
-use crate::ui::state::types::activity::{Activity, Move};
-use crate::ui::state::types::log_editor::StartingLogs;
 use crate::words::language::{phrase, translate};
 
 /// Reads the logs of all servers from S1 to the last server that hasn't left the cluster. Configuration entries become

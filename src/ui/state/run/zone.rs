@@ -3,7 +3,7 @@
 use crate::raft::Micros;
 use crate::sim::packet::{Packet, Pattern};
 use crate::sim::statement::Statement;
-use crate::ui::state::msg::UserAction;
+use crate::ui::state::model::msg::UserAction;
 use crate::words::language::phrase;
 
 /// A drop zone and its action.

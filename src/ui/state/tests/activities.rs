@@ -12,18 +12,18 @@ use super::*;
 use crate::examples::EXAMPLES;
 use crate::puzzle::Run;
 use crate::story::Action;
-use crate::ui::state::lesson::link::Link;
+use crate::ui::state::first_screen::stage::answers;
+use crate::ui::state::first_screen::stops;
+use crate::ui::state::model::activity::{Activity, Story};
+use crate::ui::state::model::layout::{Narrator, Tool};
+use crate::ui::state::model::lesson::link::Link;
+use crate::ui::state::model::panes::Pane;
+use crate::ui::state::model::puzzles::PuzzleMsg;
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::run::compare_runs::CompareMsg;
-use crate::ui::state::run::runs::RunsMsg;
-use crate::ui::state::run::sharing::ShareMsg;
-use crate::ui::state::stage::answers;
-use crate::ui::state::stops;
-use crate::ui::state::types::activity::{Activity, Story};
-use crate::ui::state::types::layout::{Narrator, Tool};
-use crate::ui::state::types::panes::Pane;
-use crate::ui::state::types::puzzles::PuzzleMsg;
-use crate::ui::state::types::stage::StageMsg;
-use crate::ui::state::visit::address;
+use crate::ui::state::shell::visit::address;
+use crate::ui::state::tools::runs::RunsMsg;
+use crate::ui::state::tools::sharing::ShareMsg;
 use tab::Tab;
 
 const NEXT: Msg = Msg::Page(Direction::Onward);
@@ -178,7 +178,7 @@ fn describe(model: &Model) -> String {
         address::derive(model),
         statements(model),
         model.player.time_and_event_count(),
-        crate::ui::state::stage::queue::write_waiting(&model.stage),
+        crate::ui::state::commands::queue::write_waiting(&model.stage),
         model.playback.slowdown(),
         model.playback.playing,
     )

@@ -1,7 +1,7 @@
 //! A script in the address, and the requests of an article that embeds the page.
 
 use super::*;
-use crate::ui::state::types::article::ArticleMsg;
+use crate::ui::state::model::article::ArticleMsg;
 
 fn embedded(fragment: &str) -> Model {
     Model::new(StartupInput { embedded: true, fragment: fragment.into(), ..StartupInput::default() })

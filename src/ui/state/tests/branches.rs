@@ -4,12 +4,12 @@ use super::*;
 use crate::recording::Recording;
 use crate::recording::link::Link;
 use crate::sim::statement::Setup;
+use crate::ui::state::model::time::playback::Pace;
 use crate::ui::state::run::branches::BranchMsg;
 use crate::ui::state::run::compare_runs::CompareMsg;
-use crate::ui::state::run::runs::RunsMsg;
 use crate::ui::state::run::saved_run;
-use crate::ui::state::run::sharing::{LinkOption, ShareMsg};
-use crate::ui::state::time::playback::Pace;
+use crate::ui::state::tools::runs::RunsMsg;
+use crate::ui::state::tools::sharing::{LinkOption, ShareMsg};
 
 fn fork(model: &mut Model, fork: BranchMsg) {
     update(model, Msg::Fork(fork));

@@ -1,12 +1,12 @@
 //! Tests that a clicker's keys work wherever the focus is: in the notes window, in a comparison and after a command.
 
 use super::*;
-use crate::ui::state::console::editing::Edit;
-use crate::ui::state::keys::{Focus, KeyPress, message_in_comparison, message_while_presenting};
-use crate::ui::state::lesson::notes_keys::{message_for_word, word_for_key};
+use crate::ui::state::activities::lesson::notes_keys::{message_for_word, word_for_key};
+use crate::ui::state::model::keys::{Focus, KeyPress, message_in_comparison, message_while_presenting};
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::run::compare_runs::CompareMsg;
-use crate::ui::state::run::runs::RunsMsg;
-use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::tools::console::editing::Edit;
+use crate::ui::state::tools::runs::RunsMsg;
 
 fn key(key: &str, on: Focus) -> KeyPress {
     KeyPress { key: key.into(), shift: false, command: false, on, letters: true }

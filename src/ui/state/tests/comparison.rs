@@ -4,10 +4,10 @@ use super::*;
 use crate::examples::scenarios::SCENARIOS;
 use crate::recording::Player;
 use crate::sim::event::Trigger;
+use crate::ui::state::model::panes::Pane;
 use crate::ui::state::run::compare_runs::{CompareMsg, RunComparison, bookmark};
-use crate::ui::state::run::runs::RunsMsg;
 use crate::ui::state::time::notes;
-use crate::ui::state::types::panes::Pane;
+use crate::ui::state::tools::runs::RunsMsg;
 
 const NEXT: Msg = Msg::Page(Direction::Onward);
 const BACK: Msg = Msg::Page(Direction::Back);

@@ -5,14 +5,14 @@ use proptest::prelude::*;
 use super::stage::enter;
 use super::*;
 use crate::recording::{Player, Recording};
-use crate::ui::state::demo::editor;
-use crate::ui::state::run::runs::RunsMsg;
-use crate::ui::state::run::sharing::ShareMsg;
+use crate::ui::state::first_screen::demo_editor as editor;
+use crate::ui::state::model::branches::BranchMsg;
+use crate::ui::state::model::demo::{DemoMsg, Draft};
+use crate::ui::state::model::event_list::EventListMsg;
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::time::notes::{self, slide};
-use crate::ui::state::types::branches::BranchMsg;
-use crate::ui::state::types::demo::{DemoMsg, Draft};
-use crate::ui::state::types::event_list::EventListMsg;
-use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::tools::runs::RunsMsg;
+use crate::ui::state::tools::sharing::ShareMsg;
 
 const SCRIPT: [&str; 9] = [
     "run 400ms",

@@ -1,7 +1,7 @@
 //! Tests of editing on the command line.
 
 use super::*;
-use crate::ui::state::console::editing::{Edit, edit};
+use crate::ui::state::tools::console::editing::{Edit, edit};
 
 fn type_in(model: &mut Model, text: &str) -> Vec<String> {
     update(model, Msg::Edit(Edit::Type(text.into())));

@@ -4,10 +4,10 @@ use super::*;
 use crate::raft::Term;
 use crate::raft::rules::Rule;
 use crate::sim::event::EventId;
-use crate::ui::state::find::event_list::filter::Filter;
-use crate::ui::state::find::event_list::kind::Kind;
-use crate::ui::state::find::event_list::{EventListMsg, ListedRow, RowPosition, ScanStatus};
+use crate::ui::state::model::event_list::filter::Filter;
+use crate::ui::state::model::event_list::kind::Kind;
 use crate::ui::state::run::branches::BranchMsg;
+use crate::ui::state::tools::find::event_list::{EventListMsg, ListedRow, RowPosition, ScanStatus};
 
 /// Builds a run with a write and a crash, and opens the event list.
 fn with_event_list() -> Model {
@@ -191,6 +191,6 @@ fn adding_and_deleting_a_note_can_be_undone() {
     assert!(noted(&model));
 }
 
-fn runs_change(text: String) -> crate::ui::state::run::runs::RunsMsg {
-    crate::ui::state::run::runs::RunsMsg::Opened { name: "noted".into(), text: Ok(text) }
+fn runs_change(text: String) -> crate::ui::state::tools::runs::RunsMsg {
+    crate::ui::state::tools::runs::RunsMsg::Opened { name: "noted".into(), text: Ok(text) }
 }

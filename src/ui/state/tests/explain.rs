@@ -3,7 +3,7 @@
 use super::*;
 use crate::raft::rules::Rule;
 use crate::sim::statement::{ClientId, Ends};
-use crate::ui::state::types::panes::Pane;
+use crate::ui::state::model::panes::Pane;
 use crate::why::Subject;
 
 fn ask(model: &mut Model, msg: ExplainMsg) {

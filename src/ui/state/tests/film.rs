@@ -2,9 +2,9 @@
 
 use super::story::demo;
 use super::*;
-use crate::ui::state::film::{self, FRAME_TIME, Film, Medium, Shot};
-use crate::ui::state::run::runs::RunsMsg;
-use crate::ui::state::stops;
+use crate::ui::state::first_screen::stops;
+use crate::ui::state::shell::film::{self, FRAME_TIME, Film, Medium, Shot};
+use crate::ui::state::tools::runs::RunsMsg;
 
 fn stories() -> [Model; 2] {
     [RunsMsg::Scenario("split-brain"), RunsMsg::Opened { name: "Demo".into(), text: Ok(demo()) }].map(|msg| {

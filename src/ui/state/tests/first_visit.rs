@@ -2,10 +2,10 @@
 
 use super::*;
 use crate::story::{self, Action, Step};
-use crate::ui::state::guide;
+use crate::ui::state::first_screen::guide;
 use crate::ui::state::run::plan::Plan;
-use crate::ui::state::run::runs::{self, RunsMsg};
-use crate::ui::state::run::sharing::ShareMsg;
+use crate::ui::state::tools::runs::{self, RunsMsg};
+use crate::ui::state::tools::sharing::ShareMsg;
 
 fn run_lines(model: &mut Model, lines: &[&str]) {
     for line in lines {

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::raft::Index;
-use crate::ui::state::find::highlight::{highlighted, parse_attribute};
+use crate::ui::state::tools::find::highlight::{highlighted, parse_attribute};
 use crate::ui::view::diagram::highlights::collect;
 
 fn sample_run() -> Model {
@@ -11,7 +11,7 @@ fn sample_run() -> Model {
         command::run_command_line(&mut model, line);
     }
     update(&mut model, Msg::Select(None));
-    update(&mut model, Msg::Toggle(crate::ui::state::types::panes::Pane::History));
+    update(&mut model, Msg::Toggle(crate::ui::state::model::panes::Pane::History));
     model
 }
 

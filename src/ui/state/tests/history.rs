@@ -7,16 +7,16 @@ use crate::diagram::{Entry, Level, Target};
 use crate::recording::link::Link;
 use crate::ui::base::direction::Direction;
 use crate::ui::base::selection::Selection;
-use crate::ui::state::console::command::run_command_line;
-use crate::ui::state::find::palette::PaletteMsg;
-use crate::ui::state::history;
+use crate::ui::state::model::explain::ExplainMsg;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::panes::{Pane, Panes};
 use crate::ui::state::model::{Model, StartupInput};
-use crate::ui::state::msg::Msg;
-use crate::ui::state::run::sharing::ShareMsg;
-use crate::ui::state::screen::Dialog;
-use crate::ui::state::types::explain::ExplainMsg;
-use crate::ui::state::types::panes::{Pane, Panes};
-use crate::ui::state::update::update;
+use crate::ui::state::shell::update::update;
+use crate::ui::state::tools::console::command::run_command_line;
+use crate::ui::state::tools::find::palette::PaletteMsg;
+use crate::ui::state::tools::history;
+use crate::ui::state::tools::screen::Dialog;
+use crate::ui::state::tools::sharing::ShareMsg;
 use crate::ui::view::diagram::highlights::collect;
 
 /// Returns a paused model with the History open, after running an election and then the command lines in `lines`.

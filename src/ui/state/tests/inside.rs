@@ -3,9 +3,9 @@
 use super::*;
 use crate::raft::observation::Check;
 use crate::story::inside::{Cause, CloseUp};
-use crate::ui::state::types::inside::InsideMsg;
-use crate::ui::state::types::layout::Tool;
-use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::model::inside::InsideMsg;
+use crate::ui::state::model::layout::Tool;
+use crate::ui::state::model::stage::StageMsg;
 
 fn send(model: &mut Model, msg: InsideMsg) {
     update(model, Msg::Stage(StageMsg::Inside(msg)));
@@ -102,7 +102,7 @@ fn a_selected_heartbeat_is_shown_when_it_arrives() {
     let mut model = open_after(&["set timers=off", "timeout S1", "settle", "beat S1", "settle", "beat S1"]);
     let flight = model.frame.cluster.network.in_flight.values().next().unwrap().packet.clone();
     model.selection = Some(Selection::Message(flight.id));
-    crate::ui::state::inside::sync(&mut model, None);
+    crate::ui::state::time::inside::sync(&mut model, None);
     assert!(shown(&model).event.is_none());
     update(&mut model, Msg::Try("settle".into()));
     assert!(matches!(&shown(&model).cause, Cause::Message(packet) if packet.id == flight.id));

@@ -1,14 +1,14 @@
 //! The layout: one tool at a time, menus that rearrange nothing, the stops, and the public fields of earlier releases.
 
 use super::*;
-use crate::ui::state::msg::SelectableKind;
-use crate::ui::state::stage::{log_editor, menu};
-use crate::ui::state::stops;
-use crate::ui::state::types::layout::{Narrator, Picture, Section, Tool};
-use crate::ui::state::types::log_editor::LogEditorMsg;
-use crate::ui::state::types::panes::{Pane, Panes};
-use crate::ui::state::types::runs::RunsMsg;
-use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::first_screen::stage::{log_editor, menu};
+use crate::ui::state::first_screen::stops;
+use crate::ui::state::model::layout::{Narrator, Picture, Section, Tool};
+use crate::ui::state::model::log_editor::LogEditorMsg;
+use crate::ui::state::model::msg::SelectableKind;
+use crate::ui::state::model::panes::{Pane, Panes};
+use crate::ui::state::model::runs::RunsMsg;
+use crate::ui::state::model::stage::StageMsg;
 
 fn visit_with(panes: &str) -> Model {
     Model::new(StartupInput { panes: Panes::read(panes), ..StartupInput::default() })

@@ -20,14 +20,14 @@ use super::*;
 use crate::cli::lesson::read;
 use crate::lesson::course::{Course, Files};
 use crate::lesson::json;
-use crate::ui::state::lesson;
-use crate::ui::state::lesson::data::{AnswerMethod, Part};
-use crate::ui::state::lesson::effects::LessonEffect;
-use crate::ui::state::lesson::link::Link;
-use crate::ui::state::lesson::loading::LoadState;
-use crate::ui::state::lesson::place::{AnswerState, SolutionState};
-use crate::ui::state::lesson::progress::{Progress, StepOutcome};
-use crate::ui::state::run::runs::RunsMsg;
+use crate::ui::state::activities::lesson;
+use crate::ui::state::activities::lesson::loading::LoadState;
+use crate::ui::state::model::lesson::data::{AnswerMethod, Part};
+use crate::ui::state::model::lesson::effects::LessonEffect;
+use crate::ui::state::model::lesson::link::Link;
+use crate::ui::state::model::lesson::place::{AnswerState, SolutionState};
+use crate::ui::state::model::lesson::progress::{Progress, StepOutcome};
+use crate::ui::state::tools::runs::RunsMsg;
 use crate::words::{self, Weight};
 
 /// The course as the page loads it.
@@ -204,7 +204,7 @@ fn a_note_is_a_cue_at_which_playing_stops() {
 
 #[test]
 fn reading_and_writing_a_rendered_file_changes_nothing() {
-    use crate::ui::state::lesson::data;
+    use crate::ui::state::model::lesson::data;
     let index = data::index(&files()["index.json"]).unwrap();
     for listed in &index.lessons {
         let text = &files()[&format!("{}.json", listed.id)];
@@ -218,8 +218,8 @@ fn reading_and_writing_a_rendered_file_changes_nothing() {
 
 #[test]
 fn only_the_switch_and_a_lesson_choose_the_words() {
-    use crate::ui::state::types::panes::Pane;
-    let switch = || Msg::Stage(crate::ui::state::types::stage::StageMsg::SwitchWords);
+    use crate::ui::state::model::panes::Pane;
+    let switch = || Msg::Stage(crate::ui::state::model::stage::StageMsg::SwitchWords);
     let mut model = new_model();
     for has_paper_words in [false, true] {
         for msg in [Msg::Toggle(Pane::Console), Msg::Toggle(Pane::History), Msg::Present] {

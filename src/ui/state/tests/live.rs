@@ -15,18 +15,18 @@ use crate::recording::{Origin, Player};
 use crate::sim::statement::Statement;
 use crate::story::{self, Action};
 use crate::ui::base::direction::Direction;
-use crate::ui::state::console::command::run_command_line;
-use crate::ui::state::keys::{Focus, KeyPress};
-use crate::ui::state::live::adapt_suggestion;
-use crate::ui::state::live::banner::{Banner, DisplayMode};
+use crate::ui::state::activities::live::adapt_suggestion;
+use crate::ui::state::activities::live::banner::{Banner, DisplayMode};
+use crate::ui::state::model::keys::{Focus, KeyPress};
+use crate::ui::state::model::live::{LiveMsg, Reply};
+use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::{Model, StartupInput};
-use crate::ui::state::msg::{Msg, SideEffect};
 use crate::ui::state::run::branches::BranchMsg;
-use crate::ui::state::run::runs::RunsMsg;
 use crate::ui::state::run::saved_run;
-use crate::ui::state::run::sharing::ShareMsg;
-use crate::ui::state::types::live::{LiveMsg, Reply};
-use crate::ui::state::update::update;
+use crate::ui::state::shell::update::update;
+use crate::ui::state::tools::console::command::run_command_line;
+use crate::ui::state::tools::runs::RunsMsg;
+use crate::ui::state::tools::sharing::ShareMsg;
 
 /// A page and its cluster. It does what the browser and the cluster's routes would do.
 struct LiveFixture {

@@ -2,8 +2,8 @@
 
 use super::*;
 use crate::recording::{CORE, DigestTrail, Origin};
-use crate::ui::state::run::runs::RunsMsg;
 use crate::ui::state::run::saved_run;
+use crate::ui::state::tools::runs::RunsMsg;
 
 /// Rewrites a saved run as if another version had recorded it with the digests in `trail`.
 fn as_other_version(text: &str, trail: DigestTrail) -> String {

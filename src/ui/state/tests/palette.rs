@@ -3,9 +3,9 @@
 use super::*;
 use crate::raft::Term;
 use crate::raft::rules::Rule;
-use crate::ui::state::find::palette::PaletteMsg;
-use crate::ui::state::keys::ACTIONS;
-use crate::ui::state::picture::{Format, View};
+use crate::ui::state::model::keys::ACTIONS;
+use crate::ui::state::tools::find::palette::PaletteMsg;
+use crate::ui::state::tools::picture::{Format, View};
 
 fn open(model: &mut Model, typed: &str) -> Vec<String> {
     update(model, Msg::Show(Dialog::Palette));

@@ -2,11 +2,11 @@
 
 use super::story::demo;
 use super::*;
-use crate::ui::state::run::runs::RunsMsg;
-use crate::ui::state::run::runs::playlist_link::{choose_names, decode, encode};
-use crate::ui::state::types::layout::Shelf;
-use crate::ui::state::types::playlist::{NamedRun, PlaylistMsg};
-use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::model::layout::Shelf;
+use crate::ui::state::model::playlist::{NamedRun, PlaylistMsg};
+use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::tools::runs::RunsMsg;
+use crate::ui::state::tools::runs::playlist_link::{choose_names, decode, encode};
 
 fn named(name: &str, text: &str) -> NamedRun {
     NamedRun { name: name.into(), text: text.into() }

@@ -2,9 +2,9 @@
 
 use super::*;
 use crate::puzzle::{Guess, Puzzle, Run, Solution, Table};
-use crate::ui::state::lesson::effects::LessonEffect;
-use crate::ui::state::puzzles::find_neighbour;
-use crate::ui::state::types::puzzles::{Disclosure, Mode, PuzzleMsg};
+use crate::ui::state::activities::puzzles::find_neighbour;
+use crate::ui::state::model::lesson::effects::LessonEffect;
+use crate::ui::state::model::puzzles::{Disclosure, Mode, PuzzleMsg};
 
 fn open(fragment: &str) -> Model {
     Model::new(StartupInput { fragment: fragment.into(), ..StartupInput::default() })

@@ -3,13 +3,13 @@
 use std::rc::Rc;
 
 use super::{has_leader, new_model, play_until};
-use crate::ui::state::console::command::run_command_line;
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::Msg;
-use crate::ui::state::time::playback::REAL_TIME;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::panes::Pane;
+use crate::ui::state::model::time::playback::REAL_TIME;
+use crate::ui::state::shell::update::update;
 use crate::ui::state::time::ring_frame::RingFrame;
-use crate::ui::state::types::panes::Pane;
-use crate::ui::state::update::update;
+use crate::ui::state::tools::console::command::run_command_line;
 
 fn under_load() -> Model {
     let mut model = new_model();

@@ -1,10 +1,10 @@
 //! Tests of saving, closing and opening runs.
 
 use super::*;
-use crate::ui::state::console::script_runner::ScriptMsg;
-use crate::ui::state::run::runs::autosave::needs_saving;
-use crate::ui::state::run::runs::{Runs, RunsMsg, SavedRunInfo, hash_text};
+use crate::ui::state::run::autosave::needs_saving;
 use crate::ui::state::run::saved_run;
+use crate::ui::state::tools::console::script_runner::ScriptMsg;
+use crate::ui::state::tools::runs::{Runs, RunsMsg, SavedRunInfo, hash_text};
 
 fn change(model: &mut Model, change: RunsMsg) {
     update(model, Msg::Runs(change));

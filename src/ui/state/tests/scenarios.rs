@@ -3,10 +3,10 @@
 use super::*;
 use crate::examples::scenarios::SCENARIOS;
 use crate::story::Action;
-use crate::ui::state::run::runs::{self, RunsMsg};
-use crate::ui::state::run::sharing::ShareMsg;
-use crate::ui::state::stops::heading;
+use crate::ui::state::first_screen::stops::heading;
 use crate::ui::state::time::notes::slide;
+use crate::ui::state::tools::runs::{self, RunsMsg};
+use crate::ui::state::tools::sharing::ShareMsg;
 
 /// How long a step of a scenario may stand, with the time to read its note.
 const MAX_STEP_SECONDS: u32 = 15;
@@ -78,7 +78,7 @@ fn without_notes_the_clicker_goes_to_turning_points() {
 #[test]
 fn a_changed_scenario_has_a_way_back_and_its_script_is_not_the_users_doing() {
     use crate::ui::base::direction::Direction;
-    use crate::ui::state::guide;
+    use crate::ui::state::first_screen::guide;
     let mut model = open_fragment("#scenario=figure-8");
     model.playback.still = true;
     for _ in 0..5 {

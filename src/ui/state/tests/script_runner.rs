@@ -3,8 +3,8 @@
 use super::*;
 use crate::recording::Recording;
 use crate::script::Script;
-use crate::ui::state::console::script_runner::{ScriptMsg, is_running};
-use crate::ui::state::run::runs::RunsMsg;
+use crate::ui::state::tools::console::script_runner::{ScriptMsg, is_running};
+use crate::ui::state::tools::runs::RunsMsg;
 
 /// Builds a script that sends a request every millisecond, much faster than they are answered.
 fn long_script(asks: usize) -> String {

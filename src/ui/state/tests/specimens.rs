@@ -9,8 +9,8 @@ use serde_json::Value;
 
 use super::*;
 use crate::recording::link::Link;
-use crate::ui::state::lesson::progress::Progress;
-use crate::ui::state::run::runs::RunsMsg;
+use crate::ui::state::model::lesson::progress::Progress;
+use crate::ui::state::tools::runs::RunsMsg;
 
 fn specimen(name: &str) -> String {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/specimens").join(name);

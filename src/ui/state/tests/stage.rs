@@ -2,11 +2,12 @@
 
 use super::*;
 use crate::story::Action;
-use crate::ui::state::console::editing::Edit;
-use crate::ui::state::run::sharing::ShareMsg;
-use crate::ui::state::stage::{self, answers, menu, queue};
-use crate::ui::state::types::panes::Pane;
-use crate::ui::state::types::stage::{Help, StageMsg};
+use crate::ui::state::commands::queue;
+use crate::ui::state::first_screen::stage::{self, answers, menu};
+use crate::ui::state::model::panes::Pane;
+use crate::ui::state::model::stage::{Help, StageMsg};
+use crate::ui::state::tools::console::editing::Edit;
+use crate::ui::state::tools::sharing::ShareMsg;
 
 /// Returns a playing model whose first leader, S1, has saved its first entry.
 pub(super) fn settled() -> Model {

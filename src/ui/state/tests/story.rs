@@ -3,18 +3,18 @@
 use super::*;
 use crate::examples::EXAMPLES;
 use crate::examples::scenarios::SCENARIOS;
-use crate::ui::state::keys::{Focus, KeyPress, message_while_presenting};
+use crate::ui::state::first_screen::stops;
+use crate::ui::state::first_screen::stops::heading;
+use crate::ui::state::model::branches::BranchMsg;
+use crate::ui::state::model::event_list::EventListMsg;
+use crate::ui::state::model::keys::{Focus, KeyPress, message_while_presenting};
+use crate::ui::state::model::playlist::PlaylistMsg;
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::run::compare_runs::CompareMsg;
-use crate::ui::state::run::runs::{RunsMsg, SavedRunInfo};
 use crate::ui::state::run::saved_run;
-use crate::ui::state::run::sharing::ShareMsg;
-use crate::ui::state::stops;
-use crate::ui::state::stops::heading;
 use crate::ui::state::time::notes::slide;
-use crate::ui::state::types::branches::BranchMsg;
-use crate::ui::state::types::event_list::EventListMsg;
-use crate::ui::state::types::playlist::PlaylistMsg;
-use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::tools::runs::{RunsMsg, SavedRunInfo};
+use crate::ui::state::tools::sharing::ShareMsg;
 
 const NEXT: Msg = Msg::Page(Direction::Onward);
 const BACK: Msg = Msg::Page(Direction::Back);

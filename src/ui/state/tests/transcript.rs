@@ -1,8 +1,8 @@
 //! Tests that the console's transcript matches the playhead.
 
 use super::*;
-use crate::ui::state::console::editing::Edit;
-use crate::ui::state::run::runs::RunsMsg;
+use crate::ui::state::tools::console::editing::Edit;
+use crate::ui::state::tools::runs::RunsMsg;
 
 fn run_lines(model: &mut Model, lines: &[&str]) {
     lines.iter().for_each(|line| assert!(command::run_command_line(model, line), "{line}"));

@@ -8,8 +8,9 @@ use super::*;
 use crate::raft::log::Payload;
 use crate::store;
 use crate::story::Action;
-use crate::ui::state::stage::{self, answers, queue};
-use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::commands::queue;
+use crate::ui::state::first_screen::stage::{self, answers};
+use crate::ui::state::model::stage::StageMsg;
 
 const VISITS: u64 = 24;
 const PRESSES: usize = 10;

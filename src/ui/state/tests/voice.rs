@@ -5,10 +5,10 @@ use std::cell::Cell;
 use super::*;
 use crate::story::second_line::{SecondLine, Topic};
 use crate::story::{self, Action, Step};
-use crate::ui::state::guide;
-use crate::ui::state::guide::second_line::{self, ShownLine};
-use crate::ui::state::run::runs::RunsMsg;
-use crate::ui::state::stops::heading;
+use crate::ui::state::first_screen::guide;
+use crate::ui::state::first_screen::guide::second_line::{self, ShownLine};
+use crate::ui::state::first_screen::stops::heading;
+use crate::ui::state::tools::runs::RunsMsg;
 
 const FRAME_MS: f64 = 100.0;
 

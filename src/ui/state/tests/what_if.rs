@@ -5,16 +5,16 @@ use super::*;
 use crate::examples::EXAMPLES;
 use crate::recording::link::locks::Lock;
 use crate::story::Action;
-use crate::ui::state::find::palette::PaletteMsg;
-use crate::ui::state::guide::awaits_play;
-use crate::ui::state::run::runs::{self, RunsMsg, SavedRunInfo};
+use crate::ui::state::first_screen::guide::awaits_play;
+use crate::ui::state::first_screen::stage::network::{self, Choice};
+use crate::ui::state::first_screen::stage::{faults, repair};
+use crate::ui::state::model::log_editor::LogEditorMsg;
+use crate::ui::state::model::screen::LanguageChoice;
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::run::starting_logs;
-use crate::ui::state::stage::network::{self, Choice};
-use crate::ui::state::stage::{faults, repair};
 use crate::ui::state::time::notes::slide;
-use crate::ui::state::types::log_editor::LogEditorMsg;
-use crate::ui::state::types::screen::LanguageChoice;
-use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::tools::find::palette::PaletteMsg;
+use crate::ui::state::tools::runs::{self, RunsMsg, SavedRunInfo};
 
 fn paused() -> Model {
     let mut model = settled();

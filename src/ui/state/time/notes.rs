@@ -8,10 +8,10 @@ use crate::sim::statement::Statement;
 use crate::story::turning::stops::{self, Position, moment_of};
 use crate::ui::base::direction::Direction;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::activity::{Activity, Move, Story};
+use crate::ui::state::model::guide::Guide;
 use crate::ui::state::time::playhead::Playhead;
 use crate::ui::state::time::seek;
-use crate::ui::state::types::activity::{Activity, Move, Story};
-use crate::ui::state::types::guide::Guide;
 use crate::words::language::{phrase, scenario_text};
 
 /// The playhead's position among the run's captions.

@@ -5,9 +5,9 @@ use std::rc::Rc;
 
 use crate::recording::Moment;
 use crate::recording::link::{Link, Options, View};
-use crate::ui::state::console::state::line::LineContent;
-use crate::ui::state::msg::{Msg, SideEffect};
-use crate::ui::state::notice::Notice;
+use crate::ui::state::model::console::line::LineContent;
+use crate::ui::state::model::msg::{Msg, SideEffect};
+use crate::ui::state::model::notice::Notice;
 use crate::ui::state::time::playhead::Playhead;
 use crate::words::language::phrase;
 

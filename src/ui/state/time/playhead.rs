@@ -5,19 +5,19 @@ use std::rc::Rc;
 use crate::raft::Time;
 use crate::recording::{Frame, Player};
 use crate::ui::base::selection::Selection;
-use crate::ui::state::caption::CaptionState;
-use crate::ui::state::console::state::ConsoleState;
-use crate::ui::state::console::state::line::LineContent;
-use crate::ui::state::find::operation_log::SharedOperationLog;
+use crate::ui::state::model::caption::CaptionState;
+use crate::ui::state::model::console::ConsoleState;
+use crate::ui::state::model::console::line::LineContent;
+use crate::ui::state::model::explain::OpenExplanation;
+use crate::ui::state::model::guide::Guide;
+use crate::ui::state::model::msg::SideEffect;
+use crate::ui::state::model::notice::Notice;
+use crate::ui::state::model::operation_log::SharedOperationLog;
+use crate::ui::state::model::stretch::Stretch;
+use crate::ui::state::model::time::lost::LostMark;
+use crate::ui::state::model::time::playback::Playback;
+use crate::ui::state::model::time::viewport::Viewport;
 use crate::ui::state::model::{Model, find_drag_target};
-use crate::ui::state::msg::SideEffect;
-use crate::ui::state::notice::Notice;
-use crate::ui::state::time::lost::LostMark;
-use crate::ui::state::time::playback::Playback;
-use crate::ui::state::time::viewport::Viewport;
-use crate::ui::state::types::explain::OpenExplanation;
-use crate::ui::state::types::guide::Guide;
-use crate::ui::state::types::stretch::Stretch;
 
 /// The run, the position in it, and what the page says about that moment. The fields are borrowed from the [`Model`],
 /// which describes them. The methods that move the playhead are in `seek.rs`.

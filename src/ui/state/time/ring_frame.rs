@@ -8,9 +8,9 @@ use crate::recording::Frame;
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 use crate::story::tallies::Tallies;
-use crate::ui::state::caption::CaptionText;
 use crate::ui::state::model::Model;
-use crate::ui::state::time::lost::{LostMark, is_dot};
+use crate::ui::state::model::caption::CaptionText;
+use crate::ui::state::model::time::lost::{LostMark, is_dot};
 use crate::words;
 
 /// How often the clock moves while nothing happens.

@@ -5,9 +5,9 @@ use crate::diagram::{Level, Place, Target};
 use crate::raft::Time;
 use crate::sim::event::EventId;
 use crate::ui::base::selection::Selection;
-use crate::ui::state::time::playback::Pause;
+use crate::ui::state::model::time::playback::Pause;
+use crate::ui::state::model::time::viewport::{Gesture, Press, Viewport};
 use crate::ui::state::time::playhead::Playhead;
-use crate::ui::state::time::viewport::{Gesture, Press, Viewport};
 
 /// How far the pointer must move before a press becomes a drag, in pixels.
 const DRAG_THRESHOLD: f64 = 4.0;

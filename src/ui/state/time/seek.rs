@@ -10,15 +10,15 @@ use crate::sim::event::{Event, EventDetail, EventId};
 use crate::story::turning::stops::{Outcome, Position, moment_of};
 use crate::ui::base::clock;
 use crate::ui::base::direction::Direction;
-use crate::ui::state::console::state;
-use crate::ui::state::find::palette::places::{self, SeekTarget};
 use crate::ui::state::model::Model;
-use crate::ui::state::notice::Notice;
-use crate::ui::state::time::lost::{LostMark, list_current_losses, lost_in};
+use crate::ui::state::model::console as state;
+use crate::ui::state::model::notice::Notice;
+use crate::ui::state::model::time::lost::{LostMark, list_current_losses, lost_in};
+use crate::ui::state::model::time::playback::Pause;
+use crate::ui::state::model::time::stop_search::{PressKind, StopSearch, WaitingPress};
 use crate::ui::state::time::origins;
-use crate::ui::state::time::playback::Pause;
+use crate::ui::state::time::places::{self, SeekTarget};
 use crate::ui::state::time::playhead::Playhead;
-use crate::ui::state::time::stop_search::{PressKind, StopSearch, WaitingPress};
 use crate::words::language::phrase;
 
 /// The moment before the first event, even if that is at time zero.

@@ -6,7 +6,7 @@ use crate::decide::{Knowledge, LEARNER, SENDER, Skill, Standing};
 use crate::raft::{Message, Term};
 use crate::story::inside::logs::LineKind;
 use crate::ui::base::term::hue;
-use crate::ui::state::types::decide::Replayed;
+use crate::ui::state::model::decide::Replayed;
 use crate::ui::view::aligned_logs;
 use crate::words::language::{Phrase, Slot, phrase};
 

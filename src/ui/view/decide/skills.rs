@@ -4,8 +4,8 @@ use yew::prelude::*;
 
 use super::{words, wrap};
 use crate::decide::{Mastery, Record, Skill};
-use crate::ui::state::msg::Msg;
-use crate::ui::state::types::decide::{PracticeMsg, Source};
+use crate::ui::state::model::decide::{PracticeMsg, Source};
+use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::send_on_click;
 use crate::words::language::{Phrase, phrase};
 

@@ -3,8 +3,8 @@
 use crate::decide::{Case, SENDER, Skill, Topic};
 use crate::raft::observation::{Check, NONE};
 use crate::raft::{Message, Term};
-use crate::ui::state::lesson::link::Link;
-use crate::ui::state::types::decide::Replayed;
+use crate::ui::state::model::decide::Replayed;
+use crate::ui::state::model::lesson::link::Link;
 use crate::words::join_sentences;
 use crate::words::language::{Phrase, phrase};
 
@@ -213,7 +213,7 @@ pub(super) fn find_lesson(topic: Topic, wrong_answer: bool) -> Link {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ui::state::lesson::data;
+    use crate::ui::state::model::lesson::data;
     use crate::ui::state::tests::decide::show_each_kind_of_case;
     use crate::ui::state::tests::lesson::files;
 

@@ -4,8 +4,8 @@ use crate::diagram::{Figure, Line};
 use crate::sim::event::{Event, EventDetail, EventId, Trigger};
 use crate::ui::base::clock;
 use crate::ui::base::selection::Selection;
-use crate::ui::state::find::highlight::{events_of_entry, lane_of};
 use crate::ui::state::model::Model;
+use crate::ui::state::tools::find::highlight::{events_of_entry, lane_of};
 use crate::{why, words};
 
 /// The highlights, in the figure's coordinates.

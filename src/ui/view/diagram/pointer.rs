@@ -6,7 +6,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::{Props, forward};
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::msg::Msg;
 
 pub(super) struct Handlers {
     pub down: Callback<PointerEvent>,

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::script::settings::{SettingInfo, name_and_value};
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::msg::Msg;
 use crate::ui::view::dials::help_text;
 
 /// The settings that have a drop-down list, with the values to offer for those that are numbers.

@@ -8,7 +8,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::settings::{LinkSettings, Setting};
 use crate::sim::statement::{Ends, Party, Statement};
 use crate::ui::base::moment::Moment;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::msg::Msg;
 
 /// The label, setting and tooltip of each preset button.
 const PRESETS: [(&str, &str, &str); 3] = [

@@ -7,7 +7,7 @@ use crate::raft::ServerId;
 use crate::script::{self, Line};
 use crate::sim::machine::Machine;
 use crate::sim::statement::Statement;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::msg::Msg;
 
 const CLOCK_RATES: [&str; 5] = ["25%", "50%", "100%", "150%", "200%"];
 /// The arguments of the `disk` statement that are offered, with their labels.

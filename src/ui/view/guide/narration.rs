@@ -8,7 +8,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::ui::browser::document;
-use crate::ui::state::types::stops::{Control, Stops};
+use crate::ui::state::model::stops::{Control, Stops};
 use crate::ui::view::stage::use_measure;
 
 /// The height of the padding under a text, in pixels. If no more than this is out of sight, the text has been read.

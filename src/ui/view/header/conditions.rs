@@ -4,8 +4,8 @@ use yew::prelude::*;
 
 use super::popover::use_popover;
 use crate::ui::draw::icons::OutlineIcon;
-use crate::ui::state::msg::Msg;
-use crate::ui::state::stage::network::Choice;
+use crate::ui::state::first_screen::stage::network::Choice;
+use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::send_on_click;
 use crate::words::language::phrase;
 

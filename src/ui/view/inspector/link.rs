@@ -6,7 +6,7 @@ use crate::raft::Micros;
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::{Ends, Party, Statement};
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::msg::Msg;
 use crate::ui::state::run::action_list;
 use crate::ui::view::button::listed_buttons;
 use crate::words;

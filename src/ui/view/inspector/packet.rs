@@ -9,7 +9,7 @@ use crate::sim::network::Flight;
 use crate::sim::packet::{Body, Packet, all_kinds};
 use crate::ui::base::clock;
 use crate::ui::base::label::entry_label;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::msg::Msg;
 use crate::ui::state::run::action_list;
 use crate::ui::view::button::listed_buttons;
 use crate::ui::view::inspector::annotated::AnnotatedMessage;

@@ -12,7 +12,7 @@ use crate::sim::machine::Machine;
 use crate::sim::statement::Ends;
 use crate::store::{self, Contents, Store, StoredRecord};
 use crate::ui::base::selection::Selection;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::msg::Msg;
 use crate::ui::view::faults::machine::clock_and_disk;
 use crate::ui::view::why;
 use crate::why::Subject;

@@ -2,10 +2,10 @@
 
 use yew::prelude::*;
 
-use crate::ui::state::lesson::LessonState;
-use crate::ui::state::lesson::loading::LoadState;
-use crate::ui::state::lesson::update::LessonMsg;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::activities::lesson::LessonState;
+use crate::ui::state::activities::lesson::loading::LoadState;
+use crate::ui::state::activities::lesson::update::LessonMsg;
+use crate::ui::state::model::msg::Msg;
 use crate::ui::view::lesson::{button, prose};
 use crate::words::language::{phrase, translate};
 

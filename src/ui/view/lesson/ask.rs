@@ -5,10 +5,10 @@ use yew::prelude::*;
 
 use crate::ui::browser::is_for_input_method;
 
-use crate::ui::state::lesson::data::{AnswerMethod, Ask, Choice};
-use crate::ui::state::lesson::place::{AnswerState, StepState};
-use crate::ui::state::lesson::update::LessonMsg;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::activities::lesson::update::LessonMsg;
+use crate::ui::state::model::lesson::data::{AnswerMethod, Ask, Choice};
+use crate::ui::state::model::lesson::place::{AnswerState, StepState};
+use crate::ui::state::model::msg::Msg;
 use crate::ui::view::lesson::{button, prose};
 use crate::words::language::phrase;
 

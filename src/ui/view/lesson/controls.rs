@@ -5,8 +5,8 @@ use yew::prelude::*;
 use crate::sim::statement::Statement;
 use crate::ui::draw::auto_scroll::scroll_into_view;
 use crate::ui::draw::icons::OutlineIcon;
-use crate::ui::state::lesson::place::TaskControl;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::lesson::place::TaskControl;
+use crate::ui::state::model::msg::Msg;
 
 const TARGETS_ID: &str = "task-targets";
 

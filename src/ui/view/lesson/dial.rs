@@ -3,9 +3,9 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::ui::state::lesson::data::{Dial, Task};
-use crate::ui::state::lesson::place::{SolutionState, StepState};
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::lesson::data::{Dial, Task};
+use crate::ui::state::model::lesson::place::{SolutionState, StepState};
+use crate::ui::state::model::msg::Msg;
 use crate::ui::view::lesson::run_line;
 use crate::words::language::{phrase, translate};
 

@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
-use crate::ui::state::lesson::LessonState;
-use crate::ui::state::lesson::preview::{LessonPreview, PreviewMsg};
-use crate::ui::state::msg::Msg;
+use crate::ui::state::activities::lesson::LessonState;
+use crate::ui::state::activities::lesson::preview::{LessonPreview, PreviewMsg};
+use crate::ui::state::model::msg::Msg;
 use crate::words::language::phrase;
 
 /// Draws the banner above draft lessons.

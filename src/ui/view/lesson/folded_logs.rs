@@ -4,9 +4,9 @@ use yew::prelude::*;
 
 use crate::sim::cluster::Cluster;
 use crate::ui::draw::icons::OutlineIcon;
-use crate::ui::state::lesson::subject::{LogSummary, summarize_logs};
-use crate::ui::state::msg::Msg;
-use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::activities::lesson::subject::{LogSummary, summarize_logs};
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::button::send_on_click;
 use crate::words::language::phrase;
 

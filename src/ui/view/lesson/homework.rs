@@ -4,11 +4,11 @@ use yew::prelude::*;
 
 use crate::recording::link::locks::{Lock, Locks};
 use crate::ui::browser::{clipboard, shared_url};
-use crate::ui::state::lesson::data::IndexEntry;
-use crate::ui::state::lesson::link::print_homework;
-use crate::ui::state::lesson::{LessonState, homework};
+use crate::ui::state::activities::lesson::{LessonState, homework};
+use crate::ui::state::model::lesson::data::IndexEntry;
+use crate::ui::state::model::lesson::link::print_homework;
 use crate::ui::state::run::assignment::append_locks;
-use crate::ui::state::run::sharing::describe_copy;
+use crate::ui::state::tools::sharing::describe_copy;
 use crate::words::language::{phrase, translate};
 
 /// The locks that leave every challenge solvable. A challenge itself forbids the settings that it doesn't need.

@@ -3,10 +3,10 @@
 use yew::prelude::*;
 
 use crate::decide::Mastery;
-use crate::ui::state::lesson::{LessonState, LoadState};
-use crate::ui::state::msg::Msg;
-use crate::ui::state::types::decide::PracticeMsg;
-use crate::ui::state::types::lesson::Review;
+use crate::ui::state::activities::lesson::{LessonState, LoadState};
+use crate::ui::state::model::decide::PracticeMsg;
+use crate::ui::state::model::lesson::Review;
+use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::decide::{skills, wrap};
 use crate::ui::view::lesson::review::draw_question;

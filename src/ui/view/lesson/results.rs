@@ -10,10 +10,10 @@ use crate::lesson::code::VerifyError;
 use crate::lesson::pasted::{Submission, group_identical};
 use crate::lesson::verdict::Confirmed;
 use crate::script::print_span;
-use crate::ui::state::lesson::link::Link;
-use crate::ui::state::lesson::{LessonMsg, LessonState, LoadState};
-use crate::ui::state::msg::Msg;
-use crate::ui::state::types::lesson::Results;
+use crate::ui::state::activities::lesson::{LessonMsg, LessonState, LoadState};
+use crate::ui::state::model::lesson::Results;
+use crate::ui::state::model::lesson::link::Link;
+use crate::ui::state::model::msg::Msg;
 use crate::ui::view::lesson::button;
 use crate::words::language::{phrase, translate};
 

@@ -5,11 +5,11 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::ui::browser::lessons::today;
-use crate::ui::state::lesson::data::Part;
-use crate::ui::state::lesson::link::Link;
-use crate::ui::state::lesson::{LessonMsg, LessonState, LoadState};
-use crate::ui::state::msg::Msg;
-use crate::ui::state::types::lesson::Review;
+use crate::ui::state::activities::lesson::{LessonMsg, LessonState, LoadState};
+use crate::ui::state::model::lesson::Review;
+use crate::ui::state::model::lesson::data::Part;
+use crate::ui::state::model::lesson::link::Link;
+use crate::ui::state::model::msg::Msg;
 use crate::ui::view::lesson::prose;
 use crate::words::language::phrase;
 

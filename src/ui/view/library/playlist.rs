@@ -5,10 +5,10 @@ use yew::prelude::*;
 use crate::ui::base::direction::Direction;
 use crate::ui::browser::playlists;
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::playlist::{Playlist, PlaylistMsg};
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::time::notes;
-use crate::ui::state::types::playlist::{Playlist, PlaylistMsg};
-use crate::ui::state::types::stage::StageMsg;
 use crate::ui::view::button::{button, send_on_click};
 use crate::words::language::{Phrase, phrase, translate};
 

@@ -4,7 +4,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::ui::browser::language;
-use crate::ui::state::types::screen::LanguageChoice;
+use crate::ui::state::model::screen::LanguageChoice;
 use crate::words::language::phrase;
 
 /// Draws a button for each language of the site, once their list has loaded. A translation says where it comes from.

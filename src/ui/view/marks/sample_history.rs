@@ -5,9 +5,9 @@ use yew::prelude::*;
 use crate::diagram::svg::{self, Paint};
 use crate::diagram::{Level, draw_events};
 use crate::sim::event::EventId;
+use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::{Model, StartupInput};
-use crate::ui::state::msg::Msg;
-use crate::ui::state::update::apply;
+use crate::ui::state::shell::update::apply;
 
 /// The script of the run.
 const SCRIPT: [&str; 17] = [

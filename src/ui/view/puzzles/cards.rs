@@ -8,9 +8,9 @@ use crate::raft::Term;
 use crate::recording::link::locks::Lock;
 use crate::ui::base::term::hue;
 use crate::ui::draw::icons;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::puzzles::{LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, PuzzleMsg};
 use crate::ui::state::run::assignment::append_locks;
-use crate::ui::state::types::puzzles::{LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, PuzzleMsg};
 use crate::ui::view::button::{button, send_on_click};
 use crate::words::language::phrase;
 

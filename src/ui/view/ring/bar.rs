@@ -9,7 +9,7 @@ use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ClientId, Ends, Statement};
 use crate::ui::base::selection::Selection;
-use crate::ui::state::msg;
+use crate::ui::state::model::msg;
 use crate::ui::state::run::action_list;
 use crate::ui::view::button::listed_buttons;
 use crate::ui::view::ring::Props;

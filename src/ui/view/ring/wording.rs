@@ -10,7 +10,7 @@ use crate::store::{Bytes, Command, Response, shown};
 use crate::story::outsider_label;
 use crate::ui::base::label::command_label;
 use crate::ui::base::long_keys::name_key;
-use crate::ui::state::picture::cells::log;
+use crate::ui::state::tools::picture::cells::log;
 use crate::words;
 use crate::words::language::{Phrase, phrase};
 
@@ -114,7 +114,7 @@ pub(super) fn abbreviate_answer(cluster: &Cluster, id: ClientId) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ui::state::picture::cells::tests::cluster;
+    use crate::ui::state::tools::picture::cells::tests::cluster;
 
     #[test]
     fn a_leader_is_old_only_once_another_was_elected() {

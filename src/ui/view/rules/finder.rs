@@ -3,10 +3,10 @@
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-use crate::ui::state::find::search::{
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::tools::find::search::{
     CLUSTER_SIZES, EVENT_LIMITS, RUN_LIMITS, SearchMsg, SearchState, SearchStatus, with_separators,
 };
-use crate::ui::state::msg::Msg;
 
 /// Renders the search's limits and status.
 pub fn view(searching: &SearchState, send: &Callback<Msg>) -> Html {

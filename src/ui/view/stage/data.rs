@@ -9,11 +9,11 @@ use crate::story::data::{Agreement, Data, DataLine, Sight};
 use crate::story::log::key_name;
 use crate::ui::base::moment::Moment;
 use crate::ui::draw::icons::OutlineIcon;
-use crate::ui::state::guide;
+use crate::ui::state::first_screen::guide;
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::Msg;
-use crate::ui::state::types::layout::Tool;
-use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::model::layout::Tool;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::button::send_on_click;
 use crate::ui::view::stage::{
     count_fitting, mark_pointed_key, move_focus_with_arrows, tab_index, use_measure,

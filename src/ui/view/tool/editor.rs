@@ -12,13 +12,13 @@ use crate::puzzle::{Answer, Solution, Table, name, run_slice};
 use crate::raft::Term;
 use crate::recording::link::locks::Lock;
 use crate::ui::base::term::hue;
+use crate::ui::state::first_screen::stage::log_editor;
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::log_editor::{LogEditor, LogEditorMsg};
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::puzzles::{LOGS_FRAGMENT, Mode};
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::run::assignment::append_locks;
-use crate::ui::state::stage::log_editor;
-use crate::ui::state::types::log_editor::{LogEditor, LogEditorMsg};
-use crate::ui::state::types::puzzles::{LOGS_FRAGMENT, Mode};
-use crate::ui::state::types::stage::StageMsg;
 use crate::words::language::phrase;
 
 /// The limits on how many columns and terms the editor offers. If the logs need more than the maximum, only the highest

@@ -13,11 +13,11 @@ use crate::story::log::{LogCell, LogTable, Room};
 use crate::story::sides::sides;
 use crate::story::{self, Reason};
 use crate::ui::draw::glyph::label::Line;
-use crate::ui::state::console::answer::describe_call;
-use crate::ui::state::console::state::line::LineContent;
-use crate::ui::state::guide;
+use crate::ui::state::first_screen::guide;
+use crate::ui::state::first_screen::stage::answers;
 use crate::ui::state::model::Model;
-use crate::ui::state::stage::answers;
+use crate::ui::state::model::console::answer::describe_call;
+use crate::ui::state::model::console::line::LineContent;
 use crate::ui::view::ring::labels::tests::lay_out;
 use crate::why::{self, Subject};
 

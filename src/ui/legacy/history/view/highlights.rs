@@ -8,8 +8,8 @@ use crate::sim::statement::{Party, Statement};
 use crate::ui::base::clock;
 use crate::ui::base::selection::Selection;
 use crate::ui::legacy::history::window::Window;
-use crate::ui::state::find::highlight::{events_of_entry, lane_of};
 use crate::ui::state::model::Model;
+use crate::ui::state::tools::find::highlight::{events_of_entry, lane_of};
 use crate::words::language::scenario_text;
 use crate::{why, words};
 

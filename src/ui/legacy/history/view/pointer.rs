@@ -8,7 +8,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::ui::legacy::history::view::Props;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::msg::Msg;
 
 /// Finds the history element. Yew attaches listeners to the page's root, so `current_target` cannot be used.
 fn history_element(event: &MouseEvent) -> Option<Element> {

@@ -12,8 +12,8 @@ use crate::ui::draw::auto_scroll::use_auto_scroll;
 use crate::ui::draw::glyph::{CROSS, CROWN, hue, px};
 use crate::ui::legacy::history::vertical::{EventSymbol, Row, Rows};
 use crate::ui::state::model::Model;
-use crate::ui::state::msg::Msg;
-use crate::ui::state::screen::Panel;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::tools::screen::Panel;
 use crate::words;
 use crate::words::language::phrase;
 

@@ -3,16 +3,16 @@
 
 use std::rc::Rc;
 
-use crate::ui::state::console::state::line::LineContent;
 use crate::ui::state::model::Model;
-use crate::ui::state::run::runs::autosave;
-use crate::ui::state::time::playback::Pause;
+use crate::ui::state::model::activity::Move;
+use crate::ui::state::model::branches::Branches;
+use crate::ui::state::model::console::line::LineContent;
+use crate::ui::state::model::time::playback::Pause;
+use crate::ui::state::run::autosave;
 use crate::ui::state::time::seek::sync_with_player;
-use crate::ui::state::types::activity::Move;
-use crate::ui::state::types::branches::Branches;
 
-use crate::ui::state::types::branches::{MAX_UNDO_STEPS, UndoStep};
-use crate::ui::state::types::live::Tracking;
+use crate::ui::state::model::branches::{MAX_UNDO_STEPS, UndoStep};
+use crate::ui::state::model::live::Tracking;
 
 impl UndoStep {
     pub fn of(model: &Model) -> UndoStep {

@@ -1,7 +1,7 @@
 //! Keeps a comparison over a reload: what is compared, the stop and the view.
 
 use crate::ui::state::model::Model;
-use crate::ui::state::types::compare_runs::{ComparisonBookmark, RunComparison};
+use crate::ui::state::model::compare_runs::{ComparisonBookmark, RunComparison};
 
 /// Returns the comparison's bookmark. If the runs are on their way to a stop, the bookmark names that stop.
 pub(crate) fn write(both: &RunComparison) -> ComparisonBookmark {

@@ -8,7 +8,7 @@ use crate::recording::Player;
 use crate::sim::statement::Statement;
 use crate::story::turning::stops::moment_of;
 use crate::ui::base::direction::Direction;
-use crate::ui::state::types::stretch::is_note;
+use crate::ui::state::model::stretch::is_note;
 
 /// Returns each caption's index among the statements, and its time.
 fn list(player: &Player) -> impl Iterator<Item = (usize, Time)> {

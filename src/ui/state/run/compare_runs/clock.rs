@@ -8,17 +8,17 @@ use crate::recording::Player;
 use crate::story::narrate_run;
 use crate::story::turning::stops::{AutomaticStop, Outcome, Position, moment_of};
 use crate::ui::base::direction::Direction;
-use crate::ui::state::msg::Msg;
+use crate::ui::state::model::compare_runs::{CompareMsg, ComparedStop, ComparedView, Leg, RunComparison};
+use crate::ui::state::model::last_statement::last_event_id;
+use crate::ui::state::model::layout::Tool;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::panes::Pane;
+use crate::ui::state::model::screen::Rail;
+use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::model::stretch::Stretch;
+use crate::ui::state::model::time::playback::Playback;
+use crate::ui::state::model::time::stop_search::StopSearch;
 use crate::ui::state::time::notes;
-use crate::ui::state::time::playback::Playback;
-use crate::ui::state::time::stop_search::StopSearch;
-use crate::ui::state::types::compare_runs::{CompareMsg, ComparedStop, ComparedView, Leg, RunComparison};
-use crate::ui::state::types::last_statement::last_event_id;
-use crate::ui::state::types::layout::Tool;
-use crate::ui::state::types::panes::Pane;
-use crate::ui::state::types::screen::Rail;
-use crate::ui::state::types::stage::StageMsg;
-use crate::ui::state::types::stretch::Stretch;
 use crate::words::language::scenario_text;
 
 /// Applies the page's own messages about time and the picture to the comparison. Returns `false` for other messages.

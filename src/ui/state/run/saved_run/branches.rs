@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 use crate::raft::Time;
 use crate::recording::{Moment, Origin, Recording};
-use crate::ui::state::types::branches::{Branch, Branches, unique_name};
+use crate::ui::state::model::branches::{Branch, Branches, unique_name};
 
 const HEADER_PREFIX: &str = "# Branch ";
 const SCRIPT_PREFIX: &str = "#| ";

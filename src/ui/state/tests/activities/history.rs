@@ -1,7 +1,7 @@
 //! Tests what the browser's Back button closes, and which places are remembered.
 
 use super::*;
-use crate::ui::state::types::branches::BranchMsg;
+use crate::ui::state::model::branches::BranchMsg;
 
 fn run(tab: &mut Tab, line: &str) {
     tab.send(Msg::Try(line.into()));

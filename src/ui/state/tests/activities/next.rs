@@ -1,10 +1,10 @@
 //! Tests that time, *Next* and a "what if" behave alike in every activity.
 
 use super::*;
-use crate::ui::state::find::explain::ExplainMsg;
-use crate::ui::state::story::find_way_back;
-use crate::ui::state::types::event_list::EventListMsg;
-use crate::ui::state::types::presenter::PresenterMsg;
+use crate::ui::state::activities::story::find_way_back;
+use crate::ui::state::model::event_list::EventListMsg;
+use crate::ui::state::model::presenter::PresenterMsg;
+use crate::ui::state::tools::find::explain::ExplainMsg;
 
 /// Returns the activities that narrate a run, each at a stop, with reduced motion so that *Next* arrives at once.
 fn list_narrations() -> Vec<(&'static str, Tab)> {
@@ -21,7 +21,7 @@ fn list_narrations() -> Vec<(&'static str, Tab)> {
 
 /// Returns the message of the guide's button for going on.
 fn find_next_button(model: &Model) -> Option<Msg> {
-    let is_playing = crate::ui::state::lesson::show::is_under_way(model);
+    let is_playing = crate::ui::state::activities::lesson::show::is_under_way(model);
     match model.layout().narrator? {
         Narrator::Notes => stops::of_notes(model).0.next.msg,
         Narrator::Lesson => stops::lesson::of(&model.learning, is_playing, model.screen.present).next.msg,

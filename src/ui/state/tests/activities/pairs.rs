@@ -3,8 +3,8 @@
 use super::*;
 use crate::long_runs::sized;
 use crate::recording::link::locks::Locks;
-use crate::ui::state::lesson::{AnswerState, SolutionState, show};
-use crate::ui::state::run::runs;
+use crate::ui::state::activities::lesson::{AnswerState, SolutionState, show};
+use crate::ui::state::tools::runs;
 
 /// Returns each activity after it has been used, with the entrance's name.
 fn list_used_tabs(seed: u64) -> Vec<(&'static str, Tab)> {

@@ -2,19 +2,19 @@
 
 use std::collections::BTreeMap;
 
-use crate::ui::state::lesson::LessonMsg;
-use crate::ui::state::lesson::LoadState;
-use crate::ui::state::lesson::effects::LessonEffect;
+use crate::ui::state::activities::lesson::LessonMsg;
+use crate::ui::state::activities::lesson::LoadState;
+use crate::ui::state::model::activity::{HistoryChange, HistoryEntry, PlaceId};
+use crate::ui::state::model::lesson::effects::LessonEffect;
+use crate::ui::state::model::msg::{Msg, SideEffect};
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::{Model, StartupInput};
-use crate::ui::state::msg::{Msg, SideEffect};
-use crate::ui::state::run::runs::{self, RunsMsg, SavedRunInfo, hash_text};
 use crate::ui::state::run::saved_run;
+use crate::ui::state::shell::update::apply;
+use crate::ui::state::shell::visit::reload::{self, TabMemory};
 use crate::ui::state::tests::decide;
 use crate::ui::state::tests::lesson::files;
-use crate::ui::state::types::activity::{HistoryChange, HistoryEntry, PlaceId};
-use crate::ui::state::types::stage::StageMsg;
-use crate::ui::state::update::apply;
-use crate::ui::state::visit::reload::{self, TabMemory};
+use crate::ui::state::tools::runs::{self, RunsMsg, SavedRunInfo, hash_text};
 
 pub(super) struct Tab {
     pub model: Model,

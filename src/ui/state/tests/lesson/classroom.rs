@@ -3,13 +3,13 @@
 use super::*;
 use crate::lesson::parcel;
 use crate::recording::link::Link as RunLink;
-use crate::ui::state::keys::{Focus, KeyPress, message_for};
-use crate::ui::state::lesson::preview::PreviewMsg;
-use crate::ui::state::run::sharing::ShareMsg;
-use crate::ui::state::stage::way_on;
+use crate::ui::state::activities::lesson::preview::PreviewMsg;
+use crate::ui::state::first_screen::stage::way_on;
+use crate::ui::state::model::keys::{Focus, KeyPress, message_for};
+use crate::ui::state::model::plan::Plan;
+use crate::ui::state::shell::visit::address;
 use crate::ui::state::time::notes;
-use crate::ui::state::types::plan::Plan;
-use crate::ui::state::visit::address;
+use crate::ui::state::tools::sharing::ShareMsg;
 
 /// Has the name of one of ours, and a challenge whose name leads to another address.
 const OWN_LESSON: &str = "---\ntitle: Mine\nminutes: 5 # about\nquestion: Who?\n---\n## First\nA [term](glossary:term).\n\

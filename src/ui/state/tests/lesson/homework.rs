@@ -1,10 +1,10 @@
 //! Tests a link that holds several challenges.
 
 use super::*;
-use crate::ui::state::lesson::homework;
-use crate::ui::state::lesson::link::read_homework;
-use crate::ui::state::run::sharing::ShareMsg;
-use crate::ui::state::stops;
+use crate::ui::state::activities::lesson::homework;
+use crate::ui::state::first_screen::stops;
+use crate::ui::state::model::lesson::link::read_homework;
+use crate::ui::state::tools::sharing::ShareMsg;
 
 const LINK: &str = "#homework=everybody-wins,vote-for-both";
 
@@ -41,7 +41,7 @@ fn the_address_and_a_shared_link_keep_the_homework() {
     let address = format!("{LINK}&challenge=vote-for-both&locks=hints");
     let mut model = open_address(&address);
     assert_eq!(model.learning.homework_position(), Some(1));
-    assert_eq!(crate::ui::state::visit::address::derive(&model), address);
+    assert_eq!(crate::ui::state::shell::visit::address::derive(&model), address);
     update(&mut model, Msg::Share(ShareMsg::Show));
     assert_eq!(model.sharing.fragment, LINK);
 }

@@ -1,9 +1,9 @@
 //! Tests the ways out of panes, lessons and scenarios.
 
 use super::*;
-use crate::ui::state::keys::{Focus, KeyPress};
-use crate::ui::state::run::sharing::ShareMsg;
-use crate::ui::state::types::panes::Pane;
+use crate::ui::state::model::keys::{Focus, KeyPress};
+use crate::ui::state::model::panes::Pane;
+use crate::ui::state::tools::sharing::ShareMsg;
 
 fn press_escape(model: &mut Model, on: Focus) {
     let press = KeyPress { key: "Escape".into(), shift: false, command: false, on, letters: true };

@@ -1,7 +1,7 @@
 //! Tests opening, navigating and leaving lessons.
 
 use super::*;
-use crate::ui::state::run::runs::autosave::needs_saving;
+use crate::ui::state::run::autosave::needs_saving;
 
 #[test]
 fn leaving_a_lesson_restores_the_previous_run() {

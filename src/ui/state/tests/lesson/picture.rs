@@ -3,10 +3,10 @@
 use super::*;
 use crate::lesson::means::strip_expectations;
 use crate::story::Action;
-use crate::ui::state::guide::shows_headline;
-use crate::ui::state::lesson::requests::{delivery_statements, upcoming};
-use crate::ui::state::lesson::subject::{LogSummary, folds_logs, summarize_logs};
-use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::activities::lesson::subject::{LogSummary, folds_logs, summarize_logs};
+use crate::ui::state::first_screen::guide::shows_headline;
+use crate::ui::state::model::lesson::requests::{delivery_statements, upcoming};
+use crate::ui::state::model::stage::StageMsg;
 
 fn open_step(lesson: &str, step: &str) -> Model {
     let mut model = open(Link::lesson(lesson, Some(step)));
@@ -138,7 +138,7 @@ fn a_step_chooses_its_view_and_the_learner_can_overrule_it() {
     assert!(model.shows_history(), "a step without a choice keeps the view");
     learn(&mut model, LessonMsg::Next);
     assert!(!model.shows_history());
-    update(&mut model, Msg::Toggle(crate::ui::state::types::panes::Pane::History));
+    update(&mut model, Msg::Toggle(crate::ui::state::model::panes::Pane::History));
     learn(&mut model, LessonMsg::Next);
     assert!(model.shows_history());
     learn(&mut model, LessonMsg::Leave);

@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 
 use super::*;
 use crate::long_runs::sized;
-use crate::ui::state::lesson::data;
-use crate::ui::state::lesson::progress::FILE_HEADER;
-use crate::ui::state::lesson::renaming::rename_servers;
-use crate::ui::state::stops;
-use crate::ui::state::types::decide::PracticeMsg;
-use crate::ui::state::types::layout::Shelf;
-use crate::ui::state::types::stage::StageMsg;
+use crate::ui::state::activities::lesson::renaming::rename_servers;
+use crate::ui::state::first_screen::stops;
+use crate::ui::state::model::decide::PracticeMsg;
+use crate::ui::state::model::layout::Shelf;
+use crate::ui::state::model::lesson::data;
+use crate::ui::state::model::lesson::progress::FILE_HEADER;
+use crate::ui::state::model::stage::StageMsg;
 
 fn visit(progress: String, day: u32) -> Model {
     let mut model = Model::new(StartupInput { progress, ..StartupInput::default() });

@@ -6,15 +6,15 @@ use super::specimen;
 use crate::raft::{ServerId, Time};
 use crate::recording::link::locks::Lock;
 use crate::ui::base::direction::Direction;
-use crate::ui::state::find::event_list::note_of;
-use crate::ui::state::lesson::progress::StepOutcome;
-use crate::ui::state::lesson::{AnswerState, LessonMsg, SolutionState};
+use crate::ui::state::activities::lesson::{AnswerState, LessonMsg, SolutionState};
+use crate::ui::state::model::lesson::progress::StepOutcome;
+use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::{Model, StartupInput};
-use crate::ui::state::msg::Msg;
-use crate::ui::state::run::runs::RunsMsg;
+use crate::ui::state::shell::update::update;
+use crate::ui::state::shell::visit::reload::TabMemory;
 use crate::ui::state::tests::lesson::serve_requested_files;
-use crate::ui::state::update::update;
-use crate::ui::state::visit::reload::TabMemory;
+use crate::ui::state::tools::find::event_list::note_of;
+use crate::ui::state::tools::runs::RunsMsg;
 
 /// The number of times that *Back* may be pressed to leave a short "what if".
 const MAX_PRESSES: usize = 5;

@@ -10,8 +10,8 @@ use crate::sim::packet::Packet;
 use crate::sim::statement::Party;
 use crate::story::inside::messages::{self, Summary};
 use crate::story::inside::{Cause, CloseUp};
-use crate::ui::state::msg::Msg;
-use crate::ui::state::types::inside::InsideMsg;
+use crate::ui::state::model::inside::InsideMsg;
+use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::send_on_click;
 use crate::words::language::{Phrase, phrase};
 

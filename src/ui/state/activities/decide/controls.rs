@@ -1,0 +1,123 @@
+//! The buttons and the clicker of *Be a server*. A mistake opens as a story, which leads back to the round.
+
+use std::rc::Rc;
+
+use super::{read_bank, record, start};
+use crate::decide::Case;
+use crate::recording::Player;
+use crate::recording::link::locks::Lock;
+use crate::ui::base::direction::Direction;
+use crate::ui::state::activities::lesson::{LoadState, progress_file, review};
+use crate::ui::state::activities::story::failure::case_story;
+use crate::ui::state::model::Model;
+use crate::ui::state::model::activity::{Activity, Move, Story};
+use crate::ui::state::model::decide::{PracticeMsg, Round, Source};
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::notice::Notice;
+use crate::ui::state::model::press::{Focus, KeyPress};
+use crate::ui::state::model::puzzles::Disclosure;
+use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::time::notes;
+use crate::ui::state::time::seek::BEGINNING;
+use crate::words::language::phrase;
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn update(model: &mut Model, msg: PracticeMsg) {
+    match (msg, model.round.as_mut().map(Rc::make_mut)) {
+        (PracticeMsg::Start(skill), _) => start(model, Source::Own(skill)),
+        (PracticeMsg::Loaded(text), _) => Rc::make_mut(&mut model.learning).bank = read_bank(text),
+        (PracticeMsg::Retry, _) => Rc::make_mut(&mut model.learning).bank = LoadState::Not,
+        (PracticeMsg::LoadMissed, _) => review::load_missed(model),
+        (PracticeMsg::AskAgain(lesson, step), _) => review::open_missed(model, &lesson, &step),
+        (_, None) => {}
+        (PracticeMsg::Answer(answer), Some(round)) => {
+            // In the presenter view, the answers are the class's.
+            let given = round.answer(answer).filter(|_| !model.screen.present);
+            if let Some((given, shown)) = given.zip(round.shown.as_ref()) {
+                let mastery = &mut Rc::make_mut(&mut model.learning).practice_mut().mastery;
+                mastery.0.entry(shown.case.topic).or_default().add(given.answer, given.is_right);
+                progress_file::save(&mut model.errands, &model.learning);
+            }
+        }
+        (PracticeMsg::SwitchTwin, Some(round)) => round.state.shows_twin ^= round.is_revealed(),
+        (PracticeMsg::Watch, Some(round)) => {
+            if let Some(shown) = round.shown.clone().filter(|_| round.is_revealed()) {
+                round.disclose(Disclosure::Played);
+                open_mistake(model, &shown.case);
+            }
+        }
+        (PracticeMsg::Next, Some(round)) => match round.source {
+            Source::Own(_) | Source::Numbered(_) if !round.is_over() => {
+                round.go_to((round.state.position + 1).min(round.state.cases.len()));
+            }
+            _ => {
+                let sequel = round.source.sequel();
+                start(model, sequel);
+            }
+        },
+    }
+    model.round.iter_mut().for_each(|round| Rc::make_mut(round).sync(&model.learning));
+}
+
+/// Handles a clicker. Going on reveals the answer, then plays the mistake, and then asks the next case.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn turn(model: &mut Model, direction: Direction) {
+    let has_bank = matches!(model.learning.bank, LoadState::Here(_));
+    let Some(round) = model.round.as_mut().filter(|_| has_bank).map(Rc::make_mut) else { return };
+    let is_hidden = round.shown.is_some() && !round.is_revealed();
+    match direction {
+        Direction::Back => {
+            round.go_back();
+            round.sync(&model.learning);
+        }
+        Direction::Onward if is_hidden && !model.locks.has(Lock::Solutions) => {
+            round.disclose(Disclosure::Revealed);
+        }
+        Direction::Onward if has_unseen_mistake(round, model.screen.present) => {
+            update(model, PracticeMsg::Watch)
+        }
+        Direction::Onward => update(model, PracticeMsg::Next),
+    }
+}
+
+/// Returns whether a mistake is due to be played. A learner who was right needn't see it, but a class does.
+fn has_unseen_mistake(round: &Round, is_presenting: bool) -> bool {
+    let Some((asked, shown)) = round.asked().zip(round.shown.as_ref()) else { return false };
+    let is_wanted = is_presenting || asked.given.is_none_or(|given| !given.is_right);
+    is_wanted && asked.disclosure == Disclosure::Revealed && shown.case.sequel.is_some()
+}
+
+/// Returns what a key means in a round: Y and N answer, and the arrows act as a clicker.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn translate_key(msg: Msg) -> Msg {
+    match &msg {
+        Msg::Step(direction) => Msg::Page(*direction),
+        Msg::Key { press: KeyPress { key, letters: true, on: Focus::Page | Focus::Button, .. }, .. }
+            if matches!(key.as_str(), "y" | "n") =>
+        {
+            Msg::Stage(StageMsg::Practice(PracticeMsg::Answer(key == "y")))
+        }
+        _ => msg,
+    }
+}
+
+/// Returns a player at the end of the story of a case's mistake; `None` if we know of no harm.
+pub(crate) fn tell_mistake(case: &Case) -> Option<Player> {
+    let run = case.replay_mistake()?;
+    case_story::write(record(case, &run)?.recording(), run.harm()?)
+}
+
+fn open_mistake(model: &mut Model, case: &Case) {
+    let story =
+        tell_mistake(case).and_then(|end| Some((Player::open(end.recording().clone()).ok()?, end.now())));
+    let Some((player, end)) = story else {
+        model.notice = Some(Notice { text: phrase!("decide.no_harm").to_string(), offer: None });
+        return;
+    };
+    if model.go(Move::Open(Activity::Story(Story::Mistake(case.number)))) {
+        model.load_run(player);
+        model.playhead().restore(BEGINNING, end);
+        model.runs.name = model.runs.unique_name(&phrase!("decide.story", n = case.number).to_string());
+        notes::open_at_first(model);
+    }
+}

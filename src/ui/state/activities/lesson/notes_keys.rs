@@ -1,0 +1,40 @@
+//! The keys that the window with the speaker's notes passes on to the presentation. Each travels as a word.
+
+use crate::ui::base::direction::Direction;
+use crate::ui::state::model::keys::{self, Focus, KeyPress};
+use crate::ui::state::model::lesson::LessonMsg;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::presenter::PresenterMsg;
+use crate::ui::state::model::stage::StageMsg;
+
+/// The words for the keys that have no [`PresenterMsg`].
+const WORDS: [(Msg, &str); 4] = [
+    (Msg::Stage(StageMsg::Blank), "blank"),
+    (Msg::Step(Direction::Onward), "next event"),
+    (Msg::Step(Direction::Back), "previous event"),
+    (Msg::Escape, "escape"),
+];
+
+/// Returns the word for one of the presenter view's keys; `None` for other keys, and for those of the focused button.
+pub(crate) fn word_for_key(press: &KeyPress) -> Option<&'static str> {
+    match keys::message_while_presenting(press, false).or_else(|| keys::message_for(press))? {
+        Msg::Page(Direction::Onward) | Msg::Learn(LessonMsg::Next) => Some(PresenterMsg::Next.word()),
+        Msg::Page(Direction::Back) => Some(PresenterMsg::Back.word()),
+        Msg::PlayOrPause => Some(PresenterMsg::PlayOrPause.word()),
+        msg => WORDS.into_iter().find(|(known, _)| *known == msg).map(|(_, word)| word),
+    }
+}
+
+/// Returns the message for a word from the notes window; `None` if the word is unknown.
+pub(crate) fn message_for_word(word: &str) -> Option<Msg> {
+    match WORDS.into_iter().find(|(_, known)| *known == word) {
+        // What Escape closes depends on what is open, which the model decides when it gets the key.
+        Some((Msg::Escape, _)) => {
+            let key = "Escape".into();
+            let press = KeyPress { key, shift: false, command: false, on: Focus::Page, letters: true };
+            Some(Msg::Key { press, at: 0.0 })
+        }
+        Some((msg, _)) => Some(msg),
+        None => PresenterMsg::read(word).map(Msg::Notes),
+    }
+}

@@ -1,0 +1,146 @@
+//! The messages between the presentation and the window with the speaker's notes.
+
+use serde::{Deserialize, Serialize};
+
+use crate::ui::state::activities::lesson::update::LessonMsg;
+use crate::ui::state::activities::lesson::{LessonState, LoadState, plan};
+use crate::ui::state::model::Model;
+use crate::ui::state::model::lesson::link::Link;
+use crate::ui::state::model::msg::Msg;
+use crate::words::language::{phrase, scenario_text};
+
+pub use crate::ui::state::model::presenter::PresenterMsg;
+
+/// What the notes window shows about the current step.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SpeakerNotes {
+    /// The lesson's title; empty if none is open.
+    pub lesson: String,
+    /// The step, from 1.
+    pub step: u64,
+    /// How many steps there are.
+    pub steps: u64,
+    /// The step's title.
+    pub title: String,
+    /// The speaker's notes, as HTML.
+    pub notes: String,
+    /// How long the step takes in a lecture, or 0 if the notes don't say.
+    pub seconds: u64,
+    /// The text of the latest cue.
+    pub cue: String,
+    /// The next step's title; empty at the last step.
+    pub next: String,
+    /// Whether the run plays.
+    pub playing: bool,
+}
+
+impl SpeakerNotes {
+    /// Returns the notes for the current step.
+    pub fn of(model: &Model) -> SpeakerNotes {
+        let learning = &model.learning;
+        let in_lesson = SpeakerNotes::of_step(model);
+        let Some(plan) = learning.plan else { return in_lesson };
+        let challenge = learning.sheet.as_ref().map(|sheet| sheet.challenge.title.clone());
+        SpeakerNotes {
+            lesson: phrase!("desk.plan", n = u32::from(plan.minutes)).to_string(),
+            step: plan.position as u64 + 1,
+            steps: plan.count as u64,
+            title: challenge.unwrap_or(in_lesson.title),
+            next: plan::next_stop(plan).and_then(|link| title_of(learning, &link)).unwrap_or_default(),
+            ..in_lesson
+        }
+    }
+
+    fn of_step(model: &Model) -> SpeakerNotes {
+        let learning = &model.learning;
+        let (Some(lesson), Some(step)) = (&learning.lesson, learning.step()) else {
+            return SpeakerNotes::default();
+        };
+        let at = learning.at.step;
+        SpeakerNotes {
+            lesson: lesson.title.clone(),
+            step: at as u64 + 1,
+            steps: lesson.steps.len() as u64,
+            title: step.title.clone(),
+            notes: step.notes.clone(),
+            seconds: step.seconds,
+            cue: learning.at.remark.as_deref().map(scenario_text).unwrap_or_default().into(),
+            next: lesson.steps.get(at + 1).map(|next| next.title.clone()).unwrap_or_default(),
+            playing: model.playback.playing,
+        }
+    }
+
+    /// Encodes the message.
+    pub fn write(&self) -> String {
+        // Strings, integers and booleans always serialize.
+        serde_json::to_string(self).unwrap_or_default()
+    }
+
+    /// Decodes a message, or returns `None` if it is of another kind.
+    pub fn read(text: &str) -> Option<SpeakerNotes> {
+        serde_json::from_str(text).ok()
+    }
+}
+
+/// Returns the title of a step of the open lesson, or else that of the link's lesson or challenge.
+fn title_of(learning: &LessonState, link: &Link) -> Option<String> {
+    let open = learning.lesson.as_ref().filter(|lesson| lesson.id == link.file);
+    let step = open.and_then(|lesson| lesson.steps.iter().find(|step| Some(&step.id) == link.step.as_ref()));
+    let LoadState::Here(index) = &learning.index else { return None };
+    let id = link.to_challenge().unwrap_or(&link.file);
+    let listed = index.lessons.iter().chain(&index.challenges).find(|listed| listed.id == id)?;
+    Some(step.map_or(&listed.title, |step| &step.title).clone())
+}
+
+impl PresenterMsg {
+    const ALL: [(PresenterMsg, &str); 4] = [
+        (PresenterMsg::Tell, "tell"),
+        (PresenterMsg::Next, "next"),
+        (PresenterMsg::Back, "back"),
+        (PresenterMsg::PlayOrPause, "play"),
+    ];
+
+    /// Encodes the message.
+    pub fn word(self) -> &'static str {
+        PresenterMsg::ALL.iter().find(|(request, _)| *request == self).map_or("", |(_, word)| word)
+    }
+
+    /// Decodes a message, or returns `None` if it is of another kind.
+    pub fn read(word: &str) -> Option<PresenterMsg> {
+        PresenterMsg::ALL.iter().find(|(_, name)| *name == word).map(|(request, _)| *request)
+    }
+
+    /// Returns the message for the page, or `None` if the window only asks for the current notes.
+    pub fn msg(self) -> Option<Msg> {
+        match self {
+            PresenterMsg::Tell => None,
+            PresenterMsg::Next => Some(Msg::Learn(LessonMsg::Next)),
+            PresenterMsg::Back => Some(Msg::Learn(LessonMsg::Back)),
+            PresenterMsg::PlayOrPause => Some(Msg::PlayOrPause),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn presenter_messages_round_trip() {
+        let speaker_notes = SpeakerNotes {
+            lesson: "A \"b\"".into(),
+            step: 2,
+            notes: "<p>c</p>".into(),
+            seconds: 90,
+            ..SpeakerNotes::default()
+        };
+        assert_eq!(SpeakerNotes::read(&speaker_notes.write()), Some(speaker_notes));
+        for (request, word) in PresenterMsg::ALL {
+            assert_eq!(PresenterMsg::read(word), Some(request));
+            assert_eq!(request.word(), word);
+        }
+        for other in ["", "{}", "next ", "[1]"] {
+            assert_eq!((SpeakerNotes::read(other), PresenterMsg::read(other)), (None, None), "{other}");
+        }
+    }
+}

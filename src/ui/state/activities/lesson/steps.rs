@@ -1,0 +1,380 @@
+//! Moving between steps, and the actions within one.
+
+use std::rc::Rc;
+
+use crate::lesson::stage::begins_new_run;
+use crate::recording::Player;
+use crate::recording::link::locks::{Lock, Locks};
+use crate::story::turning::stops::{Position, moment_of};
+use crate::ui::base::direction::Direction;
+use crate::ui::state::activities::lesson::loading::{LoadState, fetch};
+use crate::ui::state::activities::lesson::opening::{adopt_run, go_on_to, leave, mark_stop, show_list};
+use crate::ui::state::activities::lesson::progress_file::save;
+use crate::ui::state::activities::lesson::show::{self, Stretch};
+use crate::ui::state::activities::lesson::update::LessonMsg;
+use crate::ui::state::activities::lesson::{LessonState, answers, plan, state_mut, subject};
+use crate::ui::state::model::Model;
+use crate::ui::state::model::lesson::data::{self, Lesson, Part, Sheet};
+use crate::ui::state::model::lesson::link::Link;
+use crate::ui::state::model::lesson::place::{AnswerState, SolutionState, StepState};
+use crate::ui::state::model::lesson::progress::StepOutcome;
+use crate::ui::state::model::lesson::stage::{self, StagedRun};
+use crate::ui::state::model::msg::SideEffect;
+use crate::ui::state::model::time::playback::Pause;
+use crate::ui::state::run::autosave;
+use crate::ui::state::run::saved_run;
+use crate::ui::state::time::playhead::{Playhead, playhead};
+use crate::ui::state::time::{notes, seek};
+
+/// What is left to do after the state of a step has changed.
+#[must_use]
+pub(crate) enum Sequel {
+    Nothing,
+    /// Load the step's run again, and play its stretch.
+    Play,
+    /// Load the step's run again, and skip to the end of its stretch.
+    Show,
+    OpenStep(usize),
+    /// Go on to a step in any lesson.
+    Open(Link),
+    Leave,
+}
+
+pub(crate) fn carry_out(model: &mut Model, sequel: Sequel) {
+    match sequel {
+        Sequel::Nothing => {}
+        Sequel::Play => load_step_run(model, true),
+        Sequel::Show => load_step_run(model, false),
+        Sequel::OpenStep(step) => open_step(model, step),
+        Sequel::Open(link) => go_on_to(model, link),
+        Sequel::Leave => leave(model),
+    }
+}
+
+/// Handles a message for the open lesson or challenge.
+pub fn step(model: &mut Model, learn: LessonMsg) {
+    let has_clicker = model.screen.present || model.learning.plan.is_some();
+    let sequel = match learn {
+        _ if model.learning.lesson.is_none() && model.learning.sheet.is_none() => return show_list(model),
+        LessonMsg::Next if has_clicker => {
+            advance_within_step(&mut playhead!(model), &mut model.learning, model.locks)
+                .unwrap_or_else(|| find_next(model))
+        }
+        LessonMsg::Next => find_next(model),
+        LessonMsg::Back if has_clicker => {
+            let cue = notes::find(model, Direction::Back);
+            go_back_within_step(&mut playhead!(model), &mut model.learning, cue)
+                .unwrap_or_else(|| go_back(&mut model.learning))
+        }
+        LessonMsg::Back => go_back(&mut model.learning),
+        LessonMsg::Step(step) => Sequel::OpenStep(step),
+        LessonMsg::Skip => return show::finish(model),
+        LessonMsg::Answer(choice) => answers::choose(&mut model.learning, choice),
+        LessonMsg::Number(text) => answers::type_number(&mut model.learning, &text),
+        LessonMsg::AnswerPicked => answers::answer_picked(&mut model.learning),
+        LessonMsg::Solution => show_or_play_solution(&mut state_mut(model).at),
+        LessonMsg::Again => restart(&mut state_mut(model).at),
+        LessonMsg::TakeOver => {
+            mark_stop(&mut model.learning, &model.player);
+            return adopt_run(model);
+        }
+        LessonMsg::ComeBack => return return_to_step(model),
+        // `update` handles these.
+        LessonMsg::Show
+        | LessonMsg::Open(_)
+        | LessonMsg::List
+        | LessonMsg::Hint
+        | LessonMsg::Leave
+        | LessonMsg::Explain(..)
+        | LessonMsg::CloseAside
+        | LessonMsg::Loaded { .. }
+        | LessonMsg::Retry
+        | LessonMsg::CopyCode
+        | LessonMsg::Pick(_)
+        | LessonMsg::Sweep(_)
+        | LessonMsg::Wait
+        | LessonMsg::Today(_)
+        | LessonMsg::OpenReview
+        | LessonMsg::OpenDaily
+        | LessonMsg::ShowResults(_)
+        | LessonMsg::JudgeNext
+        | LessonMsg::CopyResultLink
+        | LessonMsg::Export
+        | LessonMsg::Import(_) => Sequel::Nothing,
+    };
+    carry_out(model, sequel);
+}
+
+/// Advances within a step for a presenter's clicker: through its notes, to its end, then to the answer or the
+/// solution. Returns `None` if nothing is left to show.
+fn advance_within_step(
+    playhead: &mut Playhead,
+    learning: &mut Rc<LessonState>,
+    locks: Locks,
+) -> Option<Sequel> {
+    let asks = matches!(learning.step().map(|step| &step.part), Some(Part::Ask(_)));
+    let at = &learning.at;
+    let is_unsolved =
+        learning.task().is_some() && at.reached.is_none() && at.solution != SolutionState::Played;
+    match playhead.is_within_stretch() {
+        true if playhead.playback.playing => playhead.play_on(None),
+        true => playhead.playback.play(),
+        false if asks && at.answer == AnswerState::Open => return Some(answers::reveal(learning)),
+        false if is_unsolved && !locks.has(Lock::Solutions) => {
+            Rc::make_mut(learning).at.solution = SolutionState::Played;
+            return Some(Sequel::Play);
+        }
+        false => return None,
+    }
+    Some(Sequel::Nothing)
+}
+
+/// Undoes one press of a presenter's clicker: goes to the note before, or hides the answer or the solution. Returns
+/// `None` at the step's first stop. `cue` is the note before the playhead, if there is one.
+fn go_back_within_step(
+    playhead: &mut Playhead,
+    learning: &mut Rc<LessonState>,
+    cue: Option<Position>,
+) -> Option<Sequel> {
+    let begin = playhead.stretch.as_ref()?.begin;
+    if let Some(cue) = cue.filter(|cue| *cue > begin) {
+        playhead.go_to_event(moment_of(cue));
+        return Some(Sequel::Nothing);
+    }
+    let at = &mut Rc::make_mut(learning).at;
+    if at.answer == AnswerState::Open && at.solution != SolutionState::Played {
+        return None;
+    }
+    *at = StepState { step: at.step, ..StepState::default() };
+    Some(Sequel::Show)
+}
+
+/// Returns whether the open lesson or plan has more to show.
+pub(crate) fn has_more(model: &Model) -> bool {
+    let learning = &model.learning;
+    match learning.plan {
+        Some(_) => !learning.has_ended_plan(),
+        None => learning.lesson.as_ref().is_some_and(|lesson| learning.at.step + 1 < lesson.steps.len()),
+    }
+}
+
+/// Returns where *Next* leads from the end of a step.
+fn find_next(model: &Model) -> Sequel {
+    let learning = &model.learning;
+    if let Some(plan) = learning.plan {
+        plan::next_stop(plan).map_or(Sequel::Nothing, Sequel::Open)
+    } else if learning.is_review || learning.is_generated() && !has_more(model) {
+        Sequel::Leave
+    } else if has_more(model) {
+        Sequel::OpenStep(learning.at.step + 1)
+    } else {
+        next_lesson(learning).map_or(Sequel::Nothing, |id| Sequel::Open(Link::lesson(&id, None)))
+    }
+}
+
+/// Handles *Back* at the beginning of a step. The first step begins again.
+fn go_back(learning: &mut Rc<LessonState>) -> Sequel {
+    match (learning.plan, learning.at.step.checked_sub(1)) {
+        (Some(plan), _) => {
+            plan::previous_stop(plan, learning.link.as_ref()).map_or(Sequel::Nothing, Sequel::Open)
+        }
+        (None, Some(before)) => Sequel::OpenStep(before),
+        (None, None) => restart(&mut Rc::make_mut(learning).at),
+    }
+}
+
+/// Returns the id of the lesson after the open one.
+pub fn next_lesson(learning: &LessonState) -> Option<String> {
+    let (LoadState::Here(index), Some(lesson)) = (&learning.index, &learning.lesson) else { return None };
+    let position = index.lessons.iter().position(|listed| listed.id == lesson.id)?;
+    index.lessons.get(position + 1).map(|listed| listed.id.clone())
+}
+
+/// Opens a loaded lesson or challenge, if it is still wanted.
+pub fn on_loaded(model: &mut Model, file: &str, text: Result<String, String>) {
+    let link = model.learning.link.clone();
+    let Some(link) = link.filter(|_| pending_file(&model.learning).is_some_and(|lacking| lacking == file))
+    else {
+        return;
+    };
+    let is_lesson = link.file == file && link.to_challenge().is_none();
+    let read = text.and_then(|text| match is_lesson {
+        true => data::lesson(&text).map(|lesson| begin_lesson(state_mut(model), lesson, &link)),
+        false => data::sheet(&text).map(|sheet| begin_challenge(state_mut(model), sheet)),
+    });
+    match read {
+        Ok(sequel) => carry_out(model, sequel),
+        Err(why) => state_mut(model).trouble = Some(why),
+    }
+}
+
+/// Returns the file that the panel is waiting for, if any.
+pub fn pending_file(learning: &LessonState) -> Option<String> {
+    let link = learning.link.as_ref()?;
+    match (learning.step().map(|step| &step.part), &learning.sheet) {
+        (Some(Part::Challenge(id)), None) => Some(Link::challenge(id).file),
+        (Some(_), _) | (_, Some(_)) => None,
+        (None, None) => Some(link.file.clone()),
+    }
+}
+
+fn begin_lesson(learning: &mut LessonState, lesson: Lesson, link: &Link) -> Sequel {
+    let position = link.find_step(&lesson);
+    // An author who renames the open step of a draft stays at that step.
+    let step = position.unwrap_or(learning.at.step.min(lesson.steps.len() - 1));
+    learning.lesson = Some(Rc::new(lesson));
+    Sequel::OpenStep(step)
+}
+
+fn begin_challenge(learning: &mut LessonState, sheet: Sheet) -> Sequel {
+    learning.sheet = Some(Rc::new(sheet));
+    keep_plan_position(learning);
+    Sequel::Play
+}
+
+/// Opens a step of the current lesson.
+pub fn open_step(model: &mut Model, step: usize) {
+    let Some(lesson) = model.learning.lesson.clone().filter(|lesson| step < lesson.steps.len()) else {
+        return;
+    };
+    if model.learning.is_review {
+        // The other steps need the servers' original names.
+        return go_on_to(model, Link::lesson(&lesson.id, Some(&lesson.steps[step].id)));
+    }
+    let learning = state_mut(model);
+    (learning.at, learning.sheet) = (StepState { step, ..StepState::default() }, None);
+    (learning.trouble, learning.aside, learning.listed) = (None, None, false);
+    let here = &lesson.steps[step];
+    learning.link = Some(Link::lesson(&lesson.id, Some(&here.id)));
+    if !learning.is_generated() {
+        learning.progress.note(&lesson.id, &here.id, StepOutcome::Seen);
+        save(&mut model.errands, &model.learning);
+    }
+    keep_plan_position(state_mut(model));
+    load_step_run(model, true);
+    if let Part::Challenge(id) = &here.part {
+        fetch(model, &Link::challenge(id).file);
+    }
+}
+
+/// Moves the plan to the open step, if that step is one of the plan's stops.
+fn keep_plan_position(learning: &mut LessonState) {
+    if let (Some(plan), Some(link)) = (&mut learning.plan, &learning.link) {
+        plan.move_to(link);
+    }
+}
+
+/// Loads the step's run, and either plays its stretch or skips to the end.
+pub(super) fn load_step_run(model: &mut Model, play: bool) {
+    match build_step_run(&model.learning).and_then(|staged| open_staged_run(model, &staged)) {
+        Ok(()) if play && show::is_under_way(model) => model.playback.play(),
+        Ok(()) if play => {}
+        Ok(()) => show::finish(model),
+        Err(why) => state_mut(model).trouble = Some(why),
+    }
+}
+
+/// Builds the step's run, including the reveal or solution if the learner has got that far.
+fn build_step_run(learning: &LessonState) -> Result<StagedRun, String> {
+    let (at, none) = (&learning.at, Vec::new());
+    let (mut before, show) = match (&learning.sheet, &learning.lesson) {
+        (Some(sheet), _) => (none, sheet.challenge.start.text.as_str()),
+        (None, Some(lesson)) => {
+            (stage::earlier_scripts(lesson, at.step), lesson.steps[at.step].show.as_str())
+        }
+        (None, None) => (none, ""),
+    };
+    let further = match (learning.step().map(|step| &step.part), learning.task()) {
+        (Some(Part::Ask(ask)), _) if at.answer != AnswerState::Open => Some(ask.reveal.as_str()),
+        (_, Some(task)) if at.solution == SolutionState::Played => Some(task.solution.as_str()),
+        _ => None,
+    };
+    let last = match further {
+        Some(further) => {
+            before.push(show);
+            further
+        }
+        None if before.is_empty() || begins_new_run(show) => {
+            let (setup, story) = stage::split_setup(show);
+            before.extend((!setup.is_empty()).then_some(setup));
+            story
+        }
+        None => show,
+    };
+    stage::stage(&before, last)
+}
+
+fn open_staged_run(model: &mut Model, staged: &StagedRun) -> Result<(), String> {
+    let player = Player::open(staged.recording.clone()).map_err(|refused| refused.to_string())?;
+    model.load_run(player);
+    // The console's output belongs to the previous run.
+    Rc::make_mut(&mut model.talk).clear();
+    model.playback.end_fast_forward();
+    model.runs.seen.set(None);
+    show::play_to(&mut model.player, staged.begin);
+    let (slowed, events) = (model.playback.slowdown(), show::preview_events(&model.player, staged.end));
+    let stretch = Stretch::of(staged, slowed).paced(staged.begin.0, &events, slowed);
+    seek::sync_with_player(model);
+    model.playback.pause(Pause::Waiting);
+    model.playback.forget_choice();
+    model.stretch = Some(stretch);
+    let first = staged.recording.acts.len();
+    let mut at_end = model.player.clone();
+    show::play_to(&mut at_end, staged.end);
+    let learning = state_mut(model);
+    learning.at.shows_logs |= subject::needs_logs(learning, &at_end.checked().cluster);
+    learning.at.servers = at_end.checked().cluster.machines.keys().copied().collect();
+    (learning.at.away, learning.at.shown, learning.at.setup_statement_count, learning.at.reached) =
+        (false, false, first, None);
+    let name = learning.lesson.as_ref().map(|lesson| &lesson.title);
+    let name = name.or(learning.sheet.as_ref().map(|sheet| &sheet.challenge.title)).cloned();
+    model.runs.name = model.runs.unique_name(&name.unwrap_or_default());
+    Ok(())
+}
+
+/// Records the learner's prediction. `choice` is `None` if they skipped it or matched no option.
+pub(crate) fn predict(learning: &mut Rc<LessonState>, choice: Option<usize>) -> Sequel {
+    let Some(Part::Ask(ask)) = learning.step().map(|step| &step.part) else { return Sequel::Nothing };
+    if learning.at.answer != AnswerState::Open || choice.is_some_and(|choice| choice >= ask.choices.len()) {
+        return Sequel::Nothing;
+    }
+    Rc::make_mut(learning).at.answer = AnswerState::Given(choice);
+    Sequel::Play
+}
+
+/// Shows the solution, or plays it if it is already shown.
+fn show_or_play_solution(at: &mut StepState) -> Sequel {
+    if at.solution == SolutionState::Closed {
+        at.solution = SolutionState::Open;
+        Sequel::Nothing
+    } else {
+        at.solution = SolutionState::Played;
+        Sequel::Play
+    }
+}
+
+fn restart(at: &mut StepState) -> Sequel {
+    *at = StepState { step: at.step, hints: at.hints, ..StepState::default() };
+    Sequel::Play
+}
+
+/// Returns to the step where the learner left it, without replaying its stretch.
+fn return_to_step(model: &mut Model) {
+    if !model.learning.at.away {
+        return;
+    }
+    if autosave::needs_saving(model) {
+        model.errands.retain(|effect| *effect != SideEffect::KeepRun);
+        let text = saved_run::write(model);
+        autosave::save_closed_run(&mut model.runs, &mut model.errands, &text);
+    }
+    let at = &mut state_mut(model).at;
+    let stop = at.left_at.take();
+    if let AnswerState::Told(chosen, _) = at.answer {
+        at.answer = AnswerState::Given(chosen);
+    }
+    load_step_run(model, false);
+    if let Some(stop) = stop.filter(|stop| *stop < model.player.time_and_event_count()) {
+        model.playhead().go_to_event(moment_of(stop));
+    }
+}

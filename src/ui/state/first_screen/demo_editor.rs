@@ -1,0 +1,240 @@
+//! The list of a demo's lines: what it shows, and what its buttons do.
+
+use crate::raft::{Micros, ServerId, Time};
+use crate::script::{self, paste};
+use crate::sim::statement::Statement;
+use crate::story;
+use crate::ui::base::clock;
+use crate::ui::state::model::Model;
+use crate::ui::state::model::demo::{DemoMsg, Draft, Mark};
+use crate::ui::state::model::lesson::requests::names_client;
+use crate::ui::state::model::msg::{Msg, SideEffect};
+use crate::ui::state::model::notice::Notice;
+use crate::ui::state::model::stage::Mistake;
+use crate::ui::state::run::autosave;
+use crate::ui::state::run::branches::{self, BranchMsg};
+use crate::ui::state::run::demo::lines::{self, Line, MAX_EDITED_EVENTS, Take};
+use crate::ui::state::run::demo::{self, MAX_EDITED_LINES, moment_after, remember_backdrops, replace_run};
+use crate::ui::state::time::notes;
+use crate::ui::state::tools::console::{command, mistakes};
+use crate::words::language::{phrase, translate};
+
+/// The longest time that one `run` may insert, in seconds.
+const MAX_INSERTED_SECONDS: u64 = 10;
+
+/// A line as the list shows it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Row {
+    /// A caption's text, or an action as it is typed.
+    pub text: String,
+    pub time: String,
+    pub is_caption: bool,
+    /// Whether it is the latest line that has been played.
+    pub is_current: bool,
+    /// Why the line needs attention; `None` if it doesn't.
+    pub mark: Option<String>,
+}
+
+/// Returns whether the list of stops is the list of a demo's lines.
+pub(crate) fn is_offered(model: &Model) -> bool {
+    demo::is_own(model) && notes::are_told(model) && demo::is_short(&model.player)
+}
+
+/// Returns whether the open demo came from a link, and isn't among the saved runs yet.
+pub(crate) fn can_keep(model: &Model) -> bool {
+    let is_kept = model.runs.kept.iter().any(|run| run.name == model.runs.name);
+    !is_kept
+        && !model.errands.contains(&SideEffect::KeepRun)
+        && model.runs.trouble.is_none()
+        && demo::is_own(model)
+        && notes::are_told(model)
+}
+
+pub(crate) fn list_rows(model: &Model) -> Vec<Row> {
+    let played = model.player.executed_statement_count();
+    let mut rows = Vec::new();
+    for (position, act) in model.player.recording().acts.iter().enumerate() {
+        let caption = if let Statement::Note(text) = &act.statement { Some(text.clone()) } else { None };
+        rows.push(Row {
+            is_caption: caption.is_some(),
+            text: caption.unwrap_or_else(|| act.statement.to_string()),
+            time: clock::seconds(act.at),
+            is_current: position + 1 == played,
+            mark: model.demo.marks.get(&position).map(describe_mark),
+        });
+    }
+    rows
+}
+
+fn describe_mark(mark: &Mark) -> String {
+    let name = |leader: Option<ServerId>| {
+        leader.map_or(phrase!("demo.mark.nobody").to_string(), |id| id.to_string())
+    };
+    let sentence = match mark {
+        Mark::Impossible(why) => phrase!("demo.mark.impossible", why = translate(why)),
+        Mark::Changed { before, now, .. } if before.leader != now.leader => {
+            phrase!("demo.mark.leader", before = name(before.leader), now = name(now.leader))
+        }
+        Mark::Changed { .. } => phrase!("demo.mark.logs"),
+    };
+    sentence.to_string()
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn update(model: &mut Model, msg: DemoMsg) {
+    if !is_offered(model) && msg != DemoMsg::Keep {
+        return;
+    }
+    match msg {
+        DemoMsg::Write(draft) => model.demo.draft = draft,
+        DemoMsg::Submit(text) => {
+            let Some(draft) = model.demo.draft.take() else { return };
+            if let Err(mistake) =
+                edit(model, draft.position, &|before, latest| write_line(before, &draft, text.trim(), latest))
+            {
+                model.demo.draft = Some(Draft { mistake, ..draft });
+            }
+        }
+        DemoMsg::Delete(position) => {
+            model.demo.draft = None;
+            if let Err(text) = edit(model, position, &|before, _| Ok(delete_line(before, position))) {
+                model.notice = Some(Notice { text, offer: None });
+            }
+        }
+        DemoMsg::Confirm(position) => {
+            if let Some(Mark::Changed { caption, now, .. }) = model.demo.marks.remove(&position) {
+                model.demo.backdrops.insert(caption, now);
+                autosave::schedule_save(model);
+            }
+        }
+        DemoMsg::Show(position) => {
+            if let Some(moment) = model.player.recording().acts.get(position).map(moment_after) {
+                model.playhead().go_to_event(moment);
+                model.guide.extends_demo = false;
+                model.guide.shows_events = false;
+            }
+        }
+        DemoMsg::Keep => {
+            autosave::schedule_save(model);
+            model.notice = Some(announce_kept(&model.runs.name));
+        }
+    }
+}
+
+fn announce_kept(name: &str) -> Notice {
+    Notice { text: phrase!("demo.kept", name = translate(name)).to_string(), offer: None }
+}
+
+/// The lines after an edit, and the time that the edit adds to the run.
+type Edited = (Vec<Line>, Micros);
+
+/// Replaces the demo's lines by what `change` makes of them and of the run's end, and goes to the caption at or before
+/// `position`. On an error, nothing changes.
+fn edit(
+    model: &mut Model,
+    position: usize,
+    change: &dyn Fn(&Take, Time) -> Result<Edited, String>,
+) -> Result<(), String> {
+    let before = Take::of_recording(model.player.recording()).ok_or_else(describe_limits)?;
+    let (lines, added) = change(&before, model.latest)?;
+    let take =
+        Take::of_lines(&model.player.recording().setup, &lines).filter(|_| lines.len() <= MAX_EDITED_LINES);
+    let take = take.ok_or_else(describe_limits)?;
+    let is_from_link = can_keep(model);
+    branches::push_step(model);
+    remember_backdrops(&mut model.demo, &before);
+    let caption = take.captions.range(..=position).next_back().or(take.captions.first_key_value());
+    replace_run(
+        model,
+        &take,
+        model.latest + added,
+        caption.map(|(position, _)| *position).or(lines.len().checked_sub(1)),
+    );
+    if take.captions.is_empty() {
+        // Without captions there is no list, and so no button for Undo.
+        let text = phrase!("demo.no_captions").to_string();
+        model.notice = Some(Notice::new(text, phrase!("branches.undo").text(), Msg::Fork(BranchMsg::Undo)));
+    } else if is_from_link {
+        // The edit saves the demo, and so *Keep* disappears.
+        model.notice = Some(announce_kept(&model.runs.name));
+    }
+    Ok(())
+}
+
+pub(crate) fn describe_limits() -> String {
+    phrase!("demo.too_long", lines = MAX_EDITED_LINES, events = MAX_EDITED_EVENTS).to_string()
+}
+
+fn delete_line(before: &Take, position: usize) -> Edited {
+    let mut lines = before.lines.clone();
+    if position < lines.len() {
+        lines::remove(&mut lines, position);
+    }
+    (lines, Micros(0))
+}
+
+fn write_line(before: &Take, draft: &Draft, text: &str, latest: Time) -> Result<Edited, String> {
+    if text.is_empty() {
+        return Err(phrase!("demo.empty").to_string());
+    }
+    let (earlier, later) = before.lines.split_at(draft.position.min(before.lines.len()));
+    let mut later = later.to_vec();
+    // A new action follows the previous line at once. A new caption comes just before the next line, so that it stands
+    // over the consequences of the previous line.
+    let (at, events_before) = match later.first_mut() {
+        Some(next) if draft.replaces || draft.is_caption => {
+            (next.at, std::mem::take(&mut next.events_before))
+        }
+        None if draft.is_caption => (latest.max(before.player.now()), 0),
+        Some(next) if earlier.is_empty() => (next.at, std::mem::take(&mut next.events_before)),
+        _ => (earlier.last().map_or(Time(0), |previous| previous.at), 0),
+    };
+    if draft.replaces && !later.is_empty() {
+        later.remove(0);
+    }
+    let first = Line { at, events_before, statement: Statement::Note(text.into()) };
+    if draft.is_caption {
+        return Ok(([earlier, &[first], &later].concat(), Micros(0)));
+    }
+    let setup = &before.player.recording().setup;
+    let mut take = Take::of_lines(setup, earlier).ok_or_else(describe_limits)?;
+    let added = play_typed(&mut take, first, text)?;
+    later.iter_mut().for_each(|line| line.postpone(added));
+    Ok(([take.lines, later].concat(), added))
+}
+
+/// Plays a typed text from the place of `line` on, and returns the time that the text lets pass.
+fn play_typed(take: &mut Take, mut line: Line, text: &str) -> Result<Micros, String> {
+    let start = line.at;
+    let pasted = paste::read(command::without_slash(text)).map_err(|it| describe(Mistake::from(it)))?;
+    for text in pasted.lines.iter().map(|line| &line.text) {
+        let parsed = command::parse(take.cluster(), text);
+        for typed in parsed.map_err(|error| describe(mistakes::of_syntax(take.cluster(), text, &error)))? {
+            match typed {
+                script::Line::Act(statement) => play_action(take, Line { statement, ..line.clone() }, text)?,
+                script::Line::Run(span) if span <= Micros::millis(1_000 * MAX_INSERTED_SECONDS) => {
+                    line.postpone(span)
+                }
+                _ => return Err(phrase!("demo.no_action", seconds = MAX_INSERTED_SECONDS).to_string()),
+            }
+            line.events_before = 0;
+        }
+    }
+    Ok(line.at - start)
+}
+
+fn play_action(take: &mut Take, mut line: Line, text: &str) -> Result<(), String> {
+    if !names_client(text, &line.statement)
+        && let Statement::Ask { client, .. } = &mut line.statement
+    {
+        *client = story::idle_client(take.cluster());
+    }
+    let position = take.lines.len();
+    take.play(line).ok_or_else(describe_limits)?;
+    take.refusals.get(&position).map_or(Ok(()), |why| Err(translate(why)))
+}
+
+fn describe(mistake: Mistake) -> String {
+    let reason = translate(&mistake.reason);
+    command::describe_correction(Mistake { reason: reason.clone(), ..mistake }).unwrap_or(reason)
+}

@@ -1,0 +1,217 @@
+//! Guides a new visitor: the Write, Crash and Split buttons, the short answer to *Why?*, and prompts when idle.
+
+pub(crate) mod second_line;
+
+use std::rc::Rc;
+
+use crate::raft::ServerId;
+use crate::recording::Player;
+use crate::sim::event::Trigger;
+use crate::sim::statement::{Setup, Statement};
+use crate::story::card::Card;
+use crate::story::last_action::{LastAction, MAX_STATEMENTS};
+use crate::story::{self, Offer, Scene, Step, Suggestion};
+use crate::ui::state::activities::live;
+use crate::ui::state::commands::keep_watching;
+use crate::ui::state::commands::statements::apply_from_ui;
+use crate::ui::state::model::Model;
+use crate::ui::state::model::activity::Activity;
+use crate::ui::state::model::guide::Guide;
+use crate::ui::state::model::layout::{Narrator, Tool};
+use crate::ui::state::model::lesson::requests::fit_to_task;
+use crate::ui::state::model::msg::SideEffect;
+use crate::ui::state::model::screen::Screen;
+use crate::ui::state::model::stretch::is_note;
+use crate::ui::state::model::time::playback::{Pause, Playback};
+use crate::ui::state::time::notes;
+use crate::ui::state::time::playhead::Playhead;
+use crate::ui::state::tools::runs::{self, NewPace};
+use crate::ui::state::tools::screen;
+
+/// Idle microseconds after which a client writes.
+const IDLE_TIME_BEFORE_WRITE: f64 = 10_000_000.0;
+/// Idle microseconds after which a suggestion appears beside the leader.
+const IDLE_TIME_BEFORE_SUGGESTION: f64 = 25_000_000.0;
+/// A longer frame means that the tab was hidden, which doesn't count as watching.
+const MAX_FRAME_DURATION: f64 = 120_000.0;
+
+/// Fits a button to the side that the user has chosen, and to a lesson's task.
+pub(crate) fn adapt_offer(model: &Model, offer: Offer) -> Offer {
+    let offer = story::write_after(&model.stage.queue, offer);
+    fit_to_task(&model.learning, story::redirect_write(&model.frame.cluster, offer, model.stage.target))
+}
+
+/// Resumes playback after an action on the stage, so that the user can watch the result. If the user chose to pause,
+/// playback stays paused.
+pub(crate) fn resume(playhead: &mut Playhead, screen: &mut Screen) {
+    keep_watching(playhead);
+    // A lesson controls playback itself, and counts every statement as an action.
+    if !playhead.is_in_lesson {
+        playhead.playback.resume();
+        screen.close_if_open(Tool::Why);
+        screen::close_menu(screen, playhead.selection);
+    }
+}
+
+/// Opens a fresh cluster, as on a first visit. The previous run stays among the saved runs.
+///
+/// If `servers` is `None`, the cluster has as many servers as the open run began with. Outside free play, and after a
+/// run of real servers, it has the default number.
+pub(crate) fn start_over(model: &mut Model, servers: Option<u16>, pace: NewPace) {
+    let run = model.player.recording();
+    let usual = Model::first_setup();
+    let is_own = model.activity() == Activity::FreePlay && !run.is_real();
+    let servers = servers.unwrap_or(if is_own { run.setup.servers } else { usual.servers });
+    if runs::start_new_run(model, Setup { servers, ..usual }, pace) {
+        model.guide.idle_time = Some(0.0);
+        model.errands.push(SideEffect::OpenNoRun);
+    } else {
+        // The dialog would hide the notice that says why.
+        model.screen.dialog = None;
+    }
+}
+
+/// Shows the short answer to *Why?*. A simulated run waits meanwhile, so that the answer can be read.
+pub(crate) fn explain(model: &mut Model) {
+    model.asked = None;
+    model.screen.open_tool(Tool::Why);
+    if !model.is_live() {
+        model.playback.pause(Pause::Why);
+    }
+}
+
+/// Runs the statements that fix the cluster's problem, and resumes playback.
+pub(crate) fn apply_remedy(model: &mut Model, statements: Vec<Statement>) {
+    model.screen.dialog = None;
+    model.screen.close_if_open(Tool::Why);
+    statements.into_iter().for_each(|statement| apply_from_ui(model, statement));
+    model.playback.resume();
+}
+
+/// Returns whether the user has paused and then done something that has no result until playback resumes.
+pub(crate) fn awaits_play(model: &Model) -> bool {
+    let is_action =
+        |trigger: &Trigger| matches!(trigger, Trigger::Act(it) if !matches!(**it, Statement::Note(_)));
+    let has_acted = model.now >= model.latest
+        && model.player.events().last().is_none_or(|event| is_action(&event.trigger))
+        && model.player.next_at().is_some();
+    model.playback.is_pause_chosen() && (has_acted || !model.stage.queue.is_empty())
+}
+
+/// Returns the tour's next step and the card about the user's last action; `None` where the page doesn't guide.
+pub(crate) fn advise(model: &Model) -> Option<(Step, Option<Card>)> {
+    let cluster = &model.frame.cluster;
+    if model.layout().narrator != Some(Narrator::Card) || cluster.rules.are_modified() {
+        return None;
+    }
+    let next = live::adapt_suggestion(model, story::next(cluster, &model.guide.tried));
+    Some((next.step, card(model, &next)))
+}
+
+/// Returns the card about the user's last action before the playhead; `None` if there was none.
+pub(crate) fn card(model: &Model, next: &Suggestion) -> Option<Card> {
+    let cluster = &model.frame.cluster;
+    // A lesson's set-up isn't the learner's doing, and the card might answer its question.
+    if model.learning.link.is_some() && (model.guide.is_untouched() || model.learning.is_asking()) {
+        return None;
+    }
+    if cluster.is_replay() {
+        return Some(Card::of(cluster, &LastAction::of_button(cluster, model.guide.tried.latest?), next));
+    }
+    let acts = &model.player.recording().acts;
+    // Neither the page's first write nor a story's script is the user's doing.
+    let story = notes::find_what_if(model).and_then(|(branch, _)| model.branches.get(branch));
+    let scripted =
+        story.map(|story| story.run.acts.iter().zip(acts.iter()).take_while(|(a, b)| a == b).count());
+    let first = scripted.unwrap_or_else(|| usize::from(begins_with_idle_write(model)));
+    let executed = first..model.player.executed_statement_count();
+    let latest = executed.rev().take(MAX_STATEMENTS).filter_map(|position| acts.get(position));
+    let statements: Vec<_> = latest.map(|act| (act.at, &act.statement)).collect();
+    Some(Card::of(cluster, &LastAction::find(cluster, &statements, model.player.events())?, next))
+}
+
+/// Returns whether the page made the run's first statement by itself. A recording doesn't say so, but the user is
+/// unlikely to begin with the same write.
+pub(crate) fn begins_with_idle_write(model: &Model) -> bool {
+    let acts = &model.player.recording().acts;
+    let Some(first @ Statement::Ask { operation, .. }) = acts.get(0).map(|act| &act.statement) else {
+        return false;
+    };
+    (model.guide.has_only_auto_write || acts.len() > 1)
+        && operation.at.is_some_and(|leader| *first == story::first_write(leader))
+}
+
+/// Returns the leader beside which a suggestion is shown; `None` unless the visitor has only watched for a while.
+pub(crate) fn suggestion(model: &Model) -> Option<ServerId> {
+    model
+        .guide
+        .idle_time
+        .filter(|idle| *idle >= IDLE_TIME_BEFORE_SUGGESTION)
+        .and_then(|_| model.frame.cluster.leader())
+}
+
+/// Advances the guide by `wall` real microseconds. Returns whether it has added a statement that must be saved.
+pub(crate) fn tick(playhead: &mut Playhead, wall: f64) -> bool {
+    playhead.guide.idle_time = playhead.guide.idle_time.map(|idle| idle + wall.min(MAX_FRAME_DURATION));
+    if playhead.guide.idle_time.is_some_and(|idle| idle >= IDLE_TIME_BEFORE_WRITE)
+        && !playhead.guide.has_only_auto_write
+        && let Some(leader) = playhead.player.checked().cluster.leader()
+    {
+        playhead.guide.has_only_auto_write = playhead.player.act(story::first_write(leader)).is_ok();
+    }
+    playhead.guide.shortens_waits
+        && !Rc::ptr_eq(&playhead.player.frame(), playhead.frame)
+        && shorten_waits(playhead)
+}
+
+/// Fast-forwards to an election, and lets a client give up on a dead server. Returns whether a client has given up.
+fn shorten_waits(playhead: &mut Playhead) -> bool {
+    let cluster = &playhead.player.checked().cluster;
+    let scene = Scene::of(cluster);
+    let is_electing = cluster.network.in_flight.values().any(|flight| flight.packet.kind().contains("Vote"));
+    playhead.playback.fast_forwards =
+        scene.working_leader().is_none() && scene.majority_side.is_some() && !is_electing;
+    // A statement at an earlier playhead position would replace the rest of the run.
+    let is_present = playhead.player.now() > *playhead.latest;
+    story::prompt_retry(cluster).is_some_and(|timeout| is_present && playhead.player.act(timeout).is_ok())
+}
+
+/// Updates what depends on the rest of the model, after each message.
+pub(crate) fn sync(guide: &mut Guide, playback: &mut Playback, player: &Player, is_connected: bool) {
+    // Real servers don't pause. With them, a pause never counts as chosen, so that the next action resumes playback.
+    if is_connected && player.recording().is_real() {
+        playback.forget_choice();
+    }
+    guide.shows_events &= !playback.playing;
+    playback.fast_forwards &= guide.shortens_waits;
+    if !playback.is_scenario || !playback.playing {
+        playback.reading_time_left = 0.0;
+    }
+}
+
+/// Returns whether the sentence on top describes the whole cluster in plain words, rather than the latest event.
+pub(crate) fn shows_headline(model: &Model) -> bool {
+    let shown = &model.reading.told;
+    let is_remark = shown.at.is_some() && shown.event.is_none();
+    // The guide has the captions, so the headline doesn't repeat them.
+    if model.learning.link.is_none() && !is_remark && notes::are_told(model) {
+        return !model.guide.shows_events || model.player.events().last().is_some_and(is_note);
+    }
+    // Later events must not make a cluster look healthy that has lost a saved entry.
+    let has_loss = model.frame.cluster.has_lost_committed_entry() && !shown.broken;
+    if (model.learning.is_for_beginners() || has_loss) && !model.guide.shows_events {
+        return !is_remark;
+    }
+    // Before a task's first action, the latest event is only a leftover of its set-up.
+    let at = &model.learning.at;
+    let is_untouched =
+        model.learning.is_staged() && model.learning.task().is_some() && at.shown && at.actions == 0;
+    // The plain headlines assume that all of Raft's rules are on.
+    let is_expert =
+        (model.learning.link.is_some() && !is_untouched) || model.frame.cluster.rules.are_modified();
+    let is_echo = shown.event.is_some() && shown.event == model.guide.statement_event;
+    let is_alarm = shown.broken && model.unmodified_scenario().is_none();
+    // The sentence about an event might answer a lesson's question.
+    (model.learning.is_asking() && !is_remark)
+        || !(is_expert || model.guide.shows_events || is_remark || is_echo || is_alarm)
+}

@@ -1,0 +1,106 @@
+//! Chooses the line under the headline for each activity, and keeps a line until it has been read.
+
+use crate::raft::Time;
+use crate::story::Narration;
+use crate::story::card::Card;
+use crate::story::second_line::{SecondLine, Topic};
+use crate::ui::state::first_screen::guide::{awaits_play, shows_headline};
+use crate::ui::state::model::Model;
+use crate::ui::state::model::layout::Narrator;
+use crate::why::{RootCause, explain_main_problem};
+use crate::words::join_sentences;
+use crate::words::language::{Slot, phrase};
+
+/// The time to read one byte of a line, in milliseconds. A Chinese character has three bytes, and takes that much longer.
+const READING_MS_PER_BYTE: f64 = 50.0;
+
+/// Returns whether a guarantee is broken, or a saved entry is lost.
+pub(crate) fn has_alarm(model: &Model) -> bool {
+    !model.frame.violations.is_empty() || model.frame.cluster.has_lost_committed_entry()
+}
+
+/// Returns the line that fits this moment. `card` is about the user's last action.
+pub(crate) fn choose(model: &Model, narration: &Narration, card: Option<&Card>) -> SecondLine {
+    let cluster = &model.frame.cluster;
+    let narrator = model.layout().narrator;
+    // With a rule off, the headline is the verdict.
+    let is_verdict_shown =
+        cluster.rules.are_modified() && shows_headline(model) && narrator != Some(Narrator::Notes);
+    let health = |meaning: String| match is_verdict_shown {
+        true => meaning,
+        false => join_sentences([narration.verdict.clone(), meaning]),
+    };
+    if model.learning.is_asking() {
+        SecondLine::default()
+    } else if has_alarm(model) {
+        let meaning = name_guilty_rule(model).unwrap_or_else(|| narration.meaning.clone());
+        SecondLine { topic: Topic::BrokenGuarantee, text: health(meaning) }
+    } else if awaits_play(model) {
+        SecondLine { topic: Topic::Pause, text: phrase!("time.awaits_play").to_string() }
+    } else if !matches!(narrator, None | Some(Narrator::Card | Narrator::Script)) {
+        SecondLine::default()
+    } else if cluster.rules.are_modified() {
+        SecondLine { topic: Topic::Trouble, text: health(narration.meaning.clone()) }
+    } else {
+        SecondLine::of(cluster, narration, card)
+    }
+}
+
+/// Names the rule without which a guarantee was broken; `None` unless one rule is to blame. The narration also quotes the
+/// rule, which doesn't fit on a phone, and is left to *Why?*.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn name_guilty_rule(model: &Model) -> Option<String> {
+    let cluster = &model.frame.cluster;
+    let explanation = explain_main_problem(cluster, &model.frame.violations, model.player.events())?;
+    let RootCause::Rules(rules) = explanation.root_cause else { return None };
+    let &[rule] = &rules[..] else { return None };
+    let id = Slot::rule_names(&rules);
+    let sentence = match cluster.rules.keep(rule) {
+        true => phrase!("story.broken.rule.past", id = id),
+        false => phrase!("story.broken.rule", id = id),
+    };
+    Some(sentence.to_string())
+}
+
+/// The line on the screen. While the run plays, a reason stays until it has been read, and the next line waits.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ShownLine {
+    pub line: SecondLine,
+    /// Whether another line waits for this one to be read.
+    pub is_overtaken: bool,
+    /// When the line will have been read, by the model's stopwatch.
+    read_at: f64,
+    /// The time of the action that the line explains; `None` if it explains none.
+    action: Option<Time>,
+    /// The playhead at the latest update, and whether the run was playing then.
+    playback: (Time, bool),
+}
+
+impl ShownLine {
+    /// Returns what to show now that `wanted` fits the moment.
+    pub fn update(&self, model: &Model, wanted: SecondLine, card: Option<&Card>) -> ShownLine {
+        let clock = (model.stopwatch)();
+        let action = card.map(|card| card.since);
+        let playback = (model.now, model.playback.playing);
+        let (seen_at, was_playing) = self.playback;
+        let has_jumped =
+            model.now < seen_at || model.now != seen_at && !was_playing && !model.playback.playing;
+        let is_same_story = action == self.action && !has_jumped;
+        if is_same_story && wanted == self.line {
+            return ShownLine { is_overtaken: false, playback, ..self.clone() };
+        }
+        let may_wait = self.line.topic == Topic::Reason && wanted.topic == Topic::Reason;
+        // In a run without further events no frame comes that could end the wait.
+        let goes_on = model.player.next_at().is_some() || model.tracks_real_time();
+        if is_same_story && may_wait && goes_on && clock < self.read_at {
+            return ShownLine { is_overtaken: true, playback, ..self.clone() };
+        }
+        let read_at = clock + READING_MS_PER_BYTE * wanted.text.len() as f64;
+        ShownLine { line: wanted, is_overtaken: false, read_at, action, playback }
+    }
+
+    /// Returns whether the line has been read, and another one waits.
+    pub fn is_due(&self, model: &Model) -> bool {
+        self.is_overtaken && (model.stopwatch)() >= self.read_at
+    }
+}

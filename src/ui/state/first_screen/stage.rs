@@ -1,0 +1,364 @@
+//! The stage's controls: the command field with its answers, the seat and the menus.
+//!
+//! Every button here is a command. Outside lessons, the stage takes care of it: it chooses a free client and a leader,
+//! lets a command wait for its turn, and switches a removed server off.
+
+pub(crate) mod answers;
+pub(crate) mod faults;
+pub(crate) mod log_editor;
+pub(crate) mod menu;
+pub(crate) mod network;
+pub(crate) mod repair;
+
+use std::rc::Rc;
+
+use crate::facts::highest_index;
+use crate::raft::ServerId;
+use crate::script::{self, Line};
+use crate::sim::cluster::Cluster;
+use crate::sim::machine::Machine;
+use crate::sim::settings::Setting;
+use crate::sim::setup::MAX_SERVERS;
+use crate::sim::statement::Statement;
+use crate::story::sides::{is_gone, sides};
+use crate::story::{self, Action, Scene};
+use crate::ui::state::activities::decide;
+use crate::ui::state::activities::lesson;
+use crate::ui::state::activities::story::{go, go_to_stop, resume};
+use crate::ui::state::commands::queue;
+use crate::ui::state::commands::{self, Manner};
+use crate::ui::state::first_screen::demo_editor as editor;
+use crate::ui::state::first_screen::guide;
+use crate::ui::state::model::Model;
+use crate::ui::state::model::activity::Move;
+use crate::ui::state::model::layout::Tool;
+use crate::ui::state::model::lesson::requests::names_client;
+use crate::ui::state::model::msg::{Msg, SideEffect};
+use crate::ui::state::model::notice::Notice;
+use crate::ui::state::model::screen::Screen;
+use crate::ui::state::model::stage::{Help, Mistake, Stage, StageMsg};
+use crate::ui::state::time::inside;
+use crate::ui::state::time::notes;
+use crate::ui::state::time::playhead::playhead;
+use crate::ui::state::tools::console::command::{self, page_commands};
+use crate::ui::state::tools::console::editing::{self, Edit};
+use crate::ui::state::tools::console::{mistakes, pasting};
+use crate::ui::state::tools::find::palette;
+use crate::ui::state::tools::runs::{NewPace, playlist};
+use crate::ui::state::tools::scenario;
+use crate::ui::state::tools::screen;
+use crate::words;
+use crate::words::language::phrase;
+
+/// The beginning of the command that stores the visitor's name.
+const NAME_COMMAND: &str = "SET name ";
+/// The number of servers from which adding one has to be typed.
+const MAX_SEATED_SERVERS: usize = 9;
+
+/// Returns the removed servers that the ring leaves out. In a split they would seem to count for a side.
+pub(crate) fn cleared_servers(model: &Model) -> Vec<ServerId> {
+    let cluster = &model.frame.cluster;
+    let is_cleared =
+        |id: &ServerId| model.stage.cleared.contains(id) || is_free_play(model) && !sides(cluster).is_empty();
+    cluster.machines.keys().copied().filter(|id| is_gone(cluster, *id)).filter(is_cleared).collect()
+}
+
+/// Returns the server that the seat adds; `None` if there is no room for one.
+pub(crate) fn next_server(model: &Model) -> Option<ServerId> {
+    let next = model.stage.unused_server(&model.frame.cluster);
+    let all = model.frame.cluster.machines.len() + model.stage.waiting_servers().count();
+    let drawn = all - cleared_servers(model).len();
+    (drawn < MAX_SEATED_SERVERS && next.0 <= MAX_SERVERS).then_some(next)
+}
+
+/// Returns the learners that lack a part of the log, each with the percentage that it has.
+pub(crate) fn filling_servers(model: &Model) -> Vec<(ServerId, u64)> {
+    let cluster = &model.frame.cluster;
+    let percent = |id: &ServerId| {
+        let held = cluster.machines.get(id)?.host.as_ref()?.server.log.last_index();
+        Some((*id, 100 * held.0 / highest_index(cluster).0.max(1))).filter(|(_, percent)| *percent < 100)
+    };
+    words::configuration(cluster).into_iter().flat_map(|it| &it.learners).filter_map(percent).collect()
+}
+
+/// Returns whether the stage shows the user's own run, outside lessons, scenarios and embeds.
+pub(crate) fn is_free_play(model: &Model) -> bool {
+    network::is_offered(model) && model.unmodified_scenario().is_none()
+}
+
+/// Returns the button for a user's own run in which nothing new would happen: it is in the past, or its timers are off.
+/// `None` otherwise, and where a lesson, a scenario or a script leads the way.
+pub(crate) fn way_on(model: &Model) -> Option<(&'static str, Msg)> {
+    let (learning, cluster) = (&model.learning, &model.frame.cluster);
+    let has_lines_left = model.stepping.as_ref().is_some_and(|script| script.next().is_some());
+    let is_led = notes::are_told(model) || has_lines_left;
+    if is_led || model.screen.embedded || model.live.is_some() {
+        None
+    } else if model.now < model.latest && learning.link.is_none() {
+        Some((phrase!("stage.back_to_now").text(), Msg::Latest))
+    } else {
+        let lacks_timers = !cluster.settings.timers && needs_timers(cluster);
+        let start = Msg::Remedy(vec![Statement::Set(vec![Setting::Timers(true)])]);
+        (lacks_timers && !learning.is_staged()).then(|| (phrase!("stage.start_timers").text(), start))
+    }
+}
+
+/// Returns whether only a timer would move things on: nobody can commit, or the followers wait for a heartbeat.
+fn needs_timers(cluster: &Cluster) -> bool {
+    let commit_index = |machine: &Machine| Some(machine.host.as_ref()?.server.commit_index);
+    let Some(leader) = Scene::of(cluster).working_leader() else { return true };
+    let committed = commit_index(&cluster.machines[&leader]);
+    let lags = |(id, machine): (&ServerId, &Machine)| {
+        cluster.can_talk(leader, *id) && commit_index(machine) < committed
+    };
+    cluster.network.in_flight.is_empty() && cluster.machines.iter().any(lags)
+}
+
+/// Handles an action on the stage.
+pub(crate) fn update(model: &mut Model, msg: StageMsg) {
+    match msg {
+        StageMsg::Submit => {
+            submit(model);
+            // A clicker's keys would otherwise type into the field. A mistake stays there to be corrected.
+            let releases_field = model.screen.present && model.talk.input.is_empty();
+            model.errands.extend(releases_field.then_some(SideEffect::LeaveLine));
+        }
+        StageMsg::Run(lines) => run_button(model, &lines),
+        StageMsg::AddServer => {
+            if let Some(server) = next_server(model) {
+                run_line(model, &format!("add {server}"));
+            }
+        }
+        StageMsg::Cancel(statement) => {
+            let unrecorded = queue::describe_unrecorded(&model.stage);
+            model.notice.take_if(|notice| Some(&notice.text) == unrecorded.as_ref());
+            queue::cancel(&mut model.stage, &statement);
+        }
+        StageMsg::ClearAway(server) => {
+            model.stage.cleared.push(server);
+            model.selection = None;
+        }
+        StageMsg::AskName => {
+            editing::edit(model, Edit::Draft(NAME_COMMAND.into()));
+            model.stage.asks_name = true;
+        }
+        StageMsg::Target(leader) => model.stage.target = Some(leader),
+        StageMsg::SwitchWords => screen::toggle_paper_words(model),
+        StageMsg::ExpandMenu(expands) => model.screen.expanded_menu = model.selection.filter(|_| expands),
+        StageMsg::ShowNetwork => open_tool(model, Tool::Settings),
+        StageMsg::OpenTool(tool) => open_tool(model, tool),
+        StageMsg::OpenSection(section) => {
+            model.runs.said.clear();
+            model.screen.open_section(section);
+        }
+        StageMsg::CloseDialog => screen::close_tool(&mut model.screen, &mut model.selection),
+        StageMsg::OpenLibrary(shelf) => screen::open_library(model, shelf),
+        StageMsg::Inside(msg) => inside::update(model, msg),
+        StageMsg::Practice(msg) => decide::controls::update(model, msg),
+        StageMsg::SwapPicture => model.screen.prefers_logs ^= true,
+        StageMsg::UnfoldLogs => Rc::make_mut(&mut model.learning).at.shows_logs = true,
+        StageMsg::SwitchExactness => model.screen.runs_lines_exactly ^= true,
+        StageMsg::GoToStop(number) => go_to_stop(model, number),
+        StageMsg::Demo(msg) => editor::update(model, msg),
+        StageMsg::Playlist(msg) => playlist::update(model, msg),
+        StageMsg::ResumeStory | StageMsg::BackToScenario => resume(model),
+        StageMsg::Blank => model.is_blank ^= true,
+        StageMsg::OpeningScreen => guide::start_over(model, None, NewPace::Usual),
+        // `update` handles this message.
+        StageMsg::Arrive(..) => {}
+        StageMsg::LeaveCourse if model.shows_puzzles() => _ = model.go(Move::Leave),
+        StageMsg::LeaveCourse => lesson::opening::leave(model),
+        StageMsg::FreshCluster(servers) => guide::start_over(model, Some(servers), NewPace::AsBefore),
+        StageMsg::EditLogs => log_editor::open(model),
+        StageMsg::LogEditor(msg) => log_editor::update(model, msg),
+        StageMsg::Step(direction) => go(model, direction),
+        StageMsg::OpenEnding(id) => scenario::open_ending(model, id),
+        StageMsg::Define(text) => model.notice = Some(Notice { text, offer: None }),
+        StageMsg::Languages(languages) => {
+            model.screen.languages = languages;
+            palette::rebuild(model);
+        }
+        StageMsg::ChooseLanguage(_) => {}
+        StageMsg::RepairByEntry => repair::replay_by_entry(model),
+    }
+}
+
+/// Runs the action of one of the three buttons, and resumes playback.
+pub(crate) fn press_button(model: &mut Model, action: Action) {
+    model.stage.target.take_if(|_| action == Action::Split);
+    // The leader may change while a write waits. In a split, the button has chosen a side.
+    let keeps_server = !commands::can_manage(model) || Scene::of(&model.frame.cluster).is_split();
+    for mut statement in guide::adapt_offer(model, story::offer(&model.frame.cluster, action)).statements {
+        if let Statement::Ask { operation, .. } = &mut statement {
+            operation.at.take_if(|_| !keeps_server);
+        }
+        commands::submit(model, statement, Manner::Managed);
+    }
+    guide::resume(&mut playhead!(model), &mut model.screen);
+}
+
+fn open_tool(model: &mut Model, tool: Tool) {
+    if tool == Tool::Commands {
+        screen::go_to_console(&mut model.screen, &mut model.errands, &model.learning);
+        return;
+    }
+    if model.screen.tool() != Some(tool) {
+        model.errands.push(SideEffect::FocusRail);
+    }
+    if tool == Tool::Editor {
+        log_editor::open(model);
+    } else if tool == Tool::Why && model.screen.tool() != Some(tool) {
+        guide::explain(model);
+    } else {
+        model.screen.open_tool(tool);
+    }
+}
+
+/// Runs the commands of a button, one on each line.
+fn run_button(model: &mut Model, lines: &str) {
+    if model.stage.mistake.take().is_some() {
+        Rc::make_mut(&mut model.talk).take_input();
+    }
+    screen::close_menu(&mut model.screen, &mut model.selection);
+    for line in lines.lines() {
+        let parsed = script::parse_line(line);
+        // A wall needs the ring's full size, and the next press is usually *Write*.
+        if matches!(parsed, Ok(Some(Line::Act(Statement::Partition(_))))) {
+            model.screen.close_if_open(Tool::Settings);
+        }
+        match parsed {
+            Ok(Some(Line::Act(statement))) if model.learning.link.is_some() => {
+                commands::submit(model, statement, Manner::Exact)
+            }
+            _ => _ = run_line(model, line),
+        }
+    }
+}
+
+/// Closes the help and clears the command field's mistake, if `msg` dismisses them.
+pub(crate) fn before_message(stage: &mut Stage, screen: &Screen, msg: &Msg) {
+    if matches!(msg, Msg::Edit(_) | Msg::Escape | Msg::Act(_) | Msg::Key { .. }) {
+        stage.mistake = None;
+    }
+    if matches!(msg, Msg::Edit(Edit::Hear(_) | Edit::Paste(_) | Edit::Enter) | Msg::Escape)
+        || screen.tool() != Some(Tool::Commands)
+    {
+        stage.help = None;
+    }
+}
+
+/// Returns whether the field works as a terminal, which prints help and mistakes in the transcript.
+fn prints_transcript(screen: &Screen) -> bool {
+    screen.runs_lines_exactly && screen.tool() == Some(Tool::Commands)
+}
+
+/// Runs several lines as if they were typed one after the other.
+pub(crate) fn paste(model: &mut Model, text: String) {
+    if prints_transcript(&model.screen) {
+        return editing::edit(model, Edit::Paste(text));
+    }
+    pasting::run(model, &text, run_line);
+    model.errands.push(SideEffect::KeepHistory);
+}
+
+/// Runs the line of a button in a tool. It does only what it says, but it doesn't overtake waiting commands.
+pub(crate) fn try_line(model: &mut Model, line: &str) {
+    if model.stage.queue.is_empty() {
+        command::run_command_line(model, line);
+    } else {
+        run_line(model, line);
+    }
+}
+
+/// Runs the line in the field. A mistake stays there, so that it can be corrected.
+fn submit(model: &mut Model) {
+    if prints_transcript(&model.screen) {
+        model.stage.help = None;
+        return editing::edit(model, Edit::Enter);
+    }
+    if model.talk.input.trim().contains('\n') {
+        return paste(model, model.talk.input.trim().into());
+    }
+    let console = Rc::make_mut(&mut model.talk);
+    let line = console.take_input();
+    console.add_to_history(&line);
+    pasting::run(model, &line, run_line);
+    let is_name = std::mem::take(&mut model.stage.asks_name) && line.starts_with(NAME_COMMAND);
+    if let Some(quoted) =
+        model.stage.mistake.clone().filter(|_| is_name).and_then(|it| it.alternative.or(it.offer))
+    {
+        Rc::make_mut(&mut model.talk).take_input();
+        run_line(model, &quoted);
+    }
+    if model.stage.mistake.is_some() && model.talk.input.is_empty() {
+        Rc::make_mut(&mut model.talk).type_in(line);
+    }
+    model.errands.extend([SideEffect::FillLine, SideEffect::KeepHistory]);
+}
+
+/// Runs a line that was typed, pasted or pressed. Returns whether it succeeded or waits for its turn.
+fn run_line(model: &mut Model, text: &str) -> bool {
+    (model.stage.help, model.stage.mistake) = (None, None);
+    let text = command::without_slash(text);
+    let succeeded = page_commands::run(model, text).unwrap_or_else(|| run_script_line(model, text));
+    // The next line of a paste must find the queue as it would after a message of its own.
+    if succeeded {
+        commands::release_due(model);
+    }
+    succeeded
+}
+
+fn run_script_line(model: &mut Model, text: &str) -> bool {
+    let cluster = &model.frame.cluster;
+    let lines = match command::parse(cluster, text) {
+        Ok(lines) => lines,
+        Err(error) => {
+            model.stage.mistake = Some(mistakes::of_syntax(cluster, text, &error));
+            return false;
+        }
+    };
+    if let [Line::Help(topic)] = &lines[..] {
+        open_help(&mut model.stage, &mut model.screen, topic.as_deref());
+        return model.stage.mistake.is_none();
+    }
+    let is_exact = model.screen.runs_lines_exactly || model.learning.link.is_some();
+    let Some(statements) = list_managed_statements(lines).filter(|_| !is_exact) else {
+        return command::run_command_line(model, text);
+    };
+    // A request that is under way may still change the type of a key.
+    if !queue::has_open_request(&model.stage, cluster) {
+        model.stage.mistake = statements.iter().find_map(|statement| mistakes::of_type(cluster, statement));
+    }
+    if model.stage.mistake.is_some() {
+        return false;
+    }
+    let mut succeeded = true;
+    for statement in statements {
+        let manner = if names_client(text, &statement) { Manner::Exact } else { Manner::Managed };
+        commands::submit(model, statement, manner);
+        succeeded &= model.heard.refused.is_none();
+    }
+    guide::resume(&mut playhead!(model), &mut model.screen);
+    succeeded
+}
+
+/// Returns a line's statements; `None` if it has none, or several that never wait. A line such as `kill S1 S2` is run as
+/// a whole, and so gets one answer.
+fn list_managed_statements(lines: Vec<Line>) -> Option<Vec<Statement>> {
+    let statement_in = |line| if let Line::Act(statement) = line { Some(statement) } else { None };
+    let statements: Vec<Statement> = lines.into_iter().map(statement_in).collect::<Option<_>>()?;
+    (statements.len() == 1 || statements.iter().any(queue::is_change)).then_some(statements)
+}
+
+fn open_help(stage: &mut Stage, screen: &mut Screen, topic: Option<&str>) {
+    screen.open_tool(Tool::Commands);
+    let text = match topic {
+        None => return stage.help = Some(Help::Overview),
+        Some(topic) if page_commands::is_page_topic(topic) => Ok(page_commands::PAGE_HELP.into()),
+        Some(topic) => script::help(Some(topic)),
+    };
+    match text {
+        Ok(text) => stage.help = Some(Help::Topic(text)),
+        Err(reason) => stage.mistake = Some(Mistake::new(None, reason)),
+    }
+}

@@ -1,0 +1,230 @@
+//! Lists the stops of whatever the guide narrates.
+
+pub(crate) mod heading;
+pub(crate) mod lesson;
+
+use crate::examples::Example;
+use crate::examples::scenarios::{FIGURE_8_ENDINGS, SCENARIOS, Scenario};
+use crate::recording::link::locks::{Lock, Locks};
+use crate::ui::base::direction::Direction;
+use crate::ui::state::activities::lesson::show;
+use crate::ui::state::first_screen::demo_editor as editor;
+use crate::ui::state::model::Model;
+use crate::ui::state::model::activity::{Activity, Story};
+use crate::ui::state::model::decide::Round;
+use crate::ui::state::model::event_list::EventListMsg;
+use crate::ui::state::model::layout::Narrator;
+use crate::ui::state::model::lesson::LessonMsg;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::puzzles::{Disclosure, Mode, Puzzles};
+use crate::ui::state::model::runs::RunsMsg;
+use crate::ui::state::model::script_runner::{ScriptMsg, ScriptRunner};
+use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::model::stops::{Control, Stop, Stops};
+use crate::ui::state::model::stretch::is_note;
+use crate::ui::state::run::demo;
+use crate::ui::state::time::notes;
+use crate::words::language::{phrase, scenario_text, translate};
+use crate::words::with_gap;
+
+/// Returns the stops of the open activity; `None` in free play and in a story's "what if".
+pub(crate) fn current(model: &Model) -> Option<Stops<Msg>> {
+    match model.layout().narrator? {
+        Narrator::Card => None,
+        Narrator::Notes => Some(of_notes(model).0),
+        Narrator::Script => model.stepping.as_deref().map(of_script),
+        Narrator::Lesson => {
+            Some(lesson::of(&model.learning, show::is_under_way(model), model.screen.present))
+        }
+        Narrator::Case => model.round.as_deref().map(of_round),
+        Narrator::Puzzle => model.puzzles.as_ref().map(|puzzles| {
+            of_puzzles(puzzles, shows_all_answers(puzzles, model.screen.present, model.locks))
+        }),
+    }
+}
+
+/// Returns an empty list, with controls that do what a clicker does.
+fn untitled(leave: Msg) -> Stops<Msg> {
+    Stops {
+        title: String::new(),
+        summary: String::new(),
+        position: None,
+        list: Vec::new(),
+        extras: Vec::new(),
+        leave: Control::new(phrase!("scenarios.leave").text(), leave),
+        back: Control::new(phrase!("dock.back").text(), Msg::Page(Direction::Back)),
+        next: Control::new(phrase!("dock.next").text(), Msg::Page(Direction::Onward)),
+        is_unfinished: false,
+    }
+}
+
+/// Returns the stops of a scenario, a situation or a run with captions, and the sentence of the current stop.
+pub(crate) fn of_notes(model: &Model) -> (Stops<Msg>, String) {
+    let slide = notes::slide(model);
+    let mut stops = untitled(Msg::LeaveScenario);
+    // Our own stories introduce themselves at their beginning. Other runs start at their first caption.
+    let first = usize::from(!model.is_prepared() || model.activity().is_mistake());
+    stops.position = Some((slide.number + 1 - first, slide.count + 1 - first));
+    let titles = [phrase!("stops.beginning").to_string()].into_iter().chain(notes::texts(model));
+    for (number, title) in titles.enumerate().skip(first) {
+        let open = Msg::Stage(StageMsg::GoToStop(number));
+        stops.list.push(Stop { title, result: ("", ""), is_current: number == slide.number, open });
+    }
+    let has_neighbour = |direction| model.playlist.neighbour(&model.runs.name, direction).is_some();
+    let is_last = slide.number == slide.count;
+    let has_earlier = slide.number > first || notes::find(model, Direction::Back).is_some();
+    stops.back = stops.back.only_if(has_earlier || has_neighbour(Direction::Back));
+    stops.next = stops.next.only_if(!is_last || has_neighbour(Direction::Onward));
+    if let Some(scenario) = model.unmodified_scenario() {
+        add_scenario(&mut stops, scenario);
+        if is_last {
+            stops.next =
+                if model.screen.embedded { stops.extras[0].clone() } else { after_scenario(scenario) };
+        }
+    } else if let Activity::Story(Story::Situation(example)) = model.activity() {
+        add_situation(&mut stops, example);
+    } else if let Activity::Story(Story::Mistake(number)) = model.activity() {
+        stops.title = phrase!("decide.story", n = number).to_string();
+        stops.leave.label = phrase!("decide.back").text();
+        if is_last {
+            stops.next = stops.leave.clone();
+        }
+    } else {
+        add_own_run(&mut stops, model);
+        if is_last && has_neighbour(Direction::Onward) {
+            stops.next.label = phrase!("playlist.next").text();
+        }
+    }
+    let sentence = slide.text.unwrap_or_else(|| stops.summary.clone());
+    (stops, sentence)
+}
+
+fn add_scenario(stops: &mut Stops<Msg>, scenario: &Scenario) {
+    stops.title = scenario_text(scenario.title).into();
+    stops.summary = describe_scenario(scenario);
+    stops
+        .extras
+        .push(Control::new(phrase!("scenarios.replay").text(), Msg::Runs(RunsMsg::Scenario(scenario.id))));
+    if FIGURE_8_ENDINGS.contains(scenario) {
+        stops.extras.extend(figure_8_endings());
+    }
+}
+
+fn add_own_run(stops: &mut Stops<Msg>, model: &Model) {
+    stops.title = translate(&model.runs.name);
+    stops.summary = phrase!("notes.keys").to_string();
+    stops.leave =
+        Control::new(phrase!("notes.hide").text(), Msg::LeaveScenario).only_if(!model.screen.present);
+    if model.screen.embedded || editor::is_offered(model) {
+        return;
+    }
+    if demo::is_own(model) {
+        stops.summary = with_gap(&stops.summary) + &editor::describe_limits();
+    }
+    if let Some(note) = model.player.events().last().filter(|event| is_note(event) && event.at == model.now) {
+        stops.extras.push(Control::new(phrase!("captions.replace").text(), Msg::List(EventListMsg::Write)));
+        stops
+            .extras
+            .push(Control::new(phrase!("captions.delete").text(), Msg::List(EventListMsg::Forget(note.id))));
+    }
+}
+
+/// Says what happens in a scenario, and what to look for.
+pub(crate) fn describe_scenario(scenario: &Scenario) -> String {
+    with_gap(scenario_text(scenario.text)) + scenario_text(scenario.what_to_watch)
+}
+
+fn after_scenario(scenario: &Scenario) -> Control<Msg> {
+    match SCENARIOS.iter().skip_while(|other| other.id != scenario.id).nth(1) {
+        _ if *scenario == FIGURE_8_ENDINGS[0] => figure_8_endings()[1].clone(),
+        Some(next) => Control::new(phrase!("scenarios.next").text(), Msg::Runs(RunsMsg::Scenario(next.id))),
+        None => Control::new(phrase!("scenarios.learn").text(), Msg::Learn(LessonMsg::Show)),
+    }
+}
+
+fn figure_8_endings() -> [Control<Msg>; 2] {
+    let open = |nth: usize| Msg::Stage(StageMsg::OpenEnding(FIGURE_8_ENDINGS[nth].id));
+    [
+        Control::new(phrase!("scenarios.ending.lost").text(), open(0)),
+        Control::new(phrase!("scenarios.ending.kept").text(), open(1)),
+    ]
+}
+
+fn add_situation(stops: &mut Stops<Msg>, example: &Example) {
+    stops.title = translate(example.title);
+    stops.summary = with_gap(&translate(example.text)) + phrase!("scenarios.interfere").text();
+    stops.extras.push(Control::new(phrase!("scenarios.again").text(), open_situation(example)));
+    if example.title.ends_with(" 8") {
+        stops.extras.extend(figure_8_endings());
+    }
+}
+
+/// Returns the message that opens a situation at its beginning.
+pub(crate) fn open_situation(example: &Example) -> Msg {
+    Msg::Runs(RunsMsg::Begin {
+        name: Some(translate(example.title)),
+        script: example.script.into(),
+        play: false,
+    })
+}
+
+/// Returns the stops of a script. Its lines are counted, and the list has the file's runs.
+pub(crate) fn of_script(script: &ScriptRunner) -> Stops<Msg> {
+    let mut stops = untitled(Msg::Lines(ScriptMsg::Close));
+    stops.title = phrase!("script.title").to_string();
+    stops.position = Some((script.said, script.lines.len()));
+    stops.leave.label = phrase!("script.close").text();
+    stops.back = stops.back.only_if(script.said > 0);
+    stops.extras.push(Control::new(phrase!("script.again").text(), Msg::Lines(ScriptMsg::Again)));
+    stops.next = Control::new(phrase!("script.next").text(), Msg::Page(Direction::Onward))
+        .only_if(script.next().is_some() && !script.goes);
+    if let Some((cases, current)) = &script.cases {
+        stops.title = phrase!(
+            "script.case.name",
+            n = current + 1,
+            all = cases.names.len(),
+            name = &cases.names[*current]
+        )
+        .to_string();
+        for (nth, name) in cases.names.iter().enumerate() {
+            let open = Msg::Lines(ScriptMsg::Case(nth));
+            stops.list.push(Stop {
+                title: name.clone(),
+                result: ("", ""),
+                is_current: nth == *current,
+                open,
+            });
+        }
+    }
+    stops
+}
+
+/// Returns whether all answers are shown at once: for a typed table, unless it is presented or locked.
+pub(crate) fn shows_all_answers(puzzles: &Puzzles, is_presented: bool, locks: Locks) -> bool {
+    matches!(puzzles.mode, Mode::Own { .. }) && !is_presented && !locks.has(Lock::Solutions)
+}
+
+/// Returns the title of a round of *Be a server*, and its position. Its buttons are part of the case.
+fn of_round(round: &Round) -> Stops<Msg> {
+    let mut stops = untitled(Msg::Stage(StageMsg::LeaveCourse));
+    stops.title = phrase!("decide.title").to_string();
+    let count = round.state.cases.len();
+    stops.position = (count > 1 && !round.is_over()).then_some((round.state.position + 1, count));
+    stops
+}
+
+/// Returns the controls of the log puzzles. With `shows_all_answers`, there are no questions to go through.
+pub(crate) fn of_puzzles(puzzles: &Puzzles, shows_all_answers: bool) -> Stops<Msg> {
+    let mut stops = untitled(Msg::Stage(StageMsg::LeaveCourse));
+    stops.is_unfinished = puzzles.progress == Disclosure::Hidden;
+    match &puzzles.mode {
+        Mode::Practice { number, .. } => stops.title = phrase!("puzzle.number", n = *number).to_string(),
+        Mode::Own { answers, .. } => {
+            stops.title = phrase!("puzzle.own").to_string();
+            stops.position = (!shows_all_answers).then_some((puzzles.question + 1, answers.len()));
+            stops.back = stops.back.only_if(!shows_all_answers);
+            stops.next = stops.next.only_if(!shows_all_answers);
+        }
+    }
+    stops
+}

@@ -1,0 +1,93 @@
+//! What the top bar says about the open activity: its name, its stops, and where the way back leads.
+
+use crate::ui::state::activities::story::find_way_back;
+use crate::ui::state::model::Model;
+use crate::ui::state::model::activity::{Activity, Story};
+use crate::ui::state::model::bookmark::Kind;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::model::stops::{Control, Stops};
+use crate::words::language::{Phrase, phrase, scenario_text, translate};
+
+/// The open activity in the top bar.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Heading {
+    /// Its control `leave` is the way back.
+    pub stops: Stops<Msg>,
+    /// The way back in a word or two, for a narrow bar.
+    pub destination: &'static str,
+    pub is_what_if: bool,
+}
+
+/// Returns the heading; `None` in free play, where the top bar has the page's name.
+pub(crate) fn of(model: &Model) -> Option<Heading> {
+    let is_what_if = !model.screen.embedded && find_way_back(model).is_some();
+    match super::current(model) {
+        None if !is_what_if => None,
+        stops => Some(describe(model, stops, is_what_if)),
+    }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn describe(model: &Model, stops: Option<Stops<Msg>>, is_what_if: bool) -> Heading {
+    let resume = Msg::Stage(StageMsg::ResumeStory);
+    let mut stops =
+        stops.unwrap_or_else(|| Stops { title: name_story(model), ..super::untitled(resume.clone()) });
+    let changes_place = match &stops.leave.msg {
+        Some(Msg::LeaveScenario) => model.activity().is_built_in_story(),
+        msg => *msg == Some(Msg::Stage(StageMsg::LeaveCourse)),
+    };
+    let mut destination = stops.leave.label;
+    if is_what_if {
+        let (label, name) = name_story_left(model.activity());
+        // The list of a lesson's steps still leads out of the lesson.
+        if changes_place {
+            stops.extras.push(Control { label: name_place(model.visit.way_back()).0.text(), ..stops.leave });
+        }
+        stops.leave = Control::new(label.text(), resume);
+        destination = name.text();
+    } else if changes_place {
+        let (label, name) = name_place(model.visit.way_back());
+        stops.leave.label = label.text();
+        destination = name.text();
+    }
+    Heading { stops, destination, is_what_if }
+}
+
+fn name_story(model: &Model) -> String {
+    match model.activity() {
+        Activity::Story(Story::Scenario(scenario)) => scenario_text(scenario.title).into(),
+        Activity::Story(Story::Situation(example)) => translate(example.title),
+        Activity::Story(Story::Mistake(_) | Story::Demo)
+        | Activity::FreePlay
+        | Activity::Course
+        | Activity::Puzzles
+        | Activity::Decide
+        | Activity::Live => translate(&model.runs.name),
+    }
+}
+
+/// Returns the long and the short label of the way back from a "what if".
+fn name_story_left(activity: Activity) -> (Phrase, Phrase) {
+    if activity == Activity::Course {
+        (phrase!("back.lesson"), phrase!("back.lesson.short"))
+    } else if activity.is_built_in_story() {
+        (phrase!("back.scenario"), phrase!("back.scenario.short"))
+    } else {
+        (phrase!("stops.resume"), phrase!("back.story.short"))
+    }
+}
+
+/// Returns the long and the short label of the way back to a place. `None` stands for the visitor's own run.
+fn name_place(kind: Option<&Kind>) -> (Phrase, Phrase) {
+    match kind {
+        None | Some(Kind::FreePlay | Kind::Demo) => (phrase!("back.run"), phrase!("back.run.short")),
+        Some(Kind::Scenario(_) | Kind::Situation(_) | Kind::Mistake(_)) => {
+            (phrase!("back.scenario"), phrase!("back.scenario.short"))
+        }
+        Some(Kind::Course) => (phrase!("back.lesson"), phrase!("back.lesson.short")),
+        Some(Kind::Puzzles) => (phrase!("puzzle.back"), phrase!("back.puzzle.short")),
+        Some(Kind::Decide) => (phrase!("decide.back"), phrase!("decide.back.short")),
+        Some(Kind::Live) => (phrase!("back.live"), phrase!("live.real_servers")),
+    }
+}

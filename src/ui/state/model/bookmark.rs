@@ -1,0 +1,128 @@
+//! A bookmark: the few values from which a place can be opened again. A tab stores its bookmarks over a reload, so a new
+//! field needs a default, and any other change needs a new `VERSION` in `visit/reload.rs`.
+
+use serde::{Deserialize, Serialize};
+
+use crate::puzzle::{Guess, Run};
+use crate::raft::ServerId;
+use crate::story::turning::stops::Position;
+use crate::ui::state::model::activity::PlaceId;
+use crate::ui::state::model::compare_runs::ComparisonBookmark;
+use crate::ui::state::model::decide::RoundState;
+use crate::ui::state::model::lesson::StepBookmark;
+use crate::ui::state::model::puzzles::Disclosure;
+use crate::ui::state::model::runs::TextHash;
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct Bookmark {
+    pub id: PlaceId,
+    pub came_from: Option<PlaceId>,
+    pub kind: Kind,
+    /// The place's address, which opens a lesson, a puzzle or the real servers again.
+    pub address: String,
+    /// The fragment from which the visitor's run was opened; empty if the run didn't come from a link.
+    pub link: String,
+    pub is_plan: bool,
+    pub is_presenting: bool,
+    /// Whether a dialog or a tool covered the picture.
+    #[serde(skip)]
+    pub is_covered: bool,
+    pub run_name: String,
+    /// The run in the format of a saved run; `None` if the address alone opens the same run.
+    pub run: Option<String>,
+    /// Whether the run is among the saved runs.
+    pub is_saved: bool,
+    /// The run's `Runs::seen`. It is set only when the tab stores the bookmark.
+    pub seen: Option<TextHash>,
+    /// Whether the run's only statement is the write that the page has made by itself.
+    pub has_only_auto_write: bool,
+    /// The commands that wait for their turn.
+    pub waiting: Vec<String>,
+    pub script: Option<ScriptBookmark>,
+    pub step: Option<StepBookmark>,
+    pub puzzle: Option<PuzzleBookmark>,
+    pub round: Option<RoundState>,
+    pub comparison: Option<ComparisonBookmark>,
+    /// The result codes that were pasted for checking; `None` if their table was never opened.
+    pub result_codes: Option<String>,
+    pub shows_result_codes: bool,
+    /// The playhead in the past of real servers, with a hash of their recording's set-up; `None` at their present.
+    pub real_past: Option<(Position, TextHash)>,
+    /// `None` in a bookmark of an earlier release, which leaves the view to the activity.
+    pub view: Option<ViewBookmark>,
+}
+
+/// An activity in a form that can be stored.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Kind {
+    #[default]
+    FreePlay,
+    /// The scenario with this id.
+    Scenario(String),
+    /// The situation with this English title.
+    Situation(String),
+    Demo,
+    Course,
+    Puzzles,
+    Live,
+    Decide,
+    /// The mistake in the case with this number.
+    Mistake(u32),
+}
+
+/// How the run was shown and played.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct ViewBookmark {
+    /// The open tool's id.
+    pub tool: Option<String>,
+    /// The server in the tool *Inside*.
+    pub inside: Option<ServerId>,
+    pub guesses_first: bool,
+    pub has_history: bool,
+    pub prefers_logs: bool,
+    /// The index of the speed.
+    pub speed: usize,
+    pub is_playing: bool,
+    pub is_pause_chosen: bool,
+    /// The stop to which *Next* was playing; `None` if the run's own playhead is the stop.
+    pub stop: Option<Position>,
+    /// The sentence about the event at the playhead; `None` if the headline was shown.
+    pub sentence: Option<String>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct ScriptBookmark {
+    /// The lines, each with its number in the file.
+    pub lines: Vec<(usize, String)>,
+    /// The number of lines that have run.
+    pub done: usize,
+    pub failed: Option<(usize, String)>,
+    /// If the file has several runs: their names, the file's text, and the index of the open run.
+    pub cases: Option<(Vec<String>, String, usize)>,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct PuzzleBookmark {
+    /// The typed table; `None` for a numbered puzzle.
+    pub text: Option<String>,
+    pub question: usize,
+    pub progress: Disclosure,
+    pub picked: Vec<usize>,
+    pub guess: Option<Guess>,
+    /// The run that was being watched, and its step; `None` if the table was shown.
+    pub watched: Option<(Run, usize)>,
+}
+
+impl Bookmark {
+    pub fn has_saved_run(&self, name: &str) -> bool {
+        self.is_saved && self.run_name == name
+    }
+}
+
+impl Kind {
+    pub fn is_own(&self) -> bool {
+        matches!(self, Kind::FreePlay | Kind::Demo)
+    }
+}

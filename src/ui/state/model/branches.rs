@@ -1,0 +1,151 @@
+//! The state and messages of branches and undo.
+
+use std::rc::Rc;
+
+use crate::raft::Time;
+use crate::recording::{Moment, Origin, Recording};
+use crate::ui::state::model::console::ConsoleState;
+use crate::ui::state::model::runs::TextHash;
+
+/// A run's branches, with the undo and redo stacks.
+#[derive(Clone, Debug, Default)]
+pub struct Branches {
+    /// The root comes first, and parents come before their children.
+    pub all: Rc<Vec<Branch>>,
+    /// Id of the open branch.
+    pub open: u32,
+    pub(crate) undo_stack: Vec<UndoStep>,
+    pub(crate) redo_stack: Vec<UndoStep>,
+}
+
+impl Branches {
+    /// Returns a copy without the undo and redo stacks, which are not saved.
+    pub fn without_undo(&self) -> Branches {
+        Branches { all: self.all.clone(), open: self.open, ..Branches::default() }
+    }
+}
+
+impl PartialEq for Branches {
+    fn eq(&self, other: &Branches) -> bool {
+        (self.open, self.can_undo_and_redo()) == (other.open, other.can_undo_and_redo())
+            && (Rc::ptr_eq(&self.all, &other.all) || self.all == other.all)
+    }
+}
+
+impl Eq for Branches {}
+
+/// One version of a run.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Branch {
+    pub id: u32,
+    pub name: String,
+    /// The parent's id and the time at which this branch diverged, or `None` for the root.
+    pub left: Option<(u32, Time)>,
+    /// The recording. For the open branch, this field and the next ones date from when it was opened.
+    pub run: Rc<Recording>,
+    /// The playhead.
+    pub now: Moment,
+    /// The latest moment reached.
+    pub latest: Time,
+    /// Which version made it.
+    pub(crate) origin: Origin,
+    /// The branch's console.
+    pub(crate) console: Rc<ConsoleState>,
+}
+
+/// A user action on branches or the undo stack.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum BranchMsg {
+    Undo,
+    Redo,
+    /// Opens the branch with this id.
+    Open(u32),
+    /// Renames a branch.
+    Name(u32, String),
+    /// Deletes a branch but keeps its children.
+    Delete(u32),
+}
+
+impl Branches {
+    /// Resets everything for a new run.
+    pub fn begin(&mut self) {
+        *self = Branches::default();
+    }
+
+    /// Clears the undo stack, because there is nothing to return to before the page's first run.
+    pub fn clear_undo_stack(&mut self) {
+        self.undo_stack.clear();
+    }
+
+    /// Renames the run in the undo and redo steps, so that undoing keeps the new name.
+    pub fn renamed(&mut self, old: &str, new: &str) {
+        for state in
+            self.undo_stack.iter_mut().chain(&mut self.redo_stack).filter(|state| state.run_name == old)
+        {
+            state.run_name = new.into();
+        }
+    }
+
+    /// Returns whether undo and redo are available.
+    pub fn can_undo_and_redo(&self) -> (bool, bool) {
+        (!self.undo_stack.is_empty(), !self.redo_stack.is_empty())
+    }
+
+    /// Returns the name of the open branch.
+    pub fn name(&self) -> &str {
+        self.get(self.open).map_or("Main", |branch| &branch.name)
+    }
+
+    pub fn get(&self, id: u32) -> Option<&Branch> {
+        self.all.iter().find(|branch| branch.id == id)
+    }
+
+    pub(crate) fn get_mut(&mut self, id: u32) -> Option<&mut Branch> {
+        Rc::make_mut(&mut self.all).iter_mut().find(|branch| branch.id == id)
+    }
+}
+
+/// Returns `wanted`, with a number appended if a branch already has that name.
+pub(crate) fn unique_name<'a>(all: impl Iterator<Item = &'a Branch> + Clone, wanted: &str) -> String {
+    super::runs::free_name(wanted, wanted, |name| all.clone().any(|branch| branch.name == name))
+}
+
+impl Branch {
+    /// Creates a branch from its saved fields.
+    pub fn read(
+        id: u32,
+        name: String,
+        left: Option<(u32, Time)>,
+        run: Recording,
+        now: Moment,
+        latest: Time,
+    ) -> Branch {
+        let (run, origin) = (Rc::new(run), Origin::current());
+        Branch { id, name, left, run, now, latest, origin, console: Rc::default() }
+    }
+}
+
+pub(crate) fn branch(state: &UndoStep, id: u32, name: String, left: Option<(u32, Time)>) -> Branch {
+    let UndoStep { run, now, latest, origin, console: talk, .. } = state.clone();
+    Branch { id, name, left, run, now, latest, origin, console: talk }
+}
+
+/// Maximum number of undo steps.
+pub(crate) const MAX_UNDO_STEPS: usize = 100;
+
+/// An undo step: a snapshot of the run.
+#[derive(Clone, Debug)]
+pub(crate) struct UndoStep {
+    pub branches: Rc<Vec<Branch>>,
+    pub open: u32,
+    pub run: Rc<Recording>,
+    pub now: Moment,
+    pub latest: Time,
+    /// Which version made the run.
+    pub origin: Origin,
+    /// The playhead after the action, where the opposite step (redo or undo) returns to.
+    pub playhead_after: Option<Moment>,
+    pub console: Rc<ConsoleState>,
+    pub run_name: String,
+    pub text_hash: Option<TextHash>,
+}

@@ -1,0 +1,165 @@
+//! The state and messages of *Be a server*, and of the other practice that *Learn* offers with it.
+
+use std::rc::Rc;
+
+use serde::{Deserialize, Serialize};
+
+use crate::decide::{Case, Decision, Skill};
+use crate::story::inside::logs::AlignedLogs;
+use crate::ui::state::model::puzzles::{Disclosure, split_fragment};
+
+/// How the addresses of a round and of a single case begin.
+const ROUND_FRAGMENT: &str = "#decide";
+const CASE_FRAGMENT: &str = "#case";
+
+/// The name of each skill in an address.
+const SKILL_NAMES: [(Skill, &str); 5] = [
+    (Skill::Vote, "voting"),
+    (Skill::Lead, "winning"),
+    (Skill::Accept, "accepting"),
+    (Skill::Keep, "deleting"),
+    (Skill::Commit, "committing"),
+];
+
+/// What an address asks for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Source {
+    /// A round for this learner, about one skill or about all.
+    Own(Option<Skill>),
+    /// A round that is the same for everybody.
+    Numbered(u32),
+    Single(u32),
+    /// A fragment that begins like ours, but names nothing.
+    Unknown(String),
+}
+
+impl Source {
+    /// Returns `None` if the fragment is about something else.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn read(fragment: &str) -> Option<Source> {
+        let (name, value) = split_fragment(fragment)?;
+        let skill = SKILL_NAMES.iter().find(|(_, known)| *known == value).map(|(skill, _)| *skill);
+        match (name, value.parse()) {
+            (ROUND_FRAGMENT, Ok(number)) => Some(Source::Numbered(number)),
+            (ROUND_FRAGMENT, Err(_)) if value.is_empty() || skill.is_some() => Some(Source::Own(skill)),
+            (CASE_FRAGMENT, Ok(number)) => Some(Source::Single(number)),
+            (ROUND_FRAGMENT | CASE_FRAGMENT, Err(_)) => Some(Source::Unknown(format!("{name}={value}"))),
+            _ => None,
+        }
+    }
+
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn fragment(&self) -> String {
+        match self {
+            Source::Own(skill) => match SKILL_NAMES.iter().find(|(known, _)| Some(*known) == *skill) {
+                Some((_, name)) => format!("{ROUND_FRAGMENT}={name}"),
+                None => ROUND_FRAGMENT.into(),
+            },
+            Source::Numbered(number) => format!("{ROUND_FRAGMENT}={number}"),
+            Source::Single(number) => format!("{CASE_FRAGMENT}={number}"),
+            Source::Unknown(fragment) => fragment.clone(),
+        }
+    }
+
+    /// Returns the round that follows this one.
+    pub fn sequel(&self) -> Source {
+        match self {
+            Source::Own(skill) => Source::Own(*skill),
+            Source::Numbered(number) => Source::Numbered(number.wrapping_add(1)),
+            Source::Single(_) | Source::Unknown(_) => Source::Own(None),
+        }
+    }
+}
+
+/// The open round, or the open single case.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Round {
+    pub source: Source,
+    /// The seed of a learner's own round.
+    pub seed: u64,
+    pub state: RoundState,
+    /// The case on the screen; `None` until the bank has loaded, after the last case, and if there is no such case.
+    pub shown: Option<Rc<Replayed>>,
+}
+
+/// How far a round has come. A bookmark stores it.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub(crate) struct RoundState {
+    /// Empty until the bank has loaded.
+    pub cases: Vec<Asked>,
+    /// The index of the open case, or the number of cases once the round is over.
+    pub position: usize,
+    pub shows_twin: bool,
+}
+
+/// One case of a round.
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Asked {
+    pub number: u32,
+    pub disclosure: Disclosure,
+    /// `None` until the learner answers, and if the answer was revealed without one.
+    pub given: Option<Given>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+pub(crate) struct Given {
+    pub answer: bool,
+    pub is_right: bool,
+}
+
+/// A case, with what the core has done in its replay.
+#[derive(Debug, PartialEq)]
+pub(crate) struct Replayed {
+    pub case: Case,
+    pub decision: Decision,
+    pub logs_before: AlignedLogs,
+    pub logs_after: AlignedLogs,
+}
+
+impl Replayed {
+    pub fn right_answer(&self) -> bool {
+        self.case.right_answer(&self.decision)
+    }
+}
+
+impl Round {
+    /// Returns the open case; `None` before and after the round.
+    pub fn asked(&self) -> Option<Asked> {
+        self.state.cases.get(self.state.position).copied()
+    }
+
+    pub fn is_over(&self) -> bool {
+        !self.state.cases.is_empty() && self.asked().is_none()
+    }
+
+    /// Returns the address to hand on. Another learner's own round would have other cases, so its open case is named.
+    pub fn fragment_to_share(&self) -> String {
+        match (&self.source, self.asked()) {
+            (Source::Own(_), Some(asked)) => Source::Single(asked.number).fragment(),
+            (source, _) => source.fragment(),
+        }
+    }
+}
+
+/// A user action in *Be a server* or among the missed questions, or the arrival of the bank.
+#[doc(hidden)] // internal
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum PracticeMsg {
+    /// Opens a new round for this learner, about one skill or about all.
+    Start(Option<Skill>),
+    /// Delivers the text of the bank, or the reason why it failed to load.
+    Loaded(Result<String, String>),
+    Retry,
+    Answer(bool),
+    /// Plays the wrong answer to the open case.
+    Watch,
+    /// Switches between the open case and its twin.
+    SwitchTwin,
+    /// Goes to the next case, or from the round's end to another round.
+    Next,
+    /// Loads the lessons in which questions were missed.
+    LoadMissed,
+    /// Asks a missed question again, given its lesson and step.
+    AskAgain(String, String),
+}

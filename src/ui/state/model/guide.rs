@@ -1,0 +1,41 @@
+//! The state of the guide for new visitors.
+
+use crate::sim::event::EventId;
+use crate::story::TriedActions;
+use crate::story::turning::stops::Position;
+use crate::ui::state::model::time::stop_search::WaitingPress;
+
+/// The state behind the three buttons, the scenarios and the suggestions.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Guide {
+    pub tried: TriedActions,
+    /// How long a fresh run has played without a user action, in microseconds; `None` after one, and in other runs.
+    pub idle_time: Option<f64>,
+    /// Whether the run's only statement is a write that the page made by itself. That alone isn't worth saving.
+    pub has_only_auto_write: bool,
+    /// Whether to fast-forward long waits, which is done after the Write, Crash and Split buttons.
+    pub shortens_waits: bool,
+    /// Whether the visitor steps through time, so that the sentence on top describes single events.
+    pub shows_events: bool,
+    /// Whether the visitor has just captioned the end of their run, or has gone there to work on it. Their next action
+    /// then extends the demo, and is no "what if".
+    pub extends_demo: bool,
+    /// Whether the running search was started in this activity. Only then does its result open by itself.
+    pub awaits_search: bool,
+    /// The last stop of a run that goes on after its last caption, as it was found for `ending_edition` of the run.
+    pub ending: Option<Position>,
+    pub ending_edition: Option<u32>,
+    /// The sentence of the automatic stop to which *Next* is playing; `None` for other stops.
+    pub upcoming_sentence: Option<String>,
+    /// The press whose automatic stop is still being searched for, if any.
+    pub waiting_press: Option<WaitingPress>,
+    /// The event of the latest statement, which the caption confirms. `None` after the Write, Crash and Split buttons.
+    pub statement_event: Option<EventId>,
+}
+
+impl Guide {
+    /// Returns whether the visitor has done nothing to the cluster since its run was opened.
+    pub fn is_untouched(&self) -> bool {
+        self.tried.latest.is_none() && self.statement_event.is_none()
+    }
+}

@@ -1,0 +1,344 @@
+//! The state and messages of the Learn panel.
+
+pub mod data;
+pub(crate) mod effects;
+pub mod link;
+pub mod place;
+pub mod progress;
+pub mod requests;
+pub mod stage;
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use serde::{Deserialize, Serialize};
+
+use crate::decide::Bank;
+use crate::lesson::attempt::Assignment;
+use crate::lesson::code::VerifyError;
+use crate::lesson::pasted::Submission;
+use crate::lesson::verdict::Confirmed;
+use crate::raft::ServerId;
+use crate::ui::state::model::decide::PracticeMsg;
+use crate::ui::state::model::lesson::data::{Definitions, Index, Lesson, Part, Sheet, Task};
+use crate::ui::state::model::lesson::link::Link;
+use crate::ui::state::model::lesson::place::{AnswerState, StepState};
+use crate::ui::state::model::lesson::progress::{Practice, Progress};
+use crate::ui::state::model::lesson::stage::Moment;
+use crate::ui::state::model::plan::Plan;
+use crate::ui::state::model::stretch::StretchKind;
+
+/// The loaded parts of the course, the open lesson and the learner's progress.
+#[derive(Clone, Debug, Default)]
+pub struct LessonState {
+    pub index: LoadState<Index>,
+    pub glossary: LoadState<Definitions>,
+    pub misconceptions: LoadState<Definitions>,
+    /// What is open or loading, or `None` for the list.
+    pub link: Option<Link>,
+    /// The lesson, if one is open.
+    pub lesson: Option<Rc<Lesson>>,
+    /// The open challenge, alone or as a lesson's step.
+    pub sheet: Option<Rc<Sheet>>,
+    /// Why the lesson or step can't be shown.
+    pub trouble: Option<String>,
+    pub at: StepState,
+    /// The open explanation: `glossary` or `misconceptions`, and the entry's name.
+    pub aside: Option<(&'static str, String)>,
+    /// Has no effect, because the list of stops keeps its own state. Programs of earlier releases may read it.
+    pub listed: bool,
+    pub progress: Progress,
+    /// The outcome of the last import of progress.
+    pub said: String,
+    pub(crate) review_state: ReviewState,
+    /// Whether the open lesson is only there to ask a missed question again.
+    pub(crate) is_review: bool,
+    /// Every edition of every challenge, to judge result codes by.
+    pub(crate) editions: LoadState<Vec<Sheet>>,
+    /// The table of result codes, or `None` if it is closed.
+    pub(crate) results: Option<Rc<Results>>,
+    /// The lecture plan that is being played, if any.
+    pub(crate) plan: Option<Plan>,
+    /// The challenges of the homework link that was opened, in its order. Empty if there is no homework.
+    pub(crate) homework: Vec<String>,
+    /// Whether this site has its owner's lessons in place of the course.
+    pub(crate) is_own_course: bool,
+    /// The progress in the course, while other lessons are open. Their names may be the same as ours.
+    pub(crate) course_progress: Option<Progress>,
+    /// The cases of *Be a server*.
+    pub(crate) bank: LoadState<Bank>,
+}
+
+/// The stop within a step, as far as the step's address doesn't name it.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct StepBookmark {
+    /// The step's address.
+    pub fragment: String,
+    pub is_answered: bool,
+    /// The chosen option; `None` if the answer matched no option, or was shown without a guess.
+    pub choice: Option<usize>,
+    pub typed: Option<String>,
+    pub pressed_server: Option<ServerId>,
+    pub picked: Option<Vec<ServerId>>,
+    pub hints: usize,
+    pub has_played_solution: bool,
+    /// The position in the step's stretch; `None` for its end.
+    pub position: Option<Moment>,
+    pub is_playing: bool,
+    /// Whether the learner had taken over the step's run.
+    #[serde(default)]
+    pub is_away: bool,
+    /// The position at which they took it over.
+    #[serde(default)]
+    pub left_at: Option<Moment>,
+    /// What was being played after an action or a wait, and where that ends; `None` if nothing was.
+    #[serde(default)]
+    pub effect: Option<(StretchKind, Moment)>,
+}
+
+/// What a returning learner is offered.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ReviewState {
+    /// Whether there was progress when the page opened.
+    pub is_returning: bool,
+    /// The local date, in days since 1970. `None` until the browser has reported it.
+    pub today: Option<u32>,
+    /// Lesson and step of the missed questions to choose from. The lesson of the last one is being loaded.
+    pub candidates: Vec<(String, String)>,
+    pub review: Option<Review>,
+    /// Whether today's challenge opens as soon as the date and the index are known.
+    pub wants_daily: bool,
+    /// The lessons in which questions were missed, by their ids. They are loaded for the list of those questions.
+    pub lessons: BTreeMap<String, LoadState<Lesson>>,
+}
+
+/// A question that was missed in an earlier visit.
+#[derive(Clone, Debug)]
+pub(crate) struct Review {
+    /// Its lesson, with the servers renamed if possible.
+    pub lesson: Rc<Lesson>,
+    pub step: usize,
+}
+
+impl Review {
+    pub fn ask_again(&self) -> PracticeMsg {
+        PracticeMsg::AskAgain(self.lesson.id.clone(), self.lesson.steps[self.step].id.clone())
+    }
+}
+
+/// Pasted result codes and their verdicts.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Results {
+    pub text: String,
+    pub submissions: Vec<Submission>,
+    /// The verdicts so far, in the order of `submissions`.
+    pub verdicts: Vec<Rc<Result<Confirmed, VerifyError>>>,
+}
+
+impl LessonState {
+    /// Creates the state from the saved progress.
+    pub fn new(progress: &str) -> LessonState {
+        let mut learning = LessonState::default();
+        // Unreadable progress counts as none.
+        let _ = learning.progress.take(progress);
+        learning.review_state.is_returning = !learning.progress.is_empty();
+        learning.review_state.candidates = learning.progress.missed().cloned().collect();
+        learning
+    }
+
+    /// Returns the results of practice. They are kept with the course's progress, also while other lessons are open.
+    pub(crate) fn practice(&self) -> &Practice {
+        &self.course_progress.as_ref().unwrap_or(&self.progress).practice
+    }
+
+    pub(crate) fn practice_mut(&mut self) -> &mut Practice {
+        &mut self.course_progress.as_mut().unwrap_or(&mut self.progress).practice
+    }
+
+    /// Returns the missed questions of the lessons that have loaded, in the order of the course.
+    pub(crate) fn list_missed(&self) -> Vec<Review> {
+        let mut missed = Vec::new();
+        for (lesson, step) in self.progress.missed() {
+            let Some(LoadState::Here(lesson)) = self.review_state.lessons.get(lesson) else { continue };
+            let step = lesson.steps.iter().position(|it| it.id == *step && matches!(it.part, Part::Ask(_)));
+            missed.extend(step.map(|step| Review { lesson: lesson.clone(), step }));
+        }
+        missed.sort_by(|a, b| (&a.lesson.id, a.step).cmp(&(&b.lesson.id, b.step)));
+        missed
+    }
+
+    /// Returns the missed question after the open one.
+    pub(crate) fn find_next_missed(&self) -> Option<Review> {
+        let open = (&self.lesson.as_ref()?.id, self.at.step);
+        self.list_missed().into_iter().find(|it| (&it.lesson.id, it.step) > open)
+    }
+
+    /// Returns the open step.
+    pub fn step(&self) -> Option<&data::Step> {
+        self.lesson.as_ref().and_then(|lesson| lesson.steps.get(self.at.step))
+    }
+
+    /// Returns the task of the open step or challenge.
+    pub fn task(&self) -> Option<&Task> {
+        match (&self.sheet, self.step().map(|step| &step.part)) {
+            (Some(sheet), _) => Some(&sheet.task),
+            (None, Some(Part::Do(task))) => Some(task),
+            _ => None,
+        }
+    }
+
+    /// Returns what the open task or challenge is judged by.
+    pub(crate) fn assignment(&self) -> Option<Assignment<'_>> {
+        let Task { goals, means, solution, .. } = self.task()?;
+        Some(Assignment {
+            goals,
+            means,
+            solution,
+            challenge: self.sheet.as_ref().map(|sheet| &sheet.challenge),
+        })
+    }
+
+    /// Returns the challenge to try after the open one, in the order of the lessons: the next that isn't solved, or
+    /// else simply the next.
+    pub(crate) fn next_challenge(&self) -> Option<&data::IndexEntry> {
+        let (LoadState::Here(index), Some(sheet)) = (&self.index, &self.sheet) else { return None };
+        let mut all: Vec<&data::IndexEntry> = index.challenges.iter().collect();
+        all.sort_by_key(|listed| index.lessons.iter().position(|it| Some(&it.id) == listed.lesson.as_ref()));
+        let position = all.iter().position(|listed| listed.id == sheet.challenge.id)?;
+        let others = || all[position + 1..].iter().chain(&all[..position]).copied();
+        others().find(|listed| self.progress.solution(&listed.id).is_none()).or_else(|| others().next())
+    }
+
+    /// Returns the open challenge's position in the homework, from 0; `None` if it isn't part of any homework.
+    pub(crate) fn homework_position(&self) -> Option<usize> {
+        let open = self.link.as_ref()?.to_challenge()?;
+        self.homework.iter().position(|id| id == open)
+    }
+
+    /// Returns today's challenge, once the date and the index are known.
+    pub(crate) fn daily_challenge(&self) -> Option<&data::IndexEntry> {
+        let LoadState::Here(index) = &self.index else { return None };
+        index.fitting_challenge(self.review_state.today?, &self.progress)
+    }
+
+    /// Returns whether the open lesson is shown in everyday words.
+    pub(crate) fn is_for_beginners(&self) -> bool {
+        self.is_staged() && self.is_lesson_for_beginners()
+    }
+
+    /// Like [`LessonState::is_for_beginners`], also while the learner experiments.
+    pub(crate) fn is_lesson_for_beginners(&self) -> bool {
+        self.lesson.as_ref().is_some_and(|lesson| lesson.for_beginners)
+    }
+
+    /// Returns whether the challenge with which a lecture plan ends is solved.
+    pub(crate) fn has_ended_plan(&self) -> bool {
+        self.plan.is_some_and(|plan| plan.position + 1 == plan.count)
+            && matches!(self.at.reached, Some(Ok(_)))
+    }
+
+    /// Returns whether a question is open and unanswered. The page must not give its answer away meanwhile.
+    pub fn is_asking(&self) -> bool {
+        let has_question = matches!(self.step().map(|step| &step.part), Some(Part::Ask(_)));
+        has_question && self.is_staged() && self.at.answer == AnswerState::Open
+    }
+
+    /// Returns whether the open question is answered by pressing servers.
+    pub(crate) fn asks_for_servers(&self) -> bool {
+        let Some(Part::Ask(ask)) = self.step().map(|step| &step.part) else { return false };
+        self.is_asking() && matches!(ask.by, data::AnswerMethod::Server | data::AnswerMethod::Servers)
+    }
+
+    /// Returns whether the open lesson is the run of a log puzzle. Such a lesson has no name, no address and no progress.
+    pub(crate) fn is_generated(&self) -> bool {
+        self.lesson.as_ref().is_some_and(|lesson| lesson.id.is_empty())
+    }
+
+    /// Returns whether the run on screen belongs to a step or challenge.
+    pub fn is_staged(&self) -> bool {
+        (self.lesson.is_some() || self.sheet.is_some()) && !self.at.away
+    }
+}
+
+/// A message about lessons.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LessonMsg {
+    /// Shows the panel.
+    Show,
+    /// Opens a lesson, step or challenge.
+    Open(Link),
+    /// Goes to the next step; in a presentation, first through the rest of this one.
+    Next,
+    /// Goes to the previous step.
+    Back,
+    /// Goes to the step with this index.
+    Step(usize),
+    /// Toggles the list of steps.
+    List,
+    /// Skips to the end of the playback.
+    Skip,
+    /// Answers with this choice. `None` shows the answer without a guess.
+    Answer(Option<usize>),
+    /// Answers with a typed number.
+    Number(String),
+    /// Shows the next hint.
+    Hint,
+    /// Shows the solution, or plays it if it is already shown.
+    Solution,
+    /// Restarts the step.
+    Again,
+    /// Makes the step's run the learner's own.
+    TakeOver,
+    /// Returns from the learner's own run to the step.
+    ComeBack,
+    /// Returns to the list, and restores the learner's own run.
+    Leave,
+    /// Opens an entry of `glossary` or `misconceptions`.
+    Explain(&'static str, String),
+    /// Closes that entry.
+    CloseAside,
+    /// Delivers a file, or the reason why it failed to load.
+    Loaded { file: String, text: Result<String, String> },
+    /// Requests everything again that failed to load.
+    Retry,
+    /// Copies a challenge's result code.
+    CopyCode,
+    /// Downloads the progress as a file.
+    Export,
+    /// Merges a progress file, or reports why it couldn't be read.
+    Import(Result<String, String>),
+    /// Adds a server to the answer, or removes it.
+    Pick(ServerId),
+    /// Adds a server to the answer because a drag touched it.
+    Sweep(ServerId),
+    /// Answers with the picked servers.
+    AnswerPicked,
+    /// Lets time pass in a task until the goal is reached or nothing more happens.
+    Wait,
+    /// Reports the local date, in days since 1970, and loads what is offered on that day.
+    Today(u32),
+    /// Opens the question that was missed in an earlier visit.
+    OpenReview,
+    /// Opens today's challenge.
+    OpenDaily,
+    /// Opens the table of result codes, with this pasted text if any.
+    ShowResults(Option<String>),
+    /// Judges a few more codes of the table. Small batches keep the page responsive.
+    JudgeNext,
+    /// Copies a link that checks the open challenge's code.
+    CopyResultLink,
+}
+
+/// Something that is loaded when it is needed.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum LoadState<T> {
+    /// Not requested yet.
+    #[default]
+    Not,
+    /// Loading.
+    Coming,
+    /// Loaded.
+    Here(Rc<T>),
+    /// Failed, with the reason.
+    Failed(String),
+}

@@ -1,0 +1,133 @@
+//! A link to a lesson, a step of it, or a challenge: `#lesson=02-leader-election&step=nobody-leads-yet`.
+
+use percent_encoding::percent_decode_str;
+
+use crate::lesson::ACCENTS;
+use crate::ui::state::model::lesson::data::Lesson;
+
+/// The address of a lesson, step or challenge.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Link {
+    /// Its file, without the extension: a lesson's name, or `challenge-` and a challenge's name.
+    pub file: String,
+    /// The step's name, or `None` for the first step.
+    pub step: Option<String>,
+}
+
+/// The prefix of a challenge's file name.
+const CHALLENGE_PREFIX: &str = "challenge-";
+/// What may follow a link in a mail, and often ends up in the link.
+const PUNCTUATION: [char; 9] = ['.', ',', ';', ':', '!', '?', ')', ']', '>'];
+const MAX_HOMEWORK_CHALLENGES: usize = 200;
+
+impl Link {
+    /// Returns the link to a lesson or one of its steps.
+    pub fn lesson(id: &str, step: Option<&str>) -> Link {
+        Link { file: id.into(), step: step.map(String::from) }
+    }
+
+    /// Returns the link to a challenge.
+    pub fn challenge(id: &str) -> Link {
+        Link { file: format!("{CHALLENGE_PREFIX}{id}"), step: None }
+    }
+
+    /// Parses an address's fragment. `None` if it names no lesson or challenge.
+    pub fn read(fragment: &str) -> Option<Link> {
+        let fragment = fragment.strip_prefix('#').unwrap_or(fragment);
+        let fragment = fragment.trim_end_matches(PUNCTUATION);
+        let of = |key: &str| {
+            let mut pairs = fragment.split('&').filter_map(|pair| pair.split_once('='));
+            // Browsers percent-encode the letters that ASCII lacks.
+            pairs.find_map(|(name, value)| {
+                Some(percent_decode_str(value).decode_utf8().ok()?)
+                    .filter(|it| name == key && is_safe_name(it))
+            })
+        };
+        match (of("lesson"), of("challenge")) {
+            (Some(id), _) => Some(Link::lesson(&id, of("step").as_deref())),
+            (None, Some(id)) => Some(Link::challenge(&id)),
+            (None, None) if fragment.starts_with("homework=") => {
+                read_homework(fragment).first().map(|id| Link::challenge(id))
+            }
+            (None, None) => None,
+        }
+    }
+
+    /// Returns the challenge's name, or `None` for a lesson.
+    pub fn to_challenge(&self) -> Option<&str> {
+        self.file.strip_prefix(CHALLENGE_PREFIX)
+    }
+
+    /// Returns the link as a fragment, with its `#`.
+    pub fn fragment(&self) -> String {
+        match (self.to_challenge(), &self.step) {
+            (Some(id), _) => format!("#challenge={id}"),
+            (None, Some(step)) => format!("#lesson={}&step={step}", self.file),
+            (None, None) => format!("#lesson={}", self.file),
+        }
+    }
+
+    /// Returns the position of its step. Earlier releases left accents and no-break spaces out of a step's name.
+    pub(crate) fn find_step(&self, lesson: &Lesson) -> Option<usize> {
+        let (wanted, ids) = (self.step.as_ref()?, || lesson.steps.iter().map(|step| &step.id));
+        let letters = |name: &str| name.replace(|c: char| !c.is_alphanumeric(), "");
+        ids().position(|id| id == wanted).or_else(|| ids().position(|id| letters(id) == letters(wanted)))
+    }
+
+    /// Appends the link to the fragment of a plan, or of a lesson that travels in its link.
+    pub(crate) fn append_to(&self, fragment: &str) -> String {
+        format!("{fragment}&{}", &self.fragment()[1..])
+    }
+}
+
+/// Returns the challenges in a fragment such as `#homework=elect-s3,two-leaders`, each once. Empty for other fragments.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn read_homework(fragment: &str) -> Vec<String> {
+    let list = fragment.split(['#', '&']).find_map(|pair| pair.strip_prefix("homework=")).unwrap_or_default();
+    let list = percent_decode_str(list.trim_end_matches(PUNCTUATION)).decode_utf8_lossy();
+    let mut ids: Vec<String> = Vec::new();
+    for id in list.split(',').map(str::trim).take(MAX_HOMEWORK_CHALLENGES) {
+        if is_safe_name(id) && !ids.iter().any(|known| known == id) {
+            ids.push(id.into());
+        }
+    }
+    ids
+}
+
+/// Returns the fragment that leads through these challenges.
+pub(crate) fn print_homework(ids: &[String]) -> String {
+    format!("#homework={}", ids.join(","))
+}
+
+/// Returns whether a name is safe to use in a file's address.
+pub(crate) fn is_safe_name(value: &str) -> bool {
+    let may_stand = |c: char| c.is_alphanumeric() || ACCENTS.contains(&c) || c == '-' || c == '_';
+    !value.is_empty() && value.chars().all(may_stand)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_link_round_trips_and_cannot_point_elsewhere() {
+        let links = [
+            Link::lesson("05-replication", None),
+            Link::lesson("a", Some("b-c")),
+            Link::challenge("elect-s3"),
+        ];
+        for link in links {
+            assert_eq!(Link::read(&format!("{}).", link.fragment())).as_ref(), Some(&link));
+            assert_eq!(Link::read(&link.fragment()), Some(link));
+        }
+        for other in ["", "#run=abc", "#play", "#lesson=", "#lesson=../x", "#lesson=a/b", "#challenge=a.b"] {
+            assert_eq!(Link::read(other), None, "{other}");
+        }
+        assert_eq!(
+            Link::read("#lesson=%E9%80%89&step=elecci%C3%B3n"),
+            Some(Link::lesson("选", Some("elección")))
+        );
+        assert_eq!(Link::read("#lesson=%2E%2E%2Fx"), None);
+        assert_eq!(Link::read("#lesson=a&step=../b"), Some(Link::lesson("a", None)));
+    }
+}

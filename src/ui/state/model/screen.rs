@@ -1,0 +1,348 @@
+//! The state of the layout and the theme.
+
+use crate::lesson::view::View;
+use crate::ui::base::selection::Selection;
+use crate::ui::state::model::layout::{Section, Sheet, Shelf, Tool};
+use crate::ui::state::model::panes::{Pane, Panes};
+
+/// Which tool and dialog are open, and how the page looks.
+///
+/// `rail`, `panel` and the side panes in `open` describe the open tool in the terms of earlier releases. A program may
+/// read and change them; `update` keeps them in step with the tool.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Screen {
+    /// The user's preferences.
+    pub look: Preferences,
+    /// Whether the system uses a dark theme.
+    pub dark_system: bool,
+    /// The left rail's tab.
+    pub rail: Rail,
+    /// Whether the open tool is hidden.
+    pub folded: bool,
+    /// Whether the presenter view is on.
+    pub present: bool,
+    /// Whether the page is embedded in another page.
+    pub embedded: bool,
+    /// The panel under the ring on a phone.
+    pub panel: Panel,
+    pub dialog: Option<Dialog>,
+    /// Whether servers are being put into groups, for a partition.
+    pub parting: bool,
+    /// The panes that the visitor opened.
+    pub open: Panes,
+    tool: Option<Tool>,
+    /// The part of the tool that was asked for; `None` for its main part.
+    section: Option<Section>,
+    /// The library's tab while `dialog` is `Dialog::Scenarios`.
+    shelf: Shelf,
+    /// While presenting, the tool that comes back afterwards.
+    tool_before_presenting: Option<Tool>,
+    /// The values that `update` last gave to `rail` and `open`.
+    pub(crate) mirrored: (Rail, Panes),
+    /// Whether a small screen shows the logs beside a tool, rather than the ring.
+    pub(crate) prefers_logs: bool,
+    /// Whether the command field runs each line exactly as it is written.
+    pub(crate) runs_lines_exactly: bool,
+    /// Whether the selection's menu has given way to a tool.
+    pub(crate) hides_menu: bool,
+    /// The server or link whose menu shows all its actions; `None` if no menu does.
+    pub(crate) expanded_menu: Option<Selection>,
+    /// The view that the open lesson chose last; `None` outside lessons.
+    pub(crate) lesson_view: Option<View>,
+    /// Whether an embedded page has loaded the code for its strip of the whole run.
+    pub(crate) has_strip: bool,
+    /// Whether the visitor has chosen the paper's words. It is saved between visits.
+    pub(crate) wants_paper_words: bool,
+    /// Whether the visitor has switched them off in a lesson that chose them.
+    pub(crate) overrules_lessons: bool,
+    /// Whether the screen is so small that a tool takes the room of the picture's controls, the logs and the data.
+    pub(crate) is_small: bool,
+    /// The site's languages; empty until the palette has been opened.
+    pub(crate) languages: Vec<LanguageChoice>,
+}
+
+/// A language of the site.
+#[doc(hidden)] // internal
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LanguageChoice {
+    pub code: String,
+    /// The language's name in that language, such as "Español".
+    pub name: String,
+    /// The language's name in the page's current language and in English.
+    pub other_names: String,
+}
+
+/// The user's preferences, which are saved between visits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Preferences {
+    /// Light or dark.
+    pub theme: Theme,
+    /// Whether single-letter shortcuts are enabled. They get in the way of speech input.
+    pub letters: bool,
+}
+
+impl Default for Preferences {
+    fn default() -> Preferences {
+        Preferences { theme: Theme::System, letters: true }
+    }
+}
+
+/// Light or dark.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Theme {
+    /// Use the system's theme.
+    #[default]
+    System,
+    Light,
+    Dark,
+}
+
+/// The tabs of the left rail.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Rail {
+    /// Lessons and challenges.
+    Learn,
+    Console,
+    Events,
+    Faults,
+    Settings,
+    /// Charts of the run's measurements.
+    Figures,
+    /// Switches that turn Raft's rules off.
+    Rules,
+    /// The clients' operations.
+    Clients,
+}
+
+/// What a phone shows under the ring.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Panel {
+    /// The logs.
+    Logs,
+    /// The History, which is shown instead of the ring and the logs.
+    History,
+    /// The inspector.
+    Server,
+    /// The left rail.
+    Rail,
+    /// The left rail's Learn tab.
+    Learn,
+    /// The legend of the symbols.
+    Legend,
+}
+
+/// The modal dialogs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Dialog {
+    /// The list of shortcuts.
+    Keys,
+    /// The user's preferences.
+    Look,
+    /// The saved runs.
+    Runs,
+    Palette,
+    NewRun,
+    /// Saves a view as a picture.
+    Picture,
+    About,
+    Branches,
+    /// Compares two runs.
+    Beside,
+    Share,
+    /// All scenarios.
+    Scenarios,
+    /// Term, leader, majority and the guarantees that are checked.
+    Health,
+    /// The short answer to *Why?*.
+    Why,
+    /// The header's overflow menu on a phone.
+    Menu,
+}
+
+impl Screen {
+    pub(crate) fn new(look: Preferences, dark_system: bool) -> Screen {
+        Screen {
+            look,
+            dark_system,
+            rail: Rail::Console,
+            folded: false,
+            present: false,
+            embedded: false,
+            panel: Panel::Logs,
+            dialog: None,
+            parting: false,
+            open: Panes::default(),
+            tool: None,
+            section: None,
+            shelf: Shelf::Scenarios,
+            tool_before_presenting: None,
+            mirrored: (Rail::Console, Panes::default()),
+            prefers_logs: false,
+            runs_lines_exactly: false,
+            hides_menu: false,
+            expanded_menu: None,
+            lesson_view: None,
+            has_strip: false,
+            wants_paper_words: false,
+            overrules_lessons: false,
+            is_small: false,
+            languages: Vec::new(),
+        }
+    }
+
+    /// Takes over what belongs to the visitor or the browser from the screen of another activity.
+    pub(crate) fn keep_choices_of(&mut self, other: &Screen) {
+        self.look = other.look;
+        self.dark_system = other.dark_system;
+        self.present = other.present;
+        self.embedded = other.embedded;
+        self.runs_lines_exactly = other.runs_lines_exactly;
+        self.has_strip = other.has_strip;
+        self.wants_paper_words = other.wants_paper_words;
+        self.overrules_lessons = other.overrules_lessons;
+        self.is_small = other.is_small;
+        self.languages.clone_from(&other.languages);
+    }
+
+    pub(crate) fn tool(&self) -> Option<Tool> {
+        self.tool.filter(|_| !self.folded)
+    }
+
+    pub(crate) fn section(&self) -> Option<Section> {
+        self.section
+    }
+
+    /// Opens a tool in place of any other tool or dialog.
+    pub(crate) fn open_tool(&mut self, tool: Tool) {
+        self.tool = Some(tool);
+        self.section = None;
+        self.folded = false;
+        self.dialog = None;
+        self.hides_menu = true;
+    }
+
+    pub(crate) fn open_section(&mut self, section: Section) {
+        self.open_tool(section.tool());
+        self.section = Some(section);
+    }
+
+    pub(crate) fn close_tool(&mut self) {
+        self.tool = None;
+        self.section = None;
+        self.dialog = self.sheet().and(self.dialog);
+    }
+
+    /// Closes the open tool only if it is this one.
+    pub(crate) fn close_if_open(&mut self, tool: Tool) {
+        if self.tool == Some(tool) {
+            self.close_tool();
+        }
+    }
+
+    /// Returns the open dialog. Some values of `dialog` name a tool instead.
+    pub(crate) fn sheet(&self) -> Option<Sheet> {
+        match self.dialog? {
+            Dialog::Scenarios => Some(Sheet::Library(self.shelf)),
+            Dialog::Runs => Some(Sheet::Library(Shelf::Runs)),
+            Dialog::Share | Dialog::Picture => Some(Sheet::Share),
+            Dialog::Palette | Dialog::Keys => Some(Sheet::Search),
+            Dialog::Menu | Dialog::Look | Dialog::About => Some(Sheet::Menu),
+            Dialog::Beside => Some(Sheet::Comparison),
+            Dialog::NewRun | Dialog::Branches | Dialog::Health | Dialog::Why => None,
+        }
+    }
+
+    /// Returns the library's open tab; `None` if the library is closed.
+    pub(crate) fn shelf(&self) -> Option<Shelf> {
+        if let Some(Sheet::Library(shelf)) = self.sheet() { Some(shelf) } else { None }
+    }
+
+    pub(crate) fn open_library(&mut self, shelf: Shelf) {
+        self.shelf = shelf;
+        self.dialog = Some(if shelf == Shelf::Runs { Dialog::Runs } else { Dialog::Scenarios });
+    }
+
+    pub(crate) fn close_library(&mut self) {
+        if self.shelf().is_some() {
+            self.dialog = None;
+        }
+    }
+
+    /// Closes the tool and the dialog, so that a new lesson, scenario or situation begins in full sight.
+    pub(crate) fn make_room_for_text(&mut self) {
+        self.close_tool();
+        self.dialog = None;
+    }
+
+    /// Starts or ends the presenter view. Starting it closes the tool, and ending it restores that tool. *Inside*
+    /// stays open, because it is made for lectures.
+    pub(crate) fn set_presenting(&mut self, present: bool) {
+        if self.present == present {
+            return;
+        }
+        let before = std::mem::replace(&mut self.tool_before_presenting, self.tool.filter(|_| present));
+        let close_up = self.tool.filter(|tool| *tool == Tool::Inside);
+        self.close_tool();
+        self.tool = close_up.or(before);
+        self.present = present;
+    }
+
+    /// Returns the tool to reopen at the next visit, as a set of panes. Only the tools of the time bar are remembered.
+    pub(crate) fn panes_to_save(&self) -> Panes {
+        let tool = if self.present { self.tool_before_presenting } else { self.tool };
+        let mut panes = Panes::default();
+        for pane in Pane::ALL {
+            panes.set(pane, tool.is_some() && pane.tool() == tool);
+        }
+        panes
+    }
+
+    /// Returns whether the dark theme applies. The presenter view ignores the system's theme, because dark
+    /// pages project badly in a lit room.
+    pub fn is_dark(&self) -> bool {
+        match self.look.theme {
+            Theme::System => self.dark_system && !self.present,
+            theme => theme == Theme::Dark,
+        }
+    }
+}
+
+impl Theme {
+    /// Returns the name used in the DOM and in storage.
+    pub fn name(self) -> &'static str {
+        match self {
+            Theme::System => "system",
+            Theme::Light => "light",
+            Theme::Dark => "dark",
+        }
+    }
+
+    /// Parses a theme's name. Unknown names give the system's theme.
+    pub fn named(name: &str) -> Theme {
+        [Theme::Light, Theme::Dark].into_iter().find(|theme| theme.name() == name).unwrap_or_default()
+    }
+}
+
+impl Panel {
+    /// Returns the name used in the DOM.
+    pub fn name(self) -> &'static str {
+        match self {
+            Panel::Logs => "logs",
+            Panel::History => "history",
+            Panel::Server => "server",
+            Panel::Rail => "rail",
+            Panel::Learn => "learn",
+            Panel::Legend => "legend",
+        }
+    }
+
+    /// Returns the panel that shows a pane on a phone.
+    pub(crate) fn of(pane: Pane) -> Panel {
+        match pane {
+            Pane::Console => Panel::Rail,
+            Pane::History => Panel::History,
+            Pane::Inspector => Panel::Server,
+            Pane::Legend => Panel::Legend,
+        }
+    }
+}

@@ -1,0 +1,133 @@
+//! The state and messages of the search for a run that fails without a rule.
+
+pub mod worker;
+
+use crate::raft::rules::Rule;
+use crate::ui::state::model::search::worker::{BestRun, WorkerReport};
+
+/// The cluster sizes that are offered. Zero tries several sizes.
+pub const CLUSTER_SIZES: [u64; 6] = [0, 2, 3, 4, 5, 7];
+/// The limits that are offered for the events per run.
+pub const EVENT_LIMITS: [u64; 4] = [10, 20, 40, 80];
+/// The limits that are offered for the number of runs.
+pub const RUN_LIMITS: [u64; 4] = [2_000, 20_000, 100_000, 400_000];
+
+/// The state of the Rules panel.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SearchState {
+    /// The text that filters the list of rules.
+    pub filter: String,
+    /// The initial number of servers, or zero to try several sizes.
+    pub servers: u64,
+    /// Maximum number of events per run.
+    pub events: u64,
+    /// Maximum number of runs to try.
+    pub runs: u64,
+    /// The rule and status of the latest search.
+    pub latest: Option<(Rule, SearchStatus)>,
+    /// Number of searches so far. It is also the seed, so each search tries different runs.
+    pub(crate) searches: u64,
+}
+
+/// The status of a search. Every count of runs is the number tried.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum SearchStatus {
+    /// Still running, with the best result so far.
+    Tries {
+        runs: u64,
+        best: Option<BestRun>,
+    },
+    /// A run was found and opened.
+    Opened {
+        runs: u64,
+        events: usize,
+    },
+    /// A run was found but not opened, because the current run is unsaved.
+    Waits {
+        runs: u64,
+        best: BestRun,
+    },
+    /// Finished without a result.
+    Nothing(u64),
+    Cancelled(u64),
+    /// The worker failed.
+    Failed,
+}
+
+/// A user action or a report from the worker.
+#[derive(Clone, Debug, PartialEq)]
+pub enum SearchMsg {
+    /// Filters the list of rules.
+    Filter(String),
+    /// Sets the cluster size.
+    Servers(u64),
+    /// Sets the maximum number of events per run.
+    Events(u64),
+    /// Sets the maximum number of runs.
+    Runs(u64),
+    /// Starts a search with this rule switched off.
+    Begin(Rule),
+    Cancel,
+    /// Stops and opens the best run found so far.
+    Take,
+    /// A report from the worker, or `None` if it failed.
+    Told(Option<WorkerReport>),
+}
+
+impl Default for SearchState {
+    fn default() -> SearchState {
+        SearchState { filter: String::new(), servers: 0, events: 40, runs: 20_000, latest: None, searches: 0 }
+    }
+}
+
+impl SearchState {
+    /// Returns whether a search is running.
+    pub fn is_running(&self) -> bool {
+        matches!(self.latest, Some((_, SearchStatus::Tries { .. })))
+    }
+
+    /// Describes the search's status.
+    pub fn describe(&self) -> String {
+        let Some((rule, standing)) = &self.latest else { return "No search has been started.".into() };
+        match standing {
+            SearchStatus::Tries { runs, best: None } => {
+                format!("Tried {} {}", with_separators(*runs), if *runs == 1 { "run" } else { "runs" })
+            }
+            SearchStatus::Tries { runs, best: Some(best) } => {
+                format!(
+                    "Tried {} runs. Found a run of {}; looking for a shorter one",
+                    with_separators(*runs),
+                    format_event_count(best.events)
+                )
+            }
+            SearchStatus::Opened { runs, events: count } => format!(
+                "Found in {} runs: {} without {}. Press Next to see what goes wrong.",
+                with_separators(*runs),
+                format_event_count(*count),
+                rule.id()
+            ),
+            SearchStatus::Waits { best, .. } => format!(
+                "Found a run of {}. The open run is not kept and would be lost: export it, then open this one.",
+                format_event_count(best.events)
+            ),
+            SearchStatus::Nothing(runs) => {
+                format!("No violation in {} runs. That is not a proof.", with_separators(*runs))
+            }
+            SearchStatus::Cancelled(runs) => format!("Cancelled after {} runs", with_separators(*runs)),
+            SearchStatus::Failed => "The search stopped unexpectedly. Your cluster is unaffected.".into(),
+        }
+    }
+}
+
+/// Formats a count such as `7 events`.
+pub(crate) fn format_event_count(count: usize) -> String {
+    if count == 1 { "1 event".into() } else { format!("{count} events") }
+}
+
+/// Formats a number with thousands separators: `20,000`.
+pub fn with_separators(number: u64) -> String {
+    match number {
+        0..1_000 => number.to_string(),
+        _ => format!("{},{:03}", with_separators(number / 1_000), number % 1_000),
+    }
+}

@@ -1,0 +1,185 @@
+//! The state of the stage's command field and of the commands that wait for their turn.
+
+use std::rc::Rc;
+
+use crate::raft::{ServerId, Time};
+use crate::sim::cluster::Cluster;
+use crate::sim::statement::Statement;
+use crate::story::turning::stops::Position;
+use crate::ui::base::direction::Direction;
+use crate::ui::state::model::activity::HistoryEntry;
+use crate::ui::state::model::decide::PracticeMsg;
+use crate::ui::state::model::demo::DemoMsg;
+use crate::ui::state::model::inside::InsideMsg;
+use crate::ui::state::model::layout::{Section, Shelf, Tool};
+use crate::ui::state::model::log_editor::{LogEditor, LogEditorMsg};
+use crate::ui::state::model::playlist::PlaylistMsg;
+use crate::ui::state::model::screen::LanguageChoice;
+
+/// What the stage remembers besides the run. The console keeps the commands that have run.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Stage {
+    /// The commands that wait for a leader or for another change, oldest first. They aren't in the run yet.
+    pub queue: Vec<Statement>,
+    /// Where in the past the latest waiting command was entered; `None` if it was entered in the present. From there on,
+    /// a command that is due starts a new branch.
+    pub branches_after: Option<Position>,
+    /// The servers to switch off once their removal is saved.
+    pub leaving: Vec<ServerId>,
+    /// The end of a run that was opened from storage or a link; `None` once it plays on from there. A recording doesn't
+    /// store `leaving`, so that is then restored from the removals that were under way.
+    pub reopened_at: Option<Time>,
+    /// The removed servers that the ring leaves out, as long as they are off.
+    pub cleared: Vec<ServerId>,
+    /// Whether the field asks for a name, which then needs no quotes.
+    pub asks_name: bool,
+    /// Why the line in the field wasn't run; `None` once it is edited.
+    pub mistake: Option<Mistake>,
+    /// The open help, if there is one.
+    pub help: Option<Help>,
+    /// The leader that was chosen while there are two; `None` for the one that can save.
+    pub target: Option<ServerId>,
+    /// The state of the tool *Edit the logs*; `None` until it is opened.
+    pub log_editor: Option<Rc<LogEditor>>,
+}
+
+impl Stage {
+    /// Returns whether the stage has nothing left to run.
+    pub fn is_idle(&self) -> bool {
+        self.queue.is_empty() && self.leaving.is_empty() && self.reopened_at.is_none()
+    }
+
+    /// Returns the servers that wait to be added, in order.
+    pub fn waiting_servers(&self) -> impl Iterator<Item = ServerId> {
+        self.queue.iter().filter_map(|statement| match statement {
+            Statement::Add { server, .. } => Some(*server),
+            _ => None,
+        })
+    }
+
+    /// Returns the id after those of all servers that exist or wait in line.
+    pub fn unused_server(&self, cluster: &Cluster) -> ServerId {
+        let all = cluster.machines.keys().copied().chain(self.waiting_servers());
+        ServerId(all.max().map_or(1, |last| last.0 + 1))
+    }
+}
+
+/// A line that can't be run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Mistake {
+    /// The command that was probably meant, if there is one.
+    pub offer: Option<String>,
+    /// The other reading of an ambiguous line; `None` unless there are two.
+    pub alternative: Option<String>,
+    pub reason: String,
+}
+
+impl Mistake {
+    pub fn new(offer: Option<String>, reason: String) -> Mistake {
+        Mistake { offer, alternative: None, reason }
+    }
+}
+
+/// What `help` has opened.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Help {
+    /// Five lines of examples.
+    Overview,
+    /// The text of one topic.
+    Topic(String),
+}
+
+/// An action at the stage's field, its seat or its menus.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum StageMsg {
+    /// Runs the line in the field.
+    Submit,
+    /// Runs the commands of a button, one on each line.
+    Run(String),
+    /// Adds the next server.
+    AddServer,
+    /// Takes a command out of the queue.
+    Cancel(Statement),
+    /// Hides a server that was removed and switched off.
+    ClearAway(ServerId),
+    /// Begins the command that stores the visitor's name.
+    AskName,
+    /// Sends further commands to this leader.
+    Target(ServerId),
+    /// Switches between the paper's words and everyday ones.
+    SwitchWords,
+    /// Shows all actions of the selection, or only the main ones.
+    #[doc(hidden)] // internal
+    ExpandMenu(bool),
+    /// Opens the tool *Settings*.
+    ShowNetwork,
+    /// Closes the open tool.
+    CloseDialog,
+    /// Starts over with this number of servers.
+    FreshCluster(u16),
+    /// Opens the log editor with the present logs.
+    EditLogs,
+    /// An action in the log editor.
+    #[doc(hidden)] // internal
+    LogEditor(LogEditorMsg),
+    /// Replays a recent repair of a follower's log with the setting `back-up=entry`, so that the leader lowers
+    /// nextIndex by one entry at a time.
+    RepairByEntry,
+    /// Goes to the next or previous stop of the run.
+    Step(Direction),
+    /// Opens the ending of Figure 8 that has this id.
+    OpenEnding(&'static str),
+    /// Returns to the scenario that the user has changed, at the step at which they interfered.
+    BackToScenario,
+    /// Shows this entry of the glossary, as plain text.
+    Define(String),
+    /// The site's languages have loaded, for the palette.
+    #[doc(hidden)] // internal
+    Languages(Vec<LanguageChoice>),
+    /// Chooses the language with this code. The palette's view handles this message, because changing the language
+    /// reloads the page.
+    #[doc(hidden)] // internal
+    ChooseLanguage(String),
+    #[doc(hidden)] // internal
+    OpenTool(Tool),
+    #[doc(hidden)] // internal
+    OpenSection(Section),
+    #[doc(hidden)] // internal
+    OpenLibrary(Shelf),
+    /// Switches between the ring and the logs, where a tool leaves room for only one.
+    #[doc(hidden)] // internal
+    SwapPicture,
+    /// Shows the logs that a phone has folded in a lesson, until the step ends.
+    #[doc(hidden)] // internal
+    UnfoldLogs,
+    /// Switches whether the field runs each line exactly as it is written.
+    #[doc(hidden)] // internal
+    SwitchExactness,
+    /// Goes to the stop of a scenario, a situation or a run with notes. The beginning is stop 0.
+    #[doc(hidden)] // internal
+    GoToStop(usize),
+    /// Leaves the lesson or the puzzles for the user's own run.
+    #[doc(hidden)] // internal
+    LeaveCourse,
+    #[doc(hidden)] // internal
+    Inside(InsideMsg),
+    #[doc(hidden)] // internal
+    Practice(PracticeMsg),
+    #[doc(hidden)] // internal
+    Playlist(PlaylistMsg),
+    #[doc(hidden)] // internal
+    Demo(DemoMsg),
+    /// Returns from a "what if" to the story.
+    #[doc(hidden)] // internal
+    ResumeStory,
+    /// Blanks the presenter view, or shows it again.
+    #[doc(hidden)] // internal
+    Blank,
+    /// Starts over with the playing cluster of a first visit.
+    #[doc(hidden)] // internal
+    OpeningScreen,
+    /// The browser has gone to this fragment, and to this entry of its history. A link has no entry yet.
+    #[doc(hidden)] // internal
+    Arrive(String, Option<HistoryEntry>),
+}

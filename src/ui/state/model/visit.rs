@@ -1,0 +1,175 @@
+//! Where the visitor is, and the places that they have left.
+//!
+//! [`Model::go`], in `shell/visit/moves.rs`, is the only function that changes the activity. It keeps the whole model as a
+//! snapshot and continues with a fresh one, to which `shell/visit/visitor.rs` copies only what belongs to the visitor. So an
+//! activity can't inherit anything from the one before, and no feature has to tidy up after another.
+//!
+//! `shell/visit/address.rs` derives the address and the browser's history from the place. `shell/visit/bookmark.rs` describes a
+//! place in a few values, and `shell/visit/reload.rs` keeps those over a reload.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use crate::examples::scenarios::Scenario;
+use crate::ui::state::model::Model;
+use crate::ui::state::model::activity::{Activity, HistoryChange, HistoryEntry, PlaceId};
+use crate::ui::state::model::bookmark::{Bookmark, Kind};
+use crate::ui::state::model::runs::TextHash;
+use crate::ui::state::model::screen::Dialog;
+
+/// The visitor's way through the page. Only this file and `shell/visit/` may use the fields.
+#[derive(Clone, Default)]
+pub(crate) struct Visit {
+    pub(in crate::ui::state) here: Place,
+    /// The places that were left, oldest first. None of them has the id of `here`.
+    pub(in crate::ui::state) left: Vec<Snapshot>,
+    /// The highest id that was given to a place.
+    pub(in crate::ui::state) latest_id: PlaceId,
+    /// The place that Undo has just left; `None` once the visitor has done anything else.
+    pub(in crate::ui::state) undone: Option<PlaceId>,
+    pub(in crate::ui::state) bar: AddressBar,
+}
+
+#[derive(Clone, Default)]
+pub(in crate::ui::state) struct Place {
+    pub id: PlaceId,
+    pub activity: Activity,
+    /// The place to which *Leave* returns; `None` if the visit began here.
+    pub came_from: Option<PlaceId>,
+    /// The fragment from which the visitor's run was opened; empty if the run didn't come from a link.
+    pub link: String,
+    /// The bookmark to return to as soon as the lesson or the real run has loaded.
+    pub pending: Option<Rc<Bookmark>>,
+    /// The dialog that the browser's Back button has closed, and that Forward opens again.
+    pub closed_dialog: Option<Dialog>,
+}
+
+/// A place that was left.
+#[derive(Clone)]
+pub(in crate::ui::state) struct Snapshot {
+    pub bookmark: Rc<Bookmark>,
+    /// The model as it was left. It is `None` after a reload, and for a run that is too long to keep in memory. The
+    /// place is then opened again from its bookmark.
+    pub model: Option<Rc<Model>>,
+    /// The run's `Runs::seen`, which the browser layer updates when it has saved the run.
+    pub seen: Rc<Cell<Option<TextHash>>>,
+}
+
+/// What the browser's history has, as far as the page knows.
+#[derive(Clone, Default)]
+pub(in crate::ui::state) struct AddressBar {
+    pub entry: HistoryEntry,
+    /// The derived address when the bar was last written. The browser may show another spelling of that address.
+    pub address: String,
+    /// The number of covers that were open after the previous message.
+    pub covers: usize,
+    /// Whether the browser reports the entry that it has gone to. Programs of earlier releases report only the address.
+    pub has_entries: bool,
+    /// Whether the browser's current entry has yet to get its `HistoryEntry`.
+    pub is_unmarked: bool,
+    pub changes: Vec<HistoryChange>,
+}
+
+impl Visit {
+    /// Begins a visit whose places have ids from `first` on. With `None`, the browser's history has only addresses.
+    pub fn new(first: Option<PlaceId>) -> Visit {
+        let id = first.unwrap_or_default();
+        let entry = HistoryEntry { place: id, is_cover: false };
+        let bar =
+            AddressBar { entry, has_entries: first.is_some(), is_unmarked: true, ..AddressBar::default() };
+        Visit { here: Place { id, ..Place::default() }, latest_id: id, bar, ..Visit::default() }
+    }
+
+    /// Returns the changes that the browser has yet to make to its history.
+    pub fn take_history_changes(&mut self) -> Vec<HistoryChange> {
+        std::mem::take(&mut self.bar.changes)
+    }
+
+    /// Returns whether the visitor has moved since the address was last derived.
+    pub fn has_moved(&self) -> bool {
+        self.bar.entry.place != self.here.id
+    }
+
+    /// Takes over what a later copy of this visit knows about the browser, because the model has gone back to this copy.
+    pub fn keep_browser_of(&mut self, later: Visit) {
+        self.bar = later.bar;
+        self.latest_id = later.latest_id;
+    }
+
+    /// Returns the kind of place to which *Leave* returns; `None` if that place is forgotten, or the visit began here.
+    pub fn way_back(&self) -> Option<&Kind> {
+        self.find(self.here.came_from?).map(|left| &left.bookmark.kind)
+    }
+
+    /// Returns the place to which Undo leads once the run has no steps left; `None` if it leads nowhere.
+    pub(in crate::ui::state) fn undo_target(&self) -> Option<PlaceId> {
+        self.here.came_from.filter(|id| self.here.activity.is_own() && self.find(*id).is_some())
+    }
+
+    /// Returns the place that Redo opens again; `None` unless Undo has just left one.
+    pub(in crate::ui::state) fn redo_target(&self) -> Option<PlaceId> {
+        self.undone.filter(|id| self.find(*id).is_some())
+    }
+
+    /// Returns whether Undo and Redo lead to another place when the run has no step for them.
+    pub fn can_undo_and_redo(&self) -> (bool, bool) {
+        (self.undo_target().is_some(), self.redo_target().is_some())
+    }
+
+    pub fn place(&self) -> PlaceId {
+        self.here.id
+    }
+
+    pub fn forget_redo(&mut self) {
+        self.undone = None;
+    }
+
+    /// Makes the open place continue the one that was left with this saved run, whose copy of the run may be stale.
+    pub fn take_over(&mut self, run_name: &str) {
+        let Some(position) = self.left.iter().position(|left| left.bookmark.has_saved_run(run_name)) else {
+            return;
+        };
+        let Snapshot { bookmark, .. } = self.left.remove(position);
+        self.here.id = bookmark.id;
+        if self.here.came_from == Some(bookmark.id) {
+            self.here.came_from = bookmark.came_from;
+        }
+    }
+
+    /// Returns the `Runs::seen` of the latest place that was left with this saved run.
+    pub fn find_seen(&self, run_name: &str) -> Option<&Rc<Cell<Option<TextHash>>>> {
+        self.left.iter().rfind(|left| left.bookmark.has_saved_run(run_name)).map(|left| &left.seen)
+    }
+
+    /// Makes the lessons that were left load again on return, because other lessons have replaced the course.
+    pub fn unload_lessons(&mut self) {
+        for left in &mut self.left {
+            left.model.take_if(|model| model.activity() == Activity::Course);
+        }
+    }
+
+    pub(in crate::ui::state) fn find(&self, id: PlaceId) -> Option<&Snapshot> {
+        self.left.iter().find(|left| left.bookmark.id == id)
+    }
+
+    /// Returns the latest place with a run of the visitor's own, among those that were left.
+    pub(in crate::ui::state) fn find_home(&self) -> Option<PlaceId> {
+        self.left.iter().rfind(|left| left.bookmark.kind.is_own()).map(|left| left.bookmark.id)
+    }
+}
+
+impl Model {
+    pub(crate) fn activity(&self) -> Activity {
+        self.visit.here.activity
+    }
+
+    /// Returns whether the run is a scenario or a situation as we wrote it. A "what if" is always on another branch.
+    pub(crate) fn is_prepared(&self) -> bool {
+        self.activity().is_built_in_story() && self.branches.open == 0
+    }
+
+    /// Returns the open scenario, unless the visitor is in a "what if".
+    pub(crate) fn unmodified_scenario(&self) -> Option<&'static Scenario> {
+        self.activity().scenario().filter(|_| self.is_prepared())
+    }
+}

@@ -1,0 +1,65 @@
+//! Decides what *Next* and *Back* do, whether they come from a key, a button or the notes window.
+
+use crate::ui::base::direction::Direction;
+use crate::ui::state::activities::lesson::{self, LessonMsg};
+use crate::ui::state::activities::{decide, puzzles, story};
+use crate::ui::state::first_screen::stops;
+use crate::ui::state::model::Model;
+use crate::ui::state::model::inside::InsideMsg;
+use crate::ui::state::model::layout::Narrator;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::stops::Stops;
+use crate::ui::state::shell::article;
+use crate::ui::state::time::inside;
+use crate::ui::state::tools::console::script_runner::{self, ScriptMsg};
+
+/// Goes to the next or previous stop. At the end of a lesson or a scenario, returns the message of the button that the
+/// guide shows in place of *Next*, for the caller to apply.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn turn(model: &mut Model, direction: Direction) -> Option<Msg> {
+    let narrator = model.layout().narrator;
+    // A lesson or a story keeps the clicker, unless the class is guessing.
+    let is_told = !matches!(narrator, None | Some(Narrator::Card)) || model.screen.embedded;
+    if narrator == Some(Narrator::Puzzle) {
+        puzzles::turn(model, direction);
+    } else if narrator == Some(Narrator::Case) {
+        decide::controls::turn(model, direction);
+    } else if inside::current(model).is_some() && (model.inside.guesses_first || !is_told) {
+        inside::update(model, InsideMsg::Step(direction));
+    } else if let Some(key) = article::find_unused_page_key(model, direction) {
+        article::pass_key(&mut model.article, key);
+    } else if story::find_way_back(model).is_some() {
+        story::go(model, direction);
+    } else if let Some(msg) = find_final_message(model, narrator).filter(|_| direction == Direction::Onward) {
+        return Some(msg);
+    } else {
+        turn_in_activity(model, narrator, direction);
+    }
+    None
+}
+
+/// Returns the message of the guide's button for going on; `None` if that button is the ordinary *Next*.
+fn find_final_message(model: &Model, narrator: Option<Narrator>) -> Option<Msg> {
+    let Stops { next, .. } = match narrator? {
+        Narrator::Lesson => {
+            stops::lesson::of(&model.learning, lesson::show::is_under_way(model), model.screen.present)
+        }
+        Narrator::Notes => stops::of_notes(model).0,
+        Narrator::Card | Narrator::Script | Narrator::Puzzle | Narrator::Case => return None,
+    };
+    next.msg.filter(|msg| !matches!(msg, Msg::Page(_)))
+}
+
+fn turn_in_activity(model: &mut Model, narrator: Option<Narrator>, direction: Direction) {
+    let has_line = model.stepping.as_ref().is_some_and(|script| script.next().is_some() && !script.goes);
+    match (narrator == Some(Narrator::Lesson), direction) {
+        (true, Direction::Onward) => lesson::update(model, LessonMsg::Next),
+        (true, Direction::Back) => lesson::update(model, LessonMsg::Back),
+        // Nothing comes after the present of real servers.
+        (false, Direction::Onward) if model.is_live() => {}
+        (false, Direction::Onward) if has_line && model.now >= model.latest => {
+            script_runner::update(model, ScriptMsg::Next);
+        }
+        (false, _) => story::go(model, direction),
+    }
+}

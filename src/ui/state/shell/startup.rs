@@ -1,0 +1,216 @@
+//! Creates the model when the page loads, and resets it when another run replaces the open one.
+
+use std::rc::Rc;
+
+use crate::lesson::view::View;
+use crate::recording::Player;
+use crate::recording::link::locks::Locks;
+use crate::sim::statement::{Refused, Setup};
+use crate::story::TriedActions;
+use crate::ui::state::activities::lesson;
+use crate::ui::state::model::activity::{Activity, Move, PlaceId};
+use crate::ui::state::model::article::Article;
+use crate::ui::state::model::branches::Branches;
+use crate::ui::state::model::caption::CaptionState;
+use crate::ui::state::model::console::ConsoleState;
+use crate::ui::state::model::demo::Demo;
+use crate::ui::state::model::event_list::found::EventMatches;
+use crate::ui::state::model::guide::Guide;
+use crate::ui::state::model::inside::Inside;
+use crate::ui::state::model::last_statement::LastStatement;
+use crate::ui::state::model::layout::Tool;
+use crate::ui::state::model::lesson::LessonState;
+use crate::ui::state::model::live::Tracking;
+use crate::ui::state::model::operation_log;
+use crate::ui::state::model::panes::Pane;
+use crate::ui::state::model::playlist::Playlist;
+use crate::ui::state::model::reads::Comparison;
+use crate::ui::state::model::runs::Runs;
+use crate::ui::state::model::screen::{Preferences, Screen};
+use crate::ui::state::model::sharing::Sharing;
+use crate::ui::state::model::stage::Stage;
+use crate::ui::state::model::time::playback::{DEFAULT_SPEED, Playback};
+use crate::ui::state::model::time::throttled_frame::ThrottledFrame;
+use crate::ui::state::model::time::viewport::Viewport;
+use crate::ui::state::model::visit::Visit;
+use crate::ui::state::model::{Model, StartupInput};
+use crate::ui::state::shell::visit::address;
+use crate::ui::state::shell::visit::reload::{self, TabMemory};
+use crate::ui::state::time::inside;
+use crate::ui::state::time::vertical::VerticalHistory;
+use crate::ui::state::time::window::Window;
+use crate::ui::state::tools::history;
+use crate::ui::state::tools::runs;
+
+impl Model {
+    /// Creates the model as the page loads. It opens the place that the tab remembers, or else the URL, or else the last
+    /// saved run, or else a new cluster of five servers.
+    ///
+    /// The places of this visit get ids from `first_place` on. It is `None` if the browser's history keeps only addresses.
+    pub(crate) fn start(
+        input: StartupInput,
+        first_place: Option<PlaceId>,
+        memory: Option<&TabMemory>,
+    ) -> Model {
+        let mut model = Model::blank();
+        model.visit = Visit::new(first_place);
+        model.playback.still = input.still;
+        model.talk = Rc::new(ConsoleState::new(input.history));
+        model.learning = Rc::new(LessonState::new(&input.progress));
+        model.screen = Screen::new(input.look, input.dark_system);
+        model.screen.embedded = input.embedded;
+        model.runs.kept = input.runs;
+        if memory.is_some_and(|memory| reload::restore(&mut model, memory)) {
+            address::accept(&mut model);
+        } else {
+            model.guide.idle_time = input.fragment.is_empty().then_some(0.0);
+            input.panes.iter().find_map(Pane::tool).into_iter().for_each(|tool| model.screen.open_tool(tool));
+            let kept = std::mem::take(&mut model.runs.kept);
+            runs::resume(&mut model, kept, input.left_open);
+            if !input.fragment.is_empty() {
+                address::open_first(&mut model, &input.fragment, input.returns);
+            }
+            memory.into_iter().for_each(|memory| reload::restore_first_version(&mut model, memory));
+            if input.panes.has(Pane::History) {
+                model.show_requested_history();
+            }
+        }
+        history::sync(&mut model, None);
+        inside::sync(&mut model, None);
+        model
+    }
+
+    fn show_requested_history(&mut self) {
+        self.screen.open.set(Pane::History, true);
+        // Act as if a lesson had already chosen the ring. The History then stays until the lesson chooses another view.
+        if self.learning.link.is_some() {
+            self.screen.lesson_view = Some(View::Ring);
+        }
+    }
+
+    /// Creates a model with a fresh cluster, and with nothing that belongs to a visitor.
+    pub(crate) fn blank() -> Model {
+        let player = Player::new(Model::first_setup()).expect("a fresh cluster can always be had");
+        let frame = player.frame();
+        let mut model = Model {
+            playback: Playback::new(&player, false),
+            telling: CaptionState::default(),
+            talk: Rc::default(),
+            heard: LastStatement::default(),
+            selection: None,
+            listing: Rc::default(),
+            found: EventMatches::default(),
+            pointed: None,
+            asked: None,
+            lost: Rc::default(),
+            trails: operation_log::SharedOperationLog::default(),
+            comparison: Rc::new(Comparison { key: "x".into(), ..Comparison::default() }),
+            searching: Rc::default(),
+            palette: Rc::default(),
+            viewport: Viewport::default(),
+            window: Window::default(),
+            upright: VerticalHistory::default(),
+            branches: Branches::default(),
+            beside: None,
+            said_beside: String::new(),
+            sharing: Sharing::default(),
+            locks: Locks::default(),
+            learning: Rc::default(),
+            drafts: None,
+            stretch: None,
+            stepping: None,
+            hurries: false,
+            notice: None,
+            goal: None,
+            hand_moved: false,
+            is_large: false,
+            told_of_origin: false,
+            screen: Screen::new(Preferences::default(), false),
+            runs: Runs::default(),
+            errands: Vec::new(),
+            visit: Visit::default(),
+            guide: Guide::default(),
+            playlist: Playlist::default(),
+            demo: Demo::default(),
+            is_blank: false,
+            stage: Stage::default(),
+            inside: Inside::default(),
+            article: Article::default(),
+            puzzles: None,
+            round: None,
+            live: None,
+            stopwatch: || 0.0,
+            last_key: None,
+            now: player.now(),
+            latest: player.now(),
+            reading: ThrottledFrame::new(frame.clone()),
+            frame,
+            player,
+        };
+        model.telling.update(&model.frame, &[], true);
+        model
+    }
+
+    /// Replaces the run with a new one.
+    ///
+    /// # Errors
+    ///
+    /// If the setup is invalid. The model is then unchanged.
+    pub fn begin(&mut self, setup: Setup) -> Result<(), Refused> {
+        self.begin_with(Player::new(setup)?);
+        Ok(())
+    }
+
+    /// Replaces the run with `player`'s and resets everything that is derived from it.
+    pub fn begin_with(&mut self, player: Player) {
+        if matches!(self.activity(), Activity::Story(_) | Activity::Live) {
+            self.go(Move::Become(Activity::FreePlay));
+        }
+        self.load_run(player);
+    }
+
+    /// Like [`Model::begin_with`], for a run that belongs to the open activity, such as the run of a lesson's next step.
+    pub(crate) fn load_run(&mut self, player: Player) {
+        let bound = self.player.bound();
+        let leaves_real_run = self.player.recording().is_real();
+        self.player = player;
+        if let Some(live) = &mut self.live {
+            (live.tracking, live.highlight) = (Tracking::Off, None);
+        }
+        bound.into_iter().for_each(|bound| self.player.set_memory_limit(bound));
+        lesson::on_run_replaced(self);
+        let tried = TriedActions { latest: None, ..std::mem::take(&mut self.guide.tried) };
+        self.guide = Guide { tried, awaits_search: self.guide.awaits_search, ..Guide::default() };
+        // The answer was about the previous run.
+        self.screen.close_if_open(Tool::Why);
+        self.stage = Stage::default();
+        self.playlist.recorded_until = None;
+        self.inside.valid_at = None;
+        self.inside.shown = None;
+        self.branches.begin();
+        self.stepping = None;
+        (self.beside, self.notice, self.goal, self.is_large) = (None, None, None, false);
+        self.frame = self.player.frame();
+        self.playback.restart(&self.player);
+        if leaves_real_run {
+            self.playback.choose_speed(DEFAULT_SPEED);
+        }
+        self.telling = CaptionState::default();
+        self.telling.update(&self.frame, &[], true);
+        self.heard = LastStatement::default();
+        Rc::make_mut(&mut self.talk).begin();
+        self.selection = None;
+        self.told_of_origin = false;
+        self.found = EventMatches::default();
+        self.pointed = None;
+        self.asked = None;
+        self.listing = Rc::default();
+        self.lost = Rc::default();
+        self.trails = operation_log::SharedOperationLog::default();
+        Rc::make_mut(&mut self.comparison).tried.clear();
+        // The next step of a lesson often continues the same run. Check the History's layout again instead of clearing
+        // it, so that the picture doesn't jump.
+        self.viewport.doubt();
+        (self.now, self.latest) = (self.player.now(), self.player.now());
+    }
+}

@@ -1,0 +1,79 @@
+//! Typing outside the command line: single keys are shortcuts, and words go to the command line.
+//!
+//! A shortcut acts at once. If the next letter shows that a word was meant, the model from before the shortcut comes back.
+
+use crate::script::{self, KnownNames};
+use crate::ui::state::activities::live::orders;
+use crate::ui::state::model::keys::{self, KeyPress};
+use crate::ui::state::model::msg::{Msg, SideEffect};
+use crate::ui::state::model::{LastKey, Model};
+use crate::ui::state::tools::console::command::page_commands;
+use crate::ui::state::tools::console::editing::{self, Edit};
+use crate::ui::state::tools::runs;
+
+/// Longest pause between two letters of a word, in milliseconds.
+const MAX_PAUSE: f64 = 500.0;
+
+/// Handles a character that was typed at this time of the page. `run_shortcut` carries out a shortcut.
+pub(crate) fn press(model: &mut Model, press: &KeyPress, now: f64, run_shortcut: fn(&mut Model, Msg)) {
+    let key = &press.key;
+    model.live.iter_mut().for_each(|live| live.outbox.waited = 0.0);
+    let has_clicker = model.screen.present || model.is_blank;
+    let presented = keys::message_while_presenting(press, false).filter(|_| has_clicker);
+    match (model.last_key.take(), presented.or_else(|| keys::message_for(press))) {
+        (Some(LastKey::Typed { at }), _) if now - at <= MAX_PAUSE => type_text(model, key, now),
+        (Some(LastKey::Shortcut { letter, at, before }), _)
+            if now - at <= MAX_PAUSE && is_command_prefix(model, &format!("{letter}{key}")) =>
+        {
+            undo_shortcut(model, *before);
+            type_text(model, &format!("{letter}{key}"), now);
+        }
+        (_, Some(Msg::GoToCommand)) => type_text(model, "", now),
+        (_, Some(shortcut)) => {
+            let may_be_word = key.chars().all(char::is_alphabetic) && is_command_prefix(model, key);
+            let before = may_be_word.then(|| Box::new(model.clone()));
+            run_shortcut(model, shortcut);
+            model.last_key = before.map(|before| LastKey::Shortcut { letter: key.clone(), at: now, before });
+        }
+        (_, None) => type_text(model, key, now),
+    }
+}
+
+/// Returns whether a line of the console can begin with these letters.
+fn is_command_prefix(model: &Model, letters: &str) -> bool {
+    let (cluster, letters) = (&model.frame.cluster, letters.to_lowercase());
+    let begins = |word: &str| word.to_lowercase().starts_with(&letters);
+    let is_client = letters.strip_prefix('c').is_some_and(|number| number.parse::<u8>().is_ok());
+    is_client
+        || script::synonyms().any(begins)
+        || page_commands::completions("", cluster).iter().any(|word| begins(word))
+        || script::complete("", &KnownNames::of(cluster)).words.iter().any(|word| begins(word))
+}
+
+/// Appends text to the command line, and opens it.
+fn type_text(model: &mut Model, text: &str, now: f64) {
+    editing::edit(model, Edit::Draft(format!("{}{text}", model.talk.input)));
+    model.errands.push(SideEffect::FillLine);
+    model.last_key = Some(LastKey::Typed { at: now });
+}
+
+/// Undoes a shortcut, including its side effects in the browser.
+fn undo_shortcut(model: &mut Model, before: Model) {
+    let mut after = std::mem::replace(model, before);
+    let was_saved = runs::needs_saving(&after);
+    if let Some(mut live) = after.live.take() {
+        orders::take_back_shortcut(&mut live, model.live.take(), &model.player);
+        model.live = Some(live);
+    }
+    model.reading.edition = after.reading.edition;
+    model.runs.kept.clone_from(&after.runs.kept);
+    // Both models share the operation log, so it still contains the undone events. Rebuild it.
+    model.trails = Default::default();
+    model.trails.0.borrow_mut().sync(model.player.events());
+    model.errands.extend([SideEffect::Paint, SideEffect::KeepLook]);
+    model.visit.keep_browser_of(after.visit);
+    runs::schedule_save(model);
+    if was_saved && !runs::needs_saving(model) {
+        model.errands.push(SideEffect::ForgetRun(after.runs.name));
+    }
+}

@@ -1,0 +1,523 @@
+//! Applies messages to the model. Nothing here touches the browser.
+
+use std::rc::Rc;
+
+use crate::figures;
+use crate::recording::Frame;
+use crate::sim::event::EventId;
+use crate::ui::base::clock;
+use crate::ui::base::direction::Direction;
+use crate::ui::base::selection::Selection;
+use crate::ui::state::activities::lesson::update::LessonMsg;
+use crate::ui::state::activities::lesson::{self, LessonState, preview};
+use crate::ui::state::activities::live::banner::Banner;
+use crate::ui::state::activities::live::{self, Handover, orders, tracking};
+use crate::ui::state::activities::{decide, puzzles, story};
+use crate::ui::state::commands;
+use crate::ui::state::commands::statements::{self, apply_from_ui, perform};
+use crate::ui::state::first_screen::{guide, stage};
+use crate::ui::state::model::Model;
+use crate::ui::state::model::inside::InsideMsg;
+use crate::ui::state::model::layout::Sheet;
+use crate::ui::state::model::live::LiveMsg;
+use crate::ui::state::model::msg::{Msg, SideEffect};
+use crate::ui::state::model::notice::Notice;
+use crate::ui::state::model::panes::Pane;
+use crate::ui::state::model::presenter::PresenterMsg;
+use crate::ui::state::model::reads;
+use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::model::time::playback::Pause;
+use crate::ui::state::run::{assignment, branches, compare_runs, origins};
+use crate::ui::state::shell::visit::{address, reload};
+use crate::ui::state::shell::{article, next, typing};
+use crate::ui::state::time::inside;
+use crate::ui::state::time::playhead::playhead;
+use crate::ui::state::time::scrubbing;
+use crate::ui::state::time::seek::sync_with_player;
+use crate::ui::state::tools::console::{editing, script_runner};
+use crate::ui::state::tools::find::event_list::{self, EventList};
+use crate::ui::state::tools::find::palette::ChosenAction;
+use crate::ui::state::tools::find::selection::{
+    find_by_attribute, find_in_history, select, select_next, select_nth, set_hovered,
+};
+use crate::ui::state::tools::find::{explain, palette, search};
+use crate::ui::state::tools::history;
+use crate::ui::state::tools::screen::{self, Dialog, panes};
+use crate::ui::state::tools::{runs, scenario, sharing};
+use crate::why::Subject;
+
+#[doc(hidden)]
+pub use crate::ui::legacy::adapter::update;
+
+/// Applies a message and returns whether to re-render. If only time has passed, animations move without a
+/// render.
+pub(crate) fn apply(model: &mut Model, msg: Msg) -> bool {
+    let (frame, told) = (model.frame.clone(), model.reading.told.clone());
+    let (saved_panes, scene) = (model.screen.panes_to_save(), model.viewport.scene.clone());
+    let effects = model.errands.len();
+    let countdown = countdown_step(model);
+    let may_change_address = !is_passive(&msg);
+    let mut needs_full_render = change(model, msg);
+    if may_change_address || model.visit.has_moved() {
+        address::sync(model);
+    }
+    let is_live = model.is_live();
+    if let Some(live) = &mut model.live {
+        model.errands.extend(orders::take_due(live, &mut model.last_key, is_live).map(SideEffect::Order));
+        // Side effects run after a render.
+        needs_full_render |= model.errands.len() > effects;
+    }
+    if model.screen.panes_to_save() != saved_panes && !model.screen.embedded {
+        model.errands.push(SideEffect::KeepPanes);
+    }
+
+    if model.screen.embedded {
+        article::report_changes(&mut model.article, &model.frame, &model.player, model.notice.as_ref());
+    }
+    model.reading.edition += u32::from(needs_full_render);
+    let has_new_scene = model.viewport.scene.as_ref().map(Rc::as_ptr) != scene.as_ref().map(Rc::as_ptr);
+    needs_full_render
+        || has_new_scene
+        || countdown != countdown_step(model)
+        || !Rc::ptr_eq(&frame, &model.frame)
+        || !Rc::ptr_eq(&told, &model.reading.told)
+}
+
+/// Returns a number that changes whenever the ring must redraw the time that is left of leases and stickiness.
+fn countdown_step(model: &Model) -> u64 {
+    const STEP_MICROS: u64 = 5_000;
+    let options = &model.frame.cluster.settings.server;
+    if (options.lease || options.stickiness) && model.min_visible_flight().0 == 0 {
+        model.now.0 / STEP_MICROS
+    } else {
+        0
+    }
+}
+
+/// Applies a message and returns whether more than the ring and the caption must be re-rendered.
+fn change(model: &mut Model, msg: Msg) -> bool {
+    if let Msg::PointAt(at) = msg {
+        let item = find_by_attribute(model, at);
+        return set_hovered(&mut model.pointed, item);
+    }
+    if let Msg::Hover { x, y } = msg {
+        let item = find_in_history(model, x, y);
+        return set_hovered(&mut model.pointed, item);
+    }
+    if let (Msg::Live(LiveMsg::More(text)), Some(live)) = (&msg, &mut model.live) {
+        return live.receive(text);
+    }
+    let msg = match msg {
+        Msg::Key { press, .. } if press.key == "Escape" => screen::message_for_escape(model, press.on),
+        Msg::Notes(PresenterMsg::Next) => Msg::Page(Direction::Onward),
+        Msg::Notes(PresenterMsg::Back) => Msg::Page(Direction::Back),
+        Msg::Notes(PresenterMsg::PlayOrPause) => Msg::PlayOrPause,
+        msg => msg,
+    };
+    // The class must see a picture before it changes.
+    if model.is_blank && matches!(msg, Msg::Page(_) | Msg::Present | Msg::Escape | Msg::PlayOrPause) {
+        model.is_blank = false;
+        return true;
+    }
+    if model.comparison_shown().is_some() && compare_runs::intercept(&mut model.beside, &model.playback, &msg)
+    {
+        return true;
+    }
+    if assignment::forbids(model, &msg) {
+        return true;
+    }
+    let before = matches!(msg, Msg::Tick(_) | Msg::Drag(_)).then(|| RenderKey::of(model));
+    apply_message(model, msg);
+    before.is_none_or(|before| before != RenderKey::of(model))
+}
+
+/// Returns the real time to count towards the next text update while time is moving, or `None` to update text
+/// at once.
+fn throttle_elapsed(model: &Model, wall: Option<f64>) -> Option<f64> {
+    match model.viewport.is_scrubbing() {
+        true => Some(wall.unwrap_or(0.0)),
+        false => wall.filter(|_| model.playback.playing || model.goal.is_some()),
+    }
+}
+
+/// The time-dependent inputs of the views around the stage. They re-render when this changes.
+struct RenderKey {
+    frame: Rc<Frame>,
+    playing: bool,
+    script_progress: Option<(usize, bool)>,
+    digits: usize,
+    shows_suggestion: bool,
+    banner: Option<Banner>,
+    lesson: Rc<LessonState>,
+    event_list: Rc<EventList>,
+    /// The event of the close-up, which may change some time after that event.
+    decision: Option<EventId>,
+    comparison: Option<u32>,
+}
+
+impl RenderKey {
+    fn of(model: &Model) -> RenderKey {
+        RenderKey {
+            frame: model.reading.frame.clone(),
+            playing: model.playback.playing,
+            script_progress: model.stepping.as_ref().map(|script| (script.said, script.goes)),
+            digits: clock::digits(model.now).len(),
+            shows_suggestion: guide::suggestion(model).is_some(),
+            banner: Banner::of(model),
+            lesson: model.learning.clone(),
+            event_list: model.listing.clone(),
+            comparison: model.beside.as_ref().map(|it| it.edition),
+            decision: model.inside.shown.as_ref().and_then(|it| Some(it.event.as_ref()?.id)),
+        }
+    }
+}
+
+impl PartialEq for RenderKey {
+    fn eq(&self, other: &RenderKey) -> bool {
+        Rc::ptr_eq(&self.frame, &other.frame)
+            && self.shows_suggestion == other.shows_suggestion
+            && self.banner == other.banner
+            && self.decision == other.decision
+            && self.comparison == other.comparison
+            && Rc::ptr_eq(&self.lesson, &other.lesson)
+            && Rc::ptr_eq(&self.event_list, &other.event_list)
+            && (self.playing, self.script_progress, self.digits)
+                == (other.playing, other.script_progress, other.digits)
+    }
+}
+
+fn apply_message(model: &mut Model, msg: Msg) {
+    if let Msg::Linked(fragment) | Msg::Stage(StageMsg::Arrive(fragment, _)) = &msg {
+        let entry = if let Msg::Stage(StageMsg::Arrive(_, entry)) = &msg { *entry } else { None };
+        model.guide.idle_time = None;
+        address::arrive(model, fragment, entry);
+    }
+    let msg = if model.round.is_some() { decide::controls::translate_key(msg) } else { msg };
+    if model.shows_puzzles() && puzzles::intercept(model, &msg) {
+        return sync_views(model, None);
+    }
+    if changes_time_or_run(&msg) && script_runner::is_running(model) {
+        script_runner::stop(model);
+        if matches!(msg, Msg::PlayOrPause) {
+            return;
+        }
+    }
+    let wall = if let Msg::Tick(wall) = msg { Some(wall) } else { None };
+    if is_from_visitor(&msg) {
+        model.guide.idle_time = None;
+        model.last_key.take_if(|_| !matches!(msg, Msg::Key { .. }));
+    }
+    model.guide.shows_events |= is_seek(&msg);
+    model.viewport.is_panned &= !is_seek(&msg);
+    if needs_history(&msg) && !model.shows_history() {
+        model.screen.open.set(Pane::History, true);
+        history::sync(model, None);
+    }
+    stage::before_message(&mut model.stage, &model.screen, &msg);
+
+    if !(model.live.is_some() && live::intercept(model, &msg)) {
+        match wall {
+            Some(wall) => tick(model, wall),
+            None => dispatch(model, msg),
+        }
+    }
+
+    if model.screen.sheet() != Some(Sheet::Share) && model.playback.lift(Pause::Share) && model.live.is_some()
+    {
+        live::catch_up(model);
+    }
+    commands::release_due(model);
+    if model.live.is_some() {
+        tracking::sync(model);
+    }
+    reload::finish(model);
+    sync_views(model, wall);
+}
+
+/// Dispatches a message to its handler. Not inlined, because the first part of the WebAssembly needs only ticks.
+#[inline(never)]
+fn dispatch(model: &mut Model, msg: Msg) {
+    match msg {
+        Msg::Tick(wall) => tick(model, wall),
+        Msg::Step(direction) => model.playhead().step(direction),
+        Msg::Turn(direction) => model.navigator().go_to_automatic_stop(direction),
+        Msg::Start => model.playhead().go_to_start(),
+        Msg::Latest => story::go_to_end(model),
+        Msg::Seek(time) => model.playhead().seek(time),
+        Msg::GoTo(place) => model.playhead().go_to(place),
+        Msg::BeforeViolation => model.playhead().go_before_violation(),
+        Msg::PlayOrPause => model.playhead().play_or_pause(),
+        Msg::Slower => model.playback.slower(),
+        Msg::Faster => model.playback.faster(),
+        Msg::Speed(stop) => model.playback.choose_speed(stop),
+        Msg::ReadKey(key) => Rc::make_mut(&mut model.comparison).key = key,
+        Msg::Compare => {
+            let comparison = Rc::make_mut(&mut model.comparison);
+            comparison.at = model.now;
+            comparison.tried = reads::compare(&model.frame.cluster, &comparison.key.trim().into());
+        }
+        // `change` has already handled these messages.
+        Msg::PointAt(_) | Msg::Hover { .. } => {}
+        #[allow(deprecated)]
+        Msg::Point(at) => model.pointed = at,
+        Msg::List(browse) => event_list::update(model, browse),
+        Msg::Ask(request) => explain::update(model, request),
+        Msg::Runs(change) => runs::change(model, change),
+        Msg::Released(address) => origins::add_release_button(&mut model.playhead(), address),
+        // The notice shows it as a link, which the browser follows.
+        Msg::Visit(_) => {}
+        Msg::Search(step) => search::update(model, step),
+        Msg::SaveFigures => model.errands.push(export_figures(model)),
+        Msg::SavePicture(view, format) => {
+            model.runs.said.clear();
+            model.errands.push(SideEffect::SavePicture(view, format));
+        }
+        Msg::Unsaved(why) => {
+            screen::report_unsaved_picture(&mut playhead!(model), &mut model.runs, &model.screen, &why)
+        }
+        Msg::Fork(fork) => branches::change(model, fork),
+        Msg::Beside(request) => compare_runs::update(model, request),
+        Msg::Share(share) => sharing::update(model, share),
+        // `apply_message` has already handled this message.
+        Msg::Linked(_) => {}
+        Msg::Learn(LessonMsg::Leave) => lesson::opening::return_to_list(model),
+        Msg::Learn(learn) => update_course(model, |model| lesson::update(model, learn)),
+        Msg::Page(direction) => {
+            if let Some(msg) = next::turn(model, direction) {
+                apply_unless_locked(model, msg);
+            }
+        }
+        Msg::Lines(lines) => script_runner::update(model, lines),
+        Msg::Draft(draft) => update_course(model, |model| preview::update(model, draft)),
+        Msg::OpenNotes => model.errands.push(SideEffect::OpenNotes),
+        Msg::NoNotes(text) => model.notice = Some(Notice { text, offer: None }),
+        // `change` has translated all but the window's request for the notes, which the page answers.
+        Msg::Notes(_) => {}
+        Msg::Assignment => assignment::show_locks(model),
+        Msg::Dismiss => model.notice = None,
+        Msg::Still(still) => model.playback.still = still,
+        Msg::Say(statement) => apply_from_ui(model, statement),
+        Msg::Do(user_action) => perform(model, user_action),
+        Msg::Try(line) => stage::try_line(model, &line),
+        Msg::Select(Some(Selection::Server(id))) if lesson::answers::press_server(model, id) => {}
+        Msg::Select(selection) => select(&mut playhead!(model), &mut model.screen, selection),
+        Msg::SelectNth(place) => select_nth(&mut playhead!(model), &mut model.screen, place),
+        Msg::SelectNext(kind) => select_next(model, kind),
+        Msg::Grasp(held) => model.playback.held = held,
+        Msg::Edit(editing::Edit::Paste(text)) => stage::paste(model, text),
+        Msg::Edit(edit) => editing::edit(model, edit),
+        Msg::GoToCommand => screen::go_to_command(&mut model.errands, &model.screen, &model.learning),
+        Msg::Palette(change) => apply_palette_input(model, change),
+        Msg::Measured { width, height } => model.viewport.measure(width, height),
+        Msg::Grab { x, y } => scrubbing::press(&mut model.viewport, x, y),
+        Msg::Drag(x) => scrubbing::drag(&mut model.playhead(), x),
+        Msg::LetGo => {
+            if let Some(pressed) = scrubbing::release(&mut model.playhead()) {
+                select(&mut playhead!(model), &mut model.screen, Some(pressed));
+            }
+        }
+        Msg::Leave => scrubbing::cancel_press(&mut model.viewport),
+        Msg::Zoom { factor, x } => scrubbing::zoom(&mut model.playhead(), factor, x),
+        Msg::Pan(pixels) => scrubbing::pan(&mut model.playhead(), pixels),
+        Msg::Pinch { apart, x } => scrubbing::pinch(&mut model.playhead(), apart, x),
+        Msg::LookAt(part) => scrubbing::center_on(&mut model.playhead(), part),
+        Msg::Whole => scrubbing::toggle_whole_run(&mut model.playhead()),
+        Msg::Rail(rail) => panes::open_rail(model, rail),
+        Msg::Panel(panel) => panes::open_panel(model, panel),
+        Msg::Fold => model.screen.folded = !model.screen.folded,
+        Msg::Show(Dialog::Palette) => palette::open(model),
+        Msg::Show(Dialog::Picture) => {
+            sharing::update(model, sharing::ShareMsg::Show);
+            screen::open_dialog(model, Dialog::Picture);
+        }
+        Msg::Show(dialog) => screen::open_dialog(model, dialog),
+        Msg::CloseDialog => model.screen.dialog = None,
+        Msg::Closed(dialog) => screen::on_dialog_closed(&mut model.screen, dialog),
+        Msg::Part(parting) => model.screen.parting = parting,
+        Msg::Present => screen::toggle_presenting(model),
+        Msg::ChangeTheme => screen::change_theme(&mut model.screen, &mut model.errands),
+        Msg::Look(look) => screen::apply_preferences(&mut model.screen, &mut model.errands, look),
+        Msg::DarkSystem(dark) => model.screen.dark_system = dark,
+        Msg::Escape => {
+            if article::takes_escape(model) {
+                article::pass_key(&mut model.article, "Escape");
+            }
+            screen::escape(&mut model.screen, &mut model.selection, &mut model.errands);
+        }
+        Msg::Act(action) => stage::press_button(model, action),
+        Msg::StartOver => guide::start_over(model, None, runs::NewPace::AsBefore),
+        Msg::LeaveScenario => scenario::leave(model),
+        Msg::SkipToNote => story::go(model, Direction::Onward),
+        Msg::Explain => guide::explain(model),
+        Msg::Remedy(statements) => guide::apply_remedy(model, statements),
+        Msg::Toggle(pane) => panes::toggle(&mut model.screen, &mut model.selection, pane),
+        Msg::Close(pane) => panes::close(model, pane),
+        Msg::Live(msg) => update_live(model, msg),
+        Msg::Stage(msg) => stage::update(model, msg),
+        Msg::Puzzle(msg) => puzzles::update(model, msg),
+        Msg::Article(request) => article::update(model, request),
+        Msg::Key { press, at } => typing::press(model, &press, at, apply_unless_locked),
+    }
+}
+
+/// Runs `handle`, which may load the list of lessons or the glossary. If either has changed, rebuilds the open palette.
+fn update_course(model: &mut Model, handle: impl FnOnce(&mut Model)) {
+    let (index, glossary) = (model.learning.index.clone(), model.learning.glossary.clone());
+    handle(model);
+    if model.learning.index != index || model.learning.glossary != glossary {
+        palette::rebuild(model);
+    }
+}
+
+/// Handles a message about the real cluster, and passes on what it leaves to other features.
+fn update_live(model: &mut Model, msg: LiveMsg) {
+    match live::update(model, msg) {
+        Some(Handover::Simulate(all)) => all.into_iter().for_each(|one| statements::simulate(model, one)),
+        Some(Handover::Explain(event)) => {
+            explain::update(model, explain::ExplainMsg::Of(Subject::Event(event)))
+        }
+        None => {}
+    }
+}
+
+fn apply_unless_locked(model: &mut Model, msg: Msg) {
+    if !assignment::forbids(model, &msg) {
+        apply_message(model, msg);
+    }
+}
+
+/// Applies input to the palette and then runs the chosen action, if any.
+fn apply_palette_input(model: &mut Model, change: palette::PaletteMsg) {
+    let Some(ChosenAction { msg, focus }) =
+        palette::apply_input(&mut model.palette, &mut model.screen, change)
+    else {
+        return;
+    };
+    apply_unless_locked(model, msg);
+    model.errands.extend(focus);
+}
+
+/// Updates all derived state for the current playhead.
+fn sync_views(model: &mut Model, wall: Option<f64>) {
+    lesson::sync::sync_step(model);
+    story::sync(model);
+    guide::sync(&mut model.guide, &mut model.playback, &model.player, model.live.is_some());
+    screen::sync(&mut playhead!(model), &mut model.screen, &model.stage);
+    let is_real_time = model.min_visible_flight().0 > 0;
+    let is_dragged = model.viewport.is_scrubbing();
+    if let Some(wall) = wall.filter(|_| is_real_time && !is_dragged) {
+        model.reading.postpone_after(wall);
+    }
+    if !is_real_time && !is_dragged && !model.frame.cluster.loads.is_empty() {
+        model.reading.postpone_for_load();
+    }
+    model.reading.update(&model.frame, throttle_elapsed(model, wall), is_dragged);
+    if !(is_dragged || is_real_time) || Rc::ptr_eq(&model.reading.frame, &model.frame) {
+        model.reading.told = model.telling.told.clone();
+    }
+    history::sync(model, wall);
+    inside::sync(model, wall);
+    if Rc::ptr_eq(&model.reading.frame, &model.frame) {
+        event_list::sync(model);
+    }
+}
+
+/// Returns whether a person caused the message, rather than the browser or the clock.
+fn is_from_visitor(msg: &Msg) -> bool {
+    let is_reply = matches!(
+        msg,
+        Msg::Runs(runs::RunsMsg::Kept(_))
+            | Msg::Learn(LessonMsg::Loaded { .. })
+            | Msg::Closed(_)
+            | Msg::Live(
+                LiveMsg::Run(_)
+                    | LiveMsg::Waiting(_)
+                    | LiveMsg::Differs(_)
+                    | LiveMsg::Disconnected { .. }
+                    | LiveMsg::Answered(..)
+            )
+            | Msg::Grasp(false)
+            | Msg::Part(false)
+    );
+    !is_reply && !matches!(msg, Msg::Tick(_) | Msg::Measured { .. } | Msg::DarkSystem(_) | Msg::Still(_))
+}
+
+/// Returns whether the message only reports the time, the pointer or the window.
+fn is_passive(msg: &Msg) -> bool {
+    let is_pointer =
+        matches!(msg, Msg::PointAt(_) | Msg::Hover { .. } | Msg::Drag(_) | Msg::Grasp(_) | Msg::Part(_));
+    is_pointer || matches!(msg, Msg::Tick(_) | Msg::Measured { .. } | Msg::Live(LiveMsg::More(_)))
+}
+
+/// Returns whether the message goes to another moment.
+fn is_seek(msg: &Msg) -> bool {
+    matches!(
+        msg,
+        Msg::Step(_)
+            | Msg::Turn(_)
+            | Msg::Start
+            | Msg::Latest
+            | Msg::Seek(_)
+            | Msg::GoTo(_)
+            | Msg::BeforeViolation
+            | Msg::Stage(StageMsg::Inside(InsideMsg::Step(_) | InsideMsg::Follow(_) | InsideMsg::Visit(..)))
+    )
+}
+
+/// Returns whether the message zooms or scrolls the History. A closed History is opened for such a message.
+fn needs_history(msg: &Msg) -> bool {
+    matches!(msg, Msg::Zoom { .. } | Msg::Pan(_) | Msg::Whole)
+}
+
+/// Returns whether the message goes to another moment or another run.
+fn changes_time_or_run(msg: &Msg) -> bool {
+    let plays = matches!(msg, Msg::PlayOrPause | Msg::Page(_) | Msg::Grab { .. });
+    is_seek(msg) || plays || matches!(msg, Msg::Fork(_) | Msg::List(_) | Msg::Learn(_) | Msg::Ask(_))
+}
+
+fn tick(model: &mut Model, wall: f64) {
+    if model.is_blank && !model.tracks_real_time() {
+        return;
+    }
+    if model.comparison_shown().is_some() {
+        return model.beside.iter_mut().for_each(|both| Rc::make_mut(both).advance(wall, &model.playback));
+    }
+    if model.guide.waiting_press.is_some() {
+        return story::waiting_press::repeat(model);
+    }
+    if let Some(goal) = model.goal {
+        model.playback.pause(Pause::Waiting);
+        return model.playhead().continue_seek(goal);
+    }
+    if script_runner::is_running(model) {
+        return script_runner::run_batch(model);
+    }
+    if model.playback.is_advancing() {
+        if model.tracks_real_time() {
+            return tracking::advance(model, wall);
+        }
+        if model.player.checked().cluster.is_replay() && !story::is_under_way(model) {
+            return tracking::play_past(model, wall);
+        }
+        if !lesson::show::advance(model, wall) {
+            model.playback.advance(&mut model.player, wall);
+        } else if !model.playback.playing {
+            model.navigator().arrive_at_once();
+        }
+        model.telling.age(wall);
+        if guide::tick(&mut model.playhead(), wall) {
+            runs::schedule_save(model);
+        }
+        sync_with_player(model);
+    }
+}
+
+/// Returns the download of the figures as CSV. The file name shows whether rules are switched off.
+fn export_figures(model: &Model) -> SideEffect {
+    let figures = model.frame.figures.up_to(model.now);
+    let rows = figures::rows(&figures).map(|row| row + "\n");
+    let modified = if model.frame.cluster.rules.are_modified() { " modified Raft" } else { "" };
+    let name = format!("{}{modified} figures.csv", model.runs.name);
+    let text = format!("{}\n{}", figures::HEAD, rows.collect::<String>());
+    SideEffect::HandOver { name, text }
+}

@@ -1,0 +1,8 @@
+//! Changes the activity, and handles the address, the browser's Back button and a reload.
+
+pub(crate) mod address;
+mod bookmark;
+mod first_bookmark;
+mod moves;
+pub(crate) mod reload;
+mod visitor;

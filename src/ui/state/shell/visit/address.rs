@@ -1,0 +1,254 @@
+//! Derives the address and the browser's history from the place, and follows the browser when it goes elsewhere.
+//!
+//! Each move adds an entry to the history, and a step within an activity replaces the entry's address. A *cover* adds an
+//! entry too, so that Back closes it: a dialog, or a tool that takes the picture's room on a small screen. If the
+//! visitor closes a cover with its button, its entry stays, and Back then skips that entry. Removing it at once would
+//! take a call that finishes later, by which time the page may have added the next entry.
+
+use crate::recording::link::has_link;
+use crate::ui::base::selection::Selection;
+use crate::ui::state::activities::lesson::homework;
+use crate::ui::state::activities::lesson::opening::LESSONS_FRAGMENT;
+use crate::ui::state::activities::lesson::results::VERIFY_FRAGMENT;
+use crate::ui::state::activities::live;
+use crate::ui::state::model::Model;
+use crate::ui::state::model::activity::{Activity, HistoryChange, HistoryEntry, Move, PlaceId, Story};
+use crate::ui::state::model::bookmark::Kind;
+use crate::ui::state::model::decide::Source;
+use crate::ui::state::model::layout::Shelf;
+use crate::ui::state::model::screen::{Dialog, Screen};
+use crate::ui::state::model::visit::{AddressBar, Visit};
+use crate::ui::state::run::assignment::append_locks;
+use crate::ui::state::tools::screen;
+use crate::ui::state::tools::sharing;
+
+/// Returns the fragment that the address bar should have; empty for none.
+pub(crate) fn derive(model: &Model) -> String {
+    let is_own = model.activity().is_own() && model.drafts.is_none() && model.visit.here.link.is_empty();
+    match model.screen.shelf() {
+        Some(Shelf::Teaching) if model.learning.results.is_some() => VERIFY_FRAGMENT.into(),
+        Some(Shelf::Lessons) if is_own => append_locks(LESSONS_FRAGMENT, model.locks),
+        _ => of_place(model),
+    }
+}
+
+/// Returns the fragment of the place itself, whatever dialog is open. An assignment's locks are part of it.
+pub(super) fn of_place(model: &Model) -> String {
+    let parcel = model.drafts.as_ref().and_then(|drafts| drafts.received_link.clone());
+    let puzzle = model.puzzles.as_ref().map(|open| append_locks(&open.fragment(), model.locks));
+    let fragment = match model.activity() {
+        Activity::Live => return live::FRAGMENT.into(),
+        Activity::Puzzles => return puzzle.unwrap_or_default(),
+        Activity::Decide => model.round.as_ref().map(|round| round.source.fragment()).unwrap_or_default(),
+        Activity::Story(Story::Mistake(number)) => Source::Single(number).fragment() + "&watch",
+        Activity::Course if let Some(puzzle) = puzzle => return puzzle + "&watch",
+        Activity::Course => {
+            let Some(link) = &model.learning.link else { return String::new() };
+            let plan = model.learning.plan.map(|plan| format!("#plan={}", plan.minutes));
+            let route = parcel.or(plan).or_else(|| homework::fragment(&model.learning));
+            route.map_or_else(|| link.fragment(), |route| link.append_to(&route))
+        }
+        Activity::Story(Story::Scenario(scenario)) => scenario.fragment(),
+        Activity::FreePlay | Activity::Story(Story::Situation(_) | Story::Demo) => match parcel {
+            _ if !model.visit.here.link.is_empty() => return model.visit.here.link.clone(),
+            Some(parcel) => parcel,
+            None if model.locks.is_empty() => return String::new(),
+            None => LESSONS_FRAGMENT.into(),
+        },
+    };
+    append_locks(&fragment, model.locks)
+}
+
+/// Returns the number of covers that are open.
+pub(super) fn count_covers(model: &Model) -> usize {
+    let has_tool = model.screen.is_small && model.screen.tool().is_some() && !model.shows_puzzles();
+    usize::from(model.screen.sheet().is_some()) + usize::from(has_tool)
+}
+
+/// Brings the browser's history up to date with the model.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn sync(model: &mut Model) {
+    let is_embedded = model.screen.embedded;
+    let place = model.visit.here.id;
+    if model.visit.bar.has_entries && std::mem::take(&mut model.visit.bar.is_unmarked) {
+        let bar = &mut model.visit.bar;
+        bar.changes.push(HistoryChange::Replace(bar.entry, None));
+    }
+    if model.visit.bar.entry.place != place {
+        let address = of_place(model);
+        let AddressBar { entry, has_entries, .. } = model.visit.bar;
+        // The current entry is reused if it leads nowhere, or only to a cover that has been closed.
+        let is_cover = entry.is_cover && has_entries;
+        let is_needed =
+            model.visit.find(entry.place).is_some_and(|left| !is_cover || left.bookmark.is_covered);
+        // An embed shares the browser's history with the article around it.
+        model.visit.bar.write(HistoryEntry { place, is_cover: false }, address, is_needed && !is_embedded);
+        model.visit.bar.covers = 0;
+    }
+    let address = derive(model);
+    let covers = count_covers(model);
+    let bar = &mut model.visit.bar;
+    let is_newly_covered = covers > std::mem::replace(&mut bar.covers, covers);
+    if is_newly_covered && bar.has_entries && !bar.entry.is_cover && !is_embedded {
+        bar.write(HistoryEntry { place, is_cover: true }, address, true);
+        model.visit.here.closed_dialog = None;
+    } else if address != bar.address {
+        bar.write(bar.entry, address, false);
+    }
+}
+
+impl AddressBar {
+    fn write(&mut self, entry: HistoryEntry, address: String, adds_entry: bool) {
+        let new_address =
+            (entry.place != self.entry.place || address != self.address).then(|| address.clone());
+        let change = if adds_entry { HistoryChange::Push } else { HistoryChange::Replace };
+        self.changes.push(change(entry, new_address));
+        self.entry = entry;
+        self.address = address;
+    }
+
+    /// Goes on past an entry that shows nothing new. Its address is corrected first, in case there is no further entry.
+    fn skip_entry(&mut self, skip: HistoryChange, address: String) {
+        self.write(self.entry, address, false);
+        self.changes.push(skip);
+    }
+}
+
+/// Shows what belongs to the entry that the browser has gone to. `entry` is `None` if a link has just made the entry.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn arrive(model: &mut Model, fragment: &str, entry: Option<HistoryEntry>) {
+    let Some(entry) = entry else {
+        return follow_link(model, fragment, |model| open(model, fragment));
+    };
+    let before = std::mem::replace(&mut model.visit.bar.entry, entry);
+    model.visit.bar.address = fragment.into();
+    model.visit.bar.is_unmarked = false;
+    let is_covered = count_covers(model) > 0;
+    let address = derive(model);
+    match (before.is_cover, entry.is_cover) {
+        _ if entry.place != model.visit.here.id => return_to_entry(model, fragment, entry),
+        (true, false) if is_covered => {
+            close_cover(&mut model.visit, &mut model.screen, &mut model.selection);
+            // If a tool is still open under the dialog, it gets an entry of its own.
+            model.visit.bar.covers = 0;
+            return;
+        }
+        (true, false) => model.visit.bar.skip_entry(HistoryChange::SkipBack, address),
+        (false, true) if let Some(dialog) = model.visit.here.closed_dialog.take() => {
+            model.screen.dialog = Some(dialog)
+        }
+        (false, true) if !is_covered => model.visit.bar.skip_entry(HistoryChange::SkipForward, address),
+        // A typed address can add an entry for another step of the same lesson.
+        (false, false) if model.activity() == Activity::Course && fragment != address => {
+            open(model, fragment)
+        }
+        (false, _) | (true, true) => {}
+    }
+    // Adding an entry now would discard the entries that Forward leads to.
+    model.visit.bar.covers = count_covers(model);
+}
+
+fn return_to_entry(model: &mut Model, fragment: &str, entry: HistoryEntry) {
+    if model.go(Move::Return(entry.place)) {
+        if !entry.is_cover {
+            model.screen.close_library();
+        }
+        return;
+    }
+    // The page has forgotten the place, so its address opens afresh.
+    let latest_id = model.visit.latest_id;
+    open(model, fragment);
+    remember_link(&mut model.visit, fragment, latest_id);
+    model.visit.bar.entry.place = model.visit.here.id;
+    model.visit.bar.is_unmarked = true;
+}
+
+fn close_cover(visit: &mut Visit, screen: &mut Screen, selection: &mut Option<Selection>) {
+    if screen.sheet().is_some() {
+        // The search and Share are filled when they open, so they can't simply be shown again.
+        let is_filled = |dialog: &Dialog| matches!(dialog, Dialog::Palette | Dialog::Share | Dialog::Picture);
+        visit.here.closed_dialog = screen.dialog.take().filter(|dialog| !is_filled(dialog));
+    } else {
+        screen::close_tool(screen, selection);
+    }
+}
+
+fn open(model: &mut Model, fragment: &str) {
+    let place = model.visit.here.id;
+    let dialog = model.screen.dialog;
+    if fragment.is_empty() {
+        model.go(Move::Home);
+    } else {
+        sharing::open(model, fragment);
+    }
+    // A dialog would hide the notice about a link that can't be opened.
+    let has_failed = model.notice.is_some() || fragment.is_empty();
+    if has_failed && model.visit.here.id == place && model.screen.dialog == dialog {
+        model.screen.dialog = None;
+    }
+}
+
+/// Opens an address that the browser has already put into an entry of its own, and marks that entry. An address that
+/// opens nothing stays unmarked, so that a reload tries it again.
+fn follow_link(model: &mut Model, fragment: &str, open: impl FnOnce(&mut Model)) {
+    let place = model.visit.here.id;
+    let latest_id = model.visit.latest_id;
+    let address_before = derive(model);
+    open(model);
+    remember_link(&mut model.visit, fragment, latest_id);
+    let address = derive(model);
+    let has_moved = model.visit.here.id != place;
+    let is_course = model.activity() == Activity::Course;
+    let covers = count_covers(model);
+    let entry = HistoryEntry { place: model.visit.here.id, is_cover: false };
+    let bar = &mut model.visit.bar;
+    bar.is_unmarked = has_moved || address != address_before || address == fragment;
+    if bar.is_unmarked {
+        bar.entry = entry;
+        bar.covers = covers;
+        // A lesson's address names its step. Any other address stays as it was written, until it has to change.
+        bar.address = if is_course { fragment.into() } else { address };
+    }
+}
+
+/// Keeps the link as the address of the visitor's run, if it has opened a place after `latest_id`.
+fn remember_link(visit: &mut Visit, fragment: &str, latest_id: PlaceId) {
+    let here = &mut visit.here;
+    if here.id > latest_id && here.activity.is_own() && sharing::has_run(fragment) {
+        here.link = fragment.into();
+    }
+}
+
+/// Opens the address with which the page was loaded. With `has_run`, the visitor's copy of a link's run is already open.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn open_first(model: &mut Model, fragment: &str, has_run: bool) {
+    follow_link(model, fragment, |model| match has_run {
+        true => sharing::reopen_after_reload(model, fragment),
+        false => sharing::open(model, fragment),
+    });
+    let here = &mut model.visit.here;
+    if here.activity.is_own() {
+        // There is nothing to undo before the page's first run.
+        here.came_from = None;
+        if has_run && has_link(fragment) && model.notice.is_none() {
+            here.link = fragment.into();
+            model.visit.bar.address = fragment.into();
+            model.visit.bar.is_unmarked = true;
+        }
+    }
+    sync(model);
+}
+
+/// Records that the browser already shows the address of the place that a reload has restored.
+pub(crate) fn accept(model: &mut Model) {
+    model.visit.bar.address = derive(model);
+    model.visit.bar.covers = count_covers(model);
+}
+
+/// Returns the entry of the latest own run or puzzle that was left at this address. It is for programs that can't tell
+/// Back from a link, and is `None` while an own run is open.
+pub(crate) fn guess_entry(model: &Model, fragment: &str) -> Option<HistoryEntry> {
+    let mut left = model.visit.left.iter().map(|left| &left.bookmark);
+    let found = left.rfind(|it| it.address == fragment && (it.kind.is_own() || it.kind == Kind::Puzzles))?;
+    (!model.activity().is_own()).then_some(HistoryEntry { place: found.id, is_cover: found.is_covered })
+}

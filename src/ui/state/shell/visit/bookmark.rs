@@ -1,0 +1,284 @@
+//! Describes the open place as a bookmark, and opens a place from its bookmark.
+
+use std::mem::take;
+use std::rc::Rc;
+
+use crate::examples::EXAMPLES;
+use crate::examples::scenarios::Scenario;
+use crate::raft::Time;
+use crate::recording::{Player, Recording};
+use crate::story::turning::stops::moment_of;
+use crate::ui::state::activities::lesson::LessonMsg;
+use crate::ui::state::activities::live::tracking;
+use crate::ui::state::activities::{lesson, puzzles, story};
+use crate::ui::state::commands::queue;
+use crate::ui::state::first_screen::stage::log_editor;
+use crate::ui::state::model::Model;
+use crate::ui::state::model::activity::{Activity, Story};
+use crate::ui::state::model::bookmark::{Bookmark, Kind, ScriptBookmark, ViewBookmark};
+use crate::ui::state::model::layout::{Shelf, Tool};
+use crate::ui::state::model::panes::Pane;
+use crate::ui::state::model::runs::{TextHash, hash_text};
+use crate::ui::state::model::time::playback::Pause;
+use crate::ui::state::model::visit::{Place, Visit};
+use crate::ui::state::run::autosave;
+use crate::ui::state::run::{compare_runs, loading, saved_run};
+use crate::ui::state::shell::visit::address;
+use crate::ui::state::time::notes;
+use crate::ui::state::tools::console::script_runner::{Cases, ScriptRunner};
+use crate::ui::state::tools::history;
+use crate::ui::state::tools::sharing;
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn write(model: &Model) -> Bookmark {
+    let here = &model.visit.here;
+    if let Some(pending) = &here.pending {
+        return Bookmark { id: here.id, came_from: here.came_from, ..(**pending).clone() };
+    }
+    let has_run = match here.activity {
+        Activity::FreePlay | Activity::Story(_) => true,
+        Activity::Course => lesson::bookmark::has_own_run(model),
+        Activity::Puzzles | Activity::Decide => false,
+        Activity::Live => !model.branches.all.is_empty(),
+    };
+    let is_in_real_past =
+        here.activity == Activity::Live && model.player.recording().is_real() && !model.tracks_real_time();
+    Bookmark {
+        id: here.id,
+        came_from: here.came_from,
+        kind: describe(here.activity),
+        address: address::of_place(model),
+        link: here.link.clone(),
+        is_plan: model.learning.plan.is_some(),
+        is_presenting: model.screen.present,
+        is_covered: address::count_covers(model) > 0,
+        run_name: model.runs.name.clone(),
+        run: has_run.then(|| saved_run::write(model)),
+        is_saved: autosave::needs_saving(model),
+        seen: None,
+        has_only_auto_write: model.guide.has_only_auto_write,
+        waiting: queue::write_waiting(&model.stage),
+        script: model.stepping.as_deref().map(write_script),
+        step: lesson::bookmark::write(model),
+        puzzle: model.puzzles.as_ref().map(|open| open.bookmark(model.learning.at.step)),
+        round: model.round.as_ref().map(|round| round.state.clone()),
+        comparison: model.comparison_shown().map(compare_runs::bookmark::write),
+        result_codes: model.learning.results.as_ref().map(|results| results.text.clone()),
+        shows_result_codes: model.screen.shelf() == Some(Shelf::Teaching),
+        real_past: is_in_real_past.then(|| (model.player.time_and_event_count(), hash_setup(&model.player))),
+        view: Some(write_view(model)),
+    }
+}
+
+/// Identifies a recording of real servers. They begin a new one from time to time, with another set-up.
+fn hash_setup(player: &Player) -> TextHash {
+    let beginning = Recording { setup: player.recording().setup.clone(), ..Recording::default() };
+    hash_text(&beginning.to_script(Time(0)))
+}
+
+fn describe(activity: Activity) -> Kind {
+    match activity {
+        Activity::FreePlay => Kind::FreePlay,
+        Activity::Story(Story::Scenario(scenario)) => Kind::Scenario(scenario.id.into()),
+        Activity::Story(Story::Situation(example)) => Kind::Situation(example.title.into()),
+        Activity::Story(Story::Demo) => Kind::Demo,
+        Activity::Course => Kind::Course,
+        Activity::Puzzles => Kind::Puzzles,
+        Activity::Decide => Kind::Decide,
+        Activity::Story(Story::Mistake(number)) => Kind::Mistake(number),
+        Activity::Live => Kind::Live,
+    }
+}
+
+/// Returns the activity of a bookmark. A scenario or situation that this release lacks is played as a demo.
+fn find_activity(kind: &Kind) -> Activity {
+    match kind {
+        Kind::FreePlay => Activity::FreePlay,
+        Kind::Scenario(id) => Activity::Story(Scenario::find_by_id(id).map_or(Story::Demo, Story::Scenario)),
+        Kind::Situation(title) => {
+            let example = EXAMPLES.iter().find(|example| example.title == title);
+            Activity::Story(example.map_or(Story::Demo, Story::Situation))
+        }
+        Kind::Demo => Activity::Story(Story::Demo),
+        Kind::Course => Activity::Course,
+        Kind::Puzzles => Activity::Puzzles,
+        Kind::Decide => Activity::Decide,
+        Kind::Mistake(number) => Activity::Story(Story::Mistake(*number)),
+        Kind::Live => Activity::Live,
+    }
+}
+
+fn write_script(script: &ScriptRunner) -> ScriptBookmark {
+    ScriptBookmark {
+        lines: script.lines.to_vec(),
+        done: script.said,
+        failed: script.failed.clone(),
+        cases: script.cases.as_ref().map(|(cases, open)| (cases.names.clone(), cases.text.clone(), *open)),
+    }
+}
+
+fn write_view(model: &Model) -> ViewBookmark {
+    let stop = model.stretch.as_ref().filter(|_| story::is_under_way(model)).map(|stretch| stretch.end);
+    let sentence = match stop {
+        Some(_) => model.guide.upcoming_sentence.clone(),
+        None => model.guide.shows_events.then(|| model.telling.told.text.clone()),
+    };
+    ViewBookmark {
+        tool: model.screen.tool().map(|tool| tool.id().into()),
+        inside: model.inside.server,
+        guesses_first: model.inside.guesses_first,
+        has_history: model.screen.open.has(Pane::History),
+        prefers_logs: model.screen.prefers_logs,
+        speed: model.playback.stop,
+        is_playing: model.playback.plays_without_panels() && stop.is_none(),
+        is_pause_chosen: model.playback.is_pause_chosen() || stop.is_some(),
+        stop,
+        sentence,
+    }
+}
+
+/// Opens a bookmark in a blank model. A lesson or the past of real servers has to load first, and [`finish`] then does
+/// the rest.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn open(model: &mut Model, bookmark: &Rc<Bookmark>, seen: Option<TextHash>) {
+    let is_opened_by_address =
+        matches!(bookmark.kind, Kind::Course | Kind::Puzzles) || bookmark.run.is_none();
+    let activity = match is_opened_by_address {
+        true => open_address(model, bookmark),
+        false => find_activity(&bookmark.kind),
+    };
+    let Bookmark { id, came_from, .. } = **bookmark;
+    model.visit.here = Place { id, activity, came_from, link: bookmark.link.clone(), ..Place::default() };
+    if activity == Activity::Course {
+        model.visit.here.pending = Some(Rc::new(Bookmark { seen, ..(**bookmark).clone() }));
+    } else if !is_opened_by_address {
+        open_run(model, bookmark, seen);
+        restore_screen(model, bookmark);
+    } else if activity == Activity::Live {
+        bookmark.view.iter().for_each(|view| restore_tools(model, view));
+        model.visit.here.pending = bookmark.real_past.map(|_| bookmark.clone());
+    }
+    if let Some(codes) = bookmark.result_codes.clone().filter(|_| activity != Activity::Course) {
+        lesson::update(model, LessonMsg::ShowResults(Some(codes)));
+        if !bookmark.shows_result_codes {
+            model.screen.close_library();
+        }
+    }
+}
+
+/// Opens the bookmark's address as a link would, and returns the activity. The places that this makes are dropped.
+fn open_address(model: &mut Model, bookmark: &Bookmark) -> Activity {
+    let visit = take(&mut model.visit);
+    let trouble = model.runs.trouble.take();
+    sharing::open(model, &bookmark.address);
+    bookmark.puzzle.iter().for_each(|puzzle| puzzles::restore(model, puzzle));
+    if let Some((round, state)) = model.round.as_mut().map(Rc::make_mut).zip(bookmark.round.clone()) {
+        round.state = state;
+        round.sync(&model.learning);
+    }
+    model.runs.trouble = trouble;
+    let Visit { here, .. } = std::mem::replace(&mut model.visit, visit);
+    here.activity
+}
+
+fn open_run(model: &mut Model, bookmark: &Bookmark, seen: Option<TextHash>) {
+    let Some(text) = &bookmark.run else { return };
+    if !saved_run::read(text).is_ok_and(|run| loading::open_saved_run(model, run, text).is_ok()) {
+        // The stored text is damaged, so the fresh cluster stays.
+        model.visit.here.activity = Activity::FreePlay;
+        model.runs.name = model.runs.new_name();
+        return;
+    }
+    if notes::are_told(model) {
+        notes::show_as_story(model);
+    }
+    model.runs.name.clone_from(&bookmark.run_name);
+    model.runs.seen.set(seen);
+    model.guide.has_only_auto_write = bookmark.has_only_auto_write;
+    queue::restore_waiting(&mut model.stage, &bookmark.waiting);
+    model.stepping = bookmark.script.clone().map(|script| {
+        let said = script.done.min(script.lines.len());
+        let cases = script.cases.filter(|(names, _, open)| *open < names.len());
+        let cases = cases.map(|(names, text, open)| (Rc::new(Cases { names, text }), open));
+        let fresh = ScriptRunner::of(model.player.recording().setup.clone(), script.lines);
+        Rc::new(ScriptRunner { said, failed: script.failed, cases, ..fresh })
+    });
+}
+
+/// Returns to the stop of a bookmark once its lesson, or the recording of the real servers, has loaded.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn finish(model: &mut Model) {
+    if model.activity() != Activity::Course {
+        return return_to_real_past(model);
+    }
+    let is_loaded = model.learning.is_staged() && lesson::steps::pending_file(&model.learning).is_none();
+    let Some(bookmark) = model.visit.here.pending.take_if(|_| is_loaded) else { return };
+    let fragment = model.learning.link.as_ref().map(|link| link.fragment());
+    let Some(step) = bookmark.step.as_ref().filter(|step| Some(&step.fragment) == fragment.as_ref()) else {
+        return;
+    };
+    lesson::bookmark::restore(model, step);
+    match &bookmark.run {
+        Some(_) if step.is_away => open_run(model, &bookmark, bookmark.seen),
+        Some(text) => lesson::bookmark::restore_attempt(model, text),
+        None => {}
+    }
+    if let Some((shows, end)) = step.effect.filter(|_| model.goal.is_none()) {
+        lesson::consequence::resume(&mut model.playhead(), shows, end);
+    }
+    // The step chooses its picture first, so that the visitor's choice wins.
+    lesson::sync::sync_step(model);
+    history::sync(model, None);
+    restore_screen(model, &bookmark);
+}
+
+/// Goes back to the moment at which the real servers were left. If their recording no longer has that moment, or the
+/// visitor has done something else meanwhile, the present stays.
+fn return_to_real_past(model: &mut Model) {
+    let is_loading = model.tracks_real_time() && !model.is_live();
+    let Some(bookmark) = model.visit.here.pending.take_if(|_| !is_loading) else { return };
+    let (Some((position, setup)), Some(view)) = (bookmark.real_past, &bookmark.view) else { return };
+    if model.is_live() && position.0 <= model.latest && setup == hash_setup(&model.player) {
+        model.playhead().go_to_event(moment_of(position));
+        restore_view(model, view);
+        tracking::sync(model);
+    }
+}
+
+fn restore_screen(model: &mut Model, bookmark: &Bookmark) {
+    if let Some(view) = &bookmark.view {
+        restore_view(model, view);
+    }
+    if let Some(comparison) = &bookmark.comparison {
+        compare_runs::bookmark::restore(model, comparison);
+    }
+}
+
+fn restore_view(model: &mut Model, view: &ViewBookmark) {
+    // The tools come first, because the stop that *Next* was playing to may open or close one.
+    restore_tools(model, view);
+    let here = model.player.time_and_event_count();
+    match view.stop {
+        _ if model.goal.is_some() => {}
+        Some(stop) => model.navigator().arrive(stop, view.sentence.clone()),
+        None if view.sentence.is_some() => model.playhead().go_to_stop(here, view.sentence.clone()),
+        None => {}
+    }
+    model.playback.choose_speed(view.speed);
+    model.playback.play();
+    if !view.is_playing {
+        model.playback.pause(if view.is_pause_chosen { Pause::Chosen } else { Pause::Waiting });
+    }
+}
+
+fn restore_tools(model: &mut Model, view: &ViewBookmark) {
+    match Tool::ALL.into_iter().find(|tool| Some(tool.id()) == view.tool.as_deref()) {
+        Some(Tool::Editor) => log_editor::open(model),
+        Some(tool) => model.screen.open_tool(tool),
+        None => model.screen.close_tool(),
+    }
+    model.inside.server = view.inside;
+    model.inside.guesses_first = view.guesses_first;
+    model.screen.open.set(Pane::History, view.has_history);
+    model.screen.prefers_logs = view.prefers_logs;
+}

@@ -1,0 +1,200 @@
+//! Changes the activity: sets the open place aside, and opens a fresh place or one that was left.
+
+use std::mem::discriminant;
+use std::rc::Rc;
+
+use crate::ui::state::activities::lesson::{loading, steps};
+use crate::ui::state::model::Model;
+use crate::ui::state::model::activity::{Activity, Move, PlaceId, Story};
+use crate::ui::state::model::bookmark::Kind;
+use crate::ui::state::model::msg::{Msg, SideEffect};
+use crate::ui::state::model::notice::Notice;
+use crate::ui::state::model::visit::{Place, Snapshot, Visit};
+use crate::ui::state::run::autosave;
+use crate::ui::state::shell::visit::{bookmark, visitor};
+use crate::ui::state::tools::runs::RunsMsg;
+use crate::words::language::phrase;
+
+/// The number of places that are remembered. An older one opens afresh from its address, and its run stays saved.
+pub(super) const MAX_LEFT_PLACES: usize = 8;
+/// A place with more events keeps only its bookmark, because the page limits its memory.
+const MAX_EVENTS_IN_SNAPSHOT: u64 = 3_000;
+
+impl Model {
+    /// Changes what the visitor is doing. Returns `false` if the move is refused or leads nowhere, and then changes
+    /// nothing but the notice.
+    ///
+    /// After a move, nearly all fields of the model belong to another place. So a caller must check its input first.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(crate) fn go(&mut self, to: Move) -> bool {
+        let here = self.visit.here.id;
+        match to {
+            Move::Open(activity) => open(self, activity),
+            Move::Leave => leave(self),
+            Move::Abandon => {
+                let has_left = leave(self);
+                self.visit.left.retain(|left| left.bookmark.id != here);
+                has_left
+            }
+            Move::Home => self.activity().is_own() || go_home(self),
+            Move::Return(place) => return_to(self, place),
+            Move::Undo => {
+                let has_returned = self.visit.undo_target().is_some_and(|place| return_to(self, place));
+                self.visit.undone = has_returned.then_some(here);
+                self.screen.close_library();
+                has_returned
+            }
+            Move::Redo => self.visit.redo_target().is_some_and(|place| return_to(self, place)),
+            Move::Become(activity) => {
+                self.visit.here.activity = activity;
+                true
+            }
+        }
+    }
+
+    /// Goes on with a story's run as free play, which shows no captions.
+    pub(crate) fn end_story(&mut self) {
+        if matches!(self.activity(), Activity::Story(_)) {
+            self.go(Move::Become(Activity::FreePlay));
+        }
+    }
+}
+
+fn open(model: &mut Model, activity: Activity) -> bool {
+    // A look at a scenario or a puzzle loses nothing, because the latest own run is always remembered.
+    let is_glance = matches!(
+        activity,
+        Activity::Story(Story::Scenario(_) | Story::Mistake(_)) | Activity::Puzzles | Activity::Decide
+    ) && (model.activity().is_own() || !autosave::needs_saving(model));
+    if !is_glance && !autosave::may_leave(&mut model.runs) {
+        // The storage is full or forbidden, so the visitor has to choose.
+        let discard = Msg::Runs(RunsMsg::Forget(model.runs.name.clone()));
+        model.notice = Some(Notice::new(model.runs.said.clone(), phrase!("notice.discard").text(), discard));
+        return false;
+    }
+    open_fresh(model, activity);
+    true
+}
+
+fn open_fresh(model: &mut Model, activity: Activity) {
+    let Place { id, activity: before, came_from, .. } = model.visit.here;
+    // After several lessons or scenarios in a row, Leave returns to where the first one was opened.
+    let is_sequel =
+        !activity.is_own() && !before.is_own() && discriminant(&activity) == discriminant(&before);
+    let came_from = if is_sequel { came_from } else { Some(id) };
+    let mut fresh = Model::blank();
+    fresh.runs.name = model.runs.new_name();
+    model.visit.latest_id.0 += 1;
+    fresh.visit.here = Place { id: model.visit.latest_id, activity, came_from, ..Place::default() };
+    exchange(model, fresh);
+}
+
+fn leave(model: &mut Model) -> bool {
+    let came_from = model.visit.here.came_from;
+    if !came_from.is_some_and(|place| return_to(model, place)) {
+        go_home(model);
+    }
+    model.screen.close_library();
+    true
+}
+
+fn go_home(model: &mut Model) -> bool {
+    if !model.visit.find_home().is_some_and(|place| return_to(model, place)) {
+        open_fresh(model, Activity::FreePlay);
+    }
+    true
+}
+
+fn return_to(model: &mut Model, place: PlaceId) -> bool {
+    let Some(position) = model.visit.left.iter().position(|left| left.bookmark.id == place) else {
+        return false;
+    };
+    let snapshot = model.visit.left.remove(position);
+    // A lecture plan starts the presenter view by itself, so the presenter view comes and goes with the plan.
+    let involves_plan = model.learning.plan.is_some() || snapshot.bookmark.is_plan;
+    let is_presenting = if involves_plan { snapshot.bookmark.is_presenting } else { model.screen.present };
+    match snapshot.model {
+        Some(left) => {
+            exchange(model, Rc::unwrap_or_clone(left));
+            // The file that the lesson was waiting for may have arrived meanwhile, and was then ignored.
+            if let Some(file) =
+                steps::pending_file(&model.learning).filter(|_| model.learning.trouble.is_none())
+            {
+                loading::fetch(model, &file);
+            }
+        }
+        None => {
+            exchange(model, Model::blank());
+            bookmark::open(model, &snapshot.bookmark, snapshot.seen.get());
+        }
+    }
+    model.screen.present = is_presenting;
+    autosave::schedule_save(model);
+    true
+}
+
+/// Makes `next` the model, and remembers the place that was open.
+fn exchange(model: &mut Model, mut next: Model) {
+    let snapshot = take_snapshot(model);
+    let memory_limit = model.player.bound();
+    visitor::carry_over(model, &mut next);
+    *model = next;
+    // The limit reserves memory, so it is set only after the previous run has been dropped.
+    memory_limit.into_iter().for_each(|limit| model.set_memory_limit(limit));
+    model.visit.undone = None;
+    model.visit.left.push(snapshot);
+    forget_oldest(&mut model.visit);
+    model.errands.extend([SideEffect::FillLine, SideEffect::Paint]);
+}
+
+fn take_snapshot(model: &mut Model) -> Snapshot {
+    end_moment(model);
+    let bookmark = bookmark::write(model);
+    // A save that is still to come would save the next run.
+    model.errands.retain(|effect| *effect != SideEffect::KeepRun);
+    if let Some(text) = bookmark.run.as_ref().filter(|_| bookmark.is_saved) {
+        autosave::save_closed_run(&mut model.runs, &mut model.errands, text);
+    }
+    let rejoins = bookmark.kind == Kind::Live && bookmark.run.is_none();
+    let is_kept = model.player.timeline().last().0 <= MAX_EVENTS_IN_SNAPSHOT && !rejoins;
+    Snapshot {
+        bookmark: Rc::new(bookmark),
+        model: is_kept.then(|| copy(model)),
+        seen: model.runs.seen.clone(),
+    }
+}
+
+/// Ends what lasts only for a moment, and so shouldn't come back with the place.
+fn end_moment(model: &mut Model) {
+    model.pointed = None;
+    model.notice = None;
+    model.last_key = None;
+    model.hurries = false;
+    model.is_blank = false;
+    model.playback.held = false;
+    model.screen.parting = false;
+    model.palette = Rc::default();
+    if model.screen.shelf().is_none() && model.comparison_shown().is_none() {
+        model.screen.dialog = None;
+    }
+}
+
+/// Copies the model without the other places and the real servers. A copy has none of the player's reserved memory.
+fn copy(model: &mut Model) -> Rc<Model> {
+    let live = model.live.take();
+    let mut copy = model.clone();
+    model.live = live;
+    copy.visit = Visit { here: copy.visit.here, ..Visit::default() };
+    copy.errands.clear();
+    Rc::new(copy)
+}
+
+/// Forgets the oldest place beyond the limit, but neither the latest own run nor the place to which Leave returns.
+fn forget_oldest(visit: &mut Visit) {
+    let kept = [visit.find_home(), visit.here.came_from];
+    if visit.left.len() > MAX_LEFT_PLACES
+        && let Some(oldest) = visit.left.iter().position(|left| !kept.contains(&Some(left.bookmark.id)))
+    {
+        visit.left.remove(oldest);
+    }
+}

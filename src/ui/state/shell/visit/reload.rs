@@ -1,0 +1,111 @@
+//! Keeps the open place and the way back over a reload, as JSON in the tab's storage.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use serde::{Deserialize, Serialize};
+
+use crate::recording::link::locks::Locks;
+use crate::ui::state::model::Model;
+use crate::ui::state::model::activity::HistoryEntry;
+use crate::ui::state::model::bookmark::{Bookmark, Kind};
+use crate::ui::state::model::visit::Snapshot;
+use crate::ui::state::shell::visit::moves::MAX_LEFT_PLACES;
+use crate::ui::state::shell::visit::{bookmark, first_bookmark};
+
+/// Version 1 had no number, and is read by `first_bookmark.rs`.
+const VERSION: u32 = 2;
+/// The size of all runs together. Browsers give a tab about five million characters.
+const MAX_STORED_BYTES: usize = 1 << 20;
+
+#[derive(Serialize, Deserialize)]
+struct StoredVisit {
+    version: u32,
+    locks: String,
+    /// The places, oldest first. The last one was open, unless it was too large to store.
+    places: Vec<Bookmark>,
+}
+
+/// What a tab remembers from before the page was loaded.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct TabMemory {
+    /// The text that [`write`] returned when the page closed.
+    pub text: String,
+    /// Whether the tab still has the address with which the page closed.
+    pub has_same_address: bool,
+    /// The current entry of the browser's history; `None` if the page has never marked that entry.
+    pub entry: Option<HistoryEntry>,
+}
+
+/// Returns the text to store as the page closes; `None` if the visitor has only watched the opening screen.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn write(model: &Model) -> Option<String> {
+    if model.screen.embedded || model.guide.idle_time.is_some() && model.visit.left.is_empty() {
+        return None;
+    }
+    let here = Bookmark { seen: model.runs.seen.get(), ..bookmark::write(model) };
+    let left =
+        model.visit.left.iter().map(|left| Bookmark { seen: left.seen.get(), ..(*left.bookmark).clone() });
+    let mut places = Vec::new();
+    let mut room = MAX_STORED_BYTES;
+    for mut place in left.chain([here]).rev() {
+        // After a reload, the page must connect to the real servers again.
+        place.run.take_if(|_| place.kind == Kind::Live);
+        if let Some(rest) = room.checked_sub(measure(&place)) {
+            room = rest;
+            places.insert(0, place);
+        }
+    }
+    serde_json::to_string(&StoredVisit { version: VERSION, locks: model.locks.print(), places }).ok()
+}
+
+/// Returns the size of the texts that can be long.
+fn measure(place: &Bookmark) -> usize {
+    let script = place.script.as_ref().map_or(0, |script| {
+        let lines: usize = script.lines.iter().map(|(_, line)| line.len()).sum();
+        lines + script.cases.as_ref().map_or(0, |(_, text, _)| text.len())
+    });
+    let texts: usize = place.run.iter().chain(&place.result_codes).map(String::len).sum();
+    texts + script + place.address.len() + place.link.len()
+}
+
+/// Opens the place of the browser's current entry in a blank model. Returns `false` if the tab doesn't remember that
+/// place, and the caller must then open the address.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn restore(model: &mut Model, memory: &TabMemory) -> bool {
+    let stored = serde_json::from_str::<StoredVisit>(&memory.text).ok().filter(|it| it.version == VERSION);
+    let Some((StoredVisit { locks, mut places, .. }, entry)) = stored.zip(memory.entry) else { return false };
+    let Some(position) = places.iter().position(|place| place.id == entry.place) else { return false };
+    if position + 1 == places.len() && !memory.has_same_address {
+        return false;
+    }
+    let here = Rc::new(places.remove(position));
+    model.locks = Locks::read(&locks);
+    bookmark::open(model, &here, here.seen);
+    model.screen.present = here.is_presenting;
+    let visit = &mut model.visit;
+    for place in places.into_iter().rev().take(MAX_LEFT_PLACES) {
+        let seen = Rc::new(Cell::new(place.seen));
+        visit.latest_id = visit.latest_id.max(place.id);
+        visit.left.insert(0, Snapshot { bookmark: Rc::new(place), model: None, seen });
+    }
+    visit.latest_id = visit.latest_id.max(here.id);
+    visit.bar.entry = entry;
+    visit.bar.is_unmarked = false;
+    true
+}
+
+/// Applies the bookmark of an earlier release, after the page has opened its address.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn restore_first_version(model: &mut Model, memory: &TabMemory) {
+    if memory.has_same_address {
+        first_bookmark::restore(model, &memory.text);
+    }
+}
+
+/// Returns to the stop in a lesson or a real run that has loaded since its place was opened again.
+pub(crate) fn finish(model: &mut Model) {
+    if model.visit.here.pending.is_some() {
+        bookmark::finish(model);
+    }
+}

@@ -1,0 +1,193 @@
+//! Parses and seeks to named positions in a run: `1.862 s`, `event 12`, `term 3`, `index 4`.
+
+use crate::raft::{Index, Term, Time};
+use crate::recording::Player;
+use crate::recording::timeline::{Category, Kind};
+use crate::sim::event::EventId;
+use crate::ui::base::direction::Direction;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::palette::items::Item;
+
+pub use crate::ui::state::model::place::SeekTarget;
+
+/// Returns a "Go to" item for each reading of `typed`. A bare number has several.
+pub fn items(typed: &str) -> Vec<Item> {
+    let item = |(target, name): (SeekTarget, String)| {
+        Item::new("Time", format!("Go to {name}"), "", Msg::GoTo(target))
+    };
+    parse_places(typed).into_iter().map(item).collect()
+}
+
+/// Returns items for the next and previous turning point of each kind.
+pub fn turning_point_items() -> Vec<Item> {
+    let both = |sort: Category| {
+        [("Next", Direction::Onward), ("Previous", Direction::Back)].map(|(word, direction)| {
+            Item::new(
+                "Time",
+                format!("{word} {}", sort.name()),
+                "",
+                Msg::GoTo(SeekTarget::Turn(direction, sort)),
+            )
+        })
+    };
+    Category::ALL.into_iter().flat_map(both).collect()
+}
+
+/// The target of a `go` command.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Destination {
+    To(SeekTarget),
+    Step(Direction),
+    TurningPoint(Direction),
+    Start,
+    Latest,
+}
+
+/// Converts the argument of `go`, such as `event 12` or `next election`, to a message.
+pub fn go_message(typed: &str) -> Option<Msg> {
+    Some(match parse_destination(typed)? {
+        Destination::To(target) => Msg::GoTo(target),
+        Destination::Step(direction) => Msg::Step(direction),
+        Destination::TurningPoint(direction) => Msg::Turn(direction),
+        Destination::Start => Msg::Start,
+        Destination::Latest => Msg::Latest,
+    })
+}
+
+/// Parses the argument of `go`.
+pub(crate) fn parse_destination(typed: &str) -> Option<Destination> {
+    let words: Vec<&str> = typed.split_whitespace().collect();
+    let sort = |name: &str| Category::ALL.into_iter().find(|sort| sort.name().eq_ignore_ascii_case(name));
+    let direction = match *words.first()? {
+        "next" => Some(Direction::Onward),
+        "previous" | "back" => Some(Direction::Back),
+        _ => None,
+    };
+    match (direction, &words[..]) {
+        (_, ["start"]) => Some(Destination::Start),
+        (_, ["end"]) => Some(Destination::Latest),
+        (Some(direction), [_]) | (Some(direction), [_, "event"]) => Some(Destination::Step(direction)),
+        (Some(direction), [_, "turn"]) => Some(Destination::TurningPoint(direction)),
+        (Some(direction), [_, name]) => Some(Destination::To(SeekTarget::Turn(direction, sort(name)?))),
+        _ => parse_places(typed).first().map(|(target, _)| Destination::To(*target)),
+    }
+}
+
+fn parse_places(typed: &str) -> Vec<(SeekTarget, String)> {
+    let typed = typed.trim().to_ascii_lowercase();
+    let typed = typed.strip_prefix("go to ").unwrap_or(&typed);
+    let cut = typed.find(|c: char| c.is_ascii_digit()).unwrap_or(typed.len());
+    let (word, number) = (typed[..cut].trim(), &typed[cut..]);
+    let whole = number.parse::<u64>().ok();
+    let event = whole.map(|number| (SeekTarget::Event(EventId(number)), format!("event {number}")));
+    let term = whole.map(|number| {
+        (
+            SeekTarget::Term(Term(number)),
+            format!("term {number}, when its leader was elected, or else when it began"),
+        )
+    });
+    let index = whole
+        .map(|number| (SeekTarget::Index(Index(number)), format!("index {number}, when it was committed")));
+    let moment = parse_time(number).map(|time| (SeekTarget::Moment(time), crate::words::format_time(time)));
+    let fits = |name: &str| word.is_empty() || name.starts_with(word);
+    let all = [("time", moment), ("event", event), ("term", term), ("index", index)];
+    all.into_iter().filter(|(name, _)| fits(name)).filter_map(|(_, target)| target).collect()
+}
+
+/// Parses a time such as `1.862 s` or `450 ms`. A bare number means seconds.
+fn parse_time(text: &str) -> Option<Time> {
+    let end = text.find(|c: char| !(c.is_ascii_digit() || c == '.')).unwrap_or(text.len());
+    let (number, unit) = (text[..end].parse::<f64>().ok()?, text[end..].trim());
+    let micros = match unit {
+        "" | "s" => 1_000_000.0,
+        "ms" => 1_000.0,
+        "us" | "µs" => 1.0,
+        _ => return None,
+    };
+    Some(number * micros).filter(|time| *time < 1e15).map(|time| Time(time.round() as u64))
+}
+
+/// Seeks to `target`, but not past `latest`. Returns an error message if the run has no such place.
+pub fn seek_to(player: &mut Player, target: SeekTarget, latest: Time) -> Result<(), String> {
+    let event = match target {
+        SeekTarget::Moment(time) => {
+            player.seek(time.min(latest));
+            return Ok(());
+        }
+        SeekTarget::Turn(..) => return Ok(()),
+        SeekTarget::Event(id) => Some(id).filter(|id| *id <= last_event(player, latest)),
+        SeekTarget::Term(wanted) => find_turning_point(player, |kind| kind == Kind::Election(wanted))
+            .or(player.timeline().first_event_of_term(wanted)),
+        SeekTarget::Index(wanted) => {
+            find_turning_point(player, |kind| matches!(kind, Kind::Commit(_, index) if index >= wanted))
+        }
+    };
+    player.seek_event(event.ok_or_else(|| not_found_message(target))?);
+    Ok(())
+}
+
+fn find_turning_point(player: &Player, wanted: impl Fn(Kind) -> bool) -> Option<EventId> {
+    player.timeline().turns.iter().find(|turn| wanted(turn.kind)).map(|turn| turn.event)
+}
+
+/// Returns the last event up to `latest`.
+fn last_event(player: &mut Player, latest: Time) -> EventId {
+    let here = player.now();
+    player.seek(latest);
+    let last = player.events().last().map_or(EventId(0), |event| event.id);
+    player.seek(here);
+    last
+}
+
+fn not_found_message(target: SeekTarget) -> String {
+    match target {
+        SeekTarget::Moment(time) => format!("There is no moment {}.", crate::words::format_time(time)),
+        SeekTarget::Event(EventId(number)) => format!("There is no event {number} in this run so far."),
+        SeekTarget::Term(term) => format!("No server was in term {term} so far."),
+        SeekTarget::Turn(_, sort) => format!("There is no {} in that direction.", sort.name()),
+        SeekTarget::Index(index) => format!("Index {index} is not committed so far."),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn go_arguments_map_to_messages() {
+        let check = |typed: &str, msg: Option<Msg>| assert_eq!(go_message(typed), msg, "{typed}");
+        check("1.5 s", Some(Msg::GoTo(SeekTarget::Moment(Time(1_500_000)))));
+        check("index 4", Some(Msg::GoTo(SeekTarget::Index(Index(4)))));
+        check("next", Some(Msg::Step(Direction::Onward)));
+        check("previous turn", Some(Msg::Turn(Direction::Back)));
+        check("next Election", Some(Msg::GoTo(SeekTarget::Turn(Direction::Onward, Category::Election))));
+        check("end", Some(Msg::Latest));
+        check("next nonsense", None);
+        check("", None);
+    }
+
+    #[test]
+    fn parses_times_events_terms_and_indexes() {
+        let check = |typed: &str, expected: &[SeekTarget]| {
+            let places: Vec<SeekTarget> = parse_places(typed).into_iter().map(|(target, _)| target).collect();
+            assert_eq!(places, expected, "{typed}");
+        };
+        check("1.862 s", &[SeekTarget::Moment(Time(1_862_000))]);
+        check("450ms", &[SeekTarget::Moment(Time(450_000))]);
+        check("go to 1.5", &[SeekTarget::Moment(Time(1_500_000))]);
+        check("Event 12", &[SeekTarget::Event(EventId(12))]);
+        check("term 3", &[SeekTarget::Term(Term(3))]);
+        check("i4", &[SeekTarget::Index(Index(4))]);
+        let any = [
+            SeekTarget::Moment(Time(7_000_000)),
+            SeekTarget::Event(EventId(7)),
+            SeekTarget::Term(Term(7)),
+            SeekTarget::Index(Index(7)),
+        ];
+        check("7", &any);
+        check("kill s1", &[]);
+        check("99999999999999999999 s", &[]);
+        check("1..2", &[]);
+        check("", &[]);
+    }
+}

@@ -1,0 +1,11 @@
+//! The tools and dialogs beside the picture: the console, finding, pictures, the History, saved runs and sharing.
+
+pub mod console;
+pub mod find;
+pub(crate) mod history;
+pub mod picture;
+pub mod runs;
+pub(crate) mod scenario;
+pub mod screen;
+pub(crate) mod script_link;
+pub mod sharing;

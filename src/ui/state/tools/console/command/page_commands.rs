@@ -1,0 +1,188 @@
+//! Console commands that control the page, such as `go` and `undo`. They are not part of the script language
+//! and are not recorded.
+
+use std::rc::Rc;
+
+use crate::raft::ServerId;
+use crate::recording::timeline::Category;
+use crate::sim::cluster::Cluster;
+use crate::sim::statement::ClientId;
+use crate::ui::base::selection::Selection;
+use crate::ui::state::commands::statements;
+use crate::ui::state::model::Model;
+use crate::ui::state::model::console::line::LineContent;
+use crate::ui::state::model::time::playback::Pause;
+use crate::ui::state::run::action_list;
+use crate::ui::state::run::branches::{self, BranchMsg};
+use crate::ui::state::time::places::{self, Destination};
+use crate::ui::state::time::playhead::Playhead;
+use crate::ui::state::tools::console::command::print_line;
+use crate::ui::state::tools::find::explain::{self, ExplainMsg};
+use crate::ui::state::tools::find::highlight;
+use crate::ui::state::tools::screen::{self, Dialog};
+
+/// Runs a page command and returns whether it succeeded, or `None` if the line is not a page command.
+pub(crate) fn run(model: &mut Model, text: &str) -> Option<bool> {
+    let succeeded = execute(model, text)?;
+    // The line is looked for only now, because `undo` replaces the transcript.
+    let console = Rc::make_mut(&mut model.talk);
+    if let Some(index) = console.lines.iter().rposition(|line| matches!(line.words, LineContent::Asked(_))) {
+        console.record_command(console.gone + index, None);
+    }
+    Some(succeeded)
+}
+
+fn execute(model: &mut Model, text: &str) -> Option<bool> {
+    let (word, rest) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
+    let is_playing = model.playback.playing;
+    match (word.to_ascii_lowercase().as_str(), rest) {
+        ("clear", "") => {
+            Rc::make_mut(&mut model.talk).clear();
+            return Some(true);
+        }
+        ("go", target) => return Some(run_go(&mut model.playhead(), text, target)),
+        ("why", subject) => return Some(run_why(model, text, subject)),
+        ("isolate", server) => return isolate(model, text, server),
+        ("undo", "") => branches::change(model, BranchMsg::Undo),
+        ("redo", "") => branches::change(model, BranchMsg::Redo),
+        ("play", "") if is_playing => {}
+        ("pause" | "stop", "") if !is_playing => model.playback.pause(Pause::Chosen),
+        ("play" | "pause" | "stop", "") => model.playhead().play_or_pause(),
+        ("?", "") => screen::open_dialog(model, Dialog::Keys),
+        ("exit" | "quit", "") => {
+            print_line(model, LineContent::Asked(text.into()));
+            print_line(model, LineContent::Remark("To quit, just close the page.".into()));
+            return Some(true);
+        }
+        _ => return None,
+    }
+    print_line(model, LineContent::Asked(text.into()));
+    Some(true)
+}
+
+/// Checks the form of a page command without running it. Returns its usage as the error, or `None` if the line is not a
+/// page command.
+pub(crate) fn check(text: &str) -> Option<Result<(), &'static str>> {
+    let (word, rest) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
+    match (word.to_ascii_lowercase().as_str(), rest) {
+        ("go", place) => Some(places::parse_destination(place).map(drop).ok_or(GO_USAGE)),
+        ("isolate", server) => server.strip_prefix(['S', 's'])?.parse::<u16>().is_ok().then_some(Ok(())),
+        ("why", _) | ("clear" | "undo" | "redo" | "play" | "pause" | "stop" | "?" | "exit" | "quit", "") => {
+            Some(Ok(()))
+        }
+        _ => None,
+    }
+}
+
+/// Runs `isolate S1` and prints the statements that it stands for.
+fn isolate(model: &mut Model, text: &str, name: &str) -> Option<bool> {
+    let Some(Selection::Server(id)) = parse_selection(model, name) else { return None };
+    print_line(model, LineContent::Asked(text.into()));
+    for statement in action_list::cut_off(&model.frame.cluster, id) {
+        statements::apply_from_ui(model, statement);
+    }
+    Some(true)
+}
+
+/// Runs `why`, whose answer opens outside the console. Returns whether the subject was found.
+fn run_why(model: &mut Model, text: &str, name: &str) -> bool {
+    print_line(model, LineContent::Asked(text.into()));
+    if name.is_empty() {
+        explain::update(model, ExplainMsg::Told);
+        return true;
+    }
+    let subject =
+        name.split_whitespace().find_map(|word| parse_selection(model, word)).and_then(explain::subject);
+    subject.into_iter().for_each(|subject| explain::update(model, ExplainMsg::Of(subject)));
+    let is_answered = subject.is_some() && model.asked.as_ref().map(|asked| asked.why.subject) == subject;
+    if !is_answered {
+        print_line(model, LineContent::Error(WHY_USAGE.into()));
+    }
+    is_answered
+}
+
+/// Parses a name such as `S1`, `c1` or `m17`.
+fn parse_selection(model: &Model, word: &str) -> Option<Selection> {
+    let name = word.trim_end_matches('?').to_ascii_lowercase().replace('s', "S");
+    let attribute = if name.starts_with('m') { "data-message" } else { "data-server" };
+    highlight::parse_attribute(model, attribute, &name)
+}
+
+/// The error shown when `why` has an unknown subject.
+const WHY_USAGE: &str = "Nothing there is called that. `why` asks about what the caption says, `why S1` about a server, \
+                   `why c1` about a client, `why m17` about a message in flight.";
+
+fn run_go(playhead: &mut Playhead, text: &str, place: &str) -> bool {
+    let target = places::parse_destination(place);
+    match target {
+        Some(Destination::To(place)) => playhead.go_to(place),
+        Some(Destination::Step(direction)) => playhead.step(direction),
+        Some(Destination::TurningPoint(direction)) => playhead.go_to_turning_point(direction),
+        Some(Destination::Start) => playhead.go_to_start(),
+        Some(Destination::Latest) => playhead.go_to_latest(),
+        None => {}
+    }
+    playhead.print(LineContent::Asked(text.into()));
+    if target.is_none() {
+        playhead.print(LineContent::Error(GO_USAGE.into()));
+    }
+    target.is_some()
+}
+
+/// The error shown when `go` has an invalid target.
+const GO_USAGE: &str = "A place is expected: `go 1.862 s`, `go event 12`, `go term 3`, `go index 4`, `go start`, `go end`, \
+                  `go next`, `go previous election`.";
+
+/// Returns the usage hint of the page command that `line` starts with.
+pub fn usage(line: &str) -> Option<&'static str> {
+    let mut words = line.split_whitespace();
+    match words.next()?.to_ascii_lowercase().as_str() {
+        "clear" => Some("clear"),
+        "isolate" => Some("isolate S1"),
+        "undo" => Some("undo"),
+        "redo" => Some("redo"),
+        "play" => Some("play"),
+        "why" => Some("why [S1 | c1 | m17]"),
+        "go" => Some("go PLACE · 1.862 s, event 12, term 3, index 4, start, end, next, previous election"),
+        _ => None,
+    }
+}
+
+/// Returns the words of page commands that can come after `before`.
+pub fn completions(before: &str, cluster: &Cluster) -> Vec<String> {
+    let words = match before.split_whitespace().collect::<Vec<_>>()[..] {
+        [] => vec!["clear", "go", "isolate", "play", "redo", "undo", "why"],
+        ["go"] => vec!["start", "end", "next", "previous", "event", "term", "index"],
+        ["go", "next" | "previous"] => {
+            Category::ALL.into_iter().map(Category::name).chain(["event", "turn"]).collect()
+        }
+        ["isolate"] => return cluster.machines.keys().map(ServerId::to_string).collect(),
+        ["why"] => {
+            let clients = cluster.clients.keys().map(ClientId::to_string);
+            return cluster.machines.keys().map(ServerId::to_string).chain(clients).collect();
+        }
+        _ => Vec::new(),
+    };
+    words.into_iter().map(String::from).collect()
+}
+
+/// Returns whether a help topic is about the page rather than the script language. `KEYS` in capitals is the store's.
+pub(crate) fn is_page_topic(topic: &str) -> bool {
+    let own = ["page", "keys", "clear", "go", "isolate", "play", "redo", "undo", "why"];
+    topic != "KEYS" && own.iter().any(|own| topic.eq_ignore_ascii_case(own))
+}
+
+/// The text of `help page`.
+pub(crate) const PAGE_HELP: &str = "On this page
+  clear  Empties the console; the run stays as it is.
+  go PLACE  Goes there: `go 1.862 s`, `go event 12`, `go term 3`, `go index 4`, `go next`, `go previous election`.
+  why  Says why it came to what the caption tells; `why S1` why a server is as it is.
+  isolate S1  Cuts a server off from all others, which is a partition.
+  undo, redo  Take back what was done last, and do it again.
+  play, pause  Let time run, or stand.
+  Tab  Completes a word; where there are several, the arrows choose, and Tab or Enter takes one.
+  ↑ ↓  Bring back what was typed, in earlier visits too.
+  Ctrl R  Searches what was typed.
+  Enter  Says the line. Shift Enter begins another; several lines, pasted or typed, are run one after the other.
+  Ctrl K  Finds every action, statement, setting, rule, run and moment. On a Mac, ⌘ K.
+  ?  Shows all keys.";

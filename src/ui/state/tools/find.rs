@@ -1,0 +1,14 @@
+//! Searching for events, actions, causes, client operations, and runs that fail without a rule.
+
+pub mod event_list;
+pub mod explain;
+pub mod highlight;
+pub mod palette;
+pub mod search;
+pub(crate) mod selection;
+
+// The paths of earlier releases.
+#[doc(hidden)]
+pub use crate::ui::state::model::search::worker;
+#[doc(hidden)]
+pub use crate::ui::state::model::{fate, operation_log, reads};

@@ -1,0 +1,69 @@
+//! Selection and hovering.
+
+use crate::diagram::Target;
+use crate::ui::base::selection::Selection;
+use crate::ui::state::model::Model;
+use crate::ui::state::model::layout::Tool;
+use crate::ui::state::model::msg::SelectableKind;
+use crate::ui::state::model::screen::Screen;
+use crate::ui::state::run::actions;
+use crate::ui::state::time::playhead::{Playhead, playhead};
+use crate::ui::state::tools::find::{explain, highlight};
+use crate::why::Subject;
+
+/// Returns the item that a DOM attribute such as `data-server` names.
+pub(crate) fn find_by_attribute(model: &Model, at: Option<(&'static str, String)>) -> Option<Selection> {
+    at.and_then(|(attribute, value)| highlight::parse_attribute(model, attribute, &value))
+}
+
+/// Returns the message or the event at a point in the History.
+pub(crate) fn find_in_history(model: &Model, x: f64, y: f64) -> Option<Selection> {
+    model.viewport.target_at(x, y, model.now).map(|target| match target {
+        Target::Message { id, ended_in: None, .. } => Selection::Message(id),
+        Target::Message { ended_in: Some(event), .. } | Target::Event(event) => Selection::Event(event),
+    })
+}
+
+/// Sets the hovered item. Returns true only if the history's highlights change; other views are highlighted
+/// by CSS.
+pub(crate) fn set_hovered(pointed: &mut Option<Selection>, item: Option<Selection>) -> bool {
+    let before = std::mem::replace(pointed, item);
+    let in_history = |item: Option<Selection>| {
+        matches!(item, Some(Selection::Event(_) | Selection::Message(_) | Selection::Entry(..)))
+    };
+    before != *pointed && (in_history(before) || in_history(*pointed))
+}
+
+/// Selects an item. Selecting a message pauses the run, because the message would soon be gone.
+pub(crate) fn select(playhead: &mut Playhead, screen: &mut Screen, selection: Option<Selection>) {
+    if matches!(selection, Some(Selection::Message(_))) {
+        playhead.pause_to_look();
+    }
+    if let Some(Selection::Event(id)) = selection {
+        return explain::show_explanation(playhead, screen, Subject::Event(id));
+    }
+    if *playhead.selection != selection {
+        *playhead.asked = None;
+    }
+    *playhead.selection = selection;
+    screen.hides_menu = false;
+    // An entry has no actions, and so no menu.
+    if matches!(selection, Some(Selection::Entry(..))) && !screen.present && !screen.embedded {
+        screen.open_tool(Tool::Inside);
+    }
+}
+
+/// Selects the next link or message, if there is one.
+pub(crate) fn select_next(model: &mut Model, kind: SelectableKind) {
+    match actions::next_selection(model, kind) {
+        None if kind == SelectableKind::Message => model.telling.refuse(model.now, "no message is in flight"),
+        None => {}
+        next => select(&mut playhead!(model), &mut model.screen, next),
+    }
+}
+
+pub(crate) fn select_nth(playhead: &mut Playhead, screen: &mut Screen, index: usize) {
+    if let Some(id) = playhead.frame.cluster.machines.keys().nth(index) {
+        select(playhead, screen, Some(Selection::Server(*id)));
+    }
+}

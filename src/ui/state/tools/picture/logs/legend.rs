@@ -1,0 +1,43 @@
+//! The legend of exported logs.
+
+use super::{HEIGHT, Place, commit_mark, entry_box, hollow_crown, next_mark, text};
+use crate::facts::Status;
+use crate::raft::Term;
+use crate::ui::state::tools::picture::palette::{Palette, term_colours};
+use crate::words::language::phrase;
+
+/// The width and height of the legend.
+pub const SIZE: (f64, f64) = (800.0, 56.0);
+/// The width of one item, and the factor by which its sample is smaller than an entry.
+const ITEM_WIDTH: f64 = 200.0;
+const SAMPLE_SCALE: f64 = 0.6;
+
+/// Draws the legend with its upper left corner at `x`, `y`, in the colour of a term.
+pub(super) fn draw(
+    to: &mut String,
+    (x, y): (f64, f64),
+    term: Term,
+    palette: &Palette,
+    has_paper_words: bool,
+) {
+    let sample = Place { x: 0.0, y: 0.0, width: HEIGHT };
+    let entry = |status| entry_box(sample, term, status, palette);
+    let (half, on) = (HEIGHT / 2.0, term_colours(term).1);
+    let crown = hollow_crown(half, half, on);
+    let states = [
+        (entry(Status::Stored), phrase!("legend.copied_not").text()),
+        (entry(Status::Committed), phrase!("legend.saved_committed").text()),
+        (entry(Status::Applied), phrase!("legend.saved_applied").text()),
+        (entry(Status::Committed) + &crown, phrase!("legend.leaders_first").text()),
+    ];
+    let pointers = [
+        (entry(Status::Stored) + &commit_mark(sample, palette), "commitIndex"),
+        (entry(Status::Stored) + &next_mark(sample, palette), phrase!("legend.next").text()),
+    ];
+    let pointers = pointers.into_iter().filter(|_| has_paper_words);
+    for (nth, (drawn, name)) in states.into_iter().chain(pointers).enumerate() {
+        let (x, y) = (x + ITEM_WIDTH * (nth % 4) as f64, y + SIZE.1 / 2.0 * (nth / 4) as f64);
+        *to += &format!(r#"<g transform="translate({x} {y}) scale({SAMPLE_SCALE})">{drawn}</g>"#);
+        *to += &text(x + 30.0, y + 15.0, 13.0, "start", palette.ink_2, name);
+    }
+}

@@ -1,0 +1,148 @@
+//! Puts a story's caption above a drawing, and fits both into a slide.
+
+use crate::story::typeface;
+use crate::ui::state::tools::picture::palette::Palette;
+use crate::ui::state::tools::picture::{Drawing, FOOTER_HEIGHT, HEADER_HEIGHT, escape_xml};
+
+/// The size of a slide, with its title and its footer.
+pub(crate) const SLIDE_WIDTH: u16 = 1_280;
+pub(crate) const SLIDE_HEIGHT: u16 = 720;
+const MARGIN: f64 = 16.0;
+/// The sizes of a caption's type. It takes the first with which it fits into [`MAX_CAPTION_HEIGHT`], or else the last.
+const FONT_SIZES: [f64; 4] = [26.0, 22.0, 18.0, 14.0];
+const MAX_CAPTION_HEIGHT: f64 = 140.0;
+const LINE_SPACING: f64 = 1.3;
+
+/// A caption, broken into lines.
+struct Caption {
+    lines: Vec<String>,
+    font_size: f64,
+}
+
+impl Caption {
+    fn fit(text: &str, width: f64) -> Caption {
+        let broken = |font_size| Caption { lines: wrap(text, font_size, width - 2.0 * MARGIN), font_size };
+        let [larger @ .., smallest] = FONT_SIZES;
+        larger
+            .into_iter()
+            .map(broken)
+            .find(|it| it.height() <= MAX_CAPTION_HEIGHT)
+            .unwrap_or_else(|| broken(smallest))
+    }
+
+    fn height(&self) -> f64 {
+        self.lines.len() as f64 * self.font_size * LINE_SPACING
+    }
+
+    fn draw(&self, Palette { ink, .. }: &Palette) -> String {
+        let size = self.font_size;
+        let draw_line = |(nth, line): (usize, &String)| {
+            let y = size * (1.0 + nth as f64 * LINE_SPACING);
+            format!(
+                r#"<text x="{MARGIN}" y="{y}" font-size="{size}" font-weight="600" fill="{ink}">{}</text>"#,
+                escape_xml(line)
+            )
+        };
+        self.lines.iter().enumerate().map(draw_line).collect()
+    }
+}
+
+fn text_width(text: &str, font_size: f64) -> f64 {
+    f64::from(typeface::text_width(text)) * font_size / 100.0
+}
+
+/// Breaks a text into lines. It breaks at a space where it can, and anywhere in Chinese or in a very long word.
+fn wrap(text: &str, font_size: f64, width: f64) -> Vec<String> {
+    let mut lines = Vec::new();
+    let mut line = String::new();
+    for letter in text.chars().map(|letter| if letter.is_control() { ' ' } else { letter }) {
+        line.push(letter);
+        // A line may end with a space or a Chinese punctuation mark that doesn't fit, so that no line begins with one.
+        if " ，。：；？！、".contains(letter) || text_width(&line, font_size) <= width {
+            continue;
+        }
+        let last = line.len() - letter.len_utf8();
+        let may_break = |(_, before): &(usize, char)| *before == ' ' || *before >= '\u{2e80}';
+        let end =
+            line[..last].char_indices().rfind(may_break).map_or(last, |(at, before)| at + before.len_utf8());
+        let rest = line.split_off(end);
+        lines.push(std::mem::replace(&mut line, rest).trim_end().to_string());
+    }
+    lines.push(line);
+    lines
+}
+
+/// Returns the drawing under its caption.
+pub(crate) fn with_caption(drawing: &Drawing, caption: &str, palette: &Palette) -> Drawing {
+    let caption = Caption::fit(caption, drawing.width);
+    let top = caption.height() + MARGIN;
+    let marks =
+        format!(r#"{}<g transform="translate(0 {top})">{}</g>"#, caption.draw(palette), drawing.marks);
+    Drawing { marks, width: drawing.width, height: drawing.height + top }
+}
+
+/// The room that the captions and the drawings of a story need. All of its slides share it, so that nothing jumps from one
+/// frame to the next.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(crate) struct Room {
+    caption_height: f64,
+    drawing_width: f64,
+    drawing_height: f64,
+}
+
+impl Room {
+    /// Makes room for one more slide.
+    pub fn include(&mut self, drawing: &Drawing, caption: &str) {
+        self.caption_height = self.caption_height.max(Caption::fit(caption, SLIDE_WIDTH.into()).height());
+        self.drawing_width = self.drawing_width.max(drawing.width);
+        self.drawing_height = self.drawing_height.max(drawing.height);
+    }
+
+    /// Returns what lies between a slide's title and its footer.
+    pub fn draw_slide(mut self, drawing: &Drawing, caption: &str, palette: &Palette) -> Drawing {
+        self.include(drawing, caption);
+        let width = f64::from(SLIDE_WIDTH);
+        let height = f64::from(SLIDE_HEIGHT) - HEADER_HEIGHT - FOOTER_HEIGHT;
+        let top = (self.caption_height + MARGIN).min(height / 2.0);
+        let scale = ((width - MARGIN) / self.drawing_width).min((height - top) / self.drawing_height);
+        let left = (width - scale * self.drawing_width) / 2.0;
+        let top = top + (height - top - scale * self.drawing_height) / 2.0;
+        let caption = Caption::fit(caption, width).draw(palette);
+        let marks = format!(
+            r#"{caption}<g transform="translate({left} {top}) scale({scale})">{}</g>"#,
+            drawing.marks
+        );
+        Drawing { marks, width, height }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ui::state::tools::picture::palette::LIGHT;
+
+    #[test]
+    fn a_caption_is_broken_at_spaces_and_between_chinese_letters_and_loses_nothing() {
+        assert_eq!(wrap("one two three", 10.0, 45.0), ["one two", "three"]);
+        assert_eq!(wrap("领导者崩溃。新的", 10.0, 52.0), ["领导者崩溃。", "新的"]);
+        let long = "x".repeat(300);
+        let lines = wrap(&long, 26.0, 500.0);
+        assert!(lines.iter().all(|line| text_width(line, 26.0) <= 500.0), "{lines:?}");
+        assert_eq!(lines.concat(), long);
+    }
+
+    #[test]
+    fn a_caption_stays_text() {
+        let drawing = Drawing { marks: String::new(), width: 700.0, height: 400.0 };
+        let caption = "</text><script>a & b</script>";
+        for drawn in
+            [with_caption(&drawing, caption, &LIGHT), Room::default().draw_slide(&drawing, caption, &LIGHT)]
+        {
+            assert!(
+                drawn.marks.contains(">&lt;/text&gt;&lt;script&gt;a &amp; b&lt;/script&gt;</text>"),
+                "{}",
+                drawn.marks
+            );
+        }
+    }
+}

@@ -1,0 +1,169 @@
+//! Manages named runs. The open run is saved after every change, and cannot be closed while it has unsaved
+//! changes.
+
+pub(crate) mod opening;
+pub(crate) mod playlist;
+pub(crate) mod playlist_link;
+
+pub(crate) use crate::ui::state::run::autosave::may_leave;
+pub use crate::ui::state::run::autosave::{branch_off, needs_saving, schedule_save};
+pub use crate::ui::state::tools::runs::opening::resume;
+
+use crate::export::{self, Form};
+use crate::recording::Player;
+use crate::sim::statement::Setup;
+use crate::ui::state::model::Model;
+use crate::ui::state::model::activity::{Activity, Move};
+use crate::ui::state::model::branches::Branches;
+use crate::ui::state::model::console::line::LineContent;
+use crate::ui::state::model::msg::SideEffect;
+use crate::ui::state::model::playlist::Playlist;
+use crate::ui::state::model::time::playback::Pause;
+use crate::ui::state::time::playhead::{Playhead, playhead};
+use crate::ui::state::tools::runs::opening::{on_text_loaded, start_from_script};
+use crate::ui::state::tools::scenario;
+use crate::words::language::{phrase, translate};
+
+pub use crate::ui::state::model::runs::{Runs, RunsMsg, SavedRunInfo, TextHash, hash_text};
+
+/// Applies a user action or a storage result to the runs.
+pub fn change(model: &mut Model, change: RunsMsg) {
+    match change {
+        RunsMsg::Kept(kept) => on_saved(&mut playhead!(model), &mut model.runs, kept),
+        RunsMsg::Moved(name) => {
+            let old = std::mem::replace(&mut model.runs.name, name);
+            let name = &model.runs.name;
+            model.branches.renamed(&old, name);
+            let status =
+                phrase!("storage.renamed", old = translate(&old), name = translate(name)).to_string();
+            model.playhead().print(LineContent::Remark(status.clone()));
+            model.runs.said = status;
+        }
+        RunsMsg::New => _ = start_new_run(model, Model::first_setup(), NewPace::AsBefore),
+        RunsMsg::Begin { name, script, play } => {
+            start_from_script(model, name, &script, play);
+        }
+        RunsMsg::Scenario(id) => _ = scenario::open(model, id),
+        RunsMsg::Name(name) => {
+            let old = rename(&mut model.runs, &mut model.branches, &mut model.playlist, name.trim())
+                .filter(|_| needs_saving(model));
+            model.errands.extend(old.map(SideEffect::RenameRun));
+        }
+        RunsMsg::Open(name) => {
+            if may_leave(&mut model.runs) {
+                schedule_save(model);
+                model.errands.push(SideEffect::FetchRun(name));
+            }
+        }
+        RunsMsg::Opened { name, text } => on_text_loaded(model, &name, text),
+        RunsMsg::Warn(text) => opening::warn(&mut model.playhead(), text),
+        RunsMsg::Forget(name) => delete(model, name),
+        RunsMsg::Import => model.errands.push(SideEffect::Import),
+        RunsMsg::SaveAs => model.errands.push(SideEffect::SaveAs),
+        RunsMsg::Saved(status) => model.runs.said = status,
+        RunsMsg::Export => model.errands.push(SideEffect::Export),
+        RunsMsg::Tell(form) => match export_trace(model, form) {
+            Ok(download) => model.errands.push(download),
+            Err(why) => model.runs.said = why,
+        },
+        RunsMsg::ExportHistory => model.errands.push(SideEffect::ExportHistory),
+    }
+}
+
+/// Returns the download of the whole run in another program's format, or says why there is none.
+fn export_trace(model: &Model, form: Form) -> Result<SideEffect, String> {
+    match export::export(model.player.recording(), model.latest, form) {
+        Ok(text) => Ok(SideEffect::HandOver { name: format!("{} {}", model.runs.name, form.file()), text }),
+        Err(refused) => Err(format!("The export failed: {refused}.")),
+    }
+}
+
+fn on_saved(playhead: &mut Playhead, runs: &mut Runs, kept: Result<Vec<SavedRunInfo>, String>) {
+    match kept {
+        Ok(kept) => {
+            runs.kept = kept;
+            runs.trouble = None;
+        }
+        Err(why) => {
+            if runs.trouble.is_none() {
+                playhead.telling.refuse(*playhead.now, &why);
+                playhead.print(LineContent::Refused(why.clone()));
+            }
+            runs.trouble = Some(why);
+        }
+    }
+}
+
+/// How a new cluster begins to play.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum NewPace {
+    /// It plays at the usual speed, as on a first visit.
+    Usual,
+    /// It keeps the speed of the visitor's own run, and a pause that they have chosen there.
+    AsBefore,
+}
+
+/// Opens free play with a fresh cluster, under a new name. Returns `false` if the open run can't be left.
+pub(crate) fn open_free_play(model: &mut Model, pace: NewPace) -> bool {
+    let before = model.playback.clone();
+    let keeps_pace =
+        pace == NewPace::AsBefore && model.activity().is_own() && !model.player.recording().is_real();
+    let has_opened = model.go(Move::Open(Activity::FreePlay));
+    if has_opened && keeps_pace {
+        model.playback.choose_speed(before.stop);
+        if before.is_pause_chosen() {
+            model.playback.pause(Pause::Chosen);
+        }
+    }
+    has_opened
+}
+
+/// Starts a run under a new name. Returns `false` if the set-up is invalid, or if the open run would be lost.
+pub(crate) fn start_new_run(model: &mut Model, setup: Setup, pace: NewPace) -> bool {
+    let Ok(player) = Player::new(setup) else { return false };
+    let has_opened = open_free_play(model, pace);
+    if has_opened {
+        model.load_run(player);
+        model.runs.said = format!("{} has begun. It is saved as soon as you do something.", model.runs.name);
+    }
+    has_opened
+}
+
+/// Renames the open run, and returns its earlier name; `None` if the name is empty or the same.
+fn rename(runs: &mut Runs, branches: &mut Branches, playlist: &mut Playlist, name: &str) -> Option<String> {
+    if name.is_empty() || name == runs.name {
+        return None;
+    }
+    let name = runs.unique_name(name);
+    let old = std::mem::replace(&mut runs.name, name);
+    branches.renamed(&old, &runs.name);
+    playlist.rename(&old, &runs.name);
+    Some(old)
+}
+
+fn delete(model: &mut Model, name: String) {
+    model.runs.said = format!("{name} is deleted.");
+    model.playlist.remove(&name);
+    if name == model.runs.name {
+        let dialog = model.screen.dialog;
+        model.runs.trouble = None;
+        start_new_run(model, Model::first_setup(), NewPace::AsBefore);
+        model
+            .errands
+            .retain(|effect| !matches!(effect, SideEffect::KeepText { name: saved, .. } if *saved == name));
+        model.screen.dialog = dialog;
+    }
+    let had_no_room = model.runs.trouble.is_some();
+    model.errands.push(SideEffect::ForgetRun(name));
+    // Try saving the open run again, because there may be space now.
+    if had_no_room {
+        schedule_save(model);
+    }
+}
+
+impl Model {
+    /// Returns the setup of a new run: five servers with default settings.
+    pub fn first_setup() -> Setup {
+        Setup { servers: 5, ..Setup::default() }
+    }
+}

@@ -1,0 +1,178 @@
+//! Opens a text as a saved run or as a script. On an error the current run stays open.
+
+use crate::examples::EXAMPLES;
+use crate::lesson::parcel;
+use crate::recording::link::is_link;
+use crate::recording::{Player, ReadError};
+use crate::ui::state::activities::lesson;
+use crate::ui::state::model::Model;
+use crate::ui::state::model::console::line::LineContent;
+use crate::ui::state::model::lesson::progress::Progress;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::notice::Notice;
+use crate::ui::state::run::autosave::{may_leave, schedule_save};
+use crate::ui::state::run::loading;
+use crate::ui::state::run::notes::open_story;
+use crate::ui::state::run::saved_run::{self, LoadError, SavedRun};
+use crate::ui::state::time::notes;
+use crate::ui::state::time::playhead::Playhead;
+use crate::ui::state::tools::console::script_runner::{self, ScriptRunner};
+use crate::ui::state::tools::runs::playlist_link;
+use crate::ui::state::tools::runs::{NewPace, RunsMsg, SavedRunInfo, hash_text, open_free_play, playlist};
+use crate::ui::state::tools::{scenario, sharing};
+use crate::words::language::phrase;
+use crate::words::with_gap;
+
+/// Reopens the run from the last visit, if there is one.
+pub fn resume(model: &mut Model, kept: Vec<SavedRunInfo>, left: Option<(String, String)>) {
+    model.runs.kept = kept;
+    model.runs.name = model.runs.new_name();
+    let Some((name, text)) = left else { return };
+    match read(&text).and_then(|content| open(model, content, &text)) {
+        Ok(()) => {
+            model.runs.name = name;
+            model.runs.seen.set(Some(hash_text(&text)));
+            notes::open_at_first(model);
+        }
+        Err(why) => {
+            let why = phrase!("open.unreadable", name = name, why = why).to_string();
+            model.telling.refuse(model.now, &why);
+            model.playhead().print(LineContent::Refused(why.clone()));
+            model.runs.said = why;
+        }
+    }
+}
+
+/// Starts a new run from a script, such as an example's. Without a name, the script comes from the form for a new run.
+pub(crate) fn start_from_script(model: &mut Model, name: Option<String>, script: &str, play: bool) {
+    let has_opened = match EXAMPLES.iter().find(|example| example.script == script) {
+        Some(example) => scenario::open_situation(model, example, name.as_deref().unwrap_or(example.title)),
+        None => open_script(model, name, script).unwrap_or_else(|why| {
+            model.runs.said = phrase!("open.cannot_begin", why = why).to_string();
+            false
+        }),
+    };
+    if has_opened {
+        model.runs.said = format!("{} has begun.", model.runs.name);
+        if play {
+            model.playback.resume();
+        }
+        schedule_save(model);
+    }
+}
+
+/// Opens a script as a new run. Returns `false` if the open run can't be left.
+fn open_script(model: &mut Model, name: Option<String>, script: &str) -> Result<bool, String> {
+    let script = script_runner::read_case(script, 0)?;
+    if !open_free_play(model, if name.is_none() { NewPace::AsBefore } else { NewPace::Usual }) {
+        return Ok(false);
+    }
+    script_runner::open_case(model, script)?;
+    match name {
+        Some(name) => model.runs.name = model.runs.unique_name(&name),
+        // The user chose the settings in a form, and has never seen the script that was made from them.
+        None => drop(model.stepping.take_if(|script| script.next().is_none())),
+    }
+    Ok(true)
+}
+
+/// Opens a text that was read from storage or a file: a run, a link, a lesson or lesson progress.
+pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String, String>) {
+    if text.as_ref().is_ok_and(|text| Progress::is_progress_file(text)) {
+        return lesson::import_opened_file(model, text);
+    }
+    if let Some(files) = text.as_ref().ok().and_then(|text| parcel::of_text(name, text)) {
+        return sharing::open_own_lesson(model, Ok(files), "");
+    }
+    let is_parcel = |text: &str| text.lines().next().is_some_and(|first| first.contains(parcel::MARK));
+    if let Some(link) =
+        text.as_ref().ok().filter(|text| is_parcel(text) || is_link(text) || playlist_link::is_in(text))
+    {
+        return sharing::open(model, link);
+    }
+    let kept = model.runs.kept.iter().any(|kept| kept.name == name);
+    if !may_leave(&mut model.runs) {
+        // Use a notice, because no dialog is open when a file is dropped.
+        model.notice = Some(Notice::new(
+            model.runs.said.clone(),
+            phrase!("open.export").text(),
+            Msg::Runs(RunsMsg::Export),
+        ));
+        return;
+    }
+    if let Err(why) = text.and_then(|text| open_text(model, name, &text, kept)) {
+        let why = why.trim_end_matches(['.', '?']);
+        model.runs.said = format!("{name} cannot be opened: {why}. Your run is unchanged.");
+        let text = model.runs.said.clone();
+        model.notice = Some(Notice { text: text.clone(), offer: None });
+        model.playhead().print(LineContent::Refused(text));
+    }
+}
+
+/// Opens the text of a saved run, or with `is_saved` false the text of a file. On an error, the model is unchanged.
+fn open_text(model: &mut Model, name: &str, text: &str, is_saved: bool) -> Result<(), String> {
+    let arrival = model.playlist.arrival.take();
+    let content = read(text)?;
+    if !open_free_play(model, NewPace::Usual) {
+        return Ok(());
+    }
+    open(model, content, text)?;
+    model.runs.seen.set(Some(hash_text(text)));
+    if is_saved {
+        model.runs.name = name.into();
+        model.visit.take_over(name);
+    } else {
+        model.runs.name = model.runs.unique_name(name.strip_suffix(".raft").unwrap_or(name));
+    }
+    model.runs.said = format!("{} is open.", model.runs.name);
+    if model.stepping.is_none() {
+        open_story(model);
+        notes::open_at_first(model);
+    }
+    arrival.into_iter().for_each(|direction| playlist::on_opened(model, direction));
+    schedule_save(model);
+    Ok(())
+}
+
+/// Shows a warning about a file in the console, and after any notice that opening it caused.
+pub(crate) fn warn(playhead: &mut Playhead, text: String) {
+    playhead.print(LineContent::Remark(text.clone()));
+    match playhead.notice {
+        Some(notice) if notice.text.contains(&text) => {}
+        Some(notice) => notice.text = with_gap(&notice.text) + &text,
+        None => *playhead.notice = Some(Notice { text, offer: None }),
+    }
+}
+
+/// What a text has turned out to be.
+enum Content {
+    Run(Box<SavedRun>),
+    Script(Box<ScriptRunner>),
+}
+
+/// Reads a text as a run or as a script, and checks that its cluster can be set up.
+fn read(text: &str) -> Result<Content, String> {
+    match saved_run::read(text) {
+        Ok(run) => {
+            Player::new(run.recording.setup.clone()).map_err(|refused| refused.to_string())?;
+            Ok(Content::Run(Box::new(run)))
+        }
+        Err(LoadError::CutShort) => Err(phrase!("open.cut_short").text().into()),
+        Err(LoadError::NoText) => Err(phrase!("open.no_text").text().into()),
+        Err(LoadError::Newer(why)) => Err(phrase!("open.newer", why = why.to_string()).to_string()),
+        Err(LoadError::Unread(ReadError::NoScript(why))) => {
+            Err(phrase!("open.unknown", why = why.to_string()).to_string())
+        }
+        Err(LoadError::Unread(ReadError::OnlyScript(_))) => {
+            Ok(Content::Script(Box::new(script_runner::read_case(text, 0)?)))
+        }
+    }
+}
+
+/// Replaces the run with what [`read`] has found in `text`.
+fn open(model: &mut Model, content: Content, text: &str) -> Result<(), String> {
+    match content {
+        Content::Run(run) => loading::open_saved_run(model, *run, text),
+        Content::Script(script) => script_runner::open_case(model, *script),
+    }
+}

@@ -1,0 +1,86 @@
+//! Opens scenarios and situations: the stories that are built into the page.
+
+use crate::examples::Example;
+use crate::examples::scenarios::Scenario;
+use crate::recording::{Player, Recording};
+use crate::store::text;
+use crate::ui::state::model::Model;
+use crate::ui::state::model::activity::{Activity, Move, Story};
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::notice::Notice;
+use crate::ui::state::model::time::playback::Pause;
+use crate::ui::state::run::assignment;
+use crate::ui::state::time::notes;
+use crate::ui::state::time::seek::{BEGINNING, sync_with_player};
+use crate::ui::state::tools::runs::RunsMsg;
+use crate::ui::state::tools::screen::Dialog;
+use crate::words::language::{phrase, scenario_text};
+
+/// The number of notes up to the picture (c) of Figure 8.
+const SHARED_FIGURE_8_NOTES: usize = 5;
+/// A longer unknown id is shortened in the notice.
+const MAX_SHOWN_ID_LENGTH: usize = 32;
+
+/// Returns the id in a fragment such as `#scenario=crash`, ignoring anything that a mail client or tracker appended.
+pub(crate) fn id_from_fragment(fragment: &str) -> Option<&str> {
+    let rest = fragment.strip_prefix("#scenario=")?;
+    rest.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '-').next()
+}
+
+/// Opens a scenario at its beginning, playing. Returns `false`, with a notice, if it can't be opened.
+pub(crate) fn open(model: &mut Model, id: &str) -> bool {
+    let Some(scenario) = Scenario::find_by_id(id) else {
+        let text = match id {
+            "" => phrase!("scenarios.unnamed").text().into(),
+            id => phrase!("scenarios.unknown", id = text::cut(id, MAX_SHOWN_ID_LENGTH)).to_string(),
+        };
+        model.notice = Some(Notice::new(text, phrase!("scenarios.all").text(), Msg::Show(Dialog::Scenarios)));
+        return false;
+    };
+    let has_opened = !assignment::forbids(model, &Msg::Runs(RunsMsg::Scenario(scenario.id)))
+        && open_story(model, Story::Scenario(scenario), scenario.script, scenario_text(scenario.title));
+    if has_opened {
+        model.playback.choose_slowdown(scenario.slowdown);
+        model.guide.tried.scenarios.insert(id.into());
+        sync_with_player(model);
+    }
+    has_opened
+}
+
+/// Opens a situation at its beginning, paused. Returns `false`, with a notice, if the open run can't be left.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn open_situation(model: &mut Model, example: &'static Example, name: &str) -> bool {
+    let has_opened = open_story(model, Story::Situation(example), example.script, name);
+    if has_opened {
+        model.playback.pause(Pause::Chosen);
+        sync_with_player(model);
+    }
+    has_opened
+}
+
+fn open_story(model: &mut Model, story: Story, script: &str, name: &str) -> bool {
+    if !model.go(Move::Open(Activity::Story(story))) {
+        return false;
+    }
+    let (recording, end) = Recording::of_text(script).expect("a test opens every story");
+    model.load_run(Player::open(recording).expect("a test opens every story"));
+    model.playhead().restore(BEGINNING, end);
+    model.runs.name = model.runs.unique_name(name);
+    true
+}
+
+/// Opens an ending of Figure 8 at the last note that both endings share.
+pub(crate) fn open_ending(model: &mut Model, id: &str) {
+    if open(model, id) {
+        notes::go_to_number(&mut model.playhead(), SHARED_FIGURE_8_NOTES);
+    }
+}
+
+/// Returns from a scenario or a situation to the place before. Of a demo, only the captions go.
+pub(crate) fn leave(model: &mut Model) {
+    if model.activity().is_built_in_story() {
+        model.go(Move::Leave);
+    } else {
+        model.end_story();
+    }
+}

@@ -1,0 +1,256 @@
+//! Opens and closes tools and dialogs, and switches the theme.
+
+pub(crate) mod panes;
+
+use crate::ui::base::selection::Selection;
+use crate::ui::state::activities::lesson;
+use crate::ui::state::activities::lesson::update::LessonMsg;
+use crate::ui::state::model::Model;
+use crate::ui::state::model::compare_runs::RunComparison;
+use crate::ui::state::model::layout::{Host, Layout, Narrator, Picture, Section, Sheet, Shelf, Tool};
+use crate::ui::state::model::lesson::LessonState;
+use crate::ui::state::model::msg::{Msg, SideEffect};
+use crate::ui::state::model::press::Focus;
+use crate::ui::state::model::puzzles::Mode;
+use crate::ui::state::model::runs::Runs;
+use crate::ui::state::model::stage::{Stage, StageMsg};
+use crate::ui::state::model::time::playback::Pause;
+use crate::ui::state::run::autosave;
+use crate::ui::state::time::notes;
+use crate::ui::state::time::playhead::Playhead;
+use crate::words::language::{current, phrase};
+
+pub use crate::ui::state::model::screen::{Dialog, Panel, Preferences, Rail, Screen, Theme};
+
+impl Model {
+    pub(crate) fn layout(&self) -> Layout {
+        let screen = &self.screen;
+        let host = match (screen.embedded, screen.present) {
+            (true, _) => Host::Embedded,
+            (false, true) => Host::Presenting,
+            (false, false) => Host::Page,
+        };
+        let sheet = screen.sheet();
+        if self.round.is_some() {
+            return Layout {
+                host,
+                picture: Picture::Puzzle,
+                narrator: Some(Narrator::Case),
+                tool: None,
+                sheet,
+            };
+        }
+        if let Some(puzzles) = self.puzzles.as_ref().filter(|_| self.shows_puzzles()) {
+            let tool = (matches!(puzzles.mode, Mode::Own { .. }) && !screen.present).then_some(Tool::Editor);
+            return Layout { host, picture: Picture::Puzzle, narrator: Some(Narrator::Puzzle), tool, sheet };
+        }
+        let picture = match (self.shows_history(), screen.prefers_logs && !screen.parting) {
+            (true, _) => Picture::History,
+            (false, true) => Picture::Logs,
+            (false, false) => Picture::Ring,
+        };
+        Layout { host, picture, narrator: self.narrator(host, picture), tool: screen.tool(), sheet }
+    }
+
+    fn narrator(&self, host: Host, picture: Picture) -> Option<Narrator> {
+        if self.learning.link.is_some() {
+            Some(Narrator::Lesson)
+        } else if self.stepping.is_some() {
+            Some(Narrator::Script)
+        } else if notes::are_told(self) {
+            Some(Narrator::Notes)
+        } else {
+            (host == Host::Page && picture != Picture::History).then_some(Narrator::Card)
+        }
+    }
+
+    /// Returns the comparison that covers the page; `None` if none is open.
+    pub(crate) fn comparison_shown(&self) -> Option<&RunComparison> {
+        self.beside.as_deref().filter(|_| self.screen.dialog == Some(Dialog::Beside))
+    }
+
+    /// Returns whether the selected server, link, message or client has its menu open.
+    pub(crate) fn has_menu(&self) -> bool {
+        let is_pressable = !matches!(self.selection, None | Some(Selection::Entry(..) | Selection::Event(_)));
+        is_pressable && !self.screen.hides_menu && !self.screen.parting
+    }
+
+    /// Returns whether the page uses the paper's words: by the switch, or in a lesson or challenge that isn't for
+    /// beginners.
+    pub(crate) fn has_paper_words(&self) -> bool {
+        let learning = &self.learning;
+        let is_first_challenge = learning.lesson.is_none()
+            && learning.sheet.as_ref().is_some_and(|sheet| sheet.challenge.level == 1);
+        let is_chosen_by_lesson =
+            learning.link.is_some() && !is_first_challenge && !learning.is_lesson_for_beginners();
+        self.screen.wants_paper_words || is_chosen_by_lesson && !self.screen.overrules_lessons
+    }
+
+    /// Selects the wording for everything that is drawn next, and rewords the caption if the wording has changed.
+    pub(crate) fn select_words(&mut self) {
+        if current::has_paper_words() == self.has_paper_words() {
+            return;
+        }
+        current::select_paper_words(self.has_paper_words());
+        if let Some(event) = self.telling.told.event.filter(|_| !self.telling.told.broken) {
+            self.telling.show_event(event, self.player.events(), &self.frame);
+            self.reading.told = self.telling.told.clone();
+        }
+    }
+}
+
+/// Closes the tool. Closing *Inside* or *Why?* also ends the selection that it was about.
+pub(crate) fn close_tool(screen: &mut Screen, selection: &mut Option<Selection>) {
+    if matches!(screen.tool(), Some(Tool::Inside | Tool::Why)) {
+        *selection = None;
+    }
+    screen.close_tool();
+}
+
+/// Drops the state of a tool or menu that is no longer open. A run that *Why?* has paused goes on.
+pub(crate) fn sync(playhead: &mut Playhead, screen: &mut Screen, stage: &Stage) {
+    if screen.tool() != Some(Tool::Why) {
+        *playhead.asked = None;
+        playhead.selection.take_if(|it| matches!(it, Selection::Event(_)));
+        playhead.playback.lift(Pause::Why);
+    }
+    if stage.log_editor.is_none() {
+        screen.close_if_open(Tool::Editor);
+    }
+    if screen.expanded_menu != *playhead.selection {
+        screen.expanded_menu = None;
+    }
+}
+
+/// Closes the selection's menu. *Inside* goes on showing the selection.
+pub(crate) fn close_menu(screen: &mut Screen, selection: &mut Option<Selection>) {
+    screen.hides_menu = true;
+    if screen.tool() != Some(Tool::Inside) {
+        *selection = None;
+    }
+}
+
+/// Opens a tab of the library.
+pub(crate) fn open_library(model: &mut Model, shelf: Shelf) {
+    open_dialog(model, Dialog::Runs);
+    model.screen.open_library(shelf);
+    lesson::opening::request_index(model);
+}
+
+/// Opens a dialog, or the tool that has its content. The palette has its own `open`, which also fills it.
+pub(crate) fn open_dialog(model: &mut Model, dialog: Dialog) {
+    // Clear the old status message, which would be misleading in a new dialog.
+    model.runs.said.clear();
+    model.runs.is_too_large = !autosave::is_storable(model);
+    match dialog {
+        Dialog::NewRun => model.screen.open_section(Section::NewRun),
+        Dialog::Health => model.screen.open_section(Section::Health),
+        Dialog::Branches => model.screen.open_tool(Tool::Branches),
+        Dialog::Why => model.screen.open_tool(Tool::Why),
+        Dialog::Scenarios => model.screen.open_library(Shelf::Scenarios),
+        Dialog::Keys
+        | Dialog::Look
+        | Dialog::Runs
+        | Dialog::Palette
+        | Dialog::Picture
+        | Dialog::About
+        | Dialog::Beside
+        | Dialog::Share
+        | Dialog::Menu => {}
+    }
+    model.screen.dialog = Some(dialog);
+}
+
+/// Notes that the browser closed a dialog; another one may be open already.
+pub(crate) fn on_dialog_closed(screen: &mut Screen, dialog: Dialog) {
+    screen.dialog = screen.dialog.filter(|open| *open != dialog);
+}
+
+/// Shows why a picture wasn't saved: in the dialog that asked for the picture, or else in the headline.
+pub(crate) fn report_unsaved_picture(playhead: &mut Playhead, runs: &mut Runs, screen: &Screen, why: &str) {
+    let text = phrase!("picture.failed", why = why).to_string();
+    if screen.sheet() == Some(Sheet::Share) {
+        runs.said = text;
+    } else {
+        playhead.telling.refuse(*playhead.now, &text);
+    }
+}
+
+/// Begins or ends the presentation.
+pub(crate) fn toggle_presenting(model: &mut Model) {
+    model.screen.dialog = None;
+    // The captions stay when the presentation ends, so that the stop stays too.
+    if notes::are_told(model) {
+        notes::tell(model);
+    }
+    model.guide.extends_demo = false;
+    model.screen.set_presenting(!model.screen.present);
+    model.errands.push(SideEffect::Paint);
+}
+
+/// Switches between the paper's words and everyday ones.
+pub(crate) fn toggle_paper_words(model: &mut Model) {
+    let wants = !model.has_paper_words();
+    let screen = &mut model.screen;
+    (screen.wants_paper_words, screen.overrules_lessons) = (wants, !wants && model.learning.link.is_some());
+    screen.dialog = None;
+    model.errands.push(SideEffect::KeepLook);
+}
+
+/// Makes a light page dark, and a dark one light.
+pub(crate) fn change_theme(screen: &mut Screen, errands: &mut Vec<SideEffect>) {
+    let theme = if screen.is_dark() { Theme::Light } else { Theme::Dark };
+    let look = Preferences { theme, ..screen.look };
+    apply_preferences(screen, errands, look);
+}
+
+/// Returns what a press of Escape does. Each press closes one thing: first a dialog, a field or a menu, then the tool,
+/// and last the presenter view. Escape never leaves a lesson, because that would lose work.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn message_for_escape(model: &Model, focus: Focus) -> Msg {
+    let screen = &model.screen;
+    let is_typing = focus == Focus::Text || model.stage.mistake.is_some();
+    if screen.sheet().is_some() || is_typing || model.has_menu() || screen.parting {
+        Msg::Escape
+    } else if screen.tool().is_some() && !model.shows_puzzles() {
+        Msg::Stage(StageMsg::CloseDialog)
+    } else if model.learning.aside.is_some() && model.learning.link.is_some() {
+        Msg::Learn(LessonMsg::CloseAside)
+    } else if screen.present && !screen.embedded && model.selection.is_none() {
+        Msg::Present
+    } else {
+        Msg::Escape
+    }
+}
+
+/// Closes the dialog, or ends grouping, or else clears the selection.
+pub(crate) fn escape(screen: &mut Screen, selection: &mut Option<Selection>, errands: &mut Vec<SideEffect>) {
+    if screen.sheet().is_some() {
+        screen.dialog = None;
+    } else if screen.parting {
+        screen.parting = false;
+    } else {
+        screen.close_if_open(Tool::Why);
+        close_menu(screen, selection);
+        errands.push(SideEffect::LeaveLine);
+    }
+}
+
+/// Applies and saves the user's preferences.
+pub(crate) fn apply_preferences(screen: &mut Screen, errands: &mut Vec<SideEffect>, look: Preferences) {
+    screen.look = look;
+    errands.extend([SideEffect::Paint, SideEffect::KeepLook]);
+}
+
+/// Focuses the command field. If the window has no room for the field, the browser layer opens *Commands*.
+pub(crate) fn go_to_command(errands: &mut Vec<SideEffect>, screen: &Screen, learning: &LessonState) {
+    if !screen.embedded || learning.link.is_some() {
+        errands.push(SideEffect::FocusCommand);
+    }
+}
+
+/// Opens the tool *Commands*, and focuses the command field.
+pub(crate) fn go_to_console(screen: &mut Screen, errands: &mut Vec<SideEffect>, learning: &LessonState) {
+    screen.open_tool(Tool::Commands);
+    go_to_command(errands, screen, learning);
+}

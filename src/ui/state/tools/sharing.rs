@@ -1,0 +1,317 @@
+//! Creates and opens links that contain a whole run.
+
+use std::rc::Rc;
+
+use crate::lesson::course::Files;
+use crate::lesson::parcel;
+use crate::recording::link::locks::{Lock, Locks};
+use crate::recording::link::{Link, Options, View, check_size, has_link};
+use crate::recording::{Digest, Moment, Origin, Player};
+use crate::sim::event::EventId;
+use crate::ui::state::activities::decide;
+use crate::ui::state::activities::lesson::opening::LESSONS_FRAGMENT;
+use crate::ui::state::activities::lesson::preview;
+use crate::ui::state::activities::lesson::update::LessonMsg;
+use crate::ui::state::activities::{lesson, live, puzzles};
+use crate::ui::state::model::Model;
+use crate::ui::state::model::activity::Move;
+use crate::ui::state::model::layout::Shelf;
+use crate::ui::state::model::lesson::link::Link as Goal;
+use crate::ui::state::model::msg::SideEffect;
+use crate::ui::state::model::notice::Notice;
+use crate::ui::state::model::plan::Plan;
+use crate::ui::state::model::runs::Runs;
+use crate::ui::state::model::time::playback::{Pause, SPEEDS};
+use crate::ui::state::run::embed::SIZES;
+use crate::ui::state::run::saved_run::SavedRun;
+use crate::ui::state::run::{assignment, loading};
+use crate::ui::state::time::notes;
+use crate::ui::state::time::playhead::playhead;
+use crate::ui::state::tools::find::highlight;
+use crate::ui::state::tools::find::selection::select;
+use crate::ui::state::tools::runs::playlist_link;
+use crate::ui::state::tools::runs::{self, NewPace};
+use crate::ui::state::tools::scenario;
+use crate::ui::state::tools::screen;
+use crate::ui::state::tools::screen::Dialog;
+use crate::ui::state::tools::script_link::{self, ScriptLink};
+use crate::words::language::phrase;
+
+pub use crate::ui::state::model::sharing::{LinkOption, ShareMsg, Sharing};
+
+/// Applies a user action to the Share dialog.
+pub fn update(model: &mut Model, share: ShareMsg) {
+    match share {
+        ShareMsg::Show => show_dialog(model, Locks::default()),
+        ShareMsg::ShowWith(choice) => {
+            show_dialog(model, Locks::default());
+            model.sharing.switch(choice);
+            update_link(model);
+        }
+        ShareMsg::Switch(choice) => {
+            model.sharing.switch(choice);
+            update_link(model);
+        }
+        ShareMsg::Assign => show_dialog(model, Locks::default().with(Lock::Settings)),
+        ShareMsg::OfLesson(of_lesson) => {
+            model.sharing.of_lesson = of_lesson;
+            update_link(model);
+        }
+        ShareMsg::Lock(lock) => {
+            model.sharing.options.locks.toggle(lock);
+            update_link(model);
+        }
+        ShareMsg::Copy => model.errands.push(copy(&model.sharing, None)),
+        ShareMsg::Size(size) => model.sharing.size = size.min(SIZES.len() - 1),
+        ShareMsg::CopySnippet => model.errands.push(copy(&model.sharing, Some(SIZES[model.sharing.size]))),
+        ShareMsg::SaveLesson => {
+            let name = format!("{}.txt", model.learning.link.as_ref().map_or("lesson", |link| &link.file));
+            model.errands.push(SideEffect::HandOver { name, text: model.sharing.fragment.clone() + "\n" });
+        }
+        ShareMsg::Copied(done) if model.learning.at.copy_status == Some("") => {
+            Rc::make_mut(&mut model.learning).at.copy_status = Some(describe_copy(done))
+        }
+        ShareMsg::Copied(done) => model.sharing.said = describe_copy(done).into(),
+    }
+}
+
+/// Says whether a text was copied, or else what to do.
+pub(crate) fn describe_copy(done: bool) -> &'static str {
+    if done { phrase!("share.copied").text() } else { phrase!("share.browser_blocked").text() }
+}
+
+fn show_dialog(model: &mut Model, locks: Locks) {
+    model.playback.pause(Pause::Share);
+    let options = Options { locks, ..Options::default() };
+    let of_lesson =
+        model.learning.is_staged() || model.shows_puzzles() || model.unmodified_scenario().is_some();
+    let size = model.sharing.size;
+    model.sharing = Sharing {
+        here: notes::slide(model).count == 0 || model.learning.is_staged(),
+        is_assignment: !locks.is_empty(),
+        of_lesson,
+        size,
+        options,
+        ..Sharing::default()
+    };
+    model.screen.dialog = Some(Dialog::Share);
+    model.runs.said.clear();
+    update_link(model);
+}
+
+/// Returns the effect that copies the link, or with `frame` the HTML of an embed of that size.
+fn copy(sharing: &Sharing, frame: Option<(u32, u32)>) -> SideEffect {
+    SideEffect::CopyAddress { fragment: sharing.fragment.clone(), frame }
+}
+
+fn update_link(model: &mut Model) {
+    let own = preview::link_to_share(model).filter(|_| model.sharing.of_lesson);
+    let lesson =
+        own.clone().and_then(Result::ok).or_else(|| model.learning.link.as_ref().map(Goal::fragment));
+    let lesson = model.puzzles.as_ref().map(|puzzles| puzzles.fragment()).or(lesson);
+    let lesson = model.round.as_ref().map(|round| round.fragment_to_share()).or(lesson);
+    let lesson = lesson::homework::fragment(&model.learning).or(lesson);
+    let named = lesson.or_else(|| model.unmodified_scenario().map(|scenario| scenario.fragment()));
+    model.sharing.fragment = match named.filter(|_| model.sharing.of_lesson) {
+        Some(fragment) => assignment::append_locks(&fragment, model.sharing.options.locks),
+        None => run_fragment(model),
+    };
+    model.sharing.refusal = own.map_or_else(|| check_size(&model.sharing.fragment).err(), Result::err);
+    model.sharing.digest = (!model.sharing.of_lesson).then(|| digest(model));
+    model.sharing.said.clear();
+}
+
+/// Returns the digest at the position where the link opens.
+fn digest(model: &Model) -> (Digest, Moment) {
+    let start = opening_moment(model);
+    if model.sharing.here || model.now == model.latest && start == Moment::end_of(model.latest) {
+        return (model.player.digest(), model.player.moment());
+    }
+    let mut player = model.player.clone();
+    player.go_to(start);
+    (player.digest(), player.moment())
+}
+
+/// Returns where a link opens unless it opens at this moment: at the first note, or else at the end.
+fn opening_moment(model: &Model) -> Moment {
+    model.player.recording().first_note().unwrap_or(Moment::end_of(model.latest))
+}
+
+fn run_fragment(model: &Model) -> String {
+    let (now, view) = match model.sharing.here {
+        true => (model.moment(), capture_view(model)),
+        false => (opening_moment(model), View::default()),
+    };
+    let (recording, options) = (model.player.recording().clone(), model.sharing.options);
+    let name = notes::exist(model).then_some(model.runs.name.as_str());
+    Link { recording, end: model.latest, now, options, view }.encode_named(&model.player.origin(), name)
+}
+
+/// Captures the current speed, caption and selection.
+fn capture_view(model: &Model) -> View {
+    View {
+        seen: None,
+        slowed: Some(SPEEDS[model.playback.stop]),
+        told: model.telling.told.event.filter(|_| model.guide.shows_events).map(|event| event.0),
+        selected: model.selection.and_then(highlight::format_attribute),
+    }
+}
+
+/// Restores the view stored in a link, ignoring items that do not exist.
+fn restore_view(model: &mut Model, view: &View) {
+    view.slowed.into_iter().for_each(|slowdown| model.playback.choose_slowdown(slowdown));
+    if let Some(event) = view.told {
+        model.telling.show_event(EventId(event), model.player.events(), &model.frame);
+    }
+    let selected = view.selected.as_deref().and_then(|name| name.split_once('='));
+    let selected =
+        selected.and_then(|(attribute, value)| highlight::parse_attribute(model, attribute, value));
+    if let Some(thing) = selected.filter(|thing| thing.exists(model)) {
+        select(&mut playhead!(model), &mut model.screen, Some(thing));
+    }
+}
+
+/// Opens the run, script, scenario, lesson or real cluster in a fragment. On an error, shows a notice and keeps the current run.
+#[inline(never)]
+pub fn open(model: &mut Model, fragment: &str) {
+    if puzzles::open(model, fragment) || decide::open(model, fragment) {
+        return;
+    }
+    if fragment == live::FRAGMENT {
+        return live::open(model);
+    }
+    if fragment.split('&').next() == Some(LESSONS_FRAGMENT) {
+        model.go(Move::Home);
+        lesson::update(model, LessonMsg::Show);
+        return assignment::lock(model, assignment::parse_locks(fragment));
+    }
+    if let Some(files) = parcel::decode(fragment) {
+        return open_own_lesson(model, files, fragment.trim());
+    }
+    match playlist_link::decode(fragment) {
+        Some(Ok(received)) => {
+            model.playlist.received = received;
+            model.playlist.status.clear();
+            return screen::open_library(model, Shelf::Runs);
+        }
+        Some(Err(why)) => return show_error(&mut model.runs, &mut model.notice, why),
+        None => {}
+    }
+    if let Some(plan) = Plan::read(fragment) {
+        match plan {
+            Ok(plan) => lesson::plan::begin(model, plan, Goal::read(fragment)),
+            Err(why) => show_error(&mut model.runs, &mut model.notice, why.into()),
+        }
+        return assignment::lock(model, assignment::parse_locks(fragment));
+    }
+    if let Some(id) = scenario::id_from_fragment(fragment) {
+        scenario::open(model, id);
+        return assignment::lock(model, assignment::parse_locks(fragment));
+    }
+    if let Some(learn) = LessonMsg::from_fragment(fragment) {
+        return lesson::update(model, learn);
+    }
+    if let Some(link) = Goal::read(fragment) {
+        lesson::homework::open_link(model, link, fragment);
+        return assignment::lock(model, assignment::parse_locks(fragment));
+    }
+    if let Some(script) = script_link::read(fragment) {
+        return script
+            .and_then(|it| open_script(model, it))
+            .unwrap_or_else(|why| show_error(&mut model.runs, &mut model.notice, why));
+    }
+    // Other fragments are ordinary anchors in the page.
+    if !has_link(fragment) {
+        return;
+    }
+    match Link::decode_with_origin(fragment) {
+        Ok((link, origin)) => open_link(model, link, origin, Link::decode_name(fragment)),
+        Err(why) => show_error(&mut model.runs, &mut model.notice, why.to_string()),
+    }
+}
+
+/// Returns whether a fragment holds a whole run or a script.
+pub(crate) fn has_run(fragment: &str) -> bool {
+    has_link(fragment) || fragment.starts_with(script_link::PREFIX)
+}
+
+/// Opens a lesson that was handed out, with the step and the locks that its fragment names.
+pub(crate) fn open_own_lesson(model: &mut Model, files: Result<Files, &'static str>, fragment: &str) {
+    match files.and_then(|files| preview::receive(model, files, Goal::read(fragment))) {
+        Ok(()) => assignment::lock(model, assignment::parse_locks(fragment)),
+        Err(why) => show_error(&mut model.runs, &mut model.notice, why.into()),
+    }
+}
+
+fn open_script(model: &mut Model, script: ScriptLink) -> Result<(), String> {
+    let ScriptLink { recording, end, slowdown, warning } = script;
+    let kept = SavedRun { recording, end, now: Moment::default(), branches: Default::default(), stop: None };
+    open_run(model, kept, Origin::current(), phrase!("share.script").text())?;
+    // In a script, `remove` does only what it says.
+    model.stage.reopened_at = None;
+    model.playback.slow_down_by_at_most(slowdown);
+    model.playback.play();
+    warning.into_iter().for_each(|why| show_error(&mut model.runs, &mut model.notice, why));
+    Ok(())
+}
+
+fn open_link(
+    model: &mut Model,
+    Link { recording, end, now, options, view }: Link,
+    origin: Origin,
+    name: Option<String>,
+) {
+    let kept = SavedRun { recording, end, now, branches: Default::default(), stop: None };
+    if let Err(why) =
+        open_run(model, kept, origin, name.as_deref().unwrap_or(phrase!("share.shared_run").text()))
+    {
+        return show_error(&mut model.runs, &mut model.notice, why);
+    }
+    let has_notes = notes::exist(model);
+    if has_notes {
+        notes::show_as_story(model);
+    }
+    restore_view(model, &view);
+    if options.playing {
+        model.playback.play();
+    }
+    model.guide.shows_events = !options.playing && !has_notes && view.told.is_some();
+    apply_options(model, options);
+}
+
+/// Opens the run of a link, paused. On an error, the open run stays.
+fn open_run(model: &mut Model, run: SavedRun, origin: Origin, name: &str) -> Result<(), String> {
+    let describe = |why: String| phrase!("share.unplayable", why = why).to_string();
+    Player::new(run.recording.setup.clone()).map_err(|refused| describe(refused.to_string()))?;
+    if !runs::open_free_play(model, NewPace::Usual) {
+        return Err(model.runs.said.clone());
+    }
+    loading::open_recording(model, run, origin).map_err(describe)?;
+    model.runs.name = model.runs.unique_name(name);
+    Ok(())
+}
+
+/// Handles a link after a reload. The user's saved run is already open, so only the link's options are
+/// applied.
+pub fn reopen_after_reload(model: &mut Model, fragment: &str) {
+    match Link::decode(fragment) {
+        Ok(link) if has_link(fragment) => apply_options(model, link.options),
+        _ => open(model, fragment),
+    }
+}
+
+fn apply_options(model: &mut Model, options: Options) {
+    let screen = &mut model.screen;
+    screen.embedded |= options.embedded;
+    screen.set_presenting(screen.present || options.presenting);
+    screen.has_strip |= options.embedded;
+    screen.folded |= options.without_console;
+    model.errands.push(SideEffect::Paint);
+    assignment::lock(model, options.locks);
+}
+
+fn show_error(runs: &mut Runs, notice: &mut Option<Notice>, text: String) {
+    // Also set the dialog's status, because a dialog may cover the notice.
+    runs.said.clone_from(&text);
+    *notice = Some(Notice { text, offer: None });
+}
