@@ -18,7 +18,7 @@
 //! 3. A handler can't call the browser. If it needs a browser API, it queues a side effect.
 //! 4. The page draws the model. `browser.rs` then runs the side effects, and sends each result as another message.
 //!
-//! `page` explains how a frame is drawn, and `state` lists the features.
+//! `page` explains how a frame is drawn, and `state` lists its folders.
 //!
 //! The folder `legacy` has the code that only programs written for earlier releases use, such as the public paths of
 //! release 0.1.0 and the earlier History, which was a strip with a linear time axis. The page draws none of those

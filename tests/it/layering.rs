@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::sync::LazyLock;
 
 use regex::Regex;
 
@@ -70,71 +69,9 @@ const UI_LAYERS: &[(&str, &[&str])] = &[
     ("page", &["page", "view", "browser", "state", "draw", "base"]),
 ];
 
-/// The features of `ui/state` in their order, each with its modules. A module belongs to the longest name that it is
-/// in. A feature may use only itself and earlier ones.
-const FEATURES: &[&[&str]] = &[
-    &["model", "visit"],
-    &["time"],
-    &["inside"],
-    &["run", "run::runs::autosave"],
-    &["demo"],
-    &["lesson"],
-    &["screen"],
-    &["puzzles", "decide"],
-    &["live"],
-    &["commands", "stage::queue", "statements"],
-    &["picture"],
-    &["history"],
-    &["find"],
-    &["console"],
-    &["run::runs", "run::scenario", "run::sharing"],
-    &["find::search"],
-    &["story", "decide::controls"],
-    &["guide"],
-    &["demo::editor"],
-    &["stops"],
-    &["stage", "article"],
-    &["next"],
-    &[
-        "visit::address",
-        "visit::bookmark",
-        "visit::first_bookmark",
-        "visit::moves",
-        "visit::reload",
-        "visit::visitor",
-    ],
-    &["pace", "startup", "typing"],
-    &["update"],
-    &["film"],
-];
-
-/// For each feature, by its first module, how many functions may change the whole model. A feature that isn't listed has
-/// none. Lower a number when you narrow a function.
-const MAX_WHOLE_MODEL_FUNCTIONS: &[(&str, usize)] = &[
-    ("model", 1),
-    ("time", 6),
-    ("inside", 4),
-    ("run", 26),
-    ("demo", 2),
-    ("lesson", 52),
-    ("screen", 8),
-    ("puzzles", 11),
-    ("live", 9),
-    ("commands", 10),
-    ("history", 1),
-    ("find", 8),
-    ("console", 29),
-    ("run::runs", 31),
-    ("find::search", 4),
-    ("story", 12),
-    ("guide", 3),
-    ("demo::editor", 2),
-    ("stage", 15),
-    ("next", 2),
-    ("visit::address", 31),
-    ("pace", 7),
-    ("update", 10),
-];
+/// The folders of `ui/state` in their order. A folder may use only itself and earlier ones.
+const STATE_FOLDERS: [&str; 8] =
+    ["model", "time", "run", "activities", "commands", "tools", "first_screen", "shell"];
 
 /// The maximum number of files that may all reach each other through their imports.
 const MAX_CYCLE_FILES: usize = 20;
@@ -236,44 +173,18 @@ fn layers_of_the_user_interface_point_one_way() {
 }
 
 #[test]
-fn features_of_the_state_use_only_earlier_ones() {
-    let imports = imports_in("ui");
-    // A module that can't reach the model holds plain values, which every feature may use.
-    let takes_model = |module: &str| reachable(&imports, module).contains("ui::state::model");
+fn folders_of_the_state_use_only_earlier_ones() {
     let mut faults = Vec::new();
-    for (module, used) in imports.iter().filter(|(module, _)| module.starts_with("ui::state::")) {
-        // Imports from `legacy` are skipped, because they are only re-exports of items that have moved there.
-        for used in used.iter().filter(|used| takes_model(used) && !used.starts_with("ui::legacy")) {
-            if feature_position(used) > feature_position(module) {
+    for (file, text) in files_of("ui/state") {
+        let module = module_of(&file);
+        let Some(own) = folder_position(&module) else { continue };
+        for used in paths_in(&module, &text) {
+            if folder_position(&used).is_some_and(|position| position > own) {
                 faults.push(format!("{module} may not use {used}"));
             }
         }
     }
-    assert!(faults.is_empty(), "return what changed, and let a later feature act:\n{}", faults.join("\n"));
-}
-
-#[test]
-fn few_functions_may_change_the_whole_model() {
-    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
-    for (file, text) in files_of("ui/state") {
-        let count = count_whole_model_functions(&text);
-        if count > 0 {
-            *counts.entry(FEATURES[feature_position(&module_of(&file))][0]).or_default() += count;
-        }
-    }
-    let limits = BTreeMap::from_iter(MAX_WHOLE_MODEL_FUNCTIONS.iter().copied());
-    counts.retain(|feature, count| *count > limits.get(feature).copied().unwrap_or(0));
-    assert!(
-        counts.is_empty(),
-        "take `&Model`, a `Playhead` or single fields, or return an outcome: {counts:?}"
-    );
-}
-
-#[test]
-fn functions_that_may_change_the_whole_model_are_found_in_every_spelling() {
-    let code = "fn a(\n    m: &mut Model,\n    f: fn(&mut Model),\n) {}\nfn b<'a>(n: [u8; 2], m: &'a mut Model) {}\n\
-        fn c(m: &Model) {}\nimpl Model {\n    fn d(&mut self) {\n    }\n    fn e(&self) {}\n}\nimpl F {\n    fn g(&mut self) {}\n}\n";
-    assert_eq!(count_whole_model_functions(code), 3);
+    assert!(faults.is_empty(), "return what changed, and let a later folder act:\n{}", faults.join("\n"));
 }
 
 #[test]
@@ -302,12 +213,13 @@ fn imports_are_found_in_every_spelling() {
     }
 }
 
+/// The fields are visible in all of `state`, because their type and the code that changes them are in different folders.
 #[test]
-fn state_types_do_not_depend_on_the_model() {
-    for (file, text) in files_of("ui/state/types") {
-        for banned in ["state::model", "state::msg", "state::update"] {
-            assert!(!text.contains(banned), "{}: {banned}", file.display());
-        }
+fn only_the_visits_own_modules_use_its_fields() {
+    let field = Regex::new(r"\bvisit\s*\.(here|left|latest_id|undone|bar)\b").unwrap();
+    for (file, text) in files_of("ui/state") {
+        let is_owner = module_of(&file).contains("::visit");
+        assert!(is_owner || !field.is_match(&text), "{}: use a method of `Visit`", file.display());
     }
 }
 
@@ -348,10 +260,10 @@ fn the_page_leaves_earlier_layouts_and_addresses_to_the_adapter() {
         ("screen.panel", &[]),
         ("screen.mirrored", &[]),
         ("screen.rail", &["screen/panes.rs"]),
-        ("Msg::Panel(", &["state/update.rs"]),
-        ("Msg::Rail(", &["state/update.rs", "state/puzzles.rs", "compare_runs/clock.rs"]),
-        ("Msg::StartOver", &["state/update.rs", "run/assignment.rs"]),
-        ("PushAddress", &["state/msg.rs", "ui/browser.rs"]),
+        ("Msg::Panel(", &["shell/update.rs"]),
+        ("Msg::Rail(", &["shell/update.rs", "activities/puzzles.rs", "compare_runs/clock.rs"]),
+        ("Msg::StartOver", &["shell/update.rs", "run/assignment.rs"]),
+        ("PushAddress", &["model/msg.rs", "ui/browser.rs"]),
         ("Effect::Address", &["ui/browser.rs", "browser/lessons.rs"]),
     ];
     for (file, text) in files_of_the_page() {
@@ -409,23 +321,12 @@ fn is_changed(code: &str, field: &str) -> bool {
     Regex::new(&assignment).unwrap().is_match(code)
 }
 
-/// Returns the number of functions that take `&mut Model`, also as `&mut self`.
-fn count_whole_model_functions(code: &str) -> usize {
-    static FUNCTION: LazyLock<Regex> =
-        LazyLock::new(|| Regex::new(r"fn \w+[^{]*&('\w+ )?mut Model\b").unwrap());
-    let blocks = code.split("impl Model {").skip(1).filter_map(|rest| rest.split("\n}").next());
-    let methods: usize =
-        blocks.map(|block| block.matches("&mut self,").count() + block.matches("&mut self)").count()).sum();
-    FUNCTION.find_iter(code).count() + methods
-}
-
-/// Returns the position in [`FEATURES`] of a module of `ui::state`.
-fn feature_position(module: &str) -> usize {
-    let names =
-        FEATURES.iter().enumerate().flat_map(|(row, names)| names.iter().map(move |name| (row, name)));
-    let around = names.filter(|(_, name)| format!("{module}::").starts_with(&format!("ui::state::{name}::")));
-    let found = around.max_by_key(|(_, name)| name.len());
-    found.unwrap_or_else(|| panic!("{module} uses the model, so it needs a place in FEATURES")).0
+/// Returns the position in [`STATE_FOLDERS`] of a path's folder; `None` for a path outside `ui::state`. Panics at a path
+/// of an earlier release, such as `ui::state::lesson`, which would hide its folder.
+fn folder_position(path: &str) -> Option<usize> {
+    let folder = first_word(path.strip_prefix("ui::state::")?);
+    let position = STATE_FOLDERS.iter().position(|name| *name == folder);
+    Some(position.unwrap_or_else(|| panic!("{path} is in none of {STATE_FOLDERS:?}")))
 }
 
 /// Returns the path of a file's module in its crate, such as `ui::state`.

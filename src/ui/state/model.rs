@@ -1,4 +1,5 @@
-//! The model: the run, the playhead, and the state of the screen.
+//! The model: the run, the playhead, and the state of the screen. The modules in this folder have each feature's data and
+//! messages, and the later folders have the functions that change them.
 
 pub(crate) mod activity;
 pub(crate) mod announcements;
