@@ -1,5 +1,8 @@
 //! Raft as a library: [`raft`] is the protocol, and [`replica`] makes it a node for your state machine.
 //!
+//! To learn how Raft works, read the first comment of [`raft`], and then `election.rs`, `following.rs` and
+//! `replication.rs` in its folder.
+//!
 //! `replica` is built on `raft`. The private module `binding`, behind the feature `js`, exposes a replica to the npm
 //! package. The simulator and the page use only `raft`.
 //!

@@ -1,6 +1,49 @@
 //! Raft, after Figure 2 of *In Search of an Understandable Consensus Algorithm (Extended Version)* and Ongaro's
 //! dissertation *Consensus: Bridging Theory and Practice*.
 //!
+//! # Raft in a page
+//!
+//! Servers that apply the same commands in the same order hold the same data. So each server keeps a *log* of commands,
+//! and Raft makes the logs agree, although servers crash and messages get lost. It keeps working while a majority of
+//! the servers can reach each other. Its safety rests on one fact: any two majorities have a server in common.
+//!
+//! **Electing a leader.** One server, the *leader*, decides the order, and the others are its *followers*. A follower
+//! that hears nothing from a leader for a random time becomes a *candidate*: it begins a new *term*, with the next
+//! number, and asks for votes. With a majority of the votes, it leads that term. A server votes only once in a term,
+//! so no term has two leaders. Messages carry their sender's term. A server refuses requests from an earlier term, and
+//! becomes a follower when it sees a later one. That is how a leader learns that it was replaced.
+//!
+//! **Copying the log.** The leader appends each command to its log, as an *entry* that records the current term. It
+//! sends new entries together with the index and term of the entry before them. A follower accepts them only if it has
+//! that earlier entry; otherwise the leader tries again from further back. If one of the follower's entries conflicts
+//! with a new one, the follower deletes its own entry and all later ones. Two logs that share an entry are therefore
+//! equal up to that entry.
+//!
+//! **Committing.** When a majority has stored an entry of the leader's own term, the leader *commits* that entry and
+//! all earlier ones. Servers apply only committed entries, and only then does the client get its answer. Counting the
+//! copies of an older term's entry isn't enough, because another leader could still replace that entry (Figure 8).
+//!
+//! **Why a committed entry stays.** A server refuses its vote if the candidate's log is behind its own: if that log
+//! ends in an earlier term, or ends in the same term and is shorter. Any majority of voters includes a server with the
+//! committed entry, so a candidate without the entry can't win. A server writes its term, its vote and its entries to
+//! disk before it replies, so all this still holds after a crash.
+//!
+//! # Reading the source
+//!
+//! Begin with three files in `src/raft/`. Look up [`server`], [`message`] and [`log`] when you need a definition.
+//!
+//! 1. `election.rs`: asking for votes, granting them, and winning.
+//! 2. `following.rs`: what a follower does with the leader's entries.
+//! 3. `replication.rs`: how the leader sends entries, and when it commits them.
+//!
+//! Three kinds of calls are there for teaching, and you can read past them:
+//!
+//! - Read `rules.keep(…)` as `true`. It is `false` only if that [rule](rules) was switched off to see what goes wrong.
+//! - Skip `context.check(…)`. It shows a condition and its values to an observer, and decides nothing.
+//! - Skip `context.note(…)`. It [reports](note) what the server did and why, and changes no state.
+//!
+//! # Driving a server
+//!
 //! A [`Server`] is a value. Its method [`step`](Server::step) handles every input: it takes the
 //! time, a random source and the input, and returns the effects in order. A server never waits, never asks the time,
 //! holds no randomness of its own, and does not know what a command means.
@@ -51,12 +94,6 @@
 //! assert!(server.is_leader());
 //! assert_eq!(disk.voted_for, Some(ServerId(1)));
 //! ```
-//!
-//! # Reading the source
-//!
-//! Read the modules in order: a server's messages ([`message`]), its data ([`log`], [`configuration`]), its rules
-//! ([`rules`]) and its reports ([`note`]), then the server itself ([`server`]) as voter, candidate, follower and
-//! leader.
 //!
 //! # Where the tests are
 //!
