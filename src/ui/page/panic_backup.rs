@@ -107,11 +107,11 @@ mod tests {
     use crate::ui::state::model::StartupInput;
     use crate::ui::state::model::msg::Msg;
     use crate::ui::state::model::msg::UserAction;
-    use crate::ui::state::shell::update::update;
+    use crate::ui::state::shell::update::apply as update;
 
     #[test]
     fn backup_matches_the_current_run() {
-        let mut model = Model::new(StartupInput::default());
+        let mut model = Model::in_new_tab(StartupInput::default());
         let kept = |model: &Model| {
             refresh(model);
             let script =

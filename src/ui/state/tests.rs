@@ -26,6 +26,7 @@ pub(crate) mod newcomers;
 pub(crate) mod origins;
 pub(crate) mod palette;
 mod playlist_link;
+mod probes;
 mod puzzles;
 mod real_time;
 pub(crate) mod runs;
@@ -52,7 +53,7 @@ use crate::ui::state::model::time::playback;
 use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::run::saved_run;
 use crate::ui::state::run::set_button::NextSetCommand;
-use crate::ui::state::shell::update::update;
+use crate::ui::state::shell::update::apply as update;
 use crate::ui::state::tools::console::command;
 use crate::ui::state::tools::find::explain::ExplainMsg;
 use crate::ui::state::tools::screen::{Dialog, Panel, Rail, Theme};
@@ -86,7 +87,7 @@ fn has_leader(model: &Model) -> bool {
 }
 
 fn new_model() -> Model {
-    Model::new(StartupInput::default())
+    Model::in_new_tab(StartupInput::default())
 }
 
 /// Builds a paused model whose first leader is selected.

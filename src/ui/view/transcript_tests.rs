@@ -32,7 +32,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::run::{action_list, saved_run};
-use crate::ui::state::shell::update::update;
+use crate::ui::state::shell::update::apply as update;
 use crate::ui::state::time::inside;
 use crate::ui::state::tools::console::command::run_command_line;
 use crate::ui::state::tools::sharing::ShareMsg;
@@ -99,11 +99,11 @@ fn run_step(model: &mut Model, step: &str) -> Option<String> {
         ("back", span) => _ = update(model, Msg::Seek(Time(model.now.0 - parse_span(span).0))),
         ("reload", _) => {
             let left_open = Some(("Run".into(), saved_run::write(model)));
-            *model = Model::new(StartupInput { left_open, returns: true, ..StartupInput::default() });
+            *model = Model::in_new_tab(StartupInput { left_open, returns: true, ..StartupInput::default() });
         }
         ("share", _) => {
             update(model, Msg::Share(ShareMsg::Show));
-            *model = Model::new(StartupInput {
+            *model = Model::in_new_tab(StartupInput {
                 fragment: model.sharing.fragment.clone(),
                 ..StartupInput::default()
             });
@@ -134,7 +134,7 @@ fn run_step(model: &mut Model, step: &str) -> Option<String> {
 
 /// Returns a transcript with the views that its steps give today.
 fn replay(transcript: &str) -> String {
-    let mut model = Model::new(StartupInput::default());
+    let mut model = Model::in_new_tab(StartupInput::default());
     update(&mut model, Msg::PlayOrPause);
     let mut blocks = Vec::new();
     for block in transcript.split("\n\n") {

@@ -4,7 +4,7 @@ use super::*;
 use crate::ui::state::model::article::ArticleMsg;
 
 fn embedded(fragment: &str) -> Model {
-    Model::new(StartupInput { embedded: true, fragment: fragment.into(), ..StartupInput::default() })
+    Model::in_new_tab(StartupInput { embedded: true, fragment: fragment.into(), ..StartupInput::default() })
 }
 
 fn script(text: &str) -> Model {

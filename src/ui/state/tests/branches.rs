@@ -210,7 +210,7 @@ fn branches_are_kept_with_the_run() {
     assert_eq!((&read.recording, read.branches.open), (model.player.recording(), 1));
     let remembered =
         StartupInput { left_open: Some(("Mine".into(), text.clone())), ..StartupInput::default() };
-    let mut again = Model::new(remembered);
+    let mut again = Model::in_new_tab(remembered);
     assert_eq!(names(&again), names(&model));
     fork(&mut again, BranchMsg::Open(0));
     update(&mut again, Msg::Latest);
@@ -256,7 +256,7 @@ fn a_link_opens_the_same_run_at_the_same_moment() {
     let fragment = model.sharing.fragment.clone();
     assert!(!model.sharing.is_long(), "{fragment}");
     let remembered = StartupInput { fragment, ..StartupInput::default() };
-    let mut other = Model::new(remembered);
+    let mut other = Model::in_new_tab(remembered);
     update(&mut other, Msg::Dismiss);
     assert_eq!((other.now, other.latest), (model.now, model.latest));
     assert_eq!(format!("{:?}", other.frame.cluster), format!("{:?}", model.frame.cluster));
@@ -277,8 +277,10 @@ fn link_before_the_first_leader_keeps_its_speed() {
     let (mut model, _) = with_a_leader();
     update(&mut model, Msg::Start);
     update(&mut model, Msg::Share(ShareMsg::Show));
-    let other =
-        Model::new(StartupInput { fragment: model.sharing.fragment.clone(), ..StartupInput::default() });
+    let other = Model::in_new_tab(StartupInput {
+        fragment: model.sharing.fragment.clone(),
+        ..StartupInput::default()
+    });
     assert_eq!((other.now, other.pace()), (Time(0), model.pace()));
 }
 
@@ -290,7 +292,8 @@ fn reloading_a_link_keeps_later_changes() {
     let fragment = model.sharing.fragment.clone();
     command::run_command_line(&mut model, "SET x 1");
     let left_open = Some(("Shared run".into(), saved_run::write(&model)));
-    let again = Model::new(StartupInput { fragment, left_open, returns: true, ..StartupInput::default() });
+    let again =
+        Model::in_new_tab(StartupInput { fragment, left_open, returns: true, ..StartupInput::default() });
     assert_eq!(again.player.recording(), model.player.recording());
     assert_eq!((again.runs.name.as_str(), again.screen.folded), ("Shared run", true));
 }
@@ -316,7 +319,7 @@ fn very_long_run_opens_without_blocking() {
     let end = Time(1_000_000_000_000);
     let fragment =
         Link { recording, end, now: crate::recording::Moment::end_of(end), ..Link::default() }.encode();
-    let mut model = Model::new(StartupInput { fragment, ..StartupInput::default() });
+    let mut model = Model::in_new_tab(StartupInput { fragment, ..StartupInput::default() });
     assert_eq!((model.latest, model.goal), (end, Some(end)));
     let reached = model.player.now();
     assert_eq!((model.now, model.pace()), (reached, Pace::Toward(end)), "one sees how far it is");

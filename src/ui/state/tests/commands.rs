@@ -203,7 +203,8 @@ fn waiting_commands_go_on_after_a_reload() {
     assert_eq!(stored.len(), lines.len());
     stored.extend(["SET x \"".into(), "kill S1".into(), "run 1s".into(), String::new()]);
     let left_open = Some(("Run".into(), saved_run::write(&model)));
-    let mut reloaded = Model::new(StartupInput { left_open, returns: true, ..StartupInput::default() });
+    let mut reloaded =
+        Model::in_new_tab(StartupInput { left_open, returns: true, ..StartupInput::default() });
     queue::restore_waiting(&mut reloaded.stage, &stored);
     assert_eq!(reloaded.stage.queue, model.stage.queue);
     enter(&mut model, "run 1s");

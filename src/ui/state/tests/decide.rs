@@ -52,7 +52,7 @@ pub(crate) fn show_each_kind_of_case() -> Vec<Rc<Replayed>> {
 
 fn open_with(fragment: &str, progress: String) -> Model {
     let mut model =
-        Model::new(StartupInput { fragment: fragment.into(), progress, ..StartupInput::default() });
+        Model::in_new_tab(StartupInput { fragment: fragment.into(), progress, ..StartupInput::default() });
     update(&mut model, deliver_bank());
     model
 }
@@ -212,7 +212,8 @@ fn an_unknown_number_or_a_damaged_bank_shows_no_case_and_offers_a_way_on() {
         update(&mut model, NEXT);
         assert_eq!(list_numbers(&model).len(), 10, "{fragment}");
     }
-    let mut model = Model::new(StartupInput { fragment: "#case=88.".into(), ..StartupInput::default() });
+    let mut model =
+        Model::in_new_tab(StartupInput { fragment: "#case=88.".into(), ..StartupInput::default() });
     for text in ["", "<html>"] {
         practise(&mut model, PracticeMsg::Loaded(Ok(text.into())));
         update(&mut model, NEXT);

@@ -49,7 +49,7 @@ fn tab_completes_the_common_prefix_and_then_selects() {
 
 #[test]
 fn history_search_fills_in_the_chosen_line() {
-    let mut model = Model::new(StartupInput {
+    let mut model = Model::in_new_tab(StartupInput {
         history: vec!["SET x 1".into(), "kill S1".into(), "SET y 2".into()],
         ..StartupInput::default()
     });

@@ -42,14 +42,16 @@ fn a_visitor_who_only_watches_sees_a_write_and_then_a_suggestion() {
 fn the_idle_write_never_changes_a_users_run() {
     let mut touched = new_model();
     update(&mut touched, Msg::Share(ShareMsg::Show));
-    let linked =
-        Model::new(StartupInput { fragment: touched.sharing.fragment.clone(), ..StartupInput::default() });
-    let saved = Model::new(StartupInput {
+    let linked = Model::in_new_tab(StartupInput {
+        fragment: touched.sharing.fragment.clone(),
+        ..StartupInput::default()
+    });
+    let saved = Model::in_new_tab(StartupInput {
         left_open: Some(("Mine".into(), saved_run::write(&touched))),
         ..StartupInput::default()
     });
     let lesson =
-        Model::new(StartupInput { fragment: "#challenge=elect-s3".into(), ..StartupInput::default() });
+        Model::in_new_tab(StartupInput { fragment: "#challenge=elect-s3".into(), ..StartupInput::default() });
     for mut model in [touched, linked, saved, lesson] {
         model.playback.playing = true;
         watch(&mut model, 30);

@@ -11,7 +11,7 @@ use crate::ui::state::model::explain::ExplainMsg;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::panes::{Pane, Panes};
 use crate::ui::state::model::{Model, StartupInput};
-use crate::ui::state::shell::update::update;
+use crate::ui::state::shell::update::apply as update;
 use crate::ui::state::tools::console::command::run_command_line;
 use crate::ui::state::tools::find::palette::PaletteMsg;
 use crate::ui::state::tools::history;
@@ -165,7 +165,7 @@ fn an_older_link_that_names_a_visible_part_opens_at_its_moment() {
     update(&mut model, Msg::Share(ShareMsg::Show));
     let mut link = Link::decode(&model.sharing.fragment).unwrap();
     link.view.seen = Some((0, 20_000));
-    let other = Model::new(StartupInput {
+    let other = Model::in_new_tab(StartupInput {
         fragment: link.encode(),
         panes: Panes::read("history"),
         ..StartupInput::default()

@@ -11,7 +11,7 @@ use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::model::stage::StageMsg;
 
 fn visit_with(panes: &str) -> Model {
-    Model::new(StartupInput { panes: Panes::read(panes), ..StartupInput::default() })
+    Model::in_new_tab(StartupInput { panes: Panes::read(panes), ..StartupInput::default() })
 }
 
 #[test]
@@ -19,7 +19,7 @@ fn of_several_remembered_panes_the_first_opens_and_the_last_tool_is_remembered()
     let mut model = visit_with("inspector legend");
     assert_eq!(model.layout().tool, Some(Tool::Inside));
     update(&mut model, Msg::Toggle(Pane::Legend));
-    assert_eq!(model.screen.open.write(), "legend");
+    assert_eq!(model.panes().write(), "legend");
     assert!(model.errands.contains(&SideEffect::KeepPanes));
     assert_eq!(visit_with(&model.screen.panes_to_save().write()).layout().tool, Some(Tool::Legend));
 }
@@ -36,7 +36,9 @@ fn presenting_puts_the_tool_away_and_brings_it_back() {
 
 #[test]
 fn a_program_opens_and_closes_tools_through_the_public_fields() {
-    let mut model = new_model();
+    use crate::ui::legacy::adapter::update;
+
+    let mut model = Model::new(StartupInput::default());
     model.screen.rail = Rail::Faults;
     model.screen.open.set(Pane::Console, true);
     update(&mut model, Msg::Tick(0.0));

@@ -23,7 +23,7 @@ use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::{Model, StartupInput};
 use crate::ui::state::run::branches::BranchMsg;
 use crate::ui::state::run::saved_run;
-use crate::ui::state::shell::update::update;
+use crate::ui::state::shell::update::apply as update;
 use crate::ui::state::tools::console::command::run_command_line;
 use crate::ui::state::tools::runs::RunsMsg;
 use crate::ui::state::tools::sharing::ShareMsg;
@@ -39,7 +39,7 @@ struct LiveFixture {
 }
 
 fn connecting() -> Model {
-    Model::new(StartupInput { fragment: "#live".into(), ..StartupInput::default() })
+    Model::in_new_tab(StartupInput { fragment: "#live".into(), ..StartupInput::default() })
 }
 
 fn showing(model: &Model) -> Option<DisplayMode> {

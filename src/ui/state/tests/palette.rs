@@ -59,7 +59,7 @@ fn the_names_of_the_literature_find_scenarios_settings_and_rules() {
 fn focus_moves_to_the_opened_panel() {
     let (mut model, _) = with_a_leader();
     run_first_match(&mut model, "show the rules");
-    assert_eq!(model.screen.rail, Rail::Rules);
+    assert_eq!(model.rail(), Rail::Rules);
     assert!(model.errands.contains(&SideEffect::FocusRail));
     run_first_match(&mut model, "show the console");
     assert!(model.errands.contains(&SideEffect::FocusCommand));
@@ -69,7 +69,7 @@ fn focus_moves_to_the_opened_panel() {
 fn palette_drafts_statements_and_shows_help() {
     let (mut model, _) = with_a_leader();
     run_first_match(&mut model, "partition S1 S2");
-    assert_eq!((model.talk.input.as_str(), model.screen.rail), ("partition ", Rail::Console));
+    assert_eq!((model.talk.input.as_str(), model.rail()), ("partition ", Rail::Console));
     assert!(model.errands.contains(&SideEffect::FocusCommand));
     run_first_match(&mut model, "help on transfer");
     assert!(console_lines(&model).last().is_some_and(|text| text.contains("transfer S2")));

@@ -3,11 +3,10 @@
 use super::*;
 use crate::puzzle::{Guess, Puzzle, Run, Solution, Table};
 use crate::ui::state::activities::puzzles::find_neighbour;
-use crate::ui::state::model::lesson::effects::LessonEffect;
 use crate::ui::state::model::puzzles::{Disclosure, Mode, PuzzleMsg};
 
 fn open(fragment: &str) -> Model {
-    Model::new(StartupInput { fragment: fragment.into(), ..StartupInput::default() })
+    Model::in_new_tab(StartupInput { fragment: fragment.into(), ..StartupInput::default() })
 }
 
 fn table(model: &Model) -> String {
@@ -26,7 +25,7 @@ fn the_specimens_of_links_open_their_tables() {
 fn a_mistake_keeps_the_address_and_hides_the_answers() {
     let mut model = open("#logs");
     update(&mut model, Msg::Puzzle(PuzzleMsg::Type("1 2\n1".into())));
-    assert_eq!(model.errands.last(), Some(&SideEffect::Learn(LessonEffect::Address("#logs=1,2/1".into()))));
+    assert_eq!(model.rewritten_addresses().last(), Some(&"#logs=1,2/1"));
     update(&mut model, Msg::Puzzle(PuzzleMsg::Type("1 2\n1 x".into())));
     assert!(matches!(model.puzzles.as_ref().unwrap().mode, Mode::Own { error: Some(_), .. }));
     assert_eq!(table(&model), "1,2/1");

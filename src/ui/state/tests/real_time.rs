@@ -7,7 +7,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::panes::Pane;
 use crate::ui::state::model::time::playback::REAL_TIME;
-use crate::ui::state::shell::update::update;
+use crate::ui::state::shell::update::apply as update;
 use crate::ui::state::time::ring_frame::RingFrame;
 use crate::ui::state::tools::console::command::run_command_line;
 

@@ -47,7 +47,7 @@ fn saved_run_reopens_at_the_same_position() {
         left_open: Some(("Mine".into(), text)),
         ..StartupInput::default()
     };
-    let mut again = Model::new(remembered);
+    let mut again = Model::in_new_tab(remembered);
     assert_eq!(again.player.recording(), model.player.recording());
     assert_eq!((again.now, again.latest), (model.now, model.latest));
     assert_eq!(again.frame.event, model.frame.event);

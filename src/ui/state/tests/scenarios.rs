@@ -12,7 +12,7 @@ use crate::ui::state::tools::sharing::ShareMsg;
 const MAX_STEP_SECONDS: u32 = 15;
 
 fn open_fragment(fragment: &str) -> Model {
-    Model::new(StartupInput { fragment: fragment.into(), ..StartupInput::default() })
+    Model::in_new_tab(StartupInput { fragment: fragment.into(), ..StartupInput::default() })
 }
 
 #[test]
@@ -39,7 +39,7 @@ fn the_back_button_returns_to_the_run_before() {
     let (mut model, _) = with_a_leader();
     update(&mut model, Msg::Act(Action::Crash));
     update(&mut model, Msg::Runs(RunsMsg::Scenario("slow-disk")));
-    assert!(model.errands.contains(&SideEffect::PushAddress("#scenario=slow-disk".into())));
+    assert!(model.has_pushed("#scenario=slow-disk"));
     update(&mut model, Msg::Linked("#scenario=crash).".into()));
     assert_eq!(model.unmodified_scenario().map(|scenario| scenario.id), Some("crash"));
     update(&mut model, Msg::Linked(String::new()));

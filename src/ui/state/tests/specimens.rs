@@ -50,7 +50,7 @@ fn a_run_opens_with_its_branches() {
 #[test]
 fn the_run_that_was_left_open_is_open_again() {
     let (name, text) = (stored_item("open"), stored_item("run.Run 1"));
-    let model = Model::new(StartupInput { left_open: Some((name, text)), ..StartupInput::default() });
+    let model = Model::in_new_tab(StartupInput { left_open: Some((name, text)), ..StartupInput::default() });
     assert_eq!((model.runs.name.as_str(), model.player.recording().acts.len()), ("Run 1", 5));
     assert_eq!(open("Leases", stored_item("run.Leases")).player.recording().acts.len(), 8);
 }
@@ -61,7 +61,7 @@ fn links_open_in_the_page() {
         let text = specimen(&format!("links/{name}.raft"));
         let fragment = text.lines().next().unwrap().trim_start_matches("# Link ").to_owned();
         let link = Link::decode(&fragment).unwrap();
-        let model = Model::new(StartupInput { fragment, ..StartupInput::default() });
+        let model = Model::in_new_tab(StartupInput { fragment, ..StartupInput::default() });
         assert_eq!(*model.player.recording(), link.recording, "{name}");
         assert_eq!((model.now, model.latest, model.locks), (link.now.at, link.end, link.options.locks));
     }

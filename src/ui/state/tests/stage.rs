@@ -81,7 +81,7 @@ fn each_type_is_written_and_offers_its_read() {
     }
     enter(&mut model, "GET nothing");
     await_reply(&mut model, "GET nothing → No such key.");
-    assert!(model.screen.open.iter().next().is_none(), "no pane has opened");
+    assert!(model.panes().iter().next().is_none(), "no pane has opened");
 }
 
 #[test]
@@ -245,7 +245,7 @@ fn details_opens_the_inspector_in_the_place_of_the_menu() {
     };
     assert_eq!(labels(&model).unwrap(), ["Crash", "Pause", "Cut off", "Remove"]);
     update(&mut model, Msg::Toggle(Pane::Inspector));
-    assert_eq!((labels(&model), model.screen.open.write()), (None, "inspector".into()));
+    assert_eq!((labels(&model), model.panes().write()), (None, "inspector".into()));
 }
 
 #[test]

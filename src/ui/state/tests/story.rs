@@ -116,7 +116,8 @@ fn a_saved_run_opens_as_its_link_does() {
 #[test]
 fn the_clicker_goes_through_the_playlist_in_both_directions() {
     let runs = ["A", "B"].map(|name| SavedRunInfo { name: name.into(), size: 1, modified: false });
-    let mut model = Model::new(StartupInput { runs: runs.into(), still: true, ..StartupInput::default() });
+    let mut model =
+        Model::in_new_tab(StartupInput { runs: runs.into(), still: true, ..StartupInput::default() });
     let mut send = |msg| {
         update(&mut model, msg);
         for effect in std::mem::take(&mut model.errands) {

@@ -76,7 +76,7 @@ fn a_scenario_ends_the_pause_and_an_action_ends_one_that_the_page_made() {
     assert!(model.playback.playing);
 
     let left_open = Some(("Run 1".into(), saved_run::write(&paused())));
-    let mut model = Model::new(StartupInput { left_open, ..StartupInput::default() });
+    let mut model = Model::in_new_tab(StartupInput { left_open, ..StartupInput::default() });
     assert!(!model.playback.playing);
     update(&mut model, Msg::Act(Action::Write));
     assert!(model.playback.playing);
@@ -325,7 +325,7 @@ fn figure_8_changes_its_ending_at_picture_c_and_steps_back() {
     let mut model = new_model();
     update(&mut model, Msg::Panel(Panel::Server));
     update(&mut model, Msg::Runs(RunsMsg::Scenario("figure-8")));
-    assert_eq!(model.screen.panel, Panel::Logs);
+    assert_eq!(model.panel(), Panel::Logs);
     send(&mut model, StageMsg::OpenEnding("figure-8-e"));
     assert!(slide(&model).text.unwrap().starts_with("(c)"));
     (0..4).for_each(|_| _ = update(&mut model, Msg::SkipToNote));

@@ -118,10 +118,10 @@ mod tests {
     use super::*;
     use crate::ui::state::model::StartupInput;
     use crate::ui::state::model::msg::Msg;
-    use crate::ui::state::shell::update::update;
+    use crate::ui::state::shell::update::apply as update;
 
     fn model(lines: &[&str]) -> Model {
-        let mut model = Model::new(StartupInput::default());
+        let mut model = Model::in_new_tab(StartupInput::default());
         for line in lines {
             update(&mut model, Msg::Try((*line).into()));
         }

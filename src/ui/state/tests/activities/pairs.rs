@@ -273,9 +273,11 @@ fn a_late_file_changes_no_place_and_its_lesson_loads_on_return() {
 
 #[test]
 fn the_adapter_for_earlier_programs_does_what_the_page_does() {
+    use crate::ui::legacy::adapter::update;
+
     for entrance in list_entrances() {
         let mut tab = Tab::open("");
-        let mut model = new_model();
+        let mut model = Model::new(StartupInput::default());
         entrance.enter(&mut tab);
         for msg in entrance.link.iter().cloned().map(Msg::Linked).chain(entrance.presses.clone()) {
             update(&mut model, msg);

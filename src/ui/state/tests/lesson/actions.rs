@@ -97,8 +97,8 @@ fn too_many_actions_fail_a_goal_until_the_past_is_changed() {
 fn a_solved_task_closes_the_tool() {
     let mut model = lesson("make-one-lead");
     update(&mut model, Msg::Panel(Panel::Server));
-    assert_eq!(model.screen.panel, Panel::Server);
+    assert_eq!(model.panel(), Panel::Server);
     enter_line(&mut model, "timeout S4");
     update(&mut model, Msg::Learn(LessonMsg::Skip));
-    assert_eq!(model.screen.panel, Panel::Learn);
+    assert_eq!(model.panel(), Panel::Learn);
 }

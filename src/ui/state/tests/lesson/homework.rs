@@ -9,7 +9,7 @@ use crate::ui::state::tools::sharing::ShareMsg;
 const LINK: &str = "#homework=everybody-wins,vote-for-both";
 
 fn open_address(fragment: &str) -> Model {
-    let mut model = Model::new(StartupInput { fragment: fragment.into(), ..StartupInput::default() });
+    let mut model = Model::in_new_tab(StartupInput { fragment: fragment.into(), ..StartupInput::default() });
     serve_requested_files(&mut model);
     model
 }

@@ -3,6 +3,7 @@
 use super::*;
 use crate::ui::state::model::keys::{Focus, KeyPress};
 use crate::ui::state::model::panes::Pane;
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::tools::sharing::ShareMsg;
 
 fn press_escape(model: &mut Model, on: Focus) {
@@ -25,7 +26,7 @@ fn escape_closes_the_dialog_then_the_pane_then_the_presentation() {
     ] {
         press_escape(&mut model, focus);
         assert_eq!(model.screen.dialog, None);
-        assert_eq!((model.screen.open.has(Pane::Console), model.screen.present), expected);
+        assert_eq!((model.panes().has(Pane::Console), model.screen.present), expected);
     }
 }
 
@@ -36,13 +37,14 @@ fn escape_never_leaves_a_lesson() {
     update(&mut model, Msg::Rail(Rail::Settings));
     for is_presenting in [true, false, false] {
         press_escape(&mut model, Focus::Page);
-        assert_eq!((model.screen.rail, model.screen.present), (Rail::Learn, is_presenting));
+        assert_eq!((model.rail(), model.screen.present), (Rail::Learn, is_presenting));
         assert!(model.learning.is_staged());
     }
 }
 
+/// Goes to an address, with Back or Forward if the visitor has been there.
 fn go_to_address(model: &mut Model, fragment: &str) {
-    update(model, Msg::Linked(fragment.into()));
+    update(model, Msg::Stage(StageMsg::Arrive(fragment.into(), model.find_entry(fragment))));
     serve_requested_files(model);
 }
 
@@ -58,11 +60,11 @@ fn back_returns_to_the_rail_from_before_and_forward_opens_the_address_again() {
                 update(&mut model, Msg::Rail(rail));
             }
             update(&mut model, msg);
-            assert!(model.errands.contains(&SideEffect::PushAddress(address.into())), "{address}");
+            assert!(model.has_pushed(address), "{address}");
             serve_requested_files(&mut model);
             let name = model.runs.name.clone();
             go_to_address(&mut model, "");
-            assert_eq!(model.screen.open.has(Pane::Console).then_some(model.screen.rail), rail, "{address}");
+            assert_eq!(model.panes().has(Pane::Console).then(|| model.rail()), rail, "{address}");
             go_to_address(&mut model, address);
             assert_eq!(model.runs.name, name);
         }
@@ -75,15 +77,15 @@ fn back_returns_to_a_shared_run_with_the_visitors_changes() {
     enter_line(&mut sender, "kill S1");
     update(&mut sender, Msg::Share(ShareMsg::Show));
     let link = sender.sharing.fragment;
-    let mut model = Model::new(StartupInput { fragment: link.clone(), ..StartupInput::default() });
+    let mut model = Model::in_new_tab(StartupInput { fragment: link.clone(), ..StartupInput::default() });
     enter_line(&mut model, "kill S2");
     for address in ["#challenge=elect-s3", "#scenario=crash", "#challenge=elect-s3"] {
         go_to_address(&mut model, address);
     }
-    update(&mut model, Msg::Linked(link));
+    go_to_address(&mut model, &link);
     assert_eq!(statements(&model), ["kill S1", "kill S2"]);
     assert_eq!(model.learning.link, None);
-    assert!(!model.errands.contains(&SideEffect::Learn(LessonEffect::Address(String::new()))));
+    assert!(!model.rewritten_addresses().contains(&""));
 }
 
 #[test]
@@ -92,7 +94,7 @@ fn back_ends_a_lecture_plan_and_shows_the_list() {
     for address in ["#lessons", "#plan=45", "#lessons"] {
         go_to_address(&mut model, address);
     }
-    assert_eq!((&model.learning.link, model.screen.present, model.screen.rail), (&None, false, Rail::Learn));
+    assert_eq!((&model.learning.link, model.screen.present, model.rail()), (&None, false, Rail::Learn));
 }
 
 #[test]

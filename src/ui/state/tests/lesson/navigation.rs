@@ -47,9 +47,9 @@ fn lesson_keys_open_the_list_if_no_lesson_is_open() {
     let (mut model, _) = with_a_leader();
     let run = model.player.recording().clone();
     for learn in [LessonMsg::Next, LessonMsg::Back] {
-        model.screen.rail = Rail::Console;
+        update(&mut model, Msg::Escape);
         update(&mut model, Msg::Learn(learn));
-        assert_eq!((model.screen.rail, model.player.recording()), (Rail::Learn, &run));
+        assert_eq!((model.rail(), model.player.recording()), (Rail::Learn, &run));
     }
 }
 
@@ -82,10 +82,10 @@ fn one_key_presents_a_whole_step() {
 #[test]
 fn a_link_opens_its_step_and_an_empty_one_leaves() {
     let fragment = "#lesson=02-leader-election&step=why-a-majority".to_string();
-    let mut model = Model::new(StartupInput { fragment, ..StartupInput::default() });
+    let mut model = Model::in_new_tab(StartupInput { fragment, ..StartupInput::default() });
     serve_requested_files(&mut model);
     assert_eq!(model.learning.at.step, 2);
-    assert_eq!((model.screen.rail, model.screen.panel), (Rail::Learn, Panel::Learn));
+    assert_eq!((model.rail(), model.panel()), (Rail::Learn, Panel::Learn));
     update(&mut model, Msg::Linked("#lesson=02-leader-election&step=question-1".into()));
     assert_eq!(model.learning.at.step, 5);
     update(&mut model, Msg::Linked(String::new()));
@@ -95,13 +95,13 @@ fn a_link_opens_its_step_and_an_empty_one_leaves() {
 #[test]
 fn locks_stay_in_force_in_the_list() {
     let fragment = "#challenge=elect-s3&locks=solutions".to_string();
-    let mut model = Model::new(StartupInput { fragment, ..StartupInput::default() });
+    let mut model = Model::in_new_tab(StartupInput { fragment, ..StartupInput::default() });
     serve_requested_files(&mut model);
     update(&mut model, Msg::Learn(LessonMsg::Leave));
     let list = "#lessons&locks=solutions".to_string();
-    assert!(model.errands.contains(&SideEffect::PushAddress(list.clone())));
-    let again = Model::new(StartupInput { fragment: list, ..StartupInput::default() });
-    assert_eq!((again.locks, again.screen.rail), (model.locks, Rail::Learn));
+    assert!(model.has_pushed(&list));
+    let again = Model::in_new_tab(StartupInput { fragment: list, ..StartupInput::default() });
+    assert_eq!((again.locks, again.rail()), (model.locks, Rail::Learn));
 }
 
 #[test]

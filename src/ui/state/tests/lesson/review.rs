@@ -13,7 +13,7 @@ use crate::ui::state::model::lesson::progress::FILE_HEADER;
 use crate::ui::state::model::stage::StageMsg;
 
 fn visit(progress: String, day: u32) -> Model {
-    let mut model = Model::new(StartupInput { progress, ..StartupInput::default() });
+    let mut model = Model::in_new_tab(StartupInput { progress, ..StartupInput::default() });
     learn(&mut model, LessonMsg::Today(day));
     model
 }
@@ -57,7 +57,7 @@ fn all_missed_questions_are_listed_and_asked_in_the_order_of_the_course() {
         "gone a",
     ];
     let progress = format!("{FILE_HEADER}\n{}", lines.map(|step| format!("step {step} wrong\n")).concat());
-    let mut model = Model::new(StartupInput { progress, ..StartupInput::default() });
+    let mut model = Model::in_new_tab(StartupInput { progress, ..StartupInput::default() });
     update(&mut model, Msg::Stage(StageMsg::Practice(PracticeMsg::LoadMissed)));
     serve_requested_files(&mut model);
     let first = model.learning.list_missed()[0].ask_again();
@@ -163,7 +163,7 @@ fn the_daily_challenge_comes_from_the_finished_lessons() {
         let progress = format!("{FILE_HEADER}\n{}", lines.collect::<String>());
         let of_day = |day| {
             let (fragment, progress) = ("#daily".into(), progress.clone());
-            let mut model = Model::new(StartupInput { fragment, progress, ..StartupInput::default() });
+            let mut model = Model::in_new_tab(StartupInput { fragment, progress, ..StartupInput::default() });
             learn(&mut model, LessonMsg::Today(day));
             model.learning.sheet.as_ref().expect("it opens").challenge.id.clone()
         };

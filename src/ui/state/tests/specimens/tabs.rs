@@ -7,10 +7,11 @@ use crate::raft::{ServerId, Time};
 use crate::recording::link::locks::Lock;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::activities::lesson::{AnswerState, LessonMsg, SolutionState};
+use crate::ui::state::model::activity::PlaceId;
 use crate::ui::state::model::lesson::progress::StepOutcome;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::{Model, StartupInput};
-use crate::ui::state::shell::update::update;
+use crate::ui::state::shell::update::apply as update;
 use crate::ui::state::shell::visit::reload::TabMemory;
 use crate::ui::state::tests::lesson::serve_requested_files;
 use crate::ui::state::tools::find::event_list::note_of;
@@ -39,7 +40,7 @@ fn reload(name: &str) -> Model {
     };
     let memory =
         in_tab("stop").map(|(_, text)| TabMemory { text: text.into(), has_same_address: true, entry: None });
-    let mut model = Model::start(input, None, memory.as_ref());
+    let mut model = Model::start(input, Some(PlaceId::default()), memory.as_ref());
     serve_requested_files(&mut model);
     model
 }
@@ -48,7 +49,7 @@ fn reload(name: &str) -> Model {
 fn visit(name: &str) -> Model {
     let addresses = specimen("addresses.txt");
     let fragment = addresses.lines().find_map(|line| line.strip_prefix(name)).unwrap().trim().into();
-    let mut model = Model::new(StartupInput { fragment, still: true, ..StartupInput::default() });
+    let mut model = Model::in_new_tab(StartupInput { fragment, still: true, ..StartupInput::default() });
     serve_requested_files(&mut model);
     model
 }
@@ -69,7 +70,7 @@ fn open_step(model: &Model) -> String {
 
 #[test]
 fn a_captioned_run_opens_at_its_first_caption_from_a_link_and_from_a_file() {
-    let mut imported = Model::new(StartupInput { still: true, ..StartupInput::default() });
+    let mut imported = Model::in_new_tab(StartupInput { still: true, ..StartupInput::default() });
     let text = Ok(specimen("runs/captioned.raft"));
     update(&mut imported, Msg::Runs(RunsMsg::Opened { name: "The crash.raft".into(), text }));
     for mut model in [visit("captioned"), imported] {
