@@ -231,7 +231,10 @@ async fn a_run_survives_a_reload() {
     page.unmount();
 
     let page = Page::open().await;
-    assert_eq!((page.text(".clock"), page.text(".status .out-of-sight")), (clock, state));
+    assert_eq!(page.text(".clock"), clock);
+    // The verdict is hidden only while the answer to a command takes its line.
+    assert_eq!(state.trim(), "Messages are being lost.");
+    assert!(page.text(".status .second-line").starts_with(state.trim()), "{}", page.text(".status"));
     assert_eq!(page.all("[data-run='Run 1']").len(), 1);
     assert!(page.all(".output .clicked").len() >= 3);
     page.unmount();
