@@ -2,6 +2,8 @@
 
 #[path = "common/long_run.rs"]
 mod long_run;
+#[path = "common/program.rs"]
+mod program;
 #[path = "common/released_link.rs"]
 mod released_link;
 
@@ -15,7 +17,7 @@ fn a_link_has_the_same_digest_on_every_machine() {
         "if the cluster has changed, write the new one there"
     );
     let output =
-        Command::new(env!("CARGO_BIN_EXE_raftarium")).args(["digest", released_link::LINK]).output().unwrap();
+        Command::new(crate::program::program()).args(["digest", released_link::LINK]).output().unwrap();
     assert_eq!(
         String::from_utf8(output.stdout).unwrap(),
         format!("{}  1500000 us\n", released_link::EXPECTED)

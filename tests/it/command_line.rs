@@ -22,7 +22,7 @@ impl Drop for Script {
 }
 
 pub(crate) fn raftarium(arguments: &[&str], input: impl AsRef<[u8]>) -> Output {
-    let mut child = Command::new(env!("CARGO_BIN_EXE_raftarium"))
+    let mut child = Command::new(crate::program::program())
         .args(arguments)
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())

@@ -14,6 +14,7 @@ use raftarium::lesson::{Fault, Passage, Stage};
 
 use crate::command_line::{raftarium, text};
 use crate::long_runs::{is_long_run, sized};
+use crate::sources::list_folder;
 
 fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons")
@@ -23,10 +24,10 @@ fn files() -> Files {
     let mut files = Files::new();
     let mut folders = vec![folder()];
     while let Some(folder_now) = folders.pop() {
-        for path in fs::read_dir(folder_now).unwrap().map(|entry| entry.unwrap().path()) {
+        for path in list_folder(folder_now) {
             if path.is_dir() {
                 folders.push(path);
-            } else if !path.ends_with(".DS_Store") {
+            } else {
                 let name = path.strip_prefix(folder()).unwrap().display().to_string().replace('\\', "/");
                 files.insert(name, fs::read_to_string(path).unwrap());
             }

@@ -24,6 +24,8 @@ mod observation;
 mod palette;
 mod pasted_commands;
 mod phrases;
+#[path = "../common/program.rs"]
+mod program;
 mod puzzles;
 mod recording;
 mod reference;

@@ -9,6 +9,8 @@ mod perception;
 
 use perception::{Rgb, Vision, contrast, difference};
 
+use crate::sources::list_folder;
+
 /// Minimum CIEDE2000 difference between the colours of neighbouring terms.
 const MIN_TERM_DIFFERENCE: f64 = 20.0;
 /// Minimum difference between a term's colour and a card's background. A saved entry is filled with its term's colour,
@@ -211,8 +213,7 @@ fn files(folder: &str, ending: &str) -> Vec<PathBuf> {
     let mut found = Vec::new();
     let mut folders = vec![Path::new(env!("CARGO_MANIFEST_DIR")).join(folder)];
     while let Some(folder) = folders.pop() {
-        for entry in fs::read_dir(folder).expect("a folder").flatten() {
-            let path = entry.path();
+        for path in list_folder(folder) {
             match path.is_dir() {
                 true => folders.push(path),
                 false if path.extension().is_some_and(|own| own == ending) => found.push(path),

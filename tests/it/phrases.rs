@@ -8,7 +8,7 @@ use raftarium::examples::EXAMPLES;
 use raftarium::examples::scenarios::{FIGURE_8_ENDINGS, SCENARIOS};
 use regex::Regex;
 
-use crate::sources::source_folder_of;
+use crate::sources::{list_folder, source_folder_of};
 
 const ENGLISH: &str = include_str!("../../crates/sim/src/words/languages/english.txt");
 
@@ -26,7 +26,7 @@ const STAGE: &str = "story ui/base ui/draw/glyph ui/page/regions ui/state/model/
 const NOT_TEXTS: &str = r"^(Arrow\w+|Enter|Escape|Delete|Backspace|Vote|VoteReply|traffic held|link-button swap|AppendEntries|RequestVote|Raftarium|help|remove leader)$|^[A-Z]{3,} |^(add|cut|heal|kill|link|pause|remove|resume|set|start|timeout|transfer) ([{\[]|$)|^(btn|pale dashed|(counts|candidate) pre|onward p|seen [cw]|stored conf|(primary|quiet) wraps|<p|dot |[.(]|body,)|[a-z]\(";
 
 fn files(path: &Path) -> Vec<PathBuf> {
-    let inside = fs::read_dir(path).into_iter().flatten().map(|it| it.unwrap().path().with_extension(""));
+    let inside = list_folder(path).map(|it| it.with_extension(""));
     let mut all: Vec<PathBuf> = inside.flat_map(|it| files(&it)).chain([path.with_extension("rs")]).collect();
     all.sort();
     all.dedup();

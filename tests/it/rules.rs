@@ -12,6 +12,7 @@ use raftarium::script::run::{Observer, Report};
 use raftarium::script::{Script, run};
 use raftarium::sim::event::Event;
 
+use crate::sources::list_folder;
 use crate::stories::scripts;
 
 fn switchable_rules() -> impl Iterator<Item = (&'static RuleInfo, &'static str)> {
@@ -83,9 +84,8 @@ fn each_rule_is_checked_in_exactly_one_place() {
 
 /// Returns all code in a folder, without tests.
 fn source_code(folder: PathBuf) -> String {
-    let entries = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
-    let is_test =
-        |path: &PathBuf| path.file_stem().is_some_and(|stem| stem == "tests" || stem == ".DS_Store");
+    let entries = list_folder(folder);
+    let is_test = |path: &PathBuf| path.file_stem().is_some_and(|stem| stem == "tests");
     let code =
         |path: PathBuf| if path.is_dir() { source_code(path) } else { fs::read_to_string(path).unwrap() };
     entries.filter(|path| !is_test(path)).map(code).collect()

@@ -3,10 +3,17 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+/// Returns the paths in a folder, without hidden files such as the Finder's `.DS_Store` or an editor's swap file. Returns
+/// nothing if `folder` is no folder.
+pub(crate) fn list_folder(folder: impl AsRef<Path>) -> impl Iterator<Item = PathBuf> {
+    let entries = fs::read_dir(folder).into_iter().flatten().map(Result::unwrap);
+    entries.filter(|entry| !entry.file_name().to_string_lossy().starts_with('.')).map(|entry| entry.path())
+}
+
 /// Returns the folder `src` of each crate.
 pub(crate) fn source_folders() -> Vec<PathBuf> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let crates = fs::read_dir(root.join("crates")).unwrap().map(|entry| entry.unwrap().path());
+    let crates = list_folder(root.join("crates"));
     crates.chain([root.into()]).map(|folder| folder.join("src")).filter(|folder| folder.is_dir()).collect()
 }
 
@@ -14,6 +21,15 @@ pub(crate) fn source_folders() -> Vec<PathBuf> {
 pub(crate) fn source_folder_of(module: &str) -> PathBuf {
     let found = source_folders().into_iter().find(|folder| folder.join(format!("{module}.rs")).is_file());
     found.unwrap_or_else(|| panic!("no crate has the module {module}"))
+}
+
+#[test]
+fn hidden_files_are_not_listed() {
+    let folder = tempfile::tempdir().unwrap();
+    for name in [".DS_Store", "._a.rs", "a.rs"] {
+        fs::write(folder.path().join(name), [0xff]).unwrap();
+    }
+    assert_eq!(Vec::from_iter(list_folder(folder.path())), [folder.path().join("a.rs")]);
 }
 
 #[test]

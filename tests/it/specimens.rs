@@ -15,6 +15,8 @@ use raftarium::recording::link::{Link, MARK};
 use raftarium::recording::{CORE, Player, Recording};
 use raftarium::words::language::Language;
 
+use crate::sources::list_folder;
+
 /// The prefix of files that the app saves.
 const SAVED_FILE_PREFIX: &str = "# A run of Raftarium, left at ";
 
@@ -24,10 +26,8 @@ fn folder() -> PathBuf {
 
 /// Returns the name (without extension) and content of each file in a specimen folder, sorted by name.
 fn files(name: &str) -> Vec<(String, String)> {
-    let entries = fs::read_dir(folder().join(name)).expect("there are specimens");
-    let mut files: Vec<(String, String)> = entries
-        .map(|entry| entry.expect("a file").path())
-        .filter(|path| !path.ends_with(".DS_Store"))
+    assert!(folder().join(name).is_dir(), "there are no specimens in {name}");
+    let mut files: Vec<(String, String)> = list_folder(folder().join(name))
         .map(|path| {
             let name = path.file_stem().expect("a name").to_string_lossy().into_owned();
             (name, fs::read_to_string(&path).expect("a text"))
@@ -122,7 +122,7 @@ fn a_lesson_in_a_link_opens() {
 
 #[test]
 fn an_old_translation_opens_with_all_its_phrases() {
-    for file in ["phrases.txt", "phrases-4f07cb25.txt", "phrases-56727aad.txt"] {
+    for file in ["phrases.txt", "phrases-4f07cb25.txt", "phrases-56727aad.txt", "phrases-f4a55bbd.txt"] {
         let phrases = fs::read_to_string(folder().join(file)).expect("a specimen");
         let language = Language::translation(&phrases).unwrap_or_else(|why| panic!("{file}: {why}"));
         assert_eq!(language.names().count(), phrases.lines().count(), "{file}");

@@ -11,6 +11,7 @@ use raftarium::story::audit;
 use raftarium_course::diagram::audit::check_labels;
 
 use crate::long_runs::{is_long_run, sized};
+use crate::sources::list_folder;
 
 /// All scripts, those in folders too, in order.
 pub fn scripts() -> Vec<(String, String)> {
@@ -18,8 +19,8 @@ pub fn scripts() -> Vec<(String, String)> {
     let mut folders = vec![root.clone()];
     let mut files: Vec<PathBuf> = Vec::new();
     while let Some(folder) = folders.pop() {
-        let entries = fs::read_dir(&folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
-        for path in entries.map(|entry| entry.unwrap().path()) {
+        assert!(folder.is_dir(), "{} is missing", folder.display());
+        for path in list_folder(&folder) {
             if path.is_dir() { folders.push(path) } else { files.push(path) }
         }
     }

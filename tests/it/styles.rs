@@ -4,6 +4,8 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
+use crate::sources::list_folder;
+
 /// When anything is added below an element with `:has`, Chromium restyles all that ends any such selector. If that names
 /// no class, tag or attribute, it is the whole page, which doubles a frame's cost.
 #[test]
@@ -62,10 +64,7 @@ fn the_legacy_history_has_its_rules_in_a_sheet_that_the_page_does_not_load() {
 /// Returns the classes that the views in a file or folder spell out.
 fn literal_classes(path: &Path) -> BTreeSet<String> {
     if path.is_dir() {
-        return fs::read_dir(path)
-            .unwrap()
-            .flat_map(|entry| literal_classes(&entry.unwrap().path()))
-            .collect();
+        return list_folder(path).flat_map(|path| literal_classes(&path)).collect();
     }
     let code = fs::read_to_string(path).unwrap();
     let mut classes = BTreeSet::new();
@@ -78,9 +77,7 @@ fn literal_classes(path: &Path) -> BTreeSet<String> {
 }
 
 fn all_styles() -> String {
-    let entries = fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/styles")).unwrap();
-    let files = entries
-        .map(|entry| entry.unwrap().path())
+    let files = list_folder(concat!(env!("CARGO_MANIFEST_DIR"), "/styles"))
         .filter(|path| path.extension().is_some_and(|end| end == "css"));
     files.map(|file| fs::read_to_string(file).unwrap()).collect()
 }

@@ -10,7 +10,7 @@ use raftarium::script::session::{LineResult, Session};
 use raftarium::words::language::{Language, english_phrases};
 use regex::Regex;
 
-use crate::sources::source_folders;
+use crate::sources::{list_folder, source_folders};
 
 /// Lines that end in an error on a cluster that S1 leads, and the `message.…` phrases that make it up.
 const ERRORS: &[(&str, &str)] = &[
@@ -117,8 +117,8 @@ fn each_language_translates_every_part_of_real_errors() {
 fn read_code(path: PathBuf) -> String {
     if path.file_stem().is_some_and(|name| name.to_string_lossy().ends_with("tests")) {
         String::new()
-    } else if let Ok(entries) = fs::read_dir(&path) {
-        entries.map(|entry| read_code(entry.unwrap().path())).collect()
+    } else if path.is_dir() {
+        list_folder(path).map(read_code).collect()
     } else if path.extension().is_some_and(|end| end == "rs") {
         let text = fs::read_to_string(path).unwrap();
         let lines = text.lines().map(str::trim_start).take_while(|line| !line.ends_with("mod tests {"));

@@ -3,8 +3,9 @@
 use std::io::Write;
 use std::process::Command;
 
-use crate::harness::{PROGRAM, assert_contains, with_env};
+use crate::harness::{assert_contains, with_env};
 use crate::long_runs::sized;
+use crate::program::program;
 use crate::timing::{MAX_WAIT, assume_in_time};
 
 #[test]
@@ -91,7 +92,7 @@ fn a_server_can_join_although_idle_clients_have_filled_the_port() {
     with_env(|env| {
         // This allows 100 connections.
         let limited = format!("ulimit -n 400; exec \"$0\" serve S1 --listen {}", env.address(1));
-        let _first = env.spawn(Command::new("sh").args(["-c", &limited, PROGRAM])).wait_for("listens");
+        let _first = env.spawn(Command::new("sh").args(["-c", &limited, program()])).wait_for("listens");
         let _idle: Vec<_> = (0..120).map(|_| env.connect(1)).collect();
         let _second = env.serve(2, &format!("--join {}", env.address(1))).wait_for("has joined");
         assert_eq!(env.run(2, "INCR n"), "1");

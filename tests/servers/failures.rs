@@ -11,7 +11,8 @@ use raftarium::live::codec;
 use raftarium::live::journal::{JournalEvent, Record, Segment};
 use raftarium::raft::Micros;
 
-use crate::harness::{PROGRAM, TestEnv, assert_contains, with_env};
+use crate::harness::{TestEnv, assert_contains, with_env};
+use crate::program::program;
 use crate::timing::{assume, eventually};
 
 #[test]
@@ -42,7 +43,7 @@ fn a_full_disk_stops_the_server_and_keeps_what_it_confirmed() {
         // A limit on the size of files makes writes fail as a full disk does.
         let limited =
             format!("trap '' XFSZ; ulimit -f 6000; exec \"$0\" serve S1 --listen {}", env.address(1));
-        let mut server = env.spawn(Command::new("sh").args(["-c", &limited, PROGRAM])).wait_for("listens");
+        let mut server = env.spawn(Command::new("sh").args(["-c", &limited, program()])).wait_for("listens");
         let write = |n: &usize| {
             eventually("a write to be confirmed, or the server to end", || {
                 match env.try_run(1, &format!("SET k{n} {}", "x".repeat(4000))) {

@@ -15,9 +15,9 @@ use raftarium::service::client::{Client, HttpError};
 use raftarium::service::status::Status;
 use tempfile::{NamedTempFile, TempDir};
 
+use crate::program::program;
 use crate::timing::{MAX_WAIT, assume, assume_in_time, eventually, repeat_while_too_slow};
 
-pub const PROGRAM: &str = env!("CARGO_BIN_EXE_raftarium");
 /// The option with which the founder of two servers stays their leader: it never steps down, and the other needs its vote.
 pub const SAME_LEADER: &str = "--set checkquorum=off";
 /// The tests' ports are below those that the system hands out, so a killed server finds its own still free.
@@ -170,7 +170,7 @@ impl TestEnv {
     }
 
     pub fn raftarium(&self, arguments: &str) -> Process {
-        self.spawn(Command::new(PROGRAM).args(arguments.split_whitespace()))
+        self.spawn(Command::new(program()).args(arguments.split_whitespace()))
     }
 
     pub fn try_serve(&self, n: u16, options: &str) -> Process {

@@ -10,13 +10,14 @@ use std::time::SystemTime;
 
 use nix::sys::signal::Signal;
 
-use crate::harness::{PROGRAM, Process, TestEnv, assert_contains, is_under_nohup, with_env};
+use crate::harness::{Process, TestEnv, assert_contains, is_under_nohup, with_env};
+use crate::program::program;
 
 /// Starts a cluster without `--dir`, after a command for the shell. Its temporary folder is in `tmp`.
 fn cluster(env: &TestEnv, before: &str) -> Process {
     fs::create_dir_all(env.path("tmp")).unwrap();
     let line = format!("{before}; exec \"$0\" cluster 1 --no-browser --page-port 0 --port {}", env.port(1));
-    env.spawn(Command::new("sh").args(["-c", &line, PROGRAM]).env("TMPDIR", env.path("tmp")))
+    env.spawn(Command::new("sh").args(["-c", &line, program()]).env("TMPDIR", env.path("tmp")))
         .wait_for("Ctrl-C")
 }
 

@@ -13,6 +13,8 @@ mod machine;
 mod names;
 mod operations;
 mod pipelines;
+#[path = "../common/program.rs"]
+mod program;
 mod protocols;
 mod refusals;
 mod stopping;

@@ -5,7 +5,8 @@ use std::net::TcpListener;
 use std::process::Command;
 use std::thread;
 
-use crate::harness::{PROGRAM, assert_contains, with_env};
+use crate::harness::{assert_contains, with_env};
+use crate::program::program;
 use crate::timing::{MAX_CLOSING_SILENCE, within};
 
 #[test]
@@ -71,7 +72,7 @@ fn a_refusal_reaches_a_client_that_is_still_sending() {
         // This allows 100 connections to each port.
         let (address, port) = (env.address(1), env.port(9));
         let limited = format!("ulimit -n 400; exec \"$0\" serve S1 --listen {address} --redis-port {port}");
-        let _server = env.spawn(Command::new("sh").args(["-c", &limited, PROGRAM])).wait_for("listens");
+        let _server = env.spawn(Command::new("sh").args(["-c", &limited, program()])).wait_for("listens");
         let body = "x".repeat(10 << 20);
         let answer = |n, head: &str| {
             let (mut stream, mut answer) = (env.connect(n), String::new());

@@ -80,6 +80,8 @@ fn create_log(path: &Path) -> io::Result<[File; 3]> {
 }
 
 fn run_logged(mut command: Command, writer: &File, reader: &mut File) -> Finished {
+    // The tally needs cargo's usual lines, whatever the environment or the user's configuration asks for.
+    command.env("CARGO_TERM_QUIET", "false").env("CARGO_TERM_VERBOSE", "false");
     if io::stdout().is_terminal()
         && ["CARGO_TERM_COLOR", "NO_COLOR"].iter().all(|name| env::var_os(name).is_none())
     {
@@ -103,6 +105,25 @@ fn read_new(log: &mut File) -> Vec<u8> {
 mod tests {
     use super::*;
     use crate::command::cargo;
+    use crate::tally::Tally;
+
+    #[test]
+    fn tests_are_counted_however_much_cargo_is_asked_to_print() {
+        let folder = root().join("target/job-test-package");
+        fs::create_dir_all(folder.join("src")).unwrap();
+        fs::write(folder.join("Cargo.toml"), "[package]\nname = 'one'\nedition = '2024'\n[workspace]\n")
+            .unwrap();
+        fs::write(folder.join("src/main.rs"), "fn main() {} #[test] fn passes() {}").unwrap();
+        for variable in ["CARGO_TERM_QUIET", "CARGO_TERM_VERBOSE"] {
+            let mut test = cargo(&["test", "--offline", "--target-dir", "target"]);
+            test.current_dir(&folder).env(variable, "true");
+            let job = Job::start(vec![test], "target/job-test-package.log").unwrap();
+            let finished = job.thread.join().unwrap().commands.remove(0);
+            let mut tally = Tally::default();
+            tally.add(&finished.output, finished.outcome);
+            assert_eq!(tally.to_string(), "1 passed, 0 failed", "{variable}");
+        }
+    }
 
     #[test]
     fn each_command_has_its_own_output_and_a_failure_stops_none() {

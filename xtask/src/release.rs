@@ -180,6 +180,9 @@ mod tests {
     fn no_check_of_a_change_shares_its_workflow_with_a_schedule() {
         for file in fs::read_dir(root().join(".github/workflows")).unwrap() {
             let path = file.unwrap().path();
+            if path.extension().is_none_or(|end| end != "yml") {
+                continue;
+            }
             let workflow = fs::read_to_string(&path).unwrap();
             let has = |trigger| workflow.contains(&format!("\n  {trigger}:"));
             let checks_changes = has("pull_request") || has("push") || has("workflow_call");
