@@ -89,10 +89,17 @@ function describe() {
     engines: { node: '>=18' },
   };
   writeFileSync(path.join(packageFolder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
-  copyFileSync(path.join(here, '../docs/library.md'), path.join(packageFolder, 'README.md'));
+  writeFileSync(path.join(packageFolder, 'README.md'), joinManual());
   for (const name of ['LICENSE-APACHE', 'LICENSE-MIT']) {
     copyFileSync(path.join(here, '..', name), path.join(packageFolder, name));
   }
+}
+
+/** Returns the library's pages of the manual as one text, with the links between them kept inside that text. */
+function joinManual() {
+  const names = ['library', 'library-operations', 'library-raftq', 'library-design'];
+  const pages = names.map((name) => readFileSync(path.join(here, `../docs/${name}.md`), 'utf8'));
+  return pages.join('\n').replace(/\]\(library[a-z-]*\.md#/g, '](#');
 }
 
 mkdirSync(packageFolder, { recursive: true });

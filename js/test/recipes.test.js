@@ -6,12 +6,12 @@ import path from 'node:path';
 import { checkout } from './support/tools.js';
 import { scenario } from './support/world.js';
 
-const manual = readFileSync(path.join(checkout, 'docs/library.md'), 'utf8');
+const manual = readFileSync(path.join(checkout, 'docs/library-operations.md'), 'utf8');
 const AsyncFunction = (async () => {}).constructor;
 
 /** Runs the first code below a heading, with the functions that the manual assumes. */
 function runRecipe(world, heading, cluster) {
-  const [, code] = manual.slice(manual.indexOf(`### ${heading}`)).match(/```js\r?\n(.*?)```/s);
+  const [, code] = manual.slice(manual.indexOf(`## ${heading}`)).match(/```js\r?\n(.*?)```/s);
   const helpers = {
     at: (id) => world.nodes.get(id),
     create: (id, options) => world.create(id, { cluster, usesSend: true, ...options }),

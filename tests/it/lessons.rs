@@ -360,9 +360,9 @@ fn codes_are_judged_by_the_edition_for_which_they_were_made() {
 }
 
 #[test]
-fn the_example_in_the_reference_is_a_lesson() {
-    let reference = fs::read_to_string(folder().join("../docs/lessons.md")).unwrap();
-    let lesson = reference.split("````markdown\n").nth(1).unwrap().split("````").next().unwrap();
+fn the_example_in_the_tutorial_is_a_lesson() {
+    let tutorial = fs::read_to_string(folder().join("../docs/first-lesson.md")).unwrap();
+    let lesson = tutorial.split("````markdown\n").nth(1).unwrap().split("````").next().unwrap();
     let (course, faults) = Course::read(
         &files().into_iter().chain([("first/lesson.md".to_owned(), lesson.to_owned())]).collect(),
         &lists(),

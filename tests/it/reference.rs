@@ -1,4 +1,4 @@
-//! Tests that the tables in `docs/script.md` match the parser's, and that its examples pass.
+//! Tests that the tables in `docs/script.md` and `docs/store.md` match the parser's, and that their examples pass.
 //!
 //! The tables are between `<!-- table NAME -->` and `<!-- end -->`. `UPDATE=1 cargo test --test it reference` rewrites
 //! them.
@@ -13,8 +13,14 @@ use raftarium::script::statements::STATEMENTS;
 use raftarium::script::{Script, parse_line, run};
 use raftarium::store::USAGES;
 
-fn path() -> PathBuf {
-    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("docs/script.md")
+const PAGES: [&str; 2] = ["docs/script.md", "docs/store.md"];
+
+fn path(page: &str) -> PathBuf {
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(page)
+}
+
+fn read(page: &str) -> String {
+    fs::read_to_string(path(page)).unwrap()
 }
 
 /// Returns the rows of the table with this name.
@@ -80,14 +86,16 @@ fn with_tables(text: &str) -> String {
 
 #[test]
 fn the_tables_match_the_parser() {
-    let text = fs::read_to_string(path()).unwrap();
-    let expected = with_tables(&text);
-    if std::env::var_os("UPDATE").is_some() {
-        fs::write(path(), &expected).unwrap();
+    for page in PAGES {
+        let expected = with_tables(&read(page));
+        if std::env::var_os("UPDATE").is_some() {
+            fs::write(path(page), &expected).unwrap();
+        }
+        let text = read(page);
+        let differs = text.lines().zip(expected.lines()).find(|(is, should)| is != should);
+        assert!(text == expected, "UPDATE=1 cargo test --test it reference: {page}: {differs:?}");
     }
-    let text = fs::read_to_string(path()).unwrap();
-    let differs = text.lines().zip(expected.lines()).find(|(is, should)| is != should);
-    assert!(differs.is_none() && text == expected, "UPDATE=1 cargo test --test it reference: {differs:?}");
+    let text = PAGES.map(read).concat();
     let tables = CHAPTERS.iter().map(|(_, title)| title.to_lowercase()).chain(TOPICS.map(String::from));
     for name in tables.chain(["commands".into(), "kinds".into()]) {
         assert!(text.contains(&format!("<!-- table {name} -->")), "the reference has no table of {name}");
@@ -111,21 +119,31 @@ fn code_blocks(text: &str, language: &str) -> Vec<(usize, String)> {
 
 #[test]
 fn the_example_scripts_pass() {
-    let text = fs::read_to_string(path()).unwrap();
-    let blocks = code_blocks(&text, "raft");
-    assert!(blocks.len() > 5);
-    for (number, block) in blocks {
-        let name = format!("docs/script.md:{number}");
-        let script = Script::parse(&block).unwrap_or_else(|error| panic!("{}", error.explain(&name)));
-        let report = run(&script, &mut NoObserver);
-        let failures: Vec<String> = report.failures.iter().map(|failure| failure.explain(&name)).collect();
-        assert!(report.is_fine(), "{}", failures.join("\n"));
+    for page in PAGES {
+        let blocks = code_blocks(&read(page), "raft");
+        assert!(blocks.len() > 2);
+        for (number, block) in blocks {
+            let name = format!("{page}:{number}");
+            let script = Script::parse(&block).unwrap_or_else(|error| panic!("{}", error.explain(&name)));
+            let report = run(&script, &mut NoObserver);
+            let failures: Vec<String> =
+                report.failures.iter().map(|failure| failure.explain(&name)).collect();
+            assert!(report.is_fine(), "{}", failures.join("\n"));
+        }
     }
 }
 
 #[test]
+fn the_first_example_prints_what_the_text_says() {
+    let text = read("docs/script.md");
+    let output = crate::command_line::raftarium(&["run", "-"], &code_blocks(&text, "raft")[0].1);
+    let printed = String::from_utf8(output.stdout).unwrap();
+    assert!(text.contains(&format!("It prints `{}`", printed.trim())), "{printed}");
+}
+
+#[test]
 fn every_table_example_parses() {
-    let text = fs::read_to_string(path()).unwrap();
+    let text = PAGES.map(read).concat();
     let rows = text.lines().filter(|line| line.starts_with("| ") && line.matches(" | ").count() == 2);
     let mut count = 0;
     for row in rows {
@@ -143,7 +161,7 @@ fn every_table_example_parses() {
 
 #[test]
 fn the_error_examples_match_the_real_output() {
-    let text = fs::read_to_string(path()).unwrap();
+    let text = PAGES.map(read).concat();
     for (_, block) in code_blocks(&text, "text").iter().filter(|(_, block)| block.contains("bug.raft:")) {
         let source = block.lines().nth(1).unwrap().split_once("| ").unwrap().1;
         let script = format!("# a comment\ncluster 5\n\n{source}\n");

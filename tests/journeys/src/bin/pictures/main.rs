@@ -124,7 +124,7 @@ async fn save_screenshot(page: &Page, name: &str) {
     let _: Value = page.eval(CLOSE_SCRIPT, vec![]).await;
     page.wait_until_idle().await;
     let _: Value = page.eval("scrollTo(0, 0)", vec![]).await;
-    let file = docs_folder().join(format!("{name}.png"));
+    let file = docs_folder().join(format!("pictures/{name}.png"));
     std::fs::write(file, page.screenshot().await).expect("docs/ can be written");
 }
 
