@@ -21,7 +21,13 @@ jobs:
     concurrency:
       group: pages-build
       cancel-in-progress: true
+    permissions:
+      contents: read
+      pages: read
     steps:
+      # Asks GitHub for the site's address, which may be on the owner's own domain.
+      - id: site
+        uses: actions/configure-pages@45bfe0192ca1faeb007ade9deae92b16b8254a0d # v6.0.0
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
           persist-credentials: false
@@ -39,6 +45,9 @@ jobs:
       - run: rustup toolchain install
       - run: cargo xtask test
       - run: cargo xtask release site
+        env:
+          RAFTARIUM_SITE: ${{ steps.site.outputs.base_url }}
+          RAFTARIUM_SOURCES: ${{ github.server_url }}/${{ github.repository }}/blob/${{ github.ref_name }}
       - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
         with:
           path: dist

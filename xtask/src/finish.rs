@@ -1,7 +1,11 @@
-//! Post-processes a release: joins the stylesheets, splits the WebAssembly into three parts, and renders the first
-//! picture.
+//! Post-processes a release: names the picture for previews of links, joins the stylesheets, splits the WebAssembly
+//! into three parts, and renders the first picture.
 //!
 //! The last two need a browser. Without one, the module stays in one part, and the page begins with an outline.
+
+#[allow(dead_code, reason = "the renderer of the manual uses the rest")]
+#[path = "../../src/cli/lesson/hosting.rs"]
+mod hosting;
 
 use std::fs;
 use std::path::Path;
@@ -19,6 +23,8 @@ pub(crate) fn emit_relocations(build: &mut Command) {
 }
 
 pub fn post_process(page: &Path, browser: Outcome<Browser>) -> Outcome {
+    let index = page.join("index.html");
+    write(&index, &hosting::Hosting::from_environment()?.set_preview_picture(&read(&index)?))?;
     join_styles(page)?;
     for script in ["boot.js", "start.js", "offline.js", "guard.js", "translation.js", "folder.js"]
         .map(|name| page.join(name))

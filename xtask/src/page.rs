@@ -26,8 +26,9 @@ const RENDERED_FOLDER: &str = "target/lessons";
 const RENDERED_STAMP: &str = "target/lessons.stamp";
 
 /// The folders and files whose changes make a development build render the lessons again.
-const LESSON_SOURCES: [&str; 8] = [
+const LESSON_SOURCES: [&str; 9] = [
     "lessons",
+    "docs",
     "crates/course/src/lesson",
     "src/cli/lesson",
     "xtask/lessons",

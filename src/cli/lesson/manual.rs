@@ -1,92 +1,181 @@
-//! Renders the manuals for lecturers and authors as plain pages, for people who don't have the sources.
+//! Renders the manual in `docs/` as plain pages, for people who don't have the sources.
+//!
+//! Its pictures aren't rendered here: `index.html` has `docs/pictures` copied beside the app.
 
-use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html};
+use pulldown_cmark::{Event, HeadingLevel, Options, Parser, Tag, TagEnd, html};
 
-use super::page::page;
+use super::hosting::Hosting;
+use super::page::{collapsed_section, escape_html, page, path_to_lessons};
+use crate::lesson::course::Course;
 use crate::lesson::markdown::slug;
 
-/// Each document's file name, page name, title and text.
-const DOCUMENTS: [(&str, &str, &str, &str); 4] = [
-    ("lessons.md", "writing.html", "How to write a lesson", include_str!("../../../docs/lessons.md")),
-    ("teaching.md", "teaching.html", "Teaching with Raftarium", include_str!("../../../docs/teaching.md")),
-    ("script.md", "script.html", "The script", include_str!("../../../docs/script.md")),
-    (
-        "differences.md",
-        "differences.html",
-        "Where Raftarium differs",
-        include_str!("../../../docs/differences.md"),
-    ),
-];
+/// The manual's folder among the lessons' files. A page in there can't have the address of somebody's lesson.
+pub(super) const FOLDER: &str = "manual/";
 
-/// Returns the name and HTML of each page.
-pub fn render_pages() -> impl Iterator<Item = (String, String)> {
-    DOCUMENTS
-        .into_iter()
-        .map(|(_, file, title, text)| (file.to_owned(), page(file, title, &render_body(text))))
-}
+/// The number of sections from which a page lists them.
+const MIN_LISTED_SECTIONS: usize = 5;
 
-fn render_body(text: &str) -> String {
-    let events: Vec<Event> = Parser::new_ext(text, Options::ENABLE_TABLES).collect();
-    let mut is_linked = false;
-    let linked = (0..events.len()).filter_map(|at| match &events[at] {
-        Event::Start(Tag::Heading { level, classes, attrs, .. }) => {
-            let id = Some(slug(&heading_text(&events[at + 1..])).into());
-            let (classes, attrs) = (classes.clone(), attrs.clone());
-            Some(Event::Start(Tag::Heading { level: *level, id, classes, attrs }))
-        }
-        Event::Start(Tag::Link { link_type, dest_url, title, id }) => {
-            let dest_url = link_url(dest_url)?.into();
-            is_linked = true;
-            Some(Event::Start(Tag::Link {
-                link_type: *link_type,
-                dest_url,
-                title: title.clone(),
-                id: id.clone(),
-            }))
-        }
-        Event::End(TagEnd::Link) => std::mem::take(&mut is_linked).then_some(Event::End(TagEnd::Link)),
-        event => Some(event.clone()),
-    });
-    let mut body = String::new();
-    html::push_html(&mut body, linked);
-    body
-}
-
-/// Returns the text of the heading that was opened just before these events.
-fn heading_text(events: &[Event]) -> String {
-    let within = events.iter().take_while(|event| !matches!(event, Event::End(TagEnd::Heading(_))));
-    let word = |event: &Event| match event {
-        Event::Text(text) | Event::Code(text) => text.to_string(),
-        _ => String::new(),
+macro_rules! documents {
+    ($($name:literal)*) => {
+        &[$(($name, include_str!(concat!("../../../docs/", $name, ".md")))),*]
     };
-    within.map(word).collect()
 }
 
-/// Converts a link in a manual to the URL of a plain page, or of a step or challenge in the app. Returns `None` for any
-/// other target.
-fn link_url(to: &str) -> Option<String> {
-    if let Some(address) = app_url(to) {
-        return Some(address);
+/// The name and text of each file in `docs/`.
+const DOCUMENTS: &[(&str, &str)] = documents! {
+    "README" "cli" "clients" "differences" "exports" "faults" "first-lesson" "formats" "history" "inside" "installing"
+    "languages" "lessons" "library" "library-design" "library-operations" "library-raftq" "links" "page" "picture"
+    "practice" "publishing" "puzzles" "recordings" "releases" "script" "search" "servers" "store" "teaching"
+    "upgrading" "your-own-raft"
+};
+
+/// Returns the path of a document's page. Four pages are outside [`FOLDER`], because people have links to them there.
+fn page_path(document: &str) -> String {
+    match document {
+        "lessons" => "writing.html".to_owned(),
+        "teaching" | "script" | "differences" => format!("{document}.html"),
+        "README" => format!("{FOLDER}index.html"),
+        _ => format!("{FOLDER}{document}.html"),
     }
-    let (file, anchor) =
-        to.split_once('#').map_or((to, String::new()), |(file, part)| (file, format!("#{part}")));
-    let list =
-        |file: &str| file.strip_prefix("../lessons/")?.strip_suffix(".md").map(|list| format!("{list}.html"));
-    let document = DOCUMENTS.iter().find(|(name, ..)| *name == file).map(|(_, page, ..)| (*page).to_owned());
-    let file = match file {
-        "" => Some(String::new()),
-        file if file.starts_with("https://") => Some(file.to_owned()),
-        file => document.or_else(|| list(file)),
-    };
-    file.map(|file| file + &anchor)
 }
 
-/// Returns the address of a step or a challenge in the app, if a document links to its text.
-fn app_url(to: &str) -> Option<String> {
-    let path = to.strip_prefix("../lessons/")?;
-    if let Some(challenge) = path.strip_prefix("challenges/") {
-        return Some(format!("../#challenge={}", challenge.strip_suffix(".md")?));
+/// Returns the path and HTML of each page.
+pub(super) fn render_pages(course: &Course, hosting: &Hosting) -> Vec<(String, String)> {
+    let mut pages = Vec::new();
+    for (document, text) in DOCUMENTS {
+        let path = page_path(document);
+        let links = Links { up: path_to_lessons(&path), course, hosting };
+        let mut events: Vec<Event> = Parser::new_ext(text, Options::ENABLE_TABLES).collect();
+        let title = block_text(&events);
+        let description = first_sentence(&events);
+        add_anchors_and_contents(&mut events);
+        let mut body = "<div class=\"manual\">\n".to_owned();
+        html::push_html(&mut body, links.convert_all(events).into_iter());
+        // The security policy forbids the inline styles with which a table's columns are aligned.
+        let body = body.replace(" style=\"text-align: ", " class=\"align-");
+        let html = page(&path, &title, &description, &(body + "</div>\n"));
+        pages.push((path, html));
     }
-    let (lesson, step) = path.split_once("/lesson.md#")?;
-    Some(format!("../#lesson={lesson}&step={step}"))
+    pages
+}
+
+/// Returns the text of the heading or paragraph with which these events begin.
+fn block_text(events: &[Event]) -> String {
+    let mut text = String::new();
+    for event in events {
+        match event {
+            Event::Text(words) | Event::Code(words) => text.push_str(words),
+            Event::SoftBreak => text.push(' '),
+            Event::End(TagEnd::Heading(_) | TagEnd::Paragraph) => break,
+            _ => {}
+        }
+    }
+    text
+}
+
+fn first_sentence(events: &[Event]) -> String {
+    let start = events.iter().position(|event| matches!(event, Event::Start(Tag::Paragraph)));
+    let paragraph = block_text(&events[start.unwrap_or_default()..]);
+    paragraph.split_inclusive(". ").next().unwrap_or_default().trim_end().to_owned()
+}
+
+/// Gives each heading an id, and lists the sections of a long page under its title.
+fn add_anchors_and_contents(events: &mut Vec<Event>) {
+    let mut sections = Vec::new();
+    let mut rest = &mut events[..];
+    while let [event, later @ ..] = rest {
+        if let Event::Start(Tag::Heading { level, id, .. }) = event {
+            let title = block_text(later);
+            let anchor = slug(&title);
+            if *level == HeadingLevel::H2 {
+                sections.push(format!("<li><a href=\"#{anchor}\">{}</a></li>\n", escape_html(&title)));
+            }
+            *id = Some(anchor.into());
+        }
+        rest = later;
+    }
+    if sections.len() >= MIN_LISTED_SECTIONS {
+        let contents = collapsed_section("On this page", &format!("<ul>\n{}</ul>", sections.concat()));
+        let title_end = events.iter().position(|event| matches!(event, Event::End(TagEnd::Heading(_))));
+        events.insert(title_end.map_or(0, |at| at + 1), Event::Html(contents.into()));
+    }
+}
+
+/// Converts the links of one document, which are paths in the repository, to addresses on the site.
+struct Links<'a> {
+    /// The path from the document's page to the folder of the lessons.
+    up: &'static str,
+    course: &'a Course,
+    hosting: &'a Hosting,
+}
+
+impl Links<'_> {
+    /// Converts all links and pictures. A link to a file that has no address becomes its text and the file's path.
+    fn convert_all<'e>(&self, events: Vec<Event<'e>>) -> Vec<Event<'e>> {
+        let mut converted = Vec::new();
+        let mut unlinked_path = None;
+        for mut event in events {
+            match &mut event {
+                Event::Start(Tag::Image { dest_url, .. }) => {
+                    *dest_url = format!("{}../{dest_url}", self.up).into();
+                }
+                Event::Start(Tag::Link { dest_url, .. }) => {
+                    let Some(url) = self.convert(dest_url) else {
+                        unlinked_path = Some(escape_html(&repository_path(split_anchor(dest_url).0)));
+                        continue;
+                    };
+                    *dest_url = url.into();
+                }
+                Event::End(TagEnd::Link) => {
+                    if let Some(path) = unlinked_path.take() {
+                        event = Event::InlineHtml(format!(" (<code>{path}</code> in the repository)").into());
+                    }
+                }
+                _ => {}
+            }
+            converted.push(event);
+        }
+        converted
+    }
+
+    /// Returns a link's address, or `None` if its file is only in the repository, and the repository's address is unknown.
+    fn convert(&self, to: &str) -> Option<String> {
+        if to.starts_with('#') || to.contains("://") {
+            return Some(to.to_owned());
+        }
+        match self.find_on_site(to) {
+            Some(url) => Some(format!("{}{url}", self.up)),
+            None => self.hosting.source_url(&repository_path(to)),
+        }
+    }
+
+    /// Returns the address of a plain page, or of a step or challenge in the app, relative to the folder of the lessons.
+    /// A site with a course of its own lacks the lessons that the manual names.
+    fn find_on_site(&self, to: &str) -> Option<String> {
+        let (file, anchor) = split_anchor(to);
+        let parts: Vec<&str> = file.strip_suffix(".md")?.split('/').collect();
+        match parts[..] {
+            [document] => Some(page_path(document) + anchor),
+            ["..", "lessons", list] => Some(format!("{list}.html{anchor}")),
+            ["..", "lessons", "challenges", id] => {
+                self.course.title_of(&format!("challenge:{id}"))?;
+                Some(format!("../#challenge={id}"))
+            }
+            ["..", "lessons", id, "lesson"] => {
+                self.course.title_of(&format!("lesson:{id}"))?;
+                Some(format!("../#lesson={id}{}", anchor.replace('#', "&step=")))
+            }
+            _ => None,
+        }
+    }
+}
+
+/// Splits a link before its `#`. The second part is empty if there is none.
+fn split_anchor(to: &str) -> (&str, &str) {
+    to.split_at(to.find('#').unwrap_or(to.len()))
+}
+
+/// Converts a path that is relative to `docs/` into one that is relative to the repository.
+fn repository_path(to: &str) -> String {
+    to.strip_prefix("../").map_or_else(|| format!("docs/{to}"), str::to_owned)
 }

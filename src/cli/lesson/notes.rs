@@ -14,7 +14,7 @@ pub fn render_page(course: &Course) -> String {
         <p><a href=\"writing.html\">How to write a lesson</a></p>\n"
         .to_owned();
     course.lessons.iter().for_each(|lesson| body += &render_lesson(lesson));
-    page("notes.html", "For lecturers", &body)
+    page("notes.html", "For lecturers", "What to say and what to ask the room in a lecture on Raft.", &body)
 }
 
 fn render_lesson(lesson: &Lesson) -> String {

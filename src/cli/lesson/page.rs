@@ -15,20 +15,28 @@ pub fn stylesheet() -> String {
 const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; style-src 'self'; font-src 'self'; img-src 'self'; base-uri 'none'; form-action 'none'";
 
 /// The navigation: each page's file and title.
-const NAVIGATION_LINKS: [(&str, &str); 5] = [
+const NAVIGATION_LINKS: [(&str, &str); 6] = [
     ("index.html", "Lessons"),
     ("challenges.html", "Challenges"),
     ("glossary.html", "Glossary"),
     ("misconceptions.html", "Misconceptions"),
     ("notes.html", "For lecturers"),
+    ("manual/index.html", "Manual"),
 ];
 
-/// Wraps a body in a complete page.
-pub fn page(file: &str, title: &str, body: &str) -> String {
+/// Returns the path from a page to the folder of the lessons. No page is more than one folder below it.
+pub(super) fn path_to_lessons(file: &str) -> &'static str {
+    if file.contains('/') { "../" } else { "" }
+}
+
+/// Wraps a body in a complete page. The description is for search engines and for the preview of a link.
+pub fn page(file: &str, title: &str, description: &str, body: &str) -> String {
     let title = escape_html(title);
+    let description = escape_html(description);
+    let up = path_to_lessons(file);
     let render_link = |(to, word): &(&str, &str)| {
         let here = if *to == file { " aria-current=\"page\"" } else { "" };
-        format!(" <a href=\"{to}\"{here}>{word}</a>")
+        format!(" <a href=\"{up}{to}\"{here}>{word}</a>")
     };
     let links: String = NAVIGATION_LINKS.iter().map(render_link).collect();
     format!(
@@ -36,9 +44,14 @@ pub fn page(file: &str, title: &str, body: &str) -> String {
          <meta http-equiv=\"Content-Security-Policy\" content=\"{CONTENT_SECURITY_POLICY}\">\n\
          <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
          <meta name=\"color-scheme\" content=\"light dark\">\n<title>{title} · Raftarium</title>\n\
-         <link rel=\"icon\" href=\"../favicon.svg\" type=\"image/svg+xml\">\n\
-         <link rel=\"stylesheet\" href=\"lessons.css\">\n</head>\n<body>\n\
-         <nav class=\"above\" aria-label=\"Raftarium\"><a class=\"brand\" href=\"../\">Raftarium</a>{links}</nav>\n\
+         <meta name=\"description\" content=\"{description}\">\n\
+         <meta property=\"og:type\" content=\"website\">\n\
+         <meta property=\"og:site_name\" content=\"Raftarium\">\n\
+         <meta property=\"og:title\" content=\"{title}\">\n\
+         <meta property=\"og:description\" content=\"{description}\">\n\
+         <link rel=\"icon\" href=\"{up}../favicon.svg\" type=\"image/svg+xml\">\n\
+         <link rel=\"stylesheet\" href=\"{up}lessons.css\">\n</head>\n<body>\n\
+         <nav class=\"above\" aria-label=\"Raftarium\"><a class=\"brand\" href=\"{up}../\">Raftarium</a>{links}</nav>\n\
          <main>\n{body}</main>\n</body>\n</html>\n"
     )
 }

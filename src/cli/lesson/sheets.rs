@@ -12,6 +12,7 @@ use crate::lesson::describe::describe;
 use crate::lesson::markdown::{html, html_inline};
 use crate::lesson::means::strip_expectations;
 use crate::lesson::read::{Ask, Lesson, Part, Sheet, Step, Task};
+use crate::lesson::target::Target;
 use crate::lesson::view::View;
 
 /// Returns the name and content of each file.
@@ -20,10 +21,25 @@ pub fn render_pages(course: &Course) -> Vec<(String, String)> {
         ("lessons.css".to_owned(), stylesheet()),
         ("index.html".to_owned(), render_index(course)),
         ("challenges.html".to_owned(), render_challenges(&course.challenges)),
-        ("glossary.html".to_owned(), render_entries("glossary.html", "Glossary", &course.glossary)),
+        (
+            "glossary.html".to_owned(),
+            render_entries(
+                course,
+                "glossary.html",
+                "Glossary",
+                "The words of Raft, each in a sentence or two.",
+                &course.glossary,
+            ),
+        ),
         (
             "misconceptions.html".to_owned(),
-            render_entries("misconceptions.html", "What people believe at first", &course.misconceptions),
+            render_entries(
+                course,
+                "misconceptions.html",
+                "What people believe at first",
+                "Common mistakes about Raft, and the runs that refute them.",
+                &course.misconceptions,
+            ),
         ),
         ("notes.html".to_owned(), notes::render_page(course)),
     ];
@@ -54,7 +70,12 @@ fn render_index(course: &Course) -> String {
             audience_note(lesson)
         );
     }
-    page("index.html", "Lessons", &(body + "</ol>\n"))
+    page(
+        "index.html",
+        "Lessons",
+        "A course on Raft, to read, to print, or to run on a live cluster.",
+        &(body + "</ol>\n"),
+    )
 }
 
 /// Returns a note that names the lesson's audience; empty if it is for everyone.
@@ -88,7 +109,7 @@ fn render_lesson(course: &Course, lesson: &Lesson, before: Option<&Lesson>, next
     let around =
         before.map(|lesson| link("Back", lesson)).into_iter().chain(next.map(|lesson| link("Next", lesson)));
     body += &format!("<nav class=\"around\" aria-label=\"Lessons\">{}</nav>\n", around.collect::<String>());
-    page(&format!("{id}.html"), &lesson.title, &body)
+    page(&format!("{id}.html"), &lesson.title, &lesson.question, &body)
 }
 
 fn render_step(course: &Course, lesson: &str, number: usize, step: &Step, diagrams: &Diagrams) -> String {
@@ -179,20 +200,34 @@ fn render_challenges(sheets: &[Sheet]) -> String {
         body += &collapsed_section("The script with which it begins", &render_script(&challenge.start.text));
         body += &format!("{}</section>\n", render_task(&sheet.task, ""));
     }
-    page("challenges.html", "Challenges", &body)
+    page(
+        "challenges.html",
+        "Challenges",
+        "Goals to reach on a live Raft cluster, with hints and solutions.",
+        &body,
+    )
 }
 
-fn render_entries(file: &str, title: &str, entries: &[Entry]) -> String {
+fn render_entries(course: &Course, file: &str, title: &str, description: &str, entries: &[Entry]) -> String {
     let mut body = format!("<h1>{}</h1>\n", escape_html(title));
     for entry in entries {
         let title = escape_html(&entry.title.text);
         body += &format!(
             "<section class=\"entry\" id=\"{}\">\n<h2>{title}</h2>\n{}</section>\n",
             entry.id,
-            render_prose(&entry.prose)
+            render_entry_text(course, entry)
         );
     }
-    page(file, title, &body)
+    page(file, title, description, &body)
+}
+
+/// Renders an entry's text. A borrowed entry may name lessons that this course lacks, and those aren't linked.
+fn render_entry_text(course: &Course, entry: &Entry) -> String {
+    let find_url = |to: &str| {
+        let exists = matches!(Target::read(to), Target::Elsewhere(_)) || course.title_of(to).is_some();
+        if exists { link_url(to) } else { String::new() }
+    };
+    html(&entry.prose.text, &find_url).replace("<a href=\"\"", "<a")
 }
 
 /// Renders a text as HTML, with links to the plain pages.

@@ -69,6 +69,9 @@ pub(crate) fn view(dialog: Dialog, look: Preferences, can_edit_logs: bool, send:
                 <summary autofocus={dialog == Dialog::About}>{ phrase!("top.about_raftarium").text() }</summary>
                 { about::view() }
             </details>
+            <a class="manual" href="lessons/manual/index.html" target="_blank" rel="noopener">
+                { phrase!("main_menu.manual").text() }
+            </a>
             <div class="wording">{ words_switch("btn", send) }<languages::Languages /></div>
         </div>
     }
