@@ -22,7 +22,7 @@ pub(crate) mod playlists;
 pub(crate) mod presentation;
 pub(crate) mod printing;
 pub(crate) mod releases;
-pub(crate) mod run_storage;
+pub(crate) mod run_files;
 pub(crate) mod storage;
 pub(crate) mod worker;
 pub mod worker_side;
@@ -38,6 +38,7 @@ use yew::Callback;
 
 use crate::raft::ServerId;
 use crate::ui::base::ids::{COMMAND_LINE_ID, NOTE_FIELD_ID, OPEN_TAB_ID};
+use crate::ui::browser::storage::Local;
 use crate::ui::state::activities::lesson::preview::PreviewMsg;
 use crate::ui::state::model::keys::{self, Focus, KeyPress, PhysicalKey};
 use crate::ui::state::model::layout::Tool;
@@ -45,7 +46,9 @@ use crate::ui::state::model::lesson::effects::LessonEffect;
 use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::panes::{Pane, Panes};
 use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::model::storage::StorageMsg;
 use crate::ui::state::model::{Model, StartupInput};
+use crate::ui::state::run::storage::{effects, list_runs, load_last_open, load_progress};
 use crate::ui::state::run::{embed, saved_run};
 use crate::ui::state::tools::find::highlight::ATTRIBUTES;
 use crate::ui::state::tools::screen::{Preferences, Screen, Theme};
@@ -74,7 +77,7 @@ pub fn startup_input() -> StartupInput {
     let embedded = embed::is_requested(&query);
     let theme = embed::requested_theme(&query).filter(|_| embedded).map(String::from);
     // An embed neither restores nor saves the user's runs.
-    let here = if embedded { None } else { run_storage::last_open_in_tab() };
+    let here = if embedded { None } else { storage::load_last_open_in_tab() };
     let mut panes =
         load_setting(PANES_KEY).filter(|_| !embedded).map(|panes| Panes::read(&panes)).unwrap_or_default();
     // Only the URL decides whether the History pane is open. Ignore the value that an earlier release may have saved.
@@ -90,10 +93,10 @@ pub fn startup_input() -> StartupInput {
         history: load_setting(INPUT_HISTORY_KEY)
             .map_or_else(Vec::new, |lines| lines.lines().map(String::from).collect()),
         still: matches_media(REDUCED_MOTION_QUERY),
-        runs: run_storage::all(),
-        progress: lessons::load_progress(),
+        runs: list_runs(&Local),
+        progress: load_progress(&Local),
         returns: here.is_some(),
-        left_open: if embedded { None } else { here.or_else(run_storage::last_open) },
+        left_open: if embedded { None } else { here.or_else(|| load_last_open(&Local)) },
         panes,
         embedded,
         fragment: current_fragment(),
@@ -192,9 +195,12 @@ pub fn run(effect: SideEffect, model: &Model, send: &Callback<Msg>) {
         | SideEffect::RenameRun(_)
         | SideEffect::KeepText { .. }
         | SideEffect::OpenNoRun
-            if model.screen.embedded => {}
+        | SideEffect::FetchRun(_)
+        | SideEffect::ForgetRun(_)
+        | SideEffect::Learn(LessonEffect::Keep(_)) => {
+            send_all(effects::run_effect(&Local, model, &effect), send)
+        }
         SideEffect::KeepPanes => save_setting(PANES_KEY, &model.screen.panes_to_save().write()),
-        SideEffect::OpenNoRun => run_storage::clear_last_open(),
         // An embed shares the browser's history with the article around it.
         SideEffect::PushAddress(fragment) if model.screen.embedded => {
             lessons::run(LessonEffect::Address(fragment), send)
@@ -212,19 +218,12 @@ pub fn run(effect: SideEffect, model: &Model, send: &Callback<Msg>) {
         }
         SideEffect::Learn(chore) => lessons::run(chore, send),
         SideEffect::FindRelease { name, fragment } => releases::find(name, fragment, send.clone()),
-        SideEffect::KeepRun => {
-            run_storage::save_and_report(model, send);
-        }
-        SideEffect::RenameRun(old) => run_storage::rename(&old, model, send),
-        SideEffect::KeepText { name, text } => run_storage::save_closed(&name, &text, model, send),
-        SideEffect::FetchRun(name) => run_storage::open_saved(name, send),
-        SideEffect::ForgetRun(name) => run_storage::delete(&name, send),
-        SideEffect::Import => run_storage::choose_and_open(send.clone()),
-        SideEffect::SaveAs => run_storage::save_as(model, send.clone()),
+        SideEffect::Import => run_files::choose_and_open(send.clone()),
+        SideEffect::SaveAs => run_files::save_as(model, send.clone()),
         SideEffect::Export => {
             files::download_text(&format!("{}.raft", model.runs.name), &saved_run::write(model))
         }
-        SideEffect::ExportHistory => run_storage::export_history(model),
+        SideEffect::ExportHistory => run_files::export_history(model),
         SideEffect::Order(statement) => live::send_statement(statement, send.clone()),
         // `App` runs these itself, because it owns the workers and connections.
         SideEffect::Search(_)
@@ -234,6 +233,29 @@ pub fn run(effect: SideEffect, model: &Model, send: &Callback<Msg>) {
         | SideEffect::OpenNotes
         | SideEffect::LeaveLine => {}
     }
+}
+
+/// Runs what the model has requested of the storage.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn run_storage_requests(model: &Model, send: &Callback<Msg>) {
+    send_all(effects::run_requests(&Local, model), send);
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn send_all(messages: Vec<Msg>, send: &Callback<Msg>) {
+    messages.into_iter().for_each(|msg| send.emit(msg));
+}
+
+/// Reports that another tab has written to the storage. A page misses that while it is in the back-forward cache.
+pub(crate) fn listen_to_other_tabs(send: &Callback<Msg>) -> [EventListener; 2] {
+    ["storage", "pageshow"].map(|name| {
+        let send = send.clone();
+        on_window(name, move |event| {
+            if name == "storage" || Reflect::get(event, &"persisted".into()).is_ok_and(|it| it.is_truthy()) {
+                send.emit(Msg::Stage(StageMsg::Storage(StorageMsg::Changed)));
+            }
+        })
+    })
 }
 
 /// The value of a disabled option, in storage and in attributes.
@@ -392,7 +414,7 @@ fn listen_for_dropped_files(send: &Callback<Msg>) -> [EventListener; 2] {
         let files =
             event.dyn_ref::<DragEvent>().and_then(DragEvent::data_transfer).and_then(|data| data.files());
         if let Some(file) = files.and_then(|files| files.item(0)) {
-            run_storage::import(file, send.clone());
+            run_files::import(file, send.clone());
         }
     };
     [on_window("dragover", |event| event.prevent_default()), on_window("drop", dropped)]

@@ -91,7 +91,7 @@ pub struct App {
     /// The CSS selectors that are currently highlighted.
     highlighted_selectors: Vec<String>,
     focus: focus::FocusTracker,
-    /// Asks for confirmation before the page is closed with an unsaved run.
+    /// Asks for confirmation before the page is closed with unsaved work.
     unload_listener: Option<EventListener>,
     _listeners: Vec<EventListener>,
 }
@@ -164,9 +164,6 @@ impl Component for App {
             inside::open(&mut model, server);
             inside::sync(&mut model, None);
         }
-        if !model.screen.embedded && !model.runs.kept.is_empty() {
-            presentation::load_playlist(&mut model);
-        }
         model.stopwatch = browser::live::page_time_ms;
         model.set_memory_limit(Bound { taken: browser::wasm_memory_bytes, most: 62_000_000 });
         browser::apply_preferences(&model.screen);
@@ -175,6 +172,8 @@ impl Component for App {
         if model.screen.embedded {
             listeners.push(browser::on_fully_loaded(ctx.link().callback(|()| AppMsg::Loaded)));
             listeners.extend(browser::article::listen(&send));
+        } else {
+            listeners.extend(browser::listen_to_other_tabs(&send));
         }
         let mut app = App {
             ring: RingFrame::of(&model),
@@ -265,7 +264,7 @@ impl Component for App {
         }
         self.model.article.outbox.drain(..).for_each(|message| browser::article::post(&message));
         panic_backup::refresh(&self.model);
-        match (self.model.runs.trouble.is_some(), &self.unload_listener) {
+        match (self.model.has_unsaved_work(), &self.unload_listener) {
             (true, None) => self.unload_listener = Some(browser::ask_before_leaving()),
             (false, Some(_)) => self.unload_listener = None,
             _ => {}
@@ -305,9 +304,6 @@ impl Component for App {
 
     fn rendered(&mut self, _ctx: &Context<App>, _first_render: bool) {
         self.is_rendering = false;
-        if std::mem::take(&mut self.model.playlist.is_unsaved) {
-            presentation::save_playlist(&self.model);
-        }
         for effect in std::mem::take(&mut self.model.errands) {
             match effect {
                 SideEffect::Search(order) => {
@@ -331,6 +327,9 @@ impl Component for App {
                 SideEffect::LeaveLine => self.focus.leave_text_input(),
                 effect => browser::run(effect, &self.model, &self.send),
             }
+        }
+        if !self.model.pending.borrow().requests.is_empty() {
+            browser::run_storage_requests(&self.model, &self.send);
         }
         self.motion.move_to(self.display_time());
         self.focus.restore();

@@ -6,6 +6,7 @@
 pub(crate) mod about;
 pub(crate) mod action_buttons;
 pub(crate) mod aligned_logs;
+pub(crate) mod backup;
 pub mod branches;
 pub(crate) mod button;
 pub mod caption;
@@ -57,6 +58,7 @@ pub(crate) mod tool;
 #[cfg(test)]
 mod transcript_tests;
 pub mod transport;
+pub(crate) mod typed_text;
 pub mod why;
 
 #[doc(hidden)]

@@ -6,6 +6,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{File, Response};
 
 use crate::script::decode::{Decoded, decode_or_guess};
+use crate::script::file::MAX_SCRIPT_BYTES;
 use crate::words::language::phrase;
 
 /// Fetches a URL.
@@ -60,20 +61,21 @@ fn network_error(_: JsValue) -> String {
     "the server can't be reached".into()
 }
 
-/// Reads a file as text, replacing invalid bytes with `U+FFFD`.
+/// Reads a file as text.
 ///
 /// # Errors
 ///
-/// If the browser cannot read the file, for example because it has been moved.
+/// If the file is too large or binary, or the browser cannot read it, for example because it has been moved.
 pub async fn read(file: &File) -> Result<String, String> {
     read_with_notice(file).await.map(|decoded| decoded.text)
 }
 
 /// Works like [`read`], and also reports a guessed encoding.
 pub(crate) async fn read_with_notice(file: &File) -> Result<Decoded, String> {
+    if file.size() > MAX_SCRIPT_BYTES as f64 {
+        return Err(format!("it is larger than {} MB", MAX_SCRIPT_BYTES >> 20));
+    }
     let buffer = JsFuture::from(file.array_buffer()).await.map_err(|_| phrase!("link.unreadable").text())?;
     let bytes = Uint8Array::new(&buffer).to_vec();
-    // The caller recognizes a binary file by the replacement characters and reports it.
-    let lossy = |_| Decoded { text: String::from_utf8_lossy(&bytes).into_owned(), notice: None };
-    Ok(decode_or_guess(bytes.clone()).unwrap_or_else(lossy))
+    decode_or_guess(bytes).map_err(|_| phrase!("open.no_text").to_string())
 }

@@ -1,4 +1,4 @@
-//! Browser access for lessons: fetching files, saving progress, the address and the date.
+//! Browser access for lessons: fetching files, the address and the date.
 
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
@@ -6,19 +6,10 @@ use web_sys::File;
 use yew::Callback;
 
 use crate::ui::browser::fetching::{download_text, read};
-use crate::ui::browser::{address, language, storage};
+use crate::ui::browser::{address, language};
 use crate::ui::state::activities::lesson::update::LessonMsg;
 use crate::ui::state::model::lesson::effects::LessonEffect;
-use crate::ui::state::model::lesson::progress::Progress;
 use crate::ui::state::model::msg::Msg;
-
-/// The storage key of the progress.
-const PROGRESS_KEY: &str = "progress";
-
-/// Returns the saved progress, or an empty string.
-pub fn load_progress() -> String {
-    storage::get(PROGRESS_KEY).unwrap_or_default()
-}
 
 /// Runs a side effect, and sends its result as a message.
 pub fn run(effect: LessonEffect, send: &Callback<Msg>) {
@@ -32,7 +23,8 @@ pub fn run(effect: LessonEffect, send: &Callback<Msg>) {
                 send.emit(Msg::Learn(LessonMsg::Loaded { file, text }));
             });
         }
-        LessonEffect::Keep(text) => save_progress(&text),
+        // `browser::run` passes this one to the storage.
+        LessonEffect::Keep(_) => {}
         LessonEffect::Address(fragment) => {
             let address = &address::to_url(fragment);
             let history = web_sys::window().and_then(|window| window.history().ok());
@@ -42,18 +34,7 @@ pub fn run(effect: LessonEffect, send: &Callback<Msg>) {
     }
 }
 
-fn save_progress(text: &str) {
-    let mut all = Progress::default();
-    if all.take(text).is_err() {
-        return;
-    }
-    // Merges what other tabs saved. Anything unreadable is overwritten.
-    let _ = all.take(&load_progress());
-    // If storage is full, this progress is lost. Saved runs are never deleted to make space.
-    storage::set(PROGRESS_KEY, &all.write());
-}
-
-/// Reads a file of progress, and sends its text as a message.
+/// Reads a backup or a progress file, and sends its text as a message.
 pub fn read_file(file: File, send: Callback<Msg>) {
     spawn_local(async move {
         send.emit(Msg::Learn(LessonMsg::Import(read(&file).await)));

@@ -1,20 +1,23 @@
-//! Takes a playlist out of the browser's storage, and puts a received one in.
+//! Hands a playlist out as a link or a file.
 
 use yew::Callback;
 
-use crate::recording::link::MAX_LINK_LENGTH;
-use crate::ui::browser::{clipboard, files, run_storage, window};
+use crate::ui::browser::{clipboard, files, window};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::playlist::{NamedRun, PlaylistMsg};
 use crate::ui::state::model::stage::StageMsg;
-use crate::ui::state::tools::runs::{RunsMsg, playlist_link};
+use crate::ui::state::run::storage::SavedWork;
+use crate::ui::state::tools::runs::playlist_link;
 use crate::ui::state::tools::sharing::describe_copy;
 use crate::words::language::phrase;
 use crate::words::with_gap;
 
+/// The length of a message in Discord. For a longer link, the page recommends the file.
+const MAX_CHAT_LETTERS: usize = 2_000;
+
 /// Returns the link to the runs with these names, or why there can be none.
-fn make_link(names: &[String]) -> Result<String, String> {
-    let load = |name: &String| match run_storage::load_run(name) {
+fn make_link(work: &SavedWork, names: &[String]) -> Result<String, String> {
+    let load = |name: &String| match work.load_run(name) {
         Some(text) => Ok(NamedRun { name: name.clone(), text }),
         None => Err(phrase!("playlist.missing", name = name).to_string()),
     };
@@ -23,44 +26,31 @@ fn make_link(names: &[String]) -> Result<String, String> {
     Ok(format!("{}{fragment}", address.split(['?', '#']).next().unwrap_or_default()))
 }
 
-pub(crate) fn copy_link(names: &[String], send: &Callback<Msg>) {
+pub(crate) fn copy_link(work: &SavedWork, names: &[String], send: &Callback<Msg>) {
     let report = send.reform(|status| wrap(PlaylistMsg::Report(status)));
-    let link = match make_link(names) {
+    let link = match make_link(work, names) {
         Ok(link) => link,
         Err(why) => return report.emit(why),
     };
-    let is_long = link.len() > MAX_LINK_LENGTH;
+    let is_long = link.len() > MAX_CHAT_LETTERS;
     clipboard::copy(&link, move |is_copied| {
         report.emit(match (is_copied, is_long) {
             (false, _) => phrase!("playlist.not_copied").to_string(),
             (true, false) => describe_copy(true).into(),
             (true, true) => {
                 with_gap(describe_copy(true))
-                    + &phrase!("share.too_long", n = MAX_LINK_LENGTH / 1_000).to_string()
+                    + &phrase!("share.too_long", n = MAX_CHAT_LETTERS / 1_000).to_string()
             }
         })
     });
 }
 
-pub(crate) fn save_file(names: &[String], send: &Callback<Msg>) {
-    let status = make_link(names).map(|link| {
+pub(crate) fn save_file(work: &SavedWork, names: &[String], send: &Callback<Msg>) {
+    let status = make_link(work, names).map(|link| {
         files::download_text(&format!("{}.txt", phrase!("playlist.title")), &(link + "\n"));
         phrase!("playlist.saved").to_string()
     });
     send.emit(wrap(PlaylistMsg::Report(status.unwrap_or_else(|why| why))));
-}
-
-/// Stores all of these runs, or none of them if the storage is too full.
-pub(crate) fn keep(runs: &[NamedRun], presents: bool, send: &Callback<Msg>) {
-    let runs = playlist_link::choose_names(runs, &run_storage::load_run);
-    let new: Vec<_> = runs.iter().filter(|run| run_storage::load_run(&run.name).is_none()).collect();
-    if !new.iter().all(|run| run_storage::store_text(&run.name, &run.text)) {
-        new.iter().for_each(|run| run_storage::remove_text(&run.name));
-        return send.emit(wrap(PlaylistMsg::Report(phrase!("playlist.no_room").to_string())));
-    }
-    let names = runs.into_iter().map(|run| run.name).collect();
-    send.emit(wrap(PlaylistMsg::Kept { names, presents }));
-    send.emit(Msg::Runs(RunsMsg::Kept(Ok(run_storage::all()))));
 }
 
 fn wrap(msg: PlaylistMsg) -> Msg {

@@ -1,4 +1,4 @@
-//! The browser's part of a presentation: a clicker's keys, the stored playlist, and what a tab keeps over a reload.
+//! The browser's part of a presentation: a clicker's keys, and what a tab keeps over a reload.
 
 use js_sys::Reflect;
 use web_sys::KeyboardEvent;
@@ -9,8 +9,6 @@ use crate::ui::state::model::keys::{self, Focus, KeyPress};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::shell::visit::reload::{self, TabMemory};
 
-/// The key of the playlist, which has one run's name on each line.
-const PLAYLIST_KEY: &str = "playlist";
 /// The key of this tab's fragment and bookmark, each on a line.
 const BOOKMARK_KEY: &str = "stop";
 
@@ -30,20 +28,6 @@ pub(super) fn message_for(press: &KeyPress, event: &KeyboardEvent) -> Option<Msg
     let text = Reflect::get(event.target()?.as_ref(), &"value".into()).ok()?.as_string().unwrap_or_default();
     // In a field, a clicker's blank-screen key types a b. That must not take the arrows away from the clicker.
     keys::message_while_presenting(press, press.on == Focus::Text && !text.trim_matches('b').is_empty())
-}
-
-/// Loads the playlist, without the runs that no longer exist.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn load_playlist(model: &mut Model) {
-    let stored = storage::get(PLAYLIST_KEY).unwrap_or_default();
-    let existing = stored.lines().filter(|name| model.runs.kept.iter().any(|run| run.name == *name));
-    model.playlist.names = existing.map(String::from).collect();
-}
-
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn save_playlist(model: &Model) {
-    // If the storage is full, saving the open run fails too, and reports it.
-    storage::set(PLAYLIST_KEY, &model.playlist.names.join("\n"));
 }
 
 /// Remembers the open place and the way back as the page closes.

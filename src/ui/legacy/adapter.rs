@@ -8,8 +8,10 @@ use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::lesson::effects::LessonEffect;
 use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::panes::{Pane, Panes};
+use crate::ui::state::model::runs::Runs;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::{Model, StartupInput};
+use crate::ui::state::run::storage::is_seen;
 use crate::ui::state::shell::update::apply;
 use crate::ui::state::shell::visit::address;
 use crate::ui::state::tools::screen::Rail;
@@ -22,6 +24,17 @@ impl Model {
         let mut model = Model::start(remembered, None, None);
         write_fields(&mut model);
         model
+    }
+}
+
+impl Runs {
+    /// Returns the name to save under, given the text `stored` under the current name. If another tab wrote
+    /// that text, this is a new name.
+    pub fn place(&self, stored: Option<&str>) -> String {
+        match stored {
+            Some(text) if !is_seen(self.seen.get(), text) => self.unique_name(&self.name),
+            _ => self.name.clone(),
+        }
     }
 }
 

@@ -6,7 +6,7 @@
 pub use crate::ui::base::moment::Moment;
 pub mod app {
     pub use crate::ui::base::direction::Direction;
-    pub use crate::ui::browser::run_storage::import;
+    pub use crate::ui::browser::run_files::import;
     pub use crate::ui::page::{App, AppMsg as Call};
     pub use crate::ui::state::activities::lesson::update::LessonMsg as Learn;
     pub use crate::ui::state::model::msg::{

@@ -44,10 +44,12 @@ pub mod search;
 pub mod sharing;
 pub mod stage;
 pub(crate) mod stops;
+pub(crate) mod storage;
 pub mod stretch;
 pub(crate) mod time;
 pub(crate) mod visit;
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use crate::raft::{ServerId, Time};
@@ -83,6 +85,7 @@ use crate::ui::state::model::script_runner::ScriptRunner;
 use crate::ui::state::model::search::SearchState;
 use crate::ui::state::model::sharing::Sharing;
 use crate::ui::state::model::stage::Stage;
+use crate::ui::state::model::storage::Pending;
 use crate::ui::state::model::stretch::Stretch;
 use crate::ui::state::model::time::lost::LostMark;
 use crate::ui::state::model::time::playback::Playback;
@@ -176,6 +179,8 @@ pub struct Model {
     pub(crate) visit: Visit,
     pub(crate) guide: Guide,
     pub(crate) playlist: Playlist,
+    /// What has yet to reach the storage. Copies of the model share it.
+    pub(crate) pending: Rc<RefCell<Pending>>,
     pub(crate) demo: Demo,
     /// Whether a clicker's key has blanked the presenter view.
     pub(crate) is_blank: bool,

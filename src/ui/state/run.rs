@@ -16,6 +16,7 @@ pub mod presets;
 pub mod saved_run;
 pub mod set_button;
 pub(crate) mod starting_logs;
+pub(crate) mod storage;
 pub mod zone;
 
 // The paths of earlier releases.

@@ -14,6 +14,7 @@ use crate::ui::state::time::notes;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::sentence;
 use crate::ui::view::header::place::CURRENT_STOP_ID;
+use crate::ui::view::typed_text::TypedText;
 use crate::words::language::{Phrase, phrase};
 
 /// The same limit as that of the field under *Add caption*.
@@ -142,8 +143,13 @@ struct FieldProps {
 fn LineField(FieldProps { draft, text, send }: &FieldProps) -> Html {
     let node = use_node_ref();
     let field = node.clone();
-    use_effect_with(text.clone(), move |text| {
-        field.cast::<HtmlInputElement>().iter().for_each(|field| field.set_value(text))
+    let typed = TypedText::of(&format!("line {} {text}", draft.position));
+    let oninput = typed.record();
+    use_effect_with((typed.clone(), text.clone()), move |(typed, text)| typed.restore(&field, text));
+    let cancelled = typed.clone();
+    let cancel = send.reform(move |_: MouseEvent| {
+        cancelled.forget();
+        wrap(DemoMsg::Write(None))
     });
     let field = node.clone();
     // Focusing a field can't fail.
@@ -151,6 +157,7 @@ fn LineField(FieldProps { draft, text, send }: &FieldProps) -> Html {
     let field = node.clone();
     let onsubmit = send.reform(move |event: SubmitEvent| {
         event.prevent_default();
+        typed.forget();
         wrap(DemoMsg::Submit(field.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default()))
     });
     // A press takes the focus from the field. What is typed next must not go to the command line.
@@ -163,12 +170,12 @@ fn LineField(FieldProps { draft, text, send }: &FieldProps) -> Html {
     let hint = if draft.is_caption { phrase!("captions.field") } else { phrase!("demo.action.field") };
     html! {
         <form {onsubmit} onclick={refocus}>
-            <input ref={node} type="text" aria-label={hint.text()} placeholder={hint.text()} maxlength={MAX_LETTERS}
+            <input ref={node} {oninput} type="text" aria-label={hint.text()} placeholder={hint.text()} maxlength={MAX_LETTERS}
                 autocomplete="off" autocapitalize={(!draft.is_caption).then_some("off")} spellcheck={draft.is_caption.to_string()} />
             <p role="status">{ sentence(&draft.mistake) }</p>
             <div class="row">
                 if !draft.replaces { { kind(false, phrase!("demo.action")) }{ kind(true, phrase!("demo.caption")) } }
-                <button class="btn plain" type="button" onclick={send_on_click(wrap(DemoMsg::Write(None)), send)}>{ phrase!("result.cancel").text() }</button>
+                <button class="btn plain" type="button" onclick={cancel}>{ phrase!("result.cancel").text() }</button>
                 <button class="btn primary">{ phrase!("demo.submit").text() }</button>
             </div>
         </form>

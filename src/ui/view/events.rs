@@ -19,6 +19,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::tools::find::event_list::{
     EventList, EventListMsg, ListedRow, RowPosition, ScanStatus,
 };
+use crate::ui::view::typed_text::TypedText;
 use crate::words::Weight;
 use crate::words::language::phrase;
 
@@ -55,7 +56,7 @@ pub fn Events(props: &Props) -> Html {
                 <ol class="event-list">{ for rows.iter().map(|row| event_row(row, &props.send)) }</ol>
                 <button class="btn small" disabled={after == 0} onclick={browse(EventListMsg::Later)}>{ format!("{after} later") }</button>
             </div>
-            { note_form(&props.send) }
+            <NoteForm send={props.send.clone()} />
         </div>
     }
 }
@@ -216,20 +217,30 @@ fn select(
     }
 }
 
+#[derive(Properties, PartialEq)]
+struct NoteProps {
+    send: Callback<Msg>,
+}
+
 /// Renders the form that adds a note at the current time. Notes are saved with the run.
-fn note_form(send: &Callback<Msg>) -> Html {
-    let onsubmit = send.reform(|event: SubmitEvent| {
+#[component]
+fn NoteForm(NoteProps { send }: &NoteProps) -> Html {
+    let node = use_node_ref();
+    let typed = TypedText::of(NOTE_FIELD_ID);
+    let oninput = typed.record();
+    use_effect_with((typed.clone(), node.clone()), |(typed, node)| typed.restore(node, ""));
+    let field = node.clone();
+    let onsubmit = send.reform(move |event: SubmitEvent| {
         event.prevent_default();
-        let field =
-            web_sys::window().and_then(|w| w.document()).and_then(|d| d.get_element_by_id(NOTE_FIELD_ID));
-        let field: Option<HtmlInputElement> = field.and_then(|field| field.dyn_into().ok());
+        typed.forget();
+        let field = field.cast::<HtmlInputElement>();
         let text = field.as_ref().map(HtmlInputElement::value).unwrap_or_default();
         field.iter().for_each(|field| field.set_value(""));
         Msg::List(EventListMsg::Note(text))
     });
     html! {
         <form class="note-line" {onsubmit}>
-            <input id={NOTE_FIELD_ID} type="text" aria-label={phrase!("captions.field").text()} placeholder={phrase!("captions.field").text()} maxlength="300" autocomplete="off" />
+            <input ref={node} {oninput} id={NOTE_FIELD_ID} type="text" aria-label={phrase!("captions.field").text()} placeholder={phrase!("captions.field").text()} maxlength="300" autocomplete="off" />
             <button class="btn">{ phrase!("captions.set").text() }</button>
         </form>
     }

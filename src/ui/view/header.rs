@@ -66,7 +66,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let heading = heading::of(model);
     let faults = faults::list(model);
     let is_modified = is_modified(&model.frame.cluster);
-    let unsaved = model.runs.trouble.is_some().then(|| model.runs.name.clone());
+    let unsaved = model.has_unsaved_work().then(|| model.name_unsaved_work());
     let has_chip = is_modified || !faults.is_empty();
     html! {
         <header class={classes!("top", heading.is_some().then_some("has-activity"), has_chip.then_some("has-chip"))} data-run={model.runs.name.clone()}>
@@ -110,7 +110,7 @@ fn commands_heading(send: &Callback<Msg>) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct LinksProps {
-    /// The name of a run that should be saved and couldn't be.
+    /// The name of something that should be saved and couldn't be.
     unsaved: Option<String>,
     is_assigned: bool,
     is_modified: bool,

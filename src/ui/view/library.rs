@@ -10,7 +10,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::button::{button, tabs};
 use crate::ui::view::lesson::{self, list, practice, results};
-use crate::ui::view::{runs, scenarios};
+use crate::ui::view::{backup, runs, scenarios};
 use crate::words::language::phrase;
 
 pub(super) fn view(shelf: Shelf, model: &Model, send: &Callback<Msg>) -> Html {
@@ -30,9 +30,13 @@ pub(super) fn view(shelf: Shelf, model: &Model, send: &Callback<Msg>) -> Html {
         (Shelf::Lessons, _) => list::view(list::lessons, learning, send),
         (Shelf::Challenges, _) => list::view(list::challenges, learning, send),
         (Shelf::Practice, _) => practice::view(learning, send),
-        (Shelf::Runs, _) => {
-            html! { <>{ playlist::offer(&model.playlist, send) }<div class="saved-runs">{ runs::view(&model.runs, send) }{ playlist::view(model, send) }</div></> }
-        }
+        (Shelf::Runs, _) => html! {
+            <>
+                { playlist::offer(&model.playlist, send) }
+                <div class="saved-runs">{ runs::draw(&model.runs, &model.pending.borrow(), send) }{ playlist::view(model, send) }</div>
+                <div class="runs">{ backup::view(&learning.said, send) }</div>
+            </>
+        },
         (Shelf::Teaching, Some(results)) => results::view(learning, results, send),
         (Shelf::Teaching, None) => html! {
             <>

@@ -4,13 +4,19 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::ui::browser::picker;
-use crate::ui::browser::run_storage::import;
+use crate::ui::browser::run_files::import;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::storage::Pending;
 use crate::ui::state::tools::runs::{Runs, RunsMsg, SavedRunInfo};
 use crate::words::language::{phrase, translate};
 
 /// Renders the dialog's content.
 pub fn view(runs: &Runs, send: &Callback<Msg>) -> Html {
+    draw(runs, &Pending::default(), send)
+}
+
+/// Like [`view`], and marks the runs that the storage has refused.
+pub(super) fn draw(runs: &Runs, pending: &Pending, send: &Callback<Msg>) -> Html {
     let change = |change: RunsMsg| send.reform(move |_: MouseEvent| Msg::Runs(change.clone()));
 
     let rename = send.reform(|event: Event| {
@@ -23,7 +29,7 @@ pub fn view(runs: &Runs, send: &Callback<Msg>) -> Html {
             <label for="run-name">{ phrase!("runs.current_run").text() }</label>
             <input id="run-name" type="text" value={runs.name.clone()} onchange={rename} maxlength="60" autocomplete="off" />
             <p role="status">{ save_status(runs, is_saved) }</p>
-            <ul>{ for runs.kept.iter().map(|run| saved_run_row(run, runs, send)) }</ul>
+            <ul>{ for runs.kept.iter().map(|run| saved_run_row(run, runs, pending, send)) }</ul>
             <div class="row">
                 { import_button(send) }
                 <button class="btn" onclick={change(RunsMsg::Export)}>{ phrase!("runs.export_raft").text() }</button>
@@ -75,6 +81,7 @@ fn save_status(runs: &Runs, is_saved: bool) -> String {
 fn saved_run_row(
     SavedRunInfo { name, size, modified }: &SavedRunInfo,
     runs: &Runs,
+    pending: &Pending,
     send: &Callback<Msg>,
 ) -> Html {
     let open = send.reform({
@@ -90,6 +97,7 @@ fn saved_run_row(
     html! {
         <li key={name.clone()}>
             <b>{ translate(name) }</b>{ modified.then(|| html! { <span class="modified modified-run-tag">{ phrase!("runs.modified_raft").text() }</span> }) }<small>{ format!("{} kB", size / 1_000 + 1) }</small>
+            if pending.runs.contains_key(name) { <strong>{ phrase!("top.unsaved").text() }</strong> }
             <button class="btn" disabled={is_open} aria-label={format!("{label} {}", translate(name))} onclick={open}>{ label }</button>
             <button class="btn" aria-label={phrase!("runs.delete.named", name = translate(name)).to_string()} onclick={delete}>{ phrase!("runs.delete").text() }</button>
         </li>

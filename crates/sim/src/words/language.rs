@@ -26,7 +26,7 @@ use std::sync::LazyLock;
 use crate::raft::rules::Rule;
 
 /// The names of phrases that were removed from English. A translation that still has these phrases stays valid.
-const RETIRED_PHRASES: [&str; 156] = [
+const RETIRED_PHRASES: [&str; 159] = [
     "fault.scenario",
     "lesson.come_back",
     "message.turning_point",
@@ -49,6 +49,9 @@ const RETIRED_PHRASES: [&str; 156] = [
     "task.youve_left",
     "task.off_the_way",
     "script.case",
+    "course.saved_browser",
+    "course.export",
+    "course.import",
     "puzzle.stop_presenting",
     "puzzle.onward",
     "inspector.close",

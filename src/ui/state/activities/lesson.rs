@@ -39,7 +39,6 @@ pub use crate::ui::state::activities::lesson::loading::LoadState;
 pub(crate) use crate::ui::state::activities::lesson::loading::reload;
 pub(crate) use crate::ui::state::activities::lesson::opening::request_index;
 pub use crate::ui::state::activities::lesson::opening::{on_run_replaced, open};
-pub(crate) use crate::ui::state::activities::lesson::progress_file::import_opened_file;
 pub use crate::ui::state::activities::lesson::update::{LessonMsg, update};
 pub use crate::ui::state::model::lesson::place::{AnswerState, SolutionState, StepState};
 

@@ -164,8 +164,8 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
         StageMsg::ResumeStory | StageMsg::BackToScenario => resume(model),
         StageMsg::Blank => model.is_blank ^= true,
         StageMsg::OpeningScreen => guide::start_over(model, None, NewPace::Usual),
-        // `update` handles this message.
-        StageMsg::Arrive(..) => {}
+        // `update` handles these messages.
+        StageMsg::Arrive(..) | StageMsg::Storage(_) => {}
         StageMsg::LeaveCourse if model.shows_puzzles() => _ = model.go(Move::Leave),
         StageMsg::LeaveCourse => lesson::opening::leave(model),
         StageMsg::FreshCluster(servers) => guide::start_over(model, Some(servers), NewPace::AsBefore),

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::raft::ServerId;
 
 /// What the comment with a marked caption begins with, in a saved run.
-const MARK_COMMENT: &str = "# Caption to check: ";
+pub(crate) const MARK_COMMENT: &str = "# Caption to check: ";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Demo {

@@ -1,5 +1,7 @@
 //! The saved runs that are presented one after another.
 
+use std::collections::BTreeSet;
+
 use crate::raft::Time;
 use crate::ui::base::direction::Direction;
 
@@ -7,8 +9,6 @@ use crate::ui::base::direction::Direction;
 pub(crate) struct Playlist {
     /// The names of the runs, in their order.
     pub names: Vec<String>,
-    /// Whether the browser has yet to store `names`.
-    pub is_unsaved: bool,
     /// The direction in which the clicker went to the run that is being loaded; `None` if it loads no run.
     pub arrival: Option<Direction>,
     /// The time up to which the open run was recorded when the clicker reached it.
@@ -40,6 +40,10 @@ pub enum PlaylistMsg {
     Move(String, Direction),
     /// Starts the presenter view with the first run.
     Present,
+    /// Stores the received runs.
+    Keep {
+        presents: bool,
+    },
     /// The browser has stored the received runs under these names. With `presents`, the first of them is to be presented.
     Kept {
         names: Vec<String>,
@@ -64,18 +68,44 @@ impl Playlist {
             Direction::Onward => Some(position + 1).filter(|next| *next < self.names.len()),
         }
     }
+}
 
-    pub fn rename(&mut self, old: &str, new: &str) {
-        if let Some(position) = self.position(old) {
-            self.names[position] = new.into();
-            self.is_unsaved = true;
-        }
-    }
+/// A change to the playlist. It names its items, so it also applies to a list that another tab has changed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum PlaylistEdit {
+    /// Puts these items at the end, also those that are listed already.
+    Append(Vec<String>),
+    /// Appends those of these items that aren't listed yet.
+    Include(Vec<String>),
+    Remove(String),
+    Swap(String, String),
+    /// Replaces the first name by the second.
+    Rename(String, String),
+}
 
-    pub fn remove(&mut self, name: &str) {
-        if let Some(position) = self.position(name) {
-            self.names.remove(position);
-            self.is_unsaved = true;
+impl PlaylistEdit {
+    pub fn apply(&self, items: &mut Vec<String>) {
+        let find = |name: &String| items.iter().position(|item| item == name);
+        match self {
+            PlaylistEdit::Append(new) => {
+                items.retain(|item| !new.contains(item));
+                items.extend_from_slice(new);
+            }
+            PlaylistEdit::Include(new) => {
+                let mut listed: BTreeSet<String> = items.iter().cloned().collect();
+                items.extend(new.iter().filter(|item| listed.insert((*item).clone())).cloned());
+            }
+            PlaylistEdit::Remove(name) => items.retain(|item| item != name),
+            PlaylistEdit::Swap(one, other) => {
+                if let Some((one, other)) = find(one).zip(find(other)) {
+                    items.swap(one, other);
+                }
+            }
+            PlaylistEdit::Rename(old, new) => match (find(old), find(new)) {
+                (Some(position), None) => items[position].clone_from(new),
+                (Some(position), Some(_)) => _ = items.remove(position),
+                (None, _) => {}
+            },
         }
     }
 }

@@ -19,7 +19,8 @@ pub struct Runs {
     pub is_too_large: bool,
     /// The status message of the latest action.
     pub said: String,
-    /// Hash of the open run as this tab last read or wrote it, used to detect changes by another tab.
+    /// Hash of the open run as this tab last read or wrote it, used to detect changes by another tab. It is `None`
+    /// if the run was never saved.
     pub seen: Rc<Cell<Option<TextHash>>>,
 }
 
@@ -87,20 +88,13 @@ pub(crate) fn free_name(first: &str, stem: &str, is_taken: impl Fn(&str) -> bool
 impl Runs {
     /// Returns `wanted`, with a number appended if a saved run already has that name.
     pub(crate) fn unique_name(&self, wanted: &str) -> String {
-        free_name(wanted, wanted, |name| self.has(name))
+        // The stored playlist gives line ends and tabs a meaning.
+        let wanted = wanted.replace(char::is_control, " ");
+        free_name(&wanted, &wanted, |name| self.has(name))
     }
 
-    fn has(&self, name: &str) -> bool {
+    pub(crate) fn has(&self, name: &str) -> bool {
         self.kept.iter().any(|kept| kept.name == name)
-    }
-
-    /// Returns the name to save under, given the text `stored` under the current name. If another tab wrote
-    /// that text, this is a new name.
-    pub fn place(&self, stored: Option<&str>) -> String {
-        match stored {
-            Some(text) if self.seen.get() != Some(hash_text(text)) => self.unique_name(&self.name),
-            _ => self.name.clone(),
-        }
     }
 
     /// Returns an unused name for a new run.

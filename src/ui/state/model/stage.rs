@@ -15,6 +15,7 @@ use crate::ui::state::model::layout::{Section, Shelf, Tool};
 use crate::ui::state::model::log_editor::{LogEditor, LogEditorMsg};
 use crate::ui::state::model::playlist::PlaylistMsg;
 use crate::ui::state::model::screen::LanguageChoice;
+use crate::ui::state::model::storage::StorageMsg;
 
 /// What the stage remembers besides the run. The console keeps the commands that have run.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -168,6 +169,8 @@ pub enum StageMsg {
     Practice(PracticeMsg),
     #[doc(hidden)] // internal
     Playlist(PlaylistMsg),
+    #[doc(hidden)] // internal
+    Storage(StorageMsg),
     #[doc(hidden)] // internal
     Demo(DemoMsg),
     /// Returns from a "what if" to the story.

@@ -136,9 +136,31 @@ impl Visit {
         }
     }
 
-    /// Returns the `Runs::seen` of the latest place that was left with this saved run.
-    pub fn find_seen(&self, run_name: &str) -> Option<&Rc<Cell<Option<TextHash>>>> {
-        self.left.iter().rfind(|left| left.bookmark.has_saved_run(run_name)).map(|left| &left.seen)
+    /// Returns the name, the text and the `Runs::seen` of each saved run that was left.
+    pub fn list_saved_runs(&self) -> impl Iterator<Item = (&str, &str, &Cell<Option<TextHash>>)> {
+        let saved = self.left.iter().filter(|left| left.bookmark.is_saved);
+        saved.filter_map(|left| Some((&*left.bookmark.run_name, left.bookmark.run.as_deref()?, &*left.seen)))
+    }
+
+    /// Returns whether the visitor's open run has taken the place of this saved run. Going from link to link doesn't count.
+    pub fn has_replaced(&self, run_name: &str) -> bool {
+        self.undo_target().and_then(|id| self.find(id)).is_some_and(|left| {
+            left.bookmark.has_saved_run(run_name)
+                && (left.bookmark.link.is_empty() || self.here.link.is_empty())
+        })
+    }
+
+    /// Takes a deleted run out of the places that were left. Back then finds a fresh cluster, or the unchanged story.
+    pub fn forget_run(&mut self, run_name: &str) {
+        for left in self.left.iter_mut().filter(|left| left.bookmark.has_saved_run(run_name)) {
+            let Bookmark { id, came_from, .. } = *left.bookmark;
+            let mut bookmark = Bookmark { id, came_from, ..Bookmark::default() };
+            if !left.bookmark.kind.is_own() {
+                bookmark.kind = left.bookmark.kind.clone();
+                bookmark.address.clone_from(&left.bookmark.address);
+            }
+            *left = Snapshot { bookmark: Rc::new(bookmark), model: None, seen: Rc::default() };
+        }
     }
 
     /// Makes the lessons that were left load again on return, because other lessons have replaced the course.

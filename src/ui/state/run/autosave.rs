@@ -1,10 +1,15 @@
 //! Saves the open run automatically and prevents closing it unsaved.
 
+use std::rc::Rc;
+
 use crate::recording::Recording;
 use crate::ui::state::model::Model;
-use crate::ui::state::model::msg::SideEffect;
-use crate::ui::state::model::runs::{Runs, SavedRunInfo, hash_text};
+use crate::ui::state::model::msg::{Msg, SideEffect};
+use crate::ui::state::model::notice::Notice;
+use crate::ui::state::model::runs::{Runs, RunsMsg, SavedRunInfo};
+use crate::ui::state::model::storage::Request;
 use crate::ui::state::run::saved_run;
+use crate::words::language::{phrase, translate};
 
 /// Real runs grow by megabytes, and would crowd all other runs out of the browser's storage.
 const MAX_REAL_RUN_BYTES: usize = 300_000;
@@ -26,10 +31,17 @@ pub fn needs_saving(model: &Model) -> bool {
 }
 
 fn is_touched(model: &Model) -> bool {
-    let recording = model.player.recording();
-    let is_changed = recording.acts.len() > usize::from(model.guide.has_only_auto_write)
-        || recording.setup != Model::first_setup();
-    is_changed && !model.is_prepared() && is_storable(model)
+    // A run that was saved once is saved again when its last statement is taken back.
+    (has_changes(model) || model.runs.seen.get().is_some()) && !model.is_prepared() && is_storable(model)
+}
+
+/// Returns whether the run differs from that of the opening screen.
+pub(crate) fn has_changes(model: &Model) -> bool {
+    has_own_statements(model) || model.player.recording().setup != Model::first_setup()
+}
+
+pub(crate) fn has_own_statements(model: &Model) -> bool {
+    model.player.recording().acts.len() > usize::from(model.guide.has_only_auto_write)
 }
 
 /// Returns false for a real run that is large or may still grow. It can only be saved as a file.
@@ -61,19 +73,23 @@ pub fn branch_off(model: &mut Model, how: &str) -> bool {
         return false;
     }
     let name = model.runs.name.clone();
-    model.runs.seen.set(None);
-    let text = saved_run::write(model);
-    save_closed_run(&mut model.runs, &mut model.errands, &text);
+    save_closed_run(model, &saved_run::write(model));
+    model.runs.seen = Rc::default();
     model.runs.name = model.runs.unique_name(&format!("{name} {how}"));
     true
 }
 
 /// Saves the open run's text, because another run is about to take its place.
-pub(crate) fn save_closed_run(runs: &mut Runs, errands: &mut Vec<SideEffect>, text: &str) {
-    if runs.seen.get() == Some(hash_text(text)) {
-        return;
+pub(crate) fn save_closed_run(model: &mut Model, text: &str) {
+    let Model { runs, errands, pending, .. } = model;
+    // A renaming that is still to come would rename the next run. This run is saved as a copy instead.
+    let is_renaming = |effect: &SideEffect| matches!(effect, SideEffect::RenameRun(_));
+    if errands.iter().any(is_renaming) {
+        errands.retain(|effect| !is_renaming(effect));
+        runs.seen.set(None);
     }
     let name = runs.name.clone();
+    pending.borrow_mut().closing.push((name.clone(), runs.seen.clone()));
     // The browser reports the new list only later, and the next run must not take this name meanwhile.
     runs.kept.retain(|kept| kept.name != name);
     runs.kept.push(SavedRunInfo {
@@ -83,4 +99,48 @@ pub(crate) fn save_closed_run(runs: &mut Runs, errands: &mut Vec<SideEffect>, te
     });
     runs.kept.sort();
     errands.push(SideEffect::KeepText { name, text: text.into() });
+}
+
+/// Returns the notice that says where a run went when another run took its place.
+pub(crate) fn announce_set_aside(name: &str) -> Notice {
+    let text = phrase!("storage.set_aside", name = translate(name)).to_string();
+    Notice::new(text, phrase!("storage.open_again").text(), Msg::Runs(RunsMsg::Open(name.into())))
+}
+
+/// Gives a fresh cluster another name if it has none, or if a saved run has taken its name meanwhile.
+pub(crate) fn give_up_taken_name(model: &mut Model) {
+    let runs = &model.runs;
+    let is_fresh = model.activity().is_own() && runs.seen.get().is_none() && !has_changes(model);
+    if is_fresh && (runs.name.is_empty() || runs.has(&runs.name)) {
+        let name = runs.new_name();
+        model.branches.renamed(&model.runs.name, &name);
+        model.runs.name = name;
+    }
+}
+
+impl Model {
+    /// Asks the page to do something with the storage after its next render.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(crate) fn request_storage(&self, request: Request) {
+        self.pending.borrow_mut().requests.push(request);
+    }
+
+    /// Returns whether closing the page would lose a run, a change to the playlist or a result code.
+    pub(crate) fn has_unsaved_work(&self) -> bool {
+        let pending = self.pending.borrow();
+        let has_code = pending.has_code && !self.screen.embedded;
+        self.runs.trouble.is_some() || !pending.runs.is_empty() || !pending.edits.is_empty() || has_code
+    }
+
+    /// Returns the name of the most important thing that isn't saved, given that [`Model::has_unsaved_work`] holds.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(crate) fn name_unsaved_work(&self) -> String {
+        let pending = self.pending.borrow();
+        match pending.runs.keys().next() {
+            _ if self.runs.trouble.is_some() => self.runs.name.clone(),
+            Some(name) => name.clone(),
+            None if pending.edits.is_empty() => phrase!("course.progress").to_string(),
+            None => phrase!("playlist.title").to_string(),
+        }
+    }
 }

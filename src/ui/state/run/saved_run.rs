@@ -4,7 +4,10 @@ pub(crate) mod branches;
 
 use crate::raft::Time;
 use crate::recording::{Moment, Origin, ReadError, Recording};
+use crate::store::duration;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::demo::MARK_COMMENT;
+use crate::ui::state::model::runs::{TextHash, hash_text};
 use crate::ui::state::model::time::playback::SPEEDS;
 use crate::ui::state::run::branches::Branches;
 use crate::words;
@@ -81,6 +84,26 @@ pub fn is_modified(text: &str) -> bool {
     text.lines().take_while(|line| line.starts_with('#')).any(|line| line.starts_with("# Modified Raft"))
 }
 
+/// Returns whether a text's first line says that the page has saved it.
+pub(crate) fn has_header(text: &str) -> bool {
+    text.starts_with(HEADER_PREFIX)
+}
+
+/// Hashes what a visitor has made of a saved run: its set-up, statements and branches. Playing and seeking don't count.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn hash_content(text: &str) -> TextHash {
+    let is_derived = |line: &str| {
+        let is_comment = [HEADER_PREFIX, "# Core ", MARK_COMMENT].iter().any(|start| line.starts_with(start));
+        is_comment || has_header(text) && read_end(line).is_some()
+    };
+    hash_text(&text.split_inclusive('\n').filter(|line| !is_derived(line)).collect::<String>())
+}
+
+/// Returns the end time in a saved run's last line; `None` if that line is something else.
+pub(crate) fn read_end(text: &str) -> Option<u64> {
+    duration::parse(text.lines().next_back()?.strip_prefix("at ")?)
+}
+
 /// Parses a saved run.
 ///
 /// # Errors
@@ -92,12 +115,10 @@ pub fn read(text: &str) -> Result<SavedRun, LoadError> {
     if is_cut {
         return Err(LoadError::CutShort);
     }
-    // A binary file contains NUL bytes or was decoded with replacement characters.
-    if text.contains(['\0', '\u{fffd}']) {
-        return Err(LoadError::NoText);
-    }
     let (recording, end) = Recording::from_script(text).map_err(|unread| match unread {
         ReadError::NoScript(why) if mark.is_some() => LoadError::Newer(why),
+        // A binary file contains NUL bytes or was decoded with replacement characters.
+        ReadError::NoScript(_) if text.contains(['\0', '\u{fffd}']) => LoadError::NoText,
         unread => LoadError::Unread(unread),
     })?;
     let Some((now, stop, count)) = mark.and_then(parse_header) else {

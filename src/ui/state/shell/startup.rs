@@ -29,6 +29,7 @@ use crate::ui::state::model::runs::Runs;
 use crate::ui::state::model::screen::{Preferences, Screen};
 use crate::ui::state::model::sharing::Sharing;
 use crate::ui::state::model::stage::Stage;
+use crate::ui::state::model::storage::Request;
 use crate::ui::state::model::time::playback::{DEFAULT_SPEED, Playback};
 use crate::ui::state::model::time::throttled_frame::ThrottledFrame;
 use crate::ui::state::model::time::viewport::Viewport;
@@ -74,6 +75,9 @@ impl Model {
             if input.panes.has(Pane::History) {
                 model.show_requested_history();
             }
+        }
+        if !model.screen.embedded && (memory.is_some() || !model.runs.kept.is_empty()) {
+            model.request_storage(if memory.is_some() { Request::Resume } else { Request::Refresh });
         }
         history::sync(&mut model, None);
         inside::sync(&mut model, None);
@@ -131,6 +135,7 @@ impl Model {
             visit: Visit::default(),
             guide: Guide::default(),
             playlist: Playlist::default(),
+            pending: Rc::default(),
             demo: Demo::default(),
             is_blank: false,
             stage: Stage::default(),

@@ -7,6 +7,7 @@ use crate::ui::state::activities::live::orders;
 use crate::ui::state::model::keys::{self, KeyPress};
 use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::{LastKey, Model};
+use crate::ui::state::run::autosave;
 use crate::ui::state::tools::console::command::page_commands;
 use crate::ui::state::tools::console::editing::{self, Edit};
 use crate::ui::state::tools::runs;
@@ -60,7 +61,13 @@ fn type_text(model: &mut Model, text: &str, now: f64) {
 /// Undoes a shortcut, including its side effects in the browser.
 fn undo_shortcut(model: &mut Model, before: Model) {
     let mut after = std::mem::replace(model, before);
-    let was_saved = runs::needs_saving(&after);
+    // If only the shortcut made the run worth saving, the saved copy goes too.
+    let is_saved_by_mistake = runs::needs_saving(&after)
+        && !model.runs.has(&after.runs.name)
+        && !(runs::needs_saving(model) && autosave::has_changes(model));
+    if is_saved_by_mistake {
+        model.runs.seen.set(None);
+    }
     if let Some(mut live) = after.live.take() {
         orders::take_back_shortcut(&mut live, model.live.take(), &model.player);
         model.live = Some(live);
@@ -73,7 +80,7 @@ fn undo_shortcut(model: &mut Model, before: Model) {
     model.errands.extend([SideEffect::Paint, SideEffect::KeepLook]);
     model.visit.keep_browser_of(after.visit);
     runs::schedule_save(model);
-    if was_saved && !runs::needs_saving(model) {
+    if is_saved_by_mistake {
         model.errands.push(SideEffect::ForgetRun(after.runs.name));
     }
 }

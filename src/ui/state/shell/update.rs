@@ -109,6 +109,11 @@ fn change(model: &mut Model, msg: Msg) -> bool {
     }
     let msg = match msg {
         Msg::Key { press, .. } if press.key == "Escape" => screen::message_for_escape(model, press.on),
+        // No lock or activity may hold back a report from the storage.
+        Msg::Stage(StageMsg::Storage(report)) => match runs::storage_reports::update(model, report) {
+            Some(msg) => msg,
+            None => return true,
+        },
         Msg::Notes(PresenterMsg::Next) => Msg::Page(Direction::Onward),
         Msg::Notes(PresenterMsg::Back) => Msg::Page(Direction::Back),
         Msg::Notes(PresenterMsg::PlayOrPause) => Msg::PlayOrPause,

@@ -1,9 +1,12 @@
 //! Properties of every activity, and of every pair of activities, in a simulated browser tab.
 
 mod history;
+mod memory_storage;
 mod next;
 mod pairs;
+mod saving;
 mod tab;
+mod two_tabs;
 
 use rand_core::Rng;
 use rand_pcg::Pcg32;

@@ -6,7 +6,7 @@ use crate::ui::state::model::layout::Shelf;
 use crate::ui::state::model::playlist::{NamedRun, PlaylistMsg};
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::tools::runs::RunsMsg;
-use crate::ui::state::tools::runs::playlist_link::{choose_names, decode, encode};
+use crate::ui::state::tools::runs::playlist_link::{decode, encode};
 
 fn named(name: &str, text: &str) -> NamedRun {
     NamedRun { name: name.into(), text: text.into() }
@@ -70,21 +70,11 @@ fn a_caption_that_mentions_a_playlist_does_not_make_its_run_one() {
 }
 
 #[test]
-fn a_received_run_overwrites_no_other_run_and_is_stored_once() {
-    let [own, other] = [0, 1].map(|nth| two_runs().remove(nth).text);
-    let load = |name: &str| ["A", "B"].contains(&name).then(|| own.clone());
-    let received = [named("A", &other), named("B", &own), named("C", &own), named("C", &other)];
-    let names: Vec<_> = choose_names(&received, &load).into_iter().map(|run| run.name).collect();
-    assert_eq!(names, ["A 2", "B", "C", "C 2"]);
-}
-
-#[test]
 fn kept_runs_follow_ones_own_and_the_first_of_them_is_presented() {
     let mut model = new_model();
     let send = |model: &mut Model, msg| update(model, Msg::Stage(StageMsg::Playlist(msg)));
     send(&mut model, PlaylistMsg::Add("Mine".into()));
     send(&mut model, PlaylistMsg::Kept { names: vec!["Run 1".into(), "B".into()], presents: true });
     assert_eq!(model.playlist.names, ["Mine", "Run 1", "B"]);
-    assert_eq!(model.runs.name, "Run 2", "the unsaved run makes room");
     assert!(model.screen.present && model.errands.contains(&SideEffect::FetchRun("Run 1".into())));
 }

@@ -1,9 +1,11 @@
 //! Manages named runs. The open run is saved after every change, and cannot be closed while it has unsaved
 //! changes.
 
+pub(crate) mod file_kind;
 pub(crate) mod opening;
 pub(crate) mod playlist;
 pub(crate) mod playlist_link;
+pub(crate) mod storage_reports;
 
 pub(crate) use crate::ui::state::run::autosave::may_leave;
 pub use crate::ui::state::run::autosave::{branch_off, needs_saving, schedule_save};
@@ -17,7 +19,7 @@ use crate::ui::state::model::activity::{Activity, Move};
 use crate::ui::state::model::branches::Branches;
 use crate::ui::state::model::console::line::LineContent;
 use crate::ui::state::model::msg::SideEffect;
-use crate::ui::state::model::playlist::Playlist;
+use crate::ui::state::model::playlist::{Playlist, PlaylistEdit};
 use crate::ui::state::model::time::playback::Pause;
 use crate::ui::state::time::playhead::{Playhead, playhead};
 use crate::ui::state::tools::runs::opening::{on_text_loaded, start_from_script};
@@ -29,7 +31,10 @@ pub use crate::ui::state::model::runs::{Runs, RunsMsg, SavedRunInfo, TextHash, h
 /// Applies a user action or a storage result to the runs.
 pub fn change(model: &mut Model, change: RunsMsg) {
     match change {
-        RunsMsg::Kept(kept) => on_saved(&mut playhead!(model), &mut model.runs, kept),
+        RunsMsg::Kept(kept) => {
+            let trouble = kept.map(|kept| model.runs.kept = kept).err();
+            set_trouble(&mut playhead!(model), &mut model.runs, trouble);
+        }
         RunsMsg::Moved(name) => {
             let old = std::mem::replace(&mut model.runs.name, name);
             let name = &model.runs.name;
@@ -47,7 +52,10 @@ pub fn change(model: &mut Model, change: RunsMsg) {
         RunsMsg::Name(name) => {
             let old = rename(&mut model.runs, &mut model.branches, &mut model.playlist, name.trim())
                 .filter(|_| needs_saving(model));
-            model.errands.extend(old.map(SideEffect::RenameRun));
+            if let Some(old) = old {
+                model.errands.retain(|effect| *effect != SideEffect::KeepRun);
+                model.errands.push(SideEffect::RenameRun(old));
+            }
         }
         RunsMsg::Open(name) => {
             if may_leave(&mut model.runs) {
@@ -78,20 +86,13 @@ fn export_trace(model: &Model, form: Form) -> Result<SideEffect, String> {
     }
 }
 
-fn on_saved(playhead: &mut Playhead, runs: &mut Runs, kept: Result<Vec<SavedRunInfo>, String>) {
-    match kept {
-        Ok(kept) => {
-            runs.kept = kept;
-            runs.trouble = None;
-        }
-        Err(why) => {
-            if runs.trouble.is_none() {
-                playhead.telling.refuse(*playhead.now, &why);
-                playhead.print(LineContent::Refused(why.clone()));
-            }
-            runs.trouble = Some(why);
-        }
+/// Records why the open run isn't saved, and says so when the trouble begins.
+fn set_trouble(playhead: &mut Playhead, runs: &mut Runs, trouble: Option<String>) {
+    if let Some(why) = trouble.as_ref().filter(|_| runs.trouble.is_none()) {
+        playhead.telling.refuse(*playhead.now, why);
+        playhead.print(LineContent::Refused(why.clone()));
     }
+    runs.trouble = trouble;
 }
 
 /// How a new cluster begins to play.
@@ -137,13 +138,13 @@ fn rename(runs: &mut Runs, branches: &mut Branches, playlist: &mut Playlist, nam
     let name = runs.unique_name(name);
     let old = std::mem::replace(&mut runs.name, name);
     branches.renamed(&old, &runs.name);
-    playlist.rename(&old, &runs.name);
+    PlaylistEdit::Rename(old.clone(), runs.name.clone()).apply(&mut playlist.names);
     Some(old)
 }
 
 fn delete(model: &mut Model, name: String) {
     model.runs.said = format!("{name} is deleted.");
-    model.playlist.remove(&name);
+    model.playlist.names.retain(|other| *other != name);
     if name == model.runs.name {
         let dialog = model.screen.dialog;
         model.runs.trouble = None;
@@ -151,8 +152,12 @@ fn delete(model: &mut Model, name: String) {
         model
             .errands
             .retain(|effect| !matches!(effect, SideEffect::KeepText { name: saved, .. } if *saved == name));
+        model.pending.borrow_mut().closing.retain(|(closed, _)| *closed != name);
         model.screen.dialog = dialog;
     }
+    model.visit.forget_run(&name);
+    model.branches.undo_stack.retain(|step| step.run_name != name);
+    model.branches.redo_stack.retain(|step| step.run_name != name);
     let had_no_room = model.runs.trouble.is_some();
     model.errands.push(SideEffect::ForgetRun(name));
     // Try saving the open run again, because there may be space now.

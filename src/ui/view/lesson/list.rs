@@ -1,9 +1,7 @@
 //! The list of lessons and challenges, with the learner's progress.
 
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::ui::browser::lessons::read_file;
 use crate::ui::state::activities::lesson::LessonState;
 use crate::ui::state::activities::lesson::loading::LoadState;
 use crate::ui::state::activities::lesson::update::LessonMsg;
@@ -12,6 +10,7 @@ use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::lesson::progress::Progress;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::plan::{FIRST_LESSON, PLANS};
+use crate::ui::view::backup;
 use crate::ui::view::lesson::homework::HomeworkForm;
 use crate::ui::view::lesson::{button, drafts, review};
 use crate::words::language::{phrase, translate};
@@ -43,7 +42,8 @@ pub(crate) fn lessons(index: &Index, learning: &LessonState, send: &Callback<Msg
             { review::offers(learning, send) }
             <p>{ phrase!("course.each_lesson").text() }</p>
             <ol>{ for index.lessons.iter().enumerate().map(|(position, listed)| lesson(position, listed, &learning.progress)) }</ol>
-            { progress_section(learning, send) }
+            { backup::view(&learning.said, send) }
+            <p><a href="lessons/index.html">{ phrase!("course.lessons_plain").text() }</a></p>
         </>
     }
 }
@@ -106,28 +106,5 @@ fn challenge(listed: &IndexEntry, progress: &Progress) -> Html {
         <li key={listed.id.clone()}>
             <a href={Link::challenge(&listed.id).fragment()}><b>{ &listed.title }</b><span>{ state }</span></a>
         </li>
-    }
-}
-
-/// Draws the section for exporting and importing progress.
-fn progress_section(learning: &LessonState, send: &Callback<Msg>) -> Html {
-    let send_file = send.clone();
-    let chosen = Callback::from(move |event: Event| {
-        let field: HtmlInputElement = event.target_unchecked_into();
-        let file = field.files().and_then(|files| files.item(0));
-        file.into_iter().for_each(|file| read_file(file, send_file.clone()));
-        field.set_value("");
-    });
-    html! {
-        <div class="kept">
-            <h2>{ phrase!("course.progress").text() }</h2>
-            <p>{ phrase!("course.saved_browser").text() }</p>
-            <p class="row">
-                <button class="btn" disabled={learning.progress.is_empty()} onclick={send.reform(|_: MouseEvent| Msg::Learn(LessonMsg::Export))}>{ phrase!("course.export").text() }</button>
-                <label class="btn">{ phrase!("course.import").text() }<input class="out-of-sight" type="file" onchange={chosen} /></label>
-            </p>
-            <p role="status">{ &learning.said }</p>
-            <p><a href="lessons/index.html">{ phrase!("course.lessons_plain").text() }</a></p>
-        </div>
     }
 }

@@ -4,10 +4,12 @@ use yew::prelude::*;
 
 use crate::ui::base::direction::Direction;
 use crate::ui::browser::playlists;
+use crate::ui::browser::storage::Local;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::playlist::{Playlist, PlaylistMsg};
 use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::run::storage::SavedWork;
 use crate::ui::state::time::notes;
 use crate::ui::view::button::{button, send_on_click};
 use crate::words::language::{Phrase, phrase, translate};
@@ -22,9 +24,10 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
             if *name == model.runs.name { PlaylistMsg::AddOpen } else { PlaylistMsg::Add(name.clone()) };
         button("btn", &label, wrap(msg), send)
     };
-    let carry = |carry: fn(&[String], &Callback<Msg>)| {
+    let carry = |carry: fn(&SavedWork, &[String], &Callback<Msg>)| {
         let (names, send) = (playlist.names.clone(), send.clone());
-        move |_: MouseEvent| carry(&names, &send)
+        let pending = model.pending.clone();
+        move |_: MouseEvent| carry(&SavedWork { storage: &Local, pending: &pending }, &names, &send)
     };
     html! {
         <section class="runs playlist">
@@ -52,10 +55,7 @@ pub(super) fn offer(playlist: &Playlist, send: &Callback<Msg>) -> Html {
     if playlist.received.is_empty() {
         return Html::default();
     }
-    let keep = |presents| {
-        let (runs, send) = (playlist.received.clone(), send.clone());
-        move |_: MouseEvent| playlists::keep(&runs, presents, &send)
-    };
+    let keep = |presents| send_on_click(wrap(PlaylistMsg::Keep { presents }), send);
     let names = playlist
         .received
         .iter()

@@ -1,40 +1,47 @@
-//! Saving, exporting and importing progress.
+//! Saves the progress, and opens backups and progress files.
 
 use std::rc::Rc;
 
 use crate::ui::state::model::Model;
+use crate::ui::state::model::layout::Shelf;
 use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::effects::LessonEffect;
 use crate::ui::state::model::msg::SideEffect;
 use crate::ui::state::model::notice::Notice;
-use crate::words::language::phrase;
+use crate::ui::state::model::storage::Request;
+use crate::ui::state::run::storage::backup;
+use crate::words::language::{phrase, translate};
 
-/// Downloads the progress as a file.
+/// Downloads the progress alone, for programs of earlier releases. The page saves a backup instead.
 pub(crate) fn export(errands: &mut Vec<SideEffect>, learning: &LessonState) {
     let text = learning.progress.write();
     errands.push(SideEffect::HandOver { name: "raftarium progress.txt".into(), text });
 }
 
-/// Merges a progress file into the current progress.
-pub(crate) fn import(
-    learning: &mut Rc<LessonState>,
-    errands: &mut Vec<SideEffect>,
-    text: Result<String, String>,
-) {
-    let learning = Rc::make_mut(learning);
-    let progress = learning.course_progress.as_mut().unwrap_or(&mut learning.progress);
-    let taken = text.and_then(|text| progress.take(&text));
-    learning.said = match taken {
-        Ok(()) => phrase!("course.imported_list").text().into(),
-        Err(why) => phrase!("course.not_imported", why = why).to_string(),
-    };
-    save(errands, learning);
+/// Merges a backup or a progress file into the visitor's work, or says why the file is refused.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn import(model: &mut Model, text: &Result<String, String>) {
+    match text.as_deref().map_err(|why| translate(why)).and_then(backup::read) {
+        // Progress alone needs no room in the storage, so it is taken at once.
+        Ok(backup) if backup.runs.is_empty() && backup.playlist.is_empty() => {
+            let learning = Rc::make_mut(&mut model.learning);
+            let progress = learning.course_progress.as_mut().unwrap_or(&mut learning.progress);
+            // Reading the file has checked that this is progress.
+            let _ = progress.take(&backup.progress);
+            save(&mut model.errands, learning);
+            report(model, phrase!("course.imported_list").to_string());
+        }
+        Ok(backup) => model.request_storage(Request::MergeBackup(backup)),
+        Err(why) => report(model, phrase!("course.not_imported", why = why).to_string()),
+    }
 }
 
-/// Imports a progress file that was opened as a run, and shows a notice.
-pub(crate) fn import_opened_file(model: &mut Model, text: Result<String, String>) {
-    import(&mut model.learning, &mut model.errands, text);
-    model.notice = Some(Notice { text: model.learning.said.clone(), offer: None });
+/// Shows the outcome of saving or opening a backup under its buttons, and as a notice if those aren't shown.
+pub(crate) fn report(model: &mut Model, text: String) {
+    Rc::make_mut(&mut model.learning).said.clone_from(&text);
+    if !matches!(model.screen.shelf(), Some(Shelf::Lessons | Shelf::Runs)) {
+        model.notice = Some(Notice { text, offer: None });
+    }
 }
 
 /// Saves the progress in the course in the browser.

@@ -366,7 +366,8 @@ fn return_to_step(model: &mut Model) {
     if autosave::needs_saving(model) {
         model.errands.retain(|effect| *effect != SideEffect::KeepRun);
         let text = saved_run::write(model);
-        autosave::save_closed_run(&mut model.runs, &mut model.errands, &text);
+        autosave::save_closed_run(model, &text);
+        model.runs.seen = Rc::default();
     }
     let at = &mut state_mut(model).at;
     let stop = at.left_at.take();

@@ -26,7 +26,7 @@ pub fn update(model: &mut Model, learn: LessonMsg) {
         LessonMsg::CloseAside => state_mut(model).aside = None,
         LessonMsg::Hint => state_mut(model).at.hints += 1,
         LessonMsg::Export => progress_file::export(&mut model.errands, &model.learning),
-        LessonMsg::Import(text) => progress_file::import(&mut model.learning, &mut model.errands, text),
+        LessonMsg::Import(text) => progress_file::import(model, &text),
         LessonMsg::CopyCode => {
             model.errands.extend(result_code(&model.learning).map(SideEffect::Copy));
             state_mut(model).at.copy_status = Some("");

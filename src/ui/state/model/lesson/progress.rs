@@ -1,4 +1,4 @@
-//! A learner's progress. It stays in the browser and can be exported as a file, with one line for each fact:
+//! A learner's progress. It stays in the browser and in backups, as a text with one line for each fact:
 //!
 //! ```text
 //! # Progress in the lessons of Raftarium
@@ -10,7 +10,8 @@
 //! left 02-leader-election make-one-lead
 //! ```
 //!
-//! A line `decided` has a topic of *Be a server*, and the fields of its `Record`.
+//! A line `decided` has a topic of *Be a server*, and the fields of its `Record`. Lines that can't be read are kept, because a
+//! later release may have written them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -32,6 +33,7 @@ pub struct Progress {
     /// The lesson and step that were open last; `None` if that isn't known, as in the progress of earlier releases.
     left_at: Option<(String, String)>,
     pub(crate) practice: Practice,
+    unknown_lines: BTreeSet<String>,
 }
 
 /// The results of practice outside the lessons.
@@ -172,11 +174,11 @@ impl Progress {
         let reviewed = self.reviewed.iter().map(|(lesson, step)| format!("reviewed {lesson} {step}\n"));
         let left = self.left_at().map(|(lesson, step)| format!("left {lesson} {step}\n"));
         let lines = steps.chain(reviewed).chain(solved).chain([self.practice.write()]).chain(left);
+        let lines = lines.chain(self.unknown_lines.iter().map(|line| format!("{line}\n")));
         format!("{FILE_HEADER}\n{}", lines.collect::<String>())
     }
 
-    /// Merges a progress file, skipping lines that it cannot read. The file's last step counts only if this progress
-    /// has none.
+    /// Merges a progress file. The file's last step counts only if this progress has none.
     ///
     /// # Errors
     /// If the text is not a progress file.
@@ -184,21 +186,58 @@ impl Progress {
         if !Progress::is_progress_file(text) {
             return Err(format!("expected a file that begins with `{FILE_HEADER}`"));
         }
-        for line in text.lines().skip(1) {
-            match line.split(' ').collect::<Vec<_>>()[..] {
-                ["step", lesson, step, mark] => {
-                    let mark = OUTCOME_NAMES.iter().find(|(_, name)| *name == mark);
-                    mark.into_iter().for_each(|(mark, _)| self.note(lesson, step, *mark));
-                }
-                ["reviewed", lesson, step] => self.mark_reviewed(lesson, step),
-                ["left", lesson, step] if self.left_at.is_none() => self.leave_at(lesson, step),
-                ["solved", id, actions, code] => {
-                    actions.parse().into_iter().for_each(|actions| self.solve(id, actions, code.into()));
-                }
-                ref words => _ = self.practice.take(words),
+        self.take_lines(text);
+        Ok(())
+    }
+
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    fn take_lines(&mut self, text: &str) {
+        for line in text.lines().skip(1).map(str::trim_end) {
+            if self.take_line(line).is_none() {
+                self.unknown_lines.insert(line.into());
             }
         }
-        Ok(())
+    }
+
+    /// Merges one line. Returns `None` if it can't be read.
+    fn take_line(&mut self, line: &str) -> Option<()> {
+        match line.split(' ').collect::<Vec<_>>()[..] {
+            ["step", lesson, step, mark] => {
+                self.note(lesson, step, OUTCOME_NAMES.iter().find(|(_, name)| *name == mark)?.0);
+            }
+            ["reviewed", lesson, step] => self.mark_reviewed(lesson, step),
+            ["left", lesson, step] if self.left_at.is_none() => self.leave_at(lesson, step),
+            ["left", _, _] | [""] => {}
+            ["solved", id, actions, code] => self.solve(id, actions.parse().ok()?, code.into()),
+            ref words => self.practice.take(words)?,
+        }
+        Some(())
+    }
+
+    /// Reads stored progress. A text of another kind counts as none.
+    pub(crate) fn read(text: &str) -> Progress {
+        let mut progress = Progress::default();
+        progress.merge_later(text);
+        progress
+    }
+
+    /// Merges progress that was made after this one: its last step counts, and the earlier first answers stay.
+    pub(crate) fn merge_later(&mut self, text: &str) {
+        if Progress::is_progress_file(text) {
+            let earlier = self.left_at.take();
+            self.take_lines(text);
+            self.left_at = self.left_at.take().or(earlier);
+        }
+    }
+
+    pub(crate) fn has_same_codes(&self, other: &Progress) -> bool {
+        self.solved == other.solved
+    }
+
+    /// Returns whether a file ends within a line. A result code doesn't show where it ends, so it needs its line end.
+    pub(crate) fn is_cut_short(text: &str) -> bool {
+        let last = text.rsplit_once('\n').map_or("", |(_, last)| last.trim_end());
+        last.starts_with("solved ") || Progress::default().take_line(last).is_none()
     }
 }
 
@@ -240,7 +279,8 @@ mod tests {
         let newer = "decided tail 4 0 0 yes\npuzzle 20 right\n";
         assert_eq!(read(&[older, newer]), "\ndecided tail 4 0 0 yes\npuzzle 20 wrong\n");
         assert_eq!(read(&[newer, older]), "\ndecided tail 4 0 0 yes\npuzzle 20 right\n");
-        assert_eq!(read(&["decided new 1 1 0 none\ndecided tail 1 -1 0 none\npuzzle x right"]), "\n");
+        let unknown = "decided new 1 1 0 none\ndecided tail 1 -1 0 none\npuzzle x right\n";
+        assert_eq!(read(&[unknown, unknown]), format!("\n{unknown}"));
     }
 
     #[test]

@@ -169,14 +169,12 @@ pub(super) fn open(model: &mut Model, bookmark: &Rc<Bookmark>, seen: Option<Text
 /// Opens the bookmark's address as a link would, and returns the activity. The places that this makes are dropped.
 fn open_address(model: &mut Model, bookmark: &Bookmark) -> Activity {
     let visit = take(&mut model.visit);
-    let trouble = model.runs.trouble.take();
     sharing::open(model, &bookmark.address);
     bookmark.puzzle.iter().for_each(|puzzle| puzzles::restore(model, puzzle));
     if let Some((round, state)) = model.round.as_mut().map(Rc::make_mut).zip(bookmark.round.clone()) {
         round.state = state;
         round.sync(&model.learning);
     }
-    model.runs.trouble = trouble;
     let Visit { here, .. } = std::mem::replace(&mut model.visit, visit);
     here.activity
 }

@@ -129,6 +129,7 @@ fn return_to(model: &mut Model, place: PlaceId) -> bool {
         }
     }
     model.screen.present = is_presenting;
+    autosave::give_up_taken_name(model);
     autosave::schedule_save(model);
     true
 }
@@ -150,10 +151,16 @@ fn exchange(model: &mut Model, mut next: Model) {
 fn take_snapshot(model: &mut Model) -> Snapshot {
     end_moment(model);
     let bookmark = bookmark::write(model);
+    if let Some(text) = bookmark.run.as_ref().filter(|_| bookmark.is_saved) {
+        // A lesson that is still loading hasn't opened its run again, so that run can't have changed.
+        if model.visit.here.pending.is_none() {
+            autosave::save_closed_run(model, text);
+        }
+    }
     // A save that is still to come would save the next run.
     model.errands.retain(|effect| *effect != SideEffect::KeepRun);
-    if let Some(text) = bookmark.run.as_ref().filter(|_| bookmark.is_saved) {
-        autosave::save_closed_run(&mut model.runs, &mut model.errands, text);
+    if model.visit.here.pending.is_some() {
+        model.runs.seen.set(bookmark.seen);
     }
     let rejoins = bookmark.kind == Kind::Live && bookmark.run.is_none();
     let is_kept = model.player.timeline().last().0 <= MAX_EVENTS_IN_SNAPSHOT && !rejoins;

@@ -10,6 +10,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::HistoryEntry;
 use crate::ui::state::model::bookmark::{Bookmark, Kind};
 use crate::ui::state::model::visit::Snapshot;
+use crate::ui::state::run::storage;
 use crate::ui::state::shell::visit::moves::MAX_LEFT_PLACES;
 use crate::ui::state::shell::visit::{bookmark, first_bookmark};
 
@@ -49,6 +50,7 @@ pub(crate) fn write(model: &Model) -> Option<String> {
     let mut places = Vec::new();
     let mut room = MAX_STORED_BYTES;
     for mut place in left.chain([here]).rev() {
+        place.seen = storage::seen_after_reload(&model.pending.borrow(), &place.run_name, place.seen);
         // After a reload, the page must connect to the real servers again.
         place.run.take_if(|_| place.kind == Kind::Live);
         if let Some(rest) = room.checked_sub(measure(&place)) {

@@ -20,6 +20,7 @@ pub(super) fn carry_over(from: &mut Model, to: &mut Model) {
         article,
         stopwatch,
         errands,
+        pending,
         live,
         // Parts of these belong to the visitor.
         visit,
@@ -90,9 +91,8 @@ pub(super) fn carry_over(from: &mut Model, to: &mut Model) {
     }
     carry_course(learning, Rc::make_mut(&mut to.learning));
     to.playlist.names = take(&mut playlist.names);
-    to.playlist.is_unsaved = playlist.is_unsaved;
+    to.pending = pending.clone();
     to.runs.kept = take(&mut runs.kept);
-    to.runs.trouble = runs.trouble.take();
     Rc::make_mut(&mut to.talk).history.clone_from(&talk.history);
     to.guide.tried.scenarios = take(&mut guide.tried.scenarios);
     to.playback.still = playback.still;

@@ -121,7 +121,7 @@ fn an_earlier_copy_of_a_saved_run_never_comes_back() {
     tab.go_back();
     tab.go_back();
     assert_eq!(statements(&tab.model), ["kill S1", "kill S2"]);
-    assert!(tab.storage[&name].contains("kill S2"));
+    assert!(tab.storage.runs()[&name].contains("kill S2"));
 }
 
 #[test]

@@ -37,7 +37,7 @@ fn an_activity_opens_as_in_a_fresh_tab_and_back_and_forward_restore_what_was_lef
             let mut tab = used.clone();
             second.enter(&mut tab);
             assert!(
-                saved.iter().all(|run| tab.storage.values().any(|it| it == run)),
+                saved.iter().all(|run| tab.storage.runs().values().any(|it| it == run)),
                 "{pair}: the run is saved"
             );
             // The presenter view is the visitor's, so it stays.

@@ -1,7 +1,8 @@
 //! A simulated browser tab, with storage, a history and a server for the lessons. It drives the model as the page does.
 
-use std::collections::BTreeMap;
+use std::rc::Rc;
 
+use super::memory_storage::MemoryStorage;
 use crate::ui::state::activities::lesson::LessonMsg;
 use crate::ui::state::activities::lesson::LoadState;
 use crate::ui::state::model::activity::{HistoryChange, HistoryEntry, PlaceId};
@@ -9,17 +10,19 @@ use crate::ui::state::model::lesson::effects::LessonEffect;
 use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::{Model, StartupInput};
-use crate::ui::state::run::saved_run;
+use crate::ui::state::run::storage::{effects, list_runs, load_last_open, load_progress};
 use crate::ui::state::shell::update::apply;
 use crate::ui::state::shell::visit::reload::{self, TabMemory};
 use crate::ui::state::tests::decide;
 use crate::ui::state::tests::lesson::files;
-use crate::ui::state::tools::runs::{self, RunsMsg, SavedRunInfo, hash_text};
+use crate::ui::state::tools::runs;
 
 pub(super) struct Tab {
     pub model: Model,
-    /// The saved runs, by their names.
-    pub storage: BTreeMap<String, String>,
+    /// The local storage. A clone of the tab gets a copy of its own.
+    pub storage: Rc<MemoryStorage>,
+    /// The text of the latest download.
+    pub download: String,
     /// The entries of the history, each with its fragment.
     pub history: Vec<(String, Option<HistoryEntry>)>,
     position: usize,
@@ -33,13 +36,15 @@ pub(super) struct Tab {
 impl Clone for Tab {
     fn clone(&self) -> Tab {
         let mut model = self.model.clone();
-        // Copies of a model share these two.
+        // Copies of a model share these three.
+        model.pending = Rc::new((*self.model.pending).clone());
         model.runs.seen = std::cell::Cell::new(self.model.runs.seen.get()).into();
         model.trails = Default::default();
         model.trails.0.borrow_mut().sync(model.player.events());
         Tab {
             model,
-            storage: self.storage.clone(),
+            storage: Rc::new((*self.storage).clone()),
+            download: self.download.clone(),
             history: self.history.clone(),
             unanswered: self.unanswered.clone(),
             ..*self
@@ -49,9 +54,19 @@ impl Clone for Tab {
 
 impl Tab {
     pub fn open(fragment: &str) -> Tab {
+        Tab::open_with(fragment, Rc::default())
+    }
+
+    /// Opens another tab of the same browser.
+    pub fn open_beside(&self) -> Tab {
+        Tab::open_with("", self.storage.clone())
+    }
+
+    fn open_with(fragment: &str, storage: Rc<MemoryStorage>) -> Tab {
         let mut tab = Tab {
             model: Model::blank(),
-            storage: BTreeMap::new(),
+            storage,
+            download: String::new(),
             history: vec![(fragment.into(), None)],
             position: 0,
             has_left_site: false,
@@ -66,7 +81,9 @@ impl Tab {
         self.loads += 1;
         let input = StartupInput {
             fragment: self.address().into(),
-            runs: self.list_runs(),
+            runs: list_runs(&*self.storage),
+            progress: load_progress(&*self.storage),
+            left_open: load_last_open(&*self.storage),
             ..StartupInput::default()
         };
         self.model = Model::start(input, Some(PlaceId(1_000 * self.loads)), memory.as_ref());
@@ -80,7 +97,8 @@ impl Tab {
     /// Reloads the page, after `change` has changed what the tab has stored.
     pub fn reload_with(&mut self, change: impl Fn(String) -> String) {
         if runs::needs_saving(&self.model) {
-            self.run_effect(SideEffect::KeepRun);
+            // A page that is closing handles no replies.
+            effects::run_effect(&*self.storage, &self.model, &SideEffect::KeepRun);
         }
         let entry = self.history[self.position].1;
         let text = reload::write(&self.model).map(change);
@@ -139,9 +157,15 @@ impl Tab {
                 HistoryChange::SkipForward => self.go_forward(),
             }
         }
-        for effect in std::mem::take(&mut self.model.errands) {
-            self.run_effect(effect);
+        // As in the page, all side effects see the same model, and their replies come afterwards.
+        let errands = std::mem::take(&mut self.model.errands);
+        let mut replies = Vec::new();
+        for effect in &errands {
+            replies.extend(effects::run_effect(&*self.storage, &self.model, effect));
         }
+        replies.extend(effects::run_requests(&*self.storage, &self.model));
+        replies.into_iter().for_each(|reply| self.send(reply));
+        errands.into_iter().for_each(|effect| self.run_effect(effect));
         // In the page, the view of a round fetches the bank.
         if self.model.round.is_some() && matches!(self.model.learning.bank, LoadState::Not) {
             self.send(decide::deliver_bank());
@@ -154,15 +178,8 @@ impl Tab {
                 Some(files) => files.push(file),
                 None => self.serve(file),
             }
-        } else if effect == SideEffect::KeepRun {
-            let text = saved_run::write(&self.model);
-            self.model.runs.seen.set(Some(hash_text(&text)));
-            self.store(self.model.runs.name.clone(), text);
-        } else if let SideEffect::KeepText { name, text } = effect {
-            self.store(name, text);
-        } else if let SideEffect::FetchRun(name) = effect {
-            let text = Ok(self.storage[&name].clone());
-            self.send(Msg::Runs(RunsMsg::Opened { name, text }));
+        } else if let SideEffect::HandOver { text, .. } = effect {
+            self.download = text;
         }
     }
 
@@ -170,15 +187,5 @@ impl Tab {
         let text =
             files().get(&format!("{file}.json")).cloned().ok_or_else(|| "the server answers 404".into());
         self.send(Msg::Learn(LessonMsg::Loaded { file, text }));
-    }
-
-    fn store(&mut self, name: String, text: String) {
-        self.storage.insert(name, text);
-        self.send(Msg::Runs(RunsMsg::Kept(Ok(self.list_runs()))));
-    }
-
-    fn list_runs(&self) -> Vec<SavedRunInfo> {
-        let describe = |name: &String| SavedRunInfo { name: name.clone(), size: 1, modified: false };
-        self.storage.keys().map(describe).collect()
     }
 }

@@ -22,6 +22,7 @@ use crate::ui::state::model::lesson::requests;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::{Mistake, StageMsg};
 use crate::ui::state::run::{assignment, branches, starting_logs};
+use crate::ui::state::run::{autosave, saved_run};
 use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::tools::console::mistakes;
 use crate::ui::state::tools::find::palette;
@@ -259,11 +260,22 @@ fn setup_for_new_run(model: &Model) -> Setup {
 /// Replaces the run with a new one, keeping the console and the layout. Returns false if the set-up is refused.
 fn start_new_run(model: &mut Model, setup: Setup) -> bool {
     let was_real = model.player.recording().is_real();
+    // At time 0, the lines of one set-up are still arriving.
+    let is_worth_keeping = model.latest > Time(0)
+        && model.stepping.is_none()
+        && autosave::has_own_statements(model)
+        && autosave::needs_saving(model);
+    let earlier_run = is_worth_keeping.then(|| saved_run::write(model));
     if let Err(refused) = branches::replace_run(model, |model| model.begin(setup)) {
         print_line(model, LineContent::Refused(refused.to_string()));
         return false;
     }
-    if was_real {
+    if let Some(text) = &earlier_run {
+        autosave::save_closed_run(model, text);
+        model.notice = (!model.screen.embedded).then(|| autosave::announce_set_aside(&model.runs.name));
+    }
+    if was_real || earlier_run.is_some() {
+        model.runs.seen = Rc::default();
         model.runs.name = model.runs.new_name();
     }
     true

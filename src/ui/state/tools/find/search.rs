@@ -91,7 +91,7 @@ fn open_result(model: &mut Model) {
     let name = phrase!("found.name", rule = rule.id().to_string()).to_string();
     let story = Recording::of_text(&best.text).ok().and_then(|(found, _)| write_story(&found, rule));
     let text = story.as_ref().unwrap_or(&best.text).clone();
-    runs::change(model, RunsMsg::Opened { name, text: Ok(text) });
+    runs::change(model, RunsMsg::Opened { name: model.runs.unique_name(&name), text: Ok(text) });
     let opened = model.runs.trouble.is_none();
     match story {
         _ if !opened => {}

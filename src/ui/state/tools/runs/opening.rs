@@ -1,13 +1,10 @@
 //! Opens a text as a saved run or as a script. On an error the current run stays open.
 
 use crate::examples::EXAMPLES;
-use crate::lesson::parcel;
-use crate::recording::link::is_link;
 use crate::recording::{Player, ReadError};
-use crate::ui::state::activities::lesson;
+use crate::ui::state::activities::lesson::progress_file;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::console::line::LineContent;
-use crate::ui::state::model::lesson::progress::Progress;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::notice::Notice;
 use crate::ui::state::run::autosave::{may_leave, schedule_save};
@@ -17,8 +14,8 @@ use crate::ui::state::run::saved_run::{self, LoadError, SavedRun};
 use crate::ui::state::time::notes;
 use crate::ui::state::time::playhead::Playhead;
 use crate::ui::state::tools::console::script_runner::{self, ScriptRunner};
-use crate::ui::state::tools::runs::playlist_link;
-use crate::ui::state::tools::runs::{NewPace, RunsMsg, SavedRunInfo, hash_text, open_free_play, playlist};
+use crate::ui::state::tools::runs::file_kind::FileKind;
+use crate::ui::state::tools::runs::{NewPace, RunsMsg, SavedRunInfo, open_free_play, playlist};
 use crate::ui::state::tools::{scenario, sharing};
 use crate::words::language::phrase;
 use crate::words::with_gap;
@@ -31,7 +28,7 @@ pub fn resume(model: &mut Model, kept: Vec<SavedRunInfo>, left: Option<(String, 
     match read(&text).and_then(|content| open(model, content, &text)) {
         Ok(()) => {
             model.runs.name = name;
-            model.runs.seen.set(Some(hash_text(&text)));
+            model.runs.seen.set(Some(saved_run::hash_content(&text)));
             notes::open_at_first(model);
         }
         Err(why) => {
@@ -76,21 +73,15 @@ fn open_script(model: &mut Model, name: Option<String>, script: &str) -> Result<
     Ok(true)
 }
 
-/// Opens a text that was read from storage or a file: a run, a link, a lesson or lesson progress.
+/// Opens a text that was read from storage or a file: a run, a link, a lesson or a backup.
 pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String, String>) {
-    if text.as_ref().is_ok_and(|text| Progress::is_progress_file(text)) {
-        return lesson::import_opened_file(model, text);
+    match text.as_deref().map(|text| FileKind::parse(name, text)) {
+        Ok(FileKind::Backup) => return progress_file::import(model, &text),
+        Ok(FileKind::Lesson(files)) => return sharing::open_own_lesson(model, Ok(files), ""),
+        Ok(FileKind::Link(link)) => return sharing::open(model, link),
+        Ok(FileKind::Run) | Err(_) => {}
     }
-    if let Some(files) = text.as_ref().ok().and_then(|text| parcel::of_text(name, text)) {
-        return sharing::open_own_lesson(model, Ok(files), "");
-    }
-    let is_parcel = |text: &str| text.lines().next().is_some_and(|first| first.contains(parcel::MARK));
-    if let Some(link) =
-        text.as_ref().ok().filter(|text| is_parcel(text) || is_link(text) || playlist_link::is_in(text))
-    {
-        return sharing::open(model, link);
-    }
-    let kept = model.runs.kept.iter().any(|kept| kept.name == name);
+    let kept = model.runs.has(name);
     if !may_leave(&mut model.runs) {
         // Use a notice, because no dialog is open when a file is dropped.
         model.notice = Some(Notice::new(
@@ -117,12 +108,13 @@ fn open_text(model: &mut Model, name: &str, text: &str, is_saved: bool) -> Resul
         return Ok(());
     }
     open(model, content, text)?;
-    model.runs.seen.set(Some(hash_text(text)));
+    model.runs.seen.set(is_saved.then(|| saved_run::hash_content(text)));
     if is_saved {
         model.runs.name = name.into();
         model.visit.take_over(name);
     } else {
-        model.runs.name = model.runs.unique_name(name.strip_suffix(".raft").unwrap_or(name));
+        model.runs.name =
+            model.runs.unique_name(name.strip_suffix(".raft").filter(|it| !it.is_empty()).unwrap_or(name));
     }
     model.runs.said = format!("{} is open.", model.runs.name);
     if model.stepping.is_none() {

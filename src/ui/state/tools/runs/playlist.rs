@@ -3,36 +3,35 @@
 use crate::ui::base::direction::Direction;
 use crate::ui::state::activities::story::playlist::open;
 use crate::ui::state::model::Model;
-use crate::ui::state::model::playlist::PlaylistMsg;
-use crate::ui::state::model::runs::{Runs, SavedRunInfo};
+use crate::ui::state::model::playlist::{PlaylistEdit, PlaylistMsg};
+use crate::ui::state::model::storage::Request;
 use crate::ui::state::time::notes;
 use crate::ui::state::tools::screen;
 use crate::words::language::phrase;
 
 pub(crate) fn update(model: &mut Model, msg: PlaylistMsg) {
     let playlist = &mut model.playlist;
-    playlist.is_unsaved = true;
     playlist.status.clear();
     match msg {
-        PlaylistMsg::Add(name) => {
-            playlist.remove(&name);
-            playlist.names.push(name);
-        }
+        PlaylistMsg::Add(name) => edit(model, PlaylistEdit::Append(vec![name])),
         PlaylistMsg::AddOpen => update(model, PlaylistMsg::Add(model.runs.name.clone())),
-        PlaylistMsg::Remove(name) => playlist.remove(&name),
+        PlaylistMsg::Remove(name) => edit(model, PlaylistEdit::Remove(name)),
         PlaylistMsg::Move(name, direction) => {
-            if let Some((from, to)) = playlist.position(&name).zip(playlist.neighbour(&name, direction)) {
-                playlist.names.swap(from, to);
+            if let Some(position) = playlist.neighbour(&name, direction) {
+                let neighbour = playlist.names[position].clone();
+                edit(model, PlaylistEdit::Swap(name, neighbour));
             }
+        }
+        PlaylistMsg::Keep { presents } => {
+            let runs = playlist.received.clone();
+            model.request_storage(Request::KeepPlaylist { runs, presents });
         }
         PlaylistMsg::Present => present(model, 0),
         PlaylistMsg::Kept { names, presents } => {
             playlist.received.clear();
             playlist.status = phrase!("playlist.kept", n = names.len()).to_string();
-            playlist.names.retain(|name| !names.contains(name));
-            let first = playlist.names.len();
-            playlist.names.extend_from_slice(&names);
-            make_room_for(&mut model.runs, &names);
+            let first = playlist.names.iter().filter(|name| !names.contains(name)).count();
+            edit(model, PlaylistEdit::Append(names));
             if presents {
                 present(model, first);
             }
@@ -42,15 +41,10 @@ pub(crate) fn update(model: &mut Model, msg: PlaylistMsg) {
     }
 }
 
-/// Notes that runs have been stored under these names. If the open run has one of them and isn't saved yet, it gets another.
-fn make_room_for(runs: &mut Runs, names: &[String]) {
-    let is_saved = runs.kept.iter().any(|run| run.name == runs.name);
-    let new = names.iter().filter(|name| runs.kept.iter().all(|run| run.name != **name));
-    let new: Vec<_> = new.map(|name| SavedRunInfo { name: name.clone(), size: 0, modified: false }).collect();
-    runs.kept.extend(new);
-    if !is_saved && names.contains(&runs.name) {
-        runs.name = runs.new_name();
-    }
+/// Changes the list that is shown, and asks for the same change to the stored one.
+fn edit(model: &mut Model, edit: PlaylistEdit) {
+    edit.apply(&mut model.playlist.names);
+    model.request_storage(Request::EditPlaylist(edit));
 }
 
 /// Starts the presenter view with the run at this position.

@@ -5,11 +5,11 @@
 use crate::recording::Player;
 use crate::recording::link::packed::{Format, PackError};
 use crate::ui::state::model::playlist::NamedRun;
-use crate::ui::state::model::runs::free_name;
 use crate::ui::state::run::saved_run;
 use crate::words::language::phrase;
 
-const FORMAT: Format = Format { mark: "#playlist=", version: 1, max_bytes: 1 << 20 };
+pub(crate) const MARK: &str = "#playlist=";
+const FORMAT: Format = Format { mark: MARK, version: 1, max_bytes: 1 << 20 };
 const MAX_RUNS: usize = 50;
 /// The same limit as that of the field for a run's name.
 const MAX_NAME_LETTERS: usize = 60;
@@ -23,15 +23,10 @@ pub(crate) fn encode(runs: &[NamedRun]) -> Result<String, String> {
     FORMAT.pack(&serde_json::json!(pairs).to_string()).map_err(describe)
 }
 
-/// Returns whether a text has a link to a playlist. A run or a script whose caption mentions such a link has none.
-pub(crate) fn is_in(text: &str) -> bool {
-    text.split_once(FORMAT.mark).is_some_and(|(before, _)| !before.lines().any(|line| line.contains("note ")))
-}
-
-/// Returns the runs of the playlist in a text, or why they can't be opened. Returns `None` if the text has no playlist.
+/// Returns the runs of the playlist in a link, or why they can't be opened. Returns `None` for any other link.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn decode(text: &str) -> Option<Result<Vec<NamedRun>, String>> {
-    if !is_in(text) {
+    if !text[text.find('#')?..].starts_with(MARK) {
         return None;
     }
     Some(FORMAT.unpack(text)?.map_err(describe).and_then(|document| read(&document)))
@@ -66,22 +61,4 @@ fn describe(error: PackError) -> String {
         PackError::TooLarge => phrase!("playlist.too_large", runs = MAX_RUNS, size = FORMAT.max_bytes >> 20),
     };
     sentence.to_string()
-}
-
-/// Gives each run a name under which it overwrites no other run. `load` returns the text that is stored under a name.
-///
-/// A run that is stored already keeps the name of its copy, so opening a playlist twice adds nothing.
-pub(crate) fn choose_names(runs: &[NamedRun], load: &dyn Fn(&str) -> Option<String>) -> Vec<NamedRun> {
-    let recording = |text: &str| saved_run::read(text).ok().map(|run| run.recording);
-    let mut named: Vec<NamedRun> = Vec::new();
-    for NamedRun { name, text } in runs {
-        let own = recording(text);
-        let is_taken = |name: &str| {
-            named.iter().any(|run| run.name == name)
-                || load(name).is_some_and(|other| recording(&other) != own)
-        };
-        let name = free_name(name, name, is_taken);
-        named.push(NamedRun { name, text: text.clone() });
-    }
-    named
 }

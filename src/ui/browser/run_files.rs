@@ -1,0 +1,62 @@
+//! Opens files, and saves the open run as a file.
+
+use wasm_bindgen_futures::spawn_local;
+use web_sys::File;
+use yew::Callback;
+
+use crate::export::history;
+use crate::ui::browser::{fetching, files, message_log, picker};
+use crate::ui::state::model::Model;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::model::storage::StorageMsg;
+use crate::ui::state::run::saved_run;
+use crate::ui::state::tools::runs::RunsMsg;
+use crate::words::language::phrase;
+
+/// Asks the user for a file and opens it.
+pub(crate) fn choose_and_open(send: Callback<Msg>) {
+    spawn_local(async move {
+        match picker::open().await {
+            Ok(file) => file.into_iter().for_each(|file| import(file, send.clone())),
+            Err(why) => send.emit(Msg::Runs(RunsMsg::Opened { name: "The file".into(), text: Err(why) })),
+        }
+    });
+}
+
+/// Saves the open run to a file that the user chooses.
+pub(crate) fn save_as(model: &Model, send: Callback<Msg>) {
+    let (name, text) = (files::file_name(&format!("{}.raft", model.runs.name)), saved_run::write(model));
+    spawn_local(async move {
+        let message = match picker::save(&name, text).await {
+            Ok(true) => format!("{name} is saved."),
+            Ok(false) => String::new(),
+            Err(why) => phrase!("storage.failed", why = why.to_string()).to_string(),
+        };
+        send.emit(Msg::Runs(RunsMsg::Saved(message)));
+    });
+}
+
+/// Downloads the open run's client history as JSON.
+pub(crate) fn export_history(model: &Model) {
+    let history = model.player.checked().witness.history();
+    let text = history::write([(Some(model.runs.name.as_str()), history)]);
+    files::download_text(&format!("{} history.json", model.runs.name), &text);
+}
+
+/// Reads a file and opens it as a run, or as the message log of another Raft.
+pub fn import(file: File, send: Callback<Msg>) {
+    let name = file.name();
+    message_log::close();
+    spawn_local(async move {
+        if message_log::is_log(&name, &file).await {
+            return message_log::open(name, &file, &send).await;
+        }
+        let decoded = fetching::read_with_notice(&file).await;
+        let notice = decoded.as_ref().ok().and_then(|decoded| decoded.notice.as_ref());
+        let warning = notice.map(|notice| RunsMsg::Warn(format!("{name} {notice}.")));
+        let text = decoded.map(|decoded| decoded.text);
+        send.emit(Msg::Stage(StageMsg::Storage(StorageMsg::FileRead { name, text })));
+        warning.into_iter().for_each(|warning| send.emit(Msg::Runs(warning)));
+    });
+}

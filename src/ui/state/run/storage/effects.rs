@@ -1,0 +1,171 @@
+//! Carries out what the model asks of the storage, and returns the messages that report the outcome.
+
+use std::cell::Cell;
+use std::mem::take;
+use std::rc::Rc;
+
+use super::{SavedWork, Storage, backup, describe_runs, is_seen};
+use crate::ui::state::model::Model;
+use crate::ui::state::model::lesson::effects::LessonEffect;
+use crate::ui::state::model::msg::{Msg, SideEffect};
+use crate::ui::state::model::playlist::{NamedRun, PlaylistMsg};
+use crate::ui::state::model::runs::RunsMsg;
+use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::model::storage::{Request, StorageMsg};
+use crate::ui::state::run::{autosave, saved_run};
+use crate::words::language::phrase;
+
+/// Runs a side effect. One that doesn't concern the storage does nothing.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn run_effect(storage: &dyn Storage, model: &Model, effect: &SideEffect) -> Vec<Msg> {
+    let mut access = Access::new(storage, model);
+    match effect {
+        SideEffect::FetchRun(name) => return vec![access.fetch_run(name)],
+        SideEffect::Learn(LessonEffect::Keep(text)) => access.work.save_progress(text),
+        // An embed neither restores nor saves the visitor's runs.
+        _ if model.screen.embedded => return Vec::new(),
+        SideEffect::KeepRun => access.save_open_run(),
+        SideEffect::KeepText { name, text } => access.save_closed_run(name, text),
+        SideEffect::RenameRun(old) => access.rename_open_run(old),
+        SideEffect::ForgetRun(name) => access.work.delete_run(name),
+        SideEffect::OpenNoRun => access.work.set_open(""),
+        _ => return Vec::new(),
+    }
+    access.finish()
+}
+
+/// Runs the pending requests. Call it after the side effects, which may save a run that a request needs.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn run_requests(storage: &dyn Storage, model: &Model) -> Vec<Msg> {
+    let requests = take(&mut model.pending.borrow_mut().requests);
+    if requests.is_empty() {
+        return Vec::new();
+    }
+    let mut access = Access::new(storage, model);
+    for request in requests {
+        match request {
+            Request::Refresh => access.report_if_outdated(),
+            Request::Resume => access.resume(),
+            Request::EditPlaylist(edit) => access.work.edit_playlist(edit),
+            Request::KeepPlaylist { runs, presents } => access.keep_playlist(&runs, presents),
+            Request::SaveBackup => access.save_backup(),
+            Request::MergeBackup(backup) => {
+                access.report(StorageMsg::BackupMerged(access.work.merge_backup(&backup)));
+            }
+        }
+    }
+    access.finish()
+}
+
+/// One use of the storage on behalf of a model.
+struct Access<'a> {
+    work: SavedWork<'a>,
+    model: &'a Model,
+    /// The open run's name, which differs from the model's once the run has had to move.
+    name: String,
+    replies: Vec<Msg>,
+}
+
+impl<'a> Access<'a> {
+    fn new(storage: &'a dyn Storage, model: &'a Model) -> Access<'a> {
+        let work = SavedWork { storage, pending: &model.pending };
+        Access { work, model, name: model.runs.name.clone(), replies: Vec::new() }
+    }
+
+    fn report(&mut self, msg: StorageMsg) {
+        self.replies.push(Msg::Stage(StageMsg::Storage(msg)));
+    }
+
+    fn fetch_run(&self, name: &str) -> Msg {
+        let text = self.work.load_run(name).ok_or_else(|| phrase!("storage.gone").to_string());
+        Msg::Runs(RunsMsg::Opened { name: name.into(), text })
+    }
+
+    /// Returns whether the run with this name is the version that the model last read or wrote.
+    fn is_open_version(&self, name: &str) -> bool {
+        self.work.load_run(name).is_some_and(|text| is_seen(self.model.runs.seen.get(), &text))
+    }
+
+    fn report_if_outdated(&mut self) {
+        if self.model.runs.seen.get().is_some() && !self.is_open_version(&self.name) {
+            self.report(StorageMsg::Outdated(self.name.clone()));
+        }
+    }
+
+    fn save_open_run(&mut self) {
+        self.name = self.work.save_run(&self.name, &saved_run::write(self.model), &self.model.runs.seen);
+        if super::load_run(self.work.storage, &self.name).is_some() {
+            self.work.set_open(&self.name);
+        }
+        self.report_if_outdated();
+    }
+
+    fn rename_open_run(&mut self, old: &str) {
+        let text = saved_run::write(self.model);
+        self.name = self.work.rename_run(old, &self.name, &text, &self.model.runs.seen);
+        self.work.set_open(&self.name);
+    }
+
+    fn save_closed_run(&mut self, name: &str, text: &str) {
+        let position = self.work.pending.borrow().closing.iter().position(|(other, _)| other == name);
+        let seen = match position {
+            Some(position) => self.work.pending.borrow_mut().closing.remove(position).1,
+            // A program that makes this side effect by itself means to replace the run.
+            None => Rc::new(Cell::new(self.work.load_run(name).as_deref().map(saved_run::hash_content))),
+        };
+        self.report(StorageMsg::Closed(self.work.save_run(name, text, &seen)));
+    }
+
+    /// Saves what was still unsaved at a reload, and opens the newer version of the run if another tab has made one.
+    fn resume(&mut self) {
+        let model = self.model;
+        for (name, text, seen) in model.visit.list_saved_runs() {
+            if !is_seen(seen.get(), text) {
+                self.work.save_run(name, text, seen);
+            }
+        }
+        if !autosave::needs_saving(model) {
+            return;
+        }
+        self.save_open_run();
+        let has_newer = !self.is_open_version(&self.name) && self.work.load_run(&self.name).is_some();
+        if has_newer && model.activity().is_own() && model.locks.is_empty() {
+            self.replies.push(self.fetch_run(&self.name));
+        }
+    }
+
+    fn keep_playlist(&mut self, runs: &[NamedRun], presents: bool) {
+        let outcome = match self.work.add_runs(runs) {
+            Some((names, _)) => PlaylistMsg::Kept { names, presents },
+            None => PlaylistMsg::Report(phrase!("playlist.no_room").to_string()),
+        };
+        self.replies.push(Msg::Stage(StageMsg::Playlist(outcome)));
+    }
+
+    fn save_backup(&mut self) {
+        if autosave::needs_saving(self.model) && !self.model.screen.embedded {
+            self.save_open_run();
+        }
+        self.report(StorageMsg::BackupWritten(backup::write(self.work.make_backup())));
+    }
+
+    /// Retries what is pending, and returns the replies. The new lists come before the replies that rely on them.
+    fn finish(mut self) -> Vec<Msg> {
+        for (old, new) in self.work.retry() {
+            if old == self.name && self.is_open_version(&new) {
+                self.name = new;
+            }
+        }
+        let runs = self.work.load_all_runs();
+        let mut playlist = self.work.load_playlist();
+        playlist.retain(|name| runs.contains_key(name));
+        let listed = StorageMsg::Listed {
+            runs: describe_runs(runs),
+            playlist,
+            progress: self.work.load_progress().write(),
+            is_available: self.work.storage.is_available(),
+        };
+        let moved = (self.name != self.model.runs.name).then_some(Msg::Runs(RunsMsg::Moved(self.name)));
+        moved.into_iter().chain([Msg::Stage(StageMsg::Storage(listed))]).chain(self.replies).collect()
+    }
+}

@@ -1,0 +1,278 @@
+//! Random visits of two tabs that share a storage. Each typed line has a unique tag, by which the checks find it again.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::saving::{edit_playlist, notice, solve, tell, type_line};
+use super::*;
+use crate::long_runs::sized;
+use crate::recording::Recording;
+use crate::ui::state::model::lesson::progress::Progress;
+use crate::ui::state::model::playlist::PlaylistMsg;
+use crate::ui::state::model::storage::StorageMsg;
+use crate::ui::state::run::storage::Storage;
+
+/// Pieces of text that mean something in one of our formats.
+const PIECES: &[&str] = &[
+    "#playlist=1",
+    "#own-lesson=A",
+    "http://a/#run=AQ",
+    "\u{fffd}",
+    "\0",
+    "\n",
+    "\r",
+    "\t",
+    "\u{2028}",
+    "\u{feff}",
+    "\"",
+    "\\",
+    "“",
+    ";",
+    "/",
+    ": ",
+    ", ",
+    "# Core 1",
+    "at 5us",
+    "---",
+    "Run 1",
+    ".raft",
+];
+
+#[derive(Clone, Debug)]
+enum Act {
+    Type(String),
+    Rename(String),
+    Delete(String),
+    Open(String),
+    List(String),
+    Unlist(String),
+    Solve(String),
+    Link(&'static str),
+    StartOver,
+    Play,
+    Back,
+    Forward,
+    Reload,
+    LeaveRoom(usize),
+}
+
+/// Runs by name, each as the tags in it.
+type Tagged = BTreeMap<String, BTreeSet<String>>;
+
+fn find_tags(text: &str) -> BTreeSet<String> {
+    text.split("tag").skip(1).filter_map(|rest| Some(rest.split_once('_')?.0.to_owned())).collect()
+}
+
+/// What the storage and the tabs hold at one moment.
+struct Holdings {
+    stored: Tagged,
+    unsaved: [Tagged; 2],
+    playlist: Vec<String>,
+    has_unsaved_edits: bool,
+    progress: String,
+}
+
+impl Holdings {
+    fn of(tabs: &[Tab; 2]) -> Holdings {
+        let storage = &tabs[0].storage;
+        let unsaved = |tab: &Tab| -> Tagged {
+            let pending = tab.model.pending.borrow();
+            pending.runs.iter().map(|(name, run)| (name.clone(), find_tags(&run.text))).collect()
+        };
+        Holdings {
+            stored: storage.runs().into_iter().map(|(name, text)| (name, find_tags(&text))).collect(),
+            unsaved: tabs.each_ref().map(unsaved),
+            playlist: storage.get("playlist").unwrap_or_default().lines().map(String::from).collect(),
+            has_unsaved_edits: tabs.iter().any(|tab| !tab.model.pending.borrow().edits.is_empty()),
+            progress: storage.get("progress").unwrap_or_default(),
+        }
+    }
+
+    fn all_runs(&self) -> impl Iterator<Item = &BTreeSet<String>> {
+        self.stored.values().chain(self.unsaved.iter().flat_map(Tagged::values))
+    }
+}
+
+struct RandomVisit {
+    rng: Pcg32,
+    tabs: [Tab; 2],
+    /// Every recording that a tab has shown.
+    shown: Vec<Recording>,
+}
+
+impl RandomVisit {
+    fn below(&mut self, limit: usize) -> usize {
+        self.rng.next_u32() as usize % limit
+    }
+
+    fn make_text(&mut self) -> String {
+        let mut text = String::new();
+        for _ in 0..=self.below(3) {
+            match self.below(5) {
+                0 => text.extend(char::from_u32(self.below(0x2_0000) as u32)),
+                _ => text += PIECES[self.below(PIECES.len())],
+            }
+        }
+        text
+    }
+
+    fn choose(&mut self, tab: usize, step: usize) -> Act {
+        let nth = self.below(self.tabs[tab].model.runs.kept.len().max(1));
+        let run = self.tabs[tab].model.runs.kept.get(nth).map(|run| run.name.clone());
+        let caption = Statement::Note(format!("tag{step}_{}", self.make_text())).to_string();
+        match (self.below(24), run) {
+            (0, _) => Act::Rename(self.make_text()),
+            (1 | 2, Some(name)) => Act::Delete(name),
+            (3 | 4, Some(name)) => Act::Open(name),
+            (5 | 6, Some(name)) => Act::List(name),
+            (7, Some(name)) => Act::Unlist(name),
+            (8, _) => Act::Solve(format!("challenge-{step}")),
+            (9, _) => Act::Link(["#scenario=crash", QUESTION][self.below(2)]),
+            (10 | 11, _) => Act::StartOver,
+            (12, _) => Act::Play,
+            (13 | 14, _) => Act::Back,
+            (15, _) => Act::Forward,
+            (16 | 17, _) => Act::Reload,
+            (18, _) => Act::LeaveRoom([0, 200, 1 << 20][self.below(3)]),
+            (19 | 20, _) => Act::Type(caption),
+            _ => Act::Type(caption.replacen("note", "SET x", 1)),
+        }
+    }
+
+    fn take_step(&mut self, step: usize) {
+        let nth = self.below(2);
+        let act = self.choose(nth, step);
+        println!("tab {nth} in {:?}: {act:?}", self.tabs[nth].model.runs.name);
+        let before = Holdings::of(&self.tabs);
+        let tab = &mut self.tabs[nth];
+        let open_before = tab.model.runs.name.clone();
+        let had_trouble = tab.model.runs.trouble.is_some();
+        perform(tab, act.clone());
+        self.shown.push(tab.model.player.recording().clone());
+        let after = Holdings::of(&self.tabs);
+        check_nothing_is_overwritten(&before, &after, &act, &open_before);
+        check_nothing_comes_back(&before, &after, &act);
+        check_unsaved_work(&before, &after, &act, nth, &self.tabs[nth]);
+        let has_left = self.tabs[nth].model.runs.name != open_before && !matches!(act, Act::Rename(_));
+        if had_trouble && has_left && after.unsaved[nth].contains_key(&open_before) {
+            assert!(notice(&self.tabs[nth]).contains("couldn't store"), "an unsaved run is left silently");
+        }
+        // A tab in the background may hear of a change only late.
+        if self.below(3) > 0 {
+            check_stored_work_is_shown(&mut self.tabs[1 - nth]);
+        }
+    }
+
+    fn check_saved_runs_open(&self) {
+        let mut reader = self.tabs[0].clone().open_beside();
+        reader.storage.quota.set(None);
+        for (name, text) in reader.storage.runs() {
+            reader.send(Msg::Runs(RunsMsg::Open(name.clone())));
+            assert_eq!(reader.model.runs.said, format!("{name} is open."), "{text}");
+            assert!(self.shown.contains(reader.model.player.recording()), "{text}");
+            assert_eq!(find_tags(&saved_run::write(&reader.model)), find_tags(&text), "a branch is lost");
+        }
+    }
+}
+
+fn perform(tab: &mut Tab, act: Act) {
+    match act {
+        Act::Type(line) => type_line(tab, &line),
+        Act::Rename(name) => tab.send(Msg::Runs(RunsMsg::Name(name))),
+        Act::Delete(name) => tab.send(Msg::Runs(RunsMsg::Forget(name))),
+        Act::Open(name) => tab.send(Msg::Runs(RunsMsg::Open(name))),
+        Act::List(name) => edit_playlist(tab, PlaylistMsg::Add(name)),
+        Act::Unlist(name) => edit_playlist(tab, PlaylistMsg::Remove(name)),
+        Act::Solve(challenge) => solve(tab, &challenge),
+        Act::Link(fragment) => tab.click_link(fragment),
+        Act::StartOver => tab.send(Msg::Stage(StageMsg::OpeningScreen)),
+        Act::Play => tab.send(Msg::Step(Direction::Onward)),
+        Act::Back => tab.go_back(),
+        Act::Forward => tab.go_forward(),
+        Act::Reload => tab.reload(),
+        Act::LeaveRoom(bytes) => tab.storage.leave_room(bytes),
+    }
+}
+
+fn check_nothing_is_overwritten(before: &Holdings, after: &Holdings, act: &Act, open: &str) {
+    let is_renamed = |name: &str| matches!(act, Act::Rename(_)) && name == open;
+    for (name, tags) in &before.stored {
+        let is_kept =
+            after.stored.iter().any(|(now, it)| (now == name || is_renamed(name)) && it.is_superset(tags));
+        assert!(is_kept || matches!(act, Act::Delete(it) if it == name), "{name:?} has lost {tags:?}");
+    }
+    if !before.has_unsaved_edits {
+        let mut others = before.playlist.clone();
+        others.retain(|name| {
+            !is_renamed(name)
+                && !matches!(act, Act::Delete(it) | Act::List(it) | Act::Unlist(it) if it == name)
+        });
+        assert!(after.playlist.iter().filter(|name| others.contains(name)).eq(&others), "the playlist");
+    }
+    for line in before.progress.lines().filter(|line| line.starts_with("solved")) {
+        assert!(after.progress.contains(line), "{line}");
+    }
+}
+
+fn check_nothing_comes_back(before: &Holdings, after: &Holdings, act: &Act) {
+    if !matches!(act, Act::Type(_) | Act::Rename(_)) {
+        for tags in after.all_runs() {
+            assert!(before.all_runs().any(|it| it == tags), "{tags:?} has come back");
+        }
+    }
+    if let Act::Delete(name) = act {
+        assert!(!after.stored.contains_key(name));
+    }
+    if !matches!(act, Act::List(_) | Act::Rename(_)) && !before.has_unsaved_edits {
+        assert!(after.playlist.iter().all(|name| before.playlist.contains(name)));
+    }
+}
+
+/// Checks that what a tab has made is stored, or else held by the tab, which then warns before it closes.
+fn check_unsaved_work(before: &Holdings, after: &Holdings, act: &Act, nth: usize, tab: &Tab) {
+    let is_held = |tags: &BTreeSet<String>| after.all_runs().any(|it| it.is_superset(tags));
+    let open = find_tags(&saved_run::write(&tab.model));
+    if matches!(act, Act::Type(line) if find_tags(line).is_subset(&open)) && !tab.model.learning.is_staged() {
+        assert!(is_held(&open), "the typed line is nowhere");
+    }
+    for (name, tags) in &before.unsaved[nth] {
+        // Before a reload, the browser has asked.
+        let is_given_up = matches!(act, Act::Reload) || matches!(act, Act::Delete(it) if it == name);
+        assert!(is_held(tags) || is_given_up, "the unsaved {name:?} is lost");
+    }
+    let lacks_code = matches!(act, Act::Solve(challenge) if !after.progress.contains(challenge));
+    let lacks_item = matches!(act, Act::List(name) if !after.playlist.contains(name));
+    if !after.unsaved[nth].is_empty() || lacks_code || lacks_item {
+        assert!(tab.model.has_unsaved_work(), "the tab would close without a warning");
+    }
+}
+
+fn check_stored_work_is_shown(tab: &mut Tab) {
+    tell(tab, StorageMsg::Changed);
+    let runs = tab.storage.runs();
+    assert!(runs.keys().all(|name| tab.model.runs.has(name)));
+    if !tab.model.has_unsaved_work() {
+        assert_eq!(tab.model.runs.kept.len(), runs.len());
+        let stored = tab.storage.get("playlist").unwrap_or_default();
+        let playable: Vec<_> = stored.lines().filter(|name| runs.contains_key(*name)).collect();
+        assert_eq!(tab.model.playlist.names, playable);
+        let progress = Progress::read(&tab.storage.get("progress").unwrap_or_default());
+        assert!(tab.model.learning.progress.has_same_codes(&progress));
+    }
+}
+
+#[test]
+fn two_tabs_lose_nothing_and_bring_nothing_back() {
+    for seed in 0..sized(8, 200) {
+        println!("seed {seed}");
+        let first = Tab::open("");
+        first.storage.is_blocked.set(seed % 8 == 7);
+        let tabs = [first.open_beside(), first];
+        let mut visit = RandomVisit { rng: Pcg32::new(seed, 0), tabs, shown: Vec::new() };
+        for step in 1..=60 {
+            visit.take_step(step);
+            if step % 20 == 0 {
+                visit.check_saved_runs_open();
+            }
+        }
+    }
+}
