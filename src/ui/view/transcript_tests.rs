@@ -148,7 +148,8 @@ fn replay(transcript: &str) -> String {
 #[test]
 fn every_view_says_what_the_transcripts_have() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/transcripts");
-    let paths: Vec<_> = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
+    let mut paths: Vec<_> = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
+    paths.retain(|path| !path.file_name().unwrap().to_string_lossy().starts_with('.'));
     assert!(!paths.is_empty());
     let mut differences = Vec::new();
     for path in paths {

@@ -11,9 +11,9 @@ impl Model {
         Model::start(input, Some(PlaceId::default()), None)
     }
 
-    /// Returns the tab that corresponds to the open tool or lesson. Panics if there is none.
+    /// Returns the tab that corresponds to the open tool or lesson. Without either, only the command field is there.
     pub(super) fn rail(&self) -> Rail {
-        find_open(self).and_then(|(_, rail)| rail).expect("a tool or a lesson is open")
+        find_open(self).and_then(|(_, rail)| rail).unwrap_or(Rail::Console)
     }
 
     pub(super) fn panel(&self) -> Panel {

@@ -215,7 +215,8 @@ fn a_write_is_added_before_the_commit_if_a_copy_is_already_gone_by_then() {
 /// Returns English and each translation of the course.
 fn read_languages() -> Vec<Language> {
     let folders = std::fs::read_dir(format!("{}/lessons/languages", env!("CARGO_MANIFEST_DIR"))).unwrap();
-    let files = folders.map(|folder| std::fs::read_to_string(folder.unwrap().path().join("phrases.txt")));
+    let folders = folders.map(|entry| entry.unwrap().path()).filter(|path| path.is_dir());
+    let files = folders.map(|folder| std::fs::read_to_string(folder.join("phrases.txt")));
     let translations = files.map(|text| Language::translation(&text.unwrap()).unwrap());
     translations.chain([Language::english().clone()]).collect()
 }
