@@ -1,5 +1,6 @@
 //! Tests that data stored or exported by earlier releases still opens completely.
 
+mod demos_and_rounds;
 mod tabs;
 
 use std::fs;

@@ -69,10 +69,10 @@ const RELOAD_AS_TAB: &str = "const [tab] = arguments;
         window[kind].clear();
         for (const [name, text] of Object.entries(tab[kind])) window[kind].setItem(moved(name), text);
     }
-    history.replaceState(null, '', `./${tab.address}`);
+    history.replaceState(tab.state ?? null, '', `./${tab.address}`);
     location.reload()";
 
-/// Reloads a tab that commit 56727aad left behind, and waits until it shows these texts.
+/// Reloads a tab that an earlier release left behind, and waits until it shows these texts.
 async fn reload_tab(page: &Page, name: &str, texts: &[&str]) {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../specimens/tabs/{name}.json"));
     let tab: Value = serde_json::from_str(&fs::read_to_string(file).expect("a specimen")).expect("JSON");
@@ -92,6 +92,7 @@ fn stories_reopen_at_their_stops_and_the_playlist_goes_on() {
     // Here and below, a later core may probe for the release that recorded a run.
     journey_allowing_errors("earlier stories", async |page: Page| {
         reload_tab(&page, "situation", &["Figure 7", "2 / 6"]).await;
+        reload_tab(&page, "marked-demo", &["The write", "Everybody has “x”"]).await;
         reload_tab(&page, "playlist", &["The crash", "Everybody has “x”", "Presenting"]).await;
         for caption in ["Another server leads", "Five servers"] {
             page.press_key("PageDown").await;

@@ -22,7 +22,7 @@ const MAX_PRESSES: usize = 5;
 
 /// Starts the page as a reload of this tab does. The journeys in `earlier_release.rs` test the real browser layer, and
 /// with it the playlist and the settings.
-fn reload(name: &str) -> Model {
+pub(super) fn reload(name: &str) -> Model {
     let tab: Value = serde_json::from_str(&specimen(&format!("tabs/{name}.json"))).unwrap();
     let local = |key: &str| tab["localStorage"][format!("raftarium:/:{key}")].as_str();
     // Each item of a tab begins with a line that has the tab's fragment.
@@ -38,8 +38,9 @@ fn reload(name: &str) -> Model {
         still: true,
         ..StartupInput::default()
     };
+    let entry = tab["state"]["entry"].as_str().map(|text| serde_json::from_str(text).unwrap());
     let memory =
-        in_tab("stop").map(|(_, text)| TabMemory { text: text.into(), has_same_address: true, entry: None });
+        in_tab("stop").map(|(_, text)| TabMemory { text: text.into(), has_same_address: true, entry });
     let mut model = Model::start(input, Some(PlaceId::default()), memory.as_ref());
     serve_requested_files(&mut model);
     model
@@ -60,7 +61,7 @@ fn press(model: &mut Model, direction: Direction) {
 }
 
 /// Returns the latest caption before the playhead.
-fn caption(model: &Model) -> &str {
+pub(super) fn caption(model: &Model) -> &str {
     model.player.events().iter().rev().find_map(note_of).unwrap_or_default()
 }
 
