@@ -3,32 +3,19 @@
 
 use gloo_events::EventListener;
 use js_sys::{Function, Reflect};
-use percent_encoding::percent_decode_str;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Event;
 
 use crate::examples::scenarios::Scenario;
-use crate::foreign::SERVED_LOG_PREFIX;
-use crate::lesson::parcel;
 use crate::recording::Origin;
-use crate::recording::link::{Link as RunLink, has_link};
 use crate::script::Script;
 use crate::ui::browser::fetching::fetch_text;
 use crate::ui::browser::{document, on_window, window};
-use crate::ui::state::activities::lesson::opening::LESSONS_FRAGMENT;
-use crate::ui::state::activities::lesson::update::LessonMsg;
-use crate::ui::state::activities::live;
 use crate::ui::state::model::decide::Source;
 use crate::ui::state::model::lesson::data::{self, Index};
-use crate::ui::state::model::lesson::link::{Link, read_homework};
-use crate::ui::state::model::plan::Plan;
-use crate::ui::state::model::puzzles::{LOGS_FRAGMENT, PUZZLE_FRAGMENT};
-use crate::ui::state::tools::runs::playlist_link;
-use crate::ui::state::tools::scenario;
-
-/// The fragments that this version opens, whatever follows their names.
-const PLAIN_FRAGMENTS: [&str; 6] = ["", "#play", "#marks", LESSONS_FRAGMENT, LOGS_FRAGMENT, live::FRAGMENT];
+use crate::ui::state::model::lesson::link::Link;
+use crate::ui::state::tools::route::{Route, Target};
 
 /// Answers the questions of `addresses.js` from now on, and calls `start` once the page's first address may be opened.
 pub fn start_when_checked(start: impl FnOnce() + 'static) {
@@ -48,9 +35,11 @@ fn answer(event: &Event) {
     let Some(answer) = field("answer").and_then(|it| it.dyn_into::<Function>().ok()) else { return };
     event.prevent_default();
     spawn_local(async move {
-        let index = if Link::read(&fragment).is_some() { fetch_index().await } else { None };
+        let route = Route::parse(&fragment);
+        let has_lesson = matches!(route.target, Target::Lesson { .. } | Target::Plan { step: Some(_), .. });
+        let index = if has_lesson { fetch_index().await } else { None };
         // It resolves a promise, which can't fail.
-        let _ = answer.call1(&JsValue::NULL, &is_known(&fragment, &index.unwrap_or_default()).into());
+        let _ = answer.call1(&JsValue::NULL, &is_known(&route, &index.unwrap_or_default()).into());
     });
 }
 
@@ -60,45 +49,32 @@ async fn fetch_index() -> Option<Index> {
 }
 
 /// Returns whether this version can open all that a fragment names. A wrong `false` only delays the opening.
-fn is_known(fragment: &str, index: &Index) -> bool {
-    let first = fragment.split('&').next().unwrap_or_default();
-    let (name, value) = first.split_once('=').unwrap_or((first, ""));
-    if PLAIN_FRAGMENTS.contains(&name)
-        || fragment.starts_with(SERVED_LOG_PREFIX)
-        || LessonMsg::from_fragment(fragment).is_some()
-    {
-        return true;
-    }
-    if let Some(source) = Source::read(fragment) {
-        return !matches!(source, Source::Unknown(_));
-    }
-    if name == PUZZLE_FRAGMENT {
-        return value.is_empty() || value.parse::<u32>().is_ok();
-    }
-    if name == "#script" {
-        return Script::parse(&percent_decode_str(value).decode_utf8_lossy()).is_ok();
-    }
-    if let Some(files) = parcel::decode(fragment) {
-        return files.is_ok();
-    }
-    if let Some(runs) = playlist_link::decode(fragment) {
-        return runs.is_ok();
-    }
-    if let Some(id) = scenario::id_from_fragment(fragment) {
-        return Scenario::find_by_id(id).is_some();
-    }
-    match (Plan::read(fragment), Link::read(fragment)) {
-        (Some(Err(_)), _) => false,
-        (Some(Ok(_)), None) => true,
-        (_, Some(link)) => {
-            is_listed(&link, index)
-                && read_homework(fragment).iter().all(|id| is_listed(&Link::challenge(id), index))
+fn is_known(route: &Route, index: &Index) -> bool {
+    let knows_target = match &route.target {
+        Target::Unknown => false,
+        Target::Elsewhere
+        | Target::Live
+        | Target::LessonList
+        | Target::DailyChallenge
+        | Target::Verify(_)
+        | Target::Logs(_) => true,
+        Target::Puzzle(number) => number.is_some(),
+        Target::Round(source) => !matches!(source, Source::Unknown(_)),
+        Target::Scenario(id) => Scenario::find_by_id(id).is_some(),
+        Target::Lesson { link, homework } => {
+            is_listed(link, index) && homework.iter().all(|id| is_listed(&Link::challenge(id), index))
         }
-        (None, None) => {
-            let is_playable = |origin: Origin| origin.core_version <= Origin::current().core_version;
-            has_link(fragment) && RunLink::decode_with_origin(fragment).is_ok_and(|(_, it)| is_playable(it))
+        Target::Plan { plan, step } => {
+            plan.is_ok() && step.as_ref().is_none_or(|link| is_listed(link, index))
         }
-    }
+        Target::OwnLesson { files, .. } => files.is_ok(),
+        Target::Playlist(runs) => runs.is_ok(),
+        Target::Script { text, .. } => Script::parse(text).is_ok(),
+        Target::Run(run) => {
+            run.as_ref().is_ok_and(|run| run.origin.core_version <= Origin::current().core_version)
+        }
+    };
+    knows_target && route.unknown_lock.is_none()
 }
 
 /// Returns whether the course has the challenge, or the lesson and its step.
@@ -113,6 +89,7 @@ fn is_listed(link: &Link, index: &Index) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::recording::link::Link as RunLink;
     use crate::ui::state::model::lesson::data::IndexEntry;
 
     #[test]
@@ -125,6 +102,7 @@ mod tests {
         for (known, new) in [
             ("", "#quiz=1"),
             ("#lessons&locks=hints", "#lessons-2"),
+            ("#lessons&locks=hints.", "#lessons&locks=clock"),
             ("#verify=abc", "#daily=2"),
             ("#lesson=a", "#lesson=new"),
             ("#lesson=a&step=old", "#lesson=a&step=new"),
@@ -140,8 +118,8 @@ mod tests {
             (&run, "#run=DwAA"),
             (&run, &RunLink::default().encode_with(&later)),
         ] {
-            assert!(is_known(known, &index), "{known}");
-            assert!(!is_known(new, &index), "{new}");
+            assert!(is_known(&Route::parse(known), &index), "{known}");
+            assert!(!is_known(&Route::parse(new), &index), "{new}");
         }
     }
 }

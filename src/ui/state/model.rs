@@ -29,6 +29,7 @@ pub mod notice;
 pub mod operation_log;
 pub mod palette;
 pub mod panes;
+pub(crate) mod parameters;
 pub mod picture;
 pub mod place;
 pub(crate) mod plan;

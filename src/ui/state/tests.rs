@@ -29,6 +29,7 @@ mod playlist_link;
 mod probes;
 mod puzzles;
 mod real_time;
+mod routes;
 pub(crate) mod runs;
 mod scenarios;
 pub(crate) mod script_runner;

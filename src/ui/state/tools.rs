@@ -4,6 +4,7 @@ pub mod console;
 pub mod find;
 pub(crate) mod history;
 pub mod picture;
+pub(crate) mod route;
 pub mod runs;
 pub(crate) mod scenario;
 pub mod screen;

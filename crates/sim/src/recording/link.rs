@@ -128,6 +128,12 @@ impl Link {
         opening::read_name(Link::unpack(text).ok()?.lines().next()?)
     }
 
+    /// Returns a lock in a link that this version doesn't know; `None` if there is none or the link is invalid.
+    #[doc(hidden)] // internal
+    pub fn decode_unknown_lock(text: &str) -> Option<String> {
+        opening::find_unknown_lock(Link::unpack(text).ok()?.lines().next()?)
+    }
+
     /// Returns the text that a link holds.
     fn unpack(text: &str) -> Result<String, LinkError> {
         let pasted = pasted::find_base64(text);

@@ -14,20 +14,16 @@ use crate::ui::state::model::activity::{Activity, Move};
 use crate::ui::state::model::decide::{Asked, Given, Replayed, Round, RoundState, Source};
 use crate::ui::state::model::puzzles::Disclosure;
 use crate::ui::state::model::time::playback::Pause;
-use crate::ui::state::run::assignment;
 use crate::words::language::phrase;
 
-/// Opens the round or case that a fragment names. Returns `false` if it is about something else.
+/// Opens a round or a case, unless it is open already.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn open(model: &mut Model, fragment: &str) -> bool {
-    let Some(source) = Source::read(fragment) else { return false };
+pub(crate) fn open(model: &mut Model, source: Source) {
     if model.round.as_ref().is_some_and(|open| open.source == source && !open.is_over()) {
         model.screen.dialog = None;
     } else {
         start(model, source);
     }
-    assignment::lock(model, assignment::parse_locks(fragment));
-    true
 }
 
 fn start(model: &mut Model, source: Source) {

@@ -3,8 +3,6 @@
 use std::pin::pin;
 use std::rc::Rc;
 
-use percent_encoding::percent_decode_str;
-
 use crate::puzzle::{Chapter, Guess, Puzzle, Run, Solution, Table, name, run_slice};
 use crate::recording::link::locks::Lock;
 use crate::ui::base::direction::Direction;
@@ -16,13 +14,11 @@ use crate::ui::state::model::keys;
 use crate::ui::state::model::lesson::data::{Lesson, Part, Step};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::notice::Notice;
-use crate::ui::state::model::puzzles::{
-    Disclosure, LOGS_FRAGMENT, Mode, PUZZLE_FRAGMENT, PuzzleMsg, Puzzles, split_fragment,
-};
+use crate::ui::state::model::parameters::trim_to_word;
+use crate::ui::state::model::puzzles::{Disclosure, Mode, PuzzleMsg, Puzzles};
 use crate::ui::state::model::screen::Dialog;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::time::playback::Pause;
-use crate::ui::state::run::assignment;
 use crate::words::language::{Slot, phrase};
 
 /// The table of `#logs`.
@@ -40,30 +36,40 @@ impl Model {
     }
 }
 
-/// Opens the table or puzzle that a fragment names. Returns `false` if it is about something else.
+/// Opens the table of an address, or the example if the address has none.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn open(model: &mut Model, fragment: &str) -> bool {
-    let Some((name @ (LOGS_FRAGMENT | PUZZLE_FRAGMENT), value)) = split_fragment(fragment) else {
-        return false;
+pub(crate) fn open_table(model: &mut Model, value: &str) {
+    let value = match trim_sentence(value) {
+        "" => EXAMPLE,
+        value => value,
     };
-    let mode = match (name, value.parse()) {
-        (LOGS_FRAGMENT, _) => {
-            let text = percent_decode_str(if value.is_empty() { EXAMPLE } else { value }).decode_utf8_lossy();
-            let text = text.replace('/', "\n").replace(',', " ").replace(':', ": ");
-            match Table::read(&text) {
-                Ok(table) => own(text, None, Solution::of(table)),
-                Err(why) => own(text, Some(why.to_string()), Solution::of(Table::of(vec![Vec::new(); 3]))),
-            }
-        }
-        (_, Ok(number)) => practise(number),
-        (_, Err(_)) => practise(1),
+    let text = value.replace('/', "\n").replace(',', " ").replace(':', ": ");
+    let mode = match Table::read(&text) {
+        Ok(table) => own(text, None, Solution::of(table)),
+        Err(why) => own(text, Some(why.to_string()), Solution::of(Table::of(vec![Vec::new(); 3]))),
     };
     show(model, mode);
-    if name == PUZZLE_FRAGMENT && !value.is_empty() && value.parse::<u32>().is_err() {
+}
+
+/// Removes the punctuation of the sentence around a link. A table may end in signs of its own, as in `1,2/-/?` or `[1,2]`.
+fn trim_sentence(table: &str) -> &str {
+    let word = trim_to_word(table);
+    let signs = &table[word.len()..];
+    let has_own_signs = word.is_empty()
+        || signs.contains(['/', '-', '_'])
+        || signs.contains(",?")
+        || signs.contains(":?")
+        || table.contains(['[', '{']);
+    if has_own_signs { table.trim_end_matches(['.', ',', ';', '!', ')']) } else { word }
+}
+
+/// Opens a numbered puzzle. With `None`, it opens the first puzzle and says that the address had no number.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn open_puzzle(model: &mut Model, number: Option<u32>) {
+    show(model, practise(number.unwrap_or(1)));
+    if number.is_none() {
         model.notice = Some(Notice { text: phrase!("puzzle.no_number").to_string(), offer: None });
     }
-    assignment::lock(model, assignment::parse_locks(fragment));
-    true
 }
 
 /// Shows a table. If it is open already, it keeps its text and the answer that was given.
@@ -173,7 +179,7 @@ fn accept(open: &mut Puzzles, solution: Solution) {
 pub(crate) fn update(model: &mut Model, msg: PuzzleMsg) {
     let is_locked = model.locks.has(Lock::Solutions);
     match (msg, model.puzzles.as_mut().map(Rc::make_mut)) {
-        (PuzzleMsg::Show, _) => _ = open(model, LOGS_FRAGMENT),
+        (PuzzleMsg::Show, _) => open_table(model, ""),
         (_, None) => {}
         (PuzzleMsg::Answer(_) | PuzzleMsg::Watch(_), _) if is_locked => {}
         (PuzzleMsg::Type(text), Some(open)) => retype(open, text),

@@ -83,8 +83,22 @@ pub(crate) enum Move {
 pub struct HistoryEntry {
     pub(crate) place: PlaceId,
     /// Whether the entry was added for a *cover*: a dialog, or a tool that takes the picture's room on a small screen.
-    /// The place's ordinary entry comes right before it.
+    /// The place's ordinary entry comes before it.
     pub(crate) is_cover: bool,
+    /// Whether that cover is a dialog over a tool, whose entry comes right before it.
+    #[serde(default)]
+    is_second_cover: bool,
+}
+
+impl HistoryEntry {
+    /// Creates the entry of a place with none, one or two covers.
+    pub(crate) fn new(place: PlaceId, covers: usize) -> HistoryEntry {
+        HistoryEntry { place, is_cover: covers > 0, is_second_cover: covers > 1 }
+    }
+
+    pub(crate) fn covers(self) -> usize {
+        usize::from(self.is_cover) + usize::from(self.is_second_cover)
+    }
 }
 
 /// A change that the browser layer makes to the browser's history. An address of `None` keeps the current address.

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::decide::{Case, Decision, Skill};
 use crate::story::inside::logs::AlignedLogs;
-use crate::ui::state::model::puzzles::{Disclosure, split_fragment};
+use crate::ui::state::model::puzzles::Disclosure;
 
 /// How the addresses of a round and of a single case begin.
 const ROUND_FRAGMENT: &str = "#decide";
@@ -34,18 +34,19 @@ pub(crate) enum Source {
 }
 
 impl Source {
-    /// Returns `None` if the fragment is about something else.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub fn read(fragment: &str) -> Option<Source> {
-        let (name, value) = split_fragment(fragment)?;
+    /// Returns what `#decide=` asks for with this value.
+    pub fn of_round(value: &str) -> Source {
         let skill = SKILL_NAMES.iter().find(|(_, known)| *known == value).map(|(skill, _)| *skill);
-        match (name, value.parse()) {
-            (ROUND_FRAGMENT, Ok(number)) => Some(Source::Numbered(number)),
-            (ROUND_FRAGMENT, Err(_)) if value.is_empty() || skill.is_some() => Some(Source::Own(skill)),
-            (CASE_FRAGMENT, Ok(number)) => Some(Source::Single(number)),
-            (ROUND_FRAGMENT | CASE_FRAGMENT, Err(_)) => Some(Source::Unknown(format!("{name}={value}"))),
-            _ => None,
+        match value.parse() {
+            Ok(number) => Source::Numbered(number),
+            Err(_) if value.is_empty() || skill.is_some() => Source::Own(skill),
+            Err(_) => Source::Unknown(format!("{ROUND_FRAGMENT}={value}")),
         }
+    }
+
+    /// Returns what `#case=` asks for with this value.
+    pub fn of_case(value: &str) -> Source {
+        value.parse().map_or_else(|_| Source::Unknown(format!("{CASE_FRAGMENT}={value}")), Source::Single)
     }
 
     #[inline(never)] // Keeps it out of the code that a first visit loads.

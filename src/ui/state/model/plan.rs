@@ -65,13 +65,12 @@ pub(crate) struct Plan {
 }
 
 impl Plan {
-    /// Returns the plan in a fragment such as `#plan=45`. Fails if there is none of that length, and returns `None`
-    /// for other fragments.
-    pub fn read(fragment: &str) -> Option<Result<Plan, &'static str>> {
-        let digits = fragment.strip_prefix("#plan=")?.split(|c: char| !c.is_ascii_digit()).next()?;
+    /// Returns the plan whose minutes begin a text such as `45`. Fails if there is none of that length.
+    pub fn find(text: &str) -> Result<Plan, &'static str> {
+        let digits = text.split(|c: char| !c.is_ascii_digit()).next().unwrap_or_default();
         let found = PLANS.into_iter().find(|(minutes, _)| digits.parse() == Ok(*minutes));
         let plan = found.map(|(minutes, count)| Plan { minutes, count, position: 0 });
-        Some(plan.ok_or_else(|| phrase!("desk.no_plan").text()))
+        plan.ok_or_else(|| phrase!("desk.no_plan").text())
     }
 
     /// Returns the link to a stop, or `None` after the last one.

@@ -10,12 +10,6 @@ use crate::puzzle::{Answer, Feedback, Guess, Puzzle, Run, Solution, Table};
 pub(crate) const LOGS_FRAGMENT: &str = "#logs";
 pub(crate) const PUZZLE_FRAGMENT: &str = "#puzzle";
 
-/// Returns the name and value of a fragment, without the punctuation that follows a link in a mail.
-pub(crate) fn split_fragment(fragment: &str) -> Option<(&str, &str)> {
-    let first = fragment.split('&').next()?.trim_end_matches(['.', ',', ';', '!', ')']);
-    Some(first.split_once('=').unwrap_or((first, "")))
-}
-
 /// The open table. It stays while one of its runs is watched as a lesson.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Puzzles {

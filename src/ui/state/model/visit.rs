@@ -63,6 +63,8 @@ pub(in crate::ui::state) struct AddressBar {
     pub address: String,
     /// The number of covers that were open after the previous message.
     pub covers: usize,
+    /// Whether the page has loaded with a cover that has no entry yet, such as the list of `#lessons`.
+    pub began_covered: bool,
     /// Whether the browser reports the entry that it has gone to. Programs of earlier releases report only the address.
     pub has_entries: bool,
     /// Whether the browser's current entry has yet to get its `HistoryEntry`.
@@ -74,7 +76,7 @@ impl Visit {
     /// Begins a visit whose places have ids from `first` on. With `None`, the browser's history has only addresses.
     pub fn new(first: Option<PlaceId>) -> Visit {
         let id = first.unwrap_or_default();
-        let entry = HistoryEntry { place: id, is_cover: false };
+        let entry = HistoryEntry::new(id, 0);
         let bar =
             AddressBar { entry, has_entries: first.is_some(), is_unmarked: true, ..AddressBar::default() };
         Visit { here: Place { id, ..Place::default() }, latest_id: id, bar, ..Visit::default() }

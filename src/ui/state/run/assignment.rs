@@ -11,6 +11,7 @@ use crate::ui::state::model::lesson::progress::Progress;
 use crate::ui::state::model::log_editor::LogEditorMsg;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::notice::Notice;
+use crate::ui::state::model::parameters::Parameters;
 use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::words::language::{Slot, phrase, translate};
@@ -21,8 +22,7 @@ const LOCKS_PARAMETER: &str = "locks=";
 
 /// Parses the locks in a link to a lesson or challenge.
 pub fn parse_locks(fragment: &str) -> Locks {
-    let names = fragment.split(['#', '&']).find_map(|pair| pair.strip_prefix(LOCKS_PARAMETER));
-    names.map_or_else(Locks::default, Locks::read)
+    Parameters::parse(fragment).locks().0
 }
 
 /// Appends the locks to a fragment.

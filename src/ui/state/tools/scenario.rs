@@ -21,12 +21,6 @@ const SHARED_FIGURE_8_NOTES: usize = 5;
 /// A longer unknown id is shortened in the notice.
 const MAX_SHOWN_ID_LENGTH: usize = 32;
 
-/// Returns the id in a fragment such as `#scenario=crash`, ignoring anything that a mail client or tracker appended.
-pub(crate) fn id_from_fragment(fragment: &str) -> Option<&str> {
-    let rest = fragment.strip_prefix("#scenario=")?;
-    rest.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '-').next()
-}
-
 /// Opens a scenario at its beginning, playing. Returns `false`, with a notice, if it can't be opened.
 pub(crate) fn open(model: &mut Model, id: &str) -> bool {
     let Some(scenario) = Scenario::find_by_id(id) else {

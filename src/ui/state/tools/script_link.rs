@@ -6,6 +6,7 @@ use crate::raft::Time;
 use crate::recording::Recording;
 use crate::script::run::{NoObserver, Report, run_case_within};
 use crate::script::{Error, Script};
+use crate::ui::state::model::parameters::skip_entity;
 use crate::words::language::{phrase, translate};
 
 pub(super) const PREFIX: &str = "#script=";
@@ -14,6 +15,8 @@ const MAX_SCRIPT_BYTES: usize = 64 << 10;
 const MAX_EVENTS: u64 = 100_000;
 /// Unless the link says otherwise, a script is slowed down so that it takes about this many real microseconds.
 const PLAYING_TIME: u64 = 15_000_000;
+/// The beginnings of the parameters that may follow a script: our own, and those that trackers add.
+const PARAMETERS: [&str; 5] = ["slowed=", "locks=", "utm_", "fbclid=", "gclid="];
 
 /// A script that is ready to play.
 pub(crate) struct ScriptLink {
@@ -25,15 +28,55 @@ pub(crate) struct ScriptLink {
     pub warning: Option<String>,
 }
 
-/// Reads the script in a fragment. Returns `None` for other fragments, and else the script or why it can't be played.
-pub(crate) fn read(fragment: &str) -> Option<Result<ScriptLink, String>> {
-    let mut parts = fragment.strip_prefix(PREFIX)?.split('&');
-    let encoded = parts.next()?;
-    let slowdown = parts.find_map(|part| part.strip_prefix("slowed=")?.parse().ok());
-    Some(record(&percent_decode_str(encoded).decode_utf8_lossy(), slowdown))
+/// Splits what follows [`PREFIX`] into the decoded script and its parameters.
+///
+/// Browsers don't encode a typed `&`. So it belongs to the script, unless one of [`PARAMETERS`] follows outside quotes.
+pub(super) fn split(encoded: &str) -> (String, &str) {
+    let mut pieces = encoded.split('&');
+    let first = pieces.next().unwrap_or_default();
+    let mut script = percent_decode_str(first).decode_utf8_lossy().into_owned();
+    let mut quotes = Quotes::default().after(&script);
+    let mut end = first.len();
+    for piece in pieces {
+        if !quotes.is_open() && PARAMETERS.iter().any(|name| skip_entity(piece).starts_with(name)) {
+            break;
+        }
+        let text = format!("&{}", percent_decode_str(piece).decode_utf8_lossy());
+        quotes = quotes.after(&text);
+        script += &text;
+        end += 1 + piece.len();
+    }
+    (script, &encoded[end..])
 }
 
-fn record(text: &str, slowdown: Option<u64>) -> Result<ScriptLink, String> {
+/// Whether a position in a script is within double quotes.
+#[derive(Clone, Copy, Default, PartialEq)]
+enum Quotes {
+    #[default]
+    Outside,
+    Inside,
+    AfterBackslash,
+    InComment,
+}
+
+impl Quotes {
+    fn after(self, text: &str) -> Quotes {
+        text.chars().fold(self, |state, letter| match (state, letter) {
+            (_, '\n') | (Quotes::Inside, '"') => Quotes::Outside,
+            (Quotes::Outside, '"') | (Quotes::AfterBackslash, _) => Quotes::Inside,
+            (Quotes::Outside, '#') => Quotes::InComment,
+            (Quotes::Inside, '\\') => Quotes::AfterBackslash,
+            (Quotes::Outside | Quotes::Inside | Quotes::InComment, _) => state,
+        })
+    }
+
+    fn is_open(self) -> bool {
+        matches!(self, Quotes::Inside | Quotes::AfterBackslash)
+    }
+}
+
+/// Runs a script, and returns its recording or why it can't be played.
+pub(super) fn record(text: &str, slowdown: Option<u64>) -> Result<ScriptLink, String> {
     if text.len() > MAX_SCRIPT_BYTES {
         return Err(phrase!("link.script.long", n = MAX_SCRIPT_BYTES >> 10).to_string());
     }

@@ -3,13 +3,12 @@
 use std::rc::Rc;
 
 use crate::lesson::course::Files;
-use crate::lesson::parcel;
 use crate::recording::link::locks::{Lock, Locks};
-use crate::recording::link::{Link, Options, View, check_size, has_link};
+use crate::recording::link::{Link, Options, View, check_size};
 use crate::recording::{Digest, Moment, Origin, Player};
 use crate::sim::event::EventId;
+use crate::store::text;
 use crate::ui::state::activities::decide;
-use crate::ui::state::activities::lesson::opening::LESSONS_FRAGMENT;
 use crate::ui::state::activities::lesson::preview;
 use crate::ui::state::activities::lesson::update::LessonMsg;
 use crate::ui::state::activities::{lesson, live, puzzles};
@@ -19,7 +18,6 @@ use crate::ui::state::model::layout::Shelf;
 use crate::ui::state::model::lesson::link::Link as Goal;
 use crate::ui::state::model::msg::SideEffect;
 use crate::ui::state::model::notice::Notice;
-use crate::ui::state::model::plan::Plan;
 use crate::ui::state::model::runs::Runs;
 use crate::ui::state::model::time::playback::{Pause, SPEEDS};
 use crate::ui::state::run::embed::SIZES;
@@ -29,15 +27,19 @@ use crate::ui::state::time::notes;
 use crate::ui::state::time::playhead::playhead;
 use crate::ui::state::tools::find::highlight;
 use crate::ui::state::tools::find::selection::select;
-use crate::ui::state::tools::runs::playlist_link;
+use crate::ui::state::tools::route::{Route, SharedRun, Target};
 use crate::ui::state::tools::runs::{self, NewPace};
 use crate::ui::state::tools::scenario;
 use crate::ui::state::tools::screen;
 use crate::ui::state::tools::screen::Dialog;
 use crate::ui::state::tools::script_link::{self, ScriptLink};
 use crate::words::language::phrase;
+use crate::words::with_gap;
 
 pub use crate::ui::state::model::sharing::{LinkOption, ShareMsg, Sharing};
+
+/// A longer unknown lock is shortened in the notice.
+const MAX_SHOWN_LOCK_LENGTH: usize = 32;
 
 /// Applies a user action to the Share dialog.
 pub fn update(model: &mut Model, share: ShareMsg) {
@@ -172,74 +174,61 @@ fn restore_view(model: &mut Model, view: &View) {
 }
 
 /// Opens the run, script, scenario, lesson or real cluster in a fragment. On an error, shows a notice and keeps the current run.
-#[inline(never)]
 pub fn open(model: &mut Model, fragment: &str) {
-    if puzzles::open(model, fragment) || decide::open(model, fragment) {
-        return;
+    open_route(model, Route::parse(fragment));
+}
+
+/// Opens a route's target, and adds its locks.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn open_route(model: &mut Model, route: Route) {
+    let earlier_notice = model.notice.clone();
+    if let Err(why) = open_target(model, route.target) {
+        show_error(&mut model.runs, &mut model.notice, why);
     }
-    if fragment == live::FRAGMENT {
-        return live::open(model);
+    // `lock` itself keeps the notice about a run from another version.
+    let warning = model.notice.clone().filter(|_| model.notice != earlier_notice && !model.told_of_origin);
+    assignment::lock(model, route.locks);
+    if warning.is_some() {
+        model.notice = warning;
     }
-    if fragment.split('&').next() == Some(LESSONS_FRAGMENT) {
-        model.go(Move::Home);
-        lesson::update(model, LessonMsg::Show);
-        return assignment::lock(model, assignment::parse_locks(fragment));
+    if let Some((name, notice)) = route.unknown_lock.zip(model.notice.as_mut()) {
+        let report = phrase!("assignment.unknown_lock", name = text::cut(&name, MAX_SHOWN_LOCK_LENGTH));
+        notice.text = with_gap(&report.to_string()) + &notice.text;
     }
-    if let Some(files) = parcel::decode(fragment) {
-        return open_own_lesson(model, files, fragment.trim());
-    }
-    match playlist_link::decode(fragment) {
-        Some(Ok(received)) => {
-            model.playlist.received = received;
+}
+
+fn open_target(model: &mut Model, target: Target) -> Result<(), String> {
+    match target {
+        Target::Elsewhere | Target::Unknown => {}
+        Target::Live => live::open(model),
+        Target::LessonList => {
+            model.go(Move::Home);
+            lesson::update(model, LessonMsg::Show);
+        }
+        Target::DailyChallenge => lesson::update(model, LessonMsg::OpenDaily),
+        Target::Verify(code) => lesson::update(model, LessonMsg::ShowResults(code)),
+        Target::Logs(table) => puzzles::open_table(model, &table),
+        Target::Puzzle(number) => puzzles::open_puzzle(model, number),
+        Target::Round(source) => decide::open(model, source),
+        Target::Scenario(id) => _ = scenario::open(model, &id),
+        Target::Lesson { link, homework } => lesson::homework::open_link(model, link, homework),
+        Target::Plan { plan, step } => lesson::plan::begin(model, plan?, step),
+        Target::OwnLesson { files, step } => preview::receive(model, files?, step)?,
+        Target::Playlist(runs) => {
+            model.playlist.received = runs?;
             model.playlist.status.clear();
-            return screen::open_library(model, Shelf::Runs);
+            screen::open_library(model, Shelf::Runs);
         }
-        Some(Err(why)) => return show_error(&mut model.runs, &mut model.notice, why),
-        None => {}
+        Target::Script { text, slowdown } => open_script(model, script_link::record(&text, slowdown)?)?,
+        Target::Run(run) => open_link(model, *run.map_err(|why| why.to_string())?)?,
     }
-    if let Some(plan) = Plan::read(fragment) {
-        match plan {
-            Ok(plan) => lesson::plan::begin(model, plan, Goal::read(fragment)),
-            Err(why) => show_error(&mut model.runs, &mut model.notice, why.into()),
-        }
-        return assignment::lock(model, assignment::parse_locks(fragment));
-    }
-    if let Some(id) = scenario::id_from_fragment(fragment) {
-        scenario::open(model, id);
-        return assignment::lock(model, assignment::parse_locks(fragment));
-    }
-    if let Some(learn) = LessonMsg::from_fragment(fragment) {
-        return lesson::update(model, learn);
-    }
-    if let Some(link) = Goal::read(fragment) {
-        lesson::homework::open_link(model, link, fragment);
-        return assignment::lock(model, assignment::parse_locks(fragment));
-    }
-    if let Some(script) = script_link::read(fragment) {
-        return script
-            .and_then(|it| open_script(model, it))
-            .unwrap_or_else(|why| show_error(&mut model.runs, &mut model.notice, why));
-    }
-    // Other fragments are ordinary anchors in the page.
-    if !has_link(fragment) {
-        return;
-    }
-    match Link::decode_with_origin(fragment) {
-        Ok((link, origin)) => open_link(model, link, origin, Link::decode_name(fragment)),
-        Err(why) => show_error(&mut model.runs, &mut model.notice, why.to_string()),
-    }
+    Ok(())
 }
 
-/// Returns whether a fragment holds a whole run or a script.
-pub(crate) fn has_run(fragment: &str) -> bool {
-    has_link(fragment) || fragment.starts_with(script_link::PREFIX)
-}
-
-/// Opens a lesson that was handed out, with the step and the locks that its fragment names.
-pub(crate) fn open_own_lesson(model: &mut Model, files: Result<Files, &'static str>, fragment: &str) {
-    match files.and_then(|files| preview::receive(model, files, Goal::read(fragment))) {
-        Ok(()) => assignment::lock(model, assignment::parse_locks(fragment)),
-        Err(why) => show_error(&mut model.runs, &mut model.notice, why.into()),
+/// Opens a lesson that was handed out as a file.
+pub(crate) fn open_own_lesson(model: &mut Model, files: Result<Files, &'static str>, _fragment: &str) {
+    if let Err(why) = open_target(model, Target::OwnLesson { files, step: None }) {
+        show_error(&mut model.runs, &mut model.notice, why);
     }
 }
 
@@ -255,18 +244,10 @@ fn open_script(model: &mut Model, script: ScriptLink) -> Result<(), String> {
     Ok(())
 }
 
-fn open_link(
-    model: &mut Model,
-    Link { recording, end, now, options, view }: Link,
-    origin: Origin,
-    name: Option<String>,
-) {
+fn open_link(model: &mut Model, SharedRun { link, origin, name }: SharedRun) -> Result<(), String> {
+    let Link { recording, end, now, options, view } = link;
     let kept = SavedRun { recording, end, now, branches: Default::default(), stop: None };
-    if let Err(why) =
-        open_run(model, kept, origin, name.as_deref().unwrap_or(phrase!("share.shared_run").text()))
-    {
-        return show_error(&mut model.runs, &mut model.notice, why);
-    }
+    open_run(model, kept, origin, name.as_deref().unwrap_or(phrase!("share.shared_run").text()))?;
     let has_notes = notes::exist(model);
     if has_notes {
         notes::show_as_story(model);
@@ -277,6 +258,7 @@ fn open_link(
     }
     model.guide.shows_events = !options.playing && !has_notes && view.told.is_some();
     apply_options(model, options);
+    Ok(())
 }
 
 /// Opens the run of a link, paused. On an error, the open run stays.
@@ -294,10 +276,14 @@ fn open_run(model: &mut Model, run: SavedRun, origin: Origin, name: &str) -> Res
 /// Handles a link after a reload. The user's saved run is already open, so only the link's options are
 /// applied.
 pub fn reopen_after_reload(model: &mut Model, fragment: &str) {
-    match Link::decode(fragment) {
-        Ok(link) if has_link(fragment) => apply_options(model, link.options),
-        _ => open(model, fragment),
-    }
+    reopen_route(model, Route::parse(fragment));
+}
+
+/// Works like [`reopen_after_reload`], for an address that has been parsed.
+pub(crate) fn reopen_route(model: &mut Model, route: Route) {
+    let Target::Run(Ok(run)) = &route.target else { return open_route(model, route) };
+    apply_options(model, run.link.options);
+    assignment::lock(model, route.locks);
 }
 
 fn apply_options(model: &mut Model, options: Options) {
@@ -307,7 +293,6 @@ fn apply_options(model: &mut Model, options: Options) {
     screen.has_strip |= options.embedded;
     screen.folded |= options.without_console;
     model.errands.push(SideEffect::Paint);
-    assignment::lock(model, options.locks);
 }
 
 fn show_error(runs: &mut Runs, notice: &mut Option<Notice>, text: String) {

@@ -83,6 +83,24 @@ impl Locks {
         names.split(',').filter_map(named).fold(Locks::default(), Locks::with)
     }
 
+    /// Parses a list of names from a link, in any case and with any punctuation. Also returns the first unknown name, which
+    /// is empty if the list is. Hints and solutions are then locked too, because that name may have meant them.
+    #[doc(hidden)] // internal
+    pub fn read_cautiously(list: &str) -> (Locks, Option<String>) {
+        let mut locks = Locks::default();
+        let mut unknown = None;
+        for name in list.split(|letter: char| !letter.is_alphanumeric()).filter(|name| !name.is_empty()) {
+            match Lock::ALL.into_iter().find(|lock| lock.name().eq_ignore_ascii_case(name)) {
+                Some(lock) => locks = locks.with(lock),
+                None => unknown = unknown.or(Some(name)),
+            }
+        }
+        if unknown.is_none() && !locks.is_empty() {
+            return (locks, None);
+        }
+        (locks.with(Lock::Hints).with(Lock::Solutions), Some(unknown.unwrap_or_default().into()))
+    }
+
     /// Explains all locks in one sentence, or returns `None` if there are none.
     pub fn sentence(self) -> Option<String> {
         let text: Vec<&str> = self.all().map(Lock::sentence).collect();

@@ -75,7 +75,7 @@ pub(super) fn read(line: &str) -> Option<(Moment, Options, View)> {
         *option(&mut options) = true;
     }
     let value_of = |name: &str| words.iter().find_map(|word| word.strip_prefix(name)?.strip_prefix('='));
-    options.locks = value_of("locks").map_or_else(Locks::default, Locks::read);
+    options.locks = value_of("locks").map_or_else(Locks::default, |list| Locks::read_cautiously(list).0);
     let view = View {
         seen: value_of("seen").and_then(|seen| {
             let (from, span) = seen.split_once('+')?;
@@ -99,6 +99,11 @@ pub(super) fn read_name(line: &str) -> Option<String> {
     let whole = String::from_utf8(URL_SAFE_NO_PAD.decode(coded).ok()?).ok()?;
     let name: String = whole.trim().chars().filter(|it| !it.is_control()).take(MAX_NAME_LENGTH).collect();
     (!name.is_empty()).then_some(name)
+}
+
+/// Returns the first name among a line's locks that is no lock.
+pub(super) fn find_unknown_lock(line: &str) -> Option<String> {
+    Locks::read_cautiously(line.split(' ').find_map(|word| word.strip_prefix("locks="))?).1
 }
 
 fn parse_number<N: FromStr>(text: &str) -> Option<N> {

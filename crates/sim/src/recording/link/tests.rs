@@ -245,3 +245,10 @@ fn a_link_that_could_not_be_opened_is_not_offered() {
     assert_eq!(check(250), Ok(()));
     assert!(check(270).unwrap_err().contains("as a file"));
 }
+
+#[test]
+fn an_unknown_lock_in_a_run_closes_hints_and_solutions() {
+    let line = "5 us locks=faults,clock";
+    assert_eq!(opening::read(line).unwrap().1.locks.print(), "faults,hints,solutions");
+    assert_eq!(opening::find_unknown_lock(line).as_deref(), Some("clock"));
+}

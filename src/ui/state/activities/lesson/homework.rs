@@ -5,12 +5,11 @@
 use crate::ui::state::activities::lesson::opening;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::lesson::LessonState;
-use crate::ui::state::model::lesson::link::{Link, print_homework, read_homework};
+use crate::ui::state::model::lesson::link::{Link, print_homework};
 
-/// Opens a link, and begins the homework that its fragment names. A link to any other lesson or challenge ends the
+/// Opens a link, and begins the homework with these challenges. A link to any other lesson or challenge ends the
 /// homework.
-pub(crate) fn open_link(model: &mut Model, link: Link, fragment: &str) {
-    let homework = read_homework(fragment);
+pub(crate) fn open_link(model: &mut Model, link: Link, homework: Vec<String>) {
     let plan = model.learning.plan.filter(|_| homework.is_empty());
     opening::open_with_route(model, link, plan, homework);
 }

@@ -10,9 +10,6 @@ use crate::ui::state::time::playhead::playhead;
 
 pub use crate::ui::state::model::lesson::LessonMsg;
 
-/// The fragment of today's challenge.
-pub(crate) const DAILY_FRAGMENT: &str = "#daily";
-
 /// Handles a message.
 pub fn update(model: &mut Model, learn: LessonMsg) {
     match learn {
@@ -68,16 +65,4 @@ pub fn update(model: &mut Model, learn: LessonMsg) {
 /// Returns the result code of the open challenge; `None` until it is solved.
 fn result_code(learning: &LessonState) -> Option<String> {
     learning.at.reached.clone()?.ok()?.1
-}
-
-impl LessonMsg {
-    /// Returns the message for the addresses `#daily`, `#verify` and `#verify=CODE`.
-    pub(crate) fn from_fragment(fragment: &str) -> Option<LessonMsg> {
-        let first = fragment.split('&').next()?;
-        match first.split_once('=').map_or((first, None), |(name, value)| (name, Some(value))) {
-            (DAILY_FRAGMENT, None) => Some(LessonMsg::OpenDaily),
-            (results::VERIFY_FRAGMENT, code) => Some(LessonMsg::ShowResults(code.map(String::from))),
-            _ => None,
-        }
-    }
 }

@@ -1,9 +1,7 @@
 //! A link to a lesson, a step of it, or a challenge: `#lesson=02-leader-election&step=nobody-leads-yet`.
 
-use percent_encoding::percent_decode_str;
-
-use crate::lesson::ACCENTS;
 use crate::ui::state::model::lesson::data::Lesson;
+use crate::ui::state::model::parameters::{Parameters, is_id_letter, trim_to_id};
 
 /// The address of a lesson, step or challenge.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,8 +14,6 @@ pub struct Link {
 
 /// The prefix of a challenge's file name.
 const CHALLENGE_PREFIX: &str = "challenge-";
-/// What may follow a link in a mail, and often ends up in the link.
-const PUNCTUATION: [char; 9] = ['.', ',', ';', ':', '!', '?', ')', ']', '>'];
 const MAX_HOMEWORK_CHALLENGES: usize = 200;
 
 impl Link {
@@ -33,23 +29,16 @@ impl Link {
 
     /// Parses an address's fragment. `None` if it names no lesson or challenge.
     pub fn read(fragment: &str) -> Option<Link> {
-        let fragment = fragment.strip_prefix('#').unwrap_or(fragment);
-        let fragment = fragment.trim_end_matches(PUNCTUATION);
-        let of = |key: &str| {
-            let mut pairs = fragment.split('&').filter_map(|pair| pair.split_once('='));
-            // Browsers percent-encode the letters that ASCII lacks.
-            pairs.find_map(|(name, value)| {
-                Some(percent_decode_str(value).decode_utf8().ok()?)
-                    .filter(|it| name == key && is_safe_name(it))
-            })
-        };
+        Link::among(&Parameters::parse(fragment))
+    }
+
+    /// Returns the lesson or challenge that the parameters name, or else the first challenge of their homework.
+    pub(crate) fn among(parameters: &Parameters) -> Option<Link> {
+        let of = |name: &'static str| parameters.values(name).find(|value| is_safe_name(value));
         match (of("lesson"), of("challenge")) {
-            (Some(id), _) => Some(Link::lesson(&id, of("step").as_deref())),
-            (None, Some(id)) => Some(Link::challenge(&id)),
-            (None, None) if fragment.starts_with("homework=") => {
-                read_homework(fragment).first().map(|id| Link::challenge(id))
-            }
-            (None, None) => None,
+            (Some(id), _) => Some(Link::lesson(id, of("step"))),
+            (None, Some(id)) => Some(Link::challenge(id)),
+            (None, None) => read_homework(parameters).first().map(|id| Link::challenge(id)),
         }
     }
 
@@ -82,11 +71,10 @@ impl Link {
 
 /// Returns the challenges in a fragment such as `#homework=elect-s3,two-leaders`, each once. Empty for other fragments.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn read_homework(fragment: &str) -> Vec<String> {
-    let list = fragment.split(['#', '&']).find_map(|pair| pair.strip_prefix("homework=")).unwrap_or_default();
-    let list = percent_decode_str(list.trim_end_matches(PUNCTUATION)).decode_utf8_lossy();
+pub(crate) fn read_homework(parameters: &Parameters) -> Vec<String> {
+    let list = parameters.values("homework").next().unwrap_or_default();
     let mut ids: Vec<String> = Vec::new();
-    for id in list.split(',').map(str::trim).take(MAX_HOMEWORK_CHALLENGES) {
+    for id in list.split(',').map(|id| trim_to_id(id.trim())).take(MAX_HOMEWORK_CHALLENGES) {
         if is_safe_name(id) && !ids.iter().any(|known| known == id) {
             ids.push(id.into());
         }
@@ -101,8 +89,7 @@ pub(crate) fn print_homework(ids: &[String]) -> String {
 
 /// Returns whether a name is safe to use in a file's address.
 pub(crate) fn is_safe_name(value: &str) -> bool {
-    let may_stand = |c: char| c.is_alphanumeric() || ACCENTS.contains(&c) || c == '-' || c == '_';
-    !value.is_empty() && value.chars().all(may_stand)
+    !value.is_empty() && value.chars().all(is_id_letter)
 }
 
 #[cfg(test)]

@@ -4,21 +4,26 @@
 //! entry too, so that Back closes it: a dialog, or a tool that takes the picture's room on a small screen. If the
 //! visitor closes a cover with its button, its entry stays, and Back then skips that entry. Removing it at once would
 //! take a call that finishes later, by which time the page may have added the next entry.
+//!
+//! Each cover gets its entry when it opens, and no entry is added in answer to Back. After such an entry, Chromium's Back
+//! button would skip all entries of the page (see `docs/history_manipulation_intervention.md` in Chromium's sources).
 
-use crate::recording::link::has_link;
+use std::cmp::Ordering;
+
 use crate::ui::base::selection::Selection;
 use crate::ui::state::activities::lesson::homework;
 use crate::ui::state::activities::lesson::opening::LESSONS_FRAGMENT;
 use crate::ui::state::activities::lesson::results::VERIFY_FRAGMENT;
 use crate::ui::state::activities::live;
 use crate::ui::state::model::Model;
-use crate::ui::state::model::activity::{Activity, HistoryChange, HistoryEntry, Move, PlaceId, Story};
+use crate::ui::state::model::activity::{Activity, HistoryChange, HistoryEntry, Move, Story};
 use crate::ui::state::model::bookmark::Kind;
 use crate::ui::state::model::decide::Source;
 use crate::ui::state::model::layout::Shelf;
 use crate::ui::state::model::screen::{Dialog, Screen};
 use crate::ui::state::model::visit::{AddressBar, Visit};
 use crate::ui::state::run::assignment::append_locks;
+use crate::ui::state::tools::route::{Route, Target};
 use crate::ui::state::tools::screen;
 use crate::ui::state::tools::sharing;
 
@@ -60,7 +65,7 @@ pub(super) fn of_place(model: &Model) -> String {
 }
 
 /// Returns the number of covers that are open.
-pub(super) fn count_covers(model: &Model) -> usize {
+pub(crate) fn count_covers(model: &Model) -> usize {
     let has_tool = model.screen.is_small && model.screen.tool().is_some() && !model.shows_puzzles();
     usize::from(model.screen.sheet().is_some()) + usize::from(has_tool)
 }
@@ -82,15 +87,21 @@ pub(crate) fn sync(model: &mut Model) {
         let is_needed =
             model.visit.find(entry.place).is_some_and(|left| !is_cover || left.bookmark.is_covered);
         // An embed shares the browser's history with the article around it.
-        model.visit.bar.write(HistoryEntry { place, is_cover: false }, address, is_needed && !is_embedded);
+        model.visit.bar.write(HistoryEntry::new(place, 0), address, is_needed && !is_embedded);
         model.visit.bar.covers = 0;
     }
     let address = derive(model);
     let covers = count_covers(model);
     let bar = &mut model.visit.bar;
+    // The size of the screen is known only from the first message on.
+    if model.screen.is_small && std::mem::take(&mut bar.began_covered) {
+        bar.covers = 0;
+    }
     let is_newly_covered = covers > std::mem::replace(&mut bar.covers, covers);
-    if is_newly_covered && bar.has_entries && !bar.entry.is_cover && !is_embedded {
-        bar.write(HistoryEntry { place, is_cover: true }, address, true);
+    if is_newly_covered && bar.has_entries && covers > bar.entry.covers() && !is_embedded {
+        for count in bar.entry.covers() + 1..=covers {
+            bar.write(HistoryEntry::new(place, count), address.clone(), true);
+        }
         model.visit.here.closed_dialog = None;
     } else if address != bar.address {
         bar.write(bar.entry, address, false);
@@ -123,26 +134,24 @@ pub(crate) fn arrive(model: &mut Model, fragment: &str, entry: Option<HistoryEnt
     let before = std::mem::replace(&mut model.visit.bar.entry, entry);
     model.visit.bar.address = fragment.into();
     model.visit.bar.is_unmarked = false;
-    let is_covered = count_covers(model) > 0;
+    model.visit.bar.began_covered = false;
+    let covers = count_covers(model);
     let address = derive(model);
-    match (before.is_cover, entry.is_cover) {
+    match entry.covers().cmp(&before.covers()) {
         _ if entry.place != model.visit.here.id => return_to_entry(model, fragment, entry),
-        (true, false) if is_covered => {
-            close_cover(&mut model.visit, &mut model.screen, &mut model.selection);
-            // If a tool is still open under the dialog, it gets an entry of its own.
-            model.visit.bar.covers = 0;
-            return;
-        }
-        (true, false) => model.visit.bar.skip_entry(HistoryChange::SkipBack, address),
-        (false, true) if let Some(dialog) = model.visit.here.closed_dialog.take() => {
+        Ordering::Less if covers > entry.covers() => close_covers_beyond(model, entry),
+        Ordering::Less => model.visit.bar.skip_entry(HistoryChange::SkipBack, address),
+        Ordering::Greater if let Some(dialog) = model.visit.here.closed_dialog.take() => {
             model.screen.dialog = Some(dialog)
         }
-        (false, true) if !is_covered => model.visit.bar.skip_entry(HistoryChange::SkipForward, address),
+        Ordering::Greater if covers < entry.covers() => {
+            model.visit.bar.skip_entry(HistoryChange::SkipForward, address)
+        }
         // A typed address can add an entry for another step of the same lesson.
-        (false, false) if model.activity() == Activity::Course && fragment != address => {
+        Ordering::Equal if !entry.is_cover && model.activity() == Activity::Course && fragment != address => {
             open(model, fragment)
         }
-        (false, _) | (true, true) => {}
+        Ordering::Equal | Ordering::Greater => {}
     }
     // Adding an entry now would discard the entries that Forward leads to.
     model.visit.bar.covers = count_covers(model);
@@ -153,14 +162,22 @@ fn return_to_entry(model: &mut Model, fragment: &str, entry: HistoryEntry) {
         if !entry.is_cover {
             model.screen.close_library();
         }
+        if model.screen.is_small {
+            close_covers_beyond(model, entry);
+        }
         return;
     }
     // The page has forgotten the place, so its address opens afresh.
-    let latest_id = model.visit.latest_id;
     open(model, fragment);
-    remember_link(&mut model.visit, fragment, latest_id);
     model.visit.bar.entry.place = model.visit.here.id;
     model.visit.bar.is_unmarked = true;
+}
+
+/// Closes the covers that this entry doesn't stand for, because no further press of Back would close them.
+fn close_covers_beyond(model: &mut Model, entry: HistoryEntry) {
+    for _ in entry.covers()..count_covers(model) {
+        close_cover(&mut model.visit, &mut model.screen, &mut model.selection);
+    }
 }
 
 fn close_cover(visit: &mut Visit, screen: &mut Screen, selection: &mut Option<Selection>) {
@@ -179,7 +196,7 @@ fn open(model: &mut Model, fragment: &str) {
     if fragment.is_empty() {
         model.go(Move::Home);
     } else {
-        sharing::open(model, fragment);
+        open_route(model, fragment, Route::parse(fragment), sharing::open_route);
     }
     // A dialog would hide the notice about a link that can't be opened.
     let has_failed = model.notice.is_some() || fragment.is_empty();
@@ -192,15 +209,13 @@ fn open(model: &mut Model, fragment: &str) {
 /// opens nothing stays unmarked, so that a reload tries it again.
 fn follow_link(model: &mut Model, fragment: &str, open: impl FnOnce(&mut Model)) {
     let place = model.visit.here.id;
-    let latest_id = model.visit.latest_id;
     let address_before = derive(model);
     open(model);
-    remember_link(&mut model.visit, fragment, latest_id);
     let address = derive(model);
     let has_moved = model.visit.here.id != place;
     let is_course = model.activity() == Activity::Course;
     let covers = count_covers(model);
-    let entry = HistoryEntry { place: model.visit.here.id, is_cover: false };
+    let entry = HistoryEntry::new(model.visit.here.id, 0);
     let bar = &mut model.visit.bar;
     bar.is_unmarked = has_moved || address != address_before || address == fragment;
     if bar.is_unmarked {
@@ -211,10 +226,13 @@ fn follow_link(model: &mut Model, fragment: &str, open: impl FnOnce(&mut Model))
     }
 }
 
-/// Keeps the link as the address of the visitor's run, if it has opened a place after `latest_id`.
-fn remember_link(visit: &mut Visit, fragment: &str, latest_id: PlaceId) {
-    let here = &mut visit.here;
-    if here.id > latest_id && here.activity.is_own() && sharing::has_run(fragment) {
+/// Opens a route with `open`. If that opens the link's run in a new place, the link stays the address of that place.
+fn open_route(model: &mut Model, fragment: &str, route: Route, open: fn(&mut Model, Route)) {
+    let latest_id = model.visit.latest_id;
+    let has_run = route.has_run();
+    open(model, route);
+    let here = &mut model.visit.here;
+    if here.id > latest_id && here.activity.is_own() && has_run {
         here.link = fragment.into();
     }
 }
@@ -222,21 +240,22 @@ fn remember_link(visit: &mut Visit, fragment: &str, latest_id: PlaceId) {
 /// Opens the address with which the page was loaded. With `has_run`, the visitor's copy of a link's run is already open.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn open_first(model: &mut Model, fragment: &str, has_run: bool) {
-    follow_link(model, fragment, |model| match has_run {
-        true => sharing::reopen_after_reload(model, fragment),
-        false => sharing::open(model, fragment),
-    });
+    let route = Route::parse(fragment);
+    let is_run_link = matches!(route.target, Target::Run(_));
+    let open = if has_run { sharing::reopen_route } else { sharing::open_route };
+    follow_link(model, fragment, |model| open_route(model, fragment, route, open));
     let here = &mut model.visit.here;
     if here.activity.is_own() {
         // There is nothing to undo before the page's first run.
         here.came_from = None;
-        if has_run && has_link(fragment) && model.notice.is_none() {
+        if has_run && is_run_link && model.notice.is_none() {
             here.link = fragment.into();
             model.visit.bar.address = fragment.into();
             model.visit.bar.is_unmarked = true;
         }
     }
     sync(model);
+    model.visit.bar.began_covered = model.visit.bar.covers > 0;
 }
 
 /// Records that the browser already shows the address of the place that a reload has restored.
@@ -250,5 +269,5 @@ pub(crate) fn accept(model: &mut Model) {
 pub(crate) fn guess_entry(model: &Model, fragment: &str) -> Option<HistoryEntry> {
     let mut left = model.visit.left.iter().map(|left| &left.bookmark);
     let found = left.rfind(|it| it.address == fragment && (it.kind.is_own() || it.kind == Kind::Puzzles))?;
-    (!model.activity().is_own()).then_some(HistoryEntry { place: found.id, is_cover: found.is_covered })
+    (!model.activity().is_own()).then_some(HistoryEntry::new(found.id, usize::from(found.is_covered)))
 }

@@ -16,6 +16,8 @@ fn back_closes_the_dialog_then_the_tool_of_a_phone_and_only_then_leaves() {
         let place = tab.place();
         tab.send(Msg::Stage(StageMsg::OpenTool(Tool::Events)));
         tab.send(Msg::Show(Dialog::Menu));
+        let entries = tab.history.iter().filter_map(|(_, entry)| entry.filter(|it| Some(it.place) == place));
+        assert_eq!(Vec::from_iter(entries.map(|entry| entry.covers())), [0, 1, 2], "{}", entrance.name);
         for expected in [Some(Tool::Events), None] {
             tab.go_back();
             let screen = &tab.model.screen;
@@ -28,6 +30,36 @@ fn back_closes_the_dialog_then_the_tool_of_a_phone_and_only_then_leaves() {
         }
         tab.go_back();
         assert_ne!(tab.place(), place, "{}", entrance.name);
+    }
+}
+
+#[test]
+fn on_a_phone_back_never_leaves_the_site_while_something_is_open() {
+    let steps: [fn(&mut Tab); 6] = [
+        |tab| tab.send(Msg::Stage(StageMsg::OpenTool(Tool::Legend))),
+        |tab| tab.send(Msg::Show(Dialog::Menu)),
+        |tab| tab.send(Msg::Escape),
+        |tab| tab.click_link("#logs=1/1/1"),
+        Tab::go_back,
+        Tab::go_forward,
+    ];
+    for address in ["", "#lessons"] {
+        let mut start = Tab::open(address);
+        start.model.screen.is_small = true;
+        start.send(Msg::Still(false));
+        for path in 0..steps.len().pow(3) {
+            let mut tab = start.clone();
+            for digit in 0..3 {
+                steps[path / steps.len().pow(digit) % steps.len()](&mut tab);
+            }
+            tab.has_left_site = false;
+            for _ in 0..tab.history.len() {
+                let was_covered = address::count_covers(&tab.model) > 0;
+                tab.go_back();
+                assert!(!(was_covered && tab.has_left_site), "{address}, path {path}");
+            }
+            assert!(tab.has_left_site, "Back has added an entry: {address}, path {path}");
+        }
     }
 }
 

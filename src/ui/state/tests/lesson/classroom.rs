@@ -38,7 +38,7 @@ fn press_in_field(model: &mut Model, key: &str) -> Vec<SideEffect> {
 }
 
 fn stops(minutes: u8) -> Vec<Link> {
-    let plan = Plan::read(&format!("#plan={minutes}")).unwrap().unwrap();
+    let plan = Plan::find(&minutes.to_string()).unwrap();
     (0..).map_while(|position| plan.stop(position)).collect()
 }
 

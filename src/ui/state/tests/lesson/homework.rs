@@ -4,6 +4,7 @@ use super::*;
 use crate::ui::state::activities::lesson::homework;
 use crate::ui::state::first_screen::stops;
 use crate::ui::state::model::lesson::link::read_homework;
+use crate::ui::state::model::parameters::Parameters;
 use crate::ui::state::tools::sharing::ShareMsg;
 
 const LINK: &str = "#homework=everybody-wins,vote-for-both";
@@ -48,7 +49,7 @@ fn the_address_and_a_shared_link_keep_the_homework() {
 
 #[test]
 fn a_faulty_name_does_not_block_the_other_challenges() {
-    assert_eq!(read_homework("#homework=a%2Cb,%20c,,a,../d,e)."), ["a", "b", "c", "e"]);
+    assert_eq!(read_homework(&Parameters::parse("#homework=a%2Cb,%20c,,a,../d,e).")), ["a", "b", "c", "e"]);
     let mut model = open_address("#homework=no-such,elect-s3");
     assert!(model.learning.trouble.is_some());
     assert_eq!(press_next(&mut model), Some(1));
