@@ -10,7 +10,7 @@ use super::lesson::read;
 use super::output::Output;
 use crate::lesson::code::VerifyError;
 use crate::lesson::course::{Course, Files};
-use crate::lesson::pasted::{Submission, group_identical, submissions};
+use crate::lesson::pasted::{Class, Submission, group_identical, read_class};
 use crate::lesson::verdict::verify_code;
 use crate::script::error::escaped;
 
@@ -88,14 +88,19 @@ fn report_identical(codes: &[Submission]) {
 }
 
 /// Returns the codes in an argument, or in the file that it names. Input without a code is treated as one invalid code,
-/// so that it is reported.
+/// so that it is reported. Skipped rows are named on the standard error.
 fn codes_in(argument: &str) -> Result<Vec<Submission>, String> {
     let path = Path::new(argument);
-    let text = match argument == "-" || path.is_file() {
+    let is_file = path.is_file();
+    let text = match argument == "-" || is_file {
         true => file::read_table(path, MAX_BYTES)?,
         false => argument.to_owned(),
     };
-    let codes = submissions(&text);
+    let Class { submissions: codes, skipped } = read_class(&text);
+    let source = if is_file { format!(" of {}", escaped(argument)) } else { String::new() };
+    for (line, row) in skipped {
+        eprintln!("note: skipped line {line}{source} as a title or heading: {}", escaped(&row));
+    }
     Ok(if codes.is_empty() { vec![Submission { label: String::new(), code: text }] } else { codes })
 }
 

@@ -83,5 +83,18 @@ fn identical_codes_are_pointed_out_and_still_confirmed() {
     assert!(notes.starts_with("note: identical codes for elect-s3: [Ann] [Bo]\n"), "{notes}");
     assert!(output.status.success());
     let output = raftarium(&["verify", "-"], format!("name,code\nAnn,{CODE}\nAnn,{CODE}\nBo,\nCy,\n"));
-    assert_eq!(output.stderr, b"", "neither a repeated row nor a missing code counts");
+    assert_eq!(
+        output.stderr, b"note: skipped line 1 as a title or heading: name,code\n",
+        "neither a repeated row nor a missing code counts"
+    );
+}
+
+#[test]
+fn students_above_the_first_code_are_refused_under_their_whole_names() {
+    let long = "María de los Ángeles ".repeat(5) + "Ruiz";
+    let output = raftarium(&["verify", "-"], format!("{long},\nDi,Absent\nBo,{CODE}\n"));
+    let text = String::from_utf8(output.stdout).unwrap();
+    let labels: Vec<_> = text.lines().filter_map(|line| line.rsplit_once('[')?.1.strip_suffix(']')).collect();
+    assert_eq!(labels, [&long, "Di Absent", "Bo"]);
+    assert_eq!(output.status.code(), Some(1));
 }

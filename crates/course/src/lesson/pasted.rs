@@ -1,10 +1,16 @@
 //! Finds result codes in pasted text: a mail, a chat, a spreadsheet or a list of a whole class.
+//!
+//! Codes are found word by word, so none is lost however the text is laid out. Then `table` says which row each belongs to.
 
+mod heading;
+mod labels;
+mod rows;
 mod table;
 #[cfg(test)]
 mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 use super::code::{Code, MAX_CODE_BYTES};
 
@@ -16,12 +22,13 @@ const MIN_TELLTALE_CHARS: usize = 32;
 const MAX_PIECES: usize = 1_000;
 /// Maximum length of a word in a label. Longer words are taken to be fragments of a damaged code.
 const MAX_WORD_CHARS: usize = 40;
-const MAX_LABEL_CHARS: usize = 80;
+/// Each code of a row has a copy of the label, so this limit keeps the memory linear.
+const MAX_LABEL_CHARS: usize = 300;
 
 /// A code in a pasted text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Submission {
-    /// The other words on the code's line, or else the closest line of words above it: usually the student's name.
+    /// Usually the student's name. Outside a table, the other words on the code's line, or else the closest line of words above it.
     pub label: String,
     /// The code, which may be damaged; empty for a table's row that has none.
     pub code: String,
@@ -35,48 +42,102 @@ impl Submission {
     }
 }
 
+/// What a class has handed in.
+#[doc(hidden)] // internal
+#[derive(Debug, Default)]
+pub struct Class {
+    pub submissions: Vec<Submission>,
+    /// The rows that were skipped as titles or headings, each with the number of its line, from 1.
+    pub skipped: Vec<(usize, String)>,
+}
+
+/// The codes that begin on one line.
+struct CodeLine {
+    /// That line and those onto which its codes wrap, from 0.
+    lines: Range<usize>,
+    codes: Vec<String>,
+    label: String,
+    /// The line from which the label was taken.
+    label_line: usize,
+}
+
 /// Returns the codes in a text, without line breaks and surrounding punctuation.
 pub fn codes(text: &str) -> Vec<String> {
-    submissions(text).into_iter().map(|submission| submission.code).filter(|code| is_code(code)).collect()
+    find_codes(&clean(text)).into_iter().flat_map(|line| line.codes).filter(|code| is_code(code)).collect()
 }
 
 /// Returns the codes in a text, each with its label. Damaged codes, and a table's rows without a code, are included, so
 /// that they can be refused.
 pub fn submissions(text: &str) -> Vec<Submission> {
+    read_class(text).submissions
+}
+
+/// Returns a text's [`submissions`], and the rows that were skipped.
+#[doc(hidden)] // internal
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn read_class(text: &str) -> Class {
+    let text = clean(text);
+    let lines: Vec<&str> = text.lines().collect();
+    let tables = table::Tables::read(&lines);
+    let mut student_at = vec![None; lines.len()];
+    for student in tables.students.iter().filter(|student| student.names_codes) {
+        student_at[student.lines.clone()].fill(Some(student));
+    }
+    let mut is_reported = vec![false; lines.len()];
+    let mut found = Vec::new();
+    for line in find_codes(&text) {
+        let (label, label_line) = match student_at[line.lines.start] {
+            Some(student) => (shorten(&student.label, student.lines.start), student.lines.start),
+            None => (line.label, line.label_line),
+        };
+        is_reported[label_line] = true;
+        is_reported[line.lines.clone()].fill(true);
+        for code in line.codes {
+            found.push((line.lines.start, Submission { label: label.clone(), code }));
+        }
+    }
+    let is_left = |row: &Range<usize>| !is_reported[row.clone()].contains(&true);
+    for student in tables.students.iter().filter(|student| is_left(&student.lines)) {
+        let label = shorten(&student.label, student.lines.start);
+        found.push((student.lines.start, Submission { label, code: String::new() }));
+    }
+    found.sort_by_key(|(line, _)| *line);
+    let quote = |row: Range<usize>| {
+        (row.start + 1, shorten(&lines[row.clone()].join(" ").replace('\t', " "), row.start))
+    };
+    Class {
+        submissions: found.into_iter().map(|(_, submission)| submission).collect(),
+        skipped: tables.skipped.into_iter().filter(is_left).map(quote).collect(),
+    }
+}
+
+fn clean(text: &str) -> String {
     // Mail programs and chats insert invisible break points, and Markdown escapes `_` and `-`.
-    let text = text.replace(['\u{200b}', '\u{ad}', '\\'], "").replace("%20", " ");
-    let text = text.replace("\r\n", "\n").replace('\r', "\n");
-    // Chinese text has wide punctuation.
-    let text = text.replace('，', ", ").replace('；', "; ").replace('：', ": ");
+    let text = text.replace(['\u{200b}', '\u{ad}', '\u{feff}', '\\'], "").replace("%20", " ");
+    text.replace("\r\n", "\n").replace('\r', "\n")
+}
+
+/// Returns the lines that have codes, with the labels that they have in a mail or a plain list.
+fn find_codes(text: &str) -> Vec<CodeLine> {
     let lines = text.lines().enumerate();
     let words: Vec<Word> =
         lines.flat_map(|(line, text)| split_words(text).map(move |word| (line, word))).collect();
     let mut rest = &words[..];
     let mut found = Vec::new();
-    let mut reported_lines = BTreeSet::new();
-    let mut heading: Option<(usize, String)> = None;
+    let mut above: Option<(usize, String)> = None;
     while let Some(&(line, _)) = rest.first() {
-        let (mut label, codes) = take_row(&mut rest);
+        let (label, codes) = take_row(&mut rest);
+        let label = shorten(&label, line);
         if !label.is_empty() {
-            heading = codes.is_empty().then(|| (line, label.clone()));
+            above = codes.is_empty().then(|| (line, label.clone()));
         }
-        if codes.is_empty() {
-            continue;
+        if !codes.is_empty() {
+            let (label_line, label) = above.clone().unwrap_or((line, label));
+            let (last_line, _) = words[words.len() - rest.len() - 1];
+            found.push(CodeLine { lines: line..last_line + 1, codes, label, label_line });
         }
-        if let Some((heading_line, words)) = &heading {
-            label.clone_from(words);
-            reported_lines.insert(*heading_line);
-        }
-        let (last_line, _) = words[words.len() - rest.len() - 1];
-        reported_lines.extend(line..=last_line);
-        found.extend(codes.into_iter().map(|code| (line, Submission { label: label.clone(), code })));
     }
-    for row in table::find_unreported_rows(&table::read_rows(&text), &reported_lines) {
-        let label = join_label(split_words(&row.text).collect());
-        found.push((row.lines.start, Submission { label, code: String::new() }));
-    }
-    found.sort_by_key(|(line, _)| *line);
-    found.into_iter().map(|(_, submission)| submission).collect()
+    found
 }
 
 /// Returns the positions of the submissions that share an intact code, in groups. A code that is repeated under one
@@ -95,12 +156,33 @@ pub fn group_identical(submissions: &[Submission]) -> Vec<Vec<usize>> {
 }
 
 fn split_words(line: &str) -> impl Iterator<Item = &str> {
-    line.split(|c: char| c.is_whitespace() || ",;:|=&\"<>()[]".contains(c)).filter(|word| !word.is_empty())
+    line.split(|c: char| c.is_whitespace() || ",;:|=&\"<>()[]，；：".contains(c))
+        .filter(|word| !word.is_empty())
 }
 
 fn join_label(mut words: Vec<&str>) -> String {
-    words.retain(|word| word.chars().count() <= MAX_WORD_CHARS);
-    words.join(" ").chars().take(MAX_LABEL_CHARS).collect()
+    let is_name =
+        |word: &str| word.contains('@') || word.chars().all(|c| c.is_alphabetic() || "-.'".contains(c));
+    words.retain(|word| word.chars().count() <= MAX_WORD_CHARS || is_name(word));
+    words.join(" ")
+}
+
+/// Replaces the middle of a very long label by the number of its line, so that it still differs from all others.
+fn shorten(label: &str, line: usize) -> String {
+    let head = label.char_indices().nth(MAX_LABEL_CHARS / 2);
+    let tail = label.char_indices().nth_back(MAX_LABEL_CHARS / 2 - 1);
+    match head.zip(tail) {
+        Some(((head, _), (tail, _))) if head < tail => {
+            format!("{} …{}… {}", &label[..head], line + 1, &label[tail..])
+        }
+        Some(_) | None => label.to_owned(),
+    }
+}
+
+/// Returns the other words of a cell that has codes.
+fn strip_codes(cell: &str) -> String {
+    let words: Vec<Word> = split_words(cell).map(|word| (0, word)).collect();
+    take_row(&mut &words[..]).0
 }
 
 /// A word with the number of its line.

@@ -131,6 +131,8 @@ impl Review {
 pub(crate) struct Results {
     pub text: String,
     pub submissions: Vec<Submission>,
+    /// The titles and headings, each with the number of its line.
+    pub skipped: Vec<(usize, String)>,
     /// The verdicts so far, in the order of `submissions`.
     pub verdicts: Vec<Rc<Result<Confirmed, VerifyError>>>,
 }

@@ -85,7 +85,19 @@ fn Table(props: &TableProps) -> Html {
                     <tbody>{ for rows }</tbody>
                 </table>
             }
+            if !is_busy { { skipped_rows(&props.results.skipped) } }
         </>
+    }
+}
+
+/// Draws the rows that got no verdict, so that the lecturer can see whether a student is among them.
+fn skipped_rows(rows: &[(usize, String)]) -> Html {
+    let item = |(line, row): &(usize, String)| html! { <li>{ phrase!("codes.line", n = *line).to_string() }{ " " }{ row }</li> };
+    html! {
+        if !rows.is_empty() {
+            <p>{ phrase!("codes.skipped").text() }</p>
+            <ul class="skipped-rows">{ for rows.iter().map(item) }</ul>
+        }
     }
 }
 

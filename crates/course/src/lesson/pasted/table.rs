@@ -1,117 +1,176 @@
-//! Finds the rows of a class's table that have no code, so that no student is silently left out.
+//! Accounts for every row of a class's table: a row has codes, is refused for having none, or is named as skipped.
 //!
-//! The other lines of a mail must not be reported. So a paragraph counts as a table only if a code fills one of its cells.
+//! The other lines of a mail must not be refused. So a paragraph counts as a table only if it has a heading, or if codes
+//! fill one of its cells.
 
-use std::collections::BTreeSet;
 use std::ops::Range;
 
-use super::is_code;
+use super::heading::{Column, Heading};
+use super::labels;
+use super::rows::{self, Row};
 
-const DELIMITERS: [char; 5] = ['\t', ';', ',', '|', ':'];
+/// If several delimiters fit equally well, the last of them is taken.
+const DELIMITERS: [char; 8] = ['：', '；', '，', ':', '|', ',', ';', '\t'];
 
-/// A line, or several lines if a quoted cell has line breaks.
-pub(super) struct Row {
+/// The rows of all tables in a text. Lines are counted from 0.
+#[derive(Default)]
+pub(super) struct Tables {
+    pub students: Vec<Student>,
+    /// The lines of each heading and title, and of other text around a table.
+    pub skipped: Vec<Range<usize>>,
+}
+
+/// A row that may be a student's.
+pub(super) struct Student {
     pub lines: Range<usize>,
-    pub text: String,
+    pub label: String,
+    /// Whether the row's codes get its label. A code without a name beside it may belong to the line above.
+    pub names_codes: bool,
 }
 
-/// Where the codes are in a table.
-struct Shape {
-    delimiter: char,
-    column: usize,
-}
+impl Tables {
+    pub fn read(lines: &[&str]) -> Tables {
+        let mut tables = Tables::default();
+        tables.add(lines, 0..lines.len(), DELIMITERS.to_vec());
+        tables
+    }
 
-/// Returns the rows of tables that have none of the lines in `reported`, except for each table's heading and the
-/// titles above it.
-pub(super) fn find_unreported_rows<'a>(rows: &'a [Row], reported: &BTreeSet<usize>) -> Vec<&'a Row> {
-    let mut unreported = Vec::new();
-    for paragraph in rows.split(|row| row.text.trim().is_empty()) {
-        let Some(shape) = find_shape(paragraph) else { continue };
-        let has_cells = |row: &Row| row.text.contains(shape.delimiter);
-        let is_reported = |row: &Row| row.lines.clone().any(|line| reported.contains(&line));
-        let top = paragraph.iter().take_while(|row| !is_reported(row)).count();
-        let heading = find_heading(&paragraph[..top], &shape);
-        let has_heading = heading.is_some();
-        let first = heading.or(paragraph.iter().position(has_cells)).unwrap_or_default();
-        // Under a heading, even a name alone is a row. After a mere list, such a line is more likely a signature.
-        let last = paragraph.iter().rposition(|row| has_heading || has_cells(row)).unwrap_or_default();
-        for row in &paragraph[first + usize::from(has_heading)..=last] {
-            if row.text.contains(char::is_alphanumeric) && !is_reported(row) {
-                unreported.push(row);
+    /// Adds the tables in a range of lines, beginning with the delimiter that fits best.
+    fn add(&mut self, lines: &[&str], range: Range<usize>, mut delimiters: Vec<char>) {
+        delimiters.retain(|delimiter| lines[range.clone()].iter().any(|line| line.contains(*delimiter)));
+        let best = delimiters
+            .iter()
+            .map(|delimiter| (*delimiter, rows::read(lines, range.clone(), *delimiter)))
+            .filter(|(_, rows)| paragraphs(rows).any(is_table))
+            .max_by_key(|(_, rows)| rate(rows));
+        let Some((delimiter, rows)) = best else { return };
+        delimiters.retain(|other| *other != delimiter);
+
+        let layout = Layout::of(&rows);
+        let mut heading = None;
+        let mut students = Vec::new();
+        for paragraph in paragraphs(&rows) {
+            let body = layout.find_body(paragraph);
+            if body.is_empty() && paragraph.iter().any(|row| row.has_code) {
+                let range = paragraph[0].lines.start..paragraph[paragraph.len() - 1].lines.end;
+                self.add(lines, range, delimiters.clone());
+                continue;
             }
-        }
-    }
-    unreported
-}
-
-/// Returns the position of the heading among the rows above a table's first code; `None` if they are all students.
-fn find_heading(rows: &[Row], &Shape { delimiter, column }: &Shape) -> Option<usize> {
-    let mut heading = None;
-    for (position, row) in rows.iter().enumerate().filter(|(_, row)| row.text.contains(delimiter)) {
-        let cells: Vec<&str> = cells(row, delimiter).map(|cell| cell.trim_matches([' ', '"'])).collect();
-        let Some(title) = cells.get(column).filter(|title| !title.is_empty()) else { continue };
-        // `Di,sick` under `Ann,` is a second student without a code.
-        let is_excuse = title.starts_with(char::is_lowercase) && cells[0].starts_with(char::is_uppercase);
-        if is_excuse && rows[..position].iter().any(|row| row.text.contains(delimiter)) {
-            break;
-        }
-        // A spreadsheet fills a title's row with empty cells, so a full row is the likelier heading.
-        if cells.iter().skip(1).all(|cell| !cell.is_empty()) {
-            return Some(position);
-        }
-        heading = heading.or(Some(position));
-    }
-    heading
-}
-
-pub(super) fn read_rows(text: &str) -> Vec<Row> {
-    let lines: Vec<&str> = text.lines().collect();
-    let has_odd_quotes = |line: &&str| line.matches('"').count() % 2 == 1;
-    let mut rows = Vec::new();
-    let mut first = 0;
-    while first < lines.len() {
-        let mut end = first + 1;
-        if has_odd_quotes(&lines[first])
-            && let Some(closing) = lines[end..].iter().position(has_odd_quotes)
-        {
-            end += closing + 1;
-        }
-        rows.push(Row { lines: first..end, text: lines[first..end].join(" ") });
-        first = end;
-    }
-    rows
-}
-
-/// Returns the shape of a paragraph; `None` if it isn't a table.
-fn find_shape(paragraph: &[Row]) -> Option<Shape> {
-    for delimiter in DELIMITERS {
-        let mut has_seen_code = false;
-        for row in paragraph.iter().filter(|row| row.text.contains(delimiter)) {
-            let found =
-                cells(row, delimiter).enumerate().find(|(_, it)| is_code(it.trim_matches([' ', '"', '`'])));
-            let Some((column, _)) = found else { continue };
-            // One line such as `Here it is, CODE` doesn't make a table, but two of them do.
-            let may_be_prose = match delimiter {
-                ',' | ';' => {
-                    cells(row, delimiter).any(|it| it.starts_with(' '))
-                        || row.text.trim_end().ends_with(delimiter) && column == 0
+            for (position, row) in paragraph.iter().enumerate().filter(|(_, row)| row.has_text()) {
+                if layout.is_heading(row) {
+                    heading = row.heading.as_ref();
+                    self.skipped.push(row.lines.clone());
+                } else if body.contains(&position) && !layout.is_title(row) {
+                    students.push((row, heading));
+                } else if !layout.is_list || !body.is_empty() {
+                    self.skipped.push(row.lines.clone());
                 }
-                _ => delimiter == ':',
-            };
-            if has_seen_code || !may_be_prose {
-                return Some(Shape { delimiter, column });
             }
-            has_seen_code = true;
+        }
+        self.add_students(&students);
+    }
+
+    fn add_students(&mut self, rows: &[(&Row, Option<&Heading>)]) {
+        for ((row, heading), label) in rows.iter().zip(labels::choose(rows)) {
+            let names_codes = row.has_cells() && (heading.is_some() || !label.is_empty());
+            self.students.push(Student { lines: row.lines.clone(), label, names_codes });
         }
     }
-    None
 }
 
-/// Splits a row at each delimiter that is outside quotes.
-fn cells(row: &Row, delimiter: char) -> impl Iterator<Item = &str> {
-    let mut is_quoted = false;
-    row.text.split(move |letter| {
-        is_quoted ^= letter == '"';
-        letter == delimiter && !is_quoted
-    })
+fn paragraphs(rows: &[Row]) -> impl Iterator<Item = &[Row]> {
+    rows.chunk_by(|above, below| above.lines.end == below.lines.start)
+}
+
+/// Returns whether a paragraph is a table. One line such as `Here it is, CODE` doesn't make a table, but two of them do.
+fn is_table(paragraph: &[Row]) -> bool {
+    let weigh = |row: &Row| match row.may_be_prose {
+        true => usize::from(row.has_cell_of_codes() || row.is_certain_heading()),
+        false => 2 * usize::from(row.has_cell_of_codes() || row.heading.is_some()),
+    };
+    paragraph.iter().map(weigh).sum::<usize>() >= 2
+}
+
+/// Returns how well the delimiter of these rows fits. More is better.
+fn rate(rows: &[Row]) -> (bool, usize, usize) {
+    let count = |test: fn(&Row) -> bool| rows.iter().filter(|row| test(row)).count();
+    (rows.iter().any(Row::is_certain_heading), count(Row::has_cell_of_codes), count(Row::has_cells))
+}
+
+/// Where a text has its table.
+struct Layout<'a> {
+    /// The heading above the first code, if there is one.
+    heading: Option<&'a Row>,
+    /// The line of that heading, if it is clear enough that no student can be above it; otherwise 0.
+    end_of_titles: usize,
+    /// The lines on which the first and the last row with a code begin.
+    first_code: usize,
+    last_code: usize,
+    /// Whether it is a typed list, such as `Ann: CODE`, and not a spreadsheet's table.
+    is_list: bool,
+}
+
+impl<'a> Layout<'a> {
+    fn of(rows: &'a [Row]) -> Layout<'a> {
+        let has_code = |row: &&Row| row.has_code && row.has_cells();
+        let first_code = rows.iter().find(has_code).map_or(usize::MAX, |row| row.lines.start);
+        let last_code = rows.iter().rfind(has_code).map_or(0, |row| row.lines.start);
+        let top = || rows.iter().take_while(|row| row.lines.start < first_code);
+        let has_names = |row: &&Row| {
+            !row.may_be_prose && row.heading.as_ref().is_some_and(|it| it.columns.contains(&Column::Name))
+        };
+        let clear = top().find(|row| row.is_certain_heading()).or_else(|| top().find(has_names));
+        // Further up, a line such as `Date: Monday` belongs to a mail.
+        let is_near = |row: &Row| !row.may_be_prose || row.lines.end == first_code;
+        Layout {
+            heading: clear.or_else(|| top().find(|row| row.heading.is_some() && is_near(row))),
+            end_of_titles: clear.map_or(0, |row| row.lines.start),
+            first_code,
+            last_code,
+            is_list: clear.is_none() && rows.iter().filter(has_code).all(|row| row.may_be_prose),
+        }
+    }
+
+    fn is_heading(&self, row: &Row) -> bool {
+        row.is_certain_heading() || self.heading.is_some_and(|heading| heading.cells == row.cells)
+    }
+
+    fn is_title(&self, row: &Row) -> bool {
+        let is_greeting =
+            self.heading.is_none() && row.lines.start < self.first_code && row.is_part_of_mail();
+        is_greeting || row.lines.start < self.end_of_titles
+    }
+
+    /// Returns the positions of the rows in a paragraph that belong to the table.
+    fn find_body(&self, paragraph: &[Row]) -> Range<usize> {
+        if !is_table(paragraph) && !self.is_continued_by(paragraph) {
+            return 0..0;
+        }
+        // Under a heading, every line is a row. Around a mere list, a line without cells is more likely a signature.
+        let is_row = |row: &Row| {
+            row.has_cells()
+                || !self.is_list
+                    && (self.is_under_heading(row) || row.may_be_name() && !row.is_part_of_mail())
+        };
+        let first = paragraph.iter().position(is_row).unwrap_or_default();
+        first..paragraph.iter().rposition(is_row).map_or(0, |last| last + 1)
+    }
+
+    /// Returns whether a paragraph has further rows of the table, which only a blank line separates from the others.
+    fn is_continued_by(&self, paragraph: &[Row]) -> bool {
+        let fits = |row: &Row| {
+            let is_like_heading =
+                self.heading.is_some_and(|it| it.may_be_prose && it.cells.len() == row.cells.len());
+            let is_inside = self.is_under_heading(row) && row.lines.start <= self.last_code;
+            match row.has_cells() {
+                true => !row.may_be_prose || is_like_heading || is_inside,
+                false => is_inside && row.may_be_name(),
+            }
+        };
+        !self.is_list && !paragraph[0].is_part_of_mail() && paragraph.last().is_some_and(fits)
+    }
+
+    fn is_under_heading(&self, row: &Row) -> bool {
+        self.heading.is_some_and(|heading| heading.lines.start < row.lines.start)
+    }
 }

@@ -52,7 +52,7 @@ fn rows_without_a_code_are_reported_in_their_place() {
 fn the_titles_above_a_heading_are_skipped() {
     for titles in ["Homework 2,,", "Homework 2", "Homework 2,,\n,,\nDue,2026-11-01,", ",Results,"] {
         let text = format!("{titles}\nName,Code,Date\nAnn,,\nBo,#,May");
-        assert_eq!(report(&text), ["Ann!", "Bo May"], "{titles}");
+        assert_eq!(report(&text), ["Ann!", "Bo"], "{titles}");
     }
     assert_eq!(report("Homework 2;\nCode;Name\n#;Ann"), ["Ann"]);
     assert_eq!(report("Ann,\nDi,sick\nBo,#"), ["Ann!", "Di sick!", "Bo"]);
@@ -63,5 +63,99 @@ fn prose_names_and_remarks_are_not_taken_for_missing_codes() {
     assert_eq!(report("Hello,\nI solved elect-s3. See elect-s3.txt\nHere, #\nThanks,\nAnn"), ["Here"]);
     assert_eq!(report("Dear all,\n\nname,code\nAnn,#\n\nRegards,\nBo"), ["Ann"]);
     assert_eq!(report("ann-marie.Abel,jo-ann.A@example.org,#").len(), 1);
-    assert_eq!(report("name,code,remark\nAnn,#,\"hard\nbut, well, fun\"\nBo,#,"), ["Ann hard", "Bo"]);
+    assert_eq!(report("name,code,remark\nAnn,#,\"hard\nbut, well, fun\"\nBo,#,"), ["Ann", "Bo"]);
+}
+
+fn skipped(text: &str) -> Vec<String> {
+    read_class(&text.replace('#', CODE)).skipped.iter().map(|(line, row)| format!("{line} {row}")).collect()
+}
+
+#[test]
+fn a_row_that_may_be_a_student_is_never_a_heading() {
+    for excuse in ["Absent", "N/A", "-", "No code", "Code missing", "Email", "缺席"] {
+        let di = format!("Di {excuse}!");
+        assert_eq!(report(&format!("Ann,\nDi,{excuse}\nBo,#")), ["Ann!", &di, "Bo"]);
+        assert_eq!(report(&format!("Di: {excuse}\nAnn: #\nBo: #")), [&di, "Ann", "Bo"]);
+        assert_eq!(report(&format!("Name,Code,\nAnn,{excuse},May\nBo,#,May")), ["Ann!", "Bo"]);
+    }
+    assert_eq!(report("Student 1,Absent\nStudent 2,#"), ["Student 1 Absent!", "Student 2"]);
+    assert_eq!(report("Ann,Student,\nBo,Student,#"), ["Ann Student!", "Bo Student"]);
+    assert_eq!(report("Ann\nBo\t#\nCy"), ["Ann!", "Bo", "Cy!"]);
+    assert_eq!(report("Name,Code\nAnn,\nBo,Absent"), ["Ann!", "Bo!"]);
+}
+
+#[test]
+fn every_skipped_row_is_named() {
+    let text = "Homework 2,\n\nName,Code\nAnn,#\nCode,Name\n#,Bo\n\nRegards,\nCy";
+    assert_eq!(report(text), ["Ann", "Bo"]);
+    assert_eq!(skipped(text), ["1 Homework 2,", "3 Name,Code", "5 Code,Name", "8 Regards,", "9 Cy"]);
+    let mail = "From: Ann\nDate: Monday\n\nGood morning,\n\nfirst: #\nsecond: #\n\nPS: it was fun";
+    assert_eq!(report(mail), ["first", "second"]);
+    assert!(skipped(mail).is_empty());
+}
+
+#[test]
+fn each_code_in_a_cell_gets_the_name_of_its_row() {
+    for delimiter in [",", ";", "\t", ", "] {
+        for gap in ["\n", "\r\n", "\n\n", " ", ", ", ";", "\nand then: "] {
+            let text = "Name|Result codes|Why?\nAnn|\"#~#~#\"|It is lost.\nBo|\"#~#x\"|No idea.\nCy||Late.";
+            let text = text.replace('|', delimiter).replace('~', gap);
+            assert_eq!(report(&text), ["Ann", "Ann", "Ann", "Bo", "Bo!", "Cy!"], "{text}");
+        }
+    }
+    assert_eq!(report("Ann,\"#\n#\"\nBo,"), ["Ann", "Ann", "Bo!"]);
+    assert_eq!(report("Ann\n#,#\nBo\n\t#\nCy"), ["Ann", "Ann", "Bo"]);
+}
+
+#[test]
+fn the_heading_says_where_the_name_is() {
+    assert_eq!(
+        report("ID,Start time,Email,Name,Code\n1,10:02,a@example.org,Ann,#\n2,10:03,b@example.org,,#"),
+        ["Ann", "b@example.org"]
+    );
+    assert_eq!(report("First name;Last name;File name;Task\nAnn;Lee;a.txt;mine is #"), ["Ann Lee"]);
+    assert_eq!(report("回答,姓名,成绩码\n很难，但有趣,王芳,#"), ["王芳"]);
+    assert_eq!(report("Name,Code\nLee, Ann,#\n\"Lee, Bo\",#\nCy,\n,#"), ["Lee Ann", "Lee Bo", "Cy!", ""]);
+}
+
+#[test]
+fn two_students_never_share_a_label() {
+    assert_eq!(report("Name,Student ID,Code\nLi,7,#\nLi,8,#\nBo,9,#"), ["Li 7", "Li 8", "Bo"]);
+    assert_eq!(report("Name,Room,Code,Answer\nLi,A,#,yes\nLi,B,#,no"), ["Li A", "Li B"]);
+    for length in [10, 30, 200] {
+        let long = "word ".repeat(length);
+        for row in ["~?,#", "1,~?~,#", "~?~ #", "?.with.a.very.long.address.2026@students.example.org #"] {
+            let labels =
+                report(&["a", "b"].map(|name| row.replace('~', &long).replace('?', name)).join("\n"));
+            assert_ne!(labels[0], labels[1]);
+            assert!(labels[0].len() < 2 * MAX_LABEL_CHARS);
+        }
+    }
+}
+
+#[test]
+fn blank_lines_and_stray_quotes_hide_nobody() {
+    for text in [
+        "Name,Code\r\r\nAnn,#\r\r\nBo,\r\r\nCy,#\r\r\nDi,\r\r\n",
+        "Ann,#\n\nBo,\n\nCy,#\n\nDi,",
+        "Ann,#\nBo,\n\nCy;#\nDi;",
+        "Name,Code,Why\nAnn,#,\"oops\nBo,,\nCy,#,\nDi,,",
+        "Name,Code,Why\nAnn,#,\"oops\nBo,,\nCy,#,\"fine\"\nDi,,",
+        "Name,Code,Why\nAnn,#,5\" disk\nBo,,\nCy,#,3\" disk\nDi,,",
+    ] {
+        assert_eq!(report(text), ["Ann", "Bo!", "Cy", "Di!"], "{text}");
+    }
+}
+
+#[test]
+fn no_layout_loses_a_code() {
+    use rand_core::{Rng, SeedableRng};
+    let pieces =
+        [" # ", ",", ";", "\t", "，", ":", "\"", "\n", "\n", "\r", " ", "Name", "Code", "É", "\u{feff}"];
+    let mut random = rand_pcg::Pcg32::seed_from_u64(1);
+    for _ in 0..300 {
+        let text: String = (0..25).map(|_| pieces[random.next_u32() as usize % pieces.len()]).collect();
+        let intact = report(&text).iter().filter(|label| !label.ends_with('!')).count();
+        assert_eq!(intact, text.matches('#').count(), "{text:?}");
+    }
 }

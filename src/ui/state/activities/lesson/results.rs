@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::lesson::data::ALL_CHALLENGES;
-use crate::lesson::pasted::{Submission, submissions};
+use crate::lesson::pasted::{Class, Submission, read_class};
 use crate::lesson::verdict::verify_code;
 use crate::ui::state::activities::lesson::loading::{LoadState, fetch};
 use crate::ui::state::activities::lesson::{opening, state_mut};
@@ -12,8 +12,9 @@ use crate::ui::state::model::layout::Shelf;
 use crate::ui::state::model::lesson::{LessonState, Results};
 
 pub(crate) const VERIFY_FRAGMENT: &str = "#verify";
-/// The table is redrawn after each batch.
-const CODES_PER_BATCH: usize = 10;
+/// The whole table is redrawn after each batch, so a limit on the batches keeps the time linear.
+const MAX_BATCHES: usize = 50;
+const MIN_CODES_PER_BATCH: usize = 10;
 
 /// Opens the table for a text, in place of any open lesson.
 pub(crate) fn show(model: &mut Model, text: Option<String>) {
@@ -23,12 +24,12 @@ pub(crate) fn show(model: &mut Model, text: Option<String>) {
     opening::request_index(model);
     model.screen.open_library(Shelf::Teaching);
     let text = text.unwrap_or_default();
-    let mut submissions = submissions(&text);
+    let Class { mut submissions, skipped } = read_class(&text);
     // As on the command line, a text without a code counts as one, so that it is refused with a reason.
     if submissions.is_empty() && !text.trim().is_empty() {
         submissions.push(Submission { label: String::new(), code: text.clone() });
     }
-    state_mut(model).results = Some(Rc::new(Results { text, submissions, verdicts: Vec::new() }));
+    state_mut(model).results = Some(Rc::new(Results { text, submissions, skipped, verdicts: Vec::new() }));
     load_editions(model);
 }
 
@@ -49,7 +50,8 @@ pub(crate) fn judge_next(learning: &mut Rc<LessonState>) {
         return;
     };
     let Results { submissions, verdicts, .. } = Rc::make_mut(results);
-    for next in submissions.iter().skip(verdicts.len()).take(CODES_PER_BATCH) {
+    let batch = submissions.len().div_ceil(MAX_BATCHES).max(MIN_CODES_PER_BATCH);
+    for next in submissions.iter().skip(verdicts.len()).take(batch) {
         verdicts.push(Rc::new(verify_code(sheets.iter().map(|sheet| &sheet.challenge), &next.code)));
     }
 }
