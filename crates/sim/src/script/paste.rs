@@ -12,6 +12,7 @@ mod shell;
 #[cfg(test)]
 mod tests;
 mod transcript;
+mod windows;
 
 use super::line::Line;
 use super::parse::{ask, parse_line};
@@ -91,7 +92,7 @@ pub fn read(text: &str) -> Result<Paste, Problem> {
         }
         let has_program = programs::is_call(line);
         let commands = match has_program {
-            true => join_shell_rows(line, has_prompt, &mut rest).and_then(|line| programs::unwrap(&line)),
+            true => read_call(row, &mut rest),
             false => join_continued(line, has_prompt, &mut rest).map(|line| vec![line]),
         };
         for text in commands.map_err(at_fault)? {
@@ -137,8 +138,18 @@ fn join_continued(first: &str, has_prompt: bool, rest: &mut &[&str]) -> Result<S
     Err(Problem::new(phrase!("paste.open")))
 }
 
-/// Like [`join_continued`], by the shell's rules.
+/// Returns the commands in a row that calls a program, and in the rows that continue it.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
+fn read_call(row: &str, rest: &mut &[&str]) -> Result<Vec<String>, Problem> {
+    let (has_prompt, line) = transcript::unwrap(row);
+    // A path that ends in a backslash would swallow the next row.
+    windows::check(row, line.trim_end().strip_suffix(" \\").unwrap_or(line))?;
+    let line = join_shell_rows(line, has_prompt, rest)?;
+    windows::check(row, &line)?;
+    programs::unwrap(&line)
+}
+
+/// Like [`join_continued`], by the shell's rules.
 fn join_shell_rows(first: &str, has_prompt: bool, rest: &mut &[&str]) -> Result<String, Problem> {
     let mut line = first.to_owned();
     for _ in 0..MAX_JOINED_LINES {

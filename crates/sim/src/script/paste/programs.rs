@@ -32,15 +32,16 @@ pub(super) fn is_call(line: &str) -> bool {
 }
 
 /// Returns the program that a line calls, and its arguments; `None` if it calls none.
-fn split_call(line: &str) -> Option<(&'static str, &str)> {
+pub(super) fn split_call(line: &str) -> Option<(&'static str, &str)> {
     let first = first_word(line);
     let is_launcher = ["sudo", "env", "docker", "kubectl"].contains(&first) || first.starts_with("ETCDCTL_");
     let mut rest = line.trim_start();
     loop {
         let word = first_word(rest);
         rest = rest[word.len()..].trim_start();
-        let name = word.rsplit('/').next()?.trim_end_matches(".exe");
-        if let Some(program) = PROGRAMS.into_iter().find(|it| name.eq_ignore_ascii_case(it)) {
+        let file = word.rsplit(['/', '\\']).next()?.to_ascii_lowercase();
+        let name = file.trim_end_matches(".exe");
+        if let Some(program) = PROGRAMS.into_iter().find(|it| name == *it) {
             return Some((program, rest));
         }
         if !is_launcher || rest.is_empty() {

@@ -17,9 +17,17 @@ pub(super) fn check(line: &str, is_for_redis: bool) -> Result<(), Problem> {
     for command in &commands {
         let end = command.iter().position(|word| word.starts_with_unquoted(b'@')).unwrap_or(command.len());
         match &command[..end] {
-            [name, pattern] if name.is("keys") => check_pattern(line, pattern)?,
-            [name, _, option, pattern, ..] if name.is("scan") && option.is("match") => {
-                check_pattern(line, pattern)?
+            [name, pattern] if name.is("keys") => {
+                check_pattern(line, pattern)?;
+                if is_for_redis {
+                    require_star(line, name, pattern, pattern)?;
+                }
+            }
+            [name, _, option, pattern, rest @ ..] if name.is("scan") && option.is("match") => {
+                check_pattern(line, pattern)?;
+                if is_for_redis {
+                    require_star(line, name, pattern, rest.last().unwrap_or(pattern))?;
+                }
             }
             [name, _, fields @ ..] if name.is("hset") || name.is("hmset") => {
                 check_fields(line, fields, is_for_redis || name.is("hmset"))?
@@ -48,6 +56,18 @@ fn check_pattern(line: &str, pattern: &Word) -> Result<(), Problem> {
     let printed = word(prefix.as_bytes());
     let as_in_redis = if prefix.is_empty() || printed == prefix { &text } else { &printed };
     Err(Problem::new(phrase!("paste.star")).offering(with(as_in_redis)).offering(with(&letters)))
+}
+
+/// Refuses Redis's `KEYS user`, which means one key there and a prefix here. The command goes from `name` to `last`.
+fn require_star(line: &str, name: &Word, pattern: &Word, last: &Word) -> Result<(), Problem> {
+    if source(line, pattern).contains(['*', '?']) {
+        return Ok(());
+    }
+    let key = word(&pattern.value());
+    let star = if key.starts_with('"') { "" } else { "*" };
+    Err(Problem::new(phrase!("paste.exact"))
+        .offering(replace(line, name, last, &format!("EXISTS {key}")))
+        .offering(replace(line, name, last, &format!("KEYS {key}{star}"))))
 }
 
 /// Refuses `HSET links page:1 http://a.b`. Here each word would be a field with its value, and in Redis they alternate.

@@ -84,7 +84,7 @@ pub(super) fn has_redis_prompt(row: &str) -> bool {
     let Some((prompt, _)) = row.trim_start().split_once('>').filter(|_| has_prompt) else { return false };
     let has_port = prompt.split_once(':').is_some_and(|(_, port)| port.starts_with(char::is_numeric));
     let name = prompt.strip_prefix("redis ").unwrap_or(prompt);
-    !name.contains(' ') && (has_port || name == "redis")
+    !name.contains(' ') && (has_port || ["redis", "valkey", "redis-cli"].contains(&name))
 }
 
 /// Strips `>`, `$`, `127.0.0.1:6379(TX)>`, `redis 127.0.0.1:6379>`, `ada@host:~$` or `[root@host ~]#`.
@@ -97,7 +97,9 @@ fn strip_prompt(line: &str) -> Option<&str> {
     if ["$", "%", "❯", "›"].contains(&word) || word.contains('@') && word.ends_with(['$', '#']) {
         return Some(&line[word.len()..]);
     }
-    let (name, _) = word.split_once('>')?;
+    // The folder in a Windows prompt may have spaces.
+    let (name, _) = if word.get(1..3) == Some(":\\") && !programs::is_call(line) { line } else { word }
+        .split_once('>')?;
     (!name.contains(['"', '<', '`', '=', '#', '{']) && !name.ends_with('-')).then(|| &line[name.len() + 1..])
 }
 
