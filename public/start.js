@@ -97,6 +97,18 @@ async function compileResponse(response) {
   }
 }
 
+// Before version 115, Chrome refuses to instantiate more than 4 KiB synchronously.
+function canJoinSynchronously() {
+  // A module's header, and a custom section of 4,096 zeros.
+  const bytes = new Uint8Array(11 + 4096);
+  bytes.set([0, 97, 115, 109, 1, 0, 0, 0, 0, 128, 32]);
+  try {
+    return Boolean(new WebAssembly.Instance(new WebAssembly.Module(bytes)));
+  } catch {
+    return false;
+  }
+}
+
 // A release has three parts (xtask/split). Returns a loader for each later part. Calling into a part that has not loaded yet
 // fetches it synchronously.
 export async function start(js, wasm, later) {
@@ -105,17 +117,21 @@ export async function start(js, wasm, later) {
   const modules = {};
   const compile = (part) =>
     (pending[part] ??= download(later[part - 1], { read: compileResponse }).then((module) => (modules[part] = module)));
-  const join = (part) => {
-    // The exports of the running instance.
-    const first = { ...app.initSync() };
-    const here = first[`here${part}`];
-    if (here.value) return;
-    if (part > 1) join(part - 1);
-    const module = modules[part] ?? new WebAssembly.Module(fetchSync(later[part - 1]));
+  const importsOf = (module, exports) => {
+    const first = { ...exports };
     // Functions of earlier parts are named by their places in the table.
     const places = WebAssembly.Module.imports(module).filter(({ name }) => /^f\d/.test(name));
     for (const { name } of places) first[name] = first.t0.get(Number(name.slice(1)));
-    new WebAssembly.Instance(module, { first, rest });
+    return { first, rest };
+  };
+  const join = (part) => {
+    // The exports of the running instance.
+    const exports = app.initSync();
+    const here = exports[`here${part}`];
+    if (here.value) return;
+    if (part > 1) join(part - 1);
+    const module = modules[part] ?? new WebAssembly.Module(fetchSync(later[part - 1]));
+    new WebAssembly.Instance(module, importsOf(module, exports));
     here.value = 1;
   };
   const parts = later.map((_, place) => place + 1);
@@ -129,6 +145,20 @@ export async function start(js, wasm, later) {
   const [module] = await Promise.all([download(wasm, { read: compileResponse }), ...first.map(compile)]);
   // The network is idle now, so start on the next part. Its loader reports a failure.
   if (later.length) compile(1).catch(() => {});
+  if (!canJoinSynchronously()) {
+    // All parts must then join before the app runs. wasm-bindgen has no hook between instantiating and running it.
+    await Promise.all(parts.map(compile));
+    const { instantiate } = WebAssembly;
+    WebAssembly.instantiate = async (...input) => {
+      WebAssembly.instantiate = instantiate;
+      const instance = await instantiate(...input);
+      for (const part of parts) {
+        await instantiate(modules[part], importsOf(modules[part], instance.exports));
+        instance.exports[`here${part}`].value = 1;
+      }
+      return instance;
+    };
+  }
   await app.default({ module_or_path: module });
   return parts.map((part) => () => compile(part).then(() => join(part)));
 }

@@ -69,6 +69,19 @@ fn a_link_survives_a_request_that_fails_or_hangs_and_a_page_that_is_stale() {
 }
 
 #[test]
+fn the_page_starts_in_a_browser_that_instantiates_nothing_synchronously() {
+    const LIKE_CHROME_114: &str = "for (const name of ['Module', 'Instance'])
+        WebAssembly[name] = new Proxy(WebAssembly[name], { construct() { throw new RangeError('disallowed'); } });";
+    journey_allowing_errors("Chrome 114", async |page: Page| {
+        page.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": LIKE_CHROME_114 })).await;
+        let site = Site::start(false);
+        page.navigate(&format!("{}{LINK}", site.address)).await;
+        page.wait_for_text("Three of five disks").await;
+        wait_for_selector(&page, "[data-whole]").await;
+    });
+}
+
+#[test]
 fn while_the_last_part_is_missing_the_page_says_so_and_keeps_a_press() {
     journey_allowing_errors("waiting", async |page: Page| {
         let site = visit_with(&page, "_rest.wasm", Mishap::KeepsFailing, "").await;
