@@ -14,13 +14,14 @@
   // Slide programs still read these numbers.
   const KEY_CODES = { Escape: 27, PageUp: 33, PageDown: 34 };
 
-  // Returns whether an element's text is light. A canvas converts any colour syntax.
+  // Returns whether an element's text is light. A canvas converts any other syntax than `rgb()`, but privacy settings can
+  // scramble its pixels.
   function isOnDark(element) {
     const { color, colorScheme } = getComputedStyle(element);
     const canvas = document.createElement('canvas').getContext('2d');
     canvas.fillStyle = color;
     canvas.fillRect(0, 0, 1, 1);
-    const [red, green, blue] = canvas.getImageData(0, 0, 1, 1).data;
+    const [red, green, blue] = /^rgb/.test(color) ? color.match(/[\d.]+/g) : canvas.getImageData(0, 0, 1, 1).data;
     return /^(only )?dark( only)?$/.test(colorScheme) || 0.3 * red + 0.59 * green + 0.11 * blue > 140;
   }
 

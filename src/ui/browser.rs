@@ -5,6 +5,7 @@ pub(crate) mod address;
 pub mod addresses;
 mod announcer;
 pub(crate) mod article;
+pub(crate) mod canvas;
 pub(crate) mod clipboard;
 mod double_press;
 pub(crate) mod fetching;

@@ -1,13 +1,13 @@
 //! Downloads: text files, and pictures with their fonts embedded.
 
 use gloo_timers::callback::Timeout;
-use js_sys::{Array, Function, Promise, Reflect, Uint8Array, Uint8ClampedArray};
+use js_sys::{Array, Function, Promise, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{Blob, CanvasRenderingContext2d, HtmlAnchorElement, HtmlCanvasElement, HtmlImageElement, Url};
+use web_sys::{Blob, HtmlAnchorElement, HtmlImageElement, Url};
 use yew::Callback;
 
-use crate::lesson::parcel;
+use crate::ui::browser::canvas::{self, Canvas};
 use crate::ui::browser::{document, fetching, picture as page};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::msg::Msg;
@@ -84,6 +84,9 @@ fn download(name: &str, url: &str) {
 
 /// Downloads a view as a picture, or sends [`Msg::Unsaved`] with the reason.
 pub fn save_picture(model: &Model, view: View, format: Format, send: &Callback<Msg>) {
+    if format == Format::Png && canvas::is_scrambled() {
+        return send.emit(Msg::Unsaved(phrase!("picture.noise").to_string()));
+    }
     let is_history = matches!(view, View::History | picture::WHOLE_HISTORY);
     let palette = if is_history { &palette::PAPER } else { palette::for_theme(model.screen.is_dark()) };
     let capture =
@@ -102,7 +105,7 @@ pub fn save_picture(model: &Model, view: View, format: Format, send: &Callback<M
         Ok(drawing) => drawing,
         Err(why) => return send.emit(Msg::Unsaved(why)),
     };
-    let title = Title::of(model, run_link());
+    let title = Title::of(model, run_link(model));
     let name = format!("{} {}", model.runs.name, view.word());
     let send = send.clone();
     spawn_local(async move {
@@ -117,11 +120,10 @@ pub fn save_picture(model: &Model, view: View, format: Format, send: &Callback<M
     });
 }
 
-/// Returns the page's URL if it has a fragment, which is where a shared run is stored.
-fn run_link() -> Option<String> {
-    let location = web_sys::window()?.location();
-    location.hash().ok().filter(|hash| hash.len() > 1 && !hash.starts_with(parcel::MARK))?;
-    location.href().ok()
+/// Returns an address that opens the run in the picture; `None` if there is no short one.
+fn run_link(model: &Model) -> Option<String> {
+    let address = web_sys::window()?.location().href().ok()?;
+    Some(format!("{}{}", address.split(['?', '#']).next()?, picture::find_fragment(model)?))
 }
 
 /// Returns CSS that embeds the fonts. A font that cannot be fetched falls back to a system font.
@@ -152,30 +154,19 @@ pub(crate) fn svg_address(svg: &str) -> String {
 }
 
 /// Draws an SVG file on a new canvas, with this many pixels for each CSS pixel.
-async fn rasterize(svg: &str, scale: f64) -> Result<(HtmlCanvasElement, CanvasRenderingContext2d), JsValue> {
+async fn rasterize(svg: &str, scale: f64) -> Result<Canvas, JsValue> {
     let image = HtmlImageElement::new()?;
     image.set_src(&svg_address(svg));
     JsFuture::from(image.decode()).await?;
-    let canvas: HtmlCanvasElement = document().create_element("canvas")?.unchecked_into();
     let (width, height) = (f64::from(image.width()) * scale, f64::from(image.height()) * scale);
-    canvas.set_width(width as u32);
-    canvas.set_height(height as u32);
-    let context = canvas.get_context("2d")?.ok_or(JsValue::NULL)?;
-    let context: CanvasRenderingContext2d = context.unchecked_into();
-    context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)?;
-    Ok((canvas, context))
+    let canvas = Canvas::new(width as u32, height as u32)?;
+    canvas.context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)?;
+    Ok(canvas)
 }
 
 /// Returns the pixels of an SVG file as RGBA, row by row.
 pub(crate) async fn read_pixels(svg: &str) -> Result<Vec<u8>, JsValue> {
-    let (canvas, context) = rasterize(svg, 1.0).await?;
-    let read: Function = Reflect::get(&context, &"getImageData".into())?.dyn_into()?;
-    let area = Array::of4(&0.into(), &0.into(), &canvas.width().into(), &canvas.height().into());
-    let pixels: Uint8ClampedArray =
-        Reflect::get(&read.apply(&context, &area)?, &"data".into())?.dyn_into()?;
-    // Safari limits the memory of all canvases together, and frees that of an unused one only late.
-    canvas.set_width(0);
-    Ok(pixels.to_vec())
+    rasterize(svg, 1.0).await?.into_pixels()
 }
 
 /// Waits until the browser has had a turn to draw, and to handle input.
@@ -189,8 +180,8 @@ pub(crate) async fn let_browser_work() {
 
 /// Rasterizes an SVG and returns it as a data URL.
 async fn render_png(svg: &str) -> Result<String, JsValue> {
-    let (canvas, _) = rasterize(svg, PNG_SCALE).await?;
+    let canvas = rasterize(svg, PNG_SCALE).await?;
     // A canvas that is too large for the device gives an empty URL. On an iPhone, the limit is 16 million pixels.
-    let url = canvas.to_data_url_with_type("image/png")?;
+    let url = canvas.element.to_data_url_with_type("image/png")?;
     if url.starts_with("data:image/png") { Ok(url) } else { Err(JsValue::NULL) }
 }

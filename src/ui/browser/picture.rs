@@ -7,6 +7,7 @@ use js_sys::{Function, Reflect};
 use wasm_bindgen::JsCast;
 use web_sys::{CssStyleDeclaration, Document, DomRect, Element, HtmlCanvasElement, Node};
 
+use crate::ui::browser::canvas::is_scrambled;
 use crate::ui::state::tools::picture::{Drawing, View, escape_xml, portable};
 
 /// Paint properties and their default values.
@@ -64,6 +65,10 @@ fn write_layers(element: &Element, root: &DomRect, window: Option<(f64, f64)>, t
     let (width, height) = (rect.width(), rect.height());
     let value = |name: &str| style.get_property_value(name).unwrap_or_default();
     if let Some(canvas) = element.dyn_ref::<HtmlCanvasElement>() {
+        // The picture is better without the dots of a crowd of messages than under a layer of noise.
+        if is_scrambled() {
+            return;
+        }
         let image = canvas.to_data_url().unwrap_or_default();
         let _ = write!(to, r#"<image x="{x}" y="{y}" width="{width}" height="{height}" href="{image}"/>"#);
     } else if element.tag_name() != "svg" {

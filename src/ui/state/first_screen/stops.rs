@@ -62,8 +62,7 @@ fn untitled(leave: Msg) -> Stops<Msg> {
 pub(crate) fn of_notes(model: &Model) -> (Stops<Msg>, String) {
     let slide = notes::slide(model);
     let mut stops = untitled(Msg::LeaveScenario);
-    // Our own stories introduce themselves at their beginning. Other runs start at their first caption.
-    let first = usize::from(!model.is_prepared() || model.activity().is_mistake());
+    let first = notes::first_stop(model);
     stops.position = Some((slide.number + 1 - first, slide.count + 1 - first));
     let titles = [phrase!("stops.beginning").to_string()].into_iter().chain(notes::texts(model));
     for (number, title) in titles.enumerate().skip(first) {

@@ -3,12 +3,15 @@
 //! Only the copy moves, so the visitor stays where they are, and cancelling has nothing to restore.
 
 use std::ops::RangeInclusive;
+use std::task::Poll;
 
+use crate::raft::Time;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::activities::story;
 use crate::ui::state::first_screen::stops;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::stretch::Stretch;
 use crate::ui::state::shell::update::apply;
 use crate::ui::state::time::notes;
 
@@ -20,6 +23,8 @@ const REST_PER_LETTER: usize = 5;
 const MAX_REST: usize = 1_200;
 /// *Next* takes at most four seconds. A way that takes longer than this ends with a jump.
 const MAX_FRAMES_TO_A_STOP: usize = 60;
+/// The number of events that are replayed before the browser gets a turn.
+const MAX_EVENTS_AT_ONCE: u32 = 2_000;
 
 /// What is made of a story.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,7 +61,8 @@ pub(crate) struct Film {
     /// The stops that are still to be reached.
     stops: RangeInclusive<usize>,
     medium: Medium,
-    has_begun: bool,
+    /// Whether the story plays to the next stop. Otherwise it jumps there.
+    is_playing: bool,
     /// The number of frames since the latest stop.
     frames_moved: usize,
 }
@@ -69,7 +75,7 @@ pub(crate) fn count_stops(model: &Model) -> usize {
 
 /// Returns the caption of the stop at which a story stands; `None` outside stories, and before the first caption.
 pub(crate) fn find_caption(model: &Model) -> Option<String> {
-    let has_caption = count_stops(model) > 0 && (model.is_prepared() || notes::slide(model).number > 0);
+    let has_caption = count_stops(model) > 0 && notes::slide(model).number >= notes::first_stop(model);
     has_caption.then(|| stops::of_notes(model).1).filter(|caption| !caption.is_empty())
 }
 
@@ -80,6 +86,7 @@ pub(crate) fn copy_story(model: &Model) -> Model {
     copy.playlist = Default::default();
     copy.stage = Default::default();
     copy.stepping = None;
+    copy.goal = None;
     copy.live = None;
     copy.beside = None;
     copy.is_blank = false;
@@ -94,7 +101,7 @@ impl Film {
     pub fn new(story: &Model, stops: RangeInclusive<usize>, medium: Medium) -> Film {
         let mut model = story.clone();
         model.playback.still = false;
-        Film { model, stops, medium, has_begun: false, frames_moved: 0 }
+        Film { model, stops, medium, is_playing: false, frames_moved: 0 }
     }
 
     /// Returns the story at the latest shot.
@@ -102,38 +109,41 @@ impl Film {
         &self.model
     }
 
-    /// Moves on to the next picture; `None` after the last.
-    pub fn next_shot(&mut self) -> Option<Shot> {
+    /// Moves on to the next picture; `None` after the last. The way to a far stop takes many calls, which return `Pending`.
+    pub fn next_shot(&mut self) -> Option<Poll<Shot>> {
         let stop = self.stops.clone().next()?;
-        if std::mem::replace(&mut self.has_begun, true)
-            && self.medium == Medium::Animation
-            && self.move_one_frame()
-        {
-            return Some(Shot {
+        let number = stop - 1 + notes::first_stop(&self.model);
+        let time = notes::moment_of_number(&self.model.player, &self.model.guide, number).at;
+        self.is_playing = self.is_playing && self.move_one_frame(time);
+        if self.is_playing {
+            let caption = self.caption();
+            return Some(Poll::Ready(Shot {
                 stop: stop - 1,
-                caption: self.caption(),
+                caption,
                 is_at_stop: false,
                 duration: FRAME_TIME,
-            });
+            }));
         }
+        self.model.navigator().arrive_at_once();
+        if !self.model.player.seek_towards(time, MAX_EVENTS_AT_ONCE) {
+            return Some(Poll::Pending);
+        }
+        story::go_to_stop(&mut self.model, number);
         self.stops.next();
         self.frames_moved = 0;
-        // The list of one of our own stories begins with its beginning, and any other with its first caption.
-        let number = stop - usize::from(self.model.is_prepared());
-        self.model.navigator().arrive_at_once();
-        story::go_to_stop(&mut self.model, number);
-        // A long run takes several frames to seek in.
-        while self.model.goal.is_some() {
-            apply(&mut self.model, Msg::Tick(0.0));
-        }
+        self.is_playing = self.medium == Medium::Animation;
         let caption = self.caption();
         let duration = (MIN_REST + REST_PER_LETTER * caption.chars().count()).min(MAX_REST) as u16;
-        Some(Shot { stop, caption, is_at_stop: true, duration })
+        Some(Poll::Ready(Shot { stop, caption, is_at_stop: true, duration }))
     }
 
-    /// Plays for one frame towards the next stop. Returns `false` once the story has arrived there.
-    fn move_one_frame(&mut self) -> bool {
+    /// Plays for one frame towards the next stop, which is at `end`. Returns `false` if the story has arrived, or has to jump.
+    fn move_one_frame(&mut self, end: Time) -> bool {
         if self.frames_moved == 0 {
+            // *Next* would jump too, but without giving the browser a turn.
+            if Stretch::to_stop(&self.model.player, (end, 0), self.model.playback.slowdown()).is_none() {
+                return false;
+            }
             story::go(&mut self.model, Direction::Onward);
         }
         self.frames_moved += 1;

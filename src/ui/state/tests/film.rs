@@ -1,9 +1,16 @@
 //! Tests the moments of which an animation and a handout are made.
 
+use std::task::Poll;
+
 use super::story::demo;
 use super::*;
+use crate::recording::{Player, Recording};
 use crate::ui::state::first_screen::stops;
+use crate::ui::state::model::decide::PracticeMsg;
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::shell::film::{self, FRAME_TIME, Film, Medium, Shot};
+use crate::ui::state::shell::update::apply;
+use crate::ui::state::tools::picture::find_fragment;
 use crate::ui::state::tools::runs::RunsMsg;
 
 fn stories() -> [Model; 2] {
@@ -16,7 +23,13 @@ fn stories() -> [Model; 2] {
 
 fn shoot(model: &Model, stops: std::ops::RangeInclusive<usize>, medium: Medium) -> Vec<(Shot, Time)> {
     let mut film = Film::new(&film::copy_story(model), stops, medium);
-    std::iter::from_fn(|| Some((film.next_shot()?, film.model().now))).collect()
+    let mut shots = Vec::new();
+    while let Some(progress) = film.next_shot() {
+        if let Poll::Ready(shot) = progress {
+            shots.push((shot, film.model().now));
+        }
+    }
+    shots
 }
 
 #[test]
@@ -64,4 +77,43 @@ fn only_a_story_has_stops_and_a_caption_for_its_picture() {
     let [_, demo] = stories();
     assert_eq!((film::count_stops(&demo), film::find_caption(&demo)), (3, Some("one".into())));
     assert_eq!((film::count_stops(&new_model()), film::find_caption(&new_model())), (0, None));
+}
+
+#[test]
+fn a_mistake_is_filmed_from_its_first_caption_to_its_harm() {
+    let mut model =
+        Model::start(StartupInput { fragment: "#case=3".into(), ..StartupInput::default() }, None, None);
+    apply(&mut model, super::decide::deliver_bank());
+    for msg in [PracticeMsg::Answer(true), PracticeMsg::Watch] {
+        apply(&mut model, Msg::Stage(StageMsg::Practice(msg)));
+    }
+    let titles: Vec<_> = stops::of_notes(&model).0.list.into_iter().map(|stop| stop.title).collect();
+    assert!(titles.last().unwrap().contains("Two leaders"), "{titles:?}");
+    for medium in [Medium::Handout, Medium::Animation] {
+        let rests = shoot(&model, 1..=titles.len(), medium).into_iter().filter(|(shot, _)| shot.is_at_stop);
+        assert_eq!(rests.map(|(shot, _)| shot.caption).collect::<Vec<_>>(), titles);
+    }
+}
+
+#[test]
+fn a_far_stop_is_reached_in_short_steps_and_keeps_its_own_caption() {
+    let mut model = new_model();
+    let script = "cluster 5\nnote \"near\"\nrun 200s\nnote \"far\"\nnote \"same time\"";
+    model.begin_with(Player::open(Recording::of_text(script).unwrap().0).unwrap());
+    model.latest = Time(200_000_000);
+    for medium in [Medium::Handout, Medium::Animation] {
+        let mut film = Film::new(&film::copy_story(&model), 1..=2, medium);
+        let steps: Vec<_> = std::iter::from_fn(|| film.next_shot()).collect();
+        assert!(steps.iter().filter(|step| step.is_pending()).count() > 5, "{steps:?}");
+        assert!(matches!(steps.last(), Some(Poll::Ready(shot)) if shot.caption == "far"), "{steps:?}");
+    }
+}
+
+#[test]
+fn a_picture_has_an_address_only_while_that_leads_to_its_run() {
+    let [mut scenario, demo] = stories();
+    assert_eq!(find_fragment(&scenario).as_deref(), Some("#scenario=split-brain"));
+    assert_eq!(find_fragment(&demo), None);
+    apply(&mut scenario, Msg::Try("kill S1".into()));
+    assert_eq!(find_fragment(&scenario), None);
 }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::raft::Time;
-use crate::recording::{Player, Recording, Timed};
+use crate::recording::{Moment, Player, Recording, Timed};
 use crate::sim::statement::Statement;
 use crate::story::turning::stops::{self, Position, moment_of};
 use crate::ui::base::direction::Direction;
@@ -96,10 +96,21 @@ pub(crate) fn find(model: &Model, direction: Direction) -> Option<Position> {
     }
 }
 
+/// Returns the number of a story's first stop. Scenarios and situations introduce themselves at their beginning, which is 0.
+/// Other runs start at their first caption.
+pub(crate) fn first_stop(model: &Model) -> usize {
+    usize::from(!model.is_prepared() || model.activity().is_mistake())
+}
+
+/// Returns the moment of the caption of this number, counted from 1, or the beginning for 0.
+pub(crate) fn moment_of_number(player: &Player, guide: &Guide, number: usize) -> Moment {
+    let caption = number.checked_sub(1).and_then(|nth| captions(player, guide).nth(nth));
+    caption.map_or(seek::BEGINNING, |(position, _)| moment_of(position))
+}
+
 /// Goes to the caption of this number, counted from 1, or to the beginning for 0.
 pub(crate) fn go_to_number(playhead: &mut Playhead, number: usize) {
-    let caption = number.checked_sub(1).and_then(|nth| captions(playhead.player, playhead.guide).nth(nth));
-    playhead.go_to_event(caption.map_or(seek::BEGINNING, |(position, _)| moment_of(position)));
+    playhead.go_to_event(moment_of_number(playhead.player, playhead.guide, number));
     playhead.guide.shows_events = false;
 }
 

@@ -13,6 +13,8 @@ pub(crate) mod stage;
 
 use crate::ui::base::clock;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::activity::{Activity, Story};
+use crate::ui::state::model::decide::Source;
 use crate::ui::state::tools::picture::palette::Palette;
 use crate::words;
 
@@ -36,7 +38,7 @@ pub struct Title {
     pub text: String,
     /// Which rules are off, if any.
     pub modified: Option<String>,
-    /// The link to the run, if there is one.
+    /// The link to the run, if there is one. It is left out if it is wider than the picture.
     pub link: Option<String>,
 }
 
@@ -71,6 +73,32 @@ impl Title {
     }
 }
 
+/// Returns the fragment that opens a built-in run; `None` for any other run, and once the visitor has changed it. The address
+/// bar can't be used, because it keeps the link with which a run was opened.
+pub(crate) fn find_fragment(model: &Model) -> Option<String> {
+    match model.activity() {
+        Activity::Story(Story::Scenario(scenario)) => model.is_prepared().then(|| scenario.fragment()),
+        Activity::Story(Story::Mistake(number)) => {
+            model.is_prepared().then(|| Source::Single(number).fragment() + "&watch")
+        }
+        Activity::Course => {
+            let at = &model.learning.at;
+            let is_built_in = model.drafts.is_none() && model.puzzles.is_none() && !model.learning.is_review;
+            model
+                .learning
+                .link
+                .as_ref()
+                .filter(|_| is_built_in && !at.away && at.actions == 0)
+                .map(|link| link.fragment())
+        }
+        Activity::Story(Story::Situation(_) | Story::Demo)
+        | Activity::FreePlay
+        | Activity::Puzzles
+        | Activity::Decide
+        | Activity::Live => None,
+    }
+}
+
 /// Draws a view from the model. Returns `None` for the ring, which is copied from the page, and for the History.
 pub fn drawing(model: &Model, view: View, palette: &Palette) -> Option<Drawing> {
     match view {
@@ -96,7 +124,9 @@ pub fn svg_document(title: &Title, drawing: &Drawing, palette: &Palette, faces: 
             height - 3.0
         )
     });
-    let link = title.link.as_ref().map_or(String::new(), |link| format!(" · {}", escape_xml(link)));
+    let fits = |link: &&String| slide::text_width(&format!("Raftarium · {link}"), 12.0) <= width - 32.0;
+    let link =
+        title.link.as_ref().filter(fits).map_or(String::new(), |link| format!(" · {}", escape_xml(link)));
     format!(
         r#"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" viewBox="0 0 {width} {height}" font-family="Inter, system-ui, sans-serif"><title>{text}</title><style>{faces}</style><rect width="{width}" height="{height}" fill="{surface}"/><text x="16" y="24" font-size="15" font-weight="600" fill="{ink}">{text}</text>{mark}<svg x="{left}" y="{HEADER_HEIGHT}" width="{w}" height="{h}">{marks}</svg><text x="16" y="{foot}" font-size="12" fill="{ink_3}"><tspan fill="{ink_2}">Raftarium</tspan>{link}</text></svg>"#,
         text = escape_xml(&title.text),
@@ -196,6 +226,16 @@ mod tests {
         assert!(picture.contains(">Run 1 · 0.250 s · 5 servers</text>"), "{picture}");
         assert!(picture.contains("https://example.org/#a&amp;b"));
         assert!(!picture.contains("stroke-dasharray"));
+    }
+
+    #[test]
+    fn the_footer_has_a_link_only_if_it_fits() {
+        let title = Title::of(&model(&[]), Some(format!("https://example.org/{}", "a".repeat(80))));
+        let has_link = |width| {
+            let drawn = Drawing { marks: String::new(), width, height: 100.0 };
+            svg_document(&title, &drawn, &palette::LIGHT, "").contains("example.org")
+        };
+        assert_eq!([500.0, 1_000.0].map(has_link), [false, true]);
     }
 
     #[test]

@@ -2,6 +2,7 @@
 
 use std::ops::RangeInclusive;
 use std::rc::Rc;
+use std::task::Poll;
 
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
@@ -9,10 +10,10 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::ui::base::clock;
-use crate::ui::browser::{files, printing};
+use crate::ui::browser::{canvas, files, printing};
 use crate::ui::state::first_screen::stops;
 use crate::ui::state::model::Model;
-use crate::ui::state::shell::film::{self, Film, Medium};
+use crate::ui::state::shell::film::{self, Film, Medium, Shot};
 use crate::ui::state::tools::picture::animation::Animation;
 use crate::ui::state::tools::picture::palette::{self, Palette};
 use crate::ui::state::tools::picture::slide::{Room, SLIDE_HEIGHT, SLIDE_WIDTH};
@@ -52,6 +53,8 @@ enum Failure {
     Cancelled,
     /// The browser couldn't draw a picture, as when it is short of memory.
     Browser,
+    /// A privacy setting scrambles the pixels of a canvas.
+    Noise,
 }
 
 impl From<JsValue> for Failure {
@@ -105,6 +108,7 @@ fn StoryExport(Props { story }: &Props) -> Html {
                 match outcome {
                     Ok(text) => status.set(text),
                     Err(Failure::Browser) => status.set(phrase!("film.failed").to_string()),
+                    Err(Failure::Noise) => status.set(phrase!("film.noise").to_string()),
                     Err(Failure::Cancelled) => return,
                 }
                 open.set(None);
@@ -167,13 +171,16 @@ struct Job {
 impl Job {
     /// Downloads the animation, and returns a sentence about it.
     async fn save_animation(&self) -> Result<String, Failure> {
+        if canvas::is_scrambled() {
+            return Err(Failure::Noise);
+        }
         let palette = palette::for_theme(self.story.screen.is_dark());
         let faces = files::font_face_rules().await;
-        let room = self.measure_slides(palette);
+        let room = self.measure_slides(palette).await?;
         let mut film = Film::new(&self.story, self.stops.clone(), Medium::Animation);
         let mut animation = Animation::new(SLIDE_WIDTH, SLIDE_HEIGHT)?;
         let mut duration = 0;
-        while let Some(shot) = film.next_shot() {
+        while let Some(shot) = self.next_shot(&mut film).await? {
             let ring = self.studio.draw_ring(film.model(), &shot).await.ok_or(Failure::Cancelled)?;
             let slide =
                 room.draw_slide(&stage::drawing(&ring, film.model(), palette), &shot.caption, palette);
@@ -181,21 +188,33 @@ impl Job {
             animation.add_frame(files::read_pixels(&picture).await?, shot.duration)?;
             duration += usize::from(shot.duration);
         }
-        if self.studio.is_closed() {
-            return Err(Failure::Cancelled);
-        }
         let file = animation.finish()?;
         files::download_bytes(&format!("{}.gif", stops::of_notes(&self.story).0.title), &file);
         Ok(phrase!("film.saved", seconds = duration / 100, size = file.len().div_ceil(1_000)).to_string())
     }
 
-    fn measure_slides(&self, palette: &Palette) -> Room {
+    /// Returns a film's next picture; `None` after the last. The browser gets turns on the way, so that *Cancel* works.
+    async fn next_shot(&self, film: &mut Film) -> Result<Option<Shot>, Failure> {
+        loop {
+            files::let_browser_work().await;
+            if self.studio.is_closed() {
+                return Err(Failure::Cancelled);
+            }
+            match film.next_shot() {
+                Some(Poll::Pending) => {}
+                Some(Poll::Ready(shot)) => return Ok(Some(shot)),
+                None => return Ok(None),
+            }
+        }
+    }
+
+    async fn measure_slides(&self, palette: &Palette) -> Result<Room, Failure> {
         let mut room = Room::default();
         let mut stills = Film::new(&self.story, self.stops.clone(), Medium::Handout);
-        while let Some(shot) = stills.next_shot() {
+        while let Some(shot) = self.next_shot(&mut stills).await? {
             room.include(&stage::drawing(&blank_ring(), stills.model(), palette), &shot.caption);
         }
-        room
+        Ok(room)
     }
 
     async fn draw_handout(&self) -> Result<Vec<HandoutPage>, Failure> {
@@ -204,7 +223,7 @@ impl Job {
         let faces = files::font_face_rules().await;
         let mut film = Film::new(&self.story, self.stops.clone(), Medium::Handout);
         let mut pages = Vec::new();
-        while let Some(shot) = film.next_shot() {
+        while let Some(shot) = self.next_shot(&mut film).await? {
             let ring = self.studio.draw_ring(film.model(), &shot).await.ok_or(Failure::Cancelled)?;
             let drawing = stage::drawing(&ring, film.model(), palette);
             let picture = svg_document(&self.title(film.model(), shot.stop), &drawing, palette, &faces);

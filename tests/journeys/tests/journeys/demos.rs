@@ -94,6 +94,20 @@ fn a_playlist_arrives_in_another_browser_and_overwrites_nothing() {
 }
 
 #[test]
+fn no_picture_is_saved_from_a_canvas_that_returns_other_pixels() {
+    const BLANK_PIXELS: &str = "CanvasRenderingContext2D.prototype.getImageData = (x, y, width, height) => new ImageData(width, height)";
+    journey("a scrambled canvas", async |page: Page| {
+        open_demo(&page).await;
+        page.click_button("Share").await;
+        page.eval::<()>(BLANK_PIXELS, vec![]).await;
+        page.click_button("PNG").await;
+        page.wait_for_text("scrambles its pixels").await;
+        page.click_button("Save an animated GIF").await;
+        page.wait_for_text("No GIF was made").await;
+    });
+}
+
+#[test]
 fn a_story_becomes_a_gif_that_the_browser_decodes_and_a_handout() {
     journey("an animation and a handout", async |page: Page| {
         open_demo(&page).await;

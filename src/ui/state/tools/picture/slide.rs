@@ -47,7 +47,7 @@ impl Caption {
     }
 }
 
-fn text_width(text: &str, font_size: f64) -> f64 {
+pub(super) fn text_width(text: &str, font_size: f64) -> f64 {
     f64::from(typeface::text_width(text)) * font_size / 100.0
 }
 
