@@ -7,6 +7,7 @@
 //! | What became of this write? | [`Trace`], with its [`WriteState`] and [`Location`] |
 //! | What has this watch received? | [`WatchProgress`] |
 //! | Is this entry saved, and who has it? | [`SavedEntries`], [`Replication`] |
+//! | Has this server applied it? Can it still be saved? | [`has_applied`], [`is_overruled`] |
 //! | Was a saved entry lost? | [`lost_entries`] |
 //! | Has this server sent it yet? | [`Sending`], [`is_announcing_commit`], [`is_sending_log`] |
 //! | What became of this change of members, or handover? | [`ChangeState`] |

@@ -112,7 +112,7 @@ impl Data {
             stores.saved = apply_saved_entries(cluster, &saved, ahead);
         }
         let down: Vec<ServerId> = members.iter().copied().filter(|id| store(id).is_none()).collect();
-        let writes = saved.newest.map_or_else(Vec::new, |log| recent_writes(log, saved.last_index()));
+        let writes = saved.newest.map_or_else(Vec::new, |log| recent_writes(log, &saved));
         let (agreement, verdict) = match stores.find_lost_write(cluster, &saved) {
             Some(id) => (Agreement::Disagree, phrase!("data.lost", s = id)),
             None if has_lost && stores.find_disagreement().is_none() => {
@@ -160,14 +160,15 @@ fn apply_saved_entries(cluster: &Cluster, saved: &SavedEntries, ahead: Option<&S
         store = Store::from_snapshot(&snapshots.find(|snapshot| snapshot.prefix == log.prefix)?.data).ok()?;
     }
     for index in (applied + 1..=last).map(Index) {
-        apply_to(log.get(index)?, &mut store, index);
+        apply_to(log.get(index).filter(|_| saved.is_saved_in(log, index))?, &mut store, index);
     }
     Some(store)
 }
 
 /// Returns the latest saved writes, newest first.
-fn recent_writes(log: &Log, last_saved: Index) -> Vec<(Index, Command)> {
-    let indexes = (1..=last_saved.0).rev().take(MAX_READ_ENTRIES).map(Index);
+fn recent_writes(log: &Log, saved: &SavedEntries) -> Vec<(Index, Command)> {
+    let indexes = (1..=saved.last_index().0).rev().take(MAX_READ_ENTRIES).map(Index);
+    let indexes = indexes.filter(|index| saved.is_saved_in(log, *index));
     let commands = indexes.filter_map(|index| match &log.get(index)?.payload {
         Payload::Command(bytes) => Some((index, store::decode_command(bytes).ok()?.0.command)),
         Payload::Noop | Payload::Configuration(_) => None,
@@ -237,10 +238,14 @@ impl Stores<'_> {
     }
 
     fn find_disagreement(&self) -> Option<(ServerId, ServerId)> {
+        // Stores that have made the same number of changes must be equal too, even if one has applied further no-ops.
+        let are_level = |one: &Store, other: &Store| {
+            one.applied() == other.applied() || one.revision() == other.revision()
+        };
         let differ = |pair: &&[(ServerId, &Store)]| {
             let [one, other] =
                 [pair[0].1, pair[1].1].map(|store| store.all_stored().map(|(key, it)| (key, &it.value)));
-            self.is_suspect && pair[0].1.applied() == pair[1].1.applied() && !one.eq(other)
+            self.is_suspect && are_level(pair[0].1, pair[1].1) && !one.eq(other)
         };
         self.all.windows(2).find(differ).map(|pair| (pair[0].0, pair[1].0))
     }

@@ -10,8 +10,8 @@ use super::outsiders::outsider_label;
 use super::sides::sides;
 use super::tallies::CountRow;
 use crate::facts::{
-    Repeat, RepeatedEntry, SavedEntries, Status, counts_receipts_for, highest_index, is_old_leader,
-    list_receipts, list_repeats, log_of as log, lost_entries,
+    Repeat, RepeatedEntry, SavedEntries, Status, counts_receipts_for, has_applied, highest_index,
+    is_old_leader, list_receipts, list_repeats, log_of as log, lost_entries,
 };
 use crate::raft::log::Log;
 use crate::raft::server::Role;
@@ -139,6 +139,8 @@ pub enum LogCell {
         /// The beginning of the key that it writes or reads; `None` if it has no command.
         key: Option<String>,
         status: Status,
+        /// Whether its server has applied it. With a rule off, that can happen to an entry that isn't saved.
+        is_applied: bool,
         /// Whether it is only in memory.
         is_unsynced: bool,
     },
@@ -339,12 +341,15 @@ impl<'a> Builder<'a> {
         self.servers.iter().map(|id| &self.cluster.machines[id])
     }
 
-    fn status(&self, machine: &Machine, index: Index, term: Term) -> Status {
-        match machine.host.as_ref().is_some_and(|host| index.0 <= host.store.applied()) {
-            true => Status::Applied,
-            false if self.saved.contains(index, term) => Status::Committed,
+    /// Returns how far a server's entry has come, and whether the server has applied it.
+    fn status(&self, machine: &Machine, index: Index) -> (Status, bool) {
+        let is_applied = has_applied(self.cluster, machine, index);
+        let status = match self.saved.is_saved_in(log(machine), index) {
+            true if is_applied => Status::Applied,
+            true => Status::Committed,
             false => Status::Stored,
-        }
+        };
+        (status, is_applied)
     }
 
     fn group(&self, servers: &[ServerId], columns: &[Column]) -> LogGroup {
@@ -385,7 +390,7 @@ impl<'a> Builder<'a> {
         let leader = servers.iter().find_map(|id| {
             let machine = &self.cluster.machines[id];
             let server = &machine.host.as_ref()?.server;
-            (server.is_leader() && server.log.term(index) == Some(term)).then_some((machine, server))
+            (server.is_leader() && server.log.get(index) == newest.get(index)).then_some((machine, server))
         });
         let Some((machine, server)) = leader else {
             return ((phrase!("log.unsaved").to_string(), subject), Vec::new());
@@ -423,7 +428,7 @@ impl<'a> Builder<'a> {
         let ends_before = columns.first().is_some_and(|it| it.first().0 > 1 && end < it.first());
         let differs = |index: &Index| {
             let both = own.get(*index).zip(leader.and_then(|leader| leader.get(*index)));
-            both.is_some_and(|(own, leaders)| own.term != leaders.term)
+            both.is_some_and(|(own, leaders)| own.term != leaders.term || own.payload != leaders.payload)
         };
         LogLine {
             servers: vec![id],
@@ -461,6 +466,7 @@ impl<'a> Builder<'a> {
 
     fn cell(&self, machine: &Machine, Column { index, count, .. }: Column) -> LogCell {
         let log = log(machine);
+        let (status, is_applied) = self.status(machine, index);
         match log.get(index) {
             None if index <= log.prefix.index => LogCell::InSnapshot,
             None => LogCell::Missing,
@@ -468,7 +474,8 @@ impl<'a> Builder<'a> {
                 term: entry.term,
                 label: if count == 1 { self.label(log, index) } else { Label::Blank },
                 key: labels::key_of(&entry.payload).filter(|_| count == 1),
-                status: self.status(machine, index, entry.term),
+                status,
+                is_applied,
                 is_unsynced: machine.disk.durable.log.term(index) != Some(entry.term),
             },
         }

@@ -109,7 +109,7 @@ fn find_deciding_entry(cluster: &Cluster, servers: &[ServerId]) -> Option<Index>
     let uncommitted = (leader.commit_index.0 + 1..=leader.log.last_index().0).map(Index);
     let older =
         uncommitted.take_while(|index| leader.log.term(*index) != Some(leader.current_term)).last()?;
-    (!SavedEntries::of(cluster).contains(older, leader.log.term(older)?)).then(|| older.next())
+    (!SavedEntries::of(cluster).is_saved_in(&leader.log, older)).then(|| older.next())
 }
 
 /// Says whether one side of a network split can save a write or elect a leader. If the outcome is uncertain, says only

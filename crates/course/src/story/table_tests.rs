@@ -280,3 +280,32 @@ fn a_saved_value_stays_listed_when_all_who_applied_it_have_crashed() {
         assert_eq!(listed(&format!("{crash}\nkill S2\nkill S3"), &lines(9)), expected);
     }
 }
+
+#[test]
+fn a_write_stays_lost_when_another_gets_its_index_and_term() {
+    let wipe: String = (1..=3).map(|id| format!("kill S{id}\nwipe S{id}\nstart S{id}\n")).collect();
+    let again = format!(
+        "break new-disk-new-server\nSET x 1\nsettle\n{wipe}timeout S1\nsettle\nSET y 2\ndeliver c1 -> S1"
+    );
+    assert_eq!(log(&after(&again), ROOM)[0], "S1 []a [y = 2]s ✓");
+    let cluster = after(&format!("{again}\nsettle"));
+    assert_eq!(log(&cluster, ROOM)[0], "S1 []a [y = 2]a");
+    assert_eq!(super::narrate(&cluster).headline, "x = 1 was saved, and then lost.");
+}
+
+#[test]
+fn an_entry_that_overwrites_an_applied_one_is_saved_only_by_its_own_commit_and_never_applied() {
+    // The longer run has summarized the overwritten entry.
+    for later_writes in [0, 300] {
+        let overwrite = format!(
+            "break vote-for-fresh-log\nkill S3\n{}kill S2\nstart S3\ntimeout S3\n\
+             deliver S3 -> S1\ndeliver S1 -> S3\ndeliver S3 -> S1",
+            "SET x 1\nsettle\n".repeat(1 + later_writes)
+        );
+        let first_row = |lines: &str| {
+            log(&after(lines), Room { until: Some(Index(2)), ..ROOM }).remove(0).replace(" .", "")
+        };
+        assert_eq!(first_row(&overwrite), "S1 []a []s");
+        assert_eq!(first_row(&format!("{overwrite}\nsettle\nkill S3")), "S1 []a []c");
+    }
+}

@@ -12,7 +12,7 @@ use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
 
 pub use ballots::{Ballot, Delivery};
-pub use counts::{Count, CountRow, Subject};
+pub use counts::{Count, CountRow, Outlook, Subject};
 
 /// The maximum number of recent events that are read. An election began before those events only if its candidate has
 /// been paused for a long time. The refused votes of such an election are no longer shown.

@@ -82,9 +82,10 @@ pub fn entry_status(cluster: &Cluster, server: ServerId, index: Index) -> Option
     let replication = Replication::of(cluster, index, entry.term);
     let leader = cluster.leader().and_then(|id| running_server(cluster, id));
     let is_known = machine.host.as_ref().is_some_and(|host| index <= host.server.commit_index);
+    let is_saved = SavedEntries::of(cluster).is_saved_in(machine.log(), index);
     let verdict = match leader {
-        _ if is_known => Verdict::Committed,
-        _ if SavedEntries::of(cluster).contains(index, entry.term) => Verdict::NotToldYet,
+        _ if is_saved && is_known => Verdict::Committed,
+        _ if is_saved => Verdict::NotToldYet,
         None => Verdict::NobodyLeads,
         Some(leader) => match leader.log.term(index) {
             Some(term) if term != entry.term => Verdict::Conflicts(term),

@@ -2,11 +2,11 @@
 
 use super::{Standing, configuration, standing};
 use crate::raft::configuration::Configuration;
-use crate::raft::log::Log;
+use crate::raft::log::{Log, Payload};
 use crate::raft::server::Server;
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
-use crate::sim::committed::CommittedEntry;
+use crate::sim::committed::{Commitment, CommittedEntry};
 use crate::sim::machine::Machine;
 
 /// The progress of an entry.
@@ -52,10 +52,29 @@ pub fn lost_entries(cluster: &Cluster) -> &[CommittedEntry] {
     cluster.committed().lost()
 }
 
+/// Returns whether a server has applied the entry that its log now has at an index. With a rule off, that entry may have
+/// replaced the one that the server applied.
+pub fn has_applied(cluster: &Cluster, machine: &Machine, index: Index) -> bool {
+    // Not lastApplied, because the host may still be waiting for the disk before it applies an entry.
+    let Some(host) = machine.host.as_ref().filter(|host| index.0 <= host.store.applied()) else {
+        return false;
+    };
+    let Some(entry) = host.server.log.get(index) else { return index <= host.server.log.prefix.index };
+    let record = cluster.committed();
+    cluster.is_replay() && index > record.last_index()
+        || record.is_applied_entry(host.server.id, index, entry.term, &entry.payload)
+}
+
+/// Returns whether the entry with this index and term is sure never to be saved. That rests on Raft's guarantees, so
+/// without them nothing is sure.
+pub fn is_overruled(cluster: &Cluster, index: Index, term: Term) -> bool {
+    !cluster.committed().is_suspect() && cluster.committed().commitment(index, term) == Commitment::Overruled
+}
+
 /// The saved entries of a cluster at one moment.
 pub struct SavedEntries<'a> {
     cluster: &'a Cluster,
-    /// The most up-to-date log. It contains every committed entry (§5.4).
+    /// The most up-to-date log. While Raft's guarantees hold, it contains every committed entry (§5.4).
     pub newest: Option<&'a Log>,
     /// The last index that was ever committed. It is zero if `newest` lacks that entry, which happens only if one of
     /// Raft's rules or assumptions was broken.
@@ -70,18 +89,40 @@ impl<'a> SavedEntries<'a> {
         SavedEntries { cluster, newest, committed: if is_kept { last } else { Index(0) } }
     }
 
-    /// Returns whether the entry with this index and term is saved.
+    /// Returns whether the entry that a log has at an index is saved. A snapshot is judged by its last entry.
+    pub fn is_saved_in(&self, log: &Log, index: Index) -> bool {
+        match log.get(index) {
+            Some(entry) => self.look_up(index, entry.term, Some(&entry.payload)),
+            None => index <= log.prefix.index && self.contains(log.prefix.index, log.prefix.term),
+        }
+    }
+
+    /// Returns whether any entry with this index and term is saved. With a rule off there can be several, which
+    /// [`SavedEntries::is_saved_in`] tells apart.
     pub fn contains(&self, index: Index, term: Term) -> bool {
+        self.look_up(index, term, None)
+    }
+
+    fn look_up(&self, index: Index, term: Term, payload: Option<&Payload>) -> bool {
+        let record = self.cluster.committed();
+        let predates_record = self.cluster.is_replay() && index > record.last_index();
+        record
+            .contains(index, term, payload)
+            .filter(|_| !predates_record)
+            .unwrap_or_else(|| self.was_saved_before_start(index, term))
+    }
+
+    /// Concludes from the servers' states whether an entry was saved before the run began.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    fn was_saved_before_start(&self, index: Index, term: Term) -> bool {
         let has_it = |log: &Log| log.term(index) == Some(term);
-        self.cluster.committed().term(index) == Some(term)
-            || self.servers().any(|server| index <= server.commit_index && has_it(&server.log))
+        self.servers().any(|server| index <= server.commit_index && has_it(&server.log))
             || index <= self.committed && self.newest.is_some_and(has_it)
             || index <= self.committed && self.precedes_snapshot(index, term)
     }
 
     /// Returns whether a log has this entry, and after it the last entry of some server's snapshot. By Log Matching, the
     /// snapshot then covers this very entry (§5.3). A run that begins with snapshots has no other record of that.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn precedes_snapshot(&self, index: Index, term: Term) -> bool {
         let logs = || self.cluster.machines.values().map(log_of);
         logs().map(|log| &log.prefix).filter(|prefix| index <= prefix.index).any(|prefix| {

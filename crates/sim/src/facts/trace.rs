@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use super::{Receipts, Repeat, Replication, SavedEntries, is_long_key, list_long_keys, log_of};
+use super::{Receipts, Repeat, Replication, SavedEntries, is_long_key, is_overruled, list_long_keys, log_of};
 use crate::raft::log::{Entry, Log, Payload};
 use crate::raft::quorum::majority;
 use crate::raft::{Index, ServerId, Term};
@@ -68,17 +68,20 @@ pub struct Trace<'a> {
 impl<'a> Trace<'a> {
     /// Looks for a client's write in all logs.
     pub fn of(cluster: &Cluster, client: ClientId, call: &'a Call) -> Trace<'a> {
-        let applied_at = call.applied_at();
-        let find = |(id, machine): (&ServerId, &Machine)| Some((*id, find_request(machine, client, call)?));
+        let is_suspect = cluster.committed().is_suspect();
+        let find = |(id, machine): (&ServerId, &Machine)| {
+            Some((*id, find_request(machine, client, call, is_suspect)?))
+        };
         let copies: Vec<(ServerId, Index)> = cluster.machines.iter().filter_map(find).collect();
         // `applied_at` alone would miss some commits: a server may wait for its disk, or crash, before it applies an
         // entry that it has committed. So also look the copies up in the record of committed entries.
         let is_committed = |(id, index): &&(ServerId, Index)| {
-            cluster
-                .committed()
-                .term(*index)
-                .is_some_and(|term| log_of(&cluster.machines[id]).term(*index) == Some(term))
+            log_of(&cluster.machines[id]).get(*index).is_none_or(|entry| {
+                cluster.committed().contains(*index, entry.term, Some(&entry.payload)) == Some(true)
+            })
         };
+        // With a rule off, a server may apply an entry that no leader has committed.
+        let applied_at = call.applied_at().filter(|_| !is_suspect || copies.is_empty());
         let committed_at = applied_at.or_else(|| copies.iter().find(is_committed).map(|(_, index)| *index));
         let state = match call.end.as_ref().map(|end| &end.outcome) {
             _ if committed_at.is_some() => WriteState::Saved,
@@ -163,8 +166,11 @@ impl<'a> Trace<'a> {
         let judge = |&(id, index): &(ServerId, Index)| match log_of(&cluster.machines[&id]).term(index) {
             // The entry is in this server's snapshot.
             None => (Commitment::Committed, index, cluster.committed().term(index).unwrap_or_default()),
-            Some(term) if saved.contains(index, term) => (Commitment::Committed, index, term),
-            Some(term) => (cluster.committed().commitment(index, term), index, term),
+            Some(term) if saved.is_saved_in(log_of(&cluster.machines[&id]), index) => {
+                (Commitment::Committed, index, term)
+            }
+            Some(term) if is_overruled(cluster, index, term) => (Commitment::Overruled, index, term),
+            Some(term) => (Commitment::Open, index, term),
         };
         let rank = |&(commitment, _, term): &(Commitment, Index, Term)| {
             (commitment == Commitment::Committed, commitment == Commitment::Open, term)
@@ -279,16 +285,17 @@ fn is_request_in_flight(cluster: &Cluster, client: ClientId, call: &Call) -> boo
 }
 
 /// Returns the index of a request in a server's log. Once it is applied, only that index counts.
-fn find_request(machine: &Machine, client: ClientId, call: &Call) -> Option<Index> {
+fn find_request(machine: &Machine, client: ClientId, call: &Call, is_suspect: bool) -> Option<Index> {
     let log = log_of(machine);
     let is_at = |index: &Index| log.get(*index).and_then(request_in_entry) == Some((client.0, call.sequence));
     if let Some(index) = call.applied_at() {
         return Some(index).filter(|index| *index <= log.prefix.index || is_at(index));
     }
     // The simulator notes where an open or unknown write is applied, so only the later entries can have it. With a rule
-    // off, a write that is answered or refused may be anywhere.
+    // off, a write may be anywhere.
     let is_tracked = call.end.is_none() || call.is_unknown() || call.observed.appended_in.0 == 0;
-    let applied = machine.host.as_ref().filter(|_| is_tracked).map_or(0, |host| host.store.applied());
+    let applied =
+        machine.host.as_ref().filter(|_| is_tracked && !is_suspect).map_or(0, |host| host.store.applied());
     let last = log.last_index().0;
     (applied.max(last.saturating_sub(MAX_SEARCHED_ENTRIES)) + 1..=last).map(Index).find(is_at)
 }

@@ -342,8 +342,12 @@ impl Cluster {
             chance: &mut machine.rng,
             actions: Vec::new(),
         };
+        let led_up_to = host.server.is_leader().then_some(host.server.commit_index);
         act(host, &mut call);
-        self.committed.update(&host.server, &call.actions);
+        if self.replay.is_some() {
+            self.committed.adopt(&host.server, &call.actions);
+        }
+        self.committed.update(&host.server, &call.actions, led_up_to);
         if let Some(digests) = self.store_digests.as_mut().filter(|_| !host.digests.is_empty()) {
             digests.extend(host.digests.drain(..).map(|(index, digest)| (id, index, digest)));
         }

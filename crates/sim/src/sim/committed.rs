@@ -1,5 +1,10 @@
 //! Remembers which entries have been committed. The servers' commit indexes aren't enough for that, because a server
 //! loses its commit index in a crash.
+//!
+//! An entry is committed once a leader's commit index has reached it, even if the leader was wrong. What a follower
+//! believes commits nothing.
+
+mod ledger;
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -7,18 +12,23 @@ use std::sync::Arc;
 use super::cluster::Cluster;
 use super::machine::Machine;
 use crate::host::Action;
-use crate::raft::log::Payload;
+use crate::raft::log::{Entry, Payload};
+use crate::raft::note::{CommittedBy, Note};
 use crate::raft::server::Server;
-use crate::raft::{Index, Term};
+use crate::raft::{Index, ServerId, Term};
 use crate::store::wire::client_and_sequence;
+use ledger::{Ledger, Posting};
 
 /// The number of earlier terms that `has_lost_committed_entry` checks, besides the term of the last committed entry.
 /// The limit bounds the cost in long runs.
 const MAX_SEARCHED_TERMS: usize = 8;
 /// The number of the latest committed entries that are kept, so that they can be shown if they get lost.
 const MAX_KEPT_ENTRIES: usize = 16;
+/// The number of the latest committed indexes at which entries are told apart by their payload too, and not only by
+/// their term. The limit bounds the memory of long runs.
+const MIN_DETAILED_INDEXES: u64 = 128;
 
-/// A record of the entries that any server has ever committed. It only observes the run, and never affects what
+/// A record of the entries that have ever been committed. It only observes the run, and never affects what
 /// happens.
 #[derive(Clone, Debug, Default)]
 #[doc(hidden)] // internal
@@ -28,10 +38,14 @@ pub struct Committed {
     last: (Index, Term),
     /// The index and the term of the last committed entry of each earlier term, oldest first.
     earlier: Arc<Vec<(Index, Term)>>,
+    /// Up to this index, `last` and `earlier` stand for the entry that was committed first at each index.
+    summarized: Index,
+    /// All other commits, and each time that a server applied another entry than the one that was committed first.
+    ledger: Arc<Ledger>,
+    /// Whether Raft's guarantees may have stopped holding. `lost.rs` decides that, and it never changes back.
+    pub(super) is_suspect: bool,
     /// The latest committed entries, oldest first.
     pub(super) latest: Arc<VecDeque<CommittedEntry>>,
-    /// Whether a leader has ever counted another entry as committed at the index of a committed one.
-    pub(super) has_diverged: bool,
     /// The committed entries that are lost, by index. `lost.rs` finds them.
     pub(super) lost: Arc<Vec<CommittedEntry>>,
 }
@@ -46,6 +60,11 @@ pub struct CommittedEntry {
 }
 
 impl CommittedEntry {
+    /// Returns whether an entry at the same index is this one.
+    pub(super) fn matches(&self, entry: &Entry) -> bool {
+        self.term == entry.term && self.payload == entry.payload
+    }
+
     /// Returns the client and the sequence number of its command; `None` if it holds no request.
     pub fn request(&self) -> Option<(u32, u64)> {
         if let Payload::Command(bytes) = &self.payload { client_and_sequence(bytes) } else { None }
@@ -63,7 +82,33 @@ pub enum Commitment {
 }
 
 impl Committed {
-    /// Returns whether the entry with this index and term is committed, or still can be.
+    /// Returns whether an entry has been committed; `None` if the run began with a snapshot that hides the answer. Without
+    /// a payload, any entry of this index and term counts.
+    pub fn contains(&self, index: Index, term: Term, payload: Option<&Payload>) -> Option<bool> {
+        let is_posted =
+            self.ledger.at(index).iter().any(|it| it.applier.is_none() && it.is_about(term, payload));
+        if is_posted || index > self.summarized { Some(is_posted) } else { Some(self.term(index)? == term) }
+    }
+
+    /// Returns whether this is the entry that a server applied, given that the server has applied one at this index.
+    pub(crate) fn is_applied_entry(&self, id: ServerId, index: Index, term: Term, payload: &Payload) -> bool {
+        let postings = self.ledger.at(index);
+        match postings.iter().rfind(|it| it.applier == Some(id)) {
+            Some(own) => own.is_about(term, Some(payload)),
+            None if index <= self.summarized => self.term(index).is_none_or(|first| first == term),
+            None => postings
+                .iter()
+                .find(|it| it.applier.is_none())
+                .is_some_and(|it| it.is_about(term, Some(payload))),
+        }
+    }
+
+    /// Returns whether Raft's guarantees may have stopped holding in this run, so that nothing may be concluded from them.
+    pub fn is_suspect(&self) -> bool {
+        self.is_suspect
+    }
+
+    /// Returns whether the entry with this index and term is committed, or still can be, if Raft's guarantees hold.
     pub fn commitment(&self, index: Index, term: Term) -> Commitment {
         match self.term(index) {
             Some(committed) if committed == term => Commitment::Committed,
@@ -79,7 +124,7 @@ impl Committed {
         self.last.0
     }
 
-    /// Returns the term of the committed entry at an index; `None` if there is none, or its term is unknown.
+    /// Returns the term of the entry that was committed first at an index; `None` if there is none, or its term is unknown.
     pub fn term(&self, index: Index) -> Option<Term> {
         let run =
             self.earlier.get(self.earlier.partition_point(|(last, _)| *last < index)).unwrap_or(&self.last);
@@ -91,22 +136,85 @@ impl Committed {
         &self.lost
     }
 
-    /// Records the entries that `server` has newly committed. If a snapshot has just replaced some of them in its log,
-    /// their terms are taken from the `Action::Applied` items in `actions`.
-    pub(super) fn update(&mut self, server: &Server, actions: &[Action]) {
-        if server.is_leader() {
-            self.compare_with_leader(server, actions);
+    /// Records what a server has just committed and applied. `led_up_to` is its commit index before that; `None` if it
+    /// didn't lead then.
+    pub(super) fn update(&mut self, server: &Server, actions: &[Action], led_up_to: Option<Index>) {
+        // A leader that commits its own removal has stepped down by now.
+        let mut reached = if server.is_leader() { server.commit_index } else { Index(0) };
+        for action in actions {
+            if let Action::Note(Note::Committed { index, by: CommittedBy::Majority }) = action {
+                reached = reached.max(*index);
+            }
         }
+        // A new leader may bring a wrong commit index along, and without some rules a leader's log changes below it.
+        let known = match led_up_to {
+            Some(index) if self.is_suspect => index.min(self.summarized),
+            Some(index) => index,
+            None => self.summarized,
+        };
+        self.record(server, actions, known.min(self.last.0), reached);
+        if self.last.0.0 >= self.summarized.0 + 2 * MIN_DETAILED_INDEXES {
+            self.summarize(Index(self.last.0.0 - MIN_DETAILED_INDEXES));
+        }
+    }
+
+    /// Takes a server's word for what is committed, because the leader that committed it may not be part of the run.
+    /// That is so for a `given` start, and for the journals of real servers.
+    pub(super) fn adopt(&mut self, server: &Server, actions: &[Action]) {
+        if server.commit_index > self.last.0 {
+            self.record(server, actions, self.last.0, server.commit_index);
+            self.summarize(self.last.0);
+        }
+    }
+
+    /// Records a server's entries after `known` and up to `reached` as committed. If a snapshot has just replaced some of
+    /// them in its log, they are taken from the `Action::Applied` items in `actions`.
+    fn record(&mut self, server: &Server, actions: &[Action], known: Index, reached: Index) {
+        for action in actions {
+            let Action::Applied { index, term, payload, .. } = action else { continue };
+            if known < *index && *index <= reached {
+                self.commit(*index, *term, payload);
+            }
+            if !self.is_applied_entry(server.id, *index, *term, payload) {
+                Arc::make_mut(&mut self.ledger).add(Posting::new(*index, *term, payload, Some(server.id)));
+            }
+        }
+        for index in (known.max(server.log.prefix.index).0 + 1..=reached.0).map(Index) {
+            let Some(entry) = server.log.get(index) else { break };
+            self.commit(index, entry.term, &entry.payload);
+        }
+        self.extend_terms(server, actions);
+    }
+
+    fn commit(&mut self, index: Index, term: Term, payload: &Payload) {
+        if self.contains(index, term, Some(payload)) == Some(false) {
+            self.is_suspect |= index <= self.last.0;
+            Arc::make_mut(&mut self.ledger).add(Posting::new(index, term, payload, None));
+            self.keep(index, term, payload);
+        }
+    }
+
+    /// Drops the postings up to an index, except at indexes where several terms were committed or applied.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    fn summarize(&mut self, last: Index) {
+        let has_rival = |index| self.ledger.at(index).iter().any(|it| self.term(index) != Some(it.term));
+        let mut ledger = Ledger::clone(&self.ledger);
+        ledger.retain(&|posting| posting.index > last || has_rival(posting.index));
+        self.ledger = Arc::new(ledger);
+        self.summarized = last;
+    }
+
+    /// Extends `last` and `earlier` up to a server's commit index.
+    fn extend_terms(&mut self, server: &Server, actions: &[Action]) {
         if server.commit_index <= self.last.0 {
             return;
         }
         for action in actions {
-            if let Action::Applied { index, term, payload, .. } = action
+            if let Action::Applied { index, term, .. } = action
                 && *index == self.last.0.next()
                 && *index <= server.commit_index
             {
                 self.extend(*index, *term);
-                self.keep(*index, *term, payload);
             }
         }
         if self.last.0.next() < server.log.prefix.index {
@@ -114,27 +222,6 @@ impl Committed {
         }
         for index in (self.last.0.0 + 1..=server.commit_index.0).map(Index) {
             self.extend(index, server.log.term(index).unwrap_or_default());
-            if let Some(entry) = server.log.get(index) {
-                self.keep(index, entry.term, &entry.payload);
-            }
-        }
-    }
-
-    /// Notes whether a leader counts other entries as committed than this record has. Those can get lost too.
-    fn compare_with_leader(&mut self, leader: &Server, actions: &[Action]) {
-        let shared = leader.commit_index.min(self.last.0);
-        let terms = self.term(shared).zip(leader.log.term(shared));
-        if terms.is_none_or(|(recorded, own)| recorded == own) {
-            return;
-        }
-        self.has_diverged = true;
-        for action in actions {
-            if let Action::Applied { index, term, payload, .. } = action
-                && *index <= shared
-                && self.term(*index) != Some(*term)
-            {
-                self.keep(*index, *term, payload);
-            }
         }
     }
 
@@ -167,7 +254,9 @@ impl Cluster {
     pub fn has_lost_committed_entry(&self) -> bool {
         let is_kept = |&(index, term): &(Index, Term)| {
             let mut logs = self.machines.values().map(Machine::log);
-            term.0 == 0 || logs.any(|log| index < log.prefix.index || log.term(index) == Some(term))
+            term.0 == 0
+                || logs.any(|log| index < log.prefix.index || log.term(index) == Some(term))
+                || self.committed.contains(index, term, None) == Some(false)
         };
         let Committed { last, earlier, lost, .. } = &self.committed;
         // A replay of real servers never reports a loss, because their journals may not show what is on every server's

@@ -7,7 +7,7 @@ use super::cluster::Cluster;
 use super::committed::CommittedEntry;
 use super::event::{Event, EventDetail, Trigger};
 use super::machine::Machine;
-use super::statement::Statement;
+use super::statement::{DiskFault, Statement};
 use crate::raft::note::Note;
 
 impl Cluster {
@@ -21,13 +21,22 @@ impl Cluster {
             )
         };
         let is_wipe = matches!(&event.trigger, Trigger::Act(act) if matches!(**act, Statement::Wipe(_)));
+        let breaks_trust = matches!(&event.trigger, Trigger::Act(act) if matches!(**act, Statement::Send(_) | Statement::DiskFault(_, DiskFault::Forgets)));
+        let has_rule_off = self.rules.are_modified();
+        self.committed.is_suspect =
+            self.committed.is_suspect || breaks_trust || has_rule_off && self.lacks_safety_rule();
         // Without some rules, a server deletes entries and doesn't report that.
-        let is_suspect =
-            self.committed.has_diverged || !self.committed.lost.is_empty() || self.rules.are_modified();
+        let is_suspect = self.committed.is_suspect || has_rule_off;
         // The journals of real servers may not show what is on every disk.
         if (is_suspect || is_wipe || event.news.iter().any(may_delete)) && !self.is_replay() {
             self.find_lost_entries();
         }
+    }
+
+    /// Returns whether a rule is off that protects an invariant, and not merely progress.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    fn lacks_safety_rule(&self) -> bool {
+        self.rules.broken().any(|rule| !matches!(rule.info().breaks, Some("stuck" | "disrupted")))
     }
 
     #[inline(never)] // Keeps it out of the code that a first visit loads.
@@ -39,7 +48,7 @@ impl Cluster {
         };
         let mut lost = self.committed.lost.to_vec();
         // A message that was still in flight may have brought an entry back.
-        lost.retain(|entry| newest.log().term(entry.index) != Some(entry.term));
+        lost.retain(|entry| !newest.log().get(entry.index).is_some_and(|own| entry.matches(own)));
         for entry in self.committed.latest.iter() {
             if (self.is_in_no_log(entry) || has_replaced(newest, entry)) && !lost.contains(entry) {
                 lost.insert(lost.partition_point(|other| other.index <= entry.index), entry.clone());
@@ -47,12 +56,16 @@ impl Cluster {
         }
         if lost != *self.committed.lost {
             self.committed.lost = Arc::new(lost);
+            self.committed.is_suspect = true;
         }
     }
 
     fn is_in_no_log(&self, entry: &CommittedEntry) -> bool {
         let mut logs = self.machines.values().map(Machine::log);
-        !logs.any(|log| entry.index < log.prefix.index || log.term(entry.index) == Some(entry.term))
+        !logs.any(|log| match log.get(entry.index) {
+            Some(own) => entry.matches(own),
+            None => entry.index < log.prefix.index || log.term(entry.index) == Some(entry.term),
+        })
     }
 }
 

@@ -77,7 +77,10 @@ impl Cluster {
             host.enable_digests();
         }
         let actions = call.actions;
-        self.committed.update(&host.server, &actions);
+        if !restarted {
+            self.committed.adopt(&host.server, &actions);
+        }
+        self.committed.update(&host.server, &actions, None);
         machine.host = Some(host);
         self.carry_out(id, actions);
         self.set_timer(id);

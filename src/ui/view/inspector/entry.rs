@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::facts::{SavedEntries, Status, has_applied};
 use crate::raft::log::Entry;
 use crate::raft::{Index, ServerId};
 use crate::sim::cluster::Cluster;
@@ -46,10 +47,13 @@ fn describe_replication(standing: &EntryStatus) -> String {
 
 fn fields(cluster: &Cluster, server: ServerId, index: Index, entry: &Entry) -> Vec<(String, String)> {
     let cell = Cell::of(cluster, server, index);
+    let machine = &cluster.machines[&server];
+    let is_saved = SavedEntries::of(cluster).is_saved_in(machine.log(), index);
     let state = match cell.as_ref().and_then(|cell| cell.entry.as_ref()) {
         Some(stored) if stored.conflict => phrase!("copy.conflicts").text(),
-        Some(stored) => stored.status.name(),
-        None => "stored",
+        _ if has_applied(cluster, machine, index) => "applied",
+        Some(stored) if stored.status != Status::Stored && is_saved => "committed",
+        Some(_) | None => "stored",
     };
     let fields = [
         (phrase!("copy.term").text(), entry.term.to_string()),
@@ -72,7 +76,9 @@ fn describe_copy(cluster: &Cluster, server: ServerId, index: Index, copy: Copy) 
     let host = cluster.machines.get(&server).and_then(|machine| machine.host.as_ref());
     let status = match host.map(|host| &host.server) {
         None => phrase!("copy.down", place = location),
-        Some(server) if index <= server.last_applied => phrase!("copy.applied", place = location),
+        Some(_) if has_applied(cluster, &cluster.machines[&server], index) => {
+            phrase!("copy.applied", place = location)
+        }
         Some(server) if index <= server.commit_index => phrase!("copy.committed", place = location),
         Some(_) => phrase!("copy.uncommitted", place = location),
     };

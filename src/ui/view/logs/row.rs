@@ -168,7 +168,7 @@ fn entry(
     marks: Pointers,
 ) -> Html {
     let (server, column) = (line.servers[0], table.columns[at]);
-    let LogCell::Entry { term, label, key, status, is_unsynced } = &line.cells[at] else {
+    let LogCell::Entry { term, label, key, status, is_applied, is_unsynced } = &line.cells[at] else {
         return Html::default();
     };
     let conflicts = line.conflict.is_some_and(|from| from <= column.index);
@@ -199,6 +199,7 @@ fn entry(
         "entry",
         hue(if column.spans_terms { Term(0) } else { *term }),
         pattern,
+        is_applied.then_some("applied"),
         original.map(|_| "repeated"),
         is_unsynced.then_some("unsynced"),
         (column.count > 1).then_some("folded"),
@@ -219,7 +220,9 @@ fn entry(
 
 /// Describes an entry for a screen reader: `index 4, term 3, z = 9, copied, not saved`.
 pub(crate) fn describe_entry(cell: &LogCell, column: Column, conflicts: bool) -> String {
-    let LogCell::Entry { term, label, status, is_unsynced, .. } = cell else { return String::new() };
+    let LogCell::Entry { term, label, status, is_applied, is_unsynced, .. } = cell else {
+        return String::new();
+    };
     let what = match label {
         Label::Blank => phrase!("count.entries", n = column.count).to_string(),
         Label::Crown => phrase!("log.crown").to_string(),
@@ -230,6 +233,7 @@ pub(crate) fn describe_entry(cell: &LogCell, column: Column, conflicts: bool) ->
         false => phrase!("log.entry", index = column.heading(), term = *term, what = what),
     };
     let mut phrase = match status {
+        Status::Stored if *is_applied => phrase!("log.entry.applied.unsaved", what = what),
         Status::Stored => phrase!("log.entry.copied", what = what),
         Status::Committed => phrase!("log.entry.saved", what = what),
         Status::Applied => phrase!("log.entry.applied", what = what),

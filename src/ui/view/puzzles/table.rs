@@ -43,6 +43,7 @@ fn lay_out(table: &Table) -> LogTable {
         label: Label::Blank,
         key: None,
         status: Status::Stored,
+        is_applied: false,
         is_unsynced: false,
     };
     let line = |(log, id): (&Log, u16)| LogLine {

@@ -260,7 +260,7 @@ impl Holdings<'_> {
     ) -> String {
         let Paint { ink, grey, surface, .. } = *self.paint;
         let (middle, base) = (area.left + area.width / 2, area.top + area.height / 2 + 5);
-        let (term, label, status) = match log.cells.get(nth) {
+        let (term, label, status, is_applied) = match log.cells.get(nth) {
             None | Some(LogCell::Missing) => return String::new(),
             Some(LogCell::InSnapshot) => {
                 let (half, inner) = (area.height / 2, area.width - 10);
@@ -270,7 +270,9 @@ impl Holdings<'_> {
                 return path(area.left, area.top + half, &hexagon, &format!(r#"fill="{grey}""#))
                     + &text(middle, base, word, surface, CENTRED);
             }
-            Some(LogCell::Entry { term, label, status, .. }) => (*term, label, *status),
+            Some(LogCell::Entry { term, label, status, is_applied, .. }) => {
+                (*term, label, *status, *is_applied)
+            }
         };
         let (fill, on_fill) = self.paint.term(term);
         let original = table.original_of(*column, &log.cells[nth]);
@@ -304,8 +306,7 @@ impl Holdings<'_> {
         });
         let words = words + &sign.unwrap_or_default();
         let under = Line { from: (area.left, area.bottom()), to: (area.right(), area.bottom()) };
-        let under =
-            if status == Status::Applied { line(under, ink, r#"stroke-width="3""#) } else { String::new() };
+        let under = if is_applied { line(under, ink, r#"stroke-width="3""#) } else { String::new() };
         let (index, status) = (column.index, status.name());
         format!(
             r#"<g data-entry="{id}:{index}" data-term="{term}" data-status="{status}"{repeated}>{}{under}{words}</g>"#,

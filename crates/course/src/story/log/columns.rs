@@ -37,6 +37,8 @@ const MAX_SHORT_LOG: u64 = 12;
 const MAX_ORIGINAL_AGE: u64 = 8;
 /// The number of newest entries among which a repeat and its original get their commands before any other entry.
 const MAX_REPEAT_AGE: u64 = 3;
+/// The number of a fold's newest entries that are compared one by one if a rule was off.
+const MAX_COMPARED_IN_FOLD: u64 = 128;
 
 /// One index, or several that look the same in every log.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -353,16 +355,20 @@ impl Builder<'_> {
         let look = |id: &ServerId, index: Index| {
             let (machine, pointers) = (&self.cluster.machines[id], self.pointers(*id));
             let term = log(machine).get(index).map(|it| it.term);
-            let status = term.map(|term| self.status(machine, index, term));
+            let status = term.map(|_| self.status(machine, index));
             let is_compacted = index <= log(machine).prefix.index;
             let entry = (term.filter(|_| self.room.shows_terms()), status, is_compacted);
             let before_next = pointers.next.map(Index::previous);
             (entry, [pointers.commit, pointers.matched, before_next].map(|pointer| Some(index) <= pointer))
         };
         // Terms and states only ever change in one direction along a log, so equal ends mean that all between is equal.
-        let count = find_highest(last.0, &|count| {
-            self.servers.iter().all(|id| look(id, Index(last.0 + 1 - count)) == look(id, last))
-        });
+        let looks_alike =
+            |count: u64| self.servers.iter().all(|id| look(id, Index(last.0 + 1 - count)) == look(id, last));
+        let mut count = find_highest(last.0, &looks_alike);
+        // That takes Raft's guarantees. Without them, an entry in the middle may differ.
+        if self.cluster.committed().is_suspect() {
+            count = (1..count.min(MAX_COMPARED_IN_FOLD)).find(|it| !looks_alike(it + 1)).unwrap_or(count);
+        }
         self.square(last, count)
     }
 
@@ -393,7 +399,7 @@ impl Builder<'_> {
         if column.index <= self.compacted() {
             return Column { letters: column.letters.max(SNAPSHOT_LETTERS), has_label: true, ..column };
         }
-        let (mut terms, mut widest) = (Vec::new(), 0);
+        let (mut entries, mut widest) = (Vec::new(), 0);
         let width = |term: Term, label: Label| match label {
             Label::Blank => 0,
             // A term's first entry always shows the term's number, because the colours of terms repeat.
@@ -404,14 +410,15 @@ impl Builder<'_> {
             }
         };
         for log in self.machines().map(log).filter(|_| column.count == 1) {
-            let Some(entry) = log.get(column.index).filter(|it| !terms.contains(&it.term)) else { continue };
-            terms.push(entry.term);
+            let Some(entry) = log.get(column.index).filter(|it| !entries.contains(it)) else { continue };
+            entries.push(entry);
             widest = widest.max(width(entry.term, self.label(log, column.index)));
         }
         if let Some(lost) = self.find_lost(column).filter(|_| column.count == 1) {
             widest = widest.max(width(lost.term, lost.label));
         }
-        if terms.len() > 1 && widest > 0 && self.room.shows_terms() && self.begins_difference(column.index) {
+        if entries.len() > 1 && widest > 0 && self.room.shows_terms() && self.begins_difference(column.index)
+        {
             widest += CONFLICT_LETTERS;
         }
         if let Some(repeat) = self.repeats.iter().find(|it| it.index == column.index && widest > 0) {

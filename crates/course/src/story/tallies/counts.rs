@@ -3,17 +3,17 @@
 
 use std::collections::BTreeSet;
 
-use crate::facts::{Majority, Turnout, counts_receipts_for, list_receipts};
+use crate::facts::{Majority, Turnout, counts_receipts_for, is_overruled, list_receipts, rival};
 use crate::raft::configuration::Configuration;
 use crate::raft::note::{CommittedBy, Note};
 use crate::raft::quorum::majority;
 use crate::raft::server::{Role, Server};
 use crate::raft::{Index, Micros, ServerId, Term};
 use crate::sim::cluster::Cluster;
-use crate::sim::committed::Commitment;
 use crate::sim::event::{Event, EventDetail, Trigger};
 use crate::sim::machine::Machine;
 use crate::sim::statement::Statement;
+use crate::story::Scene;
 use crate::story::log::{command_label, name_servers};
 use crate::words::language::phrase;
 
@@ -37,11 +37,43 @@ pub struct Count {
     pub rows: Vec<CountRow>,
     /// Whether the election has just been won, or the entry has just been committed.
     pub is_reached: bool,
-    /// Whether it counts receipts for an entry that can no longer be saved.
-    pub is_overruled: bool,
+    pub outlook: Outlook,
     /// Whether the count is for an entry that has just been committed, or has waited for less than `MIN_STALL`. The
     /// page hides such counts at real-time speed.
     pub is_fleeting: bool,
+}
+
+/// What may be concluded from a count of receipts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[doc(hidden)] // internal
+pub enum Outlook {
+    /// The entry will be saved if the user changes nothing.
+    WillSave,
+    /// The entry can no longer be saved.
+    Overruled,
+    /// Neither is sure, or the count isn't of an entry that waits.
+    Open,
+    /// Raft's guarantees may not hold, so even a commit doesn't show that a majority has the entry.
+    Suspect,
+}
+
+impl Outlook {
+    /// Returns the outlook of a leader's entry. It promises a commit only where the headline would.
+    fn of(cluster: &Cluster, leader: &Server, index: Index) -> Outlook {
+        if cluster.committed().is_suspect() || cluster.rules.are_modified() {
+            return Outlook::Suspect;
+        }
+        if index <= leader.commit_index {
+            return Outlook::Open;
+        }
+        let scene = Scene::of(cluster);
+        let is_in_charge = scene.working_leader() == Some(leader.id) && rival(cluster, leader.id).is_none();
+        match is_in_charge {
+            true if scene.will_save(cluster) => Outlook::WillSave,
+            false if is_overruled(cluster, index, leader.current_term) => Outlook::Overruled,
+            true | false => Outlook::Open,
+        }
+    }
 }
 
 /// What is counted.
@@ -119,7 +151,9 @@ impl Count {
             (Subject::Confirmations, [row]) => {
                 phrase!("tally.confirmations", n = row.got.len(), needed = row.needed())
             }
-            (Subject::Receipts { .. }, [_]) if self.is_reached => phrase!("tally.majority"),
+            (Subject::Receipts { .. }, [_]) if self.is_reached && self.outlook != Outlook::Suspect => {
+                phrase!("tally.majority")
+            }
             (Subject::Receipts { .. }, [row]) => {
                 phrase!("log.receipts", n = row.got.len(), needed = row.needed())
             }
@@ -192,7 +226,7 @@ fn new_count(server: &Server, subject: Subject, rows: Vec<CountRow>) -> Count {
         subject,
         rows,
         is_reached: false,
-        is_overruled: false,
+        outlook: Outlook::Open,
         is_fleeting: false,
     }
 }
@@ -252,9 +286,8 @@ fn count_for_leader(
             list_receipts(machine, server, index).into_iter().partition(|id| late.contains(id));
         got.append(&mut later);
         let command = command_label(&server.log, index);
-        let commitment = server.log.term(index).map(|term| cluster.committed().commitment(index, term));
         Count {
-            is_overruled: commitment == Some(Commitment::Overruled),
+            outlook: Outlook::of(cluster, server, index),
             ..new_count(server, Subject::Receipts { index, command }, CountRow::list(configuration, &got))
         }
     };

@@ -177,16 +177,19 @@ fn hollow_crown(x: f64, y: f64, ink: &str) -> String {
 }
 
 /// Draws the box of an entry: pale, solid, or solid and underlined.
-fn entry_box(Place { x, y, width }: Place, term: Term, status: Status, palette: &Palette) -> String {
-    let (ink, hue) = (palette.ink, palette::term_colours(term).0);
+fn entry_box(place @ Place { x, y, width }: Place, term: Term, status: Status, palette: &Palette) -> String {
+    let hue = palette::term_colours(term).0;
     let paint = if status == Status::Stored { r#" fill-opacity="0.18" stroke-dasharray="5 3""# } else { "" };
     let rect = format!(
         r#"<rect x="{x}" y="{y}" width="{width}" height="{HEIGHT}" rx="4" fill="{hue}" stroke="{hue}" stroke-width="2"{paint}/>"#
     );
+    if status == Status::Applied { rect + &underline(place, palette.ink) } else { rect }
+}
+
+/// Draws the line under an entry that its server has applied.
+fn underline(Place { x, y, width }: Place, ink: &str) -> String {
     let (left, foot, length) = (x - 1.0, y + HEIGHT - 2.0, width + 2.0);
-    let underline =
-        format!(r#"<rect x="{left}" y="{foot}" width="{length}" height="4.5" rx="1" fill="{ink}"/>"#);
-    if status == Status::Applied { rect + &underline } else { rect }
+    format!(r#"<rect x="{left}" y="{foot}" width="{length}" height="4.5" rx="1" fill="{ink}"/>"#)
 }
 
 /// Covers the inside of an entry's box.
@@ -231,7 +234,9 @@ struct CellMarks {
 }
 
 fn draw_entry(cell: &LogCell, column: Column, place: Place, marks: CellMarks, palette: &Palette) -> String {
-    let LogCell::Entry { term, label, status, is_unsynced, .. } = cell else { return String::new() };
+    let LogCell::Entry { term, label, status, is_applied, is_unsynced, .. } = cell else {
+        return String::new();
+    };
     let term = &if column.spans_terms { Term(0) } else { *term };
     let label = match label {
         _ if column.spans_terms && !column.has_label => Label::Words("…".into()),
@@ -244,6 +249,9 @@ fn draw_entry(cell: &LogCell, column: Column, place: Place, marks: CellMarks, pa
     let is_pale = *status == Status::Stored || marks.is_repeat;
     let fill = if is_pale { palette.ink } else { palette::term_colours(*term).1 };
     let mut drawn = entry_box(place, *term, *status, palette);
+    if *is_applied && *status == Status::Stored {
+        drawn += &underline(place, palette.ink);
+    }
     if marks.is_repeat {
         drawn += &hollow(place, palette);
     } else if *is_unsynced {

@@ -7,7 +7,7 @@ use crate::raft::message::Message;
 use crate::raft::note::Denial;
 use crate::sim::packet::Body;
 use crate::sim::statement::Party;
-use crate::story::tallies::{Ballot, Count, Delivery, Subject};
+use crate::story::tallies::{Ballot, Count, Delivery, Outlook, Subject};
 use crate::ui::draw::geometry::text::break_in_two;
 use crate::ui::draw::glyph::label::Line;
 use crate::ui::draw::glyph::link::LinkMark;
@@ -165,10 +165,11 @@ pub(super) fn subject(count: &Count, is_plain: bool) -> Vec<Line> {
         return vec![Line::Faint(phrase!("tally.read").to_string())];
     }
     let Some(what) = name_entry(count, is_plain) else { return Vec::new() };
-    vec![match count.is_reached {
-        true => Line::Strong(phrase!("tally.saved", what = what).to_string()),
-        false if count.is_overruled => Line::Faint(phrase!("tally.overruled", what = what).to_string()),
-        false => Line::Faint(phrase!("tally.saving", what = what).to_string()),
+    vec![match count.outlook {
+        _ if count.is_reached => Line::Strong(phrase!("tally.saved", what = what).to_string()),
+        Outlook::Overruled => Line::Faint(phrase!("tally.overruled", what = what).to_string()),
+        Outlook::Open | Outlook::Suspect => Line::Faint(what),
+        Outlook::WillSave => Line::Faint(phrase!("tally.saving", what = what).to_string()),
     }]
 }
 

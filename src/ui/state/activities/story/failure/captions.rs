@@ -5,6 +5,7 @@ use super::found_run::FoundRun;
 use super::harm::{describe_harm, describe_overwrite};
 use super::mistakes::describe_mistake;
 use crate::check::CheckedCluster;
+use crate::facts::SavedEntries;
 use crate::raft::configuration::Configuration;
 use crate::raft::log::Payload;
 use crate::raft::note::{CommittedBy, Note};
@@ -135,7 +136,12 @@ fn find_reached_goal(event: &Event) -> Option<Goal> {
 fn describe_step(event: &Event, after: &Cluster, is_decisive: bool) -> String {
     let effects = event.news.iter().filter_map(|detail| match detail {
         EventDetail::Server(_, Note::ElectionStarted { .. }) if find_reached_goal(event).is_some() => None,
-        EventDetail::Server(_, Note::Committed { by: CommittedBy::Leader(_), .. }) if !is_decisive => None,
+        // A follower's commit belongs to the mistake only if it is wrong.
+        EventDetail::Server(id, Note::Committed { index, by: CommittedBy::Leader(_) })
+            if !is_decisive || SavedEntries::of(after).is_saved_in(after.machines[id].log(), *index) =>
+        {
+            None
+        }
         EventDetail::Server(
             _,
             Note::Compacted { .. } | Note::SnapshotInstalled { .. } | Note::TransferStarted { .. },
@@ -178,6 +184,9 @@ fn describe_note(s: ServerId, note: &Note, after: &Cluster) -> Option<String> {
             }
             Payload::Configuration(members) => describe_members(s, index, members),
         },
+        Note::Accepted { leader, last, end, stored: 1.., .. } if end < last => {
+            phrase!("found.copies.misplaced", s = s, leader = leader, index = last, place = end)
+        }
         Note::Accepted { leader, last, stored: 1.., .. } => {
             phrase!("found.copies", s = s, leader = leader, index = last)
         }
