@@ -1,7 +1,7 @@
 //! The logs: a table with a row for each server and a column for each index. [`LogTable`] decides what fits.
 //!
 //! An entry is drawn more strongly as it advances: it is pale until it is saved (committed), then solid, and also
-//! underlined once its server has applied it.
+//! underlined once its server has applied it. An outline holds the saved entries.
 
 mod captions;
 mod lost;
@@ -38,8 +38,8 @@ const KEY_LETTERS: usize = 11;
 const MIN_LETTERS_TO_SPARE: usize = 40;
 /// Up to this number of servers, equal logs never share a row. The stylesheet makes room for all rows instead.
 const MAX_SERVERS_WITH_OWN_ROWS: usize = 7;
-/// The heights of a brace and of a wall, in hundredths of a row. `styles/logs.css` has the same values.
-const BRACE_HEIGHT: usize = 75;
+/// The heights of the captions under a group and of a wall, in hundredths of a row. `styles/logs.css` has the same values.
+const CAPTION_HEIGHT: usize = 75;
 const WALL_HEIGHT: usize = 40;
 
 /// What the logs show.
@@ -89,14 +89,14 @@ fn use_logs(props: &Props, has_terms: bool) -> Html {
     let room = Room { letters, rows, until: *until, is_quiz: *quiz, has_paper_words: !plain, has_terms };
     let table = fit_table(&moment.cluster, room);
     let node = use_node_ref();
-    // Where the height is short, the braces go before the rows get too thin.
+    // Where the height is short, the captions go before the rows get too thin.
     let sides = table.groups.len();
     let bare = table.groups.iter().map(|it| 100 * it.rows.len()).sum::<usize>()
         + 100 * usize::from(!table.lost.is_empty())
         + WALL_HEIGHT * sides.saturating_sub(1);
-    let has_braces = bare + BRACE_HEIGHT * sides <= free_height;
+    let has_captions = bare + CAPTION_HEIGHT * sides <= free_height;
     use_effect_with(
-        (node.clone(), bare + if has_braces { BRACE_HEIGHT * sides } else { 0 }),
+        (node.clone(), bare + if has_captions { CAPTION_HEIGHT * sides } else { 0 }),
         |(node, height)| {
             AnimatedStyle::of(node, "--rows")
                 .into_iter()
@@ -106,7 +106,7 @@ fn use_logs(props: &Props, has_terms: bool) -> Html {
     let turn = Callback::from(move |to| until.set(to));
     let letter = if letter.0 > 0.0 { letter.0 } else { DEFAULT_LETTER_WIDTH };
     html! {
-        <section class={classes!("log", has_own_rows.then_some("own-rows"), (!has_braces).then_some("no-braces"))} ref={node}>
+        <section class={classes!("log", has_own_rows.then_some("own-rows"), (!has_captions).then_some("no-captions"))} ref={node}>
             <i class="room-probe" ref={room_probe}></i><i class="letter-probe" ref={letter_probe}></i>
             { header(&table, has_numbers(&table, letters), room, &turn) }
             <div class="log-rows" tabindex="0" onclick={on_click(send, &turn)} onwheel={on_wheel(&table, &turn)}>
@@ -222,7 +222,10 @@ pub(crate) fn draw_table(
     };
     let all = AttrValue::from((table.columns.len() + if has_numbers { 4 } else { 2 }).to_string());
     let group = |(nth, group): (usize, &LogGroup)| {
-        let row = |(nth, line)| row::draw(line, table, selection, notes.get(nth), has_numbers);
+        let row = |(nth, line)| {
+            let outline = (nth == 0 && group.saved_to.0 > 0).then(|| outline(group, &edges));
+            row::draw(line, table, selection, notes.get(nth), has_numbers, outline)
+        };
         html! {
             <tbody>
                 if nth > 0 {
@@ -247,6 +250,21 @@ pub(crate) fn draw_table(
             <>{ for table.groups.iter().enumerate().map(group) }</>
             if !table.lost.is_empty() { { lost::draw(table) } }
         </table>
+    }
+}
+
+/// Draws the outline of a group's saved entries, for the first cell of its first row. The stylesheet makes the drawing one
+/// pixel wide and one row high, so `x` counts pixels and `y` counts rows.
+#[inline(never)] // Keeps it out of the code that a first visit loads first.
+fn outline(group: &LogGroup, edges: &Edges) -> Html {
+    let locate =
+        |column: usize, row: usize| format!("{} {row}", px(edges.columns[column] - captions::OUTLINE_OFFSET));
+    let stem = group.find_stem().map(|row| format!("M{}V{}", locate(0, row), group.rows.len()));
+    html! {
+        <svg class="saved-outline" viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">
+            <path d={group.trace_outline(&locate)} data-committed-to={group.saved_to.to_string()} />
+            <path class="stem" d={stem} />
+        </svg>
     }
 }
 

@@ -4,6 +4,7 @@
 mod columns;
 mod labels;
 mod lost;
+mod outline;
 
 use super::data::describe_snapshot;
 use super::outsiders::outsider_label;
@@ -65,10 +66,9 @@ pub struct LogTable {
 #[doc(hidden)] // internal
 pub struct LogGroup {
     pub rows: Vec<LogLine>,
-    /// The number of columns under the brace "saved". Every entry in them is saved.
-    pub saved: usize,
-    /// What the last entry of the most up-to-date log waits for. If it is saved: how far saved entries go on after the
-    /// brace, or empty.
+    /// The highest index at which one of these logs has a saved entry; zero if none has.
+    pub saved_to: Index,
+    /// What the last entry of the most up-to-date log waits for; empty if it is saved.
     pub waiting: String,
     /// The entry that `waiting` is about; `None` if `waiting` is empty.
     pub subject: Option<Subject>,
@@ -80,7 +80,6 @@ pub struct LogGroup {
 pub struct Subject {
     pub index: Index,
     pub term: Term,
-    pub is_saved: bool,
     /// The numbers of receipts that the leader has and needs; `None` unless one majority of receipts would save the entry.
     pub receipts: Option<(usize, usize)>,
 }
@@ -105,6 +104,8 @@ pub struct LogLine {
     pub pointers: Pointers,
     /// The term of the last entry in the server's snapshot; zero if the server has no snapshot.
     pub snapshot_term: Term,
+    /// Whether that entry is saved. Only with a rule off can a snapshot cover entries that aren't.
+    pub is_snapshot_saved: bool,
     /// The data in that snapshot, such as `p = 7, q = 2`; empty if the snapshot isn't in sight.
     pub snapshot_data: String,
 }
@@ -152,7 +153,7 @@ pub enum LogCell {
 pub struct Room {
     /// The width of the table, in characters.
     pub letters: usize,
-    /// The number of rows, braces and walls.
+    /// The number of rows, lines of labels and walls.
     pub rows: usize,
     /// The last index to show, with all commands; `None` for an overview that ends at the newest entry.
     pub until: Option<Index>,
@@ -247,7 +248,7 @@ impl LogTable {
         self.columns.iter().all(|column| column.has_label || !is_original(column))
     }
 
-    /// Returns the number of rows, braces and walls.
+    /// Returns the number of rows, lines of labels and walls.
     pub fn height(&self) -> usize {
         self.groups.iter().map(|group| group.rows.len() + 2).sum::<usize>() - 1
             + usize::from(!self.lost.is_empty())
@@ -353,40 +354,31 @@ impl<'a> Builder<'a> {
     }
 
     fn group(&self, servers: &[ServerId], columns: &[Column]) -> LogGroup {
-        let logs = || servers.iter().map(|id| log(&self.cluster.machines[id]));
-        let is_saved = |log: &Log, index: Index| {
-            index <= log.prefix.index || log.term(index).is_some_and(|term| self.saved.contains(index, term))
-        };
         let newest = crate::facts::newest_log(self.cluster, servers).filter(|newest| {
             let last = newest.last_index();
-            !is_saved(newest, last) && columns.iter().any(|column| column.index == last)
+            columns.iter().any(|column| column.index == last) && !self.saved.is_saved_in(newest, last)
         });
         let (waiting, receipts) = newest.map(|log| self.count_receipts(servers, log)).unzip();
         let (waiting, receipts) = (waiting.filter(|_| !self.room.is_quiz), receipts.unwrap_or_default());
-        let is_braced = |Column { index, .. }: &&Column| {
-            logs().any(|log| is_saved(log, *index))
-                && logs().all(|log| is_saved(log, *index) || log.last_index() < *index)
-        };
         let mut rows: Vec<LogLine> =
             servers.iter().map(|id| self.row(*id, columns, receipts.contains(id))).collect();
         rows.sort_by_key(|row| row.servers[0]);
-        let saved = columns.iter().take_while(is_braced).count();
-        // One log with a doomed entry ends the brace, so saved entries after it are named.
-        let describe_saved = |&Column { index, .. }: &Column| {
-            let log = logs().find(|log| is_saved(log, index))?;
-            let term = log.term(index).unwrap_or(log.prefix.term);
-            let subject = Subject { index, term, is_saved: true, receipts: None };
-            Some((phrase!("log.saved.until", index = index).to_string(), subject))
-        };
-        let (waiting, subject) =
-            waiting.or_else(|| columns[saved..].iter().rev().find_map(describe_saved)).unzip();
-        LogGroup { rows, saved, waiting: waiting.unwrap_or_default(), subject }
+        let saved_to = servers.iter().filter_map(|id| self.find_last_saved(*id)).max().unwrap_or_default();
+        let (waiting, subject) = waiting.unzip();
+        LogGroup { rows, saved_to, waiting: waiting.unwrap_or_default(), subject }
+    }
+
+    fn find_last_saved(&self, id: ServerId) -> Option<Index> {
+        let own = log(&self.cluster.machines[&id]);
+        let highest = self.saved.last_index().max(self.cluster.committed().last_index());
+        let indexes = own.prefix.index.0.max(1)..=own.last_index().min(highest).0;
+        indexes.map(Index).rfind(|index| self.saved.is_saved_in(own, *index))
     }
 
     /// Returns what the last entry of a group waits for, and the voters whose receipt for it the leader has.
     fn count_receipts(&self, servers: &[ServerId], newest: &Log) -> ((String, Subject), Vec<ServerId>) {
         let (index, term) = (newest.last_index(), newest.last_term());
-        let mut subject = Subject { index, term, is_saved: false, receipts: None };
+        let mut subject = Subject { index, term, receipts: None };
         let leader = servers.iter().find_map(|id| {
             let machine = &self.cluster.machines[id];
             let server = &machine.host.as_ref()?.server;
@@ -441,6 +433,7 @@ impl<'a> Builder<'a> {
             conflict: columns.iter().map(|column| column.index).find(differs).filter(|_| !self.room.is_quiz),
             pointers: self.pointers(id),
             snapshot_term: own.prefix.term,
+            is_snapshot_saved: own.prefix.index.0 > 0 && self.saved.is_saved_in(own, own.prefix.index),
             snapshot_data: if columns.first().is_some_and(|it| it.index <= own.prefix.index) {
                 describe_snapshot(machine)
             } else {

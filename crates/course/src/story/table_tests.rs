@@ -55,7 +55,7 @@ fn log(cluster: &Cluster, room: Room) -> Vec<String> {
     };
     let groups = LogTable::of(cluster, room).groups;
     let under = |saved, waiting| format!("{saved} saved; {waiting}");
-    groups.iter().flat_map(|it| it.rows.iter().map(row).chain([under(it.saved, &it.waiting)])).collect()
+    groups.iter().flat_map(|it| it.rows.iter().map(row).chain([under(it.saved_to, &it.waiting)])).collect()
 }
 
 #[test]
@@ -129,9 +129,9 @@ fn copies_do_not_save_a_write_but_receipts_do() {
 }
 
 #[test]
-fn a_doomed_entry_is_never_under_the_brace() {
+fn a_doomed_entry_does_not_shorten_what_is_saved() {
     let cluster = after("partition S1 | S2 S3\nSET x 1\nsettle\ntimeout S2\nsettle\nheal");
-    let expected = ["S1 []a [x = 1]s", "S2 []a []a", "S3 []c []c", "1 saved; also saved: up to 2"];
+    let expected = ["S1 []a [x = 1]s", "S2 []a []a", "S3 []c []c", "2 saved; "];
     assert_eq!(log(&cluster, ROOM), expected);
 }
 

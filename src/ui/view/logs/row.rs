@@ -32,6 +32,7 @@ pub(super) fn draw(
     selection: Option<Selection>,
     notes: Option<&RowNotes>,
     has_numbers: bool,
+    outline: Option<Html>,
 ) -> Html {
     // Where the numbers have columns, the cells keep only the marks that the numbers don't make plain at a glance.
     let marks = match has_numbers {
@@ -44,14 +45,14 @@ pub(super) fn draw(
     };
     html! {
         <tr key={line.servers[0].0} class={classes!(line.leads.then_some("leads"), line.is_down.then_some("down"))}>
-            { head(line, table, notes) }
+            { head(line, table, notes, outline) }
             { cells }
             if has_numbers { { numbers(line.pointers) } }
         </tr>
     }
 }
 
-fn head(line: &LogLine, table: &LogTable, notes: Option<&RowNotes>) -> Html {
+fn head(line: &LogLine, table: &LogTable, notes: Option<&RowNotes>, outline: Option<Html>) -> Html {
     let name = |id: &ServerId| notes.map_or_else(|| id.to_string(), |notes| notes.name.clone());
     let names: Vec<String> = line.servers.iter().map(name).collect();
     let count = phrase!("count.servers", n = names.len()).to_string();
@@ -73,6 +74,7 @@ fn head(line: &LogLine, table: &LogTable, notes: Option<&RowNotes>) -> Html {
             } else {
                 <span class="out-of-sight">{ line.role }</span>{ for line.leads.then(crown) }
             }
+            { for outline }
         </th>
     }
 }
@@ -153,7 +155,7 @@ fn snapshot(line: &LogLine, columns: &[Column], marks: Pointers) -> Html {
         if line.snapshot_data.is_empty() { name.into() } else { format!("{name}: {}", line.snapshot_data) };
     html! {
         <td colspan={columns.len().to_string()} aria-label={name.clone()} title={name} data-snapshot={format!("{}:{last}", line.servers[0])}>
-            <div class={classes!("entry", "compacted", hue(line.snapshot_term))}><span>{ label }</span></div>
+            <div class={classes!("entry", "compacted", (!line.is_snapshot_saved).then_some("stored"), hue(line.snapshot_term))}><span>{ label }</span></div>
             { pointers(marks, columns[0].first(), last, false) }
         </td>
     }

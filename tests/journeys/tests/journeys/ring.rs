@@ -133,7 +133,7 @@ fn nine_servers_keep_their_room_beside_a_tool() {
 
 /// `ui::view::logs::captions::tests` tries many more runs, but only with estimated widths of texts.
 #[test]
-fn no_word_under_the_logs_is_under_an_entry_of_which_it_is_false() {
+fn the_outline_holds_exactly_the_saved_entries_and_its_label_is_under_no_other() {
     journey("words under the logs", async |page: Page| {
         let waiting = "cluster 3; set timers=off fsync=0ms; timeout S1; settle; partition S1 | S2 S3; SET x 1 @S1; settle";
         for (screen, language) in [(&SCREENS[3], "en"), (&SCREENS[3], "es"), (&SCREENS[2], "en")] {
@@ -141,10 +141,8 @@ fn no_word_under_the_logs_is_under_an_entry_of_which_it_is_false() {
             for lines in ["pause", "timeout S2; settle; c2: SET y 2 @S2; settle", "heal"] {
                 enter(&page, lines).await;
                 page.wait_until_idle().await;
-                // Beside a rival entry, a remark must name its entry's term. In Spanish, a phone has no room for that.
-                let has_room = (language, lines) != ("es", "heal");
                 assert!(page.count(".under .saved").await > 0, "{language}, {lines}");
-                assert!(page.count(".under .waits").await > 0 || !has_room, "{language}, {lines}");
+                assert_eq!(page.count(".under .waits").await > 0, lines != "heal", "{language}, {lines}");
                 assert_eq!(
                     list(&page, FIND_FALSE_CAPTIONS).await,
                     [""; 0],

@@ -7,7 +7,7 @@ use std::fmt::Write;
 use crate::facts::Status;
 use crate::raft::{Index, Term};
 use crate::sim::cluster::Cluster;
-use crate::story::log::{Column, Label, LogCell, LogLine, LogTable, LostCell, Room};
+use crate::story::log::{Column, Label, LogCell, LogGroup, LogLine, LogTable, LostCell, Room};
 use crate::ui::state::tools::picture::palette::{self, Palette};
 use crate::ui::state::tools::picture::{Drawing, escape_xml};
 use crate::words::count_letters;
@@ -19,6 +19,9 @@ const LETTER_WIDTH: f64 = 11.0;
 const HEIGHT: f64 = 34.0;
 const GAP: f64 = 10.0;
 const ROW_HEIGHT: f64 = 40.0;
+/// The height of the outline's label, and the width of one of its characters.
+const LABEL_HEIGHT: f64 = 22.0;
+const LABEL_LETTER_WIDTH: f64 = 8.0;
 const MARGIN: f64 = 16.0;
 const TOP_MARGIN: f64 = 26.0;
 /// The width of each of the columns "next" and "match".
@@ -63,6 +66,8 @@ pub(crate) fn drawing_in_words(cluster: &Cluster, palette: &Palette, has_paper_w
             );
             y += 16.0;
         }
+        let outline = draw_outline(&table, group, y, palette);
+        marks += &outline;
         for line in &group.rows {
             draw_row(&mut marks, &table, line, y, palette);
             for (x, index) in numbers.into_iter().zip([line.pointers.next, line.pointers.matched]) {
@@ -70,6 +75,9 @@ pub(crate) fn drawing_in_words(cluster: &Cluster, palette: &Palette, has_paper_w
                 marks.extend(index.map(|it| text(x, baseline, 16.0, "end", palette.ink, &it.to_string())));
             }
             y += ROW_HEIGHT;
+        }
+        if !outline.is_empty() {
+            y += LABEL_HEIGHT + 4.0;
         }
     }
     if !table.lost.is_empty() {
@@ -135,6 +143,31 @@ fn draw_row(to: &mut String, table: &LogTable, line: &LogLine, y: f64, palette: 
     let after = table.columns.last().map_or(Index(1), |column| column.index.next());
     point(after, after, Place { x: edge, y, width: 2.0 * LETTER_WIDTH });
     *to += &pointers;
+}
+
+/// Draws the outline of a group's saved entries with its label; empty if no saved entry is in sight.
+fn draw_outline(table: &LogTable, group: &LogGroup, top: f64, palette: &Palette) -> String {
+    let x = |columns: usize| {
+        let letters: usize = table.columns[..columns].iter().map(|column| column.letters).sum();
+        MARGIN + (table.head_letters() + letters) as f64 * LETTER_WIDTH - 3.5
+    };
+    let y = |rows: usize| top + rows as f64 * ROW_HEIGHT - (ROW_HEIGHT - HEIGHT) / 2.0;
+    let end = x(group.count_label_columns());
+    let measure = |words: &str| (count_letters(words) + 2) as f64 * LABEL_LETTER_WIDTH;
+    let labels = group.name_outline();
+    let Some(label) = labels.iter().find(|it| measure(it) <= end).or(labels.last()) else {
+        return String::new();
+    };
+    let width = measure(label);
+    let left = x(0).min(end - width).max(0.0);
+    let bottom = y(group.rows.len());
+    let outline = group.trace_outline(&|columns, rows| format!("{} {}", x(columns), y(rows)));
+    let stem = group.find_stem().map(|row| format!("M{} {}V{bottom}", x(0), y(row))).unwrap_or_default();
+    let ink = palette.ink_2;
+    let index = group.saved_to;
+    format!(
+        r#"<g stroke="{ink}" stroke-width="1.5"><path d="{outline}" fill="none" data-committed-to="{index}"/><path d="{stem}M{left} {bottom}h{width}v{LABEL_HEIGHT}H{left}z" fill="{ink}"/></g>"#
+    ) + &text(left + width / 2.0, bottom + 16.0, 15.0, "middle", palette.raised, label)
 }
 
 /// Draws the row with the committed entries that were lost, struck out.

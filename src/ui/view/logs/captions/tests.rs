@@ -20,9 +20,8 @@ fn lay_out(cluster: &Cluster, room: Room) -> (LogTable, Edges) {
 
 /// Returns the captions of a group, each with whether it says that something is saved.
 fn list_captions(group: &LogGroup, table: &LogTable, edges: &Edges) -> Vec<(Caption, bool)> {
-    let remark =
-        group.subject.and_then(|it| Some((place_remark(group, it, &table.columns, edges)?, it.is_saved)));
-    place_saved(group, edges).map(|word| (word, true)).into_iter().chain(remark).collect()
+    let remark = group.subject.and_then(|it| Some((place_remark(group, it, &table.columns, edges)?, false)));
+    place_label(group, edges).map(|word| (word, true)).into_iter().chain(remark).collect()
 }
 
 fn list_texts(lines: &str, letters: usize) -> Vec<String> {
@@ -34,15 +33,16 @@ fn list_texts(lines: &str, letters: usize) -> Vec<String> {
 #[test]
 fn a_remark_names_its_entry_unless_it_has_room_only_under_that_entry() {
     let waiting = "SET x 1\ndeliver c1 -> S1";
-    assert_eq!(list_texts(waiting, 60), ["saved", "entry 2: 1 receipt, needs 2"]);
-    assert_eq!(list_texts(waiting, 36), ["saved", "1 receipt, needs 2"]);
+    assert_eq!(list_texts(waiting, 60), ["saved up to 1", "entry 2: 1 receipt, needs 2"]);
+    assert_eq!(list_texts(waiting, 36), ["saved up to 1", "1 receipt, needs 2"]);
     assert_eq!(list_texts(waiting, 20), ["saved", "needs 2"]);
 }
 
 #[test]
 fn a_remark_names_the_term_where_two_entries_have_one_index() {
-    let doomed = "partition S1 | S2 S3\nSET x 1\nsettle\ntimeout S2\nsettle\nheal";
-    assert_eq!(list_texts(doomed, 70), ["saved", "entry 2 of term 2: saved"]);
+    let doomed =
+        "partition S1 | S2 S3\nSET x 1\nsettle\ntimeout S2\ndeliver S2 -> S3\ndeliver S3 -> S2\nheal";
+    assert_eq!(list_texts(doomed, 70), ["saved up to 1", "entry 2 of term 2: 1 receipt, needs 2"]);
 }
 
 #[test]
@@ -70,8 +70,8 @@ fn no_caption_is_under_an_entry_of_which_it_is_false() {
                     let (left, right) = (caption.left, caption.left + caption.width);
                     assert!(left >= 0.0 && right <= edges.right + 0.01, "{case}");
                     for (sides, at) in edges.columns.windows(2).zip(0..) {
-                        let is_false =
-                            group.rows.iter().any(|row| is_saved(&row.cells[at]) == Some(!says_saved));
+                        let is_false = *says_saved
+                            && group.rows.iter().rev().find_map(|row| row.is_saved(at)) == Some(false);
                         assert!(!is_false || right <= sides[0] || sides[1] <= left, "column {at}, {case}");
                     }
                     *(if *says_saved { &mut words } else { &mut remarks }) += 1;

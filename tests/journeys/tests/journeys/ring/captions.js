@@ -1,13 +1,21 @@
-// Returns the words under the logs that are under an entry of which they are false, or reach beyond the table.
+// Returns the entries that are on the wrong side of the outline, the labels that are right under an entry that isn't saved,
+// and the words that reach beyond the table.
 
 const faults = [];
+for (const entry of document.querySelectorAll('.log tbody .entry')) {
+    const outline = entry.closest('tbody').querySelector('[data-committed-to]');
+    // The cell is measured, because a new entry may still be sliding in.
+    const { left, top, bottom } = entry.parentElement.getBoundingClientRect();
+    const corners = [new DOMPoint(left + 1, top + 2), new DOMPoint(left + entry.offsetWidth - 1, bottom - 2)];
+    const isInside = (corner) => !!outline?.isPointInFill(corner.matrixTransform(outline.getScreenCTM().inverse()));
+    if (corners.some((corner) => isInside(corner) === entry.matches('.stored'))) faults.push(`the outline is wrong at ${entry.parentElement.dataset.entry}`);
+}
 for (const text of document.querySelectorAll('.log .under text')) {
-    const box = text.getBoundingClientRect(), group = text.closest('tbody');
-    const saysSaved = text.textContent.includes(group.querySelector('.saved').textContent) && !/not /.test(text.textContent);
-    for (const entry of group.querySelectorAll(saysSaved ? '.entry.stored' : '.entry:not(.stored)')) {
+    const box = text.getBoundingClientRect(), lastRow = text.closest('tr').previousElementSibling;
+    for (const entry of text.matches('.saved') ? lastRow.querySelectorAll('.entry.stored') : []) {
         const { left, right } = entry.getBoundingClientRect();
         if (left < box.right && box.left < right) faults.push(`"${text.textContent}" is under ${entry.parentElement.dataset.entry}`);
     }
-    if (box.right > group.getBoundingClientRect().right + 1) faults.push(`"${text.textContent}" is cut off`);
+    if (box.right > lastRow.getBoundingClientRect().right + 1) faults.push(`"${text.textContent}" is cut off`);
 }
 return faults;
