@@ -3,6 +3,8 @@
 //! An entry is drawn more strongly as it advances: it is pale until it is saved (committed), then solid, and also
 //! underlined once its server has applied it. An outline holds the saved entries.
 
+#[cfg(test)]
+mod audit_tests;
 mod captions;
 mod lost;
 pub(crate) mod row;

@@ -5,15 +5,17 @@
 //!
 //! This is test code. It is part of the library so that the integration tests, which are optimised, can play thousands
 //! of visits and still read the private types of `story`. To check another part of the page, add a function to
-//! `CHECKS`.
+//! `CHECKS`. Those checks assume Raft's guarantees. [`check_pictures`] doesn't, and takes any run.
 
 mod claims;
 mod console;
+mod entries;
 mod episodes;
 mod facts;
 mod forecasts;
 mod labels;
 mod outcomes;
+mod picture;
 mod remedies;
 mod tables;
 mod visitor;
@@ -31,9 +33,12 @@ use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
 use crate::sim::statement::{Setup, Statement};
 use crate::words::language::{Language, Phrase, Slot, phrase};
+use entries::Entries;
 use facts::{Facts, Record};
 use forecasts::Forecast;
 use visitor::Visitor;
+
+pub use picture::{check_pictures, play_without_rule};
 
 const ACTIONS_PER_VISIT: usize = 8;
 /// The maximum numbers of characters that fit into the card.
@@ -78,6 +83,7 @@ struct Run {
     events: Vec<Event>,
     statements: Vec<(Time, Statement)>,
     record: Record,
+    entries: Entries,
     /// The server to switch off as soon as its removal is committed.
     leaving: Option<ServerId>,
 }
@@ -119,8 +125,15 @@ pub fn play_with_episodes(seed: u64, shown: &mut BTreeSet<&'static str>) -> Resu
 fn play_visit(mut visitor: Visitor, seed: u64, shown: &mut BTreeSet<&'static str>) -> Result<Played, String> {
     let setup = Setup { servers: visitor.choose_size(), seed, ..Setup::default() };
     let checked = CheckedCluster::new(&setup).map_err(|refused| refused.to_string())?;
-    let run =
-        Run { checked, events: Vec::new(), statements: Vec::new(), record: Record::default(), leaving: None };
+    let entries = Entries::at_start(&checked.cluster);
+    let run = Run {
+        checked,
+        entries,
+        events: Vec::new(),
+        statements: Vec::new(),
+        record: Record::default(),
+        leaving: None,
+    };
     let untouched = run.checked.cluster.clone();
     let mut visit =
         Visit { run, untouched, tried: TriedActions::default(), card: None, played: BTreeSet::new(), shown };
@@ -227,6 +240,7 @@ impl Visit<'_> {
             })?;
         } else {
             CHECKS.iter().try_for_each(|check| check(&moment))?;
+            picture::check(checked, events, &self.run.entries)?;
             for (forecast, sentence) in forecasts::list(&moment) {
                 if self.played.insert(forecast.clone()) {
                     forecasts::check(&moment.facts, &forecast, &sentence)?;
@@ -275,6 +289,7 @@ impl Run {
     fn add_events(&mut self, events: impl IntoIterator<Item = Event>) {
         for event in events {
             self.record.add(&self.checked.cluster, &event);
+            self.entries.add(&self.checked.cluster, &event);
             self.events.push(event);
         }
     }

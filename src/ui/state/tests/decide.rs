@@ -120,6 +120,7 @@ fn every_mistake_is_told_from_its_case_to_its_harm() {
         let mut player = tell_mistake(case).unwrap_or_else(|| panic!("case {} has no story", case.number));
         assert!(HARMS.iter().any(|harm| player.checked().witness.violated(*harm)), "case {}", case.number);
         assert!((2..=12).contains(&notes::in_run(&player).count()), "case {}", case.number);
+        assert_eq!(crate::story::audit::check_pictures(&player), Ok(()), "case {}", case.number);
         player.go_to(player.recording().first_note().unwrap());
         let cluster = &player.checked().cluster;
         let Decision { before, message, .. } = case.decide().unwrap();

@@ -121,6 +121,7 @@ fn every_lesson_step_loads_and_its_run_decides_the_answer() {
                 Some(Part::Do(_) | Part::Challenge(_)) => assert_solution_reaches_goal(&mut model, &context),
                 _ => {}
             }
+            assert_eq!(crate::story::audit::check_pictures(&model.player), Ok(()), "{context}");
         }
     }
     assert!(asked >= crate::long_runs::sized(10, 60), "{asked} questions");

@@ -4,16 +4,15 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::facts::{Facts, log};
 use super::{Moment, require};
-use crate::facts::{SavedEntries, Status};
 use crate::raft::{Index, ServerId, Term};
 use crate::store::{Bytes, Store};
 use crate::story::Narration;
 use crate::story::data::{Agreement, Data, Sight};
-use crate::story::log::{Column, LogCell, LogGroup, LogLine, LogTable, Room};
+use crate::story::log::{LogGroup, LogLine, LogTable, Room};
 use crate::story::sides::sides;
 use crate::words::language::phrase;
 
-const ROOM: Room = Room {
+pub(super) const ROOM: Room = Room {
     letters: 38,
     rows: usize::MAX,
     until: None,
@@ -23,26 +22,23 @@ const ROOM: Room = Room {
 };
 const NUMBERS: [&str; 9] = ["one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
 
-/// Checks the look of each entry, the brace, the receipts and the word "old leader".
+/// Checks the receipts and the word "old leader". `picture.rs` checks the entries.
 pub(super) fn check_log(Moment { facts, events, .. }: &Moment) -> Result<(), String> {
     // Alternate between the paper's words and everyday words from one event to the next.
     let table = LogTable::of(facts.cluster, Room { has_paper_words: events.len().is_multiple_of(2), ..ROOM });
     table.groups.iter().try_for_each(|group| {
         check_receipts(group)?;
-        check_end_of_brace(group)?;
-        group.rows.iter().try_for_each(|row| check_row(facts, &table.columns, group, row))
+        group.rows.iter().try_for_each(|row| check_role(facts, row))
     })
 }
 
-/// Checks that every committed entry is still in some log and shown as saved, unless the headline, the line
+/// Checks that every committed entry is still in some log, unless the headline, the line
 /// below it and the data all report a loss. This check is for runs that are `is_tampered`, for example because a rule was
 /// switched off.
 pub(super) fn check_lost_entries(facts: &Facts, narrate: impl Fn() -> Narration) -> Result<(), String> {
-    let saved = SavedEntries::of(facts.cluster);
     let is_kept = |(index, term): (&Index, &Term)| {
         let mut logs = facts.cluster.machines.keys().map(|id| log(facts.cluster, *id));
-        saved.contains(*index, *term)
-            && logs.any(|log| log.term(*index) == Some(*term) || log.prefix.index > *index)
+        logs.any(|log| log.term(*index) == Some(*term) || log.prefix.index > *index)
     };
     let is_reported = || {
         let Narration { headline, verdict, meaning, .. } = narrate();
@@ -55,17 +51,6 @@ pub(super) fn check_lost_entries(facts: &Facts, narrate: impl Fn() -> Narration)
     })
 }
 
-fn is_unsaved(cell: &LogCell) -> bool {
-    matches!(cell, LogCell::Entry { status: Status::Stored, .. })
-}
-
-/// Checks that the column after the brace has an entry that isn't saved, or none at all.
-fn check_end_of_brace(group: &LogGroup) -> Result<(), String> {
-    let mut cells = group.rows.iter().filter_map(|row| row.cells.get(group.saved));
-    let is_true = cells.clone().any(is_unsaved) || cells.all(|cell| *cell == LogCell::Missing);
-    require(is_true, || format!("too short a brace: {group:?}"))
-}
-
 fn check_receipts(group: &LogGroup) -> Result<(), String> {
     let ticks: usize = group.rows.iter().filter(|row| row.has_receipt).map(|row| row.servers.len()).sum();
     let numbers: Vec<usize> = group.waiting.split(' ').filter_map(|word| word.parse().ok()).collect();
@@ -76,19 +61,8 @@ fn check_receipts(group: &LogGroup) -> Result<(), String> {
     require(is_true, || format!("wrong receipts: {group:?}"))
 }
 
-fn check_row(facts: &Facts, columns: &[Column], group: &LogGroup, row: &LogLine) -> Result<(), String> {
+fn check_role(facts: &Facts, row: &LogLine) -> Result<(), String> {
     let id = row.servers[0];
-    for (nth, (column, cell)) in columns.iter().zip(&row.cells).enumerate() {
-        let shown =
-            if let LogCell::Entry { term, status, .. } = cell { Some((*term, *status)) } else { None };
-        let actual = |index| Some(log(facts.cluster, id).get(index)?.term).zip(status(facts, id, index));
-        let mut indexes = (column.first().0..=column.index.0).map(Index);
-        let look = |(term, status)| ((!column.spans_terms).then_some(term), status);
-        require(indexes.all(|index| actual(index).map(look) == shown.map(look)), || {
-            format!("{column:?} of {row:?}")
-        })?;
-        require(nth >= group.saved || !is_unsaved(cell), || format!("too long a brace: {group:?}"))?;
-    }
     let elected_in = |id: ServerId| facts.record.elected_in.get(&id);
     let is_true = match row.role {
         role if role == phrase!("role.leader").text() => facts.leader() == Some(id),
@@ -99,16 +73,6 @@ fn check_row(facts: &Facts, columns: &[Column], group: &LogGroup, row: &LogLine)
         _ => true,
     };
     require(is_true, || format!("{id} is not the {}", row.role))
-}
-
-/// Returns how far a server's entry has come; `None` if it has none.
-fn status(facts: &Facts, id: ServerId, index: Index) -> Option<Status> {
-    let entry = log(facts.cluster, id).get(index)?;
-    Some(match facts.cluster.machines[&id].host.as_ref() {
-        Some(host) if index.0 <= host.store.applied() => Status::Applied,
-        _ if facts.record.committed_terms.get(&index) == Some(&entry.term) => Status::Committed,
-        _ => Status::Stored,
-    })
 }
 
 /// Checks the dots, the values and the verdict.

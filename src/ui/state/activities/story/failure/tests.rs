@@ -71,6 +71,7 @@ fn every_rule_has_a_story_with_one_mistake_that_ends_with_the_harm() {
     {
         let story = write_story(&read_run(info.rule), info.rule).expect(info.id);
         let player = play(&story);
+        assert_eq!(crate::story::audit::check_pictures(&player), Ok(()), "{}", info.id);
         let captions = list_captions(&player);
         assert_eq!(
             captions.iter().filter(|it| it.contains("would have stepped in")).count(),
