@@ -7,7 +7,7 @@
 //! |---|---|
 //! | `> LINE` | types a line into the command field |
 //! | `paste A ⏎ B` | pastes lines into the command field |
-//! | `press Write` | presses `Write`, `Split` or `Heal`, or `Do it` in *Why?* |
+//! | `press Write` | presses `Write`, `Split`, `Heal` or `Why?`, or `Do it` in *Why?* |
 //! | `menu S1 Reconnect` | presses an item in a server's menu |
 //! | `play 100ms` | plays as the page does, so that waiting commands are sent |
 //! | `back 100ms` | goes back in time |
@@ -72,7 +72,10 @@ fn press(model: &mut Model, button: &str) {
         "Write" => Msg::Act(Action::Write),
         "Split" => Msg::Act(Action::Split),
         "Heal" => Msg::Act(Action::Heal),
-        "Do it" => Msg::Remedy(story::reason(&model.frame.cluster, &[], model.player.events()).remedy),
+        "Do it" => Msg::Remedy(
+            story::reason(&model.frame.cluster, &model.frame.violations, model.player.events()).remedy,
+        ),
+        "Why?" => Msg::Explain,
         _ => panic!("there is no button {button}"),
     };
     update(model, msg);

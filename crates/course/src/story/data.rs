@@ -200,7 +200,17 @@ impl Stores<'_> {
         };
         let (n, who) = (behind.len(), Slot::list(behind.keys()));
         let who = if n <= 2 { who } else { phrase!("count.servers", n = n).into() };
+        // Beside a log that has the write, "behind" would seem to contradict the picture.
+        let saved = SavedEntries::of(cluster);
+        let is_only_unapplied = self.all.iter().any(|(id, store)| {
+            let own = log_of(&cluster.machines[id]);
+            writes.iter().any(|(index, _)| index.0 > store.applied() && saved.is_saved_in(own, *index))
+        });
         let verdict = match behind.values().all(|lag| *lag == most) {
+            true if is_only_unapplied => {
+                phrase!("data.to_apply", who = who, n = n, count = spelled(most), writes = most)
+            }
+            false if is_only_unapplied => phrase!("data.to_apply.up_to", who = who, count = spelled(most)),
             true => phrase!("data.behind", who = who, n = n, count = spelled(most), writes = most),
             false => phrase!("data.behind.up_to", who = who, count = spelled(most)),
         };
@@ -216,6 +226,7 @@ impl Stores<'_> {
                 phrase!("data.nothing_applied")
             }
             ([(only, _)], _) if up > 1 => phrase!("data.alone.member", s = *only),
+            ([(only, store)], _) if store.key_count() == 0 => phrase!("data.alone.empty", s = *only),
             ([(only, _)], _) => phrase!("data.alone", s = *only),
             ([_, _], true) => phrase!("data.agree.both"),
             (_, true) => phrase!("data.agree", count = count),

@@ -5,7 +5,8 @@ use super::scene::{Scene, name_servers};
 use super::writes::{describe_loss, latest_write};
 use crate::facts::prospects::Doubt;
 use crate::facts::{
-    self, Election, ProcessState, Sending, Standing, WriteState, leadership, running_server, running_servers,
+    self, DiskState, Election, ProcessState, Sending, Standing, WriteState, leadership, running_server,
+    running_servers,
 };
 use crate::raft::ServerId;
 use crate::raft::server::Server;
@@ -26,6 +27,9 @@ pub(super) fn headline(cluster: &Cluster, scene: &Scene) -> Phrase {
     }
     if scene.outdated_hubs(cluster).is_some() {
         return phrase!("story.deadlock");
+    }
+    if let Some(full) = facts::find_blocking_disks(cluster).filter(|_| scene.majority_side.is_some()) {
+        return phrase!("story.disks_full", servers = name_servers(&full), n = full.len());
     }
     match (scene.working_leader(), scene.majority_side.is_some()) {
         (Some(leader), _) if !cluster.machines[&leader].is_responsive() => {
@@ -172,9 +176,18 @@ fn describe_removal(cluster: &Cluster, leader: &Server) -> Option<Phrase> {
 fn election_headline(cluster: &Cluster, scene: &Scene) -> Phrase {
     let open =
         || candidates(cluster).filter(|server| Election::of(cluster, server.id) == Some(Election::Open));
+    // A candidate whose requests wait for a stuck disk competes with nobody.
+    let is_silenced = |id: ServerId| {
+        DiskState::of(cluster, &cluster.machines[&id]) == DiskState::Stuck
+            && facts::is_storing_own_vote(cluster, id)
+    };
+    let heard = || open().filter(|server| !is_silenced(server.id));
     // Candidates of different terms don't compete for the same votes, so only the newest term counts.
-    let newest = open().map(|server| server.current_term).max();
-    let asking: Vec<_> = open().filter(|it| Some(it.current_term) == newest).map(|it| it.id).collect();
+    let newest = heard().map(|server| server.current_term).max();
+    let mut asking: Vec<_> = heard().filter(|it| Some(it.current_term) == newest).map(|it| it.id).collect();
+    if asking.is_empty() {
+        asking.extend(open().next().map(|server| server.id));
+    }
     let asks = match asking[..] {
         [_, _, ..] => phrase!("story.asks.several", servers = name_servers(&asking)),
         [candidate] => describe_candidate(cluster, candidate),

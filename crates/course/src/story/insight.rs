@@ -8,13 +8,14 @@ use super::scene::Scene;
 use super::writes;
 use crate::check::Violation;
 use crate::facts;
-use crate::facts::prospects::Doubt;
+use crate::facts::prospects::{Doubt, has_bad_disk};
 use crate::raft::ServerId;
+use crate::raft::rules::Rule;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, Trigger};
 use crate::sim::statement::{ReadMode, Statement};
 use crate::why::{self, Explanation, RootCause, Subject, defeats, elections, stalls};
-use crate::words::language::{Phrase, phrase};
+use crate::words::language::{Phrase, Slot, phrase};
 use crate::words::{caption_phrase, join_sentences};
 
 /// The number of events after which *Why?* no longer speaks of the user's latest action.
@@ -42,6 +43,18 @@ pub struct Reason {
     pub advice: String,
     /// The statements that carry out the remedy.
     pub remedy: Vec<Statement>,
+}
+
+impl Reason {
+    /// Returns whether the advice ends with starting over, because no statement brings back what is lost.
+    #[doc(hidden)] // internal
+    pub fn needs_new_run(&self, violations: &[Violation]) -> bool {
+        let stops_losses = match self.remedy.first() {
+            Some(Statement::Mend(rules)) => *rules != [Rule::SessionOnce],
+            first => matches!(first, Some(Statement::Disk(..))),
+        };
+        stops_losses && !violations.is_empty()
+    }
 }
 
 impl From<Explanation> for Reason {
@@ -158,7 +171,11 @@ fn explain_doubt(cluster: &Cluster, scene: &Scene) -> Option<Reason> {
     }
     let (advice, remedy) = match doubt {
         Doubt::Held => (Some(phrase!("helps.release")), vec![Statement::Release(None)]),
-        Doubt::Disk(id) => (Some(phrase!("helps.disks", servers = id)), vec![Statement::Disk(id, None)]),
+        Doubt::Disk(_) => {
+            let bad = || cluster.machines.keys().filter(|id| has_bad_disk(cluster, &cluster.machines[*id]));
+            let remedy = bad().map(|id| Statement::Disk(*id, None)).collect();
+            (Some(phrase!("helps.disks", servers = Slot::list(bad()))), remedy)
+        }
         Doubt::TotalLoss | Doubt::Loss | Doubt::Timing | Doubt::SlowLinks | Doubt::FullLog => {
             (None, Vec::new())
         }

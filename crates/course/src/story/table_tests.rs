@@ -87,11 +87,12 @@ fn old_and_deleted_values_get_a_line_of_their_own() {
 fn the_verdict_counts_only_writes_and_only_servers_that_are_up() {
     let verdict = |lines: &str| data(&after(lines), &Sight::default()).remove(0);
     assert_eq!(verdict(""), "All three agree", "a crown is no write");
-    assert_eq!(verdict("SET x 1\nsettle"), "S2 and S3 are one write behind");
+    assert_eq!(verdict("SET x 1\nsettle"), "S2 and S3 have one write to apply");
     assert_eq!(verdict(&format!("kill S3\nSET x 1\n{HEARD}")), "The two that are up agree");
-    assert_eq!(verdict("kill S2\nkill S3"), "Only S1 holds data");
+    assert_eq!(verdict("kill S2\nkill S3"), "S1 holds no data");
+    assert_eq!(verdict("SET x 1\nsettle\nkill S2\nkill S3"), "Only S1 holds data");
     let restarted = "SET x 1\nsettle\nkill S1\nstart S1";
-    assert_eq!(verdict(restarted), "3 servers are one write behind");
+    assert_eq!(verdict(restarted), "3 servers have one write to apply");
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Explains a violated invariant by the setting, fault or disabled rule that allowed it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::explanation::{Explanation, RootCause, Sentences};
 use super::start;
@@ -148,13 +148,41 @@ fn find_request_applied_twice(before: &[Event]) -> Option<(Index, Index, String)
 /// Explains lost or diverging data by a forgetful disk, a disabled rule, a hand-made message or start, or a
 /// wrong clock.
 fn explain_fault(cluster: &Cluster, before: &[Event], violation: &Violation) -> Option<Explanation> {
-    let (cause, root, helps, remedy) = blame_lost_writes(before)
+    let (cause, root, helps, mut remedy) = blame_lost_writes(cluster, before)
         .or_else(|| blame_disabled_rules(before, cluster, violation.invariant))
         .or_else(|| blame_forged_message(before))
         .or_else(|| blame_start(cluster, violation.invariant))
         .or_else(|| blame_clock_drift(cluster))?;
     let consequence = vec![phrase!("follows.violation", text = translate(&violation.text))];
-    Some(Sentences { cause: vec![cause], consequence, advice: vec![helps] }.explain(root, remedy))
+    let mut advice = vec![helps];
+    advice.extend(remove_other_causes(cluster, &mut remedy));
+    Some(Sentences { cause: vec![cause], consequence, advice }.explain(root, remedy))
+}
+
+/// Adds to a remedy what else would break a guarantee again: rules that are off, and disks that forget. Returns the advice
+/// about them.
+fn remove_other_causes(cluster: &Cluster, remedy: &mut Vec<Statement>) -> Vec<Phrase> {
+    let is_mended =
+        |rule: &Rule| remedy.iter().any(|it| matches!(it, Statement::Mend(rules) if rules.contains(rule)));
+    let protects = |rule: &Rule| rule.info().breaks.and_then(Invariant::named).is_some();
+    let rules: Vec<Rule> = cluster.rules.broken().filter(|rule| protects(rule) && !is_mended(rule)).collect();
+    let mut disks = list_forgetful_disks(cluster);
+    disks.retain(|id| !remedy.contains(&Statement::Disk(*id, None)));
+    let mut advice = Vec::new();
+    if !rules.is_empty() {
+        advice.push(phrase!("helps.rules.too", rules = Slot::rule_names(&rules)));
+        remedy.push(Statement::Mend(rules));
+    }
+    if !disks.is_empty() {
+        advice.push(phrase!("helps.disks", servers = Slot::list(&disks)));
+        remedy.extend(disks.into_iter().map(|id| Statement::Disk(id, None)));
+    }
+    advice
+}
+
+fn list_forgetful_disks(cluster: &Cluster) -> BTreeSet<ServerId> {
+    let forgets = |id: &ServerId| cluster.machines[id].disk.fault == Some(DiskFault::Forgets);
+    cluster.machines.keys().copied().filter(forgets).collect()
 }
 
 type Fault = (Phrase, RootCause, Phrase, Vec<Statement>);
@@ -166,8 +194,9 @@ fn statement_of(event: &Event) -> Option<&Statement> {
     }
 }
 
-/// Blames the latest server that crashed while its disk was set to `forgets`.
-fn blame_lost_writes(before: &[Event]) -> Option<Fault> {
+/// Blames the latest server that crashed while its disk was set to `forgets`. The advice names every such disk, because the
+/// others would lose the same write.
+fn blame_lost_writes(cluster: &Cluster, before: &[Event]) -> Option<Fault> {
     let mut forgetful: Vec<ServerId> = Vec::new();
     let mut found = None;
     for event in before {
@@ -186,12 +215,11 @@ fn blame_lost_writes(before: &[Event]) -> Option<Fault> {
     }
     let s = found?;
     let cause = phrase!("cause.forgets", s = s);
-    Some((
-        cause,
-        RootCause::ForgetfulDisk(s),
-        phrase!("helps.forgets", s = s),
-        vec![Statement::Disk(s, None)],
-    ))
+    let mut disks = list_forgetful_disks(cluster);
+    disks.extend(forgetful.into_iter().chain([s]));
+    let advice = phrase!("helps.forgets", s = Slot::list(&disks), n = disks.len());
+    let remedy = disks.into_iter().map(|id| Statement::Disk(id, None)).collect();
+    Some((cause, RootCause::ForgetfulDisk(s), advice, remedy))
 }
 
 /// Blames the rules that are or were off, preferring those that protect this invariant.

@@ -8,6 +8,7 @@ use crate::raft::{ServerId, Term, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventId;
 use crate::sim::packet::Packet;
+use crate::sim::statement::DiskFault;
 
 /// The state of one candidate's election or pre-vote.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -100,6 +101,32 @@ impl NextElection {
             NextElection::LogsBehind(hubs)
         }
     }
+}
+
+/// Returns the servers whose full disks keep everybody from being elected, because a vote counts only once it is stored.
+/// Returns `None` if somebody leads or may yet win.
+pub fn find_blocking_disks(cluster: &Cluster) -> Option<Vec<ServerId>> {
+    let is_full = |id: &ServerId| cluster.machines[id].disk.fault == Some(DiskFault::Full);
+    let full: Vec<ServerId> = cluster.machines.keys().copied().filter(is_full).collect();
+    (!full.is_empty() && !may_elect_without(cluster, &full)).then_some(full)
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn may_elect_without(cluster: &Cluster, full: &[ServerId]) -> bool {
+    let may_win = |server: &Server| {
+        let has_voted = |id: ServerId| {
+            let stored = cluster.machines.get(&id).map(|machine| &machine.disk.durable);
+            matches!(server.role, Role::Candidate { .. })
+                && stored.is_some_and(|it| {
+                    it.current_term == server.current_term && it.voted_for == Some(server.id)
+                })
+        };
+        let may_vote = |id: ServerId| has_voted(id) || !full.contains(&id) && cluster.can_talk(server.id, id);
+        server.is_leader() || may_vote(server.id) && are_majority(server.configuration(), may_vote)
+    };
+    cluster.rules.are_modified()
+        || super::prospects::has_open_change(cluster)
+        || running_servers(cluster).any(may_win)
 }
 
 /// Returns whether entries may still reach one of the `hubs` or their neighbours: from a leader, from a message that is

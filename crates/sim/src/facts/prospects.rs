@@ -45,14 +45,9 @@ impl Doubt {
     pub fn of(cluster: &Cluster) -> Option<Doubt> {
         let (common, server) = (&cluster.settings.link, &cluster.settings.server);
         let links = || cluster.network.own_settings().map(|(_, link)| link);
-        let has_bad_disk = |(_, machine): &(&ServerId, &Machine)| {
-            let is_slow = machine.disk.own.is_some_and(|(_, longest)| !is_in_time(cluster, common, longest));
-            machine.host.is_some()
-                && (machine.disk.fault.is_some() || is_slow && has_slow_disk(cluster, machine))
-        };
         let is_full = |machine: &Machine| server.max_uncommitted <= log_of(machine).last_index().0 + 1;
         let fsync = cluster.settings.fsync.1;
-        Some(match cluster.machines.iter().find(has_bad_disk) {
+        Some(match cluster.machines.iter().find(|(_, machine)| has_bad_disk(cluster, machine)) {
             _ if links().chain([common]).all(|link| link.loss >= WHOLE) => Doubt::TotalLoss,
             _ if links().chain([common]).any(|link| link.loss.0 > 0) => Doubt::Loss,
             _ if cluster.network.holds_any() => Doubt::Held,
@@ -72,6 +67,13 @@ impl Doubt {
             None => return None,
         })
     }
+}
+
+/// Returns whether a server is up, and its disk is faulty or so slow that the server may miss an election.
+pub fn has_bad_disk(cluster: &Cluster, machine: &Machine) -> bool {
+    let is_slow =
+        machine.disk.own.is_some_and(|(_, longest)| !is_in_time(cluster, &cluster.settings.link, longest));
+    machine.host.is_some() && (machine.disk.fault.is_some() || is_slow && has_slow_disk(cluster, machine))
 }
 
 /// Returns whether, with this link and this disk delay, heartbeats and votes always arrive before an election timer

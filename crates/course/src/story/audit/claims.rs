@@ -6,6 +6,7 @@ use crate::raft::ServerId;
 use crate::raft::server::{Role, Server};
 use crate::sim::event::Outcome;
 use crate::sim::settings::{Reads, Settings};
+use crate::sim::statement::DiskFault;
 use crate::store::Response;
 use crate::words::language::{Phrase, Slot};
 
@@ -106,6 +107,8 @@ fn about_leader(facts: &Facts, slots: &Slots) -> Option<bool> {
     let hands_over =
         |leader| facts.leadership(leader).and_then(|state| state.transfer).map(|transfer| transfer.to);
     let winner_of_term = |id| Some(facts.record.winners.get(&facts.server(id)?.current_term)?.0);
+    let has_full_disk = |id| facts.cluster.machines[&id].disk.fault == Some(DiskFault::Full);
+    let is_silenced = |id| has_full_disk(id) && facts.is_writing(id) && !facts.has_asked_for_votes(id);
     let is_stale = |id| facts.leadership(id).is_some() && !facts.can_save(id);
     Some(match slots.0.name {
         "story.leads" => facts.is_unchallenged(s) && facts.voters.iter().all(|id| facts.talk(s, *id)),
@@ -113,7 +116,11 @@ fn about_leader(facts: &Facts, slots: &Slots) -> Option<bool> {
         "story.leads.alone" => facts.can_save(s) && facts.voters == [s],
         "story.leads.stuck" => facts.leader() == Some(s) && !facts.can_save(s),
         "story.apart.means" | "story.links.means" => facts.can_save(s),
-        "story.apart.old" | "card.why.old_leader" => is_stale(s),
+        "story.apart.old" | "card.why.too_few" => is_stale(s),
+        "card.why.old_leader" => {
+            is_stale(s) && facts.record.winners.keys().last() > facts.server(s).map(|it| &it.current_term)
+        }
+        "story.disks_full" => facts.leader().is_none() && slots.names_only("servers", has_full_disk),
         "card.won" => facts.leader() == Some(s),
         "card.won.other" => facts.leader() == Some(s) && s != slots.server("other"),
         "story.hands_over" => hands_over(s) == Some(slots.server("to")),
@@ -131,8 +138,9 @@ fn about_leader(facts: &Facts, slots: &Slots) -> Option<bool> {
         "story.asks.several" => {
             let stands_in =
                 |term, id| is_candidate(id) && facts.server(id).is_some_and(|it| it.current_term == term);
-            let share_term =
-                |one: &&Server| slots.names_only("servers", |id| stands_in(one.current_term, id));
+            let share_term = |one: &&Server| {
+                slots.names_only("servers", |id| stands_in(one.current_term, id) && !is_silenced(id))
+            };
             facts.running.iter().any(share_term) && facts.is_anything_under_way()
         }
         "story.votes.lost" => facts.has_lost(s),

@@ -78,6 +78,7 @@ fn read(phrase: &Phrase) -> Option<Forecast> {
         "story.spare" => saves(Slots(phrase).number("n")),
         "story.stuck"
         | "story.deadlock"
+        | "story.disks_full"
         | "story.too_few"
         | "story.too_few.voters"
         | "story.no_voter_runs"

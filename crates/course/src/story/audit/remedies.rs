@@ -11,7 +11,7 @@ use crate::raft::rules::Rule;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, Trigger};
 use crate::sim::settings::Share;
-use crate::sim::statement::Statement;
+use crate::sim::statement::{DiskFault, Statement};
 use crate::story::{Reason, reason};
 use crate::why::{self, Subject};
 
@@ -163,6 +163,11 @@ fn check_tense(facts: &Facts, answer: &Reason, violations: &[Violation]) -> Resu
     }
     let counts_servers = answer.consequence.contains(&format!(" of the {} servers", facts.voters.len()));
     require(facts.learners.is_empty() || !counts_servers, || format!("learners don't count: {answer:?}"))?;
+    let mut forgetful =
+        facts.cluster.machines.iter().filter(|it| it.1.disk.fault == Some(DiskFault::Forgets));
+    let is_complete = !answer.cause.contains("disk lost changes")
+        || forgetful.all(|(id, _)| answer.remedy.contains(&Statement::Disk(*id, None)));
+    require(is_complete, || format!("a disk still forgets: {answer:?}"))?;
     let mut copy = facts.cluster.clone();
     for statement in &answer.remedy {
         // After a violation, the advice is to fix the cause and start over, so a statement may change nothing right

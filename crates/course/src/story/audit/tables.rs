@@ -92,6 +92,9 @@ pub(super) fn check_data(Moment { facts, .. }: &Moment) -> Result<(), String> {
         require(is_true, || format!("wrong value: {line:?}"))?;
     }
     check_saved_keys(facts, &data)?;
+    require(!data.verdict.contains("holds data") || !data.lines.is_empty(), || {
+        format!("no keys, but: {}", data.verdict)
+    })?;
     require(is_verdict_true(facts, &data, &stores), || format!("false: {}", data.verdict))
 }
 
@@ -120,7 +123,15 @@ fn is_verdict_true(facts: &Facts, data: &Data, stores: &BTreeMap<ServerId, &Stor
             let count = NUMBERS.get(most - 1).map_or_else(|| most.to_string(), ToString::to_string);
             let are_named =
                 behind.iter().all(is_named) || data.verdict.starts_with(&behind.len().to_string());
-            are_named && data.verdict.contains(&format!(" {count} write"))
+            let has_unapplied = |id: &&ServerId| {
+                let mut unapplied =
+                    facts.record.committed_writes.iter().filter(|it| it.0 > stores[*id].applied());
+                unapplied
+                    .any(|it| log(facts.cluster, **id).term(*it) == Some(facts.record.committed_terms[it]))
+            };
+            are_named
+                && behind.iter().any(has_unapplied) == data.verdict.ends_with("to apply")
+                && data.verdict.contains(&format!(" {count} write"))
         }
         (Agreement::Agree | Agreement::Behind | Agreement::Disagree, _) => false,
     }

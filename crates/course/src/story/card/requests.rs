@@ -1,7 +1,7 @@
 //! The cards for a write and for a read.
 
 use super::{Card, Line, Situation};
-use crate::facts::{Reply, Trace, WriteState, running_server};
+use crate::facts::{Reply, Trace, WriteState, is_old_leader, running_server};
 use crate::raft::ServerId;
 use crate::raft::quorum::majority;
 use crate::sim::client::Call;
@@ -29,7 +29,7 @@ pub(super) fn card(now: &Situation, client: ClientId, call: &Call) -> Card {
             let text = describe_outcome(now.cluster, &now.scene, &write);
             let card =
                 Card::new(phrase!("card.lost"), text, phrase!("card.lost.status", what = write.label()));
-            let line = explain_old_leader(now, &write).unwrap_or(Line::Text);
+            let line = explain_lonely_leader(now, &write).unwrap_or(Line::Text);
             offer_to_send_again(card.with_line(line), now, call)
         }
     }
@@ -97,16 +97,22 @@ fn pending_card(now: &Situation, write: &Trace) -> Card {
         phrase!("card.write.text", s = got.leader, needed = got.needed),
         phrase!("card.write.receipts", what = what, receipts = count),
     );
-    let stuck = explain_old_leader(now, write).filter(|_| got.are_too_few());
+    let stuck = explain_lonely_leader(now, write).filter(|_| got.are_too_few());
     card.with_line(stuck.unwrap_or_else(explain_receipts))
 }
 
-/// Says why an old leader that has the write can't save it; `None` unless one has it, and reaches too few voters.
-fn explain_old_leader(now: &Situation, write: &Trace) -> Option<Line> {
+/// Says why a leader that has the write can't save it; `None` unless one has it, and reaches too few voters.
+fn explain_lonely_leader(now: &Situation, write: &Trace) -> Option<Line> {
     let old = now.scene.old_leader.filter(|old| write.is_copied_to(*old))?;
     let members = running_server(now.cluster, old)?.configuration();
     let reached = members.voters.iter().filter(|id| now.cluster.can_talk(old, **id)).count();
-    (reached < majority(members.voters.len())).then(|| Line::Answer(phrase!("card.why.old_leader", s = old)))
+    if reached >= majority(members.voters.len()) {
+        None
+    } else if is_old_leader(now.cluster, old) {
+        Some(Line::Answer(phrase!("card.why.old_leader", s = old)))
+    } else {
+        (write.state == WriteState::Pending).then(|| Line::Answer(phrase!("card.why.too_few", s = old)))
+    }
 }
 
 /// Returns the one line for a write's whole way, so that the line doesn't change while it is read.
