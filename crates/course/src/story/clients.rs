@@ -21,7 +21,13 @@ impl RealOutcome {
         let location = write.location(cluster);
         let is_kept = matches!(location, Location::Committed(_) | Location::Applied);
         let is_gone = matches!(location, Location::Overruled { .. } | Location::Nowhere);
-        let place = describe_location(&location);
+        let place = match location {
+            // That a saved entry stays is one of Raft's guarantees.
+            Location::Committed(index) if cluster.committed().is_suspect() => {
+                phrase!("fate.committed.suspect", index = index)
+            }
+            _ => describe_location(&location),
+        };
         let (text, is_alarm) = match Reply::of(call) {
             _ if write.has_failed() => return None,
             _ if write.is_erased(cluster) => (phrase!("fate.erased"), true),

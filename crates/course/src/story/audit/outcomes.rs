@@ -178,7 +178,7 @@ pub(super) fn about_answer(facts: &Facts, request: &Request, slots: &Slots) -> O
             facts.has_no_live_copy(request) && facts.copy_on(slots.server_within("role"), request).is_none()
         }
         "story.discards.later" | "fate.nowhere" | "fate.retries" => facts.has_no_live_copy(request),
-        "fate.committed" => request.committed_at == Some(index),
+        "fate.committed" | "fate.committed.suspect" => request.committed_at == Some(index),
         "fate.copied" | "fate.copied.enough" => {
             !is_saved && are_holders() && !facts.has_no_live_copy(request)
         }
