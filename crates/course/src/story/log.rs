@@ -80,6 +80,8 @@ pub struct LogGroup {
 pub struct Subject {
     pub index: Index,
     pub term: Term,
+    /// Whether an entry of another term is saved at this index, perhaps beyond a wall.
+    pub has_saved_rival: bool,
     /// The numbers of receipts that the leader has and needs; `None` unless one majority of receipts would save the entry.
     pub receipts: Option<(usize, usize)>,
 }
@@ -378,7 +380,8 @@ impl<'a> Builder<'a> {
     /// Returns what the last entry of a group waits for, and the voters whose receipt for it the leader has.
     fn count_receipts(&self, servers: &[ServerId], newest: &Log) -> ((String, Subject), Vec<ServerId>) {
         let (index, term) = (newest.last_index(), newest.last_term());
-        let mut subject = Subject { index, term, receipts: None };
+        let has_saved_rival = self.cluster.committed().term(index).is_some_and(|saved| saved != term);
+        let mut subject = Subject { index, term, has_saved_rival, receipts: None };
         let leader = servers.iter().find_map(|id| {
             let machine = &self.cluster.machines[id];
             let server = &machine.host.as_ref()?.server;

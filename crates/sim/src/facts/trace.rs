@@ -87,6 +87,8 @@ impl<'a> Trace<'a> {
             _ if committed_at.is_some() => WriteState::Saved,
             Some(Outcome::Answered(_)) => WriteState::Saved,
             Some(Outcome::NotLeader | Outcome::Busy) => WriteState::Refused,
+            // Without Raft's guarantees, any copy may still be committed.
+            Some(Outcome::Unknown) if is_suspect && !copies.is_empty() => WriteState::Pending,
             Some(Outcome::Unknown) if is_ruled_out(cluster, client, call) => WriteState::Lost,
             Some(Outcome::Unknown) | None => WriteState::Pending,
         };

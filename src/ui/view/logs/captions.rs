@@ -17,6 +17,8 @@ use crate::words::language::phrase;
 const LETTER_WIDTH_EM: f64 = 0.6;
 /// The width of a receipt with the space after it, in em.
 const RECEIPT_WIDTH: f64 = 1.0;
+/// The space before a remark without a receipt, in em.
+const TEXT_INDENT: f64 = 0.3;
 /// How far the word "saved" may be squeezed to stay under the names and the saved entries.
 const MIN_SQUEEZE: f64 = 0.7;
 /// How far to the left of a column the outline runs, in pixels.
@@ -64,7 +66,7 @@ fn place_label(group: &LogGroup, edges: &Edges) -> Option<Caption> {
 /// Returns the versions of the remark about an entry, from long to short: those that name the entry, and those that don't.
 /// `has_rival` says whether another log of the group has another entry at the same index.
 fn list_versions(waiting: &str, subject: Subject, has_rival: bool) -> [Vec<String>; 2] {
-    let Subject { index, term, receipts } = subject;
+    let Subject { index, term, has_saved_rival, receipts } = subject;
     let bare = match receipts {
         Some((n, needed)) => vec![
             waiting.into(),
@@ -73,7 +75,8 @@ fn list_versions(waiting: &str, subject: Subject, has_rival: bool) -> [Vec<Strin
         ],
         None => vec![waiting.into(), phrase!("log.unsaved").to_string()],
     };
-    let entry = match has_rival {
+    // "Entry 2: not saved" would contradict an outline that holds another entry 2.
+    let entry = match has_rival || has_saved_rival && receipts.is_none() {
         true => phrase!("log.remark.term", index = index, term = term),
         false => phrase!("tally.entry", index = index),
     };
@@ -93,8 +96,8 @@ fn place_remark(group: &LogGroup, subject: Subject, columns: &[Column], edges: &
     let [named, bare] = list_versions(&group.waiting, subject, has_rival);
     let has_receipt = group.rows.iter().any(|row| row.has_receipt);
     let place = |text: String, earliest: usize| {
-        let width =
-            text_width(&text, edges.font()) + f64::from(u8::from(has_receipt)) * RECEIPT_WIDTH * edges.font();
+        let width = text_width(&text, edges.font())
+            + edges.font() * if has_receipt { RECEIPT_WIDTH } else { TEXT_INDENT };
         let left = edges.columns[own.max(first)].min(edges.right - width);
         (left >= edges.columns[earliest]).then_some(Caption { text, left, width, has_receipt })
     };
@@ -118,7 +121,7 @@ pub(super) fn draw(group: &LogGroup, columns: &[Column], edges: &Edges) -> Html 
     };
     let draw_remark = |Caption { text, left, has_receipt, .. }: &Caption| {
         let middle = Point { x: left + 0.35 * font, y: font / 2.0 };
-        let x = left + if *has_receipt { RECEIPT_WIDTH * font } else { 0.0 };
+        let x = left + if *has_receipt { RECEIPT_WIDTH * font } else { TEXT_INDENT * font };
         html! {
             <g>
                 if *has_receipt { <path class="receipt" d={RECEIPT} transform={svg_translate_and_scale(middle, font / 19.0)} /> }

@@ -84,3 +84,9 @@ fn no_caption_is_under_an_entry_of_which_it_is_false() {
     }
     assert!(remarks > 30 && words > 30, "only {remarks} remarks and {words} words were seen");
 }
+
+#[test]
+fn a_remark_names_the_term_if_another_entry_is_saved_beyond_the_wall() {
+    let doomed = "partition S1 | S2 S3\nSET x 1\nsettle\ntimeout S2\nsettle\nkill S1";
+    assert_eq!(list_texts(doomed, 70), ["saved up to 1", "entry 2 of term 1: not saved"]);
+}
