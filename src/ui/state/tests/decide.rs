@@ -136,6 +136,19 @@ fn every_mistake_is_told_from_its_case_to_its_harm() {
 }
 
 #[test]
+fn a_story_names_the_wrong_step_and_no_correct_one_beside_it() {
+    let tell = |number| {
+        let player = tell_mistake(BANK.get(number).unwrap()).unwrap();
+        let captions: Vec<String> = notes::in_run(&player).map(|(_, text)| text.to_string()).collect();
+        captions[1].clone()
+    };
+    let kept = tell(571);
+    assert!(kept.contains("confirms an entry that it never stored") && !kept.contains("counts"), "{kept}");
+    let misplaced = tell(193);
+    assert!(misplaced.starts_with("S2 gets entry 5 from S1, but puts it at index 3."), "{misplaced}");
+}
+
+#[test]
 fn a_misconception_is_saved_and_begins_the_next_round_but_no_numbered_one() {
     let mut model = open(&link_to_story());
     practise(&mut model, PracticeMsg::Answer(true));
