@@ -11,6 +11,7 @@ use crate::ui::state::model::console::line::{self, LineContent};
 use crate::ui::state::model::demo::Demo;
 use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::time::playback::Pause;
+use crate::ui::state::run::demo::update_marks;
 use crate::ui::state::run::saved_run::SavedRun;
 use crate::ui::state::time::seek::sync_with_player;
 use crate::words::language::{phrase, translate};
@@ -22,6 +23,8 @@ const MAX_ECHOED_STATEMENTS: usize = 30;
 pub(crate) fn open_saved_run(model: &mut Model, kept: SavedRun, text: &str) -> Result<(), String> {
     open_recording(model, kept, Origin::of_script(text).unwrap_or_else(Origin::current))?;
     model.demo = Demo::read(text);
+    // The run may be saved before the next message, and only the marks that were found are saved.
+    update_marks(&mut model.demo, &model.player);
     Ok(())
 }
 
