@@ -88,12 +88,15 @@ pub struct HistoryEntry {
     /// Whether that cover is a dialog over a tool, whose entry comes right before it.
     #[serde(default)]
     is_second_cover: bool,
+    /// A number that grows along the history, and so tells Back from Forward. It is 0 in entries of earlier releases.
+    #[serde(default)]
+    pub(crate) position: u32,
 }
 
 impl HistoryEntry {
     /// Creates the entry of a place with none, one or two covers.
     pub(crate) fn new(place: PlaceId, covers: usize) -> HistoryEntry {
-        HistoryEntry { place, is_cover: covers > 0, is_second_cover: covers > 1 }
+        HistoryEntry { place, is_cover: covers > 0, is_second_cover: covers > 1, position: 0 }
     }
 
     pub(crate) fn covers(self) -> usize {

@@ -109,7 +109,8 @@ pub(crate) fn sync(model: &mut Model) {
 }
 
 impl AddressBar {
-    fn write(&mut self, entry: HistoryEntry, address: String, adds_entry: bool) {
+    fn write(&mut self, mut entry: HistoryEntry, address: String, adds_entry: bool) {
+        entry.position = self.entry.position + u32::from(adds_entry);
         let new_address =
             (entry.place != self.entry.place || address != self.address).then(|| address.clone());
         let change = if adds_entry { HistoryChange::Push } else { HistoryChange::Replace };
@@ -137,7 +138,11 @@ pub(crate) fn arrive(model: &mut Model, fragment: &str, entry: Option<HistoryEnt
     model.visit.bar.began_covered = false;
     let covers = count_covers(model);
     let address = derive(model);
-    match entry.covers().cmp(&before.covers()) {
+    // A link to the open place adds an ordinary entry after those of its covers. Skipping between the two would never end.
+    let direction = entry.position.cmp(&before.position);
+    let change = entry.covers().cmp(&before.covers());
+    let change = if change == direction.reverse() { Ordering::Equal } else { change };
+    match change {
         _ if entry.place != model.visit.here.id => return_to_entry(model, fragment, entry),
         Ordering::Less if covers > entry.covers() => close_covers_beyond(model, entry),
         Ordering::Less => model.visit.bar.skip_entry(HistoryChange::SkipBack, address),
@@ -151,6 +156,7 @@ pub(crate) fn arrive(model: &mut Model, fragment: &str, entry: Option<HistoryEnt
         Ordering::Equal if !entry.is_cover && model.activity() == Activity::Course && fragment != address => {
             open(model, fragment)
         }
+        Ordering::Equal if model.screen.is_small && direction.is_lt() => close_covers_beyond(model, entry),
         Ordering::Equal | Ordering::Greater => {}
     }
     // Adding an entry now would discard the entries that Forward leads to.
@@ -215,7 +221,8 @@ fn follow_link(model: &mut Model, fragment: &str, open: impl FnOnce(&mut Model))
     let has_moved = model.visit.here.id != place;
     let is_course = model.activity() == Activity::Course;
     let covers = count_covers(model);
-    let entry = HistoryEntry::new(model.visit.here.id, 0);
+    let mut entry = HistoryEntry::new(model.visit.here.id, 0);
+    entry.position = model.visit.bar.entry.position + 1;
     let bar = &mut model.visit.bar;
     bar.is_unmarked = has_moved || address != address_before || address == fragment;
     if bar.is_unmarked {
