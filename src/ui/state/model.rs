@@ -152,6 +152,8 @@ pub struct Model {
     pub sharing: Sharing,
     /// The features that an assignment has locked.
     pub locks: Locks,
+    /// A name among the locks of this place's link that is no lock.
+    pub(crate) unknown_lock: Option<String>,
     /// Lessons and challenges.
     pub learning: Rc<LessonState>,
     /// Draft lessons that are previewed instead of the course.

@@ -3,6 +3,7 @@
 
 use crate::recording::link::locks::{Lock, Locks};
 use crate::sim::statement::Statement;
+use crate::store::text::cut;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::editing::Edit;
 use crate::ui::state::model::layout::Tool;
@@ -19,6 +20,8 @@ use crate::words::with_gap;
 
 /// The fragment parameter that lists the locks in a link to a lesson or challenge.
 const LOCKS_PARAMETER: &str = "locks=";
+/// A longer unknown lock is shortened in the notice.
+const MAX_SHOWN_LOCK_LENGTH: usize = 32;
 
 /// Parses the locks in a link to a lesson or challenge.
 pub fn parse_locks(fragment: &str) -> Locks {
@@ -49,7 +52,11 @@ pub fn lock(model: &mut Model, locks: Locks) {
 pub fn show_locks(model: &mut Model) {
     let locks = Lock::ALL.into_iter().filter(|lock| model.locks.has(*lock));
     let locks: Vec<String> = locks.map(|lock| translate(lock.sentence())).collect();
-    let text = phrase!("assignment.locks", locks = Slot::list(&locks)).to_string();
+    let mut text = phrase!("assignment.locks", locks = Slot::list(&locks)).to_string();
+    if let Some(name) = &model.unknown_lock {
+        let report = phrase!("assignment.unknown_lock", name = cut(name, MAX_SHOWN_LOCK_LENGTH));
+        text = with_gap(&report.to_string()) + &text;
+    }
     model.notice = (!locks.is_empty()).then_some(Notice { text, offer: None });
 }
 

@@ -119,6 +119,7 @@ impl Model {
             said_beside: String::new(),
             sharing: Sharing::default(),
             locks: Locks::default(),
+            unknown_lock: None,
             learning: Rc::default(),
             drafts: None,
             stretch: None,

@@ -7,7 +7,6 @@ use crate::recording::link::locks::{Lock, Locks};
 use crate::recording::link::{Link, Options, View, check_size};
 use crate::recording::{Digest, Moment, Origin, Player};
 use crate::sim::event::EventId;
-use crate::store::text;
 use crate::ui::state::activities::decide;
 use crate::ui::state::activities::lesson::preview;
 use crate::ui::state::activities::lesson::update::LessonMsg;
@@ -34,12 +33,8 @@ use crate::ui::state::tools::screen;
 use crate::ui::state::tools::screen::Dialog;
 use crate::ui::state::tools::script_link::{self, ScriptLink};
 use crate::words::language::phrase;
-use crate::words::with_gap;
 
 pub use crate::ui::state::model::sharing::{LinkOption, ShareMsg, Sharing};
-
-/// A longer unknown lock is shortened in the notice.
-const MAX_SHOWN_LOCK_LENGTH: usize = 32;
 
 /// Applies a user action to the Share dialog.
 pub fn update(model: &mut Model, share: ShareMsg) {
@@ -187,13 +182,10 @@ pub(crate) fn open_route(model: &mut Model, route: Route) {
     }
     // `lock` itself keeps the notice about a run from another version.
     let warning = model.notice.clone().filter(|_| model.notice != earlier_notice && !model.told_of_origin);
+    model.unknown_lock = route.unknown_lock;
     assignment::lock(model, route.locks);
     if warning.is_some() {
         model.notice = warning;
-    }
-    if let Some((name, notice)) = route.unknown_lock.zip(model.notice.as_mut()) {
-        let report = phrase!("assignment.unknown_lock", name = text::cut(&name, MAX_SHOWN_LOCK_LENGTH));
-        notice.text = with_gap(&report.to_string()) + &notice.text;
     }
 }
 
@@ -226,9 +218,9 @@ fn open_target(model: &mut Model, target: Target) -> Result<(), String> {
 }
 
 /// Opens a lesson that was handed out as a file.
-pub(crate) fn open_own_lesson(model: &mut Model, files: Result<Files, &'static str>, _fragment: &str) {
-    if let Err(why) = open_target(model, Target::OwnLesson { files, step: None }) {
-        show_error(&mut model.runs, &mut model.notice, why);
+pub(crate) fn open_own_lesson(model: &mut Model, files: Files) {
+    if let Err(why) = preview::receive(model, files, None) {
+        show_error(&mut model.runs, &mut model.notice, why.into());
     }
 }
 

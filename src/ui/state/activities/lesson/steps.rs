@@ -306,7 +306,10 @@ fn build_step_run(learning: &LessonState) -> Result<StagedRun, String> {
 
 fn open_staged_run(model: &mut Model, staged: &StagedRun) -> Result<(), String> {
     let player = Player::open(staged.recording.clone()).map_err(|refused| refused.to_string())?;
+    // A lesson loads after its link was read, and the report about that link must outlast the loading.
+    let report = model.notice.take().filter(|_| model.unknown_lock.is_some());
     model.load_run(player);
+    model.notice = report;
     // The console's output belongs to the previous run.
     Rc::make_mut(&mut model.talk).clear();
     model.playback.end_fast_forward();

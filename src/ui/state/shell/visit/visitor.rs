@@ -59,6 +59,7 @@ pub(super) fn carry_over(from: &mut Model, to: &mut Model) {
         notice: _,
         goal: _,
         told_of_origin: _,
+        unknown_lock: _,
         is_large: _,
         is_blank: _,
         stage: _,

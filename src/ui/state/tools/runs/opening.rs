@@ -77,7 +77,7 @@ fn open_script(model: &mut Model, name: Option<String>, script: &str) -> Result<
 pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String, String>) {
     match text.as_deref().map(|text| FileKind::parse(name, text)) {
         Ok(FileKind::Backup) => return progress_file::import(model, &text),
-        Ok(FileKind::Lesson(files)) => return sharing::open_own_lesson(model, Ok(files), ""),
+        Ok(FileKind::Lesson(files)) => return sharing::open_own_lesson(model, files),
         Ok(FileKind::Link(link)) => return sharing::open(model, link),
         Ok(FileKind::Run) | Err(_) => {}
     }
