@@ -8,7 +8,7 @@ use std::time::SystemTime;
 
 use crate::Outcome;
 use crate::browser::Browser;
-use crate::command::{built_program, cargo, command, replace_process, root, run};
+use crate::command::{built_program, cargo, command, executable_name, replace_process, root, run};
 use crate::finish;
 use crate::job::Job;
 use crate::pins;
@@ -19,6 +19,8 @@ const PAGE_ARGUMENTS: &str = "--locked --target wasm32-unknown-unknown --bin app
 
 /// Makes the page's version name its commit.
 pub(crate) const RELEASE_VARIABLES: &[(&str, &str)] = &[("RAFTARIUM_RELEASE", "1")];
+
+const TOOLS_PROFILE: &str = "tools";
 
 const RENDERED_FOLDER: &str = "target/lessons";
 
@@ -78,7 +80,7 @@ pub fn build(profile: Profile) -> Outcome {
     }
     tools::add_target()?;
     println!("xtask: Building the page into dist/ (about five minutes the first time, on two cores)");
-    run(page_command(&["make", "--to"]).arg(&dist))?;
+    run(build_tool("page")?.args(["make", "--to"]).arg(&dist))?;
     render_lessons_into(&dist, true)
 }
 
@@ -104,8 +106,7 @@ fn render_lessons_into(page: &Path, working: bool) -> Outcome {
         println!("xtask: Rendering the lessons (half a minute the first time, on two cores)");
         let _ = fs::remove_file(&stamp);
         let _ = fs::remove_dir_all(&rendered);
-        let mut render = cargo(&["run", "--locked", "--quiet", "--package", "raftarium-lessons"]);
-        run(render.args(["--profile", "unoptimised", "--", "lessons"]).arg(&rendered))?;
+        run(build_tool("lessons")?.arg("lessons").arg(&rendered))?;
         let stamped = fs::File::create(&stamp).and_then(|file| file.set_modified(start));
         stamped.map_err(|error| format!("{RENDERED_STAMP}: {error}"))?;
     }
@@ -169,9 +170,8 @@ pub(crate) fn build_release_with(
 ) -> Outcome {
     tools::add_target()?;
     println!("xtask: Building the release page (about ten minutes the first time, on two cores)");
-    let mut make = page_command(&[]);
+    let mut make = if browser.is_ok() { command(built_program("page")) } else { build_tool("page")? };
     if browser.is_ok() {
-        make = command(built_program("page"));
         finish::emit_relocations(&mut make);
     }
     make.args(["make", "--release", "--to"]).arg(folder).envs(variables.iter().copied());
@@ -188,7 +188,8 @@ pub fn serve(options: &ServeOptions) -> Outcome {
     if options.profile == Profile::Dev {
         compile_page_and_builder()?;
     }
-    let mut serve = page_command(&["serve", "--to", "dist", "--port", &port.to_string()]);
+    let mut serve = build_tool("page")?;
+    serve.args(["serve", "--to", "dist", "--port", &port.to_string()]);
     serve.args(options.open.then_some("--open"));
     if options.profile == Profile::Release {
         add_wasm_opt_argument(serve.arg("--release"))?;
@@ -199,8 +200,8 @@ pub fn serve(options: &ServeOptions) -> Outcome {
 /// Compiles both at once, because the page's crate leaves a core idle for a minute. The builder then finds its work done.
 fn compile_page_and_builder() -> Outcome {
     let jobs = std::thread::available_parallelism().map_or(1, |cores| cores.get().div_ceil(2));
-    let mut builder = cargo(&["build", "--locked", "--quiet", "--package", "page", "--jobs"]);
-    builder.arg(jobs.to_string());
+    let mut builder = compile_tool("page");
+    builder.args(["--jobs", &jobs.to_string()]);
     let builder = Job::start(vec![builder], "target/builder.log")?;
     // The builder reports errors in the page, and then waits for a change.
     let _ = run(cargo(&["build"]).args(PAGE_ARGUMENTS.split(' ')));
@@ -215,11 +216,20 @@ fn add_wasm_opt_argument(page: &mut Command) -> Outcome<&mut Command> {
     Ok(page)
 }
 
-/// Creates a command for `xtask/page`.
-fn page_command(arguments: &[&str]) -> Command {
-    let mut page = cargo(&["run", "--locked", "--package", "page", "--"]);
-    page.args(arguments);
-    page
+/// Creates the command that compiles `page` or `lessons`. It names both packages, so that their common dependencies get
+/// the same features and are compiled once.
+fn compile_tool(name: &str) -> Command {
+    let mut build = cargo(&["build", "--locked", "--quiet", "--profile", TOOLS_PROFILE, "--bin", name]);
+    build.args(["--package", "page", "--package", "raftarium-lessons"]);
+    build
+}
+
+/// Compiles `page` or `lessons`, and creates a command that runs it.
+fn build_tool(name: &str) -> Outcome<Command> {
+    run(&mut compile_tool(name))?;
+    let this = built_program("xtask");
+    let target = this.ancestors().nth(2).ok_or("xtask isn't in cargo's target folder")?;
+    Ok(command(target.join(TOOLS_PROFILE).join(executable_name(name))))
 }
 
 #[cfg(test)]
