@@ -213,11 +213,11 @@ fn imports_are_found_in_every_spelling() {
     }
 }
 
-/// The fields are visible in all of `state`, because their type and the code that changes them are in different folders.
+/// The fields are visible in the whole crate, because their type and the code that changes them are in different folders.
 #[test]
 fn only_the_visits_own_modules_use_its_fields() {
     let field = Regex::new(r"\bvisit\s*\.(here|left|latest_id|undone|bar)\b").unwrap();
-    for (file, text) in files_of("ui/state") {
+    for (file, text) in files_of_the_page() {
         let is_owner = module_of(&file).contains("::visit");
         assert!(is_owner || !field.is_match(&text), "{}: use a method of `Visit`", file.display());
     }

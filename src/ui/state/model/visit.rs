@@ -20,18 +20,18 @@ use crate::ui::state::model::screen::Dialog;
 /// The visitor's way through the page. Only this file and `shell/visit/` may use the fields.
 #[derive(Clone, Default)]
 pub(crate) struct Visit {
-    pub(in crate::ui::state) here: Place,
+    pub here: Place,
     /// The places that were left, oldest first. None of them has the id of `here`.
-    pub(in crate::ui::state) left: Vec<Snapshot>,
+    pub left: Vec<Snapshot>,
     /// The highest id that was given to a place.
-    pub(in crate::ui::state) latest_id: PlaceId,
+    pub latest_id: PlaceId,
     /// The place that Undo has just left; `None` once the visitor has done anything else.
-    pub(in crate::ui::state) undone: Option<PlaceId>,
-    pub(in crate::ui::state) bar: AddressBar,
+    pub undone: Option<PlaceId>,
+    pub bar: AddressBar,
 }
 
 #[derive(Clone, Default)]
-pub(in crate::ui::state) struct Place {
+pub(crate) struct Place {
     pub id: PlaceId,
     pub activity: Activity,
     /// The place to which *Leave* returns; `None` if the visit began here.
@@ -46,7 +46,7 @@ pub(in crate::ui::state) struct Place {
 
 /// A place that was left.
 #[derive(Clone)]
-pub(in crate::ui::state) struct Snapshot {
+pub(crate) struct Snapshot {
     pub bookmark: Rc<Bookmark>,
     /// The model as it was left. It is `None` after a reload, and for a run that is too long to keep in memory. The
     /// place is then opened again from its bookmark.
@@ -57,7 +57,7 @@ pub(in crate::ui::state) struct Snapshot {
 
 /// What the browser's history has, as far as the page knows.
 #[derive(Clone, Default)]
-pub(in crate::ui::state) struct AddressBar {
+pub(crate) struct AddressBar {
     pub entry: HistoryEntry,
     /// The derived address when the bar was last written. The browser may show another spelling of that address.
     pub address: String,
@@ -104,12 +104,12 @@ impl Visit {
     }
 
     /// Returns the place to which Undo leads once the run has no steps left; `None` if it leads nowhere.
-    pub(in crate::ui::state) fn undo_target(&self) -> Option<PlaceId> {
+    pub fn undo_target(&self) -> Option<PlaceId> {
         self.here.came_from.filter(|id| self.here.activity.is_own() && self.find(*id).is_some())
     }
 
     /// Returns the place that Redo opens again; `None` unless Undo has just left one.
-    pub(in crate::ui::state) fn redo_target(&self) -> Option<PlaceId> {
+    pub fn redo_target(&self) -> Option<PlaceId> {
         self.undone.filter(|id| self.find(*id).is_some())
     }
 
@@ -172,12 +172,12 @@ impl Visit {
         }
     }
 
-    pub(in crate::ui::state) fn find(&self, id: PlaceId) -> Option<&Snapshot> {
+    pub fn find(&self, id: PlaceId) -> Option<&Snapshot> {
         self.left.iter().find(|left| left.bookmark.id == id)
     }
 
     /// Returns the latest place with a run of the visitor's own, among those that were left.
-    pub(in crate::ui::state) fn find_home(&self) -> Option<PlaceId> {
+    pub fn find_home(&self) -> Option<PlaceId> {
         self.left.iter().rfind(|left| left.bookmark.kind.is_own()).map(|left| left.bookmark.id)
     }
 }
