@@ -41,6 +41,9 @@ timeout=1s recorded raft TestHangs 2 start,server:0 end,outcome:failed
 grep -qE '^\{"at":[0-9]{6,},"seq":3,"event":"end"' ends/TestHangs-*
 recorded raft1 TestReports 0 start,server:server-0-0 apply,server:server-0-0,index:1,command:7 \
     apply,server:server-0-0,index:2,snapshot:true apply,server:server-0-0,index:5 end,outcome:passed
+recorded raft1 TestRestarts 0 start,server:server-0-0 crash,server:server-0-0 start,server:server-0-0 \
+    apply,server:server-0-0,index:2,snapshot:true apply,server:server-0-0,index:2 end,outcome:passed
+expect ends/TestRestarts-* "applies index 2 after a snapshot up to index 2"
 RAFT_TAP=unnamed ./raft1.test -test.run Unnamed
 [ "$(cat unnamed/* | grep -c -e '"applies":false' -e '"event":"end"}')" = 4 ]
 

@@ -45,7 +45,7 @@ use log::{Event, Log, Rpc, ServerId, StepId};
 const BASE_WORK: usize = 4_000_000;
 
 /// The largest log that the page opens, when unpacked. It judges the log again for each step that it draws.
-pub const MAX_PAGE_BYTES: usize = 20 << 20;
+pub const MAX_PAGE_BYTES: usize = 64 << 20;
 /// The page fetches a log from this path if its address ends in this prefix and the log's name.
 pub const SERVED_LOG_PATH: &str = "message-log";
 pub const SERVED_LOG_PREFIX: &str = "#log=";

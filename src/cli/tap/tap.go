@@ -68,6 +68,7 @@ type tapLog struct {
 	count   int
 	items   map[string]int
 	applies map[interface{}]*tapEnd // for each apply channel, an end of its server
+	early   map[string][]string     // by server, the snapshot from which it is starting, and what it has applied since
 }
 
 type tapTest interface{ Failed() bool }
@@ -101,7 +102,8 @@ func tapOpen(rn *Network) {
 	}
 	tapEndUnnamedTests()
 	t := &tapLog{file: file, began: time.Now(), ends: map[interface{}]*tapEnd{}, lives: map[string]*tapLife{},
-		calls: map[chan replyMsg]*tapCall{}, items: map[string]int{}, applies: map[interface{}]*tapEnd{}, opener: tapGoroutine()}
+		calls: map[chan replyMsg]*tapCall{}, items: map[string]int{}, applies: map[interface{}]*tapEnd{}, opener: tapGoroutine(),
+		early: map[string][]string{}}
 	t.test = tapTests[t.opener]
 	delete(tapTests, t.opener)
 	t.line("run", `"format":1,"name":%s,"applies":%v,"began":%d`, tapJSON(test), t.test != nil, t.began.UnixNano()/1000)
@@ -179,6 +181,10 @@ func tapServer(rn *Network, server interface{}, rs *Server) {
 		if life := (&tapLife{name: name, server: rs}); rs != nil && t.adopt(life) {
 			t.lives[name] = life
 			t.line("start", `"server":%s`, tapJSON(name))
+			for _, fields := range t.early[name] {
+				t.apply(life, fields)
+			}
+			delete(t.early, name)
 			for _, e := range pending {
 				for ; e.from == life && len(e.applied) > 0; e.applied = e.applied[1:] {
 					t.apply(life, e.applied[0])
@@ -376,16 +382,24 @@ func TapReport(test tapTest, server int, report interface{}) {
 		if t.test != test {
 			return false
 		}
-		life := t.lives[fmt.Sprint("server-0-", server)]
+		name, fields, isSnapshot := fmt.Sprint("server-0-", server), "", false
 		switch report := report.(type) {
 		case map[int]interface{}:
-			t.apply(life, fmt.Sprintf(`"index":%d,"snapshot":true`, len(report)-1))
+			fields, isSnapshot = fmt.Sprintf(`"index":%d,"snapshot":true`, len(report)-1), true
 		case string: // such a command reaches the tester in no other way
 			if m := tapWrongIndex.FindStringSubmatch(report); m != nil {
-				t.apply(life, `"index":`+m[1])
+				fields = `"index":` + m[1]
 			}
 		default:
-			t.apply(life, tapCommand(report))
+			fields = tapCommand(report)
+		}
+		// A process reports its snapshot before the tester adds it to the network. Earlier reports are the crashed one's.
+		if life := t.lives[name]; life != nil && !life.dead {
+			t.apply(life, fields)
+		} else if isSnapshot {
+			t.early[name] = []string{fields}
+		} else if t.early[name] != nil {
+			t.early[name] = append(t.early[name], fields)
 		}
 		return true
 	})

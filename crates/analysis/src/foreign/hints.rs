@@ -63,6 +63,13 @@ impl Sighting {
     }
 }
 
+/// Returns a usual election timeout of a log's servers, in microseconds.
+pub(super) fn estimate_timeout(log: &Log) -> u64 {
+    let steps: Vec<StepId> = (0..log.steps.len()).collect();
+    let calls: Vec<_> = log.calls.iter().filter(|call| !call.is_ghost && call.from != call.to).collect();
+    pace::Pace::of(log, &steps, &calls, &ShownTerms::of(log)).timeout
+}
+
 /// Returns a log's hints, at most one for each symptom.
 pub(super) fn find(log: &Log, clusters: &[ServerId], counting: Counting) -> Vec<Hint> {
     // Hints compare times, and the clocks of processes differ.

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::hints::ShownTerms;
-use super::log::{Answer, Call, Log, Rpc, StepId, Term};
+use super::hints::{ShownTerms, estimate_timeout};
+use super::log::{Answer, Call, Event, Log, Rpc, StepId, Term};
 use super::text::seconds;
 
 /// The last commit, and what happened after it.
@@ -65,8 +65,43 @@ impl Progress {
         sentences.extend(refusals);
         let lasted =
             sentences.len() == 1 && last.is_some_and(|call| end - log.steps[call.sent].at <= MAX_QUIET_END);
+        sentences.extend(describe_slowest_reply(log));
         Progress { last_commit: last.map(|call| call.sent), first_refusal, lasted, sentences }
     }
+}
+
+/// Describes the reply that took longest from its request; `None` unless that is longer than an election timeout.
+fn describe_slowest_reply(log: &Log) -> Option<String> {
+    // A call may name the line at which reading stopped, which is no step.
+    let between = |first: StepId, last: StepId| log.steps.get(last)?.at.checked_sub(log.steps.get(first)?.at);
+    let measure = |call: &Call| {
+        let replied = call.replied.filter(|_| !call.is_ghost)?;
+        let returned = call
+            .ended
+            .filter(|step| log.steps.get(*step).is_some_and(|it| matches!(it.event, Event::Return(_))));
+        Some((
+            between(call.sent, returned.unwrap_or(replied))?,
+            between(call.received?, replied)?,
+            replied,
+            call.to,
+        ))
+    };
+    let (time, handling, step, server) =
+        log.calls.iter().filter_map(measure).max().filter(|_| !log.is_merged)?;
+    let timeout = Some(estimate_timeout(log)).filter(|timeout| time > *timeout)?;
+    let cause = match 2 * handling > time {
+        true => format!(
+            "inside {}: the machine may be overloaded, or a lock is held for long",
+            log.server_name(server)
+        ),
+        false => "on the way: the test delays messages, or the machine is overloaded".to_owned(),
+    };
+    Some(format!(
+        "The slowest reply, on line {}, took {}, and an election timeout is about {}. Most of that time passed {cause}.",
+        log.steps[step].line,
+        seconds(time),
+        seconds(timeout)
+    ))
 }
 
 /// Returns the terms in which a candidate reached a majority. One that is cut off campaigns in vain, as it should.

@@ -78,8 +78,8 @@ fn a_dropped_log_opens_just_before_its_fault() {
         page.wait_for("the simulator", async |page| (page.count(".message-log").await == 0).then_some(()))
             .await;
 
-        drop_file(&page, "large.jsonl", CLEAN, 30_000).await;
-        page.wait_for_text("it has more than 20 MiB, the limit of the page").await;
+        drop_file(&page, "large.jsonl", CLEAN, 96_000).await;
+        page.wait_for_text("it has more than 64 MiB, the limit of the page").await;
 
         // An open log doesn't hide why the next file can't be opened.
         drop_file(&page, "clean.jsonl", CLEAN, 1).await;

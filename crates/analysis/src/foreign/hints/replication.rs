@@ -1,6 +1,6 @@
 //! Finds leaders whose requests get a follower or the commit index nowhere.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::Sighting;
 use super::window::{Window, group};
@@ -24,7 +24,7 @@ fn previous_index(call: &Call) -> Option<Index> {
 /// What a follower has refused of one leader since its last success.
 #[derive(Default)]
 struct Refusals<'a> {
-    /// The lowest prevLogIndex in any term, and its refusal.
+    /// The lowest prevLogIndex in any term since the last late reply, and its refusal.
     lowest: Option<(Index, StepId)>,
     /// The latest term with a refusal, and the lowest prevLogIndex whose refusal has reached the leader in it.
     known: Option<(Term, Index)>,
@@ -49,6 +49,10 @@ pub(super) fn find_repeated_refusals(window: &Window) -> Option<Sighting> {
             }
             (Event::Return(_), Some(index)) if is_refused && !window.shown.is_stale(call) => {
                 let refusals = pairs.entry(pair).or_default();
+                // A late refusal can raise nextIndex again. A leader that goes on from there does back up.
+                if refusals.lowest.is_some_and(|(lowest, learnt)| call.sent < learnt && index > lowest) {
+                    *refusals = Refusals::default();
+                }
                 if refusals.lowest.is_none_or(|(lowest, _)| index < lowest) {
                     refusals.lowest = Some((index, step));
                     refusals.repeats.clear();
@@ -148,19 +152,33 @@ fn judge_catch_up(window: &Window, calls: &[&Call]) -> Option<Sighting> {
             .ended
             .is_some_and(|ended| window.between(ended, call.sent) > window.pace.heartbeat.unwrap_or(0) / 2)
     };
-    let (mut moves, mut jumps, mut lowest) = (Vec::new(), 0, previous_index(calls.first()?));
+    let mut moves = Vec::new();
+    let mut jumps = 0;
+    let mut lowest = previous_index(calls.first()?)?;
+    let mut refused = BTreeSet::new();
+    let mut last_step_back = 0;
     for (before, call) in calls.iter().zip(calls.iter().skip(1)) {
-        match previous_index(call)? - previous_index(before)? {
+        let from = previous_index(before)?;
+        let to = previous_index(call)?;
+        refused.extend((before.likely_answer == Answer::No).then_some(from));
+        match to - from {
             0 => {}
-            -1 if previous_index(call) < lowest => moves.push(call),
+            _ if to == lowest - 1 => moves.push(call),
+            // A late refusal makes the leader repeat a step, which is neither progress nor a jump.
+            _ if to >= lowest && refused.contains(&(to + 1)) && call.likely_answer != Answer::Yes => {
+                last_step_back = call.sent
+            }
             1 if is_behind(call) && waits(before, call) => moves.push(call),
             _ => jumps += 1,
         }
-        lowest = lowest.min(previous_index(call));
+        lowest = lowest.min(to);
     }
     let (first, last) = (moves.first()?, moves.last()?);
     let (time, max_delay) = (window.between(first.sent, last.sent), window.pace.max_normal_delay());
-    if moves.len() < MIN_MOVES + jumps || time < max_delay || window.since(last.sent) > max_delay {
+    if moves.len() < MIN_MOVES + jumps
+        || time < max_delay
+        || window.since(last.sent.max(last_step_back)) > max_delay
+    {
         return None;
     }
     let text = format!(

@@ -24,6 +24,28 @@ struct Activity {
     is_down: bool,
 }
 
+impl Activity {
+    /// Returns whether the server has sent nothing since about the time of a step.
+    fn is_silent_since(&self, window: &Window, step: StepId) -> bool {
+        self.sent.is_none_or(|sent| window.between(step, sent) < window.pace.timeout)
+    }
+
+    /// Returns the number of unanswered requests that failed at once, if that shows that the server's process has died.
+    /// A stuck handler would keep its callers waiting.
+    fn count_requests_after_death(&self, window: &Window) -> Option<usize> {
+        let fails_within = |step: StepId, time: u64| {
+            let ended = window.log.call_at(step).and_then(|call| call.ended);
+            ended.is_some_and(|ended| ended > step && window.between(step, ended) < time)
+        };
+        let (first, later) = self.waiting.split_first()?;
+        let failed = later.iter().filter(|step| fails_within(**step, window.pace.timeout / 8)).count();
+        // The first request lasts until the panic has been printed.
+        let has_died =
+            fails_within(*first, window.pace.max_normal_delay()) && self.is_silent_since(window, *first);
+        (has_died && failed >= MIN_WAITING && 2 * failed > later.len()).then_some(failed)
+    }
+}
+
 fn find_activities(window: &Window) -> BTreeMap<ServerId, Activity> {
     let mut servers: BTreeMap<ServerId, Activity> = BTreeMap::new();
     for (step, event, call) in window.events() {
@@ -53,6 +75,28 @@ fn find_activities(window: &Window) -> BTreeMap<ServerId, Activity> {
 }
 
 pub(super) fn find_interrupted_handler(window: &Window) -> Option<Sighting> {
+    find_dead_process(window).or_else(|| find_panic(window))
+}
+
+/// Finds a server whose own process has died, while the tester went on.
+fn find_dead_process(window: &Window) -> Option<Sighting> {
+    let find_death = |(id, server): (ServerId, Activity)| {
+        let failed = server.count_requests_after_death(window)?;
+        Some((server.waiting[0], id, failed))
+    };
+    let (first, id, failed) = find_activities(window).into_iter().filter_map(find_death).min()?;
+    // A tester that tidies up may kill a process just before it tells the network.
+    let call = window.log.call_at(first).filter(|_| window.since(first) >= window.pace.max_normal_delay())?;
+    let text = format!(
+        "{} receives {} from {}, and never answers again. That request fails, and {failed} later ones fail at once, so its process has probably died",
+        window.name(id),
+        window.log.rpc_at(call.sent),
+        window.name(call.from)
+    );
+    Some(Sighting::new(id, first, [Some(call.sent), call.ended], text))
+}
+
+fn find_panic(window: &Window) -> Option<Sighting> {
     window.log.outcome.filter(|outcome| *outcome == Outcome::Panic)?;
     let (log, end) = (window.log, window.end_line()?);
     let is_recent = |step: &StepId| window.between(*step, end) < window.pace.timeout;
@@ -94,8 +138,9 @@ pub(super) fn find_stuck_handler(window: &Window) -> Option<Sighting> {
     let hides_answers = window.calls.iter().any(|call| call.rpc == Rpc::Unknown && call.replied.is_none())
         && window.calls.iter().all(|call| call.replied.is_none());
     let is_stuck = |(id, server): (ServerId, Activity)| {
-        let first = *server.waiting.first()?;
-        let is_silent = server.sent.is_none_or(|sent| window.between(first, sent) < window.pace.timeout);
+        let first =
+            *server.waiting.first().filter(|_| server.count_requests_after_death(window).is_none())?;
+        let is_silent = server.is_silent_since(window, first);
         // A server with a leader may ignore candidates (dissertation, §4.2.3).
         let is_leaders = |step: &StepId| {
             window.log.call_at(*step).is_some_and(|call| matches!(call.rpc, Rpc::Append | Rpc::Snapshot))

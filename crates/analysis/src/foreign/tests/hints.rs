@@ -1,5 +1,7 @@
 //! Each hint with a log that shows it, and a similar log that is healthy.
 
+use rand_core::{Rng, SeedableRng};
+use rand_pcg::Pcg32;
 use serde_json::json;
 
 use super::{Script, append, judge, vote};
@@ -247,4 +249,79 @@ fn commits_and_heartbeats() {
     };
     beating(1).hint("heartbeat-flood", "a sends b 101 requests without entries in 0.101 s.");
     beating(20).hints(&[]);
+}
+
+#[test]
+fn a_dead_process_is_no_stuck_handler() {
+    let failing_after = |millis| {
+        let mut script = Script::led();
+        script.repeat(20, 50, |script, _| {
+            script.append("ab", 1, (1, 1), &[], 1, true).send(
+                "ac",
+                "AppendEntries",
+                append(1, (1, 1), &[], 1),
+            );
+            let id = script.calls;
+            script.event("receive", id).wait(millis).event("lost", id)
+        });
+        script
+    };
+    let text = "c receives AppendEntries from a, and never answers again. That request fails, and 19 later ones fail at once, so its process has probably died.";
+    failing_after(14).hint("died-in-handler", text);
+    failing_after(14).restart("c").hints(&[]);
+    failing_after(200).hints(&["handler-stuck"]);
+}
+
+/// Lets a leader set prevLogIndex below each refused one by `step`, while two thirds of the replies are up to 2 s late.
+fn back_up_with_late_replies(seed: u64, step: i64) -> Script {
+    let mut random = Pcg32::seed_from_u64(seed);
+    let mut script = Script::led();
+    script.append("ab", 1, (1, 1), &[1; 199], 1, true);
+    let mut previous = 200;
+    let mut late = Vec::new();
+    for round in 0..100 {
+        script.wait(100).append("ab", 1, (200, 1), &[], 200, true);
+        script.send("ac", "AppendEntries", append(1, (previous, 1), &[], 200));
+        let id = script.calls;
+        script
+            .event("receive", id)
+            .line(json!({"event": "reply", "id": id, "body": {"Term": 1, "Success": false}}));
+        let longest = 1 + random.next_u32() % 20;
+        let delay = if random.next_u32().is_multiple_of(3) { 0 } else { 2 + random.next_u32() % longest };
+        late.push((round + delay, id, previous));
+        for (_, id, refused) in late.iter().filter(|(due, ..)| *due == round) {
+            script.event("return", *id);
+            previous = refused - step;
+        }
+    }
+    script
+}
+
+#[test]
+fn late_replies_do_not_hide_how_a_leader_backs_up() {
+    for seed in 0..8 {
+        back_up_with_late_replies(seed, 0).hints(&["no-back-up"]);
+        back_up_with_late_replies(seed, 1).hints(&["slow-catch-up"]);
+        back_up_with_late_replies(seed, 3).hints(&[]);
+    }
+}
+
+#[test]
+fn the_slowest_reply_is_stated_if_it_exceeds_a_timeout() {
+    let describe = |handling, travelling| {
+        let mut script = Script::led();
+        script.send("ac", "AppendEntries", append(1, (1, 1), &[], 1)).event("receive", 7).wait(handling);
+        script.line(json!({"event": "reply", "id": 7, "body": {"Term": 1, "Success": true}}));
+        script.wait(travelling).event("return", 7).judge().progress().sentences[1..].concat()
+    };
+    let start = "The slowest reply, on line 31, took 2.800 s, and an election timeout is about 0.200 s. Most of that time passed";
+    assert_eq!(
+        describe(2_700, 100),
+        format!("{start} inside c: the machine may be overloaded, or a lock is held for long.")
+    );
+    assert_eq!(
+        describe(100, 2_700),
+        format!("{start} on the way: the test delays messages, or the machine is overloaded.")
+    );
+    assert_eq!(describe(100, 50), "");
 }
