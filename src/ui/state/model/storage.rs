@@ -80,6 +80,8 @@ pub enum StorageMsg {
         name: String,
         text: Result<String, String>,
     },
+    /// Gives up the open run's changes, which the storage has refused.
+    Discard,
     SaveBackup,
     /// The text of the backup file, or why there can be none.
     BackupWritten(Result<String, String>),

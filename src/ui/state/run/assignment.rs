@@ -8,13 +8,13 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::editing::Edit;
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::lesson::LessonMsg;
-use crate::ui::state::model::lesson::progress::Progress;
 use crate::ui::state::model::log_editor::LogEditorMsg;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::parameters::Parameters;
 use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::run::storage::backup;
 use crate::words::language::{Slot, phrase, translate};
 use crate::words::with_gap;
 
@@ -99,7 +99,7 @@ pub(crate) fn lock_against(model: &Model, msg: &Msg) -> Option<Lock> {
 /// Returns the lock that would forbid a message.
 fn forbidding_lock(msg: &Msg) -> Option<Lock> {
     match msg {
-        Msg::Runs(RunsMsg::Opened { text: Ok(text), .. }) if Progress::is_progress_file(text) => None,
+        Msg::Runs(RunsMsg::Opened { text: Ok(text), .. }) if backup::has_header(text) => None,
         Msg::Runs(
             RunsMsg::New
             | RunsMsg::Begin { .. }

@@ -20,6 +20,7 @@ use crate::ui::state::model::branches::Branches;
 use crate::ui::state::model::console::line::LineContent;
 use crate::ui::state::model::msg::SideEffect;
 use crate::ui::state::model::playlist::{Playlist, PlaylistEdit};
+use crate::ui::state::model::storage::Request;
 use crate::ui::state::model::time::playback::Pause;
 use crate::ui::state::time::playhead::{Playhead, playhead};
 use crate::ui::state::tools::runs::opening::{on_text_loaded, start_from_script};
@@ -145,6 +146,25 @@ fn rename(runs: &mut Runs, branches: &mut Branches, playlist: &mut Playlist, nam
 fn delete(model: &mut Model, name: String) {
     model.runs.said = format!("{name} is deleted.");
     model.playlist.names.retain(|other| *other != name);
+    drop_copies(model, &name);
+    let had_no_room = model.runs.trouble.is_some();
+    model.errands.push(SideEffect::ForgetRun(name));
+    // Try saving the open run again, because there may be space now.
+    if had_no_room {
+        schedule_save(model);
+    }
+}
+
+/// Closes the open run without the changes that couldn't be saved. A version that was stored earlier stays.
+fn discard_changes(model: &mut Model) {
+    let name = model.runs.name.clone();
+    drop_copies(model, &name);
+    model.pending.borrow_mut().runs.remove(&name);
+    model.request_storage(Request::Refresh);
+}
+
+/// Closes a run if it is open, and removes it from what Back and Undo return to.
+fn drop_copies(model: &mut Model, name: &str) {
     if name == model.runs.name {
         let dialog = model.screen.dialog;
         model.runs.trouble = None;
@@ -155,15 +175,9 @@ fn delete(model: &mut Model, name: String) {
         model.pending.borrow_mut().closing.retain(|(closed, _)| *closed != name);
         model.screen.dialog = dialog;
     }
-    model.visit.forget_run(&name);
+    model.visit.forget_run(name);
     model.branches.undo_stack.retain(|step| step.run_name != name);
     model.branches.redo_stack.retain(|step| step.run_name != name);
-    let had_no_room = model.runs.trouble.is_some();
-    model.errands.push(SideEffect::ForgetRun(name));
-    // Try saving the open run again, because there may be space now.
-    if had_no_room {
-        schedule_save(model);
-    }
 }
 
 impl Model {

@@ -9,10 +9,11 @@ use crate::ui::state::model::activity::{Activity, Move, PlaceId, Story};
 use crate::ui::state::model::bookmark::Kind;
 use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::notice::Notice;
+use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::model::storage::StorageMsg;
 use crate::ui::state::model::visit::{Place, Snapshot, Visit};
 use crate::ui::state::run::autosave;
 use crate::ui::state::shell::visit::{bookmark, visitor};
-use crate::ui::state::tools::runs::RunsMsg;
 use crate::words::language::phrase;
 
 /// The number of places that are remembered. An older one opens afresh from its address, and its run stays saved.
@@ -68,7 +69,7 @@ fn open(model: &mut Model, activity: Activity) -> bool {
     ) && (model.activity().is_own() || !autosave::needs_saving(model));
     if !is_glance && !autosave::may_leave(&mut model.runs) {
         // The storage is full or forbidden, so the visitor has to choose.
-        let discard = Msg::Runs(RunsMsg::Forget(model.runs.name.clone()));
+        let discard = Msg::Stage(StageMsg::Storage(StorageMsg::Discard));
         model.notice = Some(Notice::new(model.runs.said.clone(), phrase!("notice.discard").text(), discard));
         return false;
     }

@@ -76,6 +76,18 @@ fn a_run_that_makes_way_is_kept_and_a_notice_leads_back_to_it() {
 }
 
 #[test]
+fn discarding_what_does_not_fit_keeps_the_version_that_was_stored() {
+    let mut tab = tab_with_a_run();
+    let stored = tab.storage.runs();
+    tab.storage.leave_room(0);
+    type_line(&mut tab, "kill S2");
+    tab.click_link(QUESTION);
+    press_offer(&mut tab);
+    assert!(statements(&tab.model).is_empty() && !tab.model.has_unsaved_work());
+    assert_eq!(tab.storage.runs(), stored);
+}
+
+#[test]
 fn an_idle_tab_offers_the_newer_version_of_its_run_and_shows_it_after_a_reload() {
     let ways: [fn(&mut Tab); 2] = [press_offer, Tab::reload];
     for catch_up in ways {

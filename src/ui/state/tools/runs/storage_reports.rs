@@ -35,6 +35,7 @@ pub(crate) fn update(model: &mut Model, msg: StorageMsg) -> Option<Msg> {
         StorageMsg::FileRead { name, text } => {
             return Some(Msg::Runs(RunsMsg::Opened { name: model.runs.unique_name(&name), text }));
         }
+        StorageMsg::Discard => super::discard_changes(model),
         StorageMsg::SaveBackup => model.request_storage(Request::SaveBackup),
         StorageMsg::BackupWritten(Ok(text)) => {
             model.errands.push(SideEffect::HandOver { name: backup::FILE_NAME.into(), text });
