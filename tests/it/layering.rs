@@ -117,8 +117,7 @@ fn layers_point_one_way() {
 #[test]
 fn the_audits_work_out_what_is_true_without_the_module_facts() {
     // These only fetch or name what is being checked.
-    let allowed =
-        ["crate::facts::label;", "crate::facts::change_in;", "crate::facts::{SavedEntries, Status};"];
+    let allowed = ["crate::facts::label;", "crate::facts::change_in;"];
     for (file, text) in files_of("story/audit").into_iter().chain(files_of("diagram/audit")) {
         let rest = allowed.iter().fold(text, |text, import| text.replace(import, ""));
         assert!(!rest.contains("crate::facts"), "{}", file.display());
