@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { gzipSync } from 'node:zlib';
+import { gzipAsync } from '@gfx/zopfli';
 import { build } from 'esbuild';
 
 const [coreFolder, packageFolder, version] = process.argv.slice(2);
@@ -21,8 +21,8 @@ const corePlugin = {
   setup({ onResolve, onLoad }) {
     onResolve({ filter: /^raftarium:core$/ }, () => ({ path: path.resolve(coreFolder, 'core.js') }));
     onResolve({ filter: /^raftarium:wasm$/ }, () => ({ path: path.resolve(coreFolder, 'core_bg.wasm') }));
-    onLoad({ filter: /\.wasm$/ }, (file) => ({
-      contents: gzipSync(readFileSync(file.path), { level: 9 }),
+    onLoad({ filter: /\.wasm$/ }, async (file) => ({
+      contents: await gzipAsync(readFileSync(file.path), {}),
       loader: 'base64',
     }));
   },

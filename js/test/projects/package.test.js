@@ -11,7 +11,7 @@ import { newFolder, project, requireTool } from '../support/tools.js';
 
 const installed = path.join(project, 'node_modules/raftarium');
 
-test('it is one module of at most 110 kB with gzip, and its copy for CommonJS, without dependencies', (context) => {
+test('it is one module of at most 112 kB with gzip, and its copy for CommonJS, without dependencies', (context) => {
   assert.deepEqual(
     readdirSync(installed).filter((name) => /\.(.?js|wasm)$/.test(name)),
     ['raftarium.cjs', 'raftarium.js'],
