@@ -23,11 +23,11 @@ pub(crate) fn view(status: &str, send: &Callback<Msg>) -> Html {
         <section class="kept">
             <h3>{ phrase!("backup.title").text() }</h3>
             <p>{ phrase!("backup.why").text() }</p>
+            <p role="status"><b>{ status }</b></p>
             <p class="row">
                 { button("btn", phrase!("backup.save").text(), Msg::Stage(StageMsg::Storage(StorageMsg::SaveBackup)), send) }
                 <label class="btn">{ phrase!("backup.open").text() }<input class="out-of-sight" type="file" {onchange} /></label>
             </p>
-            <p role="status">{ status }</p>
         </section>
     }
 }

@@ -88,9 +88,15 @@ fn saved_run_row(
         let name = name.clone();
         move |_: MouseEvent| Msg::Runs(RunsMsg::Open(name.clone()))
     });
-    let delete = send.reform({
+    // After the first click of a double click, the next run's button is under the pointer.
+    let delete = Callback::from({
         let name = name.clone();
-        move |_: MouseEvent| Msg::Runs(RunsMsg::Forget(name.clone()))
+        let send = send.clone();
+        move |click: MouseEvent| {
+            if click.detail() < 2 {
+                send.emit(Msg::Runs(RunsMsg::Forget(name.clone())));
+            }
+        }
     });
     let is_open = *name == runs.name;
     let label = if is_open { phrase!("runs.open_now").text() } else { phrase!("runs.open").text() };

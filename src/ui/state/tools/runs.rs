@@ -144,9 +144,9 @@ fn rename(runs: &mut Runs, branches: &mut Branches, playlist: &mut Playlist, nam
 }
 
 fn delete(model: &mut Model, name: String) {
-    model.runs.said = format!("{name} is deleted.");
     model.playlist.names.retain(|other| *other != name);
     drop_copies(model, &name);
+    model.runs.said = format!("{name} is deleted.");
     let had_no_room = model.runs.trouble.is_some();
     model.errands.push(SideEffect::ForgetRun(name));
     // Try saving the open run again, because there may be space now.
