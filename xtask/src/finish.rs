@@ -82,7 +82,7 @@ fn join_styles(page: &Path) -> Outcome {
         html.lines().partition(|line| linked_stylesheet(line).is_some());
     let (mut first, mut whole) = (String::new(), String::new());
     for name in links.iter().filter_map(|line| linked_stylesheet(line)) {
-        let style = without_comments(&read(&page.join(name))?);
+        let style = without_spaces(&without_comments(&read(&page.join(name))?));
         whole += &style;
         if !DEFERRED_STYLESHEETS.iter().any(|later| name.starts_with(&format!("{later}-"))) {
             first += &style;
@@ -107,6 +107,33 @@ fn without_comments(style: &str) -> String {
         .map(str::trim)
         .filter(|line| !line.is_empty())
         .fold(String::new(), |all, line| all + line + "\n")
+}
+
+/// Removes the white space around a stylesheet's punctuation. Strings stay, and so does the space of an empty value such as
+/// `--dark: ;`, with which the themes switch colours.
+fn without_spaces(style: &str) -> String {
+    let mut short = String::new();
+    let mut quote = None;
+    let mut letters = style.chars().peekable();
+    while let Some(letter) = letters.next() {
+        let next = letters.peek().copied();
+        match letter {
+            '\\' => {
+                short.push(letter);
+                short.extend(letters.next());
+                continue;
+            }
+            _ if quote == Some(letter) => quote = None,
+            _ if quote.is_some() => {}
+            '"' | '\'' => quote = Some(letter),
+            ' ' | '\n' if matches!(next, Some(';' | ')')) => {}
+            ' ' | '\n' if next == Some('{') || short.ends_with(['{', '}', ';', ',', ':']) => continue,
+            '}' if short.ends_with(';') && !short.ends_with(" ;") => _ = short.pop(),
+            _ => {}
+        }
+        short.push(letter);
+    }
+    short
 }
 
 /// Strips comment lines and indentation from a script.
@@ -222,6 +249,14 @@ mod tests {
         assert_eq!(without_comments("/* a */\np { b: c; /* d\n */ }\n\n  q {}"), "p { b: c;  }\nq {}\n");
         let script = "/**\n * Says.\n */\nfunction a() {\n    // no\n    return 1;\n}\n";
         assert_eq!(strip_script(script), "function a() {\nreturn 1;\n}\n");
+    }
+
+    #[test]
+    fn only_spaces_without_a_meaning_are_removed() {
+        let style =
+            "a :is(b, c) {\ntop: calc(1px + 2px);\ncontent: '\\', {';\n}\nd { e: var(--f, ); --dark: ; }\n";
+        let short = "a :is(b,c){top:calc(1px + 2px);content:'\\', {'}d{e:var(--f, );--dark: ;}";
+        assert_eq!(without_spaces(style), short);
     }
 
     #[test]

@@ -5,21 +5,25 @@ use std::cmp::Reverse;
 use std::collections::{BTreeSet, HashMap, VecDeque};
 
 /// Length of the byte sequences ("words") that are compared.
-const WORD_BYTES: usize = 6;
+const WORD_BYTES: usize = 5;
 /// Words that occur in more functions than this are ignored.
 const MAX_WORD_FREQUENCY: usize = 100;
-/// Roughly the size of gzip's window.
-const GZIP_WINDOW: usize = 30_000;
+/// The nearer part of gzip's window of 32 KiB, where a match takes fewer bits.
+const GZIP_WINDOW: usize = 20_000;
+/// Added to each body's length, so that a long body with many matches goes before a tiny one.
+const LENGTH_BIAS: usize = 600;
 
 /// Returns the indexes of the bodies in an order that compresses better.
 pub fn order_by_similarity(bodies: &[&[u8]]) -> Vec<usize> {
     let (words, holders) = index_words(bodies);
-    // How often each word occurs in the window, and how many of each body's words are in it.
+    // How often each word occurs in the window, and the weight of each body's words that are in it.
     let (mut near, mut found) = (vec![0; holders.len()], vec![0; bodies.len()]);
     let (mut before, mut length) = (VecDeque::new(), 0);
     let mut left: BTreeSet<usize> = (0..bodies.len()).collect();
     let mut order = Vec::new();
-    let share = |found: usize, body: usize| found * 1_000_000 / (bodies[body].len() + 60);
+    let share = |found: usize, body: usize| found * 1_000 / (bodies[body].len() + LENGTH_BIAS);
+    // A rare word counts more, because it has fewer other chances to be matched.
+    let weight = |word: usize| 1_000 / holders[word].len();
     while let Some(&next) = left.iter().max_by_key(|&&body| (share(found[body], body), Reverse(body))) {
         left.remove(&next);
         order.push(next);
@@ -28,7 +32,7 @@ pub fn order_by_similarity(bodies: &[&[u8]]) -> Vec<usize> {
         for &word in &words[next] {
             near[word] += 1;
             if near[word] == 1 {
-                holders[word].iter().for_each(|&body| found[body] += 1);
+                holders[word].iter().for_each(|&body| found[body] += weight(word));
             }
         }
         while length > GZIP_WINDOW && before.len() > 1 {
@@ -37,7 +41,7 @@ pub fn order_by_similarity(bodies: &[&[u8]]) -> Vec<usize> {
             for &word in &words[gone] {
                 near[word] -= 1;
                 if near[word] == 0 {
-                    holders[word].iter().for_each(|&body| found[body] -= 1);
+                    holders[word].iter().for_each(|&body| found[body] -= weight(word));
                 }
             }
         }
