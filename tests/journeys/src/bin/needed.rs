@@ -78,7 +78,7 @@ const FAKE_TIMING: &str = "Storage.prototype.setItem = () => {};
 /// Runs until shortly after startup or the first leader, and returns the coverage marks, which are exports of
 /// the page's module. It waits inside the page, because polling from outside would let the page run too far.
 ///
-/// It also sends harmless pointer, focus, resize and unload events, whose handlers cannot wait for the rest
+/// It also sends harmless pointer, focus, resize, load and unload events, whose handlers cannot wait for the rest
 /// of the code.
 const COLLECT_COVERAGE: &str = "const [begins, frames, after, done] = arguments;
 (async () => {
@@ -92,7 +92,7 @@ const COLLECT_COVERAGE: &str = "const [begins, frames, after, done] = arguments;
     }
     for (const element of document.querySelectorAll('.log-rows, .sheet, .history, .output'))
         element.dispatchEvent(new Event('scroll'));
-    for (const type of ['resize', 'blur', 'focus', 'mouseup']) dispatchEvent(new Event(type));
+    for (const type of ['resize', 'blur', 'focus', 'mouseup', 'pageshow']) dispatchEvent(new Event(type));
     document.dispatchEvent(new Event('visibilitychange'));
     let left = frames;
     await until(() => begins ? --left < 0 : time() >= since + after);
