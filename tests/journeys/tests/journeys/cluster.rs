@@ -97,8 +97,18 @@ async fn entry(page: &Page, server: &str, key: &str) -> Option<Entry> {
 
 /// Returns the number of frames watched, and in how many of them the dots, the ring's elements and the clock changed.
 /// The script watches at least 40 frames, and continues until each of the three has changed.
+///
+/// On a busy machine Yew interrupts a slow render, and the page then skips frames on purpose. So the script stops the
+/// clock by which Yew times a render, and gives each frame 16 ms.
 const COUNT_CHANGES: &str =
     "const done = arguments[0], counts = [0, 0, 0], find = name => document.querySelector(name);
+    const requestFrame = requestAnimationFrame, date = Date.now();
+    let realTime, frameTime;
+    Date.now = () => date;
+    window.requestAnimationFrame = callback => requestFrame(time => {
+        if (time !== realTime) [realTime, frameTime] = [time, (frameTime ?? time) + 16];
+        callback(frameTime);
+    });
     const read = () => [
         find('canvas.crowd').toDataURL(),
         find('[data-flights]').dataset.flights + find('.hits').innerHTML,
