@@ -59,16 +59,18 @@ async function loadLanguage() {
   );
 }
 
-// Replaces a release's small first stylesheet by the complete one.
+const lacksStyles = () => !getComputedStyle(page).getPropertyValue('--ink');
+
+// Adds a release's second stylesheet, and the first one again if that didn't arrive.
 async function loadStyles() {
   const first = document.getElementById('first');
   if (!first) return;
-  const link = (href) =>
+  const link = (side) => (href) =>
     new Promise((onload, onerror) => {
-      first.after(Object.assign(document.createElement('link'), { rel: 'stylesheet', href, onload, onerror }));
+      first[side](Object.assign(document.createElement('link'), { rel: 'stylesheet', href, onload, onerror }));
     });
-  await load(at(style), link);
-  first.remove();
+  await Promise.all([lacksStyles() && load(at(first.href), link('before')), load(at(style), link('after'))]);
+  first.removeAttribute('id');
 }
 
 // After a panic, keep events away from the app. These listeners are registered first, so they run before the app's.
@@ -185,8 +187,7 @@ if (typeof WebAssembly === 'undefined') {
   try {
     const isTranslated = await (globalThis.isTranslated = loadLanguage());
     // A query or fragment can open any view, so it needs all styles.
-    const lacksStyles = !getComputedStyle(page).getPropertyValue('--ink');
-    const needsAll = isCached || isTranslated || location.search || location.hash || lacksStyles;
+    const needsAll = isCached || isTranslated || location.search || location.hash || lacksStyles();
     isFirstVisit = !needsAll;
     if (needsAll) await loadStyles();
     else if (later.length > 0) page.dataset.begins = '';

@@ -73,8 +73,9 @@ const DEFERRED_STYLESHEETS: [&str; 23] = [
     "why",
 ];
 
-/// Joins the stylesheets into a small one for the first screen and a complete one that replaces it. This saves requests
-/// and compresses better.
+/// Joins the stylesheets into a small one for the first screen and a second one that makes the styles whole. This saves
+/// requests and compresses better. The second has everything from the first deferred sheet on, so that rules override each
+/// other in the same order as in `index.html`.
 fn join_styles(page: &Path) -> Outcome {
     let index = page.join("index.html");
     let html = read(&index)?;
@@ -83,8 +84,11 @@ fn join_styles(page: &Path) -> Outcome {
     let (mut first, mut whole) = (String::new(), String::new());
     for name in links.iter().filter_map(|line| linked_stylesheet(line)) {
         let style = without_spaces(&without_comments(&read(&page.join(name))?));
-        whole += &style;
-        if !DEFERRED_STYLESHEETS.iter().any(|later| name.starts_with(&format!("{later}-"))) {
+        let is_deferred = DEFERRED_STYLESHEETS.iter().any(|later| name.starts_with(&format!("{later}-")));
+        if is_deferred || !whole.is_empty() {
+            whole += &style;
+        }
+        if !is_deferred {
             first += &style;
         }
         fs::remove_file(page.join(name)).map_err(|error| format!("{name}: {error}"))?;

@@ -1,4 +1,4 @@
-// Returns the rules of the page's stylesheet that apply to the given screens, at any size. It cuts up the text, because
+// Returns the rules of the page's stylesheets that apply to the given screens, at any size. It cuts up the text, because
 // the browser's own form of a rule loses prefixed properties and some shorthands.
 const [screens, done] = arguments;
 const all = document.createElement('template');
@@ -28,7 +28,7 @@ const keep = text => [...rules(text)].map(([head, body]) => {
   return body && `${head}{${body.trim()}}`;
 }).join('');
 
-fetch(document.querySelector('script[data-style]').dataset.style)
-  .then(file => file.text())
-  .then(keep)
+const sheets = [document.querySelector('link[href*="/first-"]').href, document.querySelector('script[data-style]').dataset.style];
+Promise.all(sheets.map(async sheet => (await fetch(sheet)).text()))
+  .then(texts => keep(texts.join('')))
   .then(done, error => done({ error: String(error) }));
