@@ -79,6 +79,8 @@ impl App {
             ("has-events", layout.tool == Some(Tool::Events)),
             ("has-feedback", matches!(model.learning.at.answer, AnswerState::Told(..))),
             ("has-transcript", field::shows_transcript(model)),
+            ("has-mistake", model.stage.mistake.is_some()),
+            ("is-challenge", is_lesson && model.learning.lesson.is_none() && model.learning.sheet.is_some()),
             ("folds-logs", lesson::subject::folds_logs(&model.learning)),
             ("is-bare", layout.host != Host::Page),
             ("embedded", layout.host == Host::Embedded),

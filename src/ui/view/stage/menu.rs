@@ -1,17 +1,14 @@
 //! The menu of a pressed server, link, message or client.
 
+mod placement;
+
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::ui::base::selection::Selection;
 use crate::ui::browser::document;
-use crate::ui::draw::geometry::popup;
-use crate::ui::draw::geometry::rect::Rect;
-use crate::ui::draw::geometry::{Point, Size};
-use crate::ui::draw::glyph::px;
 use crate::ui::draw::icons::{self, OutlineIcon};
-use crate::ui::draw::motion::AnimatedStyle;
 use crate::ui::state::first_screen::stage::menu::{self, Menu, MenuItem};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::layout::Tool;
@@ -25,9 +22,6 @@ use crate::ui::view::inspector::packet::name_entries;
 use crate::ui::view::stage::{find_all, use_measure};
 use crate::words;
 use crate::words::language::phrase;
-
-/// The number of messages that a menu tries not to cover.
-const MAX_AVOIDED_MESSAGES: usize = 24;
 
 /// Draws the open menu, if there is one.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
@@ -65,10 +59,9 @@ struct Props {
 fn PressMenu(Props { menu, sentence, servers, is_expanded, send }: &Props) -> Html {
     let ((area, size), node) = (use_measure(), use_node_ref());
     let is_expanded = *is_expanded;
-    // The menu isn't moved when only the server's state changes, because the user may be moving the pointer to an item.
     let (placed, shape) = ((area.clone(), node.clone()), (*servers, size, is_expanded, menu.items.len()));
     use_effect_with((menu.subject, shape), move |(pressed, _)| {
-        place(&placed.0, &placed.1, *pressed);
+        placement::keep_placed(placed.0, placed.1, *pressed)
     });
     use_effect_with((node.clone(), menu.subject), |(node, _)| borrow_focus(node));
     use_effect_with(is_expanded, |_| focus_revealed_action());
@@ -98,37 +91,6 @@ fn PressMenu(Props { menu, sentence, servers, is_expanded, send }: &Props) -> Ht
             </div>
         </div>
     }
-}
-
-/// Moves the menu to where it covers as few servers, messages and buttons as possible. Returns `None` if the menu
-/// isn't in the page.
-fn place(area: &NodeRef, menu: &NodeRef, pressed: Selection) -> Option<()> {
-    let field = area.cast::<Element>()?.get_bounding_client_rect();
-    let rect_of = |element: &Element| {
-        let it = element.get_bounding_client_rect();
-        let center =
-            Point { x: it.x() + it.width() / 2.0 - field.x(), y: it.y() + it.height() / 2.0 - field.y() };
-        Rect { center, size: Size { width: it.width(), height: it.height() } }
-    };
-    let party = |name: String| format!(".hit:is([data-server={name}], [data-client={name}])");
-    let selector = match pressed {
-        Selection::Server(id) | Selection::Entry(id, _) => party(id.to_string()),
-        Selection::Client(id) => party(id.to_string()),
-        Selection::Link(ends) => [ends.from, ends.to].map(|end| party(end.to_string())).join(","),
-        Selection::Message(id) => format!(".message.selected, [data-arrow='{}']", id.0),
-        Selection::Event(_) => return None,
-    };
-    let pressed: Vec<Rect> = find_all(&selector).iter().map(rect_of).collect();
-    let discs: Vec<Rect> = find_all(".hit[data-server]").iter().map(rect_of).collect();
-    let size = Size { width: field.width(), height: field.height() };
-    let mut others = find_all(".act, .seat, .network-control, .why-button, .guide, .tool");
-    others.extend(find_all(".message:not(.quiet) .form").into_iter().take(MAX_AVOIDED_MESSAGES));
-    let others: Vec<Rect> = others.iter().map(rect_of).collect();
-    let placed = popup::place(rect_of(&menu.cast()?).size, size, &pressed, &discs, &others);
-    let corner = placed.corner();
-    AnimatedStyle::of(menu, "--x")?.set(format!("{}px", px(corner.x)));
-    AnimatedStyle::of(menu, "--y")?.set(format!("{}px", px(corner.y)));
-    Some(())
 }
 
 /// Moves the keyboard's focus from the ring into the menu. Returns what gives it back when the menu closes.

@@ -10,6 +10,11 @@ use crate::ui::state::tools::screen::{self, Panel, Rail};
 
 pub(crate) fn toggle(screen: &mut Screen, selection: &mut Option<Selection>, pane: Pane) {
     match pane.tool() {
+        // A small screen shows the list of events in the History's place, so the list must close for the History to appear.
+        None if pane == Pane::History && screen.is_small && screen.tool() == Some(Tool::Events) => {
+            screen.close_tool();
+            screen.open.set(pane, true);
+        }
         None => screen.open.set(pane, !screen.open.has(pane)),
         Some(tool) if screen.tool() == Some(tool) => screen::close_tool(screen, selection),
         Some(tool) => screen.open_tool(tool),
