@@ -1,7 +1,18 @@
 //! Plays the same random schedules on our core and on raft-rs, and compares all servers after every step.
 //!
 //! The two cores send different messages, so a schedule only says what is done and which messages get through. After
-//! each step all of those are delivered. `README.md` lists the known differences and how they are kept out.
+//! each step all of those are delivered.
+//!
+//! These differences are by design, and are kept out of the comparison:
+//!
+//! | situation | ours | raft-rs | in the comparison |
+//! |---|---|---|---|
+//! | a request of an older term | refused with the current term | ignored by default | such requests are dropped for both cores |
+//! | a vote request in a term whose leader is known | granted if the server hasn't voted yet | refused | votes are compared only in terms without a leader |
+//! | the commit index | not stored; spread by leaders | stored; also spread with votes | reset at a restart; compared once it points to an entry of the current term |
+//! | a majority refuses a candidate | stays a candidate | becomes a follower | only leadership is compared |
+//! | a command at a follower | refused with a hint | forwarded | only leaders get commands |
+//! | a new configuration | in force when appended | in force when applied | the schedules have no membership changes |
 
 mod ours;
 mod raft_rs;

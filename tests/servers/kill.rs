@@ -2,6 +2,9 @@
 //!
 //! `RAFTARIUM_LONG_RUNS=1 SEED=7 MINUTES=60 cargo test --release --test servers kill -- --nocapture` runs rounds with that seed and the
 //! following ones for an hour.
+//!
+//! The replacements include two mistakes: starting the old name with an empty folder, and joining two machines under one
+//! new name. Backups are restored into separate clusters. The history's times come from the test's own clock.
 
 mod nemesis;
 

@@ -23,9 +23,10 @@ macro_rules! documents {
 
 /// The name and text of each file in `docs/`.
 const DOCUMENTS: &[(&str, &str)] = documents! {
-    "README" "cli" "clients" "differences" "exports" "faults" "first-lesson" "formats" "history" "inside" "installing"
-    "languages" "lessons" "library" "library-design" "library-operations" "library-raftq" "links" "page" "picture"
-    "practice" "publishing" "puzzles" "recordings" "releases" "script" "search" "servers" "store" "teaching"
+    "README" "cli" "clients" "differences" "exports" "extending" "faults" "first-lesson" "formats" "history" "inside"
+    "installing" "judge" "languages" "lessons" "library" "library-design" "library-operations" "library-raftq"
+    "links" "message-logs" "page" "picture" "plans" "practice" "publishing" "puzzles" "recordings" "releases"
+    "script" "search" "server-design" "server-reference" "servers" "store" "teaching" "translation-files"
     "upgrading" "your-own-raft"
 };
 

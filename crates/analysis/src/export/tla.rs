@@ -14,6 +14,27 @@
 //! An etcd cluster starts in term 1 with one entry per member; ours starts in term 0 with an empty log. The trace adds
 //! those entries, raises all terms by one and all indexes by the number of members. A run that uses `given` is traced
 //! unchanged.
+//!
+//! The specification has no joint configurations, so a joint change of one voter is traced as a simple change. Appending
+//! its first entry is the `ChangeConf`, appending the second is a `Replicate`, and applying that is the `ApplyConfChange`.
+//!
+//! | Raftarium | etcd |
+//! |---|---|
+//! | the cluster begins | `InitState`, `BecomeFollower`, `ApplyConfChange`, `Ready` for each server |
+//! | a server starts again | `InitState` |
+//! | a write ends, or a message is sent without a write | `Ready` |
+//! | an election begins | `BecomeCandidate` |
+//! | an election is won | `BecomeLeader` |
+//! | a server adopts a term or steps down | `BecomeFollower` |
+//! | the leader appends a command or its no-op | `Replicate` |
+//! | the leader appends a configuration | `ChangeConf` |
+//! | the leader's commitIndex rises | `Commit` |
+//! | a configuration is applied | `ApplyConfChange` |
+//! | AppendEntries, or the last chunk of InstallSnapshot | `SendAppendEntriesRequest` and `ReceiveAppendEntriesRequest`, with a message of type `MsgApp` or `MsgSnap` |
+//! | the reply to either | `SendAppendEntriesResponse` and `ReceiveAppendEntriesResponse`, with `MsgAppResp` |
+//! | RequestVote | `SendRequestVoteRequest` and `ReceiveRequestVoteRequest`, with `MsgVote` |
+//! | the reply to RequestVote | `SendRequestVoteResponse` and `ReceiveRequestVoteResponse`, with `MsgVoteResp` |
+//! | a candidate's own vote, or a leader's new entry, has reached its disk | The server receives a `MsgVoteResp` or `MsgAppResp` from itself, which is how etcd counts a server's own vote or copy |
 
 mod records;
 mod stamps;

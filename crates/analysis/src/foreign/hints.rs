@@ -2,6 +2,24 @@
 //!
 //! A hint is no accusation: it states what the log shows, and what usually causes that. Its thresholds come from the
 //! run's own [`pace`], and most hints look only at the [`window`] in which the cluster should have made progress.
+//!
+//! # Thresholds
+//!
+//! A *timeout* is the servers' usual election timeout, and at least three heartbeat intervals. *A while* is one and a
+//! half timeouts, and at least eight heartbeat intervals.
+//!
+//! | hint | threshold |
+//! |---|---|
+//! | `handler-stuck`, `commit-stuck`, `never-applied`, a dead process | A while |
+//! | `no-step-down`, `term-not-told`, `no-back-up` | Five times, over a while. A late refusal of a higher index restarts the count of `no-back-up` |
+//! | `nobody-campaigns` | The last four timeouts, and at least 2 s. Eight timeouts unless the log says that the test failed |
+//! | `voter-never-campaigns` | Five terms, over the last four timeouts or more |
+//! | `vote-withheld` | Three terms. The voter's own RequestVotes show where its log ends |
+//! | `timer-not-reset` | Within a third of a timeout, three times, and in over two thirds of the elections that the server starts while it has a leader |
+//! | `slow-catch-up` | Ten steps, over a while. Steps that are repeated after a late reply don't count |
+//! | `heartbeat-flood` | Counted within a second, but within at least one timeout and at most eight |
+//!
+//! A test that passed never gets `nobody-campaigns`, `never-applied` or `slow-catch-up`.
 
 mod applies;
 mod elections;

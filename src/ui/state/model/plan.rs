@@ -1,4 +1,4 @@
-//! The lecture plans of `docs/teaching.md`, as lists of steps.
+//! The lecture plans of `docs/plans.md`, as lists of steps.
 
 use crate::ui::state::model::lesson::link::Link;
 use crate::words::language::phrase;

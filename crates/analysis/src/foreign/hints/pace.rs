@@ -37,7 +37,7 @@ impl Pace {
     }
 
     /// Returns how long a server may take for something that needs no election, such as stepping down or applying an
-    /// entry. A longer delay can cause a hint. The manual calls this time "a while".
+    /// entry. A longer delay can cause a hint. The list of thresholds calls this time "a while".
     pub(super) fn max_normal_delay(self) -> u64 {
         (3 * self.timeout / 2).max(8 * self.heartbeat.unwrap_or(0))
     }

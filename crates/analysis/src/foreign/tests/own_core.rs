@@ -1,4 +1,12 @@
 //! Judges random runs of our own core, written as other people would write them, and with their steps torn apart.
+//!
+//! The runs have crashes, partitions, snapshots and pre-votes, and a third of them have timeouts ten times as long. Their
+//! lines are written early or late, as on a busy machine. The tests require that:
+//!
+//! - no correct run has a fault;
+//! - no correct run gets a hint, except `handler-stuck` for a server that is paused or has a faulty disk;
+//! - the judge names the right fault when a rule is switched off;
+//! - it finds the same faults, and no others, when each server has its own file and a random clock.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

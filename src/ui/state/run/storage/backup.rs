@@ -1,4 +1,4 @@
-//! The format of the file that holds runs, playlist and progress. `docs/recordings.md` describes it.
+//! The format of the file that holds runs, playlist and progress. `docs/formats.md` describes it.
 
 use serde::{Deserialize, Serialize};
 

@@ -44,7 +44,7 @@ fn stops(minutes: u8) -> Vec<Link> {
 
 #[test]
 fn the_plans_are_those_of_the_manual() {
-    let manual = include_str!("../../../../../docs/teaching.md");
+    let manual = include_str!("../../../../../docs/plans.md");
     let linked = |text: &str| -> Vec<Link> {
         let rows = text.lines().filter(|line| line.starts_with('|'));
         let targets =
