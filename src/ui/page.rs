@@ -59,6 +59,7 @@ use crate::ui::state::tools::runs;
 use crate::ui::state::tools::screen::panes;
 use crate::ui::view;
 use crate::ui::view::guide::narration;
+use crate::ui::view::lesson::ask::turn_to_question;
 use crate::words::language::current::{has_paper_words, select_paper_words};
 
 pub struct App {
@@ -231,6 +232,11 @@ impl Component for App {
             }
             AppMsg::Send(Msg::Page(Direction::Onward) | Msg::Notes(presenter::PresenterMsg::Next))
                 if self.is_reading() && narration::read_on() =>
+            {
+                return false;
+            }
+            AppMsg::Send(Msg::Select(Some(Selection::Server(_))))
+                if self.model.learning.link.is_some() && turn_to_question(&self.model.learning) =>
             {
                 return false;
             }

@@ -12,9 +12,12 @@ mod homework;
 pub(crate) mod links;
 pub(crate) mod list;
 pub(crate) mod practice;
+pub(crate) mod readings;
 pub(crate) mod results;
 pub mod review;
 pub(crate) mod task;
+#[cfg(test)]
+mod tests;
 
 use std::rc::Rc;
 

@@ -247,14 +247,16 @@ impl Reader<'_> {
     /// Returns the step's script `show`. If the step has a `view` block, a comment that names the view is appended.
     fn add_view(&mut self, show: Option<Passage>, blocks: &[Block]) -> Option<Passage> {
         let Some(Block { argument, body, .. }) = self.unique_block(blocks, VIEW) else { return show };
-        let Some(view) = View::named(&format!("{argument} {}", body.text)) else {
+        let block = format!("{argument} {}", body.text);
+        if View::named(&block).is_none() {
             self.faults.push(body.fault_above(
-                "expected `ring` or `history` in a `view` block, or a close-up such as `inside S2`",
+                "expected `ring` or `history` in a `view` block, or a close-up such as `inside S2`. \
+                 A line `labels:` may follow, with one or two of `commitIndex`, `nextIndex`, `data` and `deleted`",
             ));
             return show;
-        };
+        }
         let show = show.unwrap_or_else(|| Passage { text: String::new(), ..body.clone() });
-        Some(Passage { text: view.add_to(&show.text), ..show })
+        Some(Passage { text: View::add_to(&show.text, &block), ..show })
     }
 
     /// Returns the sum of the durations that the notes give.

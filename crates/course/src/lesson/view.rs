@@ -6,6 +6,37 @@
 use crate::raft::ServerId;
 
 const COMMENT: &str = "# view: ";
+const LABELS: &str = "labels:";
+
+/// A value that the ring shows beside each server during one step.
+#[doc(hidden)] // internal
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Reading {
+    CommitIndex,
+    NextIndex,
+    Data,
+    Deleted,
+}
+
+impl Reading {
+    /// Returns the reading that a step's script chooses. A second reading replaces the first with the answer.
+    pub fn of(script: &str, is_answered: bool) -> Option<Reading> {
+        let (_, names) = script.lines().next_back()?.strip_prefix(COMMENT)?.split_once(LABELS)?;
+        Reading::parse_pair(names).map(|(before, after)| if is_answered { after } else { before })
+    }
+
+    fn parse_pair(names: &str) -> Option<(Reading, Reading)> {
+        let parse = |name: &str| match name.trim().to_ascii_lowercase().as_str() {
+            "commitindex" => Some(Reading::CommitIndex),
+            "nextindex" => Some(Reading::NextIndex),
+            "data" => Some(Reading::Data),
+            "deleted" => Some(Reading::Deleted),
+            _ => None,
+        };
+        let (before, after) = names.split_once(',').unwrap_or((names, names));
+        parse(before).zip(parse(after))
+    }
+}
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum View {
@@ -26,7 +57,11 @@ impl View {
         View::of(script).and(script.rsplit_once(COMMENT)).map_or(script, |(before, _)| before)
     }
 
-    pub(super) fn named(name: &str) -> Option<View> {
+    pub(super) fn named(block: &str) -> Option<View> {
+        let name = match block.split_once(LABELS) {
+            Some((name, readings)) => Reading::parse_pair(readings).and(Some(name))?,
+            None => block,
+        };
         match name.to_ascii_lowercase().split_whitespace().collect::<Vec<_>>()[..] {
             ["ring"] => Some(View::Ring),
             ["history"] => Some(View::History),
@@ -37,15 +72,11 @@ impl View {
         }
     }
 
-    /// Returns a script that also chooses this view.
+    /// Returns a script that also chooses what a `view` block says.
     #[cfg(feature = "texts")]
-    pub(super) fn add_to(self, script: &str) -> String {
+    pub(super) fn add_to(script: &str, block: &str) -> String {
         let end = if script.is_empty() || script.ends_with('\n') { "" } else { "\n" };
-        let name = match self {
-            View::Ring => "ring".into(),
-            View::History => "history".into(),
-            View::Inside(id) => format!("inside {id}"),
-        };
+        let name = block.to_ascii_lowercase().split_whitespace().collect::<Vec<_>>().join(" ");
         format!("{script}{end}{COMMENT}{name}")
     }
 }

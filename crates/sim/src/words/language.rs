@@ -26,9 +26,10 @@ use std::sync::LazyLock;
 use crate::raft::rules::Rule;
 
 /// The names of phrases that were removed from English. A translation that still has these phrases stays valid.
-const RETIRED_PHRASES: [&str; 159] = [
+const RETIRED_PHRASES: [&str; 160] = [
     "fault.scenario",
     "lesson.come_back",
+    "ask.wrong",
     "message.turning_point",
     "notes.title",
     "story.gives_way",

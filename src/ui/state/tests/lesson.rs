@@ -55,7 +55,7 @@ pub fn serve_requested_files(model: &mut Model) {
     }
 }
 
-fn open(link: Link) -> Model {
+pub(crate) fn open(link: Link) -> Model {
     let mut model = new_model();
     learn(&mut model, LessonMsg::Open(link));
     assert_eq!(model.learning.trouble, None);

@@ -3,14 +3,18 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::ui::browser::is_for_input_method;
-
+use crate::ui::browser::{document, is_for_input_method};
+use crate::ui::state::activities::lesson::LessonState;
 use crate::ui::state::activities::lesson::update::LessonMsg;
 use crate::ui::state::model::lesson::data::{AnswerMethod, Ask, Choice};
 use crate::ui::state::model::lesson::place::{AnswerState, StepState};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::view::guide::narration::read_on;
 use crate::ui::view::lesson::{button, prose};
-use crate::words::language::phrase;
+use crate::words::language::{Phrase, phrase};
+
+/// Marks the place of an answer in a phrase.
+const ANSWER_SLOT: &str = "\0";
 
 /// Draws the question and the ways to answer it.
 pub fn view(ask: &Ask, at: &StepState, send: &Callback<Msg>) -> Html {
@@ -35,6 +39,14 @@ pub fn view(ask: &Ask, at: &StepState, send: &Callback<Msg>) -> Html {
             }
         </div>
     }
+}
+
+/// Turns the page if a press on a server would answer a question that isn't in sight yet. Returns whether it did.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn turn_to_question(learning: &LessonState) -> bool {
+    let bottom =
+        |selector| Some(document().query_selector(selector).ok()??.get_bounding_client_rect().bottom());
+    learning.asks_for_servers() && bottom(".lesson .asked") > bottom(".lesson .guide-text") && read_on()
 }
 
 /// Draws a toggle for each server. Pressing a server in the ring does the same.
@@ -154,9 +166,11 @@ fn guess_feedback(
     happened: &[bool],
     send: &Callback<Msg>,
 ) -> Html {
-    let Some(choice) = chosen.and_then(|chosen| ask.choices.get(chosen)) else {
-        return html! { if at.is_answered_freely() { <p><b>{ phrase!("ask.wrong").text() }</b></p> } };
-    };
+    let Some(answer) = quote_answer(ask, at) else { return Html::default() };
+    // The explanation is a true sentence, so the cross goes with the answer.
+    let verdict = fill_in(&phrase!("ask.wrong_answer", answer = ANSWER_SLOT), &answer);
+    let verdict = prose(&format!("<p>✕ <b>{verdict}</b></p>"));
+    let Some(choice) = chosen.and_then(|chosen| ask.choices.get(chosen)) else { return verdict };
     if true_choices(ask, happened).any(|came| came == choice) {
         return html! { <p><b>{ phrase!("ask.yes_thats").text() }</b></p> };
     }
@@ -165,11 +179,33 @@ fn guess_feedback(
     });
     html! {
         <>
-            <p><b>{ phrase!("ask.wrong").text() }</b></p>
-            { for choice.why.iter().map(|why| prose(&format!("<p>✕ {why}</p>"))) }
+            { verdict }
+            { for choice.why.iter().map(|why| prose(&format!("<p>{why}</p>"))) }
             <p class="row">{ believed }</p>
         </>
     }
+}
+
+/// Returns the learner's answer as HTML, or `None` if they gave none.
+pub(super) fn quote_answer(ask: &Ask, at: &StepState) -> Option<String> {
+    let AnswerState::Told(chosen, _) = at.answer else { return None };
+    let text = match (&at.typed, at.pressed_server, &at.picked) {
+        (Some(number), ..) => number.clone(),
+        (_, Some(id), _) => id.to_string(),
+        (.., Some(ids)) if ids.is_empty() => phrase!("list.nobody").to_string(),
+        (.., Some(ids)) => ids.iter().map(ToString::to_string).collect::<Vec<_>>().join(", "),
+        (None, None, None) => return Some(ask.choices.get(chosen?)?.html.clone()),
+    };
+    Some(escape(&text))
+}
+
+/// Returns a phrase as HTML, with `answer`, which is HTML already, in its slot.
+fn fill_in(phrase: &Phrase, answer: &str) -> String {
+    escape(&phrase.to_string()).replace(ANSWER_SLOT, answer)
+}
+
+fn escape(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;")
 }
 
 /// Returns the choices that came true.
@@ -180,10 +216,7 @@ fn true_choices<'a>(ask: &'a Ask, happened: &'a [bool]) -> impl Iterator<Item = 
 /// Draws what happened, and why. If the choices are shown, only screen readers need the right one repeated.
 fn correct_answer_view(by: AnswerMethod, choice: &Choice) -> Html {
     let why = choice.why.as_deref().unwrap_or_default();
-    // The phrase is text, and the choice is HTML.
-    let label =
-        phrase!("ask.answer_is", answer = "\0").to_string().replace('&', "&amp;").replace('<', "&lt;");
-    let answer = label.replace('\0', &choice.html);
+    let answer = fill_in(&phrase!("ask.answer_is", answer = ANSWER_SLOT), &choice.html);
     prose(&match by {
         AnswerMethod::Number | AnswerMethod::Servers => {
             format!("<p>✓ <b>{answer}</b><br>{why}</p>")
