@@ -191,6 +191,7 @@ impl App {
                 && !model.playback.is_scenario,
             has_hints: story.is_your_turn && !model.has_menu() && self.ring.tallies.ballots.is_empty(),
             filling: stage::filling_servers(model),
+            readings: model.learning.link.as_ref().map(|_| view::lesson::readings::list(model).into()),
         };
         html! {
                     <>

@@ -136,6 +136,7 @@ fn discs(scene: &Scene, plan: &Plan) -> Html {
 
 fn sample_labels(cluster: &Cluster, scene: &Scene, tallies: &Tallies, layout: &Layout) -> Html {
     let facts = Facts {
+        readings: &[],
         activities: &list_activities(cluster, cluster.now, true),
         scene,
         tallies,

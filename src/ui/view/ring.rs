@@ -69,7 +69,7 @@ use crate::ui::view::ring::buttons::Buttons;
 use crate::ui::view::ring::gesture::Gesture;
 use crate::ui::view::ring::groups::Groups;
 use crate::ui::view::ring::handlers::{bar_action, on_click, on_double_click, on_key_down};
-use crate::ui::view::ring::labels::Facts;
+use crate::ui::view::ring::labels::{Facts, Readings};
 use crate::ui::view::ring::picture::Picture;
 use crate::ui::view::ring::scene::Scene;
 use crate::ui::view::ring::scenery::{Bubble, Scenery, use_scenery};
@@ -160,7 +160,7 @@ impl PartialEq for Props {
     }
 }
 
-/// How the ring differs in free play. It is a context, so that the ring also works without one.
+/// How the ring differs in free play and in lessons. It is a context, so that the ring also works without one.
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct FreePlay {
     /// The servers that are left out.
@@ -171,6 +171,8 @@ pub(crate) struct FreePlay {
     pub has_hints: bool,
     /// The new servers that lack a part of the log, each with the percentage that it has.
     pub filling: Vec<(ServerId, u64)>,
+    /// The values that a lesson's step shows beside the servers; `None` outside a lesson.
+    pub readings: Option<Readings>,
 }
 
 /// Draws the ring.
@@ -195,7 +197,9 @@ pub fn Ring(props: &Props) -> Html {
     let voters = voter_groups(&props.frame.cluster);
     let mut activities = list_activities(&props.frame.cluster, props.now, !props.playing);
     activities.retain(|(_, it)| !(props.quiz && matches!(it, Activity::AwaitsDisk { .. })));
+    let readings = use_context::<FreePlay>().and_then(|play| play.readings);
     let facts = Facts {
+        readings: readings.as_deref().unwrap_or_default(),
         activities: &activities,
         scene: &scene,
         tallies: &tallies,

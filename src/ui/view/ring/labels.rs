@@ -6,6 +6,8 @@ mod sentences;
 #[cfg(test)]
 pub(crate) mod tests;
 
+use std::rc::Rc;
+
 use yew::prelude::*;
 
 use crate::facts::Activity;
@@ -32,9 +34,13 @@ const MAX_WORDED_SERVERS: usize = 9;
 /// A count with more voters than this is shown as a number, instead of one dot for each voter.
 const MAX_DOTS: usize = 13;
 
+/// The lines that a lesson shows beside servers.
+pub(crate) type Readings = Rc<[(ServerId, Vec<Line>)]>;
+
 /// The data from which the labels are made.
 pub(crate) struct Facts<'a> {
     pub scene: &'a Scene,
+    pub readings: &'a [(ServerId, Vec<Line>)],
     pub tallies: &'a Tallies,
     pub activities: &'a [(ServerId, Activity)],
     /// The groups of voters, while servers disagree about the members.
@@ -79,6 +85,7 @@ impl Facts<'_> {
             !scene.flights.is_empty() || scene.links.iter().any(|link| link.cut.0 != link.cut.1);
         tallies.counts.is_empty()
             && self.activities.is_empty()
+            && self.readings.is_empty()
             && groups.is_empty()
             && !has_traffic
             && has_room_for_term(plan.scale)
@@ -128,6 +135,9 @@ impl Facts<'_> {
         let term = wish(vec![vec![Line::Term(short_term(mark.term))]], Need::Always, false);
         let mut wishes: Vec<Wish> = (!has_term).then_some(term).into_iter().collect();
         let mut own: Vec<Wish> = Vec::new();
+        if let Some((_, lines)) = self.readings.iter().find(|(id, _)| *id == mark.id) {
+            own.push(wish(vec![lines.clone()], Need::Always, is_follower));
+        }
         for (_, activity) in self.activities.iter().filter(|(id, _)| *id == mark.id) {
             let is_common = matches!(activity, Activity::RefusesVotes(_));
             // The target of a handover that has begun its election has nothing left to wait for.

@@ -82,6 +82,7 @@ pub(crate) fn lay_out(
     });
     let (tallies, groups) = (Tallies::of(cluster, player.events()), voter_groups(cluster));
     let facts = Facts {
+        readings: &[],
         activities: &crate::facts::list_activities(cluster, cluster.now, true),
         scene: &scene,
         tallies: &tallies,
