@@ -14,7 +14,7 @@ const PIN = `${here}.client/`;
 
 // The files that are kept only once they are used: translations, and the judge of message logs.
 const ON_DEMAND = /^(lessons\/languages\/[^/]+\/|message[-_]log[._])/;
-// The cases of "Be a server" are kept once a page has used them. That file only grows, so any copy fits any version.
+// The cases of "Be a server" are kept once a page has used them. Each new version fetches them again.
 const CASES = new URL('cases.txt', here).href;
 const MAX_ATTEMPTS = 3;
 const MAX_REQUEST_MILLIS = 20000;

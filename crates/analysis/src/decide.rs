@@ -4,9 +4,11 @@
 //! real server decides. `xtask/miner` finds the cases, and writes them to `public/cases.txt`.
 //!
 //! In reading order: `topic` (what is asked), `run` (the compact steps, and how they play), `decision` (what the server
-//! knows and does), `bank` (the file), and `round` (which cases come next).
+//! knows and does), `bank` (the file), `counterexample` (where a mistake does harm),
+//! and `round` (which cases come next).
 
 mod bank;
+mod counterexample;
 mod decision;
 mod dice;
 mod round;

@@ -154,17 +154,18 @@ fn verdict(round: &Round, asked: Asked, shown: &Replayed, has_lessons: bool, sen
     };
     let is_right = asked.given.is_some_and(|given| given.is_right);
     let is_due = !is_right && asked.disclosure != Disclosure::Played;
-    let more = match (shown.case.sequel.is_some(), mark) {
-        (true, Some("wrong")) => press(&phrase!("decide.see"), is_due, PracticeMsg::Watch, send),
-        (true, _) => press(&phrase!("decide.play"), is_due, PracticeMsg::Watch, send),
-        (false, _) => press(&phrase!("decide.twin"), is_due, PracticeMsg::SwitchTwin, send),
-    };
+    let is_dangerous = shown.is_dangerous();
+    let play = if mark == Some("wrong") { phrase!("decide.see") } else { phrase!("decide.play") };
     html! {
         <div class="case-side" data-marked={mark}>
             { heading(&title) }
             { deciding_check(shown) }
             if !is_right { { mix_up(shown, has_lessons) } }
-            <div class="case-buttons">{ more }{ next(round, !is_due, send) }</div>
+            <div class="case-buttons">
+                if is_dangerous { { press(&play, is_due, PracticeMsg::Watch, send) } }
+                { press(&phrase!("decide.twin"), is_due && !is_dangerous, PracticeMsg::SwitchTwin, send) }
+                { next(round, !is_due, send) }
+            </div>
         </div>
     }
 }
@@ -201,13 +202,12 @@ fn deciding_check(shown: &Replayed) -> Html {
     }
 }
 
-/// Names the belief that leads to the wrong answer, and says so if that answer has no story.
+/// Names the belief that leads to the wrong answer, and its cost unless the case itself leads to harm.
 fn mix_up(shown: &Replayed, has_lessons: bool) -> Html {
     let (topic, wrong_answer) = (shown.case.topic, !shown.right_answer());
-    let remark = match topic.rule_against(wrong_answer) {
-        _ if shown.case.sequel.is_some() => String::new(),
-        Some(_) => with_gap(phrase!("decide.no_harm").text()),
-        None => with_gap(words::describe_caution(topic.skill()).text()),
+    let remark = match shown.case.sequel {
+        Some(_) => String::new(),
+        None => with_gap(&words::describe_cost(topic, wrong_answer).to_string()),
     };
     html! {
         <div>

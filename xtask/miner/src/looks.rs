@@ -47,6 +47,14 @@ impl Looks {
                 values.extend([it.match_index.0, own.commit_index.0]);
                 values.extend(matched.into_iter().map(|(_, index)| index));
             }
+            (Message::AppendEntriesReply(it), _) if skill == Skill::Reply => {
+                values.extend([
+                    it.success.into(),
+                    it.prev_log_index.0,
+                    it.match_index.0,
+                    own.match_index(arrival.from).0,
+                ]);
+            }
             (_, Standing::Candidate(votes)) => {
                 values.extend([votes.len() as u64, votes.contains(&arrival.from).into()]);
             }

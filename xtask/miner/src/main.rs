@@ -23,6 +23,8 @@ use pool::{Pool, Situation};
 
 /// The number of random runs for each new pair of a topic. Figure 8 arises in about one run of 250.
 const RUNS_PER_PAIR: u64 = 500;
+/// The same for the topics outside numbered rounds, whose situations are common.
+const RUNS_PER_COMMON_PAIR: u64 = 50;
 /// The number of situations in which harm is sought, for each new pair.
 const TRIES_PER_PAIR: usize = 12;
 
@@ -50,28 +52,42 @@ fn extend_bank() -> Result<(), Box<dyn Error>> {
         read => read.map_err(|error| format!("Can't read {path}: {error}"))?,
     };
     let bank = Bank::parse(&text).map_err(|line| format!("Line {} of {path} isn't the next case", line.0))?;
-    let wanted = pairs.saturating_sub(bank.cases().len() / 2 / Topic::ALL.len());
     let mut known = BTreeSet::new();
     for case in bank.cases() {
         let decision = case.decide().ok_or(format!("Case {} no longer plays", case.number))?;
         known.insert(Looks::of(&decision, case.arrival, case.topic.skill(), case.entry));
     }
 
-    let first_seed = (pairs - wanted) as u64 * RUNS_PER_PAIR;
-    let pool = pool::collect(first_seed..pairs as u64 * RUNS_PER_PAIR, &known);
+    let mut cases = mine_cases(&bank, pairs, true, &mut known)?;
+    cases.extend(mine_cases(&bank, pairs, false, &mut known)?);
+    for (number, case) in (bank.cases().len() as u32 + 1..).zip(cases) {
+        writeln!(text, "{}", Case { number, ..case })?;
+    }
+    Ok(fs::write(path, text).map_err(|error| format!("Can't write {path}: {error}"))?)
+}
+
+/// Returns the cases that the bank lacks, either for the topics of numbered rounds or for the other topics.
+fn mine_cases(
+    bank: &Bank,
+    pairs: usize,
+    is_numbered: bool,
+    known: &mut BTreeSet<Looks>,
+) -> Result<Vec<Case>, String> {
+    let topics: Vec<Topic> = Topic::ALL.into_iter().filter(|it| it.is_numbered() == is_numbered).collect();
+    let present = bank.cases().iter().filter(|case| case.topic == topics[0]).count() / 2;
+    let runs = if is_numbered { RUNS_PER_PAIR } else { RUNS_PER_COMMON_PAIR };
+    let first_seed = present as u64 * runs;
+    let pool = pool::collect(first_seed..pairs as u64 * runs, is_numbered, known);
     let mut twins = Vec::new();
-    for topic in Topic::ALL {
-        twins.extend(pick_twins(&pool, topic, wanted, &mut known)?);
+    for topic in topics {
+        twins.extend(pick_twins(&pool, topic, pairs.saturating_sub(present), known)?);
     }
 
     // A case's number must give away neither its topic nor its answer.
     let mut dice = Dice::new(first_seed);
     dice.shuffle(&mut twins);
     twins.iter_mut().for_each(|pair| dice.shuffle(pair));
-    for (number, case) in (bank.cases().len() as u32 + 1..).zip(twins.into_iter().flatten()) {
-        writeln!(text, "{}", Case { number, ..case })?;
-    }
-    Ok(fs::write(path, text).map_err(|error| format!("Can't write {path}: {error}"))?)
+    Ok(twins.into_flattened())
 }
 
 /// Picks cases whose answer is no, and for each the most similar case whose answer is yes.
@@ -82,8 +98,9 @@ fn pick_twins(
     known: &mut BTreeSet<Looks>,
 ) -> Result<Vec<[Case; 2]>, String> {
     let situations = |answer| pool.get(&(topic, answer)).map_or(&[][..], Vec::as_slice);
+    let tries = if topic.is_numbered() { wanted * TRIES_PER_PAIR } else { wanted };
     let mut twins = Vec::new();
-    for (trap, case) in pick_traps(situations(false), wanted, known) {
+    for (trap, case) in pick_traps(situations(false), wanted, tries, known) {
         known.insert(trap.looks.clone());
         let term_order = choose_term_order(topic, trap.looks.term_order, twins.len());
         let unused = situations(true).iter().filter(|it| !known.contains(&it.looks));
@@ -98,7 +115,7 @@ fn pick_twins(
     let harmful = twins.iter().flatten().filter(|case| case.sequel.is_some()).count();
     eprintln!("{}: {} pairs, {harmful} cases with harm", topic.id(), twins.len());
     if twins.len() < wanted {
-        return Err(format!("Found too few cases of {}. Raise RUNS_PER_PAIR.", topic.id()));
+        return Err(format!("Found too few cases of {}. Raise the number of runs per pair.", topic.id()));
     }
     Ok(twins)
 }
@@ -107,13 +124,14 @@ fn pick_twins(
 fn pick_traps<'a>(
     situations: &'a [Situation],
     wanted: usize,
+    tries: usize,
     known: &BTreeSet<Looks>,
 ) -> Vec<(&'a Situation, Case)> {
     let mut seeds = BTreeSet::new();
     let unused = situations.iter().filter(|it| !known.contains(&it.looks) && seeds.insert(it.seed));
     let mut tried = Vec::new();
     let mut harmful = 0;
-    for situation in unused.take(wanted * TRIES_PER_PAIR) {
+    for situation in unused.take(tries) {
         let case = situation.to_case();
         harmful += usize::from(case.sequel.is_some());
         tried.push((situation, case));
@@ -132,8 +150,12 @@ fn choose_term_order(topic: Topic, first: Ordering, pair: usize) -> Ordering {
     let is_odd = pair % 2 == 1;
     match topic {
         Topic::NewerTerm if is_odd => Ordering::Less,
-        Topic::LeaderTerm | Topic::FreeVote if is_odd => Ordering::Greater,
-        Topic::CandidateTerm | Topic::VoteTerm | Topic::NewerTerm | Topic::LeaderTerm => Ordering::Equal,
+        Topic::LeaderTerm | Topic::FreeVote | Topic::TimerVote if is_odd => Ordering::Greater,
+        Topic::CandidateTerm
+        | Topic::VoteTerm
+        | Topic::NewerTerm
+        | Topic::LeaderTerm
+        | Topic::TimerLeader => Ordering::Equal,
         _ => first,
     }
 }

@@ -35,7 +35,7 @@ fn begin(seed: u64) -> (u16, u8, Walk, Dice) {
 }
 
 /// Plays a run for each seed. Situations that look like one in `known` are left out.
-pub fn collect(seeds: std::ops::Range<u64>, known: &BTreeSet<Looks>) -> Pool {
+pub fn collect(seeds: std::ops::Range<u64>, is_numbered: bool, known: &BTreeSet<Looks>) -> Pool {
     let mut pool = Pool::new();
     let mut seen = BTreeSet::new();
     for seed in seeds {
@@ -45,7 +45,9 @@ pub fn collect(seeds: std::ops::Range<u64>, known: &BTreeSet<Looks>) -> Pool {
             for packet in walk.run.packets() {
                 let Some((arrival, message)) = Label::of(packet).zip(packet.message()) else { continue };
                 let decide = |skipped| Decision::of(walk.server(arrival.to), arrival.from, message, skipped);
-                for question @ Question { topic, answer, entry } in questions::list(&walk, arrival, message) {
+                for question @ Question { topic, answer, entry } in
+                    questions::list(&walk, arrival, message, is_numbered)
+                {
                     let situations = pool.entry((topic, answer)).or_default();
                     if situations.len() == MAX_SITUATIONS {
                         continue;
@@ -54,7 +56,7 @@ pub fn collect(seeds: std::ops::Range<u64>, known: &BTreeSet<Looks>) -> Pool {
                     // If skipping the topic's rule turns the answer around, then no other rule decides the case.
                     let turns = |rule| decide(Some(rule)).answer(topic.skill(), entry) != answer;
                     if decision.answer(topic.skill(), entry) != answer
-                        || !topic.rule_against(!answer).is_none_or(turns)
+                        || is_numbered && !topic.rule_against(!answer).is_none_or(turns)
                     {
                         continue;
                     }
@@ -97,7 +99,9 @@ impl Situation {
             mistaken.play_without(topic.rule_against(!answer)?, arrival).map(|()| mistaken)
         };
         let mut history = walk.steps;
-        let mut sequel = make_mistake(&walk.run).and_then(|mistaken| find_sequel(&mistaken));
+        let mut sequel = make_mistake(&walk.run)
+            .filter(|_| topic.is_numbered())
+            .and_then(|mistaken| find_sequel(&mistaken));
         if let Some(steps) = &mut sequel {
             let finish = |run: &Run| make_mistake(run).map(|mistaken| Walk::after(&mistaken, &*steps));
             let decision = decide(&walk.run);
@@ -122,7 +126,7 @@ fn rename_servers(mut case: Case) -> Case {
     };
     for step in case.history.iter_mut().chain(case.sequel.iter_mut().flatten()) {
         match step {
-            Step::Timeout(id) | Step::Beat(id) | Step::Write(id) => rename(id),
+            Step::Timeout(id) | Step::Beat(id) | Step::Write(id) | Step::Restart(id) => rename(id),
             Step::Deliver(label) | Step::Duplicate(label) => {
                 rename(&mut label.from);
                 rename(&mut label.to);

@@ -1,6 +1,6 @@
 //! Says which questions a message in flight is good for.
 
-use raftarium_analysis::decide::{Label, Topic};
+use raftarium_analysis::decide::{Decision, Label, Topic};
 use raftarium_raft::raft::message::{AppendEntries, AppendEntriesReply, RequestVote};
 use raftarium_raft::raft::server::Role;
 use raftarium_raft::raft::{Index, Message, Server};
@@ -22,11 +22,13 @@ pub struct Question {
 /// A topic, its answer, its entry or zero, and whether the message is of that kind.
 type Row = (Topic, bool, u64, bool);
 
-pub fn list(walk: &Walk, label: Label, message: &Message) -> Vec<Question> {
+/// Returns the questions about the topics of numbered rounds, or those about the other topics.
+pub fn list(walk: &Walk, label: Label, message: &Message, is_numbered: bool) -> Vec<Question> {
     let own = walk.server(label.to);
     let fits = (2..=MAX_INDEX).contains(&own.log.last_index().0);
     let rows = match message {
         _ if !fits || own.current_term.max(message.term()).0 > MAX_TERM => Vec::new(),
+        _ if !is_numbered => for_other_topics(own, label, message),
         Message::RequestVote(it) if (1..=MAX_INDEX).contains(&it.last_log_index.0) => {
             for_vote_request(own, it)
         }
@@ -122,5 +124,77 @@ fn for_receipt(walk: &Walk, own: &Server, reply: &AppendEntriesReply) -> Vec<Row
         (Topic::CopyMajority, true, last, is_last),
         (Topic::OwnTerm, false, matched, matched > commit && has_rival),
         (Topic::OwnTerm, true, old.unwrap_or(0), old.is_some()),
+    ]
+}
+
+/// Returns the rows about timers, the disk and replies. What the paper leaves open has no row: the timer of a server
+/// that steps down, a vote request to a server that knows a leader, and a reply from an earlier term.
+fn for_other_topics(own: &Server, label: Label, message: &Message) -> Vec<Row> {
+    let decide = || Decision::of(own, label.from, message, None);
+    match (message, &own.role) {
+        (Message::RequestVote(it), Role::Follower { leader: None })
+            if (1..=MAX_INDEX).contains(&it.last_log_index.0) =>
+        {
+            for_duties_of_voter(&decide())
+        }
+        (Message::AppendEntries(it), Role::Follower { .. })
+            if it.prev_log_index.0 > 0 && find_end(it) <= MAX_INDEX =>
+        {
+            for_duties_of_follower(&decide())
+        }
+        (Message::AppendEntriesReply(it), Role::Leader(_)) if it.term == own.current_term => {
+            for_match_index(decide().before.match_index(label.from).0, own.log.last_index().0, it)
+        }
+        _ => Vec::new(),
+    }
+}
+
+fn for_duties_of_voter(decision: &Decision) -> Vec<Row> {
+    let Decision { before, after, message, is_granted, .. } = decision;
+    let is_same_term = message.term() == before.term;
+    vec![
+        // Many implementations restart the timer with every new term, even if they refuse the vote.
+        (Topic::TimerVote, false, 0, is_same_term),
+        (Topic::TimerVote, true, 0, after != before),
+        (Topic::DiskTerm, false, 0, is_same_term && !is_granted),
+        (Topic::DiskTerm, true, 0, !is_granted),
+        (Topic::DiskVote, false, 0, is_same_term),
+        (Topic::DiskVote, true, 0, is_same_term),
+    ]
+}
+
+fn for_duties_of_follower(decision: &Decision) -> Vec<Row> {
+    let Decision { before, after, message, is_granted, .. } = decision;
+    let is_same_term = message.term() == before.term;
+    vec![
+        (Topic::TimerLeader, false, 0, true),
+        (Topic::TimerLeader, true, 0, after.log == before.log),
+        (Topic::DiskTerm, false, 0, is_same_term && !is_granted),
+        (Topic::DiskTerm, true, 0, !is_granted),
+        (Topic::DiskEntries, false, 0, after.commit_index > before.commit_index),
+        (Topic::DiskEntries, true, 0, is_same_term),
+    ]
+}
+
+/// Returns the rows for a leader whose log ends at `last`, and whose matchIndex for the sender is `known`.
+fn for_match_index(known: u64, last: u64, reply: &AppendEntriesReply) -> Vec<Row> {
+    let prev = reply.prev_log_index.0;
+    if !reply.success {
+        return vec![(Topic::ReplyRefused, false, prev, prev > known)];
+    }
+    let end = reply.match_index.0;
+    let sent = end - prev;
+    // Some implementations learn nothing from the reply to a heartbeat.
+    if sent == 0 {
+        return Vec::new();
+    }
+    vec![
+        (Topic::ReplyRefused, true, end, true),
+        (Topic::ReplyRepeated, false, known + sent, end == known && known + sent <= last),
+        (Topic::ReplyRepeated, true, end, prev == known),
+        (Topic::ReplyReach, false, last, end > known),
+        (Topic::ReplyReach, true, end, end < last),
+        (Topic::ReplyLate, false, end, end < known),
+        (Topic::ReplyLate, true, end, end < last),
     ]
 }

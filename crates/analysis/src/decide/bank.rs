@@ -13,6 +13,7 @@ use super::decision::Decision;
 use super::run::{Label, Run, Step};
 use super::topic::Topic;
 use crate::raft::Index;
+use crate::raft::rules::Rule;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Case {
@@ -26,7 +27,7 @@ pub struct Case {
     /// The steps from an empty cluster up to the case.
     pub history: Vec<Step>,
     pub arrival: Label,
-    /// The steps from the wrong answer to harm, which may be none; `None` if we know of no harm.
+    /// The steps from the wrong answer to harm, which may be none; `None` if the miner found or sought no harm.
     pub sequel: Option<Vec<Step>>,
 }
 
@@ -57,17 +58,21 @@ impl Case {
         decision.answer(self.topic.skill(), self.entry)
     }
 
-    /// Replays the case with the wrong answer, and then its sequel. Returns `None` if we know of no harm.
+    /// Returns the safety rule that the wrong answer breaks; `None` if that answer only costs time.
+    pub fn rule_at_stake(&self, decision: &Decision) -> Option<Rule> {
+        self.topic.rule_against(!self.right_answer(decision))
+    }
+
+    /// Replays the case with the wrong answer, and then its sequel. Returns `None` if it has no sequel.
     pub fn replay_mistake(&self) -> Option<Run> {
         let sequel = self.sequel.as_ref()?;
         let mut run = self.replay()?;
-        let wrong_answer = !self.right_answer(&self.decide_in(&run)?);
-        run.play_without(self.topic.rule_against(wrong_answer)?, self.arrival)?;
+        run.play_without(self.rule_at_stake(&self.decide_in(&run)?)?, self.arrival)?;
         sequel.iter().try_for_each(|step| run.play(*step))?;
         Some(run)
     }
 
-    fn parse(line: &str) -> Option<Case> {
+    pub(super) fn parse(line: &str) -> Option<Case> {
         let parse_steps = |text: &str| text.split_whitespace().map(Step::parse).collect::<Option<Vec<_>>>();
         let mut parts = line.split('|');
         let mut words = parts.next()?.split_whitespace();

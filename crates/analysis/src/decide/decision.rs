@@ -56,6 +56,12 @@ impl Knowledge {
         self.log.get(index.0.checked_sub(1)? as usize).copied()
     }
 
+    /// Returns a leader's matchIndex for another server; zero in any other role.
+    pub fn match_index(&self, server: ServerId) -> Index {
+        let Standing::Leader(matched) = &self.standing else { return Index(0) };
+        matched.iter().find(|(id, _)| *id == server).map_or(Index(0), |(_, index)| *index)
+    }
+
     /// Returns the number of copies of an entry that the server knows of, with its own.
     pub fn count_copies(&self, entry: Index) -> usize {
         let Standing::Leader(matched) = &self.standing else { return 1 };
@@ -67,12 +73,16 @@ impl Knowledge {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Decision {
     pub before: Knowledge,
+    pub from: ServerId,
     pub message: Message,
     pub after: Knowledge,
     /// The checks that the server made, in order.
     pub checks: Vec<Checked>,
     /// Whether the reply grants the vote or accepts the entries.
-    is_granted: bool,
+    pub is_granted: bool,
+    pub restarts_timer: bool,
+    /// Whether the reply waits for a write to the disk.
+    pub writes_to_disk: bool,
 }
 
 impl Decision {
@@ -82,6 +92,8 @@ impl Decision {
         if let Some(rule) = skipped {
             copy.rules.break_rule(rule);
         }
+        // A restarted timer always ends later than this.
+        copy.election_deadline = Time(0);
         let mut effects = Vec::new();
         let input = Input::Receive { from, message: message.clone() };
         let checks = copy.step_observed(Time(0), &mut Dice::new(0), input, &mut effects);
@@ -90,17 +102,30 @@ impl Decision {
             Effect::Send { message: Message::AppendEntriesReply(reply), .. } => reply.success,
             _ => false,
         });
-        let (before, after) = (Knowledge::of(server), Knowledge::of(&copy));
-        Decision { before, message: message.clone(), after, checks, is_granted }
+        Decision {
+            before: Knowledge::of(server),
+            from,
+            message: message.clone(),
+            after: Knowledge::of(&copy),
+            checks,
+            is_granted,
+            restarts_timer: copy.election_deadline > Time(0),
+            writes_to_disk: effects.iter().any(|it| matches!(it, Effect::Persist(_, write) if write.awaited)),
+        }
     }
 
-    /// Returns the answer to a skill's question. Only the questions about keeping and committing use `entry`.
+    /// Returns the answer to a skill's question. Only the questions about keeping, committing and replies use `entry`.
     pub fn answer(&self, skill: Skill, entry: Index) -> bool {
         match skill {
             Skill::Vote | Skill::Accept => self.is_granted,
             Skill::Lead => matches!(self.after.standing, Standing::Leader(_)),
             Skill::Keep => self.after.term_at(entry) == self.before.term_at(entry),
             Skill::Commit => self.after.commit_index >= entry,
+            Skill::Timer => self.restarts_timer,
+            Skill::Disk => self.writes_to_disk,
+            Skill::Reply => {
+                self.before.match_index(self.from) < entry && self.after.match_index(self.from) == entry
+            }
         }
     }
 }

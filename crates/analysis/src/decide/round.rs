@@ -84,7 +84,7 @@ impl Bank {
     /// Returns the case numbers of a round that is the same for everybody, in every release.
     pub fn numbered_round(&self, number: u32) -> Vec<u32> {
         let cases = &self.cases()[..self.cases().len().min(NUMBERED_CASES)];
-        draw(cases, Topic::ALL.into(), &Mastery::default(), Dice::new(number.into()))
+        draw(cases, Topic::ALL[..Topic::NUMBERED].into(), &Mastery::default(), Dice::new(number.into()))
     }
 
     /// Returns the case numbers of a round for one learner, about one skill or about all.

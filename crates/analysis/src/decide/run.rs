@@ -5,6 +5,7 @@
 //! | `1t` | The election timer of S1 fires |
 //! | `1b` | S1 sends heartbeats |
 //! | `1w` | A client writes at S1 |
+//! | `1r` | S1 crashes and restarts |
 //! | `12v5` | The oldest message with this [`Label`] arrives |
 //! | `+12v5` | That message is duplicated |
 
@@ -85,6 +86,7 @@ pub enum Step {
     Timeout(ServerId),
     Beat(ServerId),
     Write(ServerId),
+    Restart(ServerId),
     Deliver(Label),
     Duplicate(Label),
 }
@@ -95,6 +97,7 @@ impl Step {
             [server, b't'] => parse_server(server.into()).map(Step::Timeout),
             [server, b'b'] => parse_server(server.into()).map(Step::Beat),
             [server, b'w'] => parse_server(server.into()).map(Step::Write),
+            [server, b'r'] => parse_server(server.into()).map(Step::Restart),
             [b'+', ..] => Label::parse(&text[1..]).map(Step::Duplicate),
             _ => Label::parse(text).map(Step::Deliver),
         }
@@ -107,6 +110,7 @@ impl Display for Step {
             Step::Timeout(server) => write!(f, "{}t", server.0),
             Step::Beat(server) => write!(f, "{}b", server.0),
             Step::Write(server) => write!(f, "{}w", server.0),
+            Step::Restart(server) => write!(f, "{}r", server.0),
             Step::Deliver(label) => write!(f, "{label}"),
             Step::Duplicate(label) => write!(f, "+{label}"),
         }
@@ -161,6 +165,10 @@ impl Run {
             Step::Timeout(server) => self.act(Statement::Timeout(server.into())),
             Step::Beat(server) => self.act(Statement::Beat(server)),
             Step::Write(server) => self.write(server),
+            Step::Restart(server) => {
+                self.act(Statement::Kill(server))?;
+                self.act(Statement::Start(server))
+            }
             Step::Deliver(label) => self.act(Statement::Deliver(Pattern::Number(self.find(label)?.id))),
             Step::Duplicate(label) => self.act(Statement::Duplicate(Pattern::Number(self.find(label)?.id))),
         }?;
@@ -170,9 +178,21 @@ impl Run {
     /// Delivers a message to a server that skips one rule, for this message only.
     pub fn play_without(&mut self, rule: Rule, label: Label) -> Option<()> {
         let message = Pattern::Number(self.find(label)?.id);
+        // Only a slow disk lets a reply overtake a write.
+        let delays_write = matches!(rule, Rule::PersistTerm | Rule::PersistVote | Rule::PersistEntries);
+        if delays_write {
+            self.act(parse_statement("set fsync=1s")?)?;
+        }
         self.act(Statement::Break(vec![rule]))?;
         self.act(Statement::Deliver(message))?;
         self.act(Statement::Mend(vec![rule]))?;
+        if delays_write {
+            // The last write is the one that the server has put off. The reply still waits for any other.
+            while self.checked.cluster.machines.get(&label.to)?.disk.pending.len() > 1 {
+                self.act(Statement::Sync(label.to))?;
+            }
+            self.act(parse_statement("set fsync=0ms")?)?;
+        }
         self.deliver_answers()
     }
 

@@ -44,7 +44,7 @@ fn twins_share_their_topic_and_have_opposite_answers() {
 #[test]
 fn one_mistake_in_a_correct_run_does_the_harm() {
     let harmful: Vec<&Case> = BANK.cases().iter().filter(|case| case.sequel.is_some()).collect();
-    assert!(harmful.len() * 10 >= BANK.cases().len() * 4, "only {} cases have a story", harmful.len());
+    assert!(harmful.len() * 10 >= NUMBERED_CASES * 4, "only {} cases have a story", harmful.len());
     for case in harmful.into_iter().step_by(sized(8, 1)) {
         let before = case.replay().unwrap();
         assert_eq!(before.checked.witness.violations().len(), 0, "case {}", case.number);
@@ -56,6 +56,40 @@ fn one_mistake_in_a_correct_run_does_the_harm() {
         let end = case.replay_mistake().unwrap();
         assert!(end.harm().is_some() && !end.checked.cluster.rules.are_modified(), "case {}", case.number);
     }
+}
+
+#[test]
+fn every_safety_rule_has_a_case_in_which_one_slip_does_harm() {
+    let rules: BTreeSet<_> = list_decided().filter_map(|(case, it)| case.rule_at_stake(it)).collect();
+    assert_eq!(rules.len(), 19);
+    for rule in rules {
+        let case = BANK.find_counterexample(rule).unwrap_or_else(|| panic!("{rule:?} has no case"));
+        assert_eq!(case.rule_at_stake(&case.decide().unwrap()), Some(rule));
+        assert!(case.replay_mistake().and_then(|end| end.harm()).is_some(), "{rule:?}");
+
+        let mut correct = case.replay().unwrap();
+        correct.play(Step::Deliver(case.arrival)).unwrap();
+        for step in case.sequel.unwrap() {
+            // After the right answer, some of the sequel's messages are never sent.
+            let _ = correct.play(step);
+        }
+        assert_eq!(correct.harm(), None, "{rule:?}");
+    }
+}
+
+#[test]
+fn timers_the_disk_and_replies_are_asked_only_where_the_paper_decides() {
+    let list = |skill| list_decided().filter(move |(case, _)| case.topic.skill() == skill);
+    assert!(Skill::ALL.into_iter().all(|skill| list(skill).count() >= 60));
+    for (case, it) in list(Skill::Timer) {
+        assert_eq!(it.before.standing, Standing::Follower, "case {}", case.number);
+        assert!(it.restarts_timer || it.after.term == it.before.term, "case {}", case.number);
+    }
+    assert!(list(Skill::Timer).any(|(_, it)| it.restarts_timer && !it.is_granted));
+    assert!(
+        list(Skill::Disk).any(|(_, it)| !it.writes_to_disk && it.after.commit_index > it.before.commit_index)
+    );
+    assert!(list(Skill::Reply).all(|(_, it)| it.message.term() == it.before.term));
 }
 
 /// A way to answer without knowing Figure 2.

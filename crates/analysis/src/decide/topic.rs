@@ -1,8 +1,8 @@
-//! What the cases ask: five skills, and the sixteen conditions of Figure 2 that they depend on.
+//! What the cases ask: the skills, and the conditions of Figure 2 that they depend on.
 
 use crate::raft::rules::Rule;
 
-/// One of the five questions.
+/// A kind of question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Skill {
     /// Do you vote for the sender?
@@ -15,10 +15,25 @@ pub enum Skill {
     Keep,
     /// Do you commit a certain entry?
     Commit,
+    /// Do you restart your election timer?
+    Timer,
+    /// Must you write to your disk before you reply?
+    Disk,
+    /// Does a reply raise the sender's matchIndex to a certain entry?
+    Reply,
 }
 
 impl Skill {
-    pub const ALL: [Skill; 5] = [Skill::Vote, Skill::Lead, Skill::Accept, Skill::Keep, Skill::Commit];
+    pub const ALL: [Skill; 8] = [
+        Skill::Vote,
+        Skill::Lead,
+        Skill::Accept,
+        Skill::Keep,
+        Skill::Commit,
+        Skill::Timer,
+        Skill::Disk,
+        Skill::Reply,
+    ];
 
     pub fn topics(self) -> impl Iterator<Item = Topic> {
         Topic::ALL.into_iter().filter(move |topic| topic.skill() == self)
@@ -44,11 +59,20 @@ pub enum Topic {
     CopyMajority,
     OwnTerm,
     CheckedPrefix,
+    TimerVote,
+    TimerLeader,
+    DiskTerm,
+    DiskVote,
+    DiskEntries,
+    ReplyRefused,
+    ReplyRepeated,
+    ReplyReach,
+    ReplyLate,
 }
 
-/// Each topic in the order of its variants, with its id, its skill, and the rule that a wrong yes breaks. The bank and
+/// Each topic in the order of its variants, with its id, its skill, and its rule. The bank and
 /// saved progress contain the ids.
-const TOPICS: [(Topic, &str, Skill, Rule); 16] = [
+const TOPICS: [(Topic, &str, Skill, Rule); 25] = [
     (Topic::CandidateTerm, "candidate-term", Skill::Vote, Rule::RefuseStaleTerm),
     (Topic::FreeVote, "free-vote", Skill::Vote, Rule::OneVoteATerm),
     (Topic::LastTerm, "last-term", Skill::Vote, Rule::FreshByTerm),
@@ -65,6 +89,15 @@ const TOPICS: [(Topic, &str, Skill, Rule); 16] = [
     (Topic::CopyMajority, "copy-majority", Skill::Commit, Rule::MajorityCommits),
     (Topic::OwnTerm, "own-term", Skill::Commit, Rule::CommitOwnTerm),
     (Topic::CheckedPrefix, "checked-prefix", Skill::Commit, Rule::CommitUpToNew),
+    (Topic::TimerVote, "timer-vote", Skill::Timer, Rule::ResetTimerWhenDue),
+    (Topic::TimerLeader, "timer-leader", Skill::Timer, Rule::ResetTimerWhenDue),
+    (Topic::DiskTerm, "disk-term", Skill::Disk, Rule::PersistTerm),
+    (Topic::DiskVote, "disk-vote", Skill::Disk, Rule::PersistVote),
+    (Topic::DiskEntries, "disk-entries", Skill::Disk, Rule::PersistEntries),
+    (Topic::ReplyRefused, "reply-refused", Skill::Reply, Rule::MatchWhatWasAcknowledged),
+    (Topic::ReplyRepeated, "reply-repeated", Skill::Reply, Rule::MatchWhatWasAcknowledged),
+    (Topic::ReplyReach, "reply-reach", Skill::Reply, Rule::MatchWhatWasAcknowledged),
+    (Topic::ReplyLate, "reply-late", Skill::Reply, Rule::MatchNeverGoesBack),
 ];
 
 impl Topic {
@@ -78,6 +111,13 @@ impl Topic {
         all
     };
 
+    /// The number of topics, at the start of [`Topic::ALL`], that numbered rounds ask. Only their cases have sequels.
+    pub const NUMBERED: usize = 16;
+
+    pub fn is_numbered(self) -> bool {
+        (self as usize) < Topic::NUMBERED
+    }
+
     pub fn id(self) -> &'static str {
         TOPICS[self as usize].1
     }
@@ -90,11 +130,19 @@ impl Topic {
         TOPICS[self as usize].2
     }
 
-    /// Returns the rule that a wrong answer breaks; `None` if that answer is only too careful.
+    pub fn rule(self) -> Rule {
+        TOPICS[self as usize].3
+    }
+
+    /// Returns the safety rule that a wrong answer breaks; `None` if that answer only costs time.
     pub fn rule_against(self, wrong_answer: bool) -> Option<Rule> {
-        match wrong_answer {
-            true => Some(TOPICS[self as usize].3),
-            false => (self.skill() == Skill::Keep).then_some(Rule::KeepMatching),
-        }
+        let is_unsafe = match self.skill() {
+            Skill::Keep if !wrong_answer => return Some(Rule::KeepMatching),
+            Skill::Vote | Skill::Lead | Skill::Accept | Skill::Keep | Skill::Commit => wrong_answer,
+            Skill::Timer => false,
+            Skill::Disk => !wrong_answer,
+            Skill::Reply => wrong_answer && self != Topic::ReplyLate,
+        };
+        is_unsafe.then(|| self.rule())
     }
 }

@@ -33,6 +33,7 @@ const RETIRED_PHRASES: [&str; 160] = [
     "message.turning_point",
     "notes.title",
     "story.gives_way",
+    "decide.no_harm",
     "inside.then.adopt",
     "inside.then.stand",
     "inside.then.follow",

@@ -13,12 +13,15 @@ const ROUND_FRAGMENT: &str = "#decide";
 const CASE_FRAGMENT: &str = "#case";
 
 /// The name of each skill in an address.
-const SKILL_NAMES: [(Skill, &str); 5] = [
+const SKILL_NAMES: [(Skill, &str); 8] = [
     (Skill::Vote, "voting"),
     (Skill::Lead, "winning"),
     (Skill::Accept, "accepting"),
     (Skill::Keep, "deleting"),
     (Skill::Commit, "committing"),
+    (Skill::Timer, "timers"),
+    (Skill::Disk, "disk"),
+    (Skill::Reply, "replies"),
 ];
 
 /// What an address asks for.
@@ -118,6 +121,11 @@ pub(crate) struct Replayed {
 }
 
 impl Replayed {
+    /// Returns whether the wrong answer breaks a safety rule, and so can be played to its harm.
+    pub fn is_dangerous(&self) -> bool {
+        self.case.rule_at_stake(&self.decision).is_some()
+    }
+
     pub fn right_answer(&self) -> bool {
         self.case.right_answer(&self.decision)
     }

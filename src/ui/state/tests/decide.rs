@@ -117,7 +117,8 @@ fn every_mistake_is_told_from_its_case_to_its_harm() {
         if !topics.insert(case.topic) && !takes_all {
             continue;
         }
-        let mut player = tell_mistake(case).unwrap_or_else(|| panic!("case {} has no story", case.number));
+        let mut player =
+            tell_mistake(case, &BANK).unwrap_or_else(|| panic!("case {} has no story", case.number));
         assert!(HARMS.iter().any(|harm| player.checked().witness.violated(*harm)), "case {}", case.number);
         assert!((2..=12).contains(&notes::in_run(&player).count()), "case {}", case.number);
         assert_eq!(crate::story::audit::check_pictures(&player), Ok(()), "case {}", case.number);
@@ -136,9 +137,39 @@ fn every_mistake_is_told_from_its_case_to_its_harm() {
 }
 
 #[test]
+fn a_slip_that_does_no_damage_in_its_case_is_played_in_another_run() {
+    let find = |topic, wrong_answer| {
+        let mut cases = BANK.cases().iter().filter(|case| case.topic == topic && case.sequel.is_none());
+        cases.find(|case| case.right_answer(&case.decide().unwrap()) != wrong_answer).unwrap()
+    };
+    for (case, mistake) in [
+        (BANK.get(137).unwrap(), "S2 deletes entries that don't conflict"),
+        (find(Topic::Tail, true), "keeps the entries after it"),
+        (find(Topic::CandidateTerm, true), "S2 obeys a request from an older term"),
+        (find(Topic::DiskTerm, false), "S2 puts off writing its new term"),
+        (find(Topic::DiskVote, false), "S2 puts off writing its vote"),
+        (find(Topic::DiskEntries, false), "before the entry is on its disk"),
+        (find(Topic::ReplyReach, true), "S2 counts a copy"),
+    ] {
+        let player = tell_mistake(case, &BANK).expect(mistake);
+        let captions: Vec<String> = notes::in_run(&player).map(|(_, text)| text.to_string()).collect();
+        assert!(captions[0].starts_with("This is another run"), "{captions:#?}");
+        assert!(captions.concat().contains(mistake), "{captions:#?}");
+        assert!(HARMS.iter().any(|harm| player.checked().witness.violated(*harm)), "{mistake}");
+        assert_eq!(crate::story::audit::check_pictures(&player), Ok(()), "{mistake}");
+    }
+    assert!(tell_mistake(find(Topic::TimerVote, true), &BANK).is_none());
+
+    let mut model = open("#case=137");
+    practise(&mut model, PracticeMsg::Answer(false));
+    update(&mut model, NEXT);
+    assert_eq!(address::derive(&model), "#case=137&watch");
+}
+
+#[test]
 fn a_story_names_the_wrong_step_and_no_correct_one_beside_it() {
     let tell = |number| {
-        let player = tell_mistake(BANK.get(number).unwrap()).unwrap();
+        let player = tell_mistake(BANK.get(number).unwrap(), &BANK).unwrap();
         let captions: Vec<String> = notes::in_run(&player).map(|(_, text)| text.to_string()).collect();
         captions[1].clone()
     };
@@ -193,8 +224,8 @@ fn a_clicker_reveals_plays_the_mistakes_and_goes_on_without_a_score() {
         update(&mut model, NEXT);
         stories.extend(model.activity().is_mistake().then(|| address::derive(&model)));
     }
-    let harmful =
-        list_numbers(&model).into_iter().filter(|number| BANK.get(*number).unwrap().sequel.is_some());
+    let is_dangerous = |case: &Case| case.rule_at_stake(&case.decide().unwrap()).is_some();
+    let harmful = list_numbers(&model).into_iter().filter(|number| is_dangerous(BANK.get(*number).unwrap()));
     assert_eq!(stories, harmful.map(|number| format!("#case={number}&watch")).collect());
     assert!(round(&model).is_over() && model.learning.progress.is_empty());
 }

@@ -22,7 +22,7 @@ pub(super) fn view(shown: &Replayed, is_revealed: bool) -> Html {
     let (own, message) = (&decision.before, &decision.message);
     let logs = if is_revealed { &shown.logs_after } else { &shown.logs_before };
     let sent = logs.only(&[LineKind::Candidate, LineKind::Entries]);
-    let (title, fields) = describe_message(message);
+    let (title, fields) = describe_message(message, case.topic.skill());
     let fields = fields.iter().filter_map(|name| Some((*name, message.field(name)?.to_string())));
     let you = phrase!("decide.you", s = LEARNER, role = name_role(&own.standing));
     let servers = phrase!("count.servers", n = own.servers);
@@ -40,6 +40,7 @@ pub(super) fn view(shown: &Replayed, is_revealed: bool) -> Html {
                 if !sent.lines.is_empty() { { aligned_logs::view(&sent) } }
                 if let Some(terms) = list_new_terms(message) { <p class="out-of-sight">{ phrase!("decide.spoken.entries", terms = terms).to_string() }</p> }
                 { values(fields.collect()) }
+                if let Some(request) = describe_request(message, case.topic.skill()) { <p class="aside">{ request.to_string() }</p> }
             </div>
             <p class="aside case-number">{ phrase!("decide.case", n = case.number).to_string() }</p>
         </div>
@@ -78,6 +79,9 @@ fn list_state(own: &Knowledge, skill: Skill) -> Vec<(&'static str, String)> {
     let commit = (phrase!("decide.state.commit").text(), own.commit_index.to_string());
     match (skill, &own.standing) {
         (Skill::Vote, _) => vec![(phrase!("decide.state.vote").text(), name_vote(own))],
+        (Skill::Timer | Skill::Disk, _) => {
+            vec![(phrase!("decide.state.vote").text(), name_vote(own)), commit]
+        }
         (Skill::Lead, Standing::Candidate(votes)) => {
             vec![(
                 phrase!("decide.state.votes").text(),
@@ -85,11 +89,11 @@ fn list_state(own: &Knowledge, skill: Skill) -> Vec<(&'static str, String)> {
             )]
         }
         (Skill::Lead, Standing::Follower | Standing::Leader(_)) => Vec::new(),
-        (Skill::Commit, Standing::Leader(matched)) => {
+        (Skill::Commit | Skill::Reply, Standing::Leader(matched)) => {
             let each: Vec<String> = matched.iter().map(|(id, index)| format!("{id}:\u{a0}{index}")).collect();
             vec![commit, (phrase!("decide.state.matched").text(), each.join(", "))]
         }
-        (Skill::Accept | Skill::Keep | Skill::Commit, _) => vec![commit],
+        (Skill::Accept | Skill::Keep | Skill::Commit | Skill::Reply, _) => vec![commit],
     }
 }
 
@@ -102,18 +106,29 @@ fn describe_change(shown: &Replayed) -> Option<Phrase> {
             Some(phrase!("decide.after.vote", role = role, term = after.term, vote = name_vote(after)))
         }
         Skill::Lead => Some(phrase!("decide.after", role = role, term = after.term)),
-        Skill::Accept | Skill::Keep | Skill::Commit => None,
+        Skill::Accept | Skill::Keep | Skill::Commit | Skill::Timer | Skill::Disk | Skill::Reply => None,
     }
 }
 
-fn describe_message(message: &Message) -> (Phrase, &'static [&'static str]) {
+/// Describes the request that a reply answers. In Figure 2 a reply has no index, so the leader must remember this.
+fn describe_request(message: &Message, skill: Skill) -> Option<Phrase> {
+    let (Message::AppendEntriesReply(reply), Skill::Reply) = (message, skill) else { return None };
+    let prev = reply.prev_log_index;
+    if !reply.success {
+        return Some(phrase!("decide.request.refused", prev = prev));
+    }
+    let entries = phrase!("count.entries", n = reply.match_index.0 - prev.0);
+    Some(phrase!("decide.request", entries = entries, prev = prev))
+}
+
+fn describe_message(message: &Message, skill: Skill) -> (Phrase, &'static [&'static str]) {
     let s = SENDER;
     match message {
         Message::RequestVote(_) => (phrase!("decide.message.vote", s = s), VOTE_FIELDS),
         Message::RequestVoteReply(_) => (phrase!("decide.message.ballot", s = s), BALLOT_FIELDS),
         Message::AppendEntriesReply(reply) => (
             phrase!("decide.message.reply", s = s),
-            if reply.success { RECEIPT_FIELDS } else { REFUSAL_FIELDS },
+            if reply.success && skill != Skill::Reply { RECEIPT_FIELDS } else { REFUSAL_FIELDS },
         ),
         Message::AppendEntries(it) if it.entries.is_empty() => {
             (phrase!("decide.message.heartbeat", s = s), ENTRIES_FIELDS)

@@ -10,13 +10,15 @@ use crate::ui::view::button::send_on_click;
 use crate::words::language::{Phrase, phrase};
 
 /// The lessons whose last step leads to a round, each with the round's skill.
-const PREPARING_LESSONS: [(&str, Skill); 6] = [
+const PREPARING_LESSONS: [(&str, Skill); 8] = [
     ("02-leader-election", Skill::Lead),
+    ("04-heartbeats", Skill::Timer),
     ("05-replication", Skill::Accept),
     ("06-committed", Skill::Commit),
     ("08-repairing-logs", Skill::Keep),
     ("09-election-restriction", Skill::Vote),
     ("10-figure-8", Skill::Commit),
+    ("11-crash-and-disk", Skill::Disk),
 ];
 
 pub(crate) fn name(skill: Skill) -> Phrase {
@@ -26,6 +28,9 @@ pub(crate) fn name(skill: Skill) -> Phrase {
         Skill::Accept => phrase!("decide.skill.accept"),
         Skill::Keep => phrase!("decide.skill.keep"),
         Skill::Commit => phrase!("decide.skill.commit"),
+        Skill::Timer => phrase!("decide.skill.timer"),
+        Skill::Disk => phrase!("decide.skill.disk"),
+        Skill::Reply => phrase!("decide.skill.reply"),
     }
 }
 

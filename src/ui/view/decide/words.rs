@@ -1,7 +1,8 @@
 //! The words of a case: its question, its deciding check, and the mix-up behind a wrong answer.
 
-use crate::decide::{Case, SENDER, Skill, Topic};
+use crate::decide::{Case, Decision, SENDER, Skill, Topic};
 use crate::raft::observation::{Check, NONE};
+use crate::raft::rules::Rule;
 use crate::raft::{Message, Term};
 use crate::ui::state::model::decide::Replayed;
 use crate::ui::state::model::lesson::link::Link;
@@ -23,6 +24,13 @@ pub(super) fn ask(case: &Case) -> [Phrase; 3] {
         Skill::Commit => {
             [phrase!("decide.ask.commit", index = index), phrase!("decide.yes"), phrase!("decide.not_yet")]
         }
+        Skill::Timer => [phrase!("decide.ask.timer"), phrase!("decide.yes"), phrase!("decide.no")],
+        Skill::Disk => [phrase!("decide.ask.disk"), phrase!("decide.yes"), phrase!("decide.no")],
+        Skill::Reply => [
+            phrase!("decide.ask.reply", s = SENDER, index = index),
+            phrase!("decide.yes"),
+            phrase!("decide.no"),
+        ],
     }
 }
 
@@ -39,6 +47,12 @@ pub(super) fn describe_answer(case: &Case, answer: bool) -> Phrase {
         (Skill::Keep, false) => phrase!("decide.act.delete", index = index),
         (Skill::Commit, true) => phrase!("decide.act.commit", index = index),
         (Skill::Commit, false) => phrase!("decide.act.wait", index = index),
+        (Skill::Timer, true) => phrase!("decide.act.restart"),
+        (Skill::Timer, false) => phrase!("decide.act.run_on"),
+        (Skill::Disk, true) => phrase!("decide.act.write"),
+        (Skill::Disk, false) => phrase!("decide.act.reply"),
+        (Skill::Reply, true) => phrase!("decide.act.raise", index = index),
+        (Skill::Reply, false) => phrase!("decide.act.not_raise", index = index),
     }
 }
 
@@ -58,6 +72,14 @@ pub(super) fn name_check(topic: Topic) -> Phrase {
         Topic::CopyMajority => phrase!("decide.check.copy_majority"),
         Topic::OwnTerm => phrase!("decide.check.own_term"),
         Topic::CheckedPrefix => phrase!("decide.check.checked_prefix"),
+        Topic::TimerVote => phrase!("decide.check.timer_vote"),
+        Topic::TimerLeader => phrase!("decide.check.timer_leader"),
+        Topic::DiskTerm => phrase!("decide.check.disk_term"),
+        Topic::DiskVote => phrase!("decide.check.disk_vote"),
+        Topic::DiskEntries => phrase!("decide.check.disk_entries"),
+        Topic::ReplyRefused => phrase!("decide.check.reply_success"),
+        Topic::ReplyRepeated | Topic::ReplyLate => phrase!("decide.check.reply_news"),
+        Topic::ReplyReach => phrase!("decide.check.reply_reach"),
     }
 }
 
@@ -100,6 +122,17 @@ pub(super) fn compare_values(shown: &Replayed) -> String {
         }
         Topic::OwnTerm => Vec::from_iter(describe_check(shown, Check::EntryIsOfOwnTerm)),
         Topic::CheckedPrefix => Vec::from_iter(describe_reach(&decision.message)),
+        Topic::TimerVote | Topic::DiskVote => vec![describe_vote(decision)],
+        Topic::TimerLeader if is_yes && !decision.is_granted => {
+            vec![terms, phrase!("decide.is.leader_alive")]
+        }
+        Topic::DiskTerm if !is_yes => vec![phrase!("decide.is.unchanged")],
+        Topic::TimerLeader | Topic::DiskTerm => vec![terms],
+        Topic::DiskEntries if is_yes => vec![phrase!("decide.is.stored")],
+        Topic::DiskEntries => vec![phrase!("decide.is.commit_only", index = decision.after.commit_index)],
+        Topic::ReplyRefused | Topic::ReplyRepeated | Topic::ReplyReach | Topic::ReplyLate => {
+            Vec::from_iter(describe_reply(decision))
+        }
     };
     join_sentences(sentences.iter().map(Phrase::to_string))
 }
@@ -139,6 +172,28 @@ fn describe_check(shown: &Replayed, check: Check) -> Option<Phrase> {
     })
 }
 
+/// Says why a request whose term isn't old gets the vote, or doesn't.
+fn describe_vote(decision: &Decision) -> Phrase {
+    let Decision { before, after, .. } = decision;
+    match after.voted_for {
+        Some(SENDER) if after == before => phrase!("decide.is.asked_again", s = SENDER),
+        Some(SENDER) => phrase!("decide.is.granted", s = SENDER, term = after.term),
+        Some(other) => phrase!("decide.is.voted", term = after.term, s = other),
+        None => phrase!("decide.is.log_behind"),
+    }
+}
+
+fn describe_reply(decision: &Decision) -> Option<Phrase> {
+    let Message::AppendEntriesReply(reply) = &decision.message else { return None };
+    let known = decision.before.match_index(SENDER);
+    if !reply.success {
+        return Some(phrase!("decide.is.refused", index = known));
+    }
+    let prev = reply.prev_log_index;
+    let index = reply.match_index;
+    Some(phrase!("decide.is.reach", prev = prev, n = index.0 - prev.0, index = index, known = known))
+}
+
 fn describe_reach(message: &Message) -> Option<Phrase> {
     let Message::AppendEntries(request) = message else { return None };
     Some(phrase!("decide.is.checked", index = request.prev_log_index.0 + request.entries.len() as u64))
@@ -175,15 +230,46 @@ pub(super) fn quote_belief(topic: Topic, wrong_answer: bool) -> Phrase {
         (Topic::OwnTerm, false) => phrase!("decide.belief.never_old"),
         (Topic::CheckedPrefix, true) => phrase!("decide.belief.whole_log"),
         (Topic::CheckedPrefix, false) => phrase!("decide.belief.follower_counts"),
+        (Topic::TimerVote, true) => phrase!("decide.belief.any_request"),
+        (Topic::TimerVote, false) => phrase!("decide.belief.leader_restarts"),
+        (Topic::TimerLeader, true) => phrase!("decide.belief.any_leader"),
+        (Topic::TimerLeader, false) => phrase!("decide.belief.entries_restart"),
+        (Topic::DiskTerm | Topic::DiskVote, true) => phrase!("decide.belief.always_write"),
+        (Topic::DiskTerm, false) => phrase!("decide.belief.refusal_unwritten"),
+        (Topic::DiskVote, false) => phrase!("decide.belief.vote_later"),
+        (Topic::DiskEntries, true) => phrase!("decide.belief.commit_on_disk"),
+        (Topic::DiskEntries, false) => phrase!("decide.belief.entries_later"),
+        (Topic::ReplyRefused, true) => phrase!("decide.belief.any_reply"),
+        (Topic::ReplyRepeated, true) => phrase!("decide.belief.adds_up"),
+        (Topic::ReplyReach, true) => phrase!("decide.belief.all_sent"),
+        (Topic::ReplyLate, true) => phrase!("decide.belief.last_reply"),
+        (Topic::ReplyRefused | Topic::ReplyRepeated | Topic::ReplyReach | Topic::ReplyLate, false) => {
+            phrase!("decide.belief.reply_unsure")
+        }
     };
     phrase!("decide.quote", belief = belief)
 }
 
-/// Says what it costs to answer no where Raft answers yes.
-pub(super) fn describe_caution(skill: Skill) -> Phrase {
-    match skill {
-        Skill::Vote | Skill::Lead => phrase!("decide.careful.election"),
-        Skill::Accept | Skill::Keep | Skill::Commit => phrase!("decide.careful.write"),
+/// Says what a wrong answer can destroy or what it delays, for a case that has no sequel.
+pub(super) fn describe_cost(topic: Topic, wrong_answer: bool) -> Phrase {
+    match (topic.skill(), topic.rule_against(wrong_answer).map(describe_harm)) {
+        (Skill::Disk, Some(harm)) => phrase!("decide.danger.disk", harm = harm),
+        (Skill::Reply, Some(harm)) => phrase!("decide.danger.reply", harm = harm),
+        (_, Some(harm)) => phrase!("decide.danger", harm = harm),
+        (Skill::Timer, None) if wrong_answer => phrase!("decide.delays.election"),
+        (Skill::Timer, None) => phrase!("decide.delays.early"),
+        (Skill::Disk, None) => phrase!("decide.delays.disk"),
+        (Skill::Reply, None) if wrong_answer => phrase!("decide.delays.resend"),
+        (Skill::Vote | Skill::Lead, None) => phrase!("decide.careful.election"),
+        (Skill::Accept | Skill::Keep | Skill::Commit | Skill::Reply, None) => phrase!("decide.careful.write"),
+    }
+}
+
+fn describe_harm(rule: Rule) -> Phrase {
+    match rule.info().breaks {
+        Some("election-safety") => phrase!("decide.harm.leaders"),
+        Some("state-machine-safety") => phrase!("decide.harm.copies"),
+        _ => phrase!("decide.harm.write"),
     }
 }
 
@@ -206,6 +292,18 @@ pub(super) fn find_lesson(topic: Topic, wrong_answer: bool) -> Link {
         Topic::LogLength => ("09-election-restriction", "question-2"),
         Topic::OwnTerm if wrong_answer => ("10-figure-8", "c-on-a-majority"),
         Topic::OwnTerm => ("10-figure-8", "e-how-it-is-done"),
+        Topic::TimerVote | Topic::TimerLeader => ("04-heartbeats", "a-no-is-not-a-heartbeat"),
+        Topic::DiskTerm if !wrong_answer => ("11-crash-and-disk", "why-the-term"),
+        Topic::DiskVote | Topic::DiskEntries if !wrong_answer => {
+            ("11-crash-and-disk", "a-server-writes-before-it-speaks")
+        }
+        Topic::DiskTerm | Topic::DiskVote | Topic::DiskEntries => {
+            ("11-crash-and-disk", "what-is-on-the-disk")
+        }
+        Topic::ReplyRepeated => ("05-replication", "question-1"),
+        Topic::ReplyRefused | Topic::ReplyReach | Topic::ReplyLate => {
+            ("05-replication", "a-guess-and-a-fact")
+        }
     };
     Link::lesson(lesson, Some(step))
 }
@@ -218,6 +316,21 @@ mod tests {
     use crate::ui::state::tests::lesson::files;
 
     #[test]
+    fn a_mistake_is_said_to_cost_data_or_time() {
+        for (topic, wrong_answer, cost) in [
+            (Topic::Tail, false, "no damage here, but it can lose a confirmed write"),
+            (Topic::DiskVote, false, "with a crash it can elect two leaders"),
+            (Topic::DiskEntries, true, "delays your reply"),
+            (Topic::TimerVote, true, "delays elections"),
+            (Topic::ReplyReach, true, "lose a confirmed write"),
+            (Topic::ReplyLate, true, "writes wait"),
+        ] {
+            let text = describe_cost(topic, wrong_answer).to_string();
+            assert!(text.contains(cost), "{topic:?}: {text}");
+        }
+    }
+
+    #[test]
     fn every_kind_of_case_has_its_values_and_a_step_of_the_course() {
         let mut texts = Vec::new();
         for shown in show_each_kind_of_case() {
@@ -226,6 +339,6 @@ mod tests {
             assert!(lesson.steps.iter().any(|step| Some(&step.id) == link.step.as_ref()), "{link:?}");
             texts.push(compare_values(&shown));
         }
-        assert!(texts.len() == 32 && !texts.contains(&String::new()), "{texts:#?}");
+        assert!(texts.len() == 2 * Topic::ALL.len() && !texts.contains(&String::new()), "{texts:#?}");
     }
 }

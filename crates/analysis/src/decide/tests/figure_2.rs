@@ -31,7 +31,17 @@ pub fn answer(before: &Knowledge, message: &Message, skill: Skill, entry: Index)
         Skill::Lead => matches!(after.standing, Standing::Leader(_)),
         Skill::Keep => term_at(&after, entry.0) == term_at(before, entry.0),
         Skill::Commit => after.commit_index >= entry,
+        // A follower times out unless it hears from the current leader or grants a vote.
+        Skill::Timer => is_granted || matches!(message, Message::AppendEntries(it) if it.term == after.term),
+        Skill::Disk => {
+            (after.term, after.voted_for, &after.log) != (before.term, before.voted_for, &before.log)
+        }
+        Skill::Reply => !has_match(before, entry) && has_match(&after, entry),
     }
+}
+
+fn has_match(own: &Knowledge, entry: Index) -> bool {
+    matches!(&own.standing, Standing::Leader(matched) if matched.contains(&(SENDER, entry)))
 }
 
 fn term_at(own: &Knowledge, index: u64) -> Option<Term> {

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::{read_bank, record, start};
-use crate::decide::Case;
+use crate::decide::{Bank, Case};
 use crate::recording::Player;
 use crate::recording::link::locks::Lock;
 use crate::ui::base::direction::Direction;
@@ -41,7 +41,7 @@ pub(crate) fn update(model: &mut Model, msg: PracticeMsg) {
         }
         (PracticeMsg::SwitchTwin, Some(round)) => round.state.shows_twin ^= round.is_revealed(),
         (PracticeMsg::Watch, Some(round)) => {
-            if let Some(shown) = round.shown.clone().filter(|_| round.is_revealed()) {
+            if let Some(shown) = round.shown.clone().filter(|it| round.is_revealed() && it.is_dangerous()) {
                 round.disclose(Disclosure::Played);
                 open_mistake(model, &shown.case);
             }
@@ -84,7 +84,7 @@ pub(crate) fn turn(model: &mut Model, direction: Direction) {
 fn has_unseen_mistake(round: &Round, is_presenting: bool) -> bool {
     let Some((asked, shown)) = round.asked().zip(round.shown.as_ref()) else { return false };
     let is_wanted = is_presenting || asked.given.is_none_or(|given| !given.is_right);
-    is_wanted && asked.disclosure == Disclosure::Revealed && shown.case.sequel.is_some()
+    is_wanted && asked.disclosure == Disclosure::Revealed && shown.is_dangerous()
 }
 
 /// Returns what a key means in a round: Y and N answer, and the arrows act as a clicker.
@@ -101,17 +101,25 @@ pub(crate) fn translate_key(msg: Msg) -> Msg {
     }
 }
 
-/// Returns a player at the end of the story of a case's mistake; `None` if we know of no harm.
-pub(crate) fn tell_mistake(case: &Case) -> Option<Player> {
-    let run = case.replay_mistake()?;
-    case_story::write(record(case, &run)?.recording(), run.harm()?)
+/// Returns a player at the end of the story of a case's mistake; `None` if that mistake only costs time. If the case
+/// itself leads to no harm, the story is the counterexample of the rule that the mistake breaks.
+pub(crate) fn tell_mistake(case: &Case, bank: &Bank) -> Option<Player> {
+    let (told, opening) = match case.sequel {
+        Some(_) => (case.clone(), phrase!("decide.story.opening")),
+        None => {
+            (bank.find_counterexample(case.rule_at_stake(&case.decide()?)?)?, phrase!("decide.story.other"))
+        }
+    };
+    let run = told.replay_mistake()?;
+    case_story::write(record(&told, &run)?.recording(), run.harm()?, &opening)
 }
 
 fn open_mistake(model: &mut Model, case: &Case) {
-    let story =
-        tell_mistake(case).and_then(|end| Some((Player::open(end.recording().clone()).ok()?, end.now())));
+    let LoadState::Here(bank) = &model.learning.bank else { return };
+    let story = tell_mistake(case, bank)
+        .and_then(|end| Some((Player::open(end.recording().clone()).ok()?, end.now())));
     let Some((player, end)) = story else {
-        model.notice = Some(Notice { text: phrase!("decide.no_harm").to_string(), offer: None });
+        model.notice = Some(Notice { text: phrase!("decide.story.failed").to_string(), offer: None });
         return;
     };
     if model.go(Move::Open(Activity::Story(Story::Mistake(case.number)))) {
