@@ -25,6 +25,17 @@ fn of_several_remembered_panes_the_first_opens_and_the_last_tool_is_remembered()
 }
 
 #[test]
+fn on_a_small_screen_the_history_takes_the_place_of_the_list_of_events() {
+    for panes in ["", "history"] {
+        let mut model = visit_with(panes);
+        model.screen.is_small = true;
+        update(&mut model, Msg::Stage(StageMsg::OpenTool(Tool::Events)));
+        update(&mut model, Msg::Toggle(Pane::History));
+        assert_eq!((model.layout().tool, model.layout().picture), (None, Picture::History));
+    }
+}
+
+#[test]
 fn presenting_puts_the_tool_away_and_brings_it_back() {
     let mut model = visit_with("console");
     update(&mut model, Msg::Present);

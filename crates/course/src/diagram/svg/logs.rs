@@ -165,7 +165,9 @@ impl Holdings<'_> {
         let margin = |y: i32, words: &str| {
             text(figure.bottom() + 4, y + 14, &shorten(words, figure.style.margin), paint.grey, "")
         };
-        let (mut drawn, mut y) = (String::new(), top);
+        // The servers' discs are just above `top`, and have room only for their numbers.
+        let mut drawn = margin(top - (distance + UPRIGHT_LINE_HEIGHT) / 2, phrase!("ring.servers").text());
+        let mut y = top;
         for (nth, column) in
             table.columns.iter().enumerate().skip(table.columns.len().saturating_sub(count - 1))
         {
@@ -286,6 +288,7 @@ impl Holdings<'_> {
             }
             Status::Committed | Status::Applied => (format!(r#"fill="{fill}" stroke="{fill}""#), on_fill),
         };
+        let short_term = phrase!("label.term.short", term = term).to_string();
         let words = match label {
             Label::Words(words) if column.has_label => {
                 text(middle, base, &format!("{term} | {words}"), letters, CENTRED)
@@ -293,6 +296,10 @@ impl Holdings<'_> {
             Label::Crown if column.has_label => {
                 text(middle - 9, base, &term.to_string(), letters, CENTRED)
                     + &hollow_crown(middle + 7, base, letters)
+            }
+            // Between the servers' numbers and their values, a bare number wouldn't be read as a term.
+            _ if self.figure.style.is_upright() && width_of(&short_term) <= area.width => {
+                text(middle, base, &short_term, letters, CENTRED)
             }
             Label::Words(_) | Label::Blank | Label::Crown => {
                 text(middle, base, &term.to_string(), letters, CENTRED)
