@@ -3,29 +3,58 @@
 use journeys::{Page, Screen, THEMES, journey, long_journey, sized};
 use serde_json::json;
 
-const TOUR: &str = concat!(include_str!("frame/faults.js"), include_str!("frame/tour.js"));
+const TOUR: &str =
+    concat!(include_str!("frame/faults.js"), include_str!("frame/visitor.js"), include_str!("frame/tour.js"));
+const RANDOM_VISIT: &str = concat!(
+    include_str!("frame/faults.js"),
+    include_str!("frame/visitor.js"),
+    include_str!("frame/random_visit.js")
+);
+const SCREENS_PER_VISIT: usize = 10;
+/// The progress of a learner who has missed a question, and has left a lesson unfinished.
+const PROGRESS: &str = "# Progress in the lessons of Raftarium
+step 02-leader-election nobody-leads-yet wrong
+left 02-leader-election make-one-lead
+";
 
 const fn window(size: (u32, u32), phone: bool) -> Screen {
     Screen { name: "window", size, phone, presenter_view: false }
 }
 
+const PROJECTOR: Screen = Screen { presenter_view: true, ..window((1280, 720), false) };
+const MAIN_WINDOWS: [Screen; 4] =
+    [window((1366, 650), false), PROJECTOR, window((390, 664), true), window((375, 553), true)];
 const ZOOMED: Screen = window((683, 325), false);
 /// The parts of `frame/tour.js`, each with the number of layouts that it must look at.
 const EVERYTHING: &[(&str, usize)] =
-    &[("play", 8), ("tools", 22), ("scenarios", 40), ("lessons", 12), ("puzzles", 3)];
-const FOR_ZOOM: &[(&str, usize)] = &[("play", 8), ("lessons", 12)];
+    &[("play", 9), ("tools", 22), ("scenarios", 40), ("lessons", 12), ("puzzles", 3)];
+const FOR_ZOOM: &[(&str, usize)] = &[("play", 9), ("lessons", 12)];
 const FOR_EMBEDS: &[(&str, usize)] = &[("embed", 5)];
 
-/// Returns the faults of the layouts in these parts of the tour.
-async fn tour(page: &Page, address: &str, screen: &Screen, parts: &[(&str, usize)]) -> Vec<String> {
-    page.eval::<()>("history.replaceState(null, '', arguments[0])", vec![json!(address)]).await;
-    page.reload_on_screen(screen, THEMES[0]).await;
-    page.wait_for_text("S1 leads").await;
+/// Opens the page with nothing stored but `progress`, and pauses it once all of it has loaded.
+async fn open_paused(page: &Page, address: &str, screen: &Screen, progress: Option<&str>) {
+    page.emulate_screen(screen, THEMES[0]).await;
+    // The page saves its run as it unloads, so the storage is prepared from another document.
+    let beside: String =
+        page.eval("return new URL('boot.js', arguments[0]).href", vec![json!(address)]).await;
+    page.navigate(&beside).await;
+    let store = "localStorage.clear(); sessionStorage.clear();
+        if (arguments[0]) localStorage[`raftarium:${new URL('.', location).pathname}:progress`] = arguments[0]";
+    page.eval::<()>(store, vec![json!(progress)]).await;
+    page.navigate(address).await;
+    page.wait_until("document.querySelector('[data-whole] .hit[data-role=leader]')").await;
     page.send_shortcut(" ").await;
+    page.wait_until("document.querySelector('.paused')").await;
     page.wait_until_idle().await;
     if screen.presenter_view {
         page.send_shortcut("p").await;
+        page.wait_until("document.querySelector('.is-bare')").await;
     }
+}
+
+/// Returns the faults of the layouts in these parts of the tour.
+async fn tour(page: &Page, address: &str, screen: &Screen, parts: &[(&str, usize)]) -> Vec<String> {
+    open_paused(page, address, screen, None).await;
     let mut faults = Vec::new();
     for (part, min_looks) in parts {
         let (looks, found): (usize, Vec<String>) =
@@ -40,12 +69,9 @@ async fn tour(page: &Page, address: &str, screen: &Screen, parts: &[(&str, usize
 fn nothing_is_clipped_covered_or_out_of_sight_in_any_mode_or_window() {
     long_journey("the frame", async |page: Page| {
         let address = page.address().await;
-        let projector = Screen { presenter_view: true, ..window((1280, 720), false) };
-        let main =
-            [window((1366, 650), false), projector, window((390, 664), true), window((375, 553), true)];
         let others = [window((1920, 950), false), window((820, 1100), true), window((750, 342), true)];
         let mut faults = Vec::new();
-        for screen in main.iter().chain(&others[..sized(0, others.len())]) {
+        for screen in MAIN_WINDOWS.iter().chain(&others[..sized(0, others.len())]) {
             faults.extend(tour(&page, &address, screen, EVERYTHING).await);
         }
         // A laptop at 200 % and at 400 %.
@@ -54,6 +80,28 @@ fn nothing_is_clipped_covered_or_out_of_sight_in_any_mode_or_window() {
         }
         for size in [(480, 360), (350, 560), (700, 460)] {
             faults.extend(tour(&page, &format!("{address}?embed"), &window(size, false), FOR_EMBEDS).await);
+        }
+        assert!(faults.is_empty(), "{} faults:\n{}", faults.len(), faults.join("\n"));
+    });
+}
+
+#[test]
+fn nothing_is_clipped_or_covered_on_random_visits() {
+    long_journey("random visits", async |page: Page| {
+        let address = page.address().await;
+        let mut faults = Vec::new();
+        // The periods 3, 4 and 5 have no common factor, so languages, windows and progress meet in all combinations.
+        for seed in 0..sized(3, 50) {
+            let language = ["en", "zh", "es"][seed % 3];
+            let screen = &MAIN_WINDOWS[seed % 4];
+            let progress = matches!(seed % 5, 0 | 2).then_some(PROGRESS);
+            open_paused(&page, &format!("{address}?lang={language}"), screen, progress).await;
+            let (looks, found): (usize, Vec<String>) =
+                page.eval_async(RANDOM_VISIT, vec![json!(seed), json!(SCREENS_PER_VISIT)]).await;
+            assert_eq!(looks, SCREENS_PER_VISIT, "seed {seed}: {found:?}");
+            faults.extend(
+                found.iter().map(|fault| format!("seed {seed}, {language}, {:?}, {fault}", screen.size)),
+            );
         }
         assert!(faults.is_empty(), "{} faults:\n{}", faults.len(), faults.join("\n"));
     });

@@ -7,7 +7,8 @@ const ABRIDGED =
 // These are drawn by other means, or only for screen readers.
 const NOT_TEXT = '.out-of-sight, .skip, .reels, .play, .history, .ring, svg, select, textarea';
 const MIN_ROW_HEIGHT = 16,
-  MIN_DISC_WIDTH = 24;
+  MIN_DISC_WIDTH = 24,
+  MAX_PHONE_WIDTH = 460;
 
 const boxOf = (it) => it.getBoundingClientRect();
 const nameOf = (it) => it.classList[0] ?? it.localName;
@@ -64,7 +65,7 @@ function* pictureFaults(frame) {
   // The lowest phones have no room for the logs between the command field and a narration.
   const isCrowded = frame.matches('.has-commands:not(.tells-card)') && innerHeight < 640;
   const hasLogs = shown('.logs', frame).length || isCrowded || frame.matches('.has-history, .tells-puzzle');
-  const offersThem = shown('.swap, .earlier[aria-expanded=true]', frame).length;
+  const offersThem = shown('.swap, .earlier[aria-expanded=true], .has-history.has-events .tool', frame).length;
   if (!(picture && hasLogs) && !offersThem) yield 'the ring or the logs are missing';
   for (const server of logs ? servers : []) {
     const row = logs.querySelector(`[data-of=${server}]`)?.closest('tr');
@@ -103,6 +104,36 @@ function* guideFaults(frame) {
   if (options && options.bottom - question.top > text.clientHeight) yield 'the options are apart from their question';
 }
 
+// A card covers neither the headline nor what it is about.
+function* cardFaults(frame) {
+  const [card] = shown('.press-menu', frame).map(boxOf);
+  if (!card) return;
+  if (!fits(card, boxOf(frame))) yield 'the card is cut off';
+  const covers = (selector) => shown(selector, frame).some((it) => overlap(card, boxOf(it)));
+  if (covers('.told, .health, .now button, .tells-notes .guide-text')) yield 'the card covers the headline';
+  if (covers('.hit[data-server][aria-pressed=true], .message.selected .form')) yield 'the card covers its subject';
+}
+
+// An answer or a mistake lies over no other region, and is whole unless a button offers the rest.
+function* replyFaults(frame, regions) {
+  const [replies] = shown('.replies', frame);
+  if (!replies) return;
+  const covered = regions.find((it) => !it.contains(replies) && overlap(boxOf(replies), boxOf(it), 2));
+  if (covered) yield `the reply covers ${nameOf(covered)}`;
+  for (const text of shown('p:not(:has(.link-button)) > span', replies)) {
+    const isCut = text.scrollWidth > text.clientWidth + 1 || text.scrollHeight > text.clientHeight + 3;
+    if (isCut) yield `the answer "${text.textContent}" is cut off`;
+  }
+}
+
+// An upright phone has room for the History or for the list of events, and slices neither.
+function* historyFaults(frame) {
+  const [history] = shown('.history', frame);
+  if (!history || innerWidth > MAX_PHONE_WIDTH || innerHeight < innerWidth) return;
+  if (frame.matches('.has-events')) yield 'the History is beside the list of events';
+  if (!fitsDown(boxOf(history.querySelector('.history-past')), boxOf(history))) yield 'the History is sliced';
+}
+
 // With `mayScroll`, the page may be higher than the window, and the guide may need more than one page.
 function findFrameFaults(mayScroll = false) {
   const frame = [...document.querySelectorAll('.frame')].pop();
@@ -112,7 +143,7 @@ function findFrameFaults(mayScroll = false) {
   // A story's caption is in the headline's region.
   const apart = regions.filter((it) => !it.matches('.tells-notes .guide'));
   const faults = [...overlapsAmong(apart), ...pictureFaults(frame), ...(mayScroll ? [] : guideFaults(frame))];
-  faults.push(...ringFaults(frame));
+  faults.push(...ringFaults(frame), ...cardFaults(frame), ...replyFaults(frame, regions), ...historyFaults(frame));
   for (const region of regions) {
     if (!fits(boxOf(region), window)) faults.push(`${nameOf(region)} leaves the window`);
     faults.push(...textFaults(region, minSize));

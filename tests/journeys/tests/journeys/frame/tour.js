@@ -1,5 +1,5 @@
 // Goes through one part of the page, which is open and paused. Answers with the number of layouts that it looked at, and
-// with their faults.
+// with their faults. It needs `faults.js` and `visitor.js`.
 const [part, mayScroll, done] = arguments;
 const SCENARIOS = [
   'crash',
@@ -23,47 +23,8 @@ const STEPS = {
   'a challenge': 'challenge=elect-s3',
 };
 const FIXED_CONTROLS = '.guide-controls > button, .dock button, .play, .open-menu, .seat';
-const MAX_FRAMES = 8;
 
-const find = (selector) => document.querySelector(selector);
-const nextFrame = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
-const faults = new Map(),
-  places = new Map();
-let looks = 0;
-
-async function until(isReady) {
-  const deadline = performance.now() + 30_000;
-  do await nextFrame();
-  while (!isReady() && performance.now() < deadline);
-  if (!isReady()) throw new Error(`never true at ${location.hash}: ${isReady}`);
-}
-
-async function press(selector, nth = 0) {
-  await until(() => document.querySelectorAll(selector)[nth]);
-  document.querySelectorAll(selector)[nth].click();
-  await nextFrame();
-}
-
-function pressKey(key, target = document.body) {
-  target.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
-  return nextFrame();
-}
-
-async function enter(...lines) {
-  for (const value of lines) {
-    Object.assign(find('#command'), { value }).dispatchEvent(new Event('input', { bubbles: true }));
-    await nextFrame();
-    await pressKey('Enter', find('#command'));
-  }
-}
-
-async function open(fragment, selector) {
-  if (location.hash !== `#${fragment}`) {
-    location.hash = fragment;
-    await new Promise((resolve) => addEventListener('hashchange', resolve, { once: true }));
-  }
-  await until(() => find(selector) && !find('.guide .loading'));
-}
+const places = new Map();
 
 // Beside the ring, the controls are on the same pixels in every state of a narration, and of free play. Only the
 // close-up makes the ring's column narrower.
@@ -79,43 +40,13 @@ function* movedControls() {
   }
 }
 
-// Tables are fitted some frames after they have changed.
-async function look(state) {
-  const findAll = () => [...findFrameFaults(mayScroll), ...movedControls()];
-  await nextFrame();
-  document
-    .getAnimations()
-    .filter((it) => it.animationName || it.transitionProperty)
-    .forEach((it) => it.finish());
-  let found = findAll();
-  for (let frame = 0; frame < MAX_FRAMES && found.length > 0; frame++) found = await nextFrame().then(findAll);
-  found.forEach((fault) => faults.set(fault, `${state}: ${fault}`));
-  looks++;
-}
+const look = (state) => lookFor(state, () => [...findFrameFaults(mayScroll), ...movedControls()]);
 
 async function lookAtBothViews(state) {
   await look(state);
   await press('.dock button');
   await look(`${state}, in the History`);
   await press('.dock button');
-}
-
-async function openFromMenu(id) {
-  await press('.open-menu');
-  await press(`.main-menu [data-opens=${id}]`);
-}
-
-// A busy page may be drawn some frames late, and one press too many would open the next scenario.
-async function pressNext() {
-  const read = () => `${find('.place b').textContent} ${Boolean(find('.paused'))}`;
-  const before = read();
-  await pressKey('PageDown');
-  for (let frame = 0; frame < MAX_FRAMES && read() === before; frame++) await nextFrame();
-}
-
-async function goToNextStop() {
-  await pressNext();
-  if (!find('.paused')) await pressNext();
 }
 
 async function lookAtStops(state) {
@@ -127,14 +58,24 @@ async function lookAtStops(state) {
   }
 }
 
+// The page was paused at a moment that depends on the machine's load. This goes to the first heartbeats instead.
+async function goToFixedMoment() {
+  await pressKey('Home');
+  while (!find('.hit[data-role=leader]')) await pressKey('ArrowRight');
+}
+
 const parts = {
   async play() {
+    await goToFixedMoment();
     await lookAtBothViews('the first screen');
+    // On a slow machine, the page has had the time to make its own write.
+    await enter('cluster 5');
     await enter('at 1s SET x 1', 'run 100ms', 'partition S1 S2 | S3 S4 S5', 'c2: SET x 2 @S1', 'run 900ms');
     await look('a split');
     const ring = JSON.stringify(boxOf(find('.field')));
     await press('.hit[data-server=S3]');
-    if (!fits(boxOf(find('.press-menu')), boxOf(find('.frame')))) throw new Error('the menu is cut off');
+    await until(() => find('.press-menu'));
+    await look('a card');
     if (JSON.stringify(boxOf(find('.field'))) !== ring) throw new Error('a menu has moved the ring');
     await pressKey('Escape');
     await enter('heal', 'run 1s', 'add S6', 'run 1s', 'add S7', 'run 1s', 'kill S2', 'set loss=10%');
@@ -194,6 +135,7 @@ const parts = {
     await look('a typed table');
   },
   async embed() {
+    await goToFixedMoment();
     await lookAtBothViews('an embed');
     await open('scenario=split-brain', '.note');
     await pressKey('Home');
@@ -203,6 +145,4 @@ const parts = {
   },
 };
 
-parts[part]()
-  .catch((error) => faults.set(error, `${part}: ${error}`))
-  .then(() => done([looks, [...faults.values()]]));
+report(parts[part]).then(done);
