@@ -67,10 +67,10 @@ fn without_custom_sections(module: &[u8]) -> Vec<u8> {
 }
 
 /// Stylesheets that are not needed until the cluster moves.
-const DEFERRED_STYLESHEETS: [&str; 23] = [
+const DEFERRED_STYLESHEETS: [&str; 24] = [
     "bars", "console", "data", "demo", "desk", "dialogs", "dials", "events", "faults", "figures", "guide",
-    "history", "inside", "lesson", "logs", "marks", "palette", "panels", "parts", "rules", "sheets", "tools",
-    "why",
+    "history", "inside", "lesson", "logs", "marks", "palette", "panels", "parts", "rules", "sheets", "slide",
+    "tools", "why",
 ];
 
 /// Joins the stylesheets into a small one for the first screen and a second one that makes the styles whole. This saves

@@ -66,10 +66,13 @@ impl App {
         let is_broken = second_line::has_alarm(model);
         let awaits_play = !model.learning.is_asking() && guide::awaits_play(model);
         let is_story = layout.narrator == Some(Narrator::Notes);
+        let is_slide = is_lesson && model.screen.present;
+        let slide = if is_slide { lesson::slide::frame_classes(&model.learning) } else { "" };
         let classes = [
             ("app", true),
             ("frame", true),
             (narrator, true),
+            (slide, is_slide),
             (ROW_CLASSES[servers.clamp(3, 7) - 3], true),
             ("has-history", layout.picture == Picture::History),
             ("prefers-logs", layout.picture == Picture::Logs),

@@ -95,7 +95,7 @@ impl DemoLines {
     }
 
     fn draw_row(&self, position: usize, row: &Row, close: &Callback<()>) -> Html {
-        let Row { text, time, is_caption, is_current, mark } = row;
+        let Row { text, time, is_caption, is_current, mark, earlier_leader } = row;
         let show = self.go(wrap(DemoMsg::Show(position)), close);
         // A second press on *Insert below* closes the field again.
         let is_inserting = self.draft.as_ref().is_some_and(|it| it.position == position + 1 && !it.replaces);
@@ -117,12 +117,21 @@ impl DemoLines {
                 if let Some(mark) = mark {
                     <p class="doubt">
                         <span><b aria-hidden="true">{ "⚠\u{fe0e} " }</b>{ sentence(mark) }</span>
+                        if let Some(id) = earlier_leader {
+                            <button class="btn" onclick={send_on_click(wrap(DemoMsg::KeepWinner(position)), &self.send)}>{ phrase!("demo.keep_winner", s = *id).to_string() }</button>
+                        }
                         if *is_caption { { button("btn", phrase!("demo.confirm").text(), wrap(DemoMsg::Confirm(position)), &self.send) } }
                     </p>
                 }
             </li>
         }
     }
+}
+
+/// Draws the button that opens the list, once the run has a caption.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn edit_button(model: &Model, send: &Callback<Msg>) -> Html {
+    html! { if editor::can_open(model) { { button("btn plain spare edit-demo", phrase!("demo.reword").text(), wrap(DemoMsg::Open), send) } } }
 }
 
 /// Draws the button that saves a demo from a link, unless the demo is saved already.

@@ -15,6 +15,7 @@ pub(crate) mod practice;
 pub(crate) mod readings;
 pub(crate) mod results;
 pub mod review;
+mod slide;
 pub(crate) mod task;
 #[cfg(test)]
 mod tests;
@@ -116,6 +117,7 @@ pub(crate) fn OpenLesson(
         None if learning.lesson.is_none() && learning.sheet.is_none() => {
             html! { <p class="lesson-text loading">{ phrase!("lesson.loading_lesson").text() }</p> }
         }
+        None if *is_presented => slide::view(props, action_buttons, is_told),
         None => slots(props, action_buttons, is_told),
     };
     let stops = stops::lesson::of(learning, props.showing, *is_presented);

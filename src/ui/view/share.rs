@@ -12,6 +12,7 @@ use crate::recording::link::MAX_LINK_LENGTH;
 use crate::recording::link::locks::Lock;
 use crate::ui::browser::clipboard;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::run::embed;
 use crate::ui::state::tools::picture::{Format, View, WHOLE_HISTORY};
 use crate::ui::state::tools::runs::RunsMsg;
@@ -197,6 +198,10 @@ fn assignment(sharing: &Sharing, send: &Callback<Msg>) -> Html {
         <fieldset class="assignment">
             <legend>{ phrase!("share.what_locked").text() }</legend>
             { for Lock::ALL.into_iter().map(lock) }
+            <p>
+                { with_gap(phrase!("share.homework").text()) }
+                { button("link-button", phrase!("homework.set").text(), Msg::Stage(StageMsg::SetHomework), send) }
+            </p>
         </fieldset>
     }
 }

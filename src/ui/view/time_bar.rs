@@ -15,6 +15,7 @@ use crate::ui::state::model::panes::Pane;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::tools::screen::Dialog;
 use crate::ui::view::button::{icon_button, send_on_click, words_switch};
+use crate::ui::view::demo;
 use crate::ui::view::transport::{PlaybackButtons, clock_and_slowdown};
 use crate::ui::view::{embed, live, overview, tool};
 use crate::words::language::phrase;
@@ -35,7 +36,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
                     { clock_and_slowdown(model.now, model.pace(), (playback.stop, playback.slowdown()), send) }
                 }
                 if has_run && shows_whole_run { { overview::view(model, send) } }
-                if offers_caption { { caption_button(send) } }
+                if offers_caption { { caption_button(send) }{ demo::edit_button(model, send) } }
                 <Dock {layout} send={send.clone()} />
                 if layout.host == Host::Embedded { { embed::full_page_link() } }
             </div>

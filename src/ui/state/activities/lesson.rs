@@ -24,6 +24,7 @@ pub(crate) mod renaming;
 pub(crate) mod results;
 pub(crate) mod review;
 pub mod show;
+pub(crate) mod slide;
 pub mod steps;
 pub(crate) mod subject;
 pub mod sync;

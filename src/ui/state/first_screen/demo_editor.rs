@@ -14,7 +14,9 @@ use crate::ui::state::model::stage::Mistake;
 use crate::ui::state::run::autosave;
 use crate::ui::state::run::branches::{self, BranchMsg};
 use crate::ui::state::run::demo::lines::{self, Line, MAX_EDITED_EVENTS, Take};
-use crate::ui::state::run::demo::{self, MAX_EDITED_LINES, moment_after, remember_backdrops, replace_run};
+use crate::ui::state::run::demo::{
+    self, MAX_EDITED_LINES, moment_after, remember_backdrops, replace_run, winner,
+};
 use crate::ui::state::time::notes;
 use crate::ui::state::tools::console::{command, mistakes};
 use crate::words::language::{phrase, translate};
@@ -33,6 +35,13 @@ pub(crate) struct Row {
     pub is_current: bool,
     /// Why the line needs attention; `None` if it doesn't.
     pub mark: Option<String>,
+    /// The server that led at this caption before an edit; `None` if it still does, or if none did.
+    pub earlier_leader: Option<ServerId>,
+}
+
+/// Returns whether *Edit* is offered.
+pub(crate) fn can_open(model: &Model) -> bool {
+    demo::is_own(model) && notes::exist(model)
 }
 
 /// Returns whether the list of stops is the list of a demo's lines.
@@ -61,9 +70,15 @@ pub(crate) fn list_rows(model: &Model) -> Vec<Row> {
             time: clock::seconds(act.at),
             is_current: position + 1 == played,
             mark: model.demo.marks.get(&position).map(describe_mark),
+            earlier_leader: find_earlier_leader(model, position),
         });
     }
     rows
+}
+
+fn find_earlier_leader(model: &Model, position: usize) -> Option<ServerId> {
+    let Mark::Changed { before, now, .. } = model.demo.marks.get(&position)? else { return None };
+    before.leader.filter(|_| before.leader != now.leader)
 }
 
 fn describe_mark(mark: &Mark) -> String {
@@ -82,10 +97,20 @@ fn describe_mark(mark: &Mark) -> String {
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn update(model: &mut Model, msg: DemoMsg) {
-    if !is_offered(model) && msg != DemoMsg::Keep {
+    if !is_offered(model) && !matches!(msg, DemoMsg::Keep | DemoMsg::Open | DemoMsg::Opened) {
         return;
     }
     match msg {
+        DemoMsg::Open if !demo::is_short(&model.player) => {
+            model.notice = Some(Notice { text: describe_limits(), offer: None });
+        }
+        DemoMsg::Open => {
+            model.guide.extends_demo = false;
+            notes::show_as_story(model);
+            model.demo.is_list_requested = is_offered(model);
+        }
+        DemoMsg::Opened => model.demo.is_list_requested = false,
+        DemoMsg::KeepWinner(position) => keep_winner(model, position),
         DemoMsg::Write(draft) => model.demo.draft = draft,
         DemoMsg::Submit(text) => {
             let Some(draft) = model.demo.draft.take() else { return };
@@ -118,6 +143,18 @@ pub(crate) fn update(model: &mut Model, msg: DemoMsg) {
             autosave::schedule_save(model);
             model.notice = Some(announce_kept(&model.runs.name));
         }
+    }
+}
+
+fn keep_winner(model: &mut Model, position: usize) {
+    let Some(id) = find_earlier_leader(model, position) else { return };
+    let change = |before: &Take, _| match winner::restore(before, position, id) {
+        Some(lines) => Ok((lines, Micros(0))),
+        None => Err(phrase!("demo.keep_winner.failed", s = id).to_string()),
+    };
+    model.demo.draft = None;
+    if let Err(text) = edit(model, position + 1, &change) {
+        model.notice = Some(Notice { text, offer: None });
     }
 }
 

@@ -162,6 +162,8 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
         StageMsg::Demo(msg) => editor::update(model, msg),
         StageMsg::Playlist(msg) => playlist::update(model, msg),
         StageMsg::ResumeStory | StageMsg::BackToScenario => resume(model),
+        StageMsg::SwitchProse => Rc::make_mut(&mut model.learning).at.is_prose_switched ^= true,
+        StageMsg::SetHomework => screen::open_homework_form(model),
         StageMsg::Blank => model.is_blank ^= true,
         StageMsg::OpeningScreen => guide::start_over(model, None, NewPace::Usual),
         // `update` handles these messages.

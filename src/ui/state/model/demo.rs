@@ -11,6 +11,8 @@ pub(crate) const MARK_COMMENT: &str = "# Caption to check: ";
 pub(crate) struct Demo {
     /// The line that is being written; `None` if there is none.
     pub draft: Option<Draft>,
+    /// Whether *Edit* was pressed, and the list has yet to open.
+    pub is_list_requested: bool,
     /// What each caption stood over before the demo was edited. A caption that was written since then has no item.
     pub backdrops: BTreeMap<CaptionId, Backdrop>,
     /// What is wrong with a line, by the line's position in the recording.
@@ -69,6 +71,12 @@ pub enum DemoMsg {
     Show(usize),
     /// Saves a demo that came from a link among the visitor's runs.
     Keep,
+    /// Asks the top bar to open the list.
+    Open,
+    /// The list has opened.
+    Opened,
+    /// Lets the server lead again that led at a caption before the demo was edited.
+    KeepWinner(usize),
 }
 
 impl Demo {

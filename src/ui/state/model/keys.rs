@@ -224,7 +224,8 @@ pub(crate) fn message_while_presenting(press: &KeyPress, has_text: bool) -> Opti
         "ArrowLeft" | "PageUp" => Direction::Back,
         "ArrowDown" if is_free => Direction::Onward,
         "ArrowUp" if is_free => Direction::Back,
-        "b" | "B" if press.on == Focus::Text => return None,
+        "b" | "B" | "o" | "O" if press.on == Focus::Text => return None,
+        "o" | "O" => return press.letters.then_some(Msg::Stage(StageMsg::SwitchProse)),
         "b" | "B" | "." => return press.letters.then_some(Msg::Stage(StageMsg::Blank)),
         _ => return None,
     };

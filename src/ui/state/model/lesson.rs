@@ -31,6 +31,8 @@ use crate::ui::state::model::stretch::StretchKind;
 /// The loaded parts of the course, the open lesson and the learner's progress.
 #[derive(Clone, Debug, Default)]
 pub struct LessonState {
+    /// Whether the library opens with *Set homework* unfolded.
+    pub(crate) shows_homework_form: bool,
     pub index: LoadState<Index>,
     pub glossary: LoadState<Definitions>,
     pub misconceptions: LoadState<Definitions>,

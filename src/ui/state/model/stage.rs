@@ -176,6 +176,12 @@ pub enum StageMsg {
     /// Returns from a "what if" to the story.
     #[doc(hidden)] // internal
     ResumeStory,
+    /// Shows or hides the prose of a presented step.
+    #[doc(hidden)] // internal
+    SwitchProse,
+    /// Opens the form *Set homework*.
+    #[doc(hidden)] // internal
+    SetHomework,
     /// Blanks the presenter view, or shows it again.
     #[doc(hidden)] // internal
     Blank,

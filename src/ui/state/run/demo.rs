@@ -4,6 +4,7 @@
 //! replaces the recording, as one step that can be undone. `demo/editor.rs` turns the list's buttons into edits.
 
 pub(crate) mod lines;
+pub(crate) mod winner;
 
 use std::collections::BTreeMap;
 use std::rc::Rc;

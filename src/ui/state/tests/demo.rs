@@ -234,3 +234,40 @@ proptest! {
         prop_assert_eq!(list(&model).iter().filter(|line| line.ends_with('!')).count(), 0);
     }
 }
+
+#[test]
+fn an_election_that_an_edit_has_changed_can_go_to_its_earlier_winner_again() {
+    let mut changed = 0;
+    for wait in ["40ms", "110ms", "170ms", "260ms"] {
+        let mut model = record(&["run 400ms", "note \"one\"", "kill leader", "run 800ms", "note \"two\""]);
+        send(&mut model, DemoMsg::Show(2));
+        let winner = model.frame.cluster.leader();
+        assert_eq!(write(&mut model, action_at(1), &format!("run {wait}")), "");
+        let Some(offered) = editor::list_rows(&model)[2].earlier_leader else { continue };
+        changed += 1;
+        send(&mut model, DemoMsg::KeepWinner(2));
+        assert_eq!(list(&model)[2..], [format!("timeout {offered}"), "two".into()]);
+        assert_eq!(model.frame.cluster.leader(), winner);
+    }
+    assert!(changed > 0);
+}
+
+#[test]
+fn a_winner_that_has_crashed_is_not_kept_and_the_demo_stays_as_it_is() {
+    let mut model = record(&["run 400ms", "note \"one\"", "run 800ms", "note \"two\""]);
+    assert_eq!(write(&mut model, action_at(1), "kill leader"), "");
+    let before = list(&model);
+    send(&mut model, DemoMsg::KeepWinner(2));
+    assert_eq!(list(&model), before);
+    assert!(model.notice.unwrap().text.contains("can't win"));
+}
+
+#[test]
+fn a_run_can_be_edited_right_after_its_first_caption() {
+    let mut model = new_model();
+    enter(&mut model, "run 400ms");
+    assert!(!editor::can_open(&model));
+    enter(&mut model, "note \"one\"");
+    send(&mut model, DemoMsg::Open);
+    assert!(editor::is_offered(&model) && model.demo.is_list_requested);
+}

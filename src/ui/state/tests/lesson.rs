@@ -11,6 +11,7 @@ pub(crate) mod navigation;
 mod picture;
 mod results;
 mod review;
+mod slide;
 
 use std::collections::BTreeMap;
 use std::path::Path;

@@ -226,3 +226,20 @@ fn likeliest_match_comes_first() {
     }
     assert_eq!(open(&mut model, "font"), [""; 0]);
 }
+
+#[test]
+fn the_tools_for_teaching_are_found_by_their_names() {
+    use crate::ui::state::model::layout::Shelf;
+    let shelves = [
+        ("lecture", Shelf::Runs),
+        ("playlist", Shelf::Runs),
+        ("result codes", Shelf::Teaching),
+        ("homework", Shelf::Teaching),
+    ];
+    let mut model = new_model();
+    for (typed, shelf) in shelves {
+        run_first_match(&mut model, typed);
+        assert_eq!(model.screen.shelf(), Some(shelf), "{typed}");
+    }
+    assert!(model.learning.shows_homework_form && model.learning.results.is_none());
+}

@@ -2,6 +2,8 @@
 
 pub(crate) mod panes;
 
+use std::rc::Rc;
+
 use crate::ui::base::selection::Selection;
 use crate::ui::state::activities::lesson;
 use crate::ui::state::activities::lesson::update::LessonMsg;
@@ -135,6 +137,14 @@ pub(crate) fn open_library(model: &mut Model, shelf: Shelf) {
     open_dialog(model, Dialog::Runs);
     model.screen.open_library(shelf);
     lesson::opening::request_index(model);
+    Rc::make_mut(&mut model.learning).shows_homework_form = false;
+}
+
+pub(crate) fn open_homework_form(model: &mut Model) {
+    open_library(model, Shelf::Teaching);
+    let learning = Rc::make_mut(&mut model.learning);
+    learning.results = None;
+    learning.shows_homework_form = true;
 }
 
 /// Opens a dialog, or the tool that has its content. The palette has its own `open`, which also fills it.

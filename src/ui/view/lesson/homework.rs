@@ -17,11 +17,12 @@ const LOCKS: [Lock; 2] = [Lock::Hints, Lock::Solutions];
 #[derive(Properties, PartialEq)]
 pub(super) struct FormProps {
     pub challenges: Vec<IndexEntry>,
+    pub is_open: bool,
 }
 
 /// Draws a checkbox for each challenge, and the link that leads through the chosen ones.
 #[component]
-pub(super) fn HomeworkForm(FormProps { challenges }: &FormProps) -> Html {
+pub(super) fn HomeworkForm(FormProps { challenges, is_open }: &FormProps) -> Html {
     let chosen = use_state(Vec::<String>::new);
     let locks = use_state(|| LOCKS.into_iter().fold(Locks::default(), Locks::with));
     let lock_boxes = LOCKS.map(|lock| {
@@ -32,7 +33,7 @@ pub(super) fn HomeworkForm(FormProps { challenges }: &FormProps) -> Html {
     });
     let link = shared_url() + &append_locks(&print_homework(&chosen), *locks);
     html! {
-        <details class="homework-form">
+        <details class="homework-form" open={*is_open}>
             <summary class="btn">{ phrase!("homework.set").text() }</summary>
             <p>{ phrase!("homework.choose").text() }</p>
             <ol>{ for challenges.iter().map(|listed| challenge_box(listed, &chosen)) }</ol>

@@ -70,7 +70,7 @@ pub(crate) fn teaching(index: &Index, learning: &LessonState, send: &Callback<Ms
                 }
             </p>
             // A link can't name the challenges of a draft, which are only in this browser.
-            if learning.course_progress.is_none() && !index.challenges.is_empty() { <HomeworkForm challenges={index.challenges.clone()} /> }
+            if learning.course_progress.is_none() && !index.challenges.is_empty() { <HomeworkForm challenges={index.challenges.clone()} is_open={learning.shows_homework_form} /> }
             { drafts::open_folder_section() }
         </>
     }

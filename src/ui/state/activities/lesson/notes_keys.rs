@@ -8,7 +8,8 @@ use crate::ui::state::model::presenter::PresenterMsg;
 use crate::ui::state::model::stage::StageMsg;
 
 /// The words for the keys that have no [`PresenterMsg`].
-const WORDS: [(Msg, &str); 4] = [
+const WORDS: [(Msg, &str); 5] = [
+    (Msg::Stage(StageMsg::SwitchProse), "prose"),
     (Msg::Stage(StageMsg::Blank), "blank"),
     (Msg::Step(Direction::Onward), "next event"),
     (Msg::Step(Direction::Back), "previous event"),

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::ui::state::activities::lesson::update::LessonMsg;
-use crate::ui::state::activities::lesson::{LessonState, LoadState, plan};
+use crate::ui::state::activities::lesson::{LessonState, LoadState, plan, slide};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::msg::Msg;
@@ -53,8 +53,18 @@ impl SpeakerNotes {
 
     fn of_step(model: &Model) -> SpeakerNotes {
         let learning = &model.learning;
+        let notes = slide::write_notes(learning, model.locks);
         let (Some(lesson), Some(step)) = (&learning.lesson, learning.step()) else {
-            return SpeakerNotes::default();
+            let Some(sheet) = &learning.sheet else { return SpeakerNotes::default() };
+            return SpeakerNotes {
+                lesson: phrase!("lesson.challenge").to_string(),
+                step: 1,
+                steps: 1,
+                title: sheet.challenge.title.clone(),
+                notes,
+                playing: model.playback.playing,
+                ..SpeakerNotes::default()
+            };
         };
         let at = learning.at.step;
         SpeakerNotes {
@@ -62,7 +72,7 @@ impl SpeakerNotes {
             step: at as u64 + 1,
             steps: lesson.steps.len() as u64,
             title: step.title.clone(),
-            notes: step.notes.clone(),
+            notes,
             seconds: step.seconds,
             cue: learning.at.remark.as_deref().map(scenario_text).unwrap_or_default().into(),
             next: lesson.steps.get(at + 1).map(|next| next.title.clone()).unwrap_or_default(),

@@ -10,7 +10,9 @@ use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
 use crate::ui::state::activities::lesson::opening::{adopt_run, mark_stop};
 use crate::ui::state::activities::lesson::progress_file::save;
-use crate::ui::state::activities::lesson::{LessonState, answers, consequence, evidence, outlook, state_mut};
+use crate::ui::state::activities::lesson::{
+    LessonState, answers, consequence, evidence, outlook, slide, state_mut,
+};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::event_list::kind::note_of;
 use crate::ui::state::model::lesson::data::Part;
@@ -58,7 +60,7 @@ fn sync_staged_step(
         (at.remark, at.actions, at.shown) = (remark, actions, at.shown || is_over);
     }
     if is_over {
-        judge_answer(playhead, learning);
+        judge_answer(playhead, learning, screen.present);
         check_goal(playhead, learning, screen);
     }
     outlook::sync_outlook(playhead, learning, is_over);
@@ -110,13 +112,14 @@ pub(crate) fn count_actions(player: &Player, learning: &LessonState) -> usize {
     actions(player, learning.at.setup_statement_count).count()
 }
 
-/// Records which choices came true, once the reveal has ended.
-fn judge_answer(playhead: &mut Playhead, learning: &mut Rc<LessonState>) {
+/// Records which choices came true, once the reveal has ended. A presented answer is the class's, so it isn't graded.
+fn judge_answer(playhead: &mut Playhead, learning: &mut Rc<LessonState>, is_presented: bool) {
     let AnswerState::Given(chosen) = learning.at.answer else { return };
     let Some(Part::Ask(ask)) = learning.step().map(|step| &step.part) else { return };
     let all_hold = |goals: &[Goal]| goals.iter().all(|goal| playhead.player.holds(&goal.condition));
     let happened: Vec<bool> = ask.choices.iter().map(|choice| all_hold(&choice.when)).collect();
     let mark = match chosen {
+        _ if is_presented => None,
         Some(chosen) if happened[chosen] => Some(StepOutcome::Right),
         Some(_) => Some(StepOutcome::Wrong),
         None => learning.at.is_answered_freely().then_some(StepOutcome::Wrong),
@@ -155,7 +158,8 @@ fn record_success(playhead: &mut Playhead, learning: &mut Rc<LessonState>, scree
         if let (Some(sheet), Some(code)) = (sheet, code) {
             Rc::make_mut(learning).progress.solve(&sheet.challenge.id, grade.actions, code);
         }
-        record_outcome(learning, playhead.errands, StepOutcome::Right);
+        let mark = if screen.present { StepOutcome::Seen } else { StepOutcome::Right };
+        record_outcome(learning, playhead.errands, mark);
     }
 }
 
@@ -200,7 +204,7 @@ pub fn before_action(model: &mut Model, statement: &Statement) -> Result<(), Str
     }
     answers::reject_double_click_on_answer(model, statement)?;
     check_allowed(model, statement)?;
-    if model.learning.task().is_some() {
+    if is_for_task(model, statement) {
         consequence::prepare_for_action(&mut model.playhead());
     } else {
         mark_stop(&mut model.learning, &model.player);
@@ -208,12 +212,18 @@ pub fn before_action(model: &mut Model, statement: &Statement) -> Result<(), Str
     Ok(())
 }
 
+/// Returns whether an action counts towards the open task, rather than beginning a "what if".
+fn is_for_task(model: &Model, statement: &Statement) -> bool {
+    model.learning.task().is_some()
+        && (!model.screen.present || slide::is_attempt(&model.learning, statement))
+}
+
 /// Checks that the open task or challenge allows a statement.
 ///
 /// # Errors
 /// Why it is not allowed.
 pub(crate) fn check_allowed(model: &Model, statement: &Statement) -> Result<(), String> {
-    if !model.learning.is_staged() {
+    if !model.learning.is_staged() || !is_for_task(model, statement) {
         return Ok(());
     }
     if let Some(sheet) = &model.learning.sheet {
@@ -225,7 +235,7 @@ pub(crate) fn check_allowed(model: &Model, statement: &Statement) -> Result<(), 
 
 /// Shows the effect of an action that followed the event `before`. Outside a task, the run becomes the learner's own.
 pub fn after_action(model: &mut Model, statement: &Statement, before: EventId) {
-    if model.learning.task().is_none() {
+    if !is_for_task(model, statement) {
         adopt_run(model);
     }
     if !model.runs_script() {

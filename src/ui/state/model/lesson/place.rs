@@ -45,6 +45,8 @@ pub struct StepState {
     pub(crate) setup_statement_count: usize,
     /// The revision of the run in which the goal was last reached.
     pub(crate) goal_reached_revision: u32,
+    /// Whether a presenter has switched the prose, which most slides begin without.
+    pub(crate) is_prose_switched: bool,
     /// Whether a presenter has taken over the step's run.
     pub(crate) is_improvised: bool,
     /// Whether the result code was copied, in words. It is empty until the browser has answered, and `None` before a press.

@@ -7,6 +7,7 @@ use crate::ui::state::activities::lesson::loading::LoadState;
 use crate::ui::state::activities::lesson::update::LessonMsg;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::decide::PracticeMsg;
+use crate::ui::state::model::layout::Shelf;
 use crate::ui::state::model::lesson::data::IndexEntry;
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::msg::Msg;
@@ -59,6 +60,7 @@ pub fn all(model: &Model) -> Vec<Item> {
             phrase!("palette.puzzles.hint").text(),
             Msg::Puzzle(PuzzleMsg::Show),
         )])
+        .chain(teaching())
         .chain(sizes())
         .chain(presets())
         .chain(branches(model))
@@ -78,6 +80,14 @@ fn lessons(model: &Model) -> Vec<Item> {
         item(phrase!("palette.challenge", title = it.title.clone()), Link::challenge(&it.id))
     };
     index.lessons.iter().map(lesson).chain(index.challenges.iter().map(challenge)).collect()
+}
+
+fn teaching() -> [Item; 2] {
+    [
+        (phrase!("palette.lecture"), StageMsg::OpenLibrary(Shelf::Runs)),
+        (phrase!("homework.set"), StageMsg::SetHomework),
+    ]
+    .map(|(name, msg)| Item::new("Lessons", name.text(), "", Msg::Stage(msg)))
 }
 
 fn start_run_message(name: Option<&str>, script: String, play: bool) -> Msg {

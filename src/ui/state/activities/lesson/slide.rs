@@ -1,0 +1,87 @@
+//! A presented step is a slide. This module divides its texts between the projector and the notes window, and decides which
+//! actions of the lecturer are a "what if".
+
+use std::mem::discriminant;
+
+use crate::lesson::means::parse_lines;
+use crate::recording::link::locks::{Lock, Locks};
+use crate::script::Line;
+use crate::sim::statement::Statement;
+use crate::ui::state::model::lesson::LessonState;
+use crate::ui::state::model::lesson::data::{Choice, Part};
+use crate::ui::state::model::lesson::place::AnswerState;
+use crate::words::language::{Phrase, phrase};
+
+/// Returns the title of the open challenge or step; empty while it loads.
+pub(crate) fn title(learning: &LessonState) -> &str {
+    let of_challenge = learning.sheet.as_ref().map(|sheet| &sheet.challenge.title);
+    learning.step().map(|step| &step.title).or(of_challenge).map_or("", String::as_str)
+}
+
+/// Returns whether the projector shows the prose. A puzzle's run begins with it, because its titles say too little.
+pub(crate) fn shows_prose(learning: &LessonState) -> bool {
+    learning.at.is_prose_switched != learning.is_generated() && !learning.at.away
+}
+
+/// Returns the classes from which `styles/frame.css` takes the height of the slide's text.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn frame_classes(learning: &LessonState) -> &'static str {
+    if shows_prose(learning)
+        || learning.has_ended_plan()
+        || learning.aside.is_some()
+        || learning.trouble.is_some()
+    {
+        "is-slide with-prose"
+    } else if learning.at.away || learning.step().is_some_and(|step| matches!(step.part, Part::Read)) {
+        "is-slide"
+    } else {
+        "is-slide with-exercise"
+    }
+}
+
+/// Returns the options that came true; none until the answer has been shown.
+pub(crate) fn true_choices(learning: &LessonState) -> Vec<&Choice> {
+    let (Some(Part::Ask(ask)), AnswerState::Told(_, happened)) =
+        (learning.step().map(|step| &step.part), &learning.at.answer)
+    else {
+        return Vec::new();
+    };
+    ask.choices.iter().zip(happened).filter(|(_, happened)| **happened).map(|(choice, _)| choice).collect()
+}
+
+/// Returns the HTML of the step's text, and of the reason for its answer once that has been shown.
+pub(crate) fn write_prose(learning: &LessonState) -> String {
+    let mut html = learning.step().map(|step| step.html.clone()).unwrap_or_default();
+    html.extend(learning.sheet.as_ref().map(|sheet| sheet.html.as_str()));
+    for why in true_choices(learning).iter().filter_map(|choice| choice.why.as_ref()) {
+        html += &format!("<p>✓ {why}</p>");
+    }
+    html
+}
+
+/// Returns the HTML for the notes window: the speaker's notes, the prose, and the hints unless they are locked.
+pub(super) fn write_notes(learning: &LessonState, locks: Locks) -> String {
+    let hints = learning.task().filter(|_| !locks.has(Lock::Hints)).into_iter().flat_map(|task| &task.hints);
+    let hints: String = hints.flat_map(|hint| ["<p>", hint, "</p>"]).collect();
+    let notes = learning.step().map(|step| step.notes.clone()).unwrap_or_default();
+    notes
+        + &write_section(&phrase!("desk.prose"), &write_prose(learning))
+        + &write_section(&phrase!("task.hint"), &hints)
+}
+
+fn write_section(heading: &Phrase, html: &str) -> String {
+    let heading = heading.text().replace('&', "&amp;").replace('<', "&lt;");
+    if html.is_empty() { String::new() } else { format!("<h2>{heading}</h2>{html}") }
+}
+
+/// Returns whether an action is an attempt at the open task: one that the challenge allows, or of a kind that the task's
+/// solution has. On a slide, every other action is a "what if".
+pub(super) fn is_attempt(learning: &LessonState, statement: &Statement) -> bool {
+    let Some(task) = learning.task().filter(|_| learning.at.reached.is_none()) else { return false };
+    let is_alike = |line| matches!(line, Line::Act(act) if discriminant(&act) == discriminant(statement));
+    let fits = match &learning.sheet {
+        Some(sheet) => sheet.challenge.allows(statement).is_ok(),
+        None => parse_lines(&task.solution).any(is_alike),
+    };
+    fits && task.means.check_allowed(statement).is_ok()
+}

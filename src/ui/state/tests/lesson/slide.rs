@@ -1,0 +1,55 @@
+//! Tests presented steps.
+
+use super::*;
+use crate::recording::link::locks::Lock;
+use crate::ui::state::activities::lesson::presenter::SpeakerNotes;
+use crate::ui::state::activities::lesson::{notes_keys, slide};
+use crate::ui::state::model::keys::{Focus, KeyPress};
+
+fn present(link: Link) -> Model {
+    let mut model = new_model();
+    learn(&mut model, LessonMsg::Open(link));
+    learn(&mut model, LessonMsg::Skip);
+    update(&mut model, Msg::Present);
+    model
+}
+
+#[test]
+fn an_action_that_is_no_attempt_at_the_task_is_a_what_if() {
+    let mut model = present(Link::lesson("05-replication", Some("on-its-way")));
+    enter_line(&mut model, "kill S1");
+    assert!(model.learning.at.away && model.learning.at.reached.is_none());
+    assert_eq!(model.frame.cluster.leader(), None);
+    learn(&mut model, LessonMsg::ComeBack);
+    assert!(!model.learning.at.away && model.frame.cluster.leader().is_some());
+
+    let mut model = present(Link::challenge("elect-s3"));
+    enter_line(&mut model, "timeout S3");
+    assert_eq!((model.learning.at.away, model.learning.at.actions), (false, 1));
+}
+
+#[test]
+fn the_answers_of_a_class_are_not_the_lecturers() {
+    let mut model = present(Link::lesson("01-one-server", Some("it-crashes")));
+    learn(&mut model, LessonMsg::Answer(Some(0)));
+    learn(&mut model, LessonMsg::Skip);
+    assert_eq!(slide::true_choices(&model.learning).len(), 1);
+    assert_eq!(model.learning.progress.of("01-one-server", "it-crashes"), Some(StepOutcome::Seen));
+}
+
+#[test]
+fn the_notes_window_has_prose_and_hints_and_its_key_projects_the_prose() {
+    let mut model = present(Link::challenge("elect-s3"));
+    let sheet = model.learning.sheet.clone().unwrap();
+    let has_texts = |model: &Model| {
+        [&sheet.html, &sheet.task.hints[0]].map(|it| SpeakerNotes::of(model).notes.contains(it))
+    };
+    assert_eq!(has_texts(&model), [true, true]);
+    model.locks.toggle(Lock::Hints);
+    assert_eq!(has_texts(&model), [true, false]);
+
+    let press = KeyPress { key: "o".into(), shift: false, command: false, on: Focus::Page, letters: true };
+    assert!(!slide::shows_prose(&model.learning));
+    update(&mut model, notes_keys::word_for_key(&press).and_then(notes_keys::message_for_word).unwrap());
+    assert!(slide::shows_prose(&model.learning));
+}

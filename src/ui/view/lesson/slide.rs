@@ -1,0 +1,91 @@
+//! A presented step: its title, and its question or goal. The prose appears on request, and nothing is praised or graded.
+
+use yew::prelude::*;
+
+use crate::ui::state::activities::lesson::slide;
+use crate::ui::state::activities::lesson::update::LessonMsg;
+use crate::ui::state::model::lesson::data::{AnswerMethod, Ask, Part, Task};
+use crate::ui::state::model::lesson::place::{AnswerState, SolutionState};
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::stage::StageMsg;
+use crate::ui::view::button::send_on_click;
+use crate::ui::view::lesson::dial::{Slider, preset_position};
+use crate::ui::view::lesson::{Props, aside, ask, button, plan_summary, prose};
+use crate::words::language::{phrase, scenario_text};
+
+/// Draws the open step. With `is_told`, its exercise is over.
+pub(super) fn view(props: &Props, action_buttons: &Html, is_told: bool) -> Html {
+    let Props { learning, send, .. } = props;
+    let at = &learning.at;
+    let exercise = match (learning.step().map(|step| &step.part), learning.task()) {
+        _ if at.away => Some(action_buttons.clone()),
+        _ if learning.has_ended_plan() => Some(plan_summary()),
+        (_, Some(task)) => Some(goal(task, props, action_buttons)),
+        (Some(Part::Ask(asked)), _) => Some(question(asked, props)),
+        (Some(Part::Challenge(_)), _) => {
+            Some(html! { <p class="loading">{ phrase!("lesson.loading_challenge").text() }</p> })
+        }
+        (Some(Part::Read | Part::Do(_)) | None, _) => None,
+    };
+    // A cue takes the exercise's place for as long as the step plays.
+    let cue = at.remark.as_deref().filter(|_| !at.away && (props.showing || exercise.is_none()));
+    let shows_prose = slide::shows_prose(learning);
+    let key = learning.link.as_ref().map(|link| link.fragment()).unwrap_or_default();
+    html! {
+        <><div {key} class={classes!("slots", "slide", is_told.then_some("is-told"))} data-playing={props.showing.then_some("")}>
+            <div class="lesson-text slide-title">
+                <h2 tabindex="-1">{ slide::title(learning) }</h2>
+                if at.away {
+                    { button(send, "primary", phrase!("stops.resume").text(), LessonMsg::ComeBack) }
+                } else {
+                    <button class="btn quiet" aria-pressed={shows_prose.to_string()} aria-keyshortcuts="O" onclick={send_on_click(Msg::Stage(StageMsg::SwitchProse), send)}>
+                        { phrase!("slide.prose").text() }
+                    </button>
+                }
+            </div>
+            if shows_prose { <div class="lesson-text slide-prose">{ prose(&slide::write_prose(learning)) }</div> }
+            if let Some(cue) = cue {
+                <p class="remark">{ scenario_text(cue) }</p>
+            } else if let Some(exercise) = exercise {
+                <div class="exercise">{ exercise }</div>
+            }
+            { aside::view(learning, send) }
+        </div></>
+    }
+}
+
+/// Draws the question with its options. An answer that is no option, such as a number, replaces its field.
+fn question(asked: &Ask, Props { learning, send, .. }: &Props) -> Html {
+    let has_options = matches!(asked.by, AnswerMethod::Choice | AnswerMethod::Server);
+    if has_options || !matches!(learning.at.answer, AnswerState::Told(..)) {
+        return ask::view(asked, &learning.at, send);
+    }
+    html! {
+        <>
+            <div class="asked">{ prose(&asked.html) }</div>
+            { for slide::true_choices(learning).iter().map(|it| prose(&format!("<p class=\"outcome\">✓ {}</p>", it.html))) }
+        </>
+    }
+}
+
+/// Draws the goal, or what the solution has shown. That text may be false of another way to the goal.
+fn goal(task: &Task, Props { learning, send, .. }: &Props, action_buttons: &Html) -> Html {
+    let at = &learning.at;
+    if let Some(then) =
+        task.then.as_ref().filter(|_| at.reached.is_some() && at.solution == SolutionState::Played)
+    {
+        return prose(&format!("<p class=\"then\">{then}</p>"));
+    }
+    html! {
+        <>
+            <div class="asked"><b class="goal-label">{ phrase!("task.goal").text() }</b>{ prose(&task.html) }</div>
+            if at.reached.is_some() {
+                <p class="outcome">{ phrase!("slide.reached").text() }</p>
+            } else if let Some(dial) = &task.dial {
+                <Slider dial={dial.clone()} preset={preset_position(dial, task, at)} send={send.clone()} />
+            } else {
+                { action_buttons.clone() }
+            }
+        </>
+    }
+}
