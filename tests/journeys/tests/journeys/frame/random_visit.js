@@ -17,8 +17,7 @@ function pick(choices) {
 
 async function pressAny(selector) {
   const target = pick(shown(selector, document));
-  target?.click();
-  await settle();
+  if (target) await click(target);
   return target?.dataset.server ?? target?.textContent;
 }
 

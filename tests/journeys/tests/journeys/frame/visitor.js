@@ -63,11 +63,17 @@ async function settle() {
   });
 }
 
+// A real press also takes the focus from the command field.
+function click(target) {
+  document.activeElement.blur();
+  target.click();
+  return settle();
+}
+
 async function press(selector, nth = 0) {
   const findTarget = () => document.querySelectorAll(selector)[nth];
   if (!findTarget()) await until(findTarget).catch(() => Promise.reject(new Error(`${selector} never appears`)));
-  findTarget().click();
-  await settle();
+  await click(findTarget());
 }
 
 function sendKey(key, target = document.body) {
