@@ -26,7 +26,7 @@ use std::sync::LazyLock;
 use crate::raft::rules::Rule;
 
 /// The names of phrases that were removed from English. A translation that still has these phrases stays valid.
-const RETIRED_PHRASES: [&str; 160] = [
+const RETIRED_PHRASES: &[&str] = &[
     "fault.scenario",
     "lesson.come_back",
     "ask.wrong",
