@@ -152,6 +152,10 @@ fn judge_catch_up(window: &Window, calls: &[&Call]) -> Option<Sighting> {
             .ended
             .is_some_and(|ended| window.between(ended, call.sent) > window.pace.heartbeat.unwrap_or(0) / 2)
     };
+    let is_return =
+        |step: &StepId| log.steps.get(*step).is_some_and(|it| matches!(it.event, Event::Return(_)));
+    let refusals = calls.iter().filter(|call| call.likely_answer == Answer::No);
+    let returns: BTreeSet<StepId> = refusals.filter_map(|call| call.ended).filter(is_return).collect();
     let mut moves = Vec::new();
     let mut jumps = 0;
     let mut lowest = previous_index(calls.first()?)?;
@@ -161,6 +165,7 @@ fn judge_catch_up(window: &Window, calls: &[&Call]) -> Option<Sighting> {
         let from = previous_index(before)?;
         let to = previous_index(call)?;
         refused.extend((before.likely_answer == Answer::No).then_some(from));
+        let arrived = returns.range(before.sent..).take_while(|step| **step < call.sent).count();
         match to - from {
             0 => {}
             _ if to == lowest - 1 => moves.push(call),
@@ -168,6 +173,8 @@ fn judge_catch_up(window: &Window, calls: &[&Call]) -> Option<Sighting> {
             _ if to >= lowest && refused.contains(&(to + 1)) && call.likely_answer != Answer::Yes => {
                 last_step_back = call.sent
             }
+            // Several refusals have arrived since the last request, and each has lowered nextIndex by one.
+            _ if usize::try_from(from - to) == Ok(arrived) => last_step_back = call.sent,
             1 if is_behind(call) && waits(before, call) => moves.push(call),
             _ => jumps += 1,
         }

@@ -272,8 +272,9 @@ fn a_dead_process_is_no_stuck_handler() {
     failing_after(200).hints(&["handler-stuck"]);
 }
 
-/// Lets a leader set prevLogIndex below each refused one by `step`, while two thirds of the replies are up to 2 s late.
-fn back_up_with_late_replies(seed: u64, step: i64) -> Script {
+/// Lets a leader back up while two thirds of the replies are up to 2 s late. `lower` gets the current prevLogIndex and
+/// the refused one, and returns the next.
+fn back_up_with_late_replies(seed: u64, lower: fn(i64, i64) -> i64) -> Script {
     let mut random = Pcg32::seed_from_u64(seed);
     let mut script = Script::led();
     script.append("ab", 1, (1, 1), &[1; 199], 1, true);
@@ -291,7 +292,7 @@ fn back_up_with_late_replies(seed: u64, step: i64) -> Script {
         late.push((round + delay, id, previous));
         for (_, id, refused) in late.iter().filter(|(due, ..)| *due == round) {
             script.event("return", *id);
-            previous = refused - step;
+            previous = lower(previous, *refused);
         }
     }
     script
@@ -300,9 +301,10 @@ fn back_up_with_late_replies(seed: u64, step: i64) -> Script {
 #[test]
 fn late_replies_do_not_hide_how_a_leader_backs_up() {
     for seed in 0..8 {
-        back_up_with_late_replies(seed, 0).hints(&["no-back-up"]);
-        back_up_with_late_replies(seed, 1).hints(&["slow-catch-up"]);
-        back_up_with_late_replies(seed, 3).hints(&[]);
+        back_up_with_late_replies(seed, |_, refused| refused).hints(&["no-back-up"]);
+        back_up_with_late_replies(seed, |current, _| current - 1).hints(&["slow-catch-up"]);
+        back_up_with_late_replies(seed, |_, refused| refused - 1).hints(&["slow-catch-up"]);
+        back_up_with_late_replies(seed, |_, refused| refused - 3).hints(&[]);
     }
 }
 
