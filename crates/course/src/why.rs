@@ -22,6 +22,7 @@ mod start;
 mod violation;
 
 use crate::check::Violation;
+use crate::facts::{find_handled_message, find_refusal};
 use crate::raft::rules::Rule;
 use crate::raft::{Index, ServerId, Time};
 use crate::sim::cluster::Cluster;
@@ -119,10 +120,15 @@ pub fn why_among(
     events: &[Event],
     subject: Subject,
 ) -> Option<Why> {
-    let event = last_change::deciding_event(cluster, events, subject);
-    let sentence = match subject {
-        Subject::Event(_) => words::caption(event?).text,
-        _ => sentence::sentence(cluster, subject)?.to_string(),
+    let flight = if let Subject::Message(id) = subject { cluster.network.in_flight.get(&id) } else { None };
+    // A refusal is explained by its decision, and not by the end of the disk write for which it has waited.
+    let refusal = flight.and_then(|flight| find_refusal(events, &flight.packet));
+    let event =
+        refusal.map(|(event, _)| event).or_else(|| last_change::deciding_event(cluster, events, subject));
+    let sentence = match (subject, refusal) {
+        (_, Some(refusal)) => words::explain_refusal(refusal).to_string(),
+        (Subject::Event(_), None) => describe_event(events, event?),
+        (_, None) => sentence::sentence(cluster, subject)?.to_string(),
     };
     let candidate = match subject {
         Subject::Role(id) => Some(id),
@@ -138,7 +144,10 @@ pub fn why_among(
         None => sentence,
     };
     let (mut steps, earlier) = event.map_or_else(Default::default, |event| chain::cause_chain(events, event));
-    let news = event.and_then(|event| last_change::relevant_detail(event, subject));
+    let news = match refusal {
+        Some((event, news)) => Some(news).filter(|news| words::main_news(event) != Some(*news)),
+        None => event.and_then(|event| last_change::relevant_detail(event, subject)),
+    };
     if let (Some(news), Some(last)) = (news, steps.last_mut()) {
         let Sentence { text, section } = words::sentence(news);
         *last = Step { text, section, ..*last };
@@ -169,6 +178,17 @@ pub fn why_among(
         unruled: difference.or(other_cause).map_or_else(String::new, |cause| cause.to_string()),
         beside: rules.collect(),
     })
+}
+
+/// Returns an event's caption, and the reason of a refusal that arrives or leaves in it, unless the caption has that.
+fn describe_event(events: &[Event], event: &Event) -> String {
+    let caption = words::caption(event).text;
+    let mut packets = find_handled_message(event).into_iter().chain(event.sent().map(|packet| &**packet));
+    let refusal = packets.find_map(|packet| find_refusal(events, packet));
+    match refusal.map(|refusal| words::explain_refusal(refusal).to_string()) {
+        Some(reason) if reason != caption => words::join_sentences([caption, reason]),
+        Some(_) | None => caption,
+    }
 }
 
 fn step(event: &Event) -> Step {

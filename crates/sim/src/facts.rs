@@ -13,6 +13,7 @@
 //! | What became of this change of members, or handover? | [`ChangeState`] |
 //! | Is this server a member? | [`Standing`] |
 //! | How did this election end? | [`Election`] |
+//! | Why does this message refuse? | [`find_refusal`] |
 //! | Can anybody win the next one? | [`NextElection`] |
 //! | Whose majority does this server need? | [`Majority`] |
 //! | What is wrong with this server or link? | [`ProcessState`], [`ClockState`], [`DiskState`], [`Connection`] |
@@ -32,6 +33,7 @@ mod faults;
 mod keys;
 mod majority;
 pub mod prospects;
+mod refusals;
 mod regions;
 mod replication;
 mod reply;
@@ -49,8 +51,8 @@ pub use crate::sim::observed::{Freshness, Repeat};
 #[doc(hidden)] // internal
 pub use regions::{RegionDelay, Regions};
 pub use {
-    activity::*, changes::*, elections::*, faults::*, keys::*, majority::*, replication::*, reply::*,
-    saved::*, sending::*, servers::*, standing::*, trace::*, watches::*,
+    activity::*, changes::*, elections::*, faults::*, keys::*, majority::*, refusals::*, replication::*,
+    reply::*, saved::*, sending::*, servers::*, standing::*, trace::*, watches::*,
 };
 
 #[cfg(test)]

@@ -49,7 +49,7 @@ pub use status::{
     summary, wrong_clock,
 };
 #[doc(hidden)] // internal
-pub use {caption::caption_phrase, status::describe_minority};
+pub use {caption::caption_phrase, caption::explain_refusal, status::describe_minority};
 
 /// A sentence, with a reference for further reading.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -152,7 +152,8 @@ fn explanation(model: &Model, send: &Callback<Msg>) -> Html {
     let health = fold(Section::Health, phrase!("dialog.health_cluster").text(), model, send, || {
         health::details(frame, send)
     });
-    let card = guide::advise(model).and_then(|(_, card)| card);
+    // An answer about one message, server or event doesn't begin with the user's last action.
+    let card = guide::advise(model).and_then(|(_, card)| card).filter(|_| model.asked.is_none());
     html! { <>{ for card.iter().map(second_line::card) }{ answer }{ health }</> }
 }
 

@@ -191,3 +191,73 @@ fn every_subject_in_random_runs_has_an_answer() {
         }
     }
 }
+
+#[test]
+fn refusals_that_wait_for_the_same_disk_write_keep_their_own_reasons() {
+    let player = play(
+        "set timers=off
+        hold S2 -> S1
+        disk S2 100ms
+        timeout S2
+        timeout S1
+        run 30ms
+        timeout S2
+        timeout S2
+        timeout S1
+        run 500ms",
+    );
+    let flights = player.checked().cluster.network.in_flight.values();
+    let replies = flights.filter(|flight| flight.packet.kind() == "RequestVoteReply");
+    let answers: Vec<Why> = replies.map(|flight| ask(&player, Subject::Message(flight.packet.id))).collect();
+    assert_eq!(answers[0].sentence, "S2 refuses S1 its vote for term 1: it voted for itself in this term.");
+    assert_eq!(answers[0].decisive_rule(), Some(Rule::OneVoteATerm));
+    assert_eq!(answers[1].sentence, "S2 refuses S1 its vote for term 2: the request is from an older term.");
+}
+
+#[test]
+fn every_refusal_in_random_runs_has_a_reason_that_fits_it() {
+    use crate::raft::message::Message;
+    use crate::sim::packet::{Answer, Body};
+
+    let mut kinds = std::collections::BTreeSet::new();
+    for seed in 0..20 {
+        let mut world = World::new(seed);
+        let mut player = Player::new(world.setup.clone()).unwrap();
+        for _ in 0..600 {
+            match world.statement(&player.checked().cluster) {
+                Some(statement) => drop(player.act(statement)),
+                None => drop(player.step()),
+            }
+        }
+        for packet in player.events().iter().flat_map(Event::sent) {
+            let to = packet.to;
+            let expected = match &packet.body {
+                Body::Server(Message::RequestVoteReply(it)) if !it.vote_granted => {
+                    format!("refuses {to} its vote")
+                }
+                Body::Server(Message::PreVoteReply(it)) if !it.vote_granted => {
+                    format!("would not vote for {to}")
+                }
+                Body::Server(Message::AppendEntriesReply(it)) if !it.success => match it.prev_log_index {
+                    Index(0) => "older term".into(),
+                    index => format!(" {index}"),
+                },
+                Body::Reply(reply) => match reply.answer {
+                    Answer::NotLeader(_) => "turns a client away".into(),
+                    Answer::LeadershipLost(_) => "lost its leadership".into(),
+                    Answer::Busy => "too many".into(),
+                    Answer::Done(_) => continue,
+                },
+                _ => continue,
+            };
+            let reason =
+                find_refusal(player.events(), packet).map(|it| words::explain_refusal(it).to_string());
+            assert!(
+                reason.as_ref().is_some_and(|it| it.contains(&expected)),
+                "{seed}: {packet:?}: {reason:?}"
+            );
+            kinds.insert(packet.kind());
+        }
+    }
+    assert_eq!(kinds.len(), 4, "{kinds:?}");
+}

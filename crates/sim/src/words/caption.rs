@@ -71,6 +71,12 @@ pub fn caption_phrase(before: &[Event], event: &Event) -> (Phrase, Option<&'stat
     (phrase, section)
 }
 
+/// Describes a refusal with its reason, given what [`crate::facts::find_refusal`] has found.
+#[doc(hidden)] // internal
+pub fn explain_refusal((event, news): (&Event, &EventDetail)) -> Phrase {
+    describe_combined(event, news).unwrap_or_else(|| describe_detail(news)).phrase
+}
+
 fn describe_after(before: &[Event], event: &Event) -> CitedPhrase {
     let cut = |other: &Event| match &other.trigger {
         Trigger::Act(statement) if other.at == event.at => act::cut_link_label(statement),

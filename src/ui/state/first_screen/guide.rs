@@ -26,6 +26,7 @@ use crate::ui::state::model::stretch::is_note;
 use crate::ui::state::model::time::playback::{Pause, Playback};
 use crate::ui::state::time::notes;
 use crate::ui::state::time::playhead::Playhead;
+use crate::ui::state::tools::find::explain::{self, ExplainMsg};
 use crate::ui::state::tools::runs::{self, NewPace};
 use crate::ui::state::tools::screen;
 
@@ -72,8 +73,13 @@ pub(crate) fn start_over(model: &mut Model, servers: Option<u16>, pace: NewPace)
     }
 }
 
-/// Shows the short answer to *Why?*. A simulated run waits meanwhile, so that the answer can be read.
+/// Shows the short answer to *Why?*, or explains the selected message. A simulated run waits meanwhile, so that the answer
+/// can be read.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn explain(model: &mut Model) {
+    if let Some(message) = explain::selected_message(model) {
+        return explain::update(model, ExplainMsg::Of(message));
+    }
     model.asked = None;
     model.screen.open_tool(Tool::Why);
     if !model.is_live() {

@@ -3,6 +3,7 @@
 use super::*;
 use crate::raft::rules::Rule;
 use crate::sim::statement::{ClientId, Ends};
+use crate::ui::state::first_screen::stage::menu;
 use crate::ui::state::model::panes::Pane;
 use crate::why::Subject;
 
@@ -140,4 +141,21 @@ fn what_if_refuses_a_rule_that_cannot_be_switched_off() {
     ask(&mut model, ExplainMsg::WhatIfNot(Rule::AdoptHigherTerm));
     assert!(model.telling.told.text.contains("cannot be switched off"), "{:?}", model.telling.told);
     assert_eq!(model.runs.name, "Run 1");
+}
+
+#[test]
+fn a_selected_refusal_gives_its_reason_on_its_card_and_under_why() {
+    for why in [Msg::Explain, Msg::Ask(ExplainMsg::Told)] {
+        let (mut model, _) = with_a_leader();
+        for line in ["run 100ms", "hold S3 -> S2 RequestVoteReply", "timeout S2", "timeout S3", "run 50ms"] {
+            assert!(command::run_command_line(&mut model, line), "{line}");
+        }
+        let held = model.frame.cluster.network.in_flight.values().find(|flight| flight.held);
+        let packet = held.unwrap().packet.clone();
+        update(&mut model, Msg::Select(Some(Selection::Message(packet.id))));
+        let reason = "S3 refuses S2 its vote for term 2: it voted for itself in this term.";
+        assert_eq!(menu::explain_refusal(&model, &packet).as_deref(), Some(reason));
+        update(&mut model, why);
+        assert_eq!(sentence(&model), reason);
+    }
 }

@@ -30,7 +30,10 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let cluster = &model.frame.cluster;
     let flight =
         if let Selection::Message(id) = menu.subject { cluster.network.in_flight.get(&id) } else { None };
-    let sentence = flight.map(|it| words::describe_message(&it.packet, name_entries(&it.packet)));
+    let sentence = flight.map(|it| {
+        menu::explain_refusal(model, &it.packet)
+            .unwrap_or_else(|| words::describe_message(&it.packet, name_entries(&it.packet)))
+    });
     html! {
         <PressMenu {menu} {sentence} servers={cluster.machines.len()} is_expanded={model.screen.expanded_menu.is_some()} send={send.clone()} />
     }
@@ -46,7 +49,7 @@ pub(crate) fn expand_on_right_click(send: &Callback<Msg>) -> Callback<MouseEvent
 #[derive(Properties, PartialEq)]
 struct Props {
     menu: Menu,
-    /// What a message carries; `None` for anything else.
+    /// What a message carries, or why it refuses; `None` for anything else.
     sentence: Option<String>,
     /// The number of servers, with which their places change.
     servers: usize,

@@ -1,9 +1,10 @@
 //! The menu that a press on a server, link, message or client opens.
 
-use crate::facts::{Connection, is_slow_link};
+use crate::facts::{Connection, find_refusal, is_slow_link};
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::network::Flight;
+use crate::sim::packet::Packet;
 use crate::sim::statement::{ClientId, Ends, Party, Statement};
 use crate::story::describe_outsider;
 use crate::ui::base::selection::Selection;
@@ -47,6 +48,12 @@ pub(crate) fn open(model: &Model) -> Option<Menu> {
         Selection::Client(id) => of_client(model, id),
         Selection::Entry(..) | Selection::Event(_) => None,
     }
+}
+
+/// Says what a message refuses, and why. Returns `None` if it is no refusal, or if a lesson's question is open.
+pub(crate) fn explain_refusal(model: &Model, packet: &Packet) -> Option<String> {
+    let refusal = find_refusal(model.player.events(), packet).filter(|_| !model.learning.is_asking())?;
+    Some(words::explain_refusal(refusal).in_selected_words().to_string())
 }
 
 fn items(actions: Vec<ListedAction>) -> Vec<MenuItem> {

@@ -52,7 +52,13 @@ fn is_being_explained(model: &Model, subject: Subject) -> bool {
 }
 
 fn caption_subject(model: &Model) -> Option<Subject> {
-    model.telling.event().map(Subject::Event)
+    selected_message(model).or(model.telling.event().map(Subject::Event))
+}
+
+/// Returns the selected message as the subject of *Why?*; `None` also if the answer could give a lesson's away.
+pub(crate) fn selected_message(model: &Model) -> Option<Subject> {
+    let Some(Selection::Message(id)) = model.selection else { return None };
+    (model.has_menu() && !model.learning.is_asking()).then_some(Subject::Message(id))
 }
 
 /// Returns the subject of "Why?" for a selected item.

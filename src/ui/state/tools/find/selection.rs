@@ -38,6 +38,8 @@ pub(crate) fn set_hovered(pointed: &mut Option<Selection>, item: Option<Selectio
 pub(crate) fn select(playhead: &mut Playhead, screen: &mut Screen, selection: Option<Selection>) {
     if matches!(selection, Some(Selection::Message(_))) {
         playhead.pause_to_look();
+        // The latest event may have nothing to do with the message.
+        playhead.guide.shows_events = false;
     }
     if let Some(Selection::Event(id)) = selection {
         return explain::show_explanation(playhead, screen, Subject::Event(id));
