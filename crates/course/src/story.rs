@@ -58,7 +58,7 @@ mod writes;
 pub use action::idle_client;
 pub use action::{Action, Offer, offer, offers};
 #[doc(hidden)] // internal
-pub use action::{describe_revival, describe_side, redirect_write, write_after};
+pub use action::{describe_side, redirect_write, write_after};
 pub use insight::{Insight, Reason, insight, reason};
 pub use narration::{Narration, narrate, narrate_run};
 pub use next::{Step, Suggestion, TriedActions, next};

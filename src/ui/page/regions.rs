@@ -143,8 +143,7 @@ impl App {
             story::describe_side(&frame.cluster, &offers[0]).map(|side| AttrValue::from(side.to_string()));
         let has_own_buttons = matches!(narrator, Some(Narrator::Lesson | Narrator::Puzzle | Narrator::Case));
         let crash = (offers[1].action == Action::Start && !has_own_buttons)
-            .then(|| story::offer(&frame.cluster, Action::Crash))
-            .filter(|crash| story::describe_revival(crash).is_none());
+            .then(|| story::offer(&frame.cluster, Action::Crash));
         let action_buttons = html! { <ActionButtons {offers} {crash} {side} {next} seat={Seat::of(model)} send={send.clone()} /> };
         Story {
             status: view::second_line::view(model, &line.line, &telling, card.as_ref(), send),

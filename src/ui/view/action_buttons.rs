@@ -4,7 +4,7 @@
 use yew::prelude::*;
 
 use crate::raft::ServerId;
-use crate::story::{Action, Offer, Step, describe_revival};
+use crate::story::{Action, Offer, Step};
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::first_screen::stage::{self, network};
 use crate::ui::state::model::Model;
@@ -57,11 +57,7 @@ pub(crate) fn ActionButtons(props: &Props) -> Html {
         html! {
             <button {class} aria-disabled={idle} onclick={send_on_click(Msg::Act(offer.action), &props.send)}>
                 { icon(offer.action).view() }
-                if let Some(title) = describe_revival(offer) {
-                    <b><span class="act-hinted">{ &offer.title }</span><span class="act-side">{ title.to_string() }</span></b>
-                } else {
-                    <b>{ &offer.title } if let Some(side) = side { { " " }<span class="act-side">{ side }</span> }</b>
-                }
+                <b>{ &offer.title } if let Some(side) = side { { " " }<span class="act-side">{ side }</span> }</b>
                 <small>{ &offer.hint }</small>
             </button>
         }

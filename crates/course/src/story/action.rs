@@ -145,7 +145,6 @@ pub fn describe_side(cluster: &Cluster, write: &Offer) -> Option<Phrase> {
     Scene::of(cluster).is_split().then(|| phrase!("story.write.side", s = target))
 }
 
-/// Builds the crash button. It revives the other servers first if too few would remain to elect a leader.
 fn crash_button(scene: &Scene) -> ButtonParts {
     let title = phrase!("story.crash");
     let Some(leader) = scene.leader else {
@@ -153,16 +152,12 @@ fn crash_button(scene: &Scene) -> ButtonParts {
     };
     let unavailable = scene.down.len() + scene.paused.len();
     let enough = scene.voters.len() - unavailable > scene.majority_size();
-    let mut statements = if enough { Vec::new() } else { revive(scene) };
-    statements.push(Statement::Kill(leader));
-    let usual =
-        if scene.voters.len() > 2 { phrase!("story.crash.hint") } else { phrase!("story.crash.stops") };
-    let hint = describe_first_step(&statements);
-    (title, hint.unwrap_or(usual), statements)
+    let hint = if enough { phrase!("story.crash.hint") } else { phrase!("story.crash.stops") };
+    (title, hint, vec![Statement::Kill(leader)])
 }
 
-/// Builds the split button. It revives all servers and separates the leader and one neighbour from the
-/// majority.
+/// Builds the split button, which separates the leader and one other server from the majority. That server is one that
+/// doesn't run, if there is any, so that the majority can still elect a leader. Otherwise it is the leader's neighbour.
 fn split_button(cluster: &Cluster, scene: &Scene) -> ButtonParts {
     let title = phrase!("story.split");
     let members = words::configuration(cluster);
@@ -178,14 +173,16 @@ fn split_button(cluster: &Cluster, scene: &Scene) -> ButtonParts {
     // Without a leader, prefer to isolate a server that was down, so that the others can elect a leader at once.
     let first = scene.leader.or(scene.down.first().copied());
     let position = voters.iter().position(|id| Some(*id) == first).unwrap_or(0);
-    let small: Vec<ServerId> = voters.iter().cycle().skip(position).take(minority).copied().collect();
+    let mut small: Vec<ServerId> = voters.iter().cycle().skip(position).take(minority).copied().collect();
+    if let [first, second] = &mut small[..]
+        && let Some(stopped) = scene.down.iter().chain(&scene.paused).find(|id| **id != *first)
+    {
+        *second = *stopped;
+    }
     let learners = members.into_iter().flat_map(|it| it.learners.difference(&voters));
     let large: Vec<ServerId> =
         voters.iter().chain(learners).filter(|id| !small.contains(id)).copied().collect();
-    let mut statements = revive(scene);
-    statements.push(Statement::Partition(vec![small, large]));
-    let hint = describe_first_step(&statements);
-    (title, hint.unwrap_or(phrase!("story.split.hint")), statements)
+    (title, phrase!("story.split.hint"), vec![Statement::Partition(vec![small, large])])
 }
 
 fn start_button(scene: &Scene) -> ButtonParts {
@@ -200,42 +197,4 @@ fn start_button(scene: &Scene) -> ButtonParts {
 
 fn name_or_count(servers: &[ServerId]) -> Slot {
     if servers.len() > 2 { phrase!("count.servers", n = servers.len()).into() } else { Slot::list(servers) }
-}
-
-/// Names the servers that these statements start or resume; `None` if there are none.
-fn name_revived(statements: &[Statement]) -> Option<Slot> {
-    let revived = |statement: &Statement| {
-        if let Statement::Start(id) | Statement::Resume(id) = statement { Some(*id) } else { None }
-    };
-    let servers: Vec<ServerId> = statements.iter().filter_map(revived).collect();
-    (!servers.is_empty()).then(|| name_or_count(&servers))
-}
-
-/// Says which servers a button starts or resumes before its own action; `None` if there are none.
-fn describe_first_step(statements: &[Statement]) -> Option<Phrase> {
-    let servers = name_revived(statements)?;
-    Some(match statements.iter().any(|it| matches!(it, Statement::Start(_))) {
-        true => phrase!("story.revives", servers = servers),
-        false => phrase!("story.revives.paused", servers = servers),
-    })
-}
-
-/// Returns the title for screens without hints, if the button first starts servers that its title doesn't name.
-#[doc(hidden)] // internal
-pub fn describe_revival(offer: &Offer) -> Option<Phrase> {
-    let servers = name_revived(&offer.statements)?;
-    let only_resumes = !offer.statements.iter().any(|it| matches!(it, Statement::Start(_)));
-    match offer.action {
-        Action::Split if only_resumes => Some(phrase!("story.split.resumes", servers = servers)),
-        Action::Crash if only_resumes => Some(phrase!("story.crash.resumes", servers = servers)),
-        Action::Split => Some(phrase!("story.split.revives", servers = servers)),
-        Action::Crash => Some(phrase!("story.crash.revives", servers = servers)),
-        Action::Write | Action::Start | Action::Heal => None,
-    }
-}
-
-/// Returns the statements that restart crashed servers and resume paused ones.
-fn revive(scene: &Scene) -> Vec<Statement> {
-    let start = scene.startable.iter().map(|id| Statement::Start(*id));
-    start.chain(scene.paused.iter().map(|id| Statement::Resume(*id))).collect()
 }

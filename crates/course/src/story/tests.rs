@@ -141,8 +141,9 @@ fn the_three_actions_work_in_any_order() {
                 if action == Action::Crash {
                     visit.wait_for(|cluster| cluster.leader().is_some());
                 }
+                let has_spare_servers = servers >= 5 || Scene::of(visit.cluster()).down.is_empty();
                 visit.press(action);
-                if action == Action::Split {
+                if action == Action::Split && has_spare_servers {
                     let scene = Scene::of(visit.cluster());
                     assert!(
                         scene.is_split() && scene.majority_side.is_some(),
@@ -583,12 +584,16 @@ fn the_card_speaks_of_all_links_of_a_leader_that_cannot_hear() {
 }
 
 #[test]
-fn a_button_resumes_a_paused_server_and_starts_a_crashed_one() {
-    let title = |fault: &str| {
-        let offer = offer(&cluster(&format!("timeout S1\nsettle\n{fault} S2")), Action::Split);
-        describe_revival(&offer).unwrap().to_string()
-    };
-    assert_eq!(["pause", "kill"].map(title), ["Resume S2, then split", "Start S2, then split"]);
+fn after_a_crash_only_one_button_starts_the_server() {
+    let mut visit = at_rest();
+    for _ in 0..2 {
+        visit.press(Action::Crash);
+        visit.wait_for(|cluster| narrate(cluster).can_save);
+        let statements = |action| offer(visit.cluster(), action).statements;
+        assert_eq!(statements(Action::Crash), [Statement::Kill(visit.cluster().leader().unwrap())]);
+        assert!(matches!(statements(Action::Split)[..], [Statement::Partition(_)]));
+    }
+    assert_eq!(offer(visit.cluster(), Action::Crash).hint, "See everything stop");
 }
 
 #[test]

@@ -129,7 +129,7 @@ fn a_crowded_ring_on_a_phone_can_be_read() {
             "{words}"
         );
         assert_eq!(page.count(".hit[data-member=false]").await, 1);
-        for (line, text) in [("kill S3", "Start S3, then split"), ("help", "add S8")] {
+        for (line, text) in [("kill S3", "Start S3 again"), ("help", "add S8")] {
             enter(line).await;
             page.wait_for_text(text).await;
         }
