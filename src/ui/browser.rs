@@ -8,6 +8,7 @@ pub(crate) mod article;
 pub(crate) mod canvas;
 pub(crate) mod clipboard;
 mod double_press;
+pub(crate) mod earlier_visits;
 pub(crate) mod fetching;
 pub(crate) mod files;
 pub(crate) mod focus;

@@ -159,6 +159,7 @@ impl Component for App {
         let input = browser::startup_input();
         let memory = presentation::take_tab_memory().filter(|_| !input.embedded);
         let mut model = Model::start(input, Some(address::choose_first_place()), memory.as_ref());
+        browser::earlier_visits::load(&mut model);
         model.screen.wants_paper_words = browser::wants_paper_words();
         select_paper_words(model.screen.wants_paper_words);
         if let Some(server) = browser::requested_close_up() {
@@ -270,6 +271,7 @@ impl Component for App {
         }
         self.model.article.outbox.drain(..).for_each(|message| browser::article::post(&message));
         panic_backup::refresh(&self.model);
+        browser::earlier_visits::save(&mut self.model);
         match (self.model.has_unsaved_work(), &self.unload_listener) {
             (true, None) => self.unload_listener = Some(browser::ask_before_leaving()),
             (false, Some(_)) => self.unload_listener = None,

@@ -17,7 +17,6 @@ use crate::ui::state::tools::screen::Dialog;
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::sentence;
 use crate::ui::view::header::rules_off;
-use crate::ui::view::lesson::review;
 use crate::words::language::phrase;
 
 /// A line with more bytes is set in smaller type where room is short.
@@ -38,7 +37,7 @@ pub(crate) fn view(
         && model.guide.is_untouched()
         && model.activity() == Activity::FreePlay
         && model.layout().narrator == Some(Narrator::Card);
-    let offers = offers(model, card, is_opening, send);
+    let offers = offers(model, card, send);
     let class = classes!(
         "status",
         is_opening.then_some("is-opening"),
@@ -65,7 +64,7 @@ pub(crate) fn view(
 }
 
 /// Returns the buttons beside the line, the most useful first. A narrow line has room for two.
-fn offers(model: &Model, card: Option<&Card>, is_opening: bool, send: &Callback<Msg>) -> Vec<Html> {
+fn offers(model: &Model, card: Option<&Card>, send: &Callback<Msg>) -> Vec<Html> {
     let mut offers = Vec::new();
     if let Some((label, msg)) = stage::way_on(model) {
         offers.push(button("btn primary way-on", label, msg, send));
@@ -84,7 +83,6 @@ fn offers(model: &Model, card: Option<&Card>, is_opening: bool, send: &Callback<
         ]),
         Some(card) if card.is_your_turn => {}
         Some(card) => offers.extend(card.buttons.iter().map(|it| remedy(it, send))),
-        None if is_opening => offers.extend(review::view(&model.learning, send)),
         None => {}
     }
     offers

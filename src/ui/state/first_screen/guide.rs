@@ -66,6 +66,7 @@ pub(crate) fn start_over(model: &mut Model, servers: Option<u16>, pace: NewPace)
     let servers = servers.unwrap_or(if is_own { run.setup.servers } else { usual.servers });
     if runs::start_new_run(model, Setup { servers, ..usual }, pace) {
         model.guide.idle_time = Some(0.0);
+        model.guide.writes_example = false;
         model.errands.push(SideEffect::OpenNoRun);
     } else {
         // The dialog would hide the notice that says why.
@@ -177,6 +178,7 @@ pub(crate) fn suggestion(model: &Model) -> Option<ServerId> {
 pub(crate) fn tick(playhead: &mut Playhead, wall: f64) -> bool {
     playhead.guide.idle_time = playhead.guide.idle_time.map(|idle| idle + wall.min(MAX_FRAME_DURATION));
     if playhead.guide.idle_time.is_some_and(|idle| idle >= IDLE_TIME_BEFORE_WRITE)
+        && playhead.guide.writes_example
         && !playhead.guide.has_only_auto_write
         && let Some(leader) = playhead.player.checked().cluster.leader()
     {

@@ -11,6 +11,8 @@ pub(crate) struct Guide {
     pub tried: TriedActions,
     /// How long a fresh run has played without a user action, in microseconds; `None` after one, and in other runs.
     pub idle_time: Option<f64>,
+    /// Whether the page writes an example if the visitor only watches. It does so only in the first run of a first visit.
+    pub writes_example: bool,
     /// Whether the run's only statement is a write that the page made by itself. That alone isn't worth saving.
     pub has_only_auto_write: bool,
     /// Whether to fast-forward long waits, which is done after the Write, Crash and Split buttons.

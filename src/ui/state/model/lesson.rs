@@ -110,6 +110,9 @@ pub(crate) struct ReviewState {
     pub review: Option<Review>,
     /// Whether today's challenge opens as soon as the date and the index are known.
     pub wants_daily: bool,
+    /// The day and the id of the latest daily challenge, as they are stored: `20819 elect-s3`. `None` before the first.
+    pub daily: Option<String>,
+    pub is_daily_unsaved: bool,
     /// The lessons in which questions were missed, by their ids. They are loaded for the list of those questions.
     pub lessons: BTreeMap<String, LoadState<Lesson>>,
 }
@@ -222,7 +225,10 @@ impl LessonState {
     /// Returns today's challenge, once the date and the index are known.
     pub(crate) fn daily_challenge(&self) -> Option<&data::IndexEntry> {
         let LoadState::Here(index) = &self.index else { return None };
-        index.fitting_challenge(self.review_state.today?, &self.progress)
+        let today = self.review_state.today?;
+        let chosen = self.review_state.daily.as_ref().and_then(|it| it.strip_prefix(&format!("{today} ")));
+        let chosen = index.challenges.iter().find(|listed| Some(listed.id.as_str()) == chosen);
+        chosen.or_else(|| index.fitting_challenge(today, &self.progress))
     }
 
     /// Returns whether the open lesson is shown in everyday words.

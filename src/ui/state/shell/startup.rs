@@ -65,6 +65,8 @@ impl Model {
             address::accept(&mut model);
         } else {
             model.guide.idle_time = input.fragment.is_empty().then_some(0.0);
+            model.guide.writes_example =
+                model.runs.kept.is_empty() && !model.learning.review_state.is_returning;
             input.panes.iter().find_map(Pane::tool).into_iter().for_each(|tool| model.screen.open_tool(tool));
             let kept = std::mem::take(&mut model.runs.kept);
             runs::resume(&mut model, kept, input.left_open);

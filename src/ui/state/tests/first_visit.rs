@@ -3,6 +3,7 @@
 use super::*;
 use crate::story::{self, Action, Step};
 use crate::ui::state::first_screen::guide;
+use crate::ui::state::model::lesson::progress::FILE_HEADER;
 use crate::ui::state::run::plan::Plan;
 use crate::ui::state::tools::runs::{self, RunsMsg};
 use crate::ui::state::tools::sharing::ShareMsg;
@@ -36,6 +37,21 @@ fn a_visitor_who_only_watches_sees_a_write_and_then_a_suggestion() {
     update(&mut model, Msg::Seek(Time(220_000)));
     update(&mut model, Msg::Act(Action::Crash));
     assert!(guide::suggestion(&model).is_none() && runs::needs_saving(&model));
+}
+
+#[test]
+fn only_a_first_visit_gets_the_example_and_is_told_so() {
+    let mut first = new_model();
+    watch(&mut first, 12);
+    let line = guide::second_line::choose(&first, &story::narrate(&first.frame.cluster), None);
+    assert!(line.text.starts_with("We wrote a = 5 as an example"), "{line:?}");
+    update(&mut first, Msg::StartOver);
+    let progress = format!("{FILE_HEADER}\nstep a b seen\n");
+    let returning = Model::in_new_tab(StartupInput { progress, ..StartupInput::default() });
+    for mut model in [first, returning] {
+        watch(&mut model, 12);
+        assert_eq!(statements(&model), [""; 0]);
+    }
 }
 
 #[test]

@@ -13,7 +13,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::view::lesson::prose;
 use crate::words::language::phrase;
 
-/// Draws the offers for the first screen. Returns `None`, and loads nothing, for anyone without earlier progress.
+/// Draws the offers outside the library. Returns `None`, and loads nothing, for anyone without earlier progress.
 pub fn view(learning: &Rc<LessonState>, send: &Callback<Msg>) -> Option<Html> {
     let has_offers = learning.review_state.is_returning && !matches!(learning.index, LoadState::Failed(_));
     has_offers.then(|| html! { <><DateReporter send={send.clone()} />{ offers(learning, send) }</> })
@@ -37,9 +37,9 @@ pub(super) fn offers(learning: &LessonState, send: &Callback<Msg>) -> Html {
     let is_loaded =
         learning.review_state.candidates.is_empty() && matches!(learning.index, LoadState::Here(_));
     let offers = [review_offer(learning).or_else(|| next_step(learning)), daily_offer(learning)];
-    let draw = |Offer { label, text, msg }| {
+    let draw = |Offer { label, topic, text, msg }| {
         let press = send.reform(move |_: MouseEvent| Msg::Learn(msg.clone()));
-        html! { <button onclick={press}><small>{ label }</small><b>{ text }</b></button> }
+        html! { <button onclick={press}><small>{ label }if let Some(topic) = topic { { " · " }{ topic } }</small><b>{ text }</b></button> }
     };
     html! {
         <div class="comeback" role="group" aria-label={phrase!("course.today").text()}>
@@ -50,13 +50,20 @@ pub(super) fn offers(learning: &LessonState, send: &Callback<Msg>) -> Html {
 
 struct Offer {
     label: &'static str,
+    /// The title of the lesson that the offer belongs to; `None` if there is none, or if `text` is that title.
+    topic: Option<String>,
     text: Html,
     msg: LessonMsg,
 }
 
 fn review_offer(learning: &LessonState) -> Option<Offer> {
-    let text = draw_question(learning.review_state.review.as_ref()?);
-    Some(Offer { label: phrase!("course.missed_one").text(), text, msg: LessonMsg::OpenReview })
+    let review = learning.review_state.review.as_ref()?;
+    Some(Offer {
+        label: phrase!("course.missed_one").text(),
+        topic: Some(review.lesson.title.clone()),
+        text: draw_question(review),
+        msg: LessonMsg::OpenReview,
+    })
 }
 
 /// Draws a missed question for a button, which may hold neither paragraphs nor links.
@@ -76,6 +83,7 @@ fn next_step(learning: &LessonState) -> Option<Offer> {
     };
     Some(Offer {
         label,
+        topic: None,
         text: lesson.title.clone().into(),
         msg: LessonMsg::Open(Link::lesson(&lesson.id, Some(step))),
     })
@@ -83,6 +91,8 @@ fn next_step(learning: &LessonState) -> Option<Offer> {
 
 fn daily_offer(learning: &LessonState) -> Option<Offer> {
     let daily = learning.daily_challenge()?;
+    let LoadState::Here(index) = &learning.index else { return None };
+    let lesson = index.lessons.iter().find(|lesson| daily.lesson.as_ref() == Some(&lesson.id));
     let label = match (learning.progress.solution(&daily.id), daily.breaks_rule) {
         (Some(_), true) => phrase!("course.todays_rule").text(),
         (None, true) => phrase!("course.todays_rule_break").text(),
@@ -91,6 +101,7 @@ fn daily_offer(learning: &LessonState) -> Option<Offer> {
     };
     Some(Offer {
         label,
+        topic: lesson.map(|lesson| lesson.title.clone()),
         text: phrase!("course.daily", title = &daily.title, n = daily.weight).to_string().into(),
         msg: LessonMsg::OpenDaily,
     })

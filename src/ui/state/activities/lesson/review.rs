@@ -92,8 +92,22 @@ pub(crate) fn open_daily(model: &mut Model) {
     open_daily_if_wanted(model);
 }
 
-/// Opens today's challenge if it was asked for and is known by now.
+/// Records today's challenge once it is known, so that finishing a lesson doesn't change it.
+fn record_daily(model: &mut Model) {
+    let known = model.learning.review_state.today.zip(model.learning.daily_challenge());
+    let daily = known.map(|(day, listed)| format!("{day} {}", listed.id));
+    // A preview of somebody's own lessons has other challenges than the course.
+    if daily.is_some() && daily != model.learning.review_state.daily && model.drafts.is_none() {
+        let review_state = &mut state_mut(model).review_state;
+        review_state.daily = daily;
+        review_state.is_daily_unsaved = true;
+    }
+}
+
+/// Records today's challenge if it is known by now, and opens it if it was asked for.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn open_daily_if_wanted(model: &mut Model) {
+    record_daily(model);
     let daily = model.learning.daily_challenge().filter(|_| model.learning.review_state.wants_daily);
     if let Some(link) = daily.map(|listed| Link::challenge(&listed.id)) {
         state_mut(model).review_state.wants_daily = false;

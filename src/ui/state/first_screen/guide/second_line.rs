@@ -41,6 +41,8 @@ pub(crate) fn choose(model: &Model, narration: &Narration, card: Option<&Card>) 
         SecondLine::default()
     } else if cluster.rules.are_modified() {
         SecondLine { topic: Topic::Trouble, text: health(narration.meaning.clone()) }
+    } else if model.guide.has_only_auto_write && model.player.executed_statement_count() == 1 {
+        SecondLine { topic: Topic::Reason, text: phrase!("story.example").to_string() }
     } else {
         SecondLine::of(cluster, narration, card)
     }

@@ -174,3 +174,16 @@ fn the_daily_challenge_comes_from_the_finished_lessons() {
     assert_eq!(week(2), ["everybody-wins", "vote-for-both"]);
     assert_eq!(week(index.lessons.len()).len(), 7);
 }
+
+#[test]
+fn finishing_lessons_changes_the_daily_challenge_only_on_the_next_day() {
+    let daily = |model: &Model| model.learning.daily_challenge().unwrap().id.clone();
+    let mut model = visit(String::new(), 20_000);
+    for lesson in ["01-one-server", "02-leader-election"] {
+        let finished = format!("{FILE_HEADER}\nstep {lesson} challenge seen\n");
+        std::rc::Rc::make_mut(&mut model.learning).progress.take(&finished).unwrap();
+        assert_eq!(daily(&model), "outlive-two");
+    }
+    learn(&mut model, LessonMsg::Today(20_001));
+    assert!(["everybody-wins", "vote-for-both"].contains(&daily(&model).as_str()));
+}
