@@ -299,7 +299,12 @@ fn use_layout(props: &Props, scene: &Scene, regions: Option<&Regions>, size: Siz
         servers,
         clients: scene.client_ids(),
     };
-    use_scenery(cast, &sides)
+    // A client that searches for the leader asks one server after the other, and must not jump around meanwhile.
+    let addressee = |client: &ClientMark| {
+        let call = props.frame.cluster.clients.get(&client.id).and_then(|it| it.latest());
+        asked(client).filter(|_| !sides.is_empty() && call.is_none_or(|call| call.operation.at.is_some()))
+    };
+    use_scenery(cast, scene.clients.iter().map(addressee).collect(), &sides)
 }
 
 /// Returns the scene of the current frame.

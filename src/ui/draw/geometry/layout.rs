@@ -76,6 +76,49 @@ impl Layout {
         Layout::of_split(input)
     }
 
+    /// Like [`Layout::new`], but in a split no client's line runs behind another server, if there is room for that.
+    /// `addressees` has the server that each client asks, or `None` if it may ask any.
+    pub(crate) fn for_calls(input: &LayoutInput, addressees: &[Option<ServerId>]) -> Layout {
+        let mut layout = Layout::new(input);
+        if !input.groups.is_empty() && input.clients.len() == input.client_groups.len() {
+            layout.clear_lines(input, addressees);
+        }
+        layout
+    }
+
+    /// Places the clients again if a line runs behind a server. The verdicts give way if they must, and then the cards
+    /// become chips. The servers stay where they are.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    fn clear_lines(&mut self, input: &LayoutInput, addressees: &[Option<ServerId>]) {
+        if input.clients.len() > MAX_CARDS || !self.hides_a_line(addressees) {
+            return;
+        }
+        let count_signs =
+            |layout: &Layout| layout.verdict_boxes.iter().filter(|it| it.size.width > 0.0).count();
+        for (are_chips, moves_signs) in [(false, false), (false, true), (true, false), (true, true)] {
+            let mut layout = Layout { cards: Vec::new(), ..self.clone() };
+            Rc::make_mut(&mut layout.plan).clients.clear();
+            if moves_signs {
+                layout.verdict_boxes.clear();
+            }
+            let mut calls = input.clients.iter().zip(&input.client_groups).zip(addressees);
+            if !calls.all(|((client, group), asked)| layout.add_client(*client, *group, *asked, are_chips)) {
+                continue;
+            }
+            layout.route_links();
+            let layout = if moves_signs { layout.with_signs() } else { layout };
+            if count_signs(&layout) >= count_signs(self) {
+                *self = layout;
+                return;
+            }
+        }
+    }
+
+    /// Returns whether a server stands between a client and its addressee.
+    fn hides_a_line(&self, addressees: &[Option<ServerId>]) -> bool {
+        self.plan.clients.values().zip(addressees).any(|(start, asked)| self.is_out_of_sight(*asked, *start))
+    }
+
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn of_split(input: &LayoutInput) -> Layout {
         let LayoutInput { clients, client_groups, .. } = input;
@@ -154,7 +197,7 @@ impl Layout {
         let mut fits = true;
         if input.clients.len() == input.client_groups.len() && !input.clients.is_empty() {
             for (client, group) in input.clients.iter().zip(&input.client_groups) {
-                fits &= self.add_client(*client, *group, are_chips);
+                fits &= self.add_client(*client, *group, None, are_chips);
             }
             self.move_signs_off_cards();
             self.route_links();

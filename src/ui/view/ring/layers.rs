@@ -25,6 +25,9 @@ use crate::ui::view::ring::scene::TimerMark;
 use crate::ui::view::ring::scenery::Scenery;
 use crate::words::language::phrase;
 
+/// With more servers, links are thinner. All are still drawn, because a missing line looks like a split.
+const MAX_SERVERS_WITH_BOLD_LINKS: usize = 7;
+
 #[derive(Properties, PartialEq)]
 pub struct LinksProps {
     pub links: Rc<Vec<LinkMark>>,
@@ -41,7 +44,7 @@ pub fn Links(props: &LinksProps) -> Html {
     let chosen = |mark: &LinkMark| {
         props.selected.is_some_and(|s| s.cover(mark.ends.0, mark.ends.1) || s.cover(mark.ends.1, mark.ends.0))
     };
-    let crowded = props.plan.servers.len() > 9;
+    let crowded = props.plan.servers.len() > MAX_SERVERS_WITH_BOLD_LINKS;
     let is_walled = |mark: &LinkMark| {
         props.scenery.as_ref().is_some_and(|scenery| scenery.separates(mark.ends.0, mark.ends.1))
     };
@@ -55,24 +58,6 @@ pub fn Links(props: &LinksProps) -> Html {
             <g>{ links(false) }</g>
         </g>
     }
-}
-
-/// Returns one SVG path for all working links that end at one of the `hubs`. In a large cluster the stylesheet hides
-/// the ordinary lines of working links, and this path shows those of the hubs again.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn spokes(
-    hubs: &[ServerId],
-    links: &[LinkMark],
-    plan: &Plan,
-    scenery: Option<&Scenery>,
-) -> String {
-    let is_spoke = |LinkMark { ends, cut, slow }: &&LinkMark| {
-        let is_walled = scenery.is_some_and(|scenery| scenery.separates(ends.0, ends.1));
-        hubs.iter().any(|hub| [ends.0, ends.1].contains(&(*hub).into()))
-            && !(cut.0 || cut.1 || *slow || is_walled)
-    };
-    let paths = links.iter().filter(is_spoke).filter_map(|mark| plan.link(mark.ends.0, mark.ends.1));
-    paths.map(|link| link.path(0.0, 1.0)).collect()
 }
 
 #[derive(Properties, PartialEq)]

@@ -22,7 +22,7 @@ use crate::ui::state::model::time::lost::LostMark;
 use crate::ui::view::ring::gesture::DraggedMessage;
 use crate::ui::view::ring::groups::Groups;
 use crate::ui::view::ring::hints::Hints;
-use crate::ui::view::ring::layers::{Clients, Links, PulseRing, Servers, Timers, spokes};
+use crate::ui::view::ring::layers::{Clients, Links, PulseRing, Servers, Timers};
 use crate::ui::view::ring::messages::{Flights, FlightsProps, Losses};
 use crate::ui::view::ring::scene::Scene;
 use crate::ui::view::ring::scenery::{Scenery, Split};
@@ -130,15 +130,11 @@ pub fn Picture(props: &Props) -> Html {
         Some(Selection::Client(id)) => client = Some(id),
         Some(Selection::Message(_) | Selection::Event(_)) | None => {}
     }
-    let hubs = scene.hubs(server);
     html! {
         <>
             <svg class="picture" role="img" aria-label={scene.summary.clone() + &split}>
                 <g>{ for scenery.clone().filter(|scenery| scenery.previous.is_some() || !scenery.sides.is_empty()).map(|scenery| html! { <Split {scenery} {quiz} /> }) }</g>
-                <g class={(!hubs.is_empty()).then_some("only-hubs")}>
-                    <path class="spokes" d={if hubs.is_empty() { String::new() } else { spokes(&hubs, &scene.links, plan, scenery.as_ref()) }} />
-                    <Links links={scene.links.clone()} plan={plan.clone()} selected={link} scenery={scenery.clone()} />
-                </g>
+                <Links links={scene.links.clone()} plan={plan.clone()} selected={link} scenery={scenery.clone()} />
             </svg>
             <svg class="air" aria-hidden="true">
                 <path class="call-line" d={calls} />

@@ -32,9 +32,6 @@ use crate::words::language::phrase;
 /// The number of clients that the plain stage has corners for. It draws those that wait, and then the latest.
 const MAX_PLAIN_CLIENTS: usize = 3;
 
-/// The number of servers up to which every link is drawn.
-const MAX_FULLY_LINKED: usize = 5;
-
 /// Everything on the stage.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Scene {
@@ -126,19 +123,6 @@ impl Scene {
     /// Returns the servers' ids in order.
     pub fn server_ids(&self) -> Vec<ServerId> {
         self.servers.iter().map(|mark| mark.id).collect()
-    }
-
-    /// Returns the hubs: the leaders, the candidates and the selected server. Working links are drawn only if they end
-    /// at a hub. An empty result means that all links are drawn. That is the case if there is no leader or candidate,
-    /// and in a small cluster, where beginners need to see a network.
-    pub(super) fn hubs(&self, selected: Option<ServerId>) -> Vec<ServerId> {
-        let is_hub = |mark: &&ServerMark| matches!(mark.role, RoleMark::Leader | RoleMark::Candidate(_));
-        let hubs: Vec<ServerId> = self.servers.iter().filter(is_hub).map(|mark| mark.id).collect();
-        if self.servers.len() <= MAX_FULLY_LINKED || hubs.is_empty() {
-            Vec::new()
-        } else {
-            hubs.into_iter().chain(selected).collect()
-        }
     }
 
     /// Returns the state of a message's receiver, or `None` if that is a client.

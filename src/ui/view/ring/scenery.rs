@@ -55,21 +55,21 @@ impl Scenery {
     }
 }
 
-/// Returns the scenery, and recomputes the layout only when `input` changes.
+/// Returns the scenery, and recomputes the layout only when `input` or the clients' `addressees` change.
 #[hook]
-pub(crate) fn use_scenery(input: LayoutInput, sides: &[Side]) -> Scenery {
-    let cache = use_mut_ref(|| None::<(LayoutInput, Scenery)>);
+pub(crate) fn use_scenery(input: LayoutInput, addressees: Vec<Option<ServerId>>, sides: &[Side]) -> Scenery {
+    let cache = use_mut_ref(|| None::<(LayoutInput, Vec<Option<ServerId>>, Scenery)>);
     let sides = sides.to_vec();
-    let layout = || Rc::new(Layout::new(&input));
+    let layout = || Rc::new(Layout::for_calls(&input, &addressees));
     let scenery = match cache.take() {
-        Some((old, scenery)) if old == input => Scenery { sides, ..scenery },
-        Some((old, scenery)) if old.groups != input.groups => Scenery {
+        Some((old, asked, scenery)) if old == input && asked == addressees => Scenery { sides, ..scenery },
+        Some((old, _, scenery)) if old.groups != input.groups => Scenery {
             layout: layout(),
             previous: Some(scenery.layout),
             generation: scenery.generation + 1,
             sides,
         },
-        Some((old, scenery))
+        Some((old, _, scenery))
             if old.servers != input.servers && old.size == input.size && old.groups.is_empty() =>
         {
             Scenery {
@@ -79,10 +79,10 @@ pub(crate) fn use_scenery(input: LayoutInput, sides: &[Side]) -> Scenery {
                 sides,
             }
         }
-        Some((_, scenery)) => Scenery { layout: layout(), previous: None, sides, ..scenery },
+        Some((_, _, scenery)) => Scenery { layout: layout(), previous: None, sides, ..scenery },
         None => Scenery { layout: layout(), previous: None, generation: 0, sides },
     };
-    cache.replace(Some((input, scenery.clone())));
+    cache.replace(Some((input, addressees, scenery.clone())));
     scenery
 }
 

@@ -4,6 +4,7 @@ use std::f64::consts::TAU;
 use std::rc::Rc;
 
 use super::{Layout, card_size, sign_size};
+use crate::raft::ServerId;
 use crate::sim::statement::ClientId;
 use crate::ui::draw::geometry::label::{label_box, role_box};
 use crate::ui::draw::geometry::placement::{Need, Place, Request};
@@ -47,8 +48,14 @@ impl Layout {
     }
 
     /// Puts a client's card or chip on the side of the group it talks to, so that its messages don't cross a wall. Returns
-    /// whether it found a free place.
-    pub(super) fn add_client(&mut self, client: ClientId, group: usize, is_chip: bool) -> bool {
+    /// whether it found a free place, from which a straight line reaches the server that is `asked`.
+    pub(super) fn add_client(
+        &mut self,
+        client: ClientId,
+        group: usize,
+        asked: Option<ServerId>,
+        is_chip: bool,
+    ) -> bool {
         let (Plan { size: field, scale, servers, .. }, floor) = (&*self.plan, &self.floors[group]);
         let centre = wall::centre(floor);
         let middle = Point { x: field.width / 2.0, y: field.height / 2.0 };
@@ -84,6 +91,7 @@ impl Layout {
                 + f64::from(u8::from(self.is_taken(card))) * 2.0 * COLLISION_COST
                 + measure_crowding(card, &counts)
                 + f64::from(u8::from(crosses(card, &links))) * COLLISION_COST
+                + f64::from(u8::from(self.is_out_of_sight(asked, start))) * COLLISION_COST
                 + 10.0 * in_the_way.sum::<f64>()
                 + 100.0 * crossed.sum::<f64>()
                 + 10.0 * in_line.sum::<f64>()
@@ -107,6 +115,16 @@ impl Layout {
         self.cards.push(card);
         Rc::make_mut(&mut self.plan).clients.insert(client, card.nearest(centre));
         is_free
+    }
+
+    /// Returns whether another server stands between `start` and the server that is `asked`, if any is.
+    pub(super) fn is_out_of_sight(&self, asked: Option<ServerId>, start: Point) -> bool {
+        let Plan { scale, servers, .. } = &*self.plan;
+        let Some(end) = asked.and_then(|id| servers.get(&id)) else { return false };
+        let line = Wall { from: start, to: end.at };
+        servers
+            .values()
+            .any(|other| other.at != end.at && line.distance(other.at) < scale.radius * TIMER_RADIUS)
     }
 
     /// Returns the box of a speech bubble next to a server.

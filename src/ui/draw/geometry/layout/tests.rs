@@ -321,3 +321,21 @@ fn every_client_stands_on_its_own_side_even_beyond_the_end_of_the_wall() {
         }
     }
 }
+
+#[test]
+fn on_a_phone_a_client_stands_nearer_to_the_server_that_it_asks_than_to_its_neighbour() {
+    let input = LayoutInput {
+        size: Size { width: 390.0, height: 246.0 },
+        servers: (1..=5).map(ServerId).collect(),
+        groups: vec![[1, 2, 5].map(ServerId).into(), [3, 4].map(ServerId).into()],
+        clients: vec![ClientId(1)],
+        client_groups: vec![1],
+        ..LayoutInput::default()
+    };
+    for (asked, neighbour) in [(3, 4), (4, 3)] {
+        let Layout { plan, verdict_boxes, .. } = Layout::for_calls(&input, &[Some(ServerId(asked))]);
+        let distance = |id| plan.clients[&ClientId(1)].distance(plan.servers[&ServerId(id)].at);
+        assert!(distance(asked) < distance(neighbour), "S{asked}");
+        assert!(verdict_boxes.iter().all(|sign| sign.size.width > 0.0), "S{asked}");
+    }
+}
