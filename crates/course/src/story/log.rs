@@ -186,7 +186,12 @@ impl LogTable {
         let fit = |head: usize| builder.fit_columns(room.letters.saturating_sub(head + RECEIPT_LETTERS));
         let has_precandidates = room.has_paper_words && cluster.settings.server.prevote;
         let (with_roles, is_whole) = fit(role_letters(has_precandidates));
-        let has_roles = is_whole || room.letters >= MIN_LETTERS_WITH_ROLES || count >= MIN_GROUPED_SERVERS;
+        // Only the roles say which of two leaders is the old one, so they are worth folding the beginning.
+        let needs_roles = !room.shows_terms()
+            && with_roles.iter().all(|column| column.has_label)
+            && builder.servers.iter().any(|id| is_old_leader(cluster, *id));
+        let has_roles =
+            is_whole || needs_roles || room.letters >= MIN_LETTERS_WITH_ROLES || count >= MIN_GROUPED_SERVERS;
         let mut columns = if has_roles { with_roles } else { fit(NAME_LETTERS).0 };
         let head = if has_roles { role_letters(has_precandidates) } else { NAME_LETTERS };
         if builder.hides_needed_command(&columns) {

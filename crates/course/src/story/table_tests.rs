@@ -71,6 +71,20 @@ fn a_value_is_listed_once_with_its_holders_and_new_keys_come_first() {
 }
 
 #[test]
+fn a_fold_gives_up_its_words_rather_than_leave_room_empty() {
+    let cluster = after(&format!("{}SET name Maria\n{HEARD}", "SET city Paris\nsettle\n".repeat(9)));
+    let table = LogTable::of(&cluster, Room { letters: 47, ..ROOM });
+    assert_eq!(Vec::from_iter(table.columns.iter().map(|column| column.heading())), ["1–9", "10", "11"]);
+}
+
+#[test]
+fn a_narrow_table_still_says_which_leader_is_the_old_one() {
+    let writes = "SET x 1\nsettle\n".repeat(4);
+    let cluster = after(&format!("{writes}{HEARD}\npartition S1 | S2 S3\ntimeout S2\nsettle"));
+    assert!(LogTable::of(&cluster, Room { letters: 47, ..ROOM }).has_roles);
+}
+
+#[test]
 fn old_and_deleted_values_get_a_line_of_their_own() {
     let cluster = after(&format!("SET x 1\nSET y 1\n{HEARD}\npartition S1 S2 | S3\nSET x 2\nDEL y\n{HEARD}"));
     let expected = [

@@ -36,9 +36,9 @@ const COUNT_LETTERS: usize = 9;
 const PROBE_LETTERS: f64 = 10.0;
 /// The number of lines that are drawn beyond those in sight, and added whenever the reader scrolls near the end.
 const FURTHER_LINES: usize = 8;
-/// The number of values in the brief form, and of their characters together.
+/// The number of values in the brief form, and of the characters of those values and the verdict together.
 const MAX_BRIEF_VALUES: usize = 3;
-const MAX_BRIEF_LETTERS: usize = 36;
+const MAX_BRIEF_LETTERS: usize = 38;
 /// The height below which the table becomes one line, in pixels.
 const MIN_TABLE_HEIGHT: f64 = 60.0;
 
@@ -150,7 +150,8 @@ fn one_line(data: &Data, quiz: bool, send: &Callback<Msg>) -> Html {
 /// to agree on. A saved value that no running server has applied is listed too, and its remark replaces the verdict.
 fn summarize(data: &Data, quiz: bool) -> (Vec<(&DataLine, String)>, &str) {
     let newest = data.lines.iter().filter(|line| !line.is_old);
-    let (mut values, mut letters) = (Vec::new(), 0);
+    let mut values = Vec::new();
+    let mut letters = if quiz { 0 } else { count_letters(&data.verdict) };
     for (line, value) in newest.filter_map(|line| Some((line, line.value.as_ref()?))).take(MAX_BRIEF_VALUES) {
         let words = format!("{} = {value}", shown::key(&line.key, MAX_BRIEF_KEY_LETTERS, &data.keys()));
         letters += count_letters(&words);

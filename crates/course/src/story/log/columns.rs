@@ -112,7 +112,8 @@ impl Builder<'_> {
         if is_whole && self.add_labels(&mut columns, letters) {
             return (columns, true);
         }
-        if let Some(columns) = self.fold_for_labels(letters) {
+        if let Some(mut columns) = self.fold_for_labels(letters) {
+            self.unfold_into_spare_room(&mut columns, letters);
             return (columns, false);
         }
         if !is_whole {
@@ -205,6 +206,22 @@ impl Builder<'_> {
         let unconflicting = self.find_unconflicting();
         fold_within(self.find_foldable(unconflicting, MIN_UNFOLDED))
             .or_else(|| fold_within(self.find_foldable(unconflicting, 1)))
+    }
+
+    /// Shows one more entry in place of the words "17 entries", if a quarter of the width would otherwise stay empty.
+    /// The fold's heading still names its indexes.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    fn unfold_into_spare_room(&self, columns: &mut Vec<Column>, letters: usize) {
+        let Column { index, count, letters: before, .. } = columns[0];
+        let used = total_letters(columns);
+        if count <= MIN_FOLDED || index <= self.compacted() || used * 4 > letters * 3 {
+            return;
+        }
+        let parts = [self.square(index.previous(), count - 1), self.with_label(self.square(index, 1))];
+        if used - before + total_letters(&parts) <= letters {
+            columns[0] = parts[0];
+            columns.insert(1, parts[1]);
+        }
     }
 
     /// Widens a folded column to fit its label, such as "17 entries" or "snapshot".
