@@ -106,19 +106,19 @@ pub fn startup_input() -> StartupInput {
 }
 
 /// Returns whether the address asks for the paper's words, or else whether the visitor has chosen them before.
-pub(crate) fn wants_paper_words() -> bool {
+/// Returns `None` if neither has chosen any words.
+pub(crate) fn wants_paper_words() -> Option<bool> {
     let query = window().location().search().unwrap_or_default();
-    let is_saved =
-        || !embed::is_requested(&query) && load_setting(WORDS_KEY).is_some_and(|words| words == "paper");
-    embed::requests_paper_words(&query).unwrap_or_else(is_saved)
+    match embed::requests_paper_words(&query) {
+        None if !embed::is_requested(&query) => load_setting(WORDS_KEY).map(|words| words == "paper"),
+        requested => requested,
+    }
 }
 
 /// Saves the choice of words. An address that names other words would undo it at a reload, so they are taken out.
 fn save_words(screen: &Screen) {
-    if screen.wants_paper_words == wants_paper_words() {
-        return;
-    }
-    save_setting(WORDS_KEY, if screen.wants_paper_words { "paper" } else { "everyday" });
+    let Some(wants) = screen.wants_paper_words.filter(|it| Some(*it) != wants_paper_words()) else { return };
+    save_setting(WORDS_KEY, if wants { "paper" } else { "everyday" });
     if let Ok(url) = window().location().href().and_then(|address| web_sys::Url::new(&address)) {
         url.search_params().delete("words");
         // A sandboxed iframe may refuse, which is harmless.

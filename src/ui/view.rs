@@ -22,6 +22,7 @@ pub mod dials;
 pub mod embed;
 pub mod events;
 pub mod faults;
+pub(crate) mod figure_2;
 pub mod figures;
 pub(crate) mod guide;
 pub mod header;

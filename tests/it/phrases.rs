@@ -20,10 +20,10 @@ const STAGE: &str = "story ui/base ui/draw/glyph ui/page/regions ui/state/model/
     ui/view/legend ui/view/live ui/view/preferences ui/view/transport ui/view/lesson/aside ui/view/lesson/ask
     ui/state/first_screen/stops ui/view/lesson/list ui/view/lesson/review ui/view/diagram/tools ui/view/lesson/task
     ui/view/notes ui/view/script_runner ui/view/inspector/entry ui/view/inspector/packet ui/view/lesson/results
-    ui/state/activities/lesson/presenter ui/view/decide ui/view/lesson/practice";
+    ui/state/activities/lesson/presenter ui/view/decide ui/view/figure_2 ui/view/lesson/practice";
 
 /// The literals that only look like texts: keys, commands and CSS.
-const NOT_TEXTS: &str = r"^(Arrow\w+|Enter|Escape|Delete|Backspace|Vote|VoteReply|traffic held|link-button swap|AppendEntries|RequestVote|Raftarium|help|remove leader)$|^[A-Z]{3,} |^(add|cut|heal|kill|link|pause|remove|resume|set|start|timeout|transfer) ([{\[]|$)|^(btn|pale dashed|(counts|candidate) pre|onward p|seen [cw]|stored conf|(primary|quiet) wraps|<p|dot |[.(]|body,)|[a-z]\(";
+const NOT_TEXTS: &str = r"^(Arrow\w+|Enter|Escape|Delete|Backspace|Vote|VoteReply|traffic held|link-button swap|(AppendEntries|RequestVote)( \{number\})?|Raftarium|help|remove leader)$|^[A-Z]{3,} |^(add|cut|heal|kill|link|pause|remove|resume|set|start|timeout|transfer) ([{\[]|$)|^(btn|pale dashed|(counts|candidate) pre|onward p|seen [cw]|stored conf|(primary|quiet) wraps|<p|dot |[.(]|body,)|[a-z]\(";
 
 fn files(path: &Path) -> Vec<PathBuf> {
     let inside = list_folder(path).map(|it| it.with_extension(""));

@@ -5,12 +5,14 @@
 //!
 //! In reading order: `topic` (what is asked), `run` (the compact steps, and how they play), `decision` (what the server
 //! knows and does), `bank` (the file), `counterexample` (where a mistake does harm),
+//! `mastery` (what a learner has shown),
 //! and `round` (which cases come next).
 
 mod bank;
 mod counterexample;
 mod decision;
 mod dice;
+mod mastery;
 mod round;
 mod run;
 #[cfg(test)]
@@ -20,7 +22,8 @@ mod topic;
 pub use bank::{BadLine, Bank, Case};
 pub use decision::{Decision, Knowledge, Standing};
 pub use dice::Dice;
-pub use round::{Mastery, ROUND_LENGTH, Record};
+pub use mastery::{Mastery, MixUp, Record};
+pub use round::ROUND_LENGTH;
 pub use run::{HARMS, Label, Run, Step};
 pub use topic::{Skill, Topic};
 

@@ -9,7 +9,10 @@ pub const LISTS: [(&str, &str); 2] = [
     ("misconceptions.md", include_str!("../../../lessons/misconceptions.md")),
 ];
 
-/// Returns both files.
+/// The texts of the page *Figure 2*, which every site has.
+const FIGURE_2: (&str, &str) = ("figure-2.md", include_str!("../../../lessons/figure-2.md"));
+
+/// Returns both files, and the texts of *Figure 2*.
 pub fn lists() -> Files {
-    LISTS.into_iter().map(|(path, text)| (path.into(), text.into())).collect()
+    LISTS.into_iter().chain([FIGURE_2]).map(|(path, text)| (path.into(), text.into())).collect()
 }

@@ -12,6 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use self::course::{Group, Note};
 use self::file::{Entry, TextFile};
 use crate::lesson::course::{Course, Files};
+use crate::lesson::data::FIGURE_2_FILE;
 use crate::lesson::{Fault, json};
 use crate::words::language::{Language, english_phrases, note_name, phrase};
 
@@ -45,7 +46,7 @@ pub(crate) fn read(course: &Course, files: &Files) -> Vec<Translation> {
 /// Returns the files that the page loads: the list of languages, and each one's phrases and lessons.
 pub(super) fn render(course: &Course, files: &Files) -> Vec<(String, String)> {
     let mut list = format!("en = {}\n", Language::english().render(&phrase!("language.name")));
-    let mut rendered = Vec::new();
+    let mut rendered = vec![(format!("{FOLDER}/en/{FIGURE_2_FILE}"), json::figure_2(course))];
     for translation in read(course, files).iter().filter(|translation| is_code(&translation.code)) {
         let code = &translation.code;
         list += &format!("{code} = {}\n", translation.find(PHRASES, "language.name").unwrap_or(code));
@@ -199,6 +200,7 @@ impl Translation {
         let marker = marks::Marker { language: &language, notice: &notice, is_translated: &is_translated };
         let files =
             pairs.map(|((name, own), (_, english))| (name.clone(), marker.mark(&name, &own, &english)));
-        files.chain([(format!("{PHRASES}.txt"), phrases)]).collect()
+        let figure_2 = marker.mark(FIGURE_2_FILE, &json::figure_2(&course), &json::figure_2(english));
+        files.chain([(format!("{PHRASES}.txt"), phrases), (FIGURE_2_FILE.into(), figure_2)]).collect()
     }
 }

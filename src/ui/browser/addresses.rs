@@ -56,6 +56,7 @@ fn is_known(route: &Route, index: &Index) -> bool {
         | Target::Live
         | Target::LessonList
         | Target::DailyChallenge
+        | Target::Figure2(_)
         | Target::Verify(_)
         | Target::Logs(_) => true,
         Target::Puzzle(number) => number.is_some(),

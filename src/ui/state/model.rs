@@ -15,6 +15,7 @@ pub mod editing;
 pub mod event_list;
 pub mod explain;
 pub mod fate;
+pub(crate) mod figure_2;
 pub mod guide;
 pub(crate) mod inside;
 pub mod keys;

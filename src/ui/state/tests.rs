@@ -14,6 +14,7 @@ pub(crate) mod editing;
 pub(crate) mod event_list;
 pub(crate) mod explain;
 mod far_stops;
+mod figure_2;
 mod film;
 mod first_visit;
 pub(crate) mod highlight;

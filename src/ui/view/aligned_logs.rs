@@ -11,8 +11,13 @@ use crate::words::language::{Phrase, phrase};
 const MAX_SHORT_INDEX: u64 = 99;
 
 /// Draws the lines under their indexes. A table with only a message has no indexes, because it stands under another table.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(logs: &AlignedLogs) -> Html {
+    view_marking(logs, &[])
+}
+
+/// Like [`view`], and marks the cells at the `deciding` indexes, except in the log afterwards.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn view_marking(logs: &AlignedLogs, deciding: &[Index]) -> Html {
     let has_log = logs.lines.iter().any(|line| !matches!(line.kind, LineKind::Candidate | LineKind::Entries));
     let has_long_indexes = logs.columns.iter().flatten().any(|index| index.0 > MAX_SHORT_INDEX);
     let heading = |column: &Option<Index>| match column {
@@ -26,35 +31,37 @@ pub(crate) fn view(logs: &AlignedLogs) -> Html {
             if has_log && !logs.columns.is_empty() {
                 <tr class="indexes"><th scope="row">{ phrase!("log.index").text() }</th>{ for logs.columns.iter().map(heading) }</tr>
             }
-            { for logs.lines.iter().map(|it| line(logs, it)) }
+            { for logs.lines.iter().map(|it| line(logs, it, deciding)) }
         </table>
     }
 }
 
-fn line(logs: &AlignedLogs, line: &Line) -> Html {
+fn line(logs: &AlignedLogs, line: &Line, deciding: &[Index]) -> Html {
+    let deciding = if line.kind == LineKind::After { &[] } else { deciding };
     html! {
         <tr data-line={format!("{:?}", line.kind).to_lowercase()}>
             <th scope="row">{ logs.label(line.kind).text() }</th>
             if line.cells.iter().all(|it| *it == Cell::Empty) {
                 <td class="no-entries">{ phrase!("inside.logs.empty").text() }</td>
             } else {
-                { for logs.columns.iter().zip(&line.cells).map(|(index, it)| cell(*index, *it)) }
+                { for logs.columns.iter().zip(&line.cells).map(|(index, it)| cell(*index, *it, deciding)) }
             }
         </tr>
     }
 }
 
-fn cell(index: Option<Index>, cell: Cell) -> Html {
+fn cell(index: Option<Index>, cell: Cell, deciding: &[Index]) -> Html {
     let Some(index) = index else {
         return html! { <td>if cell != Cell::Empty { { "…" } }</td> };
     };
     let entry = |term: Term| phrase!("inside.entry", index = index, term = term);
+    let mark = deciding.contains(&index).then_some("deciding");
     match cell {
-        Cell::Empty => html! { <td></td> },
+        Cell::Empty => html! { <td class={mark}></td> },
         Cell::Unknown => html! { <td>{ "·" }</td> },
         Cell::InSnapshot(term) => term_cell(classes!("compacted"), term, &phrase!("log.snapshot")),
         Cell::Named(term) => {
-            term_cell(classes!("named"), Some(term), &phrase!("inside.logs.named", entry = entry(term)))
+            term_cell(classes!("named", mark), Some(term), &phrase!("inside.logs.named", entry = entry(term)))
         }
         Cell::Entry { term, is_committed, change } => {
             let (class, name) = match change {
@@ -65,7 +72,7 @@ fn cell(index: Option<Index>, cell: Cell) -> Html {
                 None => (None, entry(term)),
             };
             term_cell(
-                classes!("held-entry", is_committed.then_some("is-committed"), class),
+                classes!("held-entry", is_committed.then_some("is-committed"), class, mark),
                 Some(term),
                 &name,
             )

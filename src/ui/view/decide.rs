@@ -1,7 +1,9 @@
 //! *Be a server*: a case with its question or its verdict, and the summary of a round.
 
 mod cards;
+mod difference;
 pub(crate) mod skills;
+mod summary;
 mod words;
 
 use std::rc::Rc;
@@ -9,7 +11,7 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use crate::decide::{Bank, Mastery};
+use crate::decide::Bank;
 use crate::ui::browser::fetching::download_text;
 use crate::ui::state::activities::lesson::LoadState;
 use crate::ui::state::model::Model;
@@ -17,6 +19,7 @@ use crate::ui::state::model::decide::{Asked, PracticeMsg, Replayed, Round, Sourc
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::puzzles::Disclosure;
 use crate::ui::state::model::stage::StageMsg;
+use crate::ui::view::figure_2;
 use crate::ui::view::lesson::focus_heading;
 use crate::ui::view::puzzles::use_stylesheet;
 use crate::words::language::{Phrase, phrase, translate};
@@ -38,8 +41,8 @@ pub(crate) fn view(round: &Rc<Round>, model: &Model, send: &Callback<Msg>) -> Ht
             press(&phrase!("course.try_again"), true, PracticeMsg::Retry, send),
         ),
         (LoadState::Here(_), Some((asked, shown))) => case(round, asked, shown, model, send),
-        (LoadState::Here(_), None) if round.is_over() => {
-            summary(round, (!model.screen.present).then_some(&learning.practice().mastery), send)
+        (LoadState::Here(bank), None) if round.is_over() => {
+            summary::view(round, bank, (!model.screen.present).then_some(&learning.practice().mastery), send)
         }
         (LoadState::Here(bank), None) => unknown(round, bank, send),
     };
@@ -159,7 +162,7 @@ fn verdict(round: &Round, asked: Asked, shown: &Replayed, has_lessons: bool, sen
     html! {
         <div class="case-side" data-marked={mark}>
             { heading(&title) }
-            { deciding_check(shown) }
+            { deciding_check(shown, send) }
             if !is_right { { mix_up(shown, has_lessons) } }
             <div class="case-buttons">
                 if is_dangerous { { press(&play, is_due, PracticeMsg::Watch, send) } }
@@ -174,7 +177,9 @@ fn twin(round: &Round, shown: &Replayed, send: &Callback<Msg>) -> Html {
     html! {
         <div class="case-side">
             { heading(&phrase!("decide.here", act = words::describe_answer(&shown.case, shown.right_answer()))) }
-            { deciding_check(shown) }
+            { deciding_check(shown, send) }
+            { for round.compared.as_deref().map(compared_check) }
+            <p class="aside">{ phrase!("decide.marked").text() }</p>
             <div class="case-buttons">
                 { press(&phrase!("decide.twin.back"), false, PracticeMsg::SwitchTwin, send) }{ next(round, true, send) }
             </div>
@@ -182,22 +187,32 @@ fn twin(round: &Round, shown: &Replayed, send: &Callback<Msg>) -> Html {
     }
 }
 
-fn next(round: &Round, is_primary: bool, send: &Callback<Msg>) -> Html {
-    let is_single = matches!(round.source, Source::Single(_));
-    press(
-        &if is_single { phrase!("decide.start") } else { phrase!("dock.next") },
-        is_primary,
-        PracticeMsg::Next,
-        send,
-    )
+/// Repeats how the deciding check went in the case that was asked, under that of its twin.
+fn compared_check(asked: &Replayed) -> Html {
+    let outcome = if asked.right_answer() { phrase!("inside.yes") } else { phrase!("inside.no") };
+    html! {
+        <div class="case-check">
+            <p><b>{ phrase!("decide.in_your_case", n = asked.case.number).to_string() }</b>{ " " }<b>{ outcome.text() }</b></p>
+            <p class="aside">{ words::compare_values(asked) }</p>
+        </div>
+    }
 }
 
-fn deciding_check(shown: &Replayed) -> Html {
+fn next(round: &Round, is_primary: bool, send: &Callback<Msg>) -> Html {
+    let label = match round.source {
+        Source::Single(_) => phrase!("decide.start"),
+        _ if round.state.is_reopened => phrase!("decide.to_result"),
+        _ => phrase!("dock.next"),
+    };
+    press(&label, is_primary, PracticeMsg::Next, send)
+}
+
+fn deciding_check(shown: &Replayed, send: &Callback<Msg>) -> Html {
     let outcome = if shown.right_answer() { phrase!("inside.yes") } else { phrase!("inside.no") };
     html! {
         <div class="case-check" data-topic={shown.case.topic.id()}>
             <p><b>{ words::name_check(shown.case.topic).text() }</b>{ " " }<b>{ outcome.text() }</b></p>
-            <p class="aside">{ words::compare_values(shown) }</p>
+            <p class="aside">{ with_gap(&words::compare_values(shown)) }{ figure_2::cite_topic(shown.case.topic, send) }</p>
         </div>
     }
 }
@@ -217,24 +232,6 @@ fn mix_up(shown: &Replayed, has_lessons: bool) -> Html {
                 if has_lessons { <a href={words::find_lesson(topic, wrong_answer).fragment()}>{ phrase!("decide.lesson").text() }</a> }
             </p>
         </div>
-    }
-}
-
-/// Draws the end of a round. A class has no mastery to show.
-fn summary(round: &Round, mastery: Option<&Mastery>, send: &Callback<Msg>) -> Html {
-    let given = || round.state.cases.iter().filter_map(|asked| asked.given);
-    let title = match given().count() {
-        0 => phrase!("decide.over"),
-        all => phrase!("decide.score", n = given().filter(|it| it.is_right).count(), all = all),
-    };
-    html! {
-        <>
-            <div class="case-cards">{ heading(&title) }{ for mastery.map(|mastery| skills::list(mastery, send)) }</div>
-            <div class="case-side">
-                if mastery.is_some() { <p class="aside">{ phrase!("decide.circles").text() }</p> }
-                <div class="case-buttons">{ press(&phrase!("decide.more"), true, PracticeMsg::Next, send) }</div>
-            </div>
-        </>
     }
 }
 

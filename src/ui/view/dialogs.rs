@@ -9,7 +9,7 @@ use crate::ui::state::commands::queue;
 use crate::ui::state::first_screen::stage::network;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::keys::{ACTIONS, Group, SELECT_SERVER_HELP, label};
-use crate::ui::state::model::layout::Sheet;
+use crate::ui::state::model::layout::{Sheet, Shelf};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::tools::find::palette::Palette;
@@ -91,6 +91,9 @@ pub(crate) fn Modal(props: &ModalProps) -> Html {
 fn content(sheet: Sheet, dialog: Dialog, model: &Model, send: &Callback<Msg>) -> Html {
     let (title, body) = match sheet {
         Sheet::Search => return search(dialog, &model.palette, send),
+        Sheet::Library(shelf @ Shelf::Figure2(_)) => {
+            (phrase!("figure_2.title"), library::view(shelf, model, send))
+        }
         Sheet::Library(shelf) => (phrase!("library.title"), library::view(shelf, model, send)),
         Sheet::Menu => (
             phrase!("top.menu"),

@@ -10,7 +10,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::button::{button, tabs};
 use crate::ui::view::lesson::{self, list, practice, results};
-use crate::ui::view::{backup, runs, scenarios};
+use crate::ui::view::{backup, figure_2, runs, scenarios};
 use crate::words::language::phrase;
 
 pub(super) fn view(shelf: Shelf, model: &Model, send: &Callback<Msg>) -> Html {
@@ -29,6 +29,7 @@ pub(super) fn view(shelf: Shelf, model: &Model, send: &Callback<Msg>) -> Html {
         (Shelf::Scenarios, _) => scenarios::all(send),
         (Shelf::Lessons, _) => list::view(list::lessons, learning, send),
         (Shelf::Challenges, _) => list::view(list::challenges, learning, send),
+        (Shelf::Figure2(marked), _) => return figure_2::view(marked, learning, send),
         (Shelf::Practice, _) => practice::view(learning, send),
         (Shelf::Runs, _) => html! {
             <>

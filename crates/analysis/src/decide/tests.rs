@@ -185,22 +185,23 @@ fn a_damaged_bank_names_its_line_and_a_wrong_case_does_not_play() {
 }
 
 #[test]
-fn every_round_has_ten_cases_no_twins_and_four_stories() {
+fn every_round_has_ten_cases_no_twins_and_both_answers() {
+    let count_pairs =
+        |round: &[u32]| BTreeSet::from_iter(round.iter().map(|number| number.div_ceil(2))).len();
+    let count_yes = |round: &[u32]| round.iter().filter(|number| answer_to(**number)).count();
     let mut yes = 0;
-    for seed in 0..100 {
-        let own = Skill::ALL.map(|skill| BANK.own_round(&Mastery::default(), Some(skill), seed.into()));
-        let numbered = BANK.numbered_round(seed);
-        yes += numbered.iter().filter(|number| answer_to(**number)).count();
-        for round in own.into_iter().chain([numbered]) {
-            assert_eq!(
-                BTreeSet::from_iter(round.iter().map(|number| number.div_ceil(2))).len(),
-                ROUND_LENGTH
-            );
-            let stories = round.iter().filter(|number| BANK.get(**number).unwrap().sequel.is_some());
-            assert!(stories.count() >= 4, "{round:?}");
-        }
+    for round in (0..100).map(|number| BANK.numbered_round(number)) {
+        let stories = round.iter().filter(|number| BANK.get(**number).unwrap().sequel.is_some());
+        assert!(count_pairs(&round) == ROUND_LENGTH && stories.count() >= 4, "{round:?}");
+        yes += count_yes(&round);
     }
     assert!((440..=560).contains(&yes), "{yes} of 1000 answers are yes");
+    for seed in 0..3 {
+        let mastery = learn(seed, seed, |_, _| true);
+        for round in Skill::ALL.map(|skill| BANK.own_round(&mastery, Some(skill), seed)) {
+            assert!(count_pairs(&round) == ROUND_LENGTH && (4..=6).contains(&count_yes(&round)), "{round:?}");
+        }
+    }
 }
 
 /// Plays rounds, in which `answer` gives the learner's answers.
@@ -218,18 +219,53 @@ fn learn(rounds: u64, seed: u64, answer: impl Fn(&Case, &Decision) -> bool) -> M
 
 #[test]
 fn knowing_figure_2_masters_every_skill_and_always_saying_no_masters_nothing() {
-    assert_eq!(learn(8, 0, Case::right_answer).weakest_skill(), None);
+    assert_eq!(learn(12, 0, Case::right_answer).weakest_skill(), None);
     assert!(learn(8, 0, |_, _| false).0.values().all(|record| !record.is_known()));
 }
 
 #[test]
-fn four_rounds_find_a_single_misconception_and_the_next_begins_with_it() {
+fn six_rounds_find_a_single_misconception_and_the_next_begins_with_it() {
     for (seed, topic) in (0..).zip(Topic::ALL) {
-        let mastery = learn(4, seed, |case, decision| case.topic == topic || case.right_answer(decision));
+        let mastery = learn(6, seed, |case, decision| case.topic == topic || case.right_answer(decision));
         assert_eq!(mastery.of(topic).mistake, Some(true), "{topic:?}");
         assert_eq!(mastery.weakest_skill(), Some(topic.skill()));
         assert_eq!(BANK.get(BANK.own_round(&mastery, None, 0)[0]).unwrap().topic, topic);
     }
+}
+
+#[test]
+fn twenty_cases_name_the_two_best_known_bugs_of_labs() {
+    let believe = |case: &Case, it: &Decision| match case.topic.skill() {
+        Skill::Timer if matches!(it.message, Message::RequestVote(_)) => true,
+        Skill::Keep if case.entry > find_reach(&it.message) => false,
+        _ => case.right_answer(it),
+    };
+    for seed in 0..50 {
+        let mix_ups = learn(2, seed, believe).list_mix_ups(&Topic::ALL);
+        let beliefs = BTreeSet::from_iter(mix_ups.into_iter().map(MixUp::belief));
+        assert_eq!(
+            beliefs,
+            BTreeSet::from([(Topic::Conflict, false), (Topic::TimerVote, true)]),
+            "seed {seed}"
+        );
+    }
+}
+
+#[test]
+fn the_most_frequent_recent_mix_up_leads() {
+    let mut mastery = Mastery::default();
+    let mut miss = |topic: Topic, answer, times| {
+        (0..times).for_each(|_| mastery.0.entry(topic).or_default().add(answer, false));
+        (mastery.list_mix_ups(&Topic::ALL)[0], mastery.weakest_skill().unwrap())
+    };
+    miss(Topic::Conflict, false, 5);
+    miss(Topic::Tail, false, 6);
+    miss(Topic::PreviousTerm, true, 7);
+    assert_eq!(
+        miss(Topic::Conflict, true, 2),
+        (MixUp { topic: Topic::Tail, answer: false, count: 11 }, Skill::Keep)
+    );
+    assert_eq!(miss(Topic::Conflict, true, 8).0, MixUp { topic: Topic::Conflict, answer: true, count: 10 });
 }
 
 #[test]

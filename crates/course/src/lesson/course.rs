@@ -28,6 +28,9 @@ pub struct Course {
     pub earlier_editions: Vec<Sheet>,
     pub glossary: Vec<Entry>,
     pub misconceptions: Vec<Entry>,
+    /// The sections and rows of the page *Figure 2*.
+    #[doc(hidden)] // internal
+    pub figure_2: Vec<Entry>,
     /// The glossary and misconception files that were missing from the folder and came from the built-in course.
     fallback_files: Vec<String>,
 }
@@ -108,6 +111,7 @@ impl Course {
     fn entries_for_file(&mut self, path: &str) -> Option<&mut Vec<Entry>> {
         match path {
             "glossary.md" => Some(&mut self.glossary),
+            "figure-2.md" => Some(&mut self.figure_2),
             "misconceptions.md" => Some(&mut self.misconceptions),
             _ => None,
         }

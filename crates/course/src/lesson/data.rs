@@ -23,6 +23,11 @@ pub use question::{AnswerMethod, Ask, Choice};
 /// a lesson's name.
 pub const ALL_CHALLENGES: &str = "challenges.all";
 
+/// The texts of the page *Figure 2*, in the format of the glossary. Even the English file is in its language's folder,
+/// whose files are fetched only when they are used.
+#[doc(hidden)] // internal
+pub const FIGURE_2_FILE: &str = "figure-2.page.json";
+
 /// How `index.json` begins on a site that has its owner's lessons in place of the course.
 #[cfg(feature = "texts")]
 #[doc(hidden)] // internal

@@ -34,6 +34,12 @@ pub fn files(course: &Course) -> Vec<(String, String)> {
     files
 }
 
+/// Returns the content of [`data::FIGURE_2_FILE`].
+#[doc(hidden)] // internal
+pub fn figure_2(course: &Course) -> String {
+    json!(definitions(&course.figure_2)).to_string()
+}
+
 /// Writes a value with its keys sorted.
 fn json_file(name: &str, value: impl Serialize) -> (String, String) {
     (format!("{name}.json"), json!(value).to_string())

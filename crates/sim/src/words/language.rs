@@ -42,6 +42,7 @@ const RETIRED_PHRASES: &[&str] = &[
     "decide.no_harm",
     "inside.then.adopt",
     "inside.then.stand",
+    "decide.circles",
     "inside.then.follow",
     "inside.then.delete",
     "inside.then.append",

@@ -115,9 +115,11 @@ fn visit(course: &mut Course, each: &mut dyn FnMut(&str, &str, Places)) {
         places.extend(places_of_task(&mut sheet.task).into_iter().chain(notes));
         each(&name, "", places);
     }
-    for (file, entries) in
-        [("glossary", &mut course.glossary), ("misconceptions", &mut course.misconceptions)]
-    {
+    for (file, entries) in [
+        ("glossary", &mut course.glossary),
+        ("misconceptions", &mut course.misconceptions),
+        ("figure-2", &mut course.figure_2),
+    ] {
         for entry in entries {
             let (title, text) = (Place::Line(&mut entry.title.text), Place::Prose(&mut entry.prose.text));
             each(file, &entry.id, vec![place("title", title), place("text", text)]);

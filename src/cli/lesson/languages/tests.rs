@@ -122,6 +122,8 @@ fn preparing_keeps_every_translation_and_comment() {
     let (course, files) = files(LESSON, "", "");
     assert!(prepare(&course, &files, "../x", &[]).unwrap_err().contains("expected a code"));
     assert!(
-        prepare(&course, &files, "de", &["b".into()]).unwrap_err().contains("expected one of a, glossary")
+        prepare(&course, &files, "de", &["b".into()])
+            .unwrap_err()
+            .contains("expected one of a, figure-2, glossary")
     );
 }

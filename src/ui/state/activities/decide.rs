@@ -29,8 +29,13 @@ pub(crate) fn open(model: &mut Model, source: Source) {
 fn start(model: &mut Model, source: Source) {
     if model.go(Move::Open(Activity::Decide)) {
         // A place's id begins with the time of the visit, so every round is another.
-        let mut round =
-            Round { source, seed: model.visit.place().0, state: RoundState::default(), shown: None };
+        let mut round = Round {
+            source,
+            seed: model.visit.place().0,
+            state: RoundState::default(),
+            shown: None,
+            compared: None,
+        };
         round.sync(&model.learning);
         model.round = Some(Rc::new(round));
         model.playback.pause(Pause::Waiting);
@@ -56,6 +61,9 @@ impl Round {
         if self.state.cases.is_empty() {
             let numbers = match self.source {
                 Source::Own(skill) => bank.own_round(&learning.practice().mastery, skill, self.seed),
+                Source::Rule(row) => {
+                    bank.round_about(row.topics.into(), &learning.practice().mastery, self.seed)
+                }
                 Source::Numbered(number) => bank.numbered_round(number),
                 Source::Single(number) => vec![number],
                 Source::Unknown(_) => Vec::new(),
@@ -64,6 +72,7 @@ impl Round {
             self.state.cases = numbers.into_iter().map(ask).collect();
         }
         let mut case = self.asked().and_then(|asked| bank.get(asked.number));
+        self.compared = case.filter(|_| self.state.shows_twin).and_then(replay).map(Rc::new);
         if self.state.shows_twin {
             case = case.and_then(|case| bank.get(case.twin_number()));
         }
@@ -94,8 +103,10 @@ impl Round {
         self.asked().is_some_and(|asked| asked.disclosure != Disclosure::Hidden)
     }
 
+    /// Goes to a case, or from a reopened case back to the round's end.
     fn go_to(&mut self, position: usize) {
-        self.state.position = position;
+        let is_reopened = std::mem::take(&mut self.state.is_reopened);
+        self.state.position = if is_reopened { self.state.cases.len() } else { position };
         self.state.shows_twin = false;
     }
 

@@ -44,6 +44,7 @@ use crate::ui::state::tools::console::command::{self, page_commands};
 use crate::ui::state::tools::console::editing::{self, Edit};
 use crate::ui::state::tools::console::{mistakes, pasting};
 use crate::ui::state::tools::find::palette;
+use crate::ui::state::tools::missing_rule;
 use crate::ui::state::tools::runs::{NewPace, playlist};
 use crate::ui::state::tools::scenario;
 use crate::ui::state::tools::screen;
@@ -152,6 +153,7 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
             model.screen.open_section(section);
         }
         StageMsg::CloseDialog => screen::close_tool(&mut model.screen, &mut model.selection),
+        StageMsg::RunWithout(rule) => missing_rule::open(model, rule),
         StageMsg::OpenLibrary(shelf) => screen::open_library(model, shelf),
         StageMsg::Inside(msg) => inside::update(model, msg),
         StageMsg::Practice(msg) => decide::controls::update(model, msg),

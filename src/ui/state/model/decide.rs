@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::decide::{Case, Decision, Skill};
 use crate::story::inside::logs::AlignedLogs;
+use crate::ui::state::model::figure_2::{ROWS, Row};
 use crate::ui::state::model::puzzles::Disclosure;
 
 /// How the addresses of a round and of a single case begin.
@@ -29,6 +30,8 @@ const SKILL_NAMES: [(Skill, &str); 8] = [
 pub(crate) enum Source {
     /// A round for this learner, about one skill or about all.
     Own(Option<Skill>),
+    /// A round for this learner about one rule of Figure 2.
+    Rule(&'static Row),
     /// A round that is the same for everybody.
     Numbered(u32),
     Single(u32),
@@ -39,6 +42,9 @@ pub(crate) enum Source {
 impl Source {
     /// Returns what `#decide=` asks for with this value.
     pub fn of_round(value: &str) -> Source {
+        if let Some(row) = ROWS.iter().find(|row| row.id == value && !row.topics.is_empty()) {
+            return Source::Rule(row);
+        }
         let skill = SKILL_NAMES.iter().find(|(_, known)| *known == value).map(|(skill, _)| *skill);
         match value.parse() {
             Ok(number) => Source::Numbered(number),
@@ -59,6 +65,7 @@ impl Source {
                 Some((_, name)) => format!("{ROUND_FRAGMENT}={name}"),
                 None => ROUND_FRAGMENT.into(),
             },
+            Source::Rule(row) => format!("{ROUND_FRAGMENT}={}", row.id),
             Source::Numbered(number) => format!("{ROUND_FRAGMENT}={number}"),
             Source::Single(number) => format!("{CASE_FRAGMENT}={number}"),
             Source::Unknown(fragment) => fragment.clone(),
@@ -68,7 +75,7 @@ impl Source {
     /// Returns the round that follows this one.
     pub fn sequel(&self) -> Source {
         match self {
-            Source::Own(skill) => Source::Own(*skill),
+            Source::Own(_) | Source::Rule(_) => self.clone(),
             Source::Numbered(number) => Source::Numbered(number.wrapping_add(1)),
             Source::Single(_) | Source::Unknown(_) => Source::Own(None),
         }
@@ -84,6 +91,8 @@ pub(crate) struct Round {
     pub state: RoundState,
     /// The case on the screen; `None` until the bank has loaded, after the last case, and if there is no such case.
     pub shown: Option<Rc<Replayed>>,
+    /// The case that was asked, while its twin is on the screen.
+    pub compared: Option<Rc<Replayed>>,
 }
 
 /// How far a round has come. A bookmark stores it.
@@ -94,6 +103,9 @@ pub(crate) struct RoundState {
     /// The index of the open case, or the number of cases once the round is over.
     pub position: usize,
     pub shows_twin: bool,
+    /// Whether the case was opened from the round's end, and so leads back there.
+    #[serde(default)]
+    pub is_reopened: bool,
 }
 
 /// One case of a round.
@@ -144,7 +156,7 @@ impl Round {
     /// Returns the address to hand on. Another learner's own round would have other cases, so its open case is named.
     pub fn fragment_to_share(&self) -> String {
         match (&self.source, self.asked()) {
-            (Source::Own(_), Some(asked)) => Source::Single(asked.number).fragment(),
+            (Source::Own(_) | Source::Rule(_), Some(asked)) => Source::Single(asked.number).fragment(),
             (source, _) => source.fragment(),
         }
     }
@@ -167,6 +179,8 @@ pub enum PracticeMsg {
     SwitchTwin,
     /// Goes to the next case, or from the round's end to another round.
     Next,
+    /// Opens the case at this position again, from the round's end.
+    Reopen(usize),
     /// Loads the lessons in which questions were missed.
     LoadMissed,
     /// Asks a missed question again, given its lesson and step.

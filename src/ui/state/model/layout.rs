@@ -150,6 +150,8 @@ pub enum Shelf {
     Lessons,
     Challenges,
     Practice,
+    /// The page *Figure 2*, with the position of its marked row. It takes the place of the tabs.
+    Figure2(Option<u8>),
     Runs,
     Teaching,
 }

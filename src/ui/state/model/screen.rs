@@ -51,8 +51,8 @@ pub struct Screen {
     pub(crate) lesson_view: Option<View>,
     /// Whether an embedded page has loaded the code for its strip of the whole run.
     pub(crate) has_strip: bool,
-    /// Whether the visitor has chosen the paper's words. It is saved between visits.
-    pub(crate) wants_paper_words: bool,
+    /// Whether the visitor has chosen the paper's words; `None` until they choose. It is saved between visits.
+    pub(crate) wants_paper_words: Option<bool>,
     /// Whether the visitor has switched them off in a lesson that chose them.
     pub(crate) overrules_lessons: bool,
     /// Whether the screen is so small that a tool takes the room of the picture's controls, the logs and the data.
@@ -183,7 +183,7 @@ impl Screen {
             expanded_menu: None,
             lesson_view: None,
             has_strip: false,
-            wants_paper_words: false,
+            wants_paper_words: None,
             overrules_lessons: false,
             is_small: false,
             languages: Vec::new(),

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use crate::raft::rules::Rule;
 use crate::raft::{ServerId, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
@@ -148,6 +149,9 @@ pub enum StageMsg {
     OpenSection(Section),
     #[doc(hidden)] // internal
     OpenLibrary(Shelf),
+    /// Opens a run that goes wrong without this rule of Figure 2.
+    #[doc(hidden)] // internal
+    RunWithout(Rule),
     /// Switches between the ring and the logs, where a tool leaves room for only one.
     #[doc(hidden)] // internal
     SwapPicture,

@@ -62,7 +62,7 @@ impl Model {
         model.screen.embedded = input.embedded;
         model.runs.kept = input.runs;
         if memory.is_some_and(|memory| reload::restore(&mut model, memory)) {
-            address::accept(&mut model);
+            address::accept(&mut model, &input.fragment);
         } else {
             model.guide.idle_time = input.fragment.is_empty().then_some(0.0);
             model.guide.writes_example =

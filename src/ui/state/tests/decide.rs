@@ -207,6 +207,30 @@ fn a_round_ends_after_ten_cases_and_the_next_has_others() {
 }
 
 #[test]
+fn a_missed_case_opens_from_the_end_of_its_round_and_leads_back_there() {
+    let mut model = open("#decide=7");
+    for _ in 0..10 {
+        practise(&mut model, PracticeMsg::Answer(true));
+        practise(&mut model, PracticeMsg::Next);
+    }
+    let end = round(&model).state.clone();
+    let missed = end.cases.iter().position(|it| !it.given.unwrap().is_right).unwrap();
+    practise(&mut model, PracticeMsg::Reopen(missed));
+    assert_eq!(asked(&model), end.cases[missed]);
+    practise(&mut model, PracticeMsg::Next);
+    assert_eq!(round(&model).state, end);
+}
+
+#[test]
+fn practice_has_the_papers_words_until_the_visitor_switches_them_off() {
+    let mut model = open("#case=1");
+    assert!(model.has_paper_words() && !new_model().has_paper_words());
+    update(&mut model, Msg::Stage(StageMsg::SwitchWords));
+    practise(&mut model, PracticeMsg::Start(None));
+    assert!(!model.has_paper_words());
+}
+
+#[test]
 fn a_clicker_reveals_plays_the_mistakes_and_goes_on_without_a_score() {
     let mut model = open("#decide=7");
     update(&mut model, Msg::Present);
@@ -270,7 +294,7 @@ fn an_unknown_number_or_a_damaged_bank_shows_no_case_and_offers_a_way_on() {
 
 #[test]
 fn the_search_field_finds_it() {
-    for words in ["guess", "figure 2", "be a server"] {
+    for words in ["guess", "be a server"] {
         let found = palette::best_match(&new_model(), words).unwrap();
         assert!(found.starts_with("Be a server"), "{words}: {found}");
     }

@@ -42,6 +42,8 @@ pub(crate) enum Target {
     /// A puzzle; `None` if the address has something else than a number.
     Puzzle(Option<u32>),
     Round(Source),
+    /// The page *Figure 2*, with the id of the row to mark; empty for none.
+    Figure2(String),
     Scenario(String),
     /// A lesson or a challenge. `homework` lists the challenges to lead through, and may be empty.
     Lesson {
@@ -119,6 +121,7 @@ fn parse_named(text: &str, parameters: &Parameters) -> Option<Target> {
         "puzzle" if word.is_empty() => Target::Puzzle(Some(1)),
         "puzzle" => Target::Puzzle(word.parse().ok()),
         "decide" => Target::Round(Source::of_round(word)),
+        "figure-2" => Target::Figure2(word.into()),
         "case" => Target::Round(Source::of_case(word)),
         "scenario" => {
             Target::Scenario(word.split(|it: char| !it.is_ascii_alphanumeric() && it != '-').next()?.into())

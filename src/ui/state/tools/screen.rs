@@ -77,15 +77,19 @@ impl Model {
         is_pressable && !self.screen.hides_menu && !self.screen.parting
     }
 
-    /// Returns whether the page uses the paper's words: by the switch, or in a lesson or challenge that isn't for
-    /// beginners.
+    /// Returns whether the page uses the paper's words: by the switch, in practice unless the switch was turned off, or in
+    /// a lesson or challenge that isn't for beginners.
     pub(crate) fn has_paper_words(&self) -> bool {
         let learning = &self.learning;
         let is_first_challenge = learning.lesson.is_none()
             && learning.sheet.as_ref().is_some_and(|sheet| sheet.challenge.level == 1);
         let is_chosen_by_lesson =
             learning.link.is_some() && !is_first_challenge && !learning.is_lesson_for_beginners();
-        self.screen.wants_paper_words || is_chosen_by_lesson && !self.screen.overrules_lessons
+        let is_practice = self.round.is_some()
+            || self.activity().is_mistake()
+            || matches!(self.screen.shelf(), Some(Shelf::Practice | Shelf::Figure2(_)));
+        self.screen.wants_paper_words.unwrap_or(is_practice)
+            || is_chosen_by_lesson && !self.screen.overrules_lessons
     }
 
     /// Selects the wording for everything that is drawn next, and rewords the caption if the wording has changed.
@@ -202,7 +206,8 @@ pub(crate) fn toggle_presenting(model: &mut Model) {
 pub(crate) fn toggle_paper_words(model: &mut Model) {
     let wants = !model.has_paper_words();
     let screen = &mut model.screen;
-    (screen.wants_paper_words, screen.overrules_lessons) = (wants, !wants && model.learning.link.is_some());
+    (screen.wants_paper_words, screen.overrules_lessons) =
+        (Some(wants), !wants && model.learning.link.is_some());
     screen.dialog = None;
     model.errands.push(SideEffect::KeepLook);
 }

@@ -13,6 +13,7 @@ use crate::ui::state::activities::lesson::update::LessonMsg;
 use crate::ui::state::activities::{lesson, live, puzzles};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::Move;
+use crate::ui::state::model::figure_2;
 use crate::ui::state::model::layout::Shelf;
 use crate::ui::state::model::lesson::link::Link as Goal;
 use crate::ui::state::model::msg::SideEffect;
@@ -201,6 +202,7 @@ fn open_target(model: &mut Model, target: Target) -> Result<(), String> {
         Target::Verify(code) => lesson::update(model, LessonMsg::ShowResults(code)),
         Target::Logs(table) => puzzles::open_table(model, &table),
         Target::Puzzle(number) => puzzles::open_puzzle(model, number),
+        Target::Figure2(id) => screen::open_library(model, figure_2::find_shelf(&id)),
         Target::Round(source) => decide::open(model, source),
         Target::Scenario(id) => _ = scenario::open(model, &id),
         Target::Lesson { link, homework } => lesson::homework::open_link(model, link, homework),

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use super::difference::Deciding;
 use crate::decide::{Knowledge, LEARNER, SENDER, Skill, Standing};
 use crate::raft::{Message, Term};
 use crate::story::inside::logs::LineKind;
@@ -24,23 +25,26 @@ pub(super) fn view(shown: &Replayed, is_revealed: bool) -> Html {
     let sent = logs.only(&[LineKind::Candidate, LineKind::Entries]);
     let (title, fields) = describe_message(message, case.topic.skill());
     let fields = fields.iter().filter_map(|name| Some((*name, message.field(name)?.to_string())));
+    let deciding =
+        if is_revealed { Deciding::of(case.topic, case.entry, decision) } else { Deciding::default() };
+    let is_deciding_state = |name: &str| deciding.state && name != phrase!("decide.state.commit").text();
     let you = phrase!("decide.you", s = LEARNER, role = name_role(&own.standing));
     let servers = phrase!("count.servers", n = own.servers);
     html! {
         <div class="case-cards">
             <div class={classes!("case-card", "own", hue(own.term))}>
-                <p class="case-title"><b>{ you.to_string() }</b>{ " " }<span class="aside">{ servers.to_string() }</span>{ " " }{ term(own.term) }</p>
-                { values(list_state(own, case.topic.skill())) }
-                { aligned_logs::view(&logs.only(&[LineKind::Before, LineKind::After])) }
+                <p class="case-title"><b>{ you.to_string() }</b>{ " " }<span class="aside">{ servers.to_string() }</span>{ " " }{ term(own.term, deciding.terms) }</p>
+                { values(list_state(own, case.topic.skill()), &is_deciding_state) }
+                { aligned_logs::view_marking(&logs.only(&[LineKind::Before, LineKind::After]), &deciding.own) }
                 <p class="out-of-sight">{ phrase!("decide.spoken.log", terms = Slot::list(&own.log)).to_string() }</p>
                 if let Some(change) = describe_change(shown).filter(|_| is_revealed) { <p class="aside">{ change.to_string() }</p> }
             </div>
             <div class="case-card">
-                <p class="case-title"><b>{ title.to_string() }</b>{ " " }{ term(message.term()) }</p>
-                if !sent.lines.is_empty() { { aligned_logs::view(&sent) } }
+                <p class="case-title"><b>{ title.to_string() }</b>{ " " }{ term(message.term(), deciding.terms) }</p>
+                if !sent.lines.is_empty() { { aligned_logs::view_marking(&sent, &deciding.sent) } }
                 if let Some(terms) = list_new_terms(message) { <p class="out-of-sight">{ phrase!("decide.spoken.entries", terms = terms).to_string() }</p> }
-                { values(fields.collect()) }
-                if let Some(request) = describe_request(message, case.topic.skill()) { <p class="aside">{ request.to_string() }</p> }
+                { values(fields.collect(), &|name: &str| deciding.fields.contains(&name)) }
+                if let Some(request) = describe_request(message, case.topic.skill()) { <p class={classes!("aside", deciding.state.then_some("deciding"))}>{ request.to_string() }</p> }
             </div>
             <p class="aside case-number">{ phrase!("decide.case", n = case.number).to_string() }</p>
         </div>
@@ -53,12 +57,15 @@ fn list_new_terms(message: &Message) -> Option<Slot> {
     (!request.entries.is_empty()).then(|| Slot::list(request.entries.iter().map(|entry| entry.term)))
 }
 
-fn term(term: Term) -> Html {
-    html! { <span class={classes!("case-term", hue(term))}>{ phrase!("label.term", term = term).to_string() }</span> }
+fn term(term: Term, decides: bool) -> Html {
+    html! { <span class={classes!("case-term", hue(term), decides.then_some("deciding"))}>{ phrase!("label.term", term = term).to_string() }</span> }
 }
 
-fn values(values: Vec<(&str, String)>) -> Html {
-    let draw = |(name, value): &(&str, String)| html! { <span>{ name.to_string() }{ " " }<b>{ value }</b>{ " " }</span> };
+fn values(values: Vec<(&str, String)>, decides: &dyn Fn(&str) -> bool) -> Html {
+    let draw = |(name, value): &(&str, String)| {
+        let class = decides(name).then_some("deciding");
+        html! { <span {class}>{ name.to_string() }{ " " }<b>{ value }</b>{ " " }</span> }
+    };
     html! { if !values.is_empty() { <p class="case-values aside">{ for values.iter().map(draw) }</p> } }
 }
 

@@ -3,11 +3,14 @@
 use yew::prelude::*;
 
 use super::{words, wrap};
-use crate::decide::{Mastery, Record, Skill};
+use crate::decide::{Mastery, MixUp, Skill, Topic};
 use crate::ui::state::model::decide::{PracticeMsg, Source};
 use crate::ui::state::model::msg::Msg;
-use crate::ui::view::button::send_on_click;
+use crate::ui::view::button::{button, send_on_click};
+use crate::ui::view::figure_2;
 use crate::words::language::{Phrase, phrase};
+
+const MAX_NAMED_MIX_UPS: usize = 3;
 
 /// The lessons whose last step leads to a round, each with the round's skill.
 const PREPARING_LESSONS: [(&str, Skill); 8] = [
@@ -43,32 +46,75 @@ pub(crate) fn invitation(lesson: &str) -> Html {
     html! { <p class="row"><a class="btn" href={Source::Own(Some(*skill)).fragment()}>{ label.to_string() }</a></p> }
 }
 
-/// Draws each skill as a button that starts a round about it, with a circle for each of its topics.
+/// Draws each skill as a button that starts a round about it.
 pub(crate) fn list(mastery: &Mastery, send: &Callback<Msg>) -> Html {
     html! { <ul class="skills">{ for Skill::ALL.map(|skill| row(skill, mastery, send)) }</ul> }
 }
 
 fn row(skill: Skill, mastery: &Mastery, send: &Callback<Msg>) -> Html {
-    let records: Vec<Record> = skill.topics().map(|topic| mastery.of(topic)).collect();
-    let known = records.iter().filter(|record| record.is_known()).count();
-    let count = phrase!("decide.known", n = known, all = records.len());
-    // Of several mix-ups, the one that is furthest from being cleared up is named.
-    let mistakes = skill.topics().filter_map(|topic| Some((topic, mastery.of(topic).mistake?)));
-    let mistake = mistakes.min_by_key(|(topic, _)| mastery.of(*topic).level());
-    let note = match mistake {
-        Some((topic, answer)) => phrase!("decide.had_mix_up", belief = words::quote_belief(topic, answer)),
-        None if known == records.len() => phrase!("decide.mastered"),
-        None if known > 0 => count.clone(),
-        None if records.iter().any(|record| record.answers > 0) => phrase!("decide.begun"),
-        None => phrase!("decide.not_begun"),
+    let topics: Vec<Topic> = skill.topics().collect();
+    let onclick = send_on_click(wrap(PracticeMsg::Start(Some(skill))), send);
+    html! { <li><button {onclick}><b>{ name(skill).text() }</b>{ " " }{ status(&topics, mastery) }</button></li> }
+}
+
+/// Says how well the learner knows these topics.
+pub(crate) fn status(topics: &[Topic], mastery: &Mastery) -> Html {
+    let known = topics.iter().filter(|topic| mastery.of(**topic).is_known()).count();
+    let (state, note) = match mastery.list_mix_ups(topics).first() {
+        Some(it) => {
+            ("mix-up", phrase!("decide.had_mix_up", belief = words::quote_belief(it.topic, it.answer)))
+        }
+        None if known == topics.len() => ("known", phrase!("decide.mastered")),
+        None if known > 0 => ("begun", phrase!("decide.known", n = known, all = topics.len())),
+        None if topics.iter().any(|topic| mastery.of(*topic).answers > 0) => {
+            ("begun", phrase!("decide.begun"))
+        }
+        None => ("new", phrase!("decide.not_begun")),
     };
-    let circle = |record: &Record| html! { <i class={format!("level-{}", record.level())}></i> };
+    html! { <small data-mastery={state}>{ note.to_string() }</small> }
+}
+
+/// Names the most frequent mix-ups, and offers the skill to practise next and the page *Figure 2*.
+pub(crate) fn advice(mastery: &Mastery, send: &Callback<Msg>) -> Html {
+    let mix_ups = mastery.list_mix_ups(&Topic::ALL);
+    let weakest = mastery.weakest_skill().filter(|_| !mastery.0.is_empty());
+    let draw = |it: &MixUp| {
+        html! {
+            <li>
+                <b>{ words::quote_belief(it.topic, it.answer).to_string() }</b>{ " " }
+                <span class="aside">{ phrase!("decide.times", n = it.count).to_string() }</span>
+            </li>
+        }
+    };
     html! {
-        <li>
-            <button onclick={send_on_click(wrap(PracticeMsg::Start(Some(skill))), send)}>
-                <b>{ name(skill).text() }{ " " }<small class={classes!(mistake.map(|_| "mix-up"))}>{ note.to_string() }</small></b>
-                <span class="circles" role="img" aria-label={count.to_string()}>{ for records.iter().map(circle) }</span>
-            </button>
-        </li>
+        <div class="diagnosis">
+            if !mix_ups.is_empty() {
+                <p class="aside">{ phrase!("decide.mix_ups").text() }</p>
+                <ul>{ for mix_ups.iter().take(MAX_NAMED_MIX_UPS).map(draw) }</ul>
+            }
+            <p class="offers">
+                if let Some(skill) = weakest {
+                    { button("btn", &phrase!("practice.next", skill = name(skill)).to_string(), wrap(PracticeMsg::Start(Some(skill))), send) }
+                }
+                { figure_2::invitation(mastery, send) }
+            </p>
+        </div>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn mistakes_are_counted_together_exactly_if_they_have_the_same_words() {
+        let all =
+            Topic::ALL.map(|topic| [true, false].map(|answer| MixUp { topic, answer, count: 1 })).concat();
+        let quote = |it: &MixUp| words::quote_belief(it.topic, it.answer).to_string();
+        for one in &all {
+            for other in &all {
+                assert_eq!(one.belief() == other.belief(), quote(one) == quote(other), "{one:?} {other:?}");
+            }
+        }
     }
 }

@@ -50,19 +50,15 @@ fn Shelf(Props { children, send }: &Props) -> Html {
 }
 
 fn rounds(mastery: &Mastery, send: &Callback<Msg>) -> Html {
-    let weakest = mastery.weakest_skill().filter(|_| !mastery.0.is_empty());
     html! {
         <>
             <h2>{ phrase!("decide.title").text() }</h2>
             <p>{ phrase!("decide.about").text() }</p>
             <p class="row">
                 { button("btn primary", phrase!("decide.start").text(), wrap(PracticeMsg::Start(None)), send) }
-                if let Some(skill) = weakest {
-                    { button("btn", &phrase!("practice.next", skill = skills::name(skill)).to_string(), wrap(PracticeMsg::Start(Some(skill))), send) }
-                }
             </p>
+            { skills::advice(mastery, send) }
             { skills::list(mastery, send) }
-            <p class="aside">{ phrase!("decide.circles").text() }</p>
         </>
     }
 }

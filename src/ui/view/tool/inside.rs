@@ -126,8 +126,9 @@ fn Decision(Props { close_up, uncovered, is_earlier, is_quiet_since, send }: &Pr
             close_up,
             count,
             &send_on_click(wrap(InsideMsg::Step(Direction::Onward)), send),
+            send,
         ),
-        None => checks::all(close_up),
+        None => checks::all(close_up, send),
     };
     html! {
         <>

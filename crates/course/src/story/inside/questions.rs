@@ -71,26 +71,39 @@ pub fn question(check: Check) -> Phrase {
     }
 }
 
-/// Returns a row's place in Figure 2 if the paper's words are chosen.
+/// Returns a row's place in Figure 2, such as `Rule 3`, if the paper's words are chosen.
 pub fn rule(row: &Row) -> Option<Phrase> {
     place_in_figure_2(row).filter(|_| has_paper_words())
 }
 
 /// Returns a row's place in Figure 2, such as `Rule 3`; `None` if Figure 2 lacks the check.
 pub fn place_in_figure_2(row: &Row) -> Option<Phrase> {
+    find_in_figure_2(row).map(|(_, place)| place)
+}
+
+/// Returns the id of a row's rule on the page *Figure 2*, and the words for its place.
+pub fn find_in_figure_2(row: &Row) -> Option<(&'static str, Phrase)> {
     let numbered = |n: u64| phrase!("inside.rule", n = n);
     Some(match (row.message_kind, row.check) {
-        (Some(MessageKind::RequestVote | MessageKind::AppendEntries), TermIsCurrent) => numbered(1),
-        (Some(MessageKind::RequestVote), VoteIsFree | LastTermIsFresh | LogIsLongEnough)
-        | (_, PreviousMatches) => numbered(2),
-        (_, NoConflict) => numbered(3),
-        (_, EntriesAreNew) => numbered(4),
-        (_, LeaderCommitIsHigher) => numbered(5),
-        _ if row.adopts_term() => phrase!("inside.rule.all"),
-        (Some(MessageKind::RequestVoteReply), HasMajorityOfVotes) | (_, YieldsToLeader) => {
-            phrase!("inside.rule.candidates")
+        (Some(MessageKind::RequestVote), TermIsCurrent) => ("vote-1", numbered(1)),
+        (Some(MessageKind::RequestVote), VoteIsFree) => ("vote-2", numbered(2)),
+        (Some(MessageKind::RequestVote), LastTermIsFresh | LogIsLongEnough) => ("vote-2-log", numbered(2)),
+        (Some(MessageKind::AppendEntries), TermIsCurrent) => ("append-1", numbered(1)),
+        (_, PreviousMatches) => ("append-2", numbered(2)),
+        (_, NoConflict) => ("append-3", numbered(3)),
+        (_, EntriesAreNew) => ("append-4", numbered(4)),
+        (_, LeaderCommitIsHigher) => ("append-5", numbered(5)),
+        _ if row.adopts_term() => ("all-term", phrase!("inside.rule.all")),
+        (Some(MessageKind::RequestVoteReply), HasMajorityOfVotes) => {
+            ("candidates-win", phrase!("inside.rule.candidates"))
         }
-        (_, EntriesAreAccepted | MajorityHolds | EntryIsOfOwnTerm) => phrase!("inside.rule.leaders"),
+        (_, YieldsToLeader) => ("candidates-yield", phrase!("inside.rule.candidates")),
+        (_, EntriesAreAccepted) if row.outcome() == Outcome::Failed => {
+            ("leaders-retry", phrase!("inside.rule.leaders"))
+        }
+        (_, EntriesAreAccepted) => ("leaders-send", phrase!("inside.rule.leaders")),
+        (_, MajorityHolds) => ("leaders-commit", phrase!("inside.rule.leaders")),
+        (_, EntryIsOfOwnTerm) => ("leaders-own-term", phrase!("inside.rule.leaders")),
         _ => return None,
     })
 }

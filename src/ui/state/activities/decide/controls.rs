@@ -46,8 +46,12 @@ pub(crate) fn update(model: &mut Model, msg: PracticeMsg) {
                 open_mistake(model, &shown.case);
             }
         }
+        (PracticeMsg::Reopen(position), Some(round)) => {
+            round.go_to(position.min(round.state.cases.len()));
+            round.state.is_reopened = !round.is_over();
+        }
         (PracticeMsg::Next, Some(round)) => match round.source {
-            Source::Own(_) | Source::Numbered(_) if !round.is_over() => {
+            Source::Own(_) | Source::Rule(_) | Source::Numbered(_) if !round.is_over() => {
                 round.go_to((round.state.position + 1).min(round.state.cases.len()));
             }
             _ => {

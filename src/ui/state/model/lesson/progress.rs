@@ -6,12 +6,14 @@
 //! reviewed 02-leader-election why-a-majority
 //! solved elect-s3 1 elect-s3.AQ…
 //! decided last-term 5 2 1 yes
+//! recent last-term 5 ...yy.....
 //! puzzle 20 wrong
 //! left 02-leader-election make-one-lead
 //! ```
 //!
-//! A line `decided` has a topic of *Be a server*, and the fields of its `Record`. Lines that can't be read are kept, because a
-//! later release may have written them.
+//! A line `decided` has a topic of *Be a server*, and the fields of its `Record`. A line `recent` adds the record's
+//! recent mistakes, unless `decided` implies them. It repeats the number of answers, because an earlier release may have
+//! updated only `decided`. Lines that can't be read are kept, because a later release may have written them.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -46,14 +48,22 @@ pub(crate) struct Practice {
 
 /// The words for a record's last mistake.
 const MISTAKE_NAMES: [(Option<bool>, &str); 3] = [(None, "none"), (Some(true), "yes"), (Some(false), "no")];
+/// The letters for a record's recent answers.
+const MISTAKE_LETTERS: [(Option<bool>, char); 3] = [(None, '.'), (Some(true), 'y'), (Some(false), 'n')];
 
 impl Practice {
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn write(&self) -> String {
         let mut text = String::new();
-        for (topic, Record { answers, right_yes, right_no, mistake }) in &self.mastery.0 {
+        for (topic, record) in &self.mastery.0 {
+            let Record { answers, right_yes, right_no, mistake, recent } = record;
             let mistake = MISTAKE_NAMES.iter().find(|(it, _)| it == mistake).map_or("none", |(_, name)| name);
             text += &format!("decided {} {answers} {right_yes} {right_no} {mistake}\n", topic.id());
+            if *record != record.with_last_mistake_only() {
+                let find = |given: &Option<bool>| Some(MISTAKE_LETTERS.iter().find(|(it, _)| it == given)?.1);
+                let letters: String = recent.iter().filter_map(find).collect();
+                text += &format!("recent {} {answers} {letters}\n", topic.id());
+            }
         }
         for (number, is_right) in &self.puzzles {
             text += &format!("puzzle {number} {}\n", if *is_right { "right" } else { "wrong" });
@@ -72,9 +82,20 @@ impl Practice {
                     right_yes: right_yes.parse().ok()?,
                     right_no: right_no.parse().ok()?,
                     mistake: MISTAKE_NAMES.iter().find(|(_, name)| *name == mistake)?.0,
+                    ..Record::default()
                 };
                 if record.answers > self.mastery.of(topic).answers {
-                    self.mastery.0.insert(topic, record);
+                    self.mastery.0.insert(topic, record.with_last_mistake_only());
+                }
+            }
+            ["recent", topic, answers, letters] => {
+                let find = |letter: char| Some(MISTAKE_LETTERS.iter().find(|(_, it)| *it == letter)?.0);
+                let recent = letters.chars().map(find).collect::<Option<Vec<_>>>()?.try_into().ok()?;
+                let answers: u32 = answers.parse().ok()?;
+                if let Some(record) =
+                    self.mastery.0.get_mut(&Topic::named(topic)?).filter(|it| it.answers == answers)
+                {
+                    record.recent = recent;
                 }
             }
             ["puzzle", number, mark @ ("right" | "wrong")] => {
@@ -279,6 +300,9 @@ mod tests {
         let newer = "decided tail 4 0 0 yes\npuzzle 20 right\n";
         assert_eq!(read(&[older, newer]), "\ndecided tail 4 0 0 yes\npuzzle 20 wrong\n");
         assert_eq!(read(&[newer, older]), "\ndecided tail 4 0 0 yes\npuzzle 20 right\n");
+        let counted = "decided tail 3 0 0 yes\nrecent tail 3 ynn.......\n";
+        assert_eq!(read(&[counted]), format!("\n{counted}"));
+        assert_eq!(read(&[newer, counted]), format!("\n{newer}"));
         let unknown = "decided new 1 1 0 none\ndecided tail 1 -1 0 none\npuzzle x right\n";
         assert_eq!(read(&[unknown, unknown]), format!("\n{unknown}"));
     }

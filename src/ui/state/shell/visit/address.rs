@@ -19,6 +19,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::{Activity, HistoryChange, HistoryEntry, Move, Story};
 use crate::ui::state::model::bookmark::Kind;
 use crate::ui::state::model::decide::Source;
+use crate::ui::state::model::figure_2;
 use crate::ui::state::model::layout::Shelf;
 use crate::ui::state::model::screen::{Dialog, Screen};
 use crate::ui::state::model::visit::{AddressBar, Visit};
@@ -32,6 +33,7 @@ pub(crate) fn derive(model: &Model) -> String {
     let is_own = model.activity().is_own() && model.drafts.is_none() && model.visit.here.link.is_empty();
     match model.screen.shelf() {
         Some(Shelf::Teaching) if model.learning.results.is_some() => VERIFY_FRAGMENT.into(),
+        Some(Shelf::Figure2(marked)) => append_locks(&figure_2::fragment(marked), model.locks),
         Some(Shelf::Lessons) if is_own => append_locks(LESSONS_FRAGMENT, model.locks),
         _ => of_place(model),
     }
@@ -266,7 +268,12 @@ pub(crate) fn open_first(model: &mut Model, fragment: &str, has_run: bool) {
 }
 
 /// Records that the browser already shows the address of the place that a reload has restored.
-pub(crate) fn accept(model: &mut Model) {
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn accept(model: &mut Model, fragment: &str) {
+    // A bookmark describes only the place under this page.
+    if fragment.starts_with(figure_2::FRAGMENT) {
+        sharing::open(model, fragment);
+    }
     model.visit.bar.address = derive(model);
     model.visit.bar.covers = count_covers(model);
 }

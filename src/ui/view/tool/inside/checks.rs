@@ -5,20 +5,22 @@ use yew::prelude::*;
 use crate::story::inside::actions::{self, Action};
 use crate::story::inside::rows::Row;
 use crate::story::inside::{CloseUp, messages, questions};
+use crate::ui::state::model::msg::Msg;
+use crate::ui::view::figure_2;
 use crate::words::language::phrase;
 
 /// The DOM id of the check that is to be guessed next.
 pub(super) const NEXT_CHECK_ID: &str = "next-check";
 
 /// Draws all checks with their answers. Several that weren't asked fold into one line.
-pub(super) fn all(close_up: &CloseUp) -> Html {
+pub(super) fn all(close_up: &CloseUp, send: &Callback<Msg>) -> Html {
     let group = |rows: &[Row]| match rows {
-        [row] => answered(row, row.decides),
+        [row] => answered(row, row.decides, send),
         _ => html! {
             <li class="unasked">
                 <details>
                     <summary>{ phrase!("inside.unreached.several", n = rows.len()).to_string() }</summary>
-                    <ol class="checks">{ for rows.iter().map(|row| answered(row, false)) }</ol>
+                    <ol class="checks">{ for rows.iter().map(|row| answered(row, false, send)) }</ol>
                 </details>
             </li>
         },
@@ -34,7 +36,12 @@ pub(super) fn all(close_up: &CloseUp) -> Html {
 }
 
 /// Draws the first `count` checks with their answers, and the others covered. A press on the next check calls `uncover`.
-pub(super) fn partly_covered(close_up: &CloseUp, count: usize, uncover: &Callback<MouseEvent>) -> Html {
+pub(super) fn partly_covered(
+    close_up: &CloseUp,
+    count: usize,
+    uncover: &Callback<MouseEvent>,
+    send: &Callback<Msg>,
+) -> Html {
     // A check that only some inputs reach would give away the answers before it, so it appears when its turn comes. A
     // message in flight isn't uncovered step by step, so it lists exactly the checks that it would meet.
     let is_in_flight = close_up.event.is_none();
@@ -43,22 +50,20 @@ pub(super) fn partly_covered(close_up: &CloseUp, count: usize, uncover: &Callbac
         hidden.iter().skip(1).filter(|row| if is_in_flight { row.made.is_some() } else { row.is_usual });
     html! {
         <ol class="checks">
-            { for open.iter().map(|row| answered(row, false)) }
+            { for open.iter().map(|row| answered(row, false, send)) }
             { for hidden.first().into_iter().chain(later).enumerate().map(|(nth, row)| covered(row, (nth == 0).then(|| uncover.clone()))) }
         </ol>
     }
 }
 
-fn question(row: &Row) -> Html {
-    html! {
-        <span>
-            if let Some(rule) = questions::rule(row) { <cite>{ rule.to_string() }</cite>{ " " } }
-            { questions::question(row.check).text() }
-        </span>
-    }
+fn question(row: &Row, place: Option<Html>) -> Html {
+    html! { <span>if let Some(place) = place { <cite>{ place }</cite>{ " " } }{ questions::question(row.check).text() }</span> }
 }
 
-fn answered(row: &Row, decides: bool) -> Html {
+fn answered(row: &Row, decides: bool, send: &Callback<Msg>) -> Html {
+    // In everyday words, only the check that decides names its rule.
+    let place = questions::find_in_figure_2(row).filter(|_| decides || questions::rule(row).is_some());
+    let link = place.map(|(id, place)| figure_2::link(id, &place, send));
     let values = row.made.as_ref().and_then(questions::values).map(|it| it.to_string());
     let rule = row
         .made
@@ -69,7 +74,7 @@ fn answered(row: &Row, decides: bool) -> Html {
         <>
             if let Some(input) = &row.next_input { <li class="next-input">{ phrase!("inside.in").text() }{ ": " }{ messages::of_input(input).name }</li> }
             <li data-check={row.id()} data-outcome={row.outcome().name()} data-decides={decides.then_some("")}>
-                { question(row) }{ " " }
+                { question(row, link) }{ " " }
                 <small>{ values.into_iter().chain(rule).collect::<Vec<_>>().join("; ") }</small>{ " " }
                 <b>{ questions::answer(row).to_string() }</b>
                 if decides { <span class="out-of-sight">{ phrase!("inside.decides").text() }</span> }
@@ -80,6 +85,7 @@ fn answered(row: &Row, decides: bool) -> Html {
 
 /// Draws a check without its answer. Only the next check has `onclick`; the keyboard uses the button under the checks.
 fn covered(row: &Row, onclick: Option<Callback<MouseEvent>>) -> Html {
+    let place = questions::rule(row).map(|place| Html::from(place.to_string()));
     let id = onclick.is_some().then_some(NEXT_CHECK_ID);
-    html! { <li class="covered" {id} {onclick} data-check={row.id()}>{ question(row) }<b>{ "?" }</b></li> }
+    html! { <li class="covered" {id} {onclick} data-check={row.id()}>{ question(row, place) }<b>{ "?" }</b></li> }
 }

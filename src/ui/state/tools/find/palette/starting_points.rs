@@ -50,6 +50,12 @@ pub fn all(model: &Model) -> Vec<Item> {
         .chain(lessons(model))
         .chain([Item::new(
             "Lessons",
+            phrase!("figure_2.title").text(),
+            phrase!("figure_2.hint").text(),
+            Msg::Stage(StageMsg::OpenLibrary(Shelf::Figure2(None))),
+        )])
+        .chain([Item::new(
+            "Lessons",
             phrase!("palette.decide").text(),
             phrase!("palette.decide.hint").text(),
             Msg::Stage(StageMsg::Practice(PracticeMsg::Start(None))),

@@ -1,0 +1,73 @@
+//! Tests the page *Figure 2*: its texts, its address, and where its rules lead.
+
+use super::decide::deliver_bank;
+use super::*;
+use crate::decide::Topic;
+use crate::lesson::course::{Course, Files};
+use crate::lesson::json;
+use crate::ui::state::model::figure_2::{ROWS, Row, find_shelf};
+use crate::ui::state::model::lesson::data;
+use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::shell::visit::address;
+use crate::ui::state::time::notes;
+use crate::ui::state::tools::find::palette;
+
+fn open_at(fragment: &str) -> Model {
+    let mut model = Model::in_new_tab(StartupInput { fragment: fragment.into(), ..StartupInput::default() });
+    update(&mut model, deliver_bank());
+    model
+}
+
+#[test]
+fn every_row_has_its_text_and_its_lesson_and_every_topic_has_a_row() {
+    let files = super::lesson::files();
+    let source =
+        Files::from([("figure-2.md".into(), include_str!("../../../../lessons/figure-2.md").into())]);
+    let texts = data::definitions(&json::figure_2(&Course::read(&source, &Files::new()).0)).unwrap();
+    let mut ids: Vec<&str> = ROWS.iter().flat_map(|row| [row.id, row.section()]).collect();
+    ids.sort_unstable();
+    ids.dedup();
+    assert_eq!(texts.keys().map(String::as_str).collect::<Vec<_>>(), ids);
+    for link in ROWS.iter().map(Row::lesson) {
+        let lesson = data::lesson(&files[&format!("{}.json", link.file)]).unwrap();
+        assert!(lesson.steps.iter().any(|step| Some(&step.id) == link.step.as_ref()), "{link:?}");
+    }
+    assert!(Topic::ALL.into_iter().all(|topic| Row::of_topic(topic).is_some()));
+}
+
+#[test]
+fn the_page_has_an_address_and_covers_a_case_without_leaving_it() {
+    for (typed, shown) in
+        [("#figure-2.", "#figure-2"), ("#figure-2=x", "#figure-2"), ("#figure-2=vote-2", "#figure-2=vote-2")]
+    {
+        assert_eq!(address::derive(&open_at(typed)), shown);
+    }
+    let mut model = open_at("#case=1");
+    update(&mut model, Msg::Stage(StageMsg::OpenLibrary(find_shelf("append-3"))));
+    assert_eq!(address::derive(&model), "#figure-2=append-3");
+    update(&mut model, Msg::CloseDialog);
+    assert_eq!(address::derive(&model), "#case=1");
+    assert!(palette::best_match(&new_model(), "figure 2").unwrap().starts_with("Figure 2"));
+}
+
+#[test]
+fn a_rule_leads_to_its_own_cases() {
+    let model = open_at("#decide=append-5");
+    assert_eq!(model.round.as_ref().unwrap().shown.as_ref().unwrap().case.topic, Topic::CheckedPrefix);
+    assert!(open_at("#decide=all-apply").round.as_ref().unwrap().state.cases.is_empty());
+}
+
+#[test]
+fn a_rule_leads_to_a_search_for_its_harm_or_to_a_run_that_is_stuck() {
+    for rule in ROWS.iter().filter_map(|row| row.rule) {
+        let mut model = open_at("#case=1");
+        update(&mut model, Msg::Stage(StageMsg::RunWithout(rule)));
+        assert!(model.round.is_none(), "{rule:?}");
+        if crate::raft::rules::RULES[rule as usize].breaks == Some("stuck") {
+            assert_eq!(notes::in_run(&model.player).count(), 2, "{rule:?}");
+            assert!(!model.player.checked().cluster.rules.keep(rule), "{rule:?}");
+        } else {
+            assert_eq!(model.searching.latest.as_ref().map(|(searched, _)| *searched), Some(rule));
+        }
+    }
+}

@@ -1,0 +1,53 @@
+//! The end of a round: its score, its missed cases, and what to practise next.
+
+use yew::prelude::*;
+
+use super::{heading, on_press, press, skills, words};
+use crate::decide::{Bank, Mastery};
+use crate::ui::state::model::decide::{Asked, PracticeMsg, Round};
+use crate::ui::state::model::msg::Msg;
+use crate::words::language::phrase;
+
+/// Draws the end of a round. A class has no mastery to show.
+pub(super) fn view(round: &Round, bank: &Bank, mastery: Option<&Mastery>, send: &Callback<Msg>) -> Html {
+    let cases = &round.state.cases;
+    let given = || cases.iter().filter_map(|asked| asked.given);
+    let title = match given().count() {
+        0 => phrase!("decide.over"),
+        all => phrase!("decide.score", n = given().filter(|it| it.is_right).count(), all = all),
+    };
+    let missed: Vec<Html> = cases
+        .iter()
+        .enumerate()
+        .filter_map(|(position, asked)| missed_case(position, *asked, bank, send))
+        .collect();
+    html! {
+        <>
+            <div class="case-cards">
+                { heading(&title) }
+                if !missed.is_empty() {
+                    <div><p class="aside">{ phrase!("decide.missed").text() }</p><ul class="missed">{ for missed }</ul></div>
+                }
+            </div>
+            <div class="case-side">
+                { for mastery.map(|mastery| skills::advice(mastery, send)) }
+                <div class="case-buttons">{ press(&phrase!("decide.more"), true, PracticeMsg::Next, send) }</div>
+            </div>
+        </>
+    }
+}
+
+/// Draws the button that opens a case again; `None` unless its answer was wrong.
+fn missed_case(position: usize, asked: Asked, bank: &Bank, send: &Callback<Msg>) -> Option<Html> {
+    let given = asked.given.filter(|given| !given.is_right)?;
+    let case = bank.get(asked.number)?;
+    let [question, ..] = words::ask(case);
+    Some(html! {
+        <li>
+            <button data-missed={case.number.to_string()} onclick={on_press(PracticeMsg::Reopen(position), send)}>
+                <u>{ phrase!("decide.case", n = case.number).to_string() }</u>{ " " }{ question.to_string() }{ " " }
+                <small>{ words::quote_belief(case.topic, given.answer).to_string() }</small>
+            </button>
+        </li>
+    })
+}

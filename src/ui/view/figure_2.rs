@@ -1,0 +1,186 @@
+//! The page *Figure 2*, and the links that lead to its rules.
+
+use std::rc::Rc;
+
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+use crate::decide::{Mastery, Topic};
+use crate::lesson::data::FIGURE_2_FILE;
+use crate::ui::browser::fetching::download_text;
+use crate::ui::browser::{document, language, printing};
+use crate::ui::draw::auto_scroll::scroll_into_view;
+use crate::ui::state::activities::lesson::{LessonState, LoadState};
+use crate::ui::state::model::decide::Source;
+use crate::ui::state::model::figure_2::{FRAGMENT, ROWS, Row, find_id, find_shelf};
+use crate::ui::state::model::layout::Shelf;
+use crate::ui::state::model::lesson::data::{self, Definitions};
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::stage::StageMsg;
+use crate::ui::view::button::button;
+use crate::ui::view::decide::skills;
+use crate::ui::view::puzzles::use_stylesheet;
+use crate::words::language::{Phrase, phrase, translate};
+
+/// The DOM id of the row that the address names.
+const MARKED_ROW_ID: &str = "marked-rule";
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn view(marked: Option<u8>, learning: &LessonState, send: &Callback<Msg>) -> Html {
+    let mastery = learning.practice().mastery.clone();
+    html! { <Page marked={find_id(marked)} {mastery} has_lessons={!learning.is_own_course} send={send.clone()} /> }
+}
+
+/// Draws the button that opens the page, with the number of rules that the learner knows.
+pub(crate) fn invitation(mastery: &Mastery, send: &Callback<Msg>) -> Html {
+    let tested = ROWS.iter().filter(|row| !row.topics.is_empty());
+    let known = tested.clone().filter(|row| mastery.knows(row.topics)).count();
+    let label = phrase!("figure_2.known", n = known, all = tested.count());
+    button("btn", &label.to_string(), Msg::Stage(StageMsg::OpenLibrary(Shelf::Figure2(None))), send)
+}
+
+/// Draws a link to a row. It opens the page as a dialog, so that closing it leads back.
+pub(crate) fn link(id: &'static str, label: &Phrase, send: &Callback<Msg>) -> Html {
+    let onclick = send.reform(move |event: MouseEvent| {
+        event.prevent_default();
+        event.stop_propagation();
+        Msg::Stage(StageMsg::OpenLibrary(find_shelf(id)))
+    });
+    html! { <a href={format!("{FRAGMENT}={id}")} {onclick}>{ label.to_string() }</a> }
+}
+
+/// Draws a link to the rule that decides a topic, such as "Figure 2: AppendEntries 3".
+pub(crate) fn cite_topic(topic: Topic, send: &Callback<Msg>) -> Html {
+    let Some(row) = Row::of_topic(topic) else { return Html::default() };
+    let number = row.id.split('-').nth(1).unwrap_or_default();
+    let place = match row.section() {
+        "append" => format!("AppendEntries {number}"),
+        "vote" => format!("RequestVote {number}"),
+        "all" => phrase!("inside.rule.all").to_string(),
+        "followers" => phrase!("figure_2.followers").to_string(),
+        "candidates" => phrase!("inside.rule.candidates").to_string(),
+        "leaders" => phrase!("inside.rule.leaders").to_string(),
+        _ => phrase!("figure_2.state").to_string(),
+    };
+    link(row.id, &phrase!("figure_2.cite", place = place), send)
+}
+
+#[derive(Properties, PartialEq)]
+struct Props {
+    marked: Option<&'static str>,
+    mastery: Mastery,
+    has_lessons: bool,
+    send: Callback<Msg>,
+}
+
+/// Fetches the texts and the stylesheet, and brings the marked row into view.
+#[component]
+fn Page(props: &Props) -> Html {
+    let (stylesheet, is_styled) = use_stylesheet();
+    let texts = use_state(|| LoadState::<Definitions>::Coming);
+    let setter = texts.setter();
+    use_effect_with(matches!(*texts, LoadState::Coming), move |is_wanted| {
+        if *is_wanted {
+            spawn_local(async move { setter.set(fetch_texts().await) });
+        }
+    });
+    let is_ready = is_styled && matches!(*texts, LoadState::Here(_));
+    use_effect_with((is_ready, props.marked), move |_| {
+        scroll_into_view(MARKED_ROW_ID);
+        printing::show_only_handout(is_ready);
+        || printing::show_only_handout(false)
+    });
+    let setter = texts.setter();
+    let retry = Callback::from(move |_: MouseEvent| setter.set(LoadState::Coming));
+    let content = match &*texts {
+        LoadState::Here(texts) if is_styled => {
+            html! { <>{ draw_for_screen(texts, props) }{ draw_for_printer(texts) }</> }
+        }
+        LoadState::Failed(why) => html! {
+            <p role="alert">
+                { phrase!("lesson.not_loaded", why = translate(why)).to_string() }{ " " }
+                <button class="btn" onclick={retry}>{ phrase!("lesson.try_again").text() }</button>
+            </p>
+        },
+        LoadState::Not | LoadState::Coming | LoadState::Here(_) => {
+            html! { <p class="loading">{ phrase!("lesson.loading").text() }</p> }
+        }
+    };
+    html! { <>{ stylesheet }{ content }</> }
+}
+
+async fn fetch_texts() -> LoadState<Definitions> {
+    let code = language::code().unwrap_or_else(|| "en".into());
+    let text = download_text(&format!("{}/{code}/{FIGURE_2_FILE}", language::FOLDER)).await;
+    match text.and_then(|text| data::definitions(&text)) {
+        Ok(texts) => LoadState::Here(Rc::new(texts)),
+        Err(why) => LoadState::Failed(why),
+    }
+}
+
+fn draw_for_screen(texts: &Definitions, props: &Props) -> Html {
+    // A sandboxed frame ignores the call.
+    let print = Callback::from(|_: MouseEvent| drop(web_sys::window().map(|window| window.print())));
+    let draw_row = |row: &'static Row| {
+        let is_marked = props.marked == Some(row.id);
+        html! {
+            <li id={is_marked.then_some(MARKED_ROW_ID)} aria-current={is_marked.then_some("true")} data-figure-rule={row.id}>
+                { draw_text(texts, row) }{ draw_links(row, props) }
+            </li>
+        }
+    };
+    html! {
+        <article class="figure-2">
+            <header>
+                <p>{ phrase!("figure_2.source").text() }{ " " }{ phrase!("figure_2.knowing").text() }</p>
+                <button class="btn" onclick={print}>{ phrase!("figure_2.print").text() }</button>
+            </header>
+            { draw_sections(texts, &draw_row) }
+        </article>
+    }
+}
+
+/// Draws a copy without links beside the app, which only the printer sees.
+fn draw_for_printer(texts: &Definitions) -> Html {
+    let content = html! {
+        <article class="handout figure-2">
+            <h1>{ phrase!("figure_2.title").text() }</h1>
+            <p>{ phrase!("figure_2.source").text() }</p>
+            { draw_sections(texts, &|row: &'static Row| html! { <li>{ draw_text(texts, row) }</li> }) }
+        </article>
+    };
+    document().body().map(|body| create_portal(content, body.into())).unwrap_or_default()
+}
+
+fn draw_sections(texts: &Definitions, draw_row: &dyn Fn(&'static Row) -> Html) -> Html {
+    let draw_section = |rows: &'static [Row]| {
+        let (title, text) = look_up(texts, rows[0].section());
+        html! { <section><h3>{ title }</h3>{ text }<ul>{ for rows.iter().map(draw_row) }</ul></section> }
+    };
+    let sections = ROWS.chunk_by(|one, next| one.section() == next.section());
+    html! { <div class="figure-sections">{ for sections.map(draw_section) }</div> }
+}
+
+fn draw_text(texts: &Definitions, row: &'static Row) -> Html {
+    let (title, text) = look_up(texts, row.id);
+    html! { <><b>{ title }</b>{ " " }{ text }</> }
+}
+
+/// Returns a title and its text. The renderer of the lessons has escaped any HTML in the Markdown.
+fn look_up(texts: &Definitions, id: &str) -> (String, Html) {
+    let (title, html) = texts.get(id).cloned().unwrap_or_default();
+    (title, Html::from_html_unchecked(html.into()))
+}
+
+fn draw_links(row: &'static Row, Props { mastery, has_lessons, send, .. }: &Props) -> Html {
+    html! {
+        <div class="figure-links">
+            if *has_lessons { <a href={row.lesson().fragment()}>{ phrase!("figure_2.lesson").text() }</a> }
+            if !row.topics.is_empty() { <a href={Source::Rule(row).fragment()}>{ phrase!("figure_2.cases").text() }</a> }
+            if let Some(rule) = row.rule {
+                { button("", phrase!("figure_2.without").text(), Msg::Stage(StageMsg::RunWithout(rule)), send) }
+            }
+            if !row.topics.is_empty() { { skills::status(row.topics, mastery) } }
+        </div>
+    }
+}
