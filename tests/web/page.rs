@@ -172,7 +172,7 @@ async fn modified_raft_is_marked_on_the_page_and_in_the_window() {
     assert_eq!((document().title(), page.all(".is-modified").len()), ("Raftarium".to_string(), 0));
     page.type_in("break commit-own-term").await;
     page.type_in("step").await; // The sentence about that event says it too.
-    assert_eq!(page.text(".status .modified"), "Modified Raft without commit-own-term");
+    assert_eq!(page.text(".status .modified"), "Modified Raft without “count only this term's entries”");
     assert_eq!(page.text(".app").to_lowercase().matches("modified raft").count(), 1);
     assert_eq!(
         (document().title(), page.all(".is-modified").len()),

@@ -25,6 +25,8 @@ pub mod clients;
 pub mod colours;
 #[doc(hidden)] // internal
 pub mod data;
+#[doc(hidden)] // internal
+pub mod harm;
 mod headline;
 mod health;
 #[doc(hidden)] // internal

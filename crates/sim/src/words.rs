@@ -49,7 +49,9 @@ pub use status::{
     summary, wrong_clock,
 };
 #[doc(hidden)] // internal
-pub use {caption::caption_phrase, caption::explain_refusal, status::describe_minority};
+pub use {
+    caption::caption_phrase, caption::explain_refusal, status::describe_minority, status::name_rules_off,
+};
 
 /// A sentence, with a reference for further reading.
 #[derive(Clone, Debug, PartialEq, Eq)]

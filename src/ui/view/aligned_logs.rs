@@ -11,13 +11,18 @@ use crate::words::language::{Phrase, phrase};
 const MAX_SHORT_INDEX: u64 = 99;
 
 /// Draws the lines under their indexes. A table with only a message has no indexes, because it stands under another table.
-pub(crate) fn view(logs: &AlignedLogs) -> Html {
-    view_marking(logs, &[])
+/// Also marks the cells at the `deciding` indexes, except in the log afterwards.
+pub(crate) fn view_marking(logs: &AlignedLogs, deciding: &[Index]) -> Html {
+    draw(logs, deciding, None)
 }
 
-/// Like [`view`], and marks the cells at the `deciding` indexes, except in the log afterwards.
+/// Says whether the entry with an index and a term is committed, given whether the server believes it.
+type Truth<'a> = &'a dyn Fn(Index, Term, bool) -> bool;
+
+/// Like [`view_marking`]. With a `truth`, entries look as in the logs beside the ring: solid if they are committed, and
+/// underlined up to the server's own commit index.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn view_marking(logs: &AlignedLogs, deciding: &[Index]) -> Html {
+pub(crate) fn draw(logs: &AlignedLogs, deciding: &[Index], truth: Option<Truth>) -> Html {
     let has_log = logs.lines.iter().any(|line| !matches!(line.kind, LineKind::Candidate | LineKind::Entries));
     let has_long_indexes = logs.columns.iter().flatten().any(|index| index.0 > MAX_SHORT_INDEX);
     let heading = |column: &Option<Index>| match column {
@@ -31,12 +36,12 @@ pub(crate) fn view_marking(logs: &AlignedLogs, deciding: &[Index]) -> Html {
             if has_log && !logs.columns.is_empty() {
                 <tr class="indexes"><th scope="row">{ phrase!("log.index").text() }</th>{ for logs.columns.iter().map(heading) }</tr>
             }
-            { for logs.lines.iter().map(|it| line(logs, it, deciding)) }
+            { for logs.lines.iter().map(|it| line(logs, it, deciding, truth)) }
         </table>
     }
 }
 
-fn line(logs: &AlignedLogs, line: &Line, deciding: &[Index]) -> Html {
+fn line(logs: &AlignedLogs, line: &Line, deciding: &[Index], truth: Option<Truth>) -> Html {
     let deciding = if line.kind == LineKind::After { &[] } else { deciding };
     html! {
         <tr data-line={format!("{:?}", line.kind).to_lowercase()}>
@@ -44,13 +49,13 @@ fn line(logs: &AlignedLogs, line: &Line, deciding: &[Index]) -> Html {
             if line.cells.iter().all(|it| *it == Cell::Empty) {
                 <td class="no-entries">{ phrase!("inside.logs.empty").text() }</td>
             } else {
-                { for logs.columns.iter().zip(&line.cells).map(|(index, it)| cell(*index, *it, deciding)) }
+                { for logs.columns.iter().zip(&line.cells).map(|(index, it)| cell(*index, *it, deciding, truth)) }
             }
         </tr>
     }
 }
 
-fn cell(index: Option<Index>, cell: Cell, deciding: &[Index]) -> Html {
+fn cell(index: Option<Index>, cell: Cell, deciding: &[Index], truth: Option<Truth>) -> Html {
     let Some(index) = index else {
         return html! { <td>if cell != Cell::Empty { { "…" } }</td> };
     };
@@ -71,8 +76,16 @@ fn cell(index: Option<Index>, cell: Cell, deciding: &[Index]) -> Html {
                 Some(Change::Added) => (Some("added"), phrase!("inside.logs.added", entry = entry(term))),
                 None => (None, entry(term)),
             };
+            let is_solid = truth.map_or(is_committed, |truth| truth(index, term, is_committed));
+            let is_known = is_committed && truth.is_some();
             term_cell(
-                classes!("held-entry", is_committed.then_some("is-committed"), class, mark),
+                classes!(
+                    "held-entry",
+                    is_solid.then_some("is-committed"),
+                    is_known.then_some("is-known"),
+                    class,
+                    mark
+                ),
                 Some(term),
                 &name,
             )

@@ -1,21 +1,23 @@
 //! The Branches dialog: a tree of the run's branches to open, rename, compare or delete, with undo and redo.
 
-use web_sys::HtmlInputElement;
+use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
+use crate::raft::rules::{RULES, Rule, Rules};
+use crate::sim::statement::Statement;
 use crate::ui::base::clock;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::run::branches::{Branch, BranchMsg, Branches};
 use crate::ui::state::run::compare_runs::CompareMsg;
-use crate::words::language::phrase;
+use crate::words::language::{name_rule, phrase};
 
 /// Renders the dialog's content.
 pub fn view(branches: &Branches, send: &Callback<Msg>) -> Html {
-    draw(branches, (false, false), send)
+    draw(branches, (false, false), Rules::default(), send)
 }
 
 /// Like [`view`]. `moves` says whether Undo and Redo can lead to another place when the run has no step for them.
-pub(crate) fn draw(branches: &Branches, moves: (bool, bool), send: &Callback<Msg>) -> Html {
+pub(crate) fn draw(branches: &Branches, moves: (bool, bool), rules: Rules, send: &Callback<Msg>) -> Html {
     let fork = |fork: BranchMsg| send.reform(move |_: MouseEvent| Msg::Fork(fork.clone()));
     let steps = branches.can_undo_and_redo();
     let can_undo = steps.0 || moves.0;
@@ -31,6 +33,7 @@ pub(crate) fn draw(branches: &Branches, moves: (bool, bool), send: &Callback<Msg
             }
             <ul>{ for branches.tree().into_iter().map(|(depth, branch)| branch_row(depth, branch, branches, send)) }</ul>
             { compare_with_field(send) }
+            { rule_list(rules, send) }
         </div>
     }
 }
@@ -69,5 +72,28 @@ fn compare_with_field(send: &Callback<Msg>) -> Html {
             <label for="compare-with">{ phrase!("branches.compare_run").text() }</label>
             <input id="compare-with" type="text" placeholder="set latency=40..60ms" onchange={compare} autocomplete="off" spellcheck="false" />
         </>
+    }
+}
+
+/// Renders the list of rules. Choosing one compares the run with a copy in which that rule is switched the other way.
+fn rule_list(rules: Rules, send: &Callback<Msg>) -> Html {
+    let onchange = send.reform(|event: Event| {
+        let list: HtmlSelectElement = event.target_unchecked_into();
+        let change = list.value();
+        // Otherwise the same rule couldn't be chosen again.
+        list.set_selected_index(0);
+        Msg::Beside(CompareMsg::With(change))
+    });
+    let option = |rule: Rule| {
+        let change =
+            if rules.keep(rule) { Statement::Break(vec![rule]) } else { Statement::Mend(vec![rule]) };
+        html! { <option value={change.to_string()}>{ name_rule(rule) }</option> }
+    };
+    let prompt = phrase!("compare.choose").text();
+    html! {
+        <select aria-label={prompt} {onchange}>
+            <option selected=true disabled=true>{ prompt }</option>
+            { for RULES.iter().filter(|info| info.breaks.is_some()).map(|info| option(info.rule)) }
+        </select>
     }
 }

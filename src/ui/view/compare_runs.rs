@@ -7,12 +7,16 @@ use yew::prelude::*;
 
 use crate::diagram::svg::{self, NAMES_WIDTH, Paint};
 use crate::diagram::{Sheet, Style};
+use crate::examples::scenarios::FIGURE_8_ENDINGS;
 use crate::raft::Time;
+use crate::raft::rules::Rule;
 use crate::recording::Player;
+use crate::sim::statement::Statement;
 use crate::story::tallies::Tallies;
 use crate::ui::base::clock;
 use crate::ui::base::direction::Direction;
 use crate::ui::base::moment::Moment;
+use crate::ui::state::model::Model;
 use crate::ui::state::model::compare_runs::ComparedView;
 use crate::ui::state::model::last_statement::last_event_id;
 use crate::ui::state::model::layout::Tool;
@@ -21,6 +25,7 @@ use crate::ui::state::model::panes::Pane;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::run::compare_runs::{CompareMsg, HISTORY_SIZE, RunComparison};
 use crate::ui::view::button::{button, send_on_click};
+use crate::ui::view::console::sentence;
 use crate::ui::view::logs::Logs;
 use crate::ui::view::ring::Ring;
 use crate::ui::view::transport::reels::Clock;
@@ -53,6 +58,16 @@ pub fn view(beside: Option<&RunComparison>, send: &Callback<Msg>) -> Html {
     }
 }
 
+/// Draws the button that compares Figure 8 with and without its rule; nothing in any other story.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn offer(model: &Model, send: &Callback<Msg>) -> Html {
+    if model.unmodified_scenario() != Some(&FIGURE_8_ENDINGS[0]) || model.screen.embedded {
+        return Html::default();
+    }
+    let change = Statement::Break(vec![Rule::CommitOwnTerm]).to_string();
+    button("compare-offer", phrase!("compare.offer").text(), Msg::Beside(CompareMsg::With(change)), send)
+}
+
 fn controls(beside: &RunComparison, send: &Callback<Msg>) -> Html {
     let seek = send.reform(|event: InputEvent| {
         let slider: HtmlInputElement = event.target_unchecked_into();
@@ -80,12 +95,16 @@ fn controls(beside: &RunComparison, send: &Callback<Msg>) -> Html {
 /// Draws one run's name, sentence and picture.
 fn side(beside: &RunComparison, index: usize) -> Html {
     let player = &beside.players[index];
+    let harm = beside.harms[index].as_ref();
     let name = translate(&beside.names[index]);
     html! {
         <section key={index} data-side={index.to_string()}>
             <header>
                 <h3>{ &name }{ for beside.modified[index].iter().map(|mark| html! { <span class="modified">{ mark }</span> }) }</h3>
-                <p aria-live={if beside.is_moving() { "off" } else { "polite" }}>{ &beside.told[index] }</p>
+                <div aria-live={if beside.is_moving() { "off" } else { "polite" }}>
+                    if harm != Some(&beside.told[index]) { <p>{ &beside.told[index] }</p> }
+                    if let Some(harm) = harm { <p class="harm">{ sentence(harm) }</p> }
+                </div>
             </header>
             if beside.view == ComparedView::Histories {
                 <div class="beside-lanes" tabindex="0" role="img" aria-label={name}>{ history(player, index) }</div>

@@ -154,7 +154,7 @@ pub fn modified_tag() -> Html {
 
 /// Names the rules that are off; draws nothing if all are on.
 pub fn rules_off(cluster: &Cluster) -> Html {
-    let modified = words::modified(cluster.rules);
+    let modified = words::name_rules_off(cluster.rules);
     modified.map(|modified| html! { <strong class="modified">{ modified }</strong> }).unwrap_or_default()
 }
 

@@ -23,7 +23,8 @@ pub(crate) fn details(frame: &Frame, send: &Callback<Msg>) -> Html {
         cluster.leader().map_or_else(|| phrase!("health.leader.none").to_string(), |id| id.to_string());
     let settings =
         if settings.is_empty() { phrase!("health.settings.default").to_string() } else { settings.join(" ") };
-    let rules = words::modified(cluster.rules).unwrap_or_else(|| phrase!("health.rules.all").to_string());
+    let rules =
+        words::name_rules_off(cluster.rules).unwrap_or_else(|| phrase!("health.rules.all").to_string());
     let facts = [
         (phrase!("health.servers"), words::state(cluster)),
         (phrase!("health.leader"), leader),

@@ -14,6 +14,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::search::worker::protected_invariant;
 use crate::ui::state::tools::find::search::{SearchMsg, SearchState};
 use crate::words;
+use crate::words::language::name_rule;
 
 /// The title and first rule of each group.
 const GROUPS: [(&str, Rule); 4] = [
@@ -63,6 +64,7 @@ pub fn Rules(props: &Props) -> Html {
 fn matches_filter(info: &RuleInfo, filter: &str) -> bool {
     let searchable = [
         info.id,
+        &name_rule(info.rule),
         info.text,
         info.source,
         words::rule_citation(info.rule),
@@ -99,17 +101,17 @@ fn summary(props: &Props) -> Html {
             </p>
         };
     }
-    let ids = broken.iter().map(|rule| rule.id()).collect::<Vec<_>>().join(", ");
+    let names = broken.iter().copied().map(name_rule).collect::<Vec<_>>().join(", ");
     let mend = props.send.reform(move |_: MouseEvent| Msg::Say(Statement::Mend(broken.clone())));
     html! {
-        <p class="off modified">{ format!("Switched off: {ids}. ") }<button class="try" onclick={mend}>{ "Switch all on" }</button></p>
+        <p class="off modified">{ format!("Switched off: {names}. ") }<button class="try" onclick={mend}>{ "Switch all on" }</button></p>
     }
 }
 
-/// Renders a rule's id as a button that filters the list to it.
+/// Renders a rule's name as a button that filters the list to it.
 fn rule_link(props: &Props, rule: Rule) -> Html {
     let narrow = props.send.reform(move |_: MouseEvent| Msg::Search(SearchMsg::Filter(rule.id().into())));
-    html! { <button class="try" onclick={narrow}>{ rule.id() }</button> }
+    html! { <button class="try" onclick={narrow}>{ name_rule(rule) }</button> }
 }
 
 fn group(props: &Props, index: usize, title: &'static str, shown: &[&'static RuleInfo]) -> Html {
@@ -129,8 +131,8 @@ fn rule_row(props: &Props, info: &'static RuleInfo) -> Html {
         <li key={info.id} class={classes!((!props.rules.keep(info.rule)).then_some("broken"))}>
             { switch(props, info, id.clone()) }
             <div>
-                <label for={id}><b>{ info.id }</b>{ sentence(info.text) }</label>
-                <small>{ format!("{} · {}", source(info), describe_purpose(info)) }</small>
+                <label for={id}><b>{ name_rule(info.rule) }</b>{ sentence(info.text) }</label>
+                <small>{ format!("{} · {} · ", source(info), describe_purpose(info)) }<code>{ info.id }</code></small>
                 <small>{ describe_known_bugs(info) }</small>
                 { search_button(props, info.rule) }
             </div>
@@ -153,7 +155,7 @@ fn search_button(props: &Props, rule: Rule) -> Html {
     }
     let begin = props.send.reform(move |_: MouseEvent| Msg::Search(SearchMsg::Begin(rule)));
     html! {
-        <button class="try" aria-label={format!("Find a run that breaks it: {}", rule.id())} onclick={begin}>{ "Find a run that breaks it" }</button>
+        <button class="try" aria-label={format!("Find a run that breaks it: {}", name_rule(rule))} onclick={begin}>{ "Find a run that breaks it" }</button>
     }
 }
 

@@ -15,6 +15,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::tools::screen::Dialog;
 use crate::ui::view::button::{button, send_on_click};
+use crate::ui::view::compare_runs;
 use crate::ui::view::console::sentence;
 use crate::ui::view::header::rules_off;
 use crate::words::language::phrase;
@@ -43,7 +44,7 @@ pub(crate) fn view(
         is_opening.then_some("is-opening"),
         (text.len() > MAX_LARGE_LENGTH || !offers.is_empty()).then_some("long")
     );
-    let has_verdict = !model.learning.is_asking() && !text.starts_with(&narration.verdict);
+    let has_verdict = !model.learning.is_asking() && !is_alarm && !text.starts_with(&narration.verdict);
     html! {
         <div {class} data-announce={(*topic == Topic::Pause).then_some("")}>
             <span class="out-of-sight">
@@ -56,6 +57,7 @@ pub(crate) fn view(
                     <span>{ sentence(text) }</span>
                     if is_opening { <span class="purpose">{ phrase!("idea.title", title = phrase!("stage.purpose")).to_string() }</span> }
                 </button>
+                if text.is_empty() && model.layout().narrator == Some(Narrator::Notes) { { compare_runs::offer(model, send) } }
             </p>
             <div class="next-steps">{ for offers }</div>
             <span class="out-of-sight" role="alert">{ if is_alarm { narration.verdict.as_str() } else { "" } }</span>

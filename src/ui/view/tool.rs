@@ -111,7 +111,7 @@ fn content(tool: Tool, model: &Model, send: &Callback<Msg>) -> Html {
         }
         Tool::Figures => html! { <Figures {moment} send={send.clone()} /> },
         Tool::Branches => html! {
-            <div class="panel">{ branches::draw(&model.branches, model.visit.can_undo_and_redo(), send) }<p role="status">{ sentence(&model.said_beside) }</p></div>
+            <div class="panel">{ branches::draw(&model.branches, model.visit.can_undo_and_redo(), model.player.recording().ever_broken(), send) }<p role="status">{ sentence(&model.said_beside) }</p></div>
         },
         Tool::Editor => editor::view(model, send),
         Tool::Data => data::view(model, send),

@@ -248,7 +248,9 @@ RunClaim::Closed { client: id, asked: server, outcome: claimed } => details.any(
                 index <= committed && (has_original || log.prefix.index.0 > 0)
             }
             CannotCommit { index, term } => {
-                index > committed && log.term(index) == Some(term) && term < after.current_term
+                self.checked.cluster.committed().contains(index, term, None) == Some(false)
+                    && log.term(index) == Some(term)
+                    && term < after.current_term
             }
             Stores { from, to } => (from.0..=to.0).map(Index).all(is_stored),
             Overwrites { index, .. } => is_replaced(index),

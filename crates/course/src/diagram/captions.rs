@@ -264,7 +264,7 @@ impl Writer<'_> {
             // Say "not committed" only if that is true of the whole cluster: an earlier leader may have committed the
             // entry without this leader knowing it.
             Note::CommitHeldBack { index, term, why: Rule::CommitOwnTerm }
-                if index > self.cluster.committed().last_index() =>
+                if self.cluster.committed().contains(index, term, None) == Some(false) =>
             {
                 CannotCommit { index, term }
             }

@@ -8,7 +8,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use super::sides::sides;
-use crate::facts::{SavedEntries, highest_index, log_of};
+use crate::facts::{SavedEntries, highest_index, log_of, lost_entries};
 use crate::host::apply_to;
 use crate::raft::log::{Log, Payload};
 use crate::raft::{Index, Micros, ServerId};
@@ -332,11 +332,41 @@ struct Version<'a> {
     holders: Vec<ServerId>,
 }
 
+/// Returns whether the last write of a key that a server has applied is a lost entry.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn holds_lost_write(cluster: &Cluster, id: ServerId, key: &[u8]) -> bool {
+    let machine = &cluster.machines[&id];
+    let applied = machine.host.as_ref().map_or(0, |host| host.store.applied());
+    let is_applied_write = |index: Index, term, payload: &Payload| {
+        let Payload::Command(bytes) = payload else { return false };
+        let Ok((request, _)) = store::decode_command(bytes) else { return false };
+        let writes_key =
+            !request.command.reads_only() && request.command.keys().into_iter().any(|it| it == key);
+        writes_key && cluster.committed().is_applied_entry(id, index, term, payload)
+    };
+    for index in (1..=applied).rev().take(MAX_READ_ENTRIES).map(Index) {
+        if lost_entries(cluster)
+            .iter()
+            .any(|it| it.index == index && is_applied_write(index, it.term, &it.payload))
+        {
+            return true;
+        }
+        if log_of(machine).get(index).is_none_or(|it| is_applied_write(index, it.term, &it.payload)) {
+            return false;
+        }
+    }
+    false
+}
+
 /// Returns a line for each value. Servers that don't have the key yet need none.
 fn lines_of(cluster: &Cluster, key: &[u8], versions: Vec<Version>, is_opened: bool) -> Vec<DataLine> {
     let newest = versions.first().map(|version| version.store.applied());
     let line = |(nth, Version { record, store, holders }): (usize, Version)| {
+        let is_lost = !lost_entries(cluster).is_empty()
+            && !holders.is_empty()
+            && holders.iter().all(|id| holds_lost_write(cluster, *id, key));
         let age = match nth {
+            _ if is_lost && record.is_some() => Some(phrase!("data.lost.value")),
             0 => record.is_none().then(|| phrase!("data.deleted")),
             _ if Some(store.applied()) == newest => Some(phrase!("data.other")),
             _ => Some(phrase!("data.old")),

@@ -73,7 +73,7 @@ const FIGURE_8: Scenario = Scenario {
     id: "figure-8",
     title: "Copied, yet lost (Figure 8)",
     text: "Three of five servers have a copy, and it still gets lost.",
-    what_to_watch: "Watch who was told that it was saved.",
+    what_to_watch: "Watch whether a leader counts it as saved.",
     slowdown: 30,
     script: concat!(include_str!("scenarios/figure-8.raft"), include_str!("scenarios/figure-8-d.raft")),
 };

@@ -192,7 +192,7 @@ impl ChangeRequest {
         event: &Event,
     ) -> ChangeState {
         let Some(index) = entries.wanted else { return self.judge_preparation(cluster, event) };
-        let commitment = |index| cluster.committed().commitment(index, self.term);
+        let commitment = |index| cluster.judge_entry(index, self.term);
         match (entries.undo.map(commitment), commitment(index)) {
             (Some(Commitment::Committed), _) => ChangeState::NotDone(ChangeFailure::TakenBack),
             (Some(Commitment::Open), _) => ChangeState::Undoing,

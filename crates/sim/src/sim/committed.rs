@@ -91,7 +91,7 @@ impl Committed {
     }
 
     /// Returns whether this is the entry that a server applied, given that the server has applied one at this index.
-    pub(crate) fn is_applied_entry(&self, id: ServerId, index: Index, term: Term, payload: &Payload) -> bool {
+    pub fn is_applied_entry(&self, id: ServerId, index: Index, term: Term, payload: &Payload) -> bool {
         let postings = self.ledger.at(index);
         match postings.iter().rfind(|it| it.applier == Some(id)) {
             Some(own) => own.is_about(term, Some(payload)),
@@ -246,6 +246,22 @@ impl Cluster {
     #[doc(hidden)] // internal
     pub fn committed(&self) -> &Committed {
         &self.committed
+    }
+
+    /// Like [`Committed::commitment`], but also right if Raft's guarantees don't hold. An entry can then be committed in the
+    /// place of another, as long as some log has it.
+    pub(super) fn judge_entry(&self, index: Index, term: Term) -> Commitment {
+        if !self.committed.is_suspect {
+            self.committed.commitment(index, term)
+        } else if self.committed.contains(index, term, None) == Some(true) {
+            Commitment::Committed
+        } else if self.machines.values().any(|machine| machine.log().term(index) == Some(term))
+            || self.committed.commitment(index, term) == Commitment::Open
+        {
+            Commitment::Open
+        } else {
+            Commitment::Overruled
+        }
     }
 
     /// Returns whether a committed entry has disappeared from all logs, or a later leader has committed another in its

@@ -17,6 +17,7 @@ pub mod current;
 mod everyday;
 mod messages;
 mod paper;
+mod rule_names;
 mod tables;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -39,6 +40,9 @@ const RETIRED_PHRASES: &[&str] = &[
     "story.crash.resumes",
     "story.split.revives",
     "story.crash.revives",
+    "story.broken.rule.past",
+    "story.broken.rule",
+    "compare.without",
     "decide.no_harm",
     "inside.then.adopt",
     "inside.then.stand",
@@ -199,6 +203,8 @@ const RETIRED_PHRASES: &[&str] = &[
 
 #[doc(hidden)] // internal
 pub use messages::translate;
+#[doc(hidden)] // internal
+pub use rule_names::name_rule;
 pub(crate) use tables::TableText;
 
 /// A message that has not been rendered in a language yet.

@@ -28,7 +28,7 @@ use crate::ui::state::time::inside;
 use crate::ui::state::time::notes;
 use crate::ui::state::time::playhead::{Playhead, playhead};
 use crate::ui::state::time::seek::sync_with_player;
-use crate::words::language::phrase;
+use crate::words::language::{name_rule, phrase};
 
 /// Applies the statements that a button or shortcut stands for, or says why there are none.
 pub(crate) fn perform(model: &mut Model, action: UserAction) {
@@ -122,7 +122,7 @@ fn offer_to_break_rule(model: &Model, statement: Statement) -> Option<Notice> {
     if !are_allowed(model, &statements) || model.runs_script() || model.screen.embedded {
         return None;
     }
-    let text = phrase!("notice.refused_by_rule", rule = rule.id().to_string()).to_string();
+    let text = phrase!("notice.refused_by_rule", rule = name_rule(rule)).to_string();
     Some(Notice::new(text, phrase!("notice.without_rule").text(), Msg::Remedy(statements)))
 }
 

@@ -42,6 +42,8 @@ pub struct RunComparison {
     pub(crate) edition: u32,
     /// Each run's caption at the playhead.
     pub told: [String; 2],
+    /// Each run's red line at the playhead; `None` if no harm is done.
+    pub(crate) harms: [Option<String>; 2],
     /// For each run, a label naming the rules that it switches off, if any.
     pub modified: [Option<String>; 2],
 }

@@ -4,6 +4,7 @@ pub mod worker;
 
 use crate::raft::rules::Rule;
 use crate::ui::state::model::search::worker::{BestRun, WorkerReport};
+use crate::words::language::name_rule;
 
 /// The cluster sizes that are offered. Zero tries several sizes.
 pub const CLUSTER_SIZES: [u64; 6] = [0, 2, 3, 4, 5, 7];
@@ -104,7 +105,7 @@ impl SearchState {
                 "Found in {} runs: {} without {}. Press Next to see what goes wrong.",
                 with_separators(*runs),
                 format_event_count(*count),
-                rule.id()
+                name_rule(*rule)
             ),
             SearchStatus::Waits { best, .. } => format!(
                 "Found a run of {}. The open run is not kept and would be lost: export it, then open this one.",

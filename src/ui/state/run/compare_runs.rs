@@ -18,8 +18,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::compare_runs::{ComparedStop, ComparedView, OtherRun};
 use crate::ui::state::model::screen::Dialog;
 use crate::ui::state::model::time::playback::Pause;
-use crate::words;
-use crate::words::language::phrase;
+use crate::words::language::{Phrase, Slot, phrase};
 
 pub use crate::ui::state::model::compare_runs::{CompareMsg, RunComparison};
 pub(crate) use crate::ui::state::run::compare_runs::clock::intercept;
@@ -52,8 +51,8 @@ fn show(model: &mut Model, both: RunComparison) {
     model.screen.dialog = Some(Dialog::Beside);
 }
 
-/// Returns a copy of the recording with `line` applied to its setup.
-fn with_change(recording: &Recording, line: &str) -> Result<Recording, String> {
+/// Returns a copy of the recording with `line` applied to its setup, and the titles of the original and the copy.
+fn with_change(recording: &Recording, line: &str) -> Result<(Recording, [Phrase; 2]), String> {
     let expected = "A setting, a rule or a seed is expected: `set latency=40..60ms`, `break RULE`, `mend RULE`, \
                     `seed 7`.";
     if recording.is_real() {
@@ -70,22 +69,49 @@ fn with_change(recording: &Recording, line: &str) -> Result<Recording, String> {
         None => script::parse_line(line).map_err(|error| error.message)?,
     };
     let mut changed = recording.clone();
-    match parsed.ok_or(expected)? {
+    let titles = match parsed.ok_or(expected)? {
         Line::Act(Statement::Set(settings)) => {
             changed.setup.set_all(&settings)?;
             retain(&mut changed, |statement| remove_settings(statement, &settings));
+            [recording, &changed].map(|run| name_by_settings(run, &settings))
         }
         Line::Act(Statement::Break(rules)) => {
             rules.iter().for_each(|rule| changed.setup.rules.break_rule(*rule));
+            [recording, &changed].map(|run| name_by_rules(run, &rules))
         }
         Line::Act(Statement::Mend(rules)) => {
             rules.iter().for_each(|rule| changed.setup.rules.mend(*rule));
             retain(&mut changed, |statement| remove_rules(statement, &rules));
+            [recording, &changed].map(|run| name_by_rules(run, &rules))
         }
-        Line::Seed(seed) => changed.setup.seed = seed,
+        Line::Seed(seed) => {
+            changed.setup.seed = seed;
+            [recording.setup.seed, seed].map(|seed| phrase!("compare.with", line = format!("seed {seed}")))
+        }
         _ => return Err(expected.into()),
+    };
+    Ok((changed, titles))
+}
+
+fn name_by_rules(run: &Recording, rules: &[Rule]) -> Phrase {
+    let in_force = run.ever_broken();
+    match rules.iter().all(|rule| in_force.keep(*rule)) {
+        true => phrase!("compare.rule.on", n = rules.len()),
+        false => phrase!("compare.rule.off", n = rules.len()),
     }
-    Ok(changed)
+}
+
+/// Names the last value that a run gives to each of the compared settings.
+fn name_by_settings(run: &Recording, compared: &[Setting]) -> Phrase {
+    let mut values = script::settings::all(&run.setup.settings, run.setup.rules).to_vec();
+    for act in run.acts.iter() {
+        if let Statement::Set(later) = &act.statement {
+            values.extend_from_slice(later);
+        }
+    }
+    let find_last =
+        |setting: &Setting| values.iter().rfind(|it| discriminant(*it) == discriminant(setting)).copied();
+    phrase!("compare.with", line = Slot::list(compared.iter().filter_map(find_last)))
 }
 
 /// Lets `keep` edit each statement, and drops those for which it returns false.
@@ -118,8 +144,8 @@ fn compare(model: &Model, other: OtherRun) -> Result<Option<RunComparison>, Stri
             ([model.branches.name().into(), branch.name.clone()], (*branch.run).clone(), branch.latest)
         }
         OtherRun::Changed(line) => {
-            let names = [phrase!("compare.without"), phrase!("compare.with", line = line.as_str())];
-            (names.map(|name| name.to_string()), with_change(own, line)?, model.latest)
+            let (run, titles) = with_change(own, line)?;
+            (titles.map(|title| title.to_string()), run, model.latest)
         }
     };
     let last_statement = own.acts.iter().chain(run.acts.iter()).map(|act| act.at).max().unwrap_or_default();
@@ -149,6 +175,7 @@ fn compare(model: &Model, other: OtherRun) -> Result<Option<RunComparison>, Stri
         plays_on: false,
         edition: 0,
         told: Default::default(),
+        harms: Default::default(),
         modified,
     };
     // The end of that time would be after its captions.
@@ -159,7 +186,8 @@ fn compare(model: &Model, other: OtherRun) -> Result<Option<RunComparison>, Stri
 
 /// Returns a label naming the rules that are off at any point in the run.
 fn broken_rules_label(recording: &Recording) -> Option<String> {
-    words::modified(recording.ever_broken())
+    let rules: Vec<Rule> = recording.ever_broken().broken().collect();
+    (!rules.is_empty()).then(|| phrase!("fault.rule", rule = Slot::rule_names(&rules)).to_string())
 }
 
 /// The size of one run's diagram in SVG units: its width, and the minimum total height of its rows.

@@ -236,7 +236,7 @@ fn compared_branches_share_a_playhead() {
     assert!(model.beside.as_ref().unwrap().at > before.at);
 
     update(&mut model, Msg::Beside(CompareMsg::With("set latency=40..60ms".into())));
-    assert_eq!(model.beside.as_ref().unwrap().names[1], "with set latency=40..60ms");
+    assert_eq!(model.beside.as_ref().unwrap().names[1], "With latency=40..60ms");
     update(&mut model, Msg::Beside(CompareMsg::With("kill S1".into())));
     assert!(model.said_beside.starts_with("A setting, a rule or a seed is expected"));
 }
@@ -335,8 +335,7 @@ fn run_can_be_compared_with_a_restored_rule_or_another_setting() {
     for line in ["break persist-vote", "set latency=40ms", "run 300ms"] {
         command::run_command_line(&mut model, line);
     }
-    for (line, name) in [("mend persist-vote", "with mend persist-vote"), ("latency=5ms", "with latency=5ms")]
-    {
+    for (line, name) in [("mend persist-vote", "With the rule"), ("latency=5ms", "With latency=5ms")] {
         update(&mut model, Msg::Beside(CompareMsg::With(line.into())));
         assert_eq!(model.said_beside, "");
         let beside = model.beside.clone().unwrap();

@@ -144,3 +144,34 @@ fn a_damaged_bookmark_opens_what_it_can() {
         assert_eq!(model.said_beside, "");
     }
 }
+
+#[test]
+fn figure_8_loses_a_saved_write_only_without_the_rule() {
+    let mut model = open_scenario("figure-8");
+    compare(&mut model, "break commit-own-term");
+    let end = shown(&model).end;
+    update(&mut model, Msg::Beside(CompareMsg::Seek(end)));
+    let both = shown(&model);
+    assert_eq!(both.names, ["With the rule", "Without the rule"]);
+    assert_eq!(
+        both.harms,
+        [None, Some("Leader Completeness is broken. x = 2 was saved, and then lost.".into())]
+    );
+    assert_eq!(
+        both.players.each_ref().map(|it| crate::facts::lost_entries(&it.checked().cluster).len()),
+        [0, 1]
+    );
+}
+
+#[test]
+fn each_side_is_titled_by_its_own_setting_or_rule() {
+    let mut model = open_script("cluster 3\nseed 3\nrun 1s\nset prevote=on\nbreak keep-vote");
+    for (change, titles) in [
+        ("prevote=off", ["With prevote=on", "With prevote=off"]),
+        ("seed 7", ["With seed 3", "With seed 7"]),
+        ("mend keep-vote", ["Without the rule", "With the rule"]),
+    ] {
+        compare(&mut model, change);
+        assert_eq!(shown(&model).names, titles);
+    }
+}

@@ -119,7 +119,7 @@ fn what_if_opens_a_new_run_before_the_event_and_saves_the_old_one() {
     model.errands.clear();
     ask(&mut model, ExplainMsg::WhatIfNot(Rule::MajorityElects));
 
-    assert_eq!(model.runs.name, "Run 1 without majority-elects");
+    assert_eq!(model.runs.name, "Run 1 without “a majority elects”");
     assert_eq!(model.errands, [SideEffect::KeepText { name: "Run 1".into(), text }, SideEffect::KeepRun]);
     assert!(!model.frame.cluster.rules.keep(Rule::MajorityElects));
     assert_eq!(

@@ -61,9 +61,9 @@ fn result_opens_as_a_story_with_a_close_up_of_the_mistake() {
             .starts_with("Tried 60 runs. Found a run of 2 events")
     );
     let text = status_after(&mut model, WorkerReport::Over(100));
-    assert!(text.starts_with("Found in 100 runs: 2 events without majority-elects."), "{text}");
+    assert!(text.starts_with("Found in 100 runs: 2 events without “a majority elects”."), "{text}");
     assert!(model.errands.contains(&SideEffect::EndSearch));
-    assert_eq!(model.runs.name, "Without majority-elects");
+    assert_eq!(model.runs.name, "Without “a majority elects”");
     assert!(!model.playback.playing && model.frame.violations.is_empty());
     assert!(!model.frame.cluster.rules.keep(Rule::MajorityElects), "it is marked as modified Raft");
     assert_eq!((notes::slide(&model).number, model.screen.tool()), (1, None));
@@ -147,5 +147,5 @@ fn result_does_not_replace_an_unsaved_run() {
     assert!(matches!(model.searching.latest, Some((_, SearchStatus::Waits { .. }))));
     update(&mut model, Msg::Runs(crate::ui::state::tools::runs::RunsMsg::Kept(Ok(Vec::new()))));
     step(&mut model, SearchMsg::Take);
-    assert_eq!(model.runs.name, "Without majority-elects");
+    assert_eq!(model.runs.name, "Without “a majority elects”");
 }

@@ -114,7 +114,11 @@ fn everything_that_is_not_normal_is_listed_and_undone_by_one_press() {
     ];
     lines.iter().for_each(|line| enter(&mut model, line));
     let labels = Vec::from_iter(faults::list(&model).into_iter().map(|fault| fault.label));
-    assert_eq!(labels[..2], ["Rule off: commit-own-term", "S2 is paused"], "faults come before settings");
+    assert_eq!(
+        labels[..2],
+        ["Rule off: “count only this term's entries”", "S2 is paused"],
+        "faults come before settings"
+    );
     assert!(labels.contains(&"30 % of messages get lost".into()), "{labels:?}");
     for left in (1..=lines.len()).rev() {
         let faults = faults::list(&model);

@@ -69,7 +69,7 @@ impl Title {
     pub fn of(model: &Model, link: Option<String>) -> Title {
         let cluster = &model.frame.cluster;
         let text = format!("{} · {} · {}", model.runs.name, clock::seconds(model.now), words::state(cluster));
-        Title { text, modified: words::modified(cluster.rules), link }
+        Title { text, modified: words::name_rules_off(cluster.rules), link }
     }
 }
 
@@ -243,7 +243,16 @@ mod tests {
         let model = model(&["break persist-vote"]);
         let drawn = drawing(&model, View::Logs, &palette::LIGHT).unwrap();
         let picture = svg_document(&Title::of(&model, None), &drawn, &palette::LIGHT, "");
-        assert!(picture.contains(">Modified Raft without persist-vote</text>"), "{picture}");
+        assert!(picture.contains(">Modified Raft without “write the vote to disk”</text>"), "{picture}");
+    }
+
+    #[test]
+    fn the_picture_for_slides_says_in_red_who_leads_twice() {
+        let model = model(&["break majority-elects", "timeout S2", "timeout S3", "run 5ms"]);
+        let ring = Drawing { marks: String::new(), width: 700.0, height: 400.0 };
+        let marks = stage::drawing(&ring, &model, &palette::LIGHT).marks;
+        let line = "Election Safety is broken. S2 and S3 both became leader of term 1.";
+        assert!(marks.contains(&format!(r#"fill="{}">{line}<"#, palette::LIGHT.alarm())), "{marks}");
     }
 
     #[test]

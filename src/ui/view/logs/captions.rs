@@ -50,7 +50,7 @@ struct Caption {
     has_receipt: bool,
 }
 
-/// Places the longest label of the outline that fits. It begins at the outline's corner, and grows under the names if it
+/// Places the longest label of the outline that fits. It is at a corner of the outline, and grows under the names if it
 /// must. Returns `None` if there is no outline, or no room.
 fn place_label(group: &LogGroup, edges: &Edges) -> Option<Caption> {
     let start = edges.columns[0] - OUTLINE_OFFSET;
@@ -60,7 +60,8 @@ fn place_label(group: &LogGroup, edges: &Edges) -> Option<Caption> {
     let shortest = versions.pop().filter(|text| MIN_SQUEEZE * measure(text) <= end)?;
     let text = versions.into_iter().find(|text| measure(text) <= end).unwrap_or(shortest);
     let width = measure(&text).min(end);
-    Some(Caption { text, left: start.min(end - width), width, has_receipt: false })
+    let left = if group.has_label_at_end() { end - width } else { start.min(end - width) };
+    Some(Caption { text, left, width, has_receipt: false })
 }
 
 /// Returns the versions of the remark about an entry, from long to short: those that name the entry, and those that don't.

@@ -72,7 +72,7 @@ fn head(line: &LogLine, table: &LogTable, notes: Option<&RowNotes>, outline: Opt
             if has_role {
                 <small>{ line.role }</small>
             } else {
-                <span class="out-of-sight">{ line.role }</span>{ for line.leads.then(crown) }
+                <span class="out-of-sight">{ line.role }</span>{ for line.leads.then(|| crown_for(line.role)) }
             }
             { for outline }
         </th>
@@ -252,6 +252,14 @@ pub(crate) fn describe_entry(cell: &LogCell, column: Column, conflicts: bool) ->
 /// Draws the mark of a leader.
 pub fn crown() -> Html {
     html! { <svg viewBox="-10 -14 20 15" aria-hidden="true"><path d={CROWN} /></svg> }
+}
+
+/// Draws a leader's crown, which is pale and tilted if a later term has a leader too.
+fn crown_for(role: &str) -> Html {
+    if role != phrase!("label.old_leader").text() {
+        return crown();
+    }
+    html! { <svg viewBox="-10 -14 20 15" aria-hidden="true"><path d={CROWN} opacity="0.4" transform="rotate(25 0 -7) scale(0.8)" /></svg> }
 }
 
 /// Draws the mark of the empty entry with which a leader starts.

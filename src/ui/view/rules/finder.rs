@@ -7,11 +7,12 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::tools::find::search::{
     CLUSTER_SIZES, EVENT_LIMITS, RUN_LIMITS, SearchMsg, SearchState, SearchStatus, with_separators,
 };
+use crate::words::language::name_rule;
 
 /// Renders the search's limits and status.
 pub fn view(searching: &SearchState, send: &Callback<Msg>) -> Html {
     let is_running = searching.is_running();
-    let rule = searching.latest.as_ref().map(|(rule, _)| rule.id());
+    let rule = searching.latest.as_ref().map(|(rule, _)| name_rule(*rule));
     html! {
         <section class={classes!("finder", searching.latest.is_some().then_some("begun"))} aria-label="Search">
             <div class="choices">

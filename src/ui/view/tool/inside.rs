@@ -9,6 +9,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::fold;
+use crate::facts::SavedEntries;
 use crate::raft::Time;
 use crate::story;
 use crate::story::inside::memory::Memory;
@@ -57,7 +58,7 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <>
             <div class="close-up" data-inside={close_up.server.to_string()} data-announce={(!model.playback.playing).then_some("")}>
-                <Decision close_up={close_up.clone()} uncovered={flight.map(|_| 0).or(state.uncovered)} {is_earlier} is_quiet_since={state.is_quiet_since} send={send.clone()} />
+                <Decision close_up={close_up.clone()} moment={Moment(model.frame.clone())} uncovered={flight.map(|_| 0).or(state.uncovered)} {is_earlier} is_quiet_since={state.is_quiet_since} send={send.clone()} />
             </div>
             if let Some(flight) = flight.filter(|_| model.screen.section().is_none()) {
                 <div class="actions">{ listed_buttons(action_list::of_message(flight), &send.reform(Msg::Say)) }</div>
@@ -92,6 +93,7 @@ fn details(selection: Option<Selection>, model: &Model, send: &Callback<Msg>) ->
 #[derive(Properties)]
 struct Props {
     close_up: Rc<CloseUp>,
+    moment: Moment,
     /// The number of answers to show; `None` shows all, and what follows from them.
     uncovered: Option<usize>,
     /// Whether time has passed since the decision, so that the other views show a later moment.
@@ -103,13 +105,14 @@ struct Props {
 impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         Rc::ptr_eq(&self.close_up, &other.close_up)
+            && self.moment.cluster.committed().last_index() == other.moment.cluster.committed().last_index()
             && (self.uncovered, self.is_earlier, self.is_quiet_since)
                 == (other.uncovered, other.is_earlier, other.is_quiet_since)
     }
 }
 
 #[component]
-fn Decision(Props { close_up, uncovered, is_earlier, is_quiet_since, send }: &Props) -> Html {
+fn Decision(Props { close_up, moment, uncovered, is_earlier, is_quiet_since, send }: &Props) -> Html {
     use_effect_with(*uncovered, |_| scroll_into_view(checks::NEXT_CHECK_ID));
     let has_happened = uncovered.is_none();
     let before = &close_up.before;
@@ -139,7 +142,7 @@ fn Decision(Props { close_up, uncovered, is_earlier, is_quiet_since, send }: &Pr
                     <small data-quiet="">{ remarks.into_iter().flatten().collect::<Vec<_>>().join(" · ") }</small>
                 </h3>
                 { checks }
-                { memory::view(close_up, memory.as_ref(), has_happened) }
+                { memory::view(close_up, memory.as_ref(), has_happened, &SavedEntries::of(&moment.cluster)) }
                 if has_happened { { memory::tray(close_up) }{ traffic::waiting(close_up, send) } }
             </div>
             if has_happened { { traffic::output(close_up, send) } }

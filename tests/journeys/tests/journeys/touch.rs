@@ -157,8 +157,10 @@ async fn a_rule_is_switched_off(page: &Page) {
     let before: f64 = page.eval(SERVER_TOP, vec![]).await;
     page.tap("document.querySelector('#rule-one-vote-a-term')").await;
     page.tap("document.querySelector('.conditions > .btn')").await;
-    page.wait_until("document.querySelector('.not-normal')?.innerText.includes('Rule off: one-vote-a-term')")
-        .await;
+    page.wait_until(
+        "document.querySelector('.not-normal')?.innerText.includes('Rule off: “vote once a term”')",
+    )
+    .await;
     page.tap("document.querySelector('.conditions > .btn')").await;
     assert_eq!(page.eval::<f64>(SERVER_TOP, vec![]).await, before);
     page.tap_button("Switch all on").await;

@@ -84,6 +84,14 @@ impl LogGroup {
         (0..width).take_while(ends_saved).count()
     }
 
+    /// Returns whether the outline runs under the last row in all of the label's columns. The label then ends with those
+    /// columns, under the entry that it names. Otherwise it stays at the left, where it touches the outline or its stem.
+    pub fn has_label_at_end(&self) -> bool {
+        self.rows
+            .last()
+            .is_some_and(|row| (0..self.count_label_columns()).all(|at| row.is_saved(at) == Some(true)))
+    }
+
     /// Returns the row from which a line leads down the table's left edge to the label, in case the last logs have nothing
     /// saved; `None` if the outline doesn't touch that edge.
     pub fn find_stem(&self) -> Option<usize> {

@@ -1,6 +1,6 @@
 //! Translates the texts of two constant tables, which hold the English themselves: the rules and the store's commands.
 
-use super::{Language, Part, Slot};
+use super::{Language, Part};
 use crate::raft::rules::{RULES, Rule};
 use crate::store::{USAGES, Usage};
 
@@ -9,7 +9,7 @@ use crate::store::{USAGES, Usage};
 pub(crate) enum TableText {
     /// What a rule says.
     Rule(Rule),
-    /// What a sentence calls a rule. In English that is its id.
+    /// A translation's name for a rule. Without a translation it is the rule's id, which the command line prints.
     RuleName(Rule),
     /// What a command does.
     Summary(&'static Usage),
@@ -49,13 +49,5 @@ impl Language {
             Some([Part::Text(text)]) => text,
             _ => english,
         }
-    }
-}
-
-impl Slot {
-    /// Creates a list of the names of rules, in the current language.
-    #[doc(hidden)] // internal
-    pub fn rule_names(rules: &[Rule]) -> Slot {
-        Slot::list(rules.iter().map(|rule| TableText::RuleName(*rule).text()))
     }
 }

@@ -6,13 +6,15 @@ mod found_run;
 mod harm;
 mod mistake_caption;
 mod mistakes;
+mod network;
 mod overwrite;
 mod staging;
 #[cfg(test)]
 mod tests;
 
+use crate::facts::lost_entries;
 use crate::raft::rules::Rule;
-use crate::recording::Recording;
+use crate::recording::{Player, Recording};
 use crate::ui::state::model::inside::Inside;
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::screen::Screen;
@@ -26,8 +28,20 @@ use found_run::FoundRun;
 pub(crate) fn write_story(found: &Recording, rule: Rule) -> Option<String> {
     let run = list_harms(rule).into_iter().rev().find_map(|harm| FoundRun::of(found, harm))?;
     let record = |run: &FoundRun| staging::record(run, &captions::write(run, rule)?);
-    let player = overwrite::extend(&run, 0).as_ref().and_then(record).or_else(|| record(&run))?;
+    let extend = |run: &FoundRun| record(&overwrite::extend(run, 0)?);
+    let mut player = extend(&run).or_else(|| record(&run))?;
+    if !loses_write(&player) {
+        player = overwrite::fill_empty_entries(&run)
+            .as_ref()
+            .and_then(extend)
+            .filter(loses_write)
+            .unwrap_or(player);
+    }
     Some(player.recording().to_script(player.now()))
+}
+
+fn loses_write(player: &Player) -> bool {
+    lost_entries(&player.checked().cluster).iter().any(|entry| entry.request().is_some())
 }
 
 /// Opens the close-up at the caption where the missing rule would have stepped in, and closes it at the story's other captions.

@@ -3,13 +3,13 @@
 use crate::raft::Time;
 use crate::story::Narration;
 use crate::story::card::Card;
+use crate::story::harm::write_red_line;
 use crate::story::second_line::{SecondLine, Topic};
 use crate::ui::state::first_screen::guide::{awaits_play, shows_headline};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::layout::Narrator;
-use crate::why::{RootCause, explain_main_problem};
 use crate::words::join_sentences;
-use crate::words::language::{Slot, phrase};
+use crate::words::language::phrase;
 
 /// The time to read one byte of a line, in milliseconds. A Chinese character has three bytes, and takes that much longer.
 const READING_MS_PER_BYTE: f64 = 50.0;
@@ -33,8 +33,8 @@ pub(crate) fn choose(model: &Model, narration: &Narration, card: Option<&Card>) 
     if model.learning.is_asking() {
         SecondLine::default()
     } else if has_alarm(model) {
-        let meaning = name_guilty_rule(model).unwrap_or_else(|| narration.meaning.clone());
-        SecondLine { topic: Topic::BrokenGuarantee, text: health(meaning) }
+        let text = write_red_line(cluster, &model.frame.violations, model.player.events());
+        SecondLine { topic: Topic::BrokenGuarantee, text: text.unwrap_or_default() }
     } else if awaits_play(model) {
         SecondLine { topic: Topic::Pause, text: phrase!("time.awaits_play").to_string() }
     } else if !matches!(narrator, None | Some(Narrator::Card | Narrator::Script)) {
@@ -46,22 +46,6 @@ pub(crate) fn choose(model: &Model, narration: &Narration, card: Option<&Card>) 
     } else {
         SecondLine::of(cluster, narration, card)
     }
-}
-
-/// Names the rule without which a guarantee was broken; `None` unless one rule is to blame. The narration also quotes the
-/// rule, which doesn't fit on a phone, and is left to *Why?*.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-fn name_guilty_rule(model: &Model) -> Option<String> {
-    let cluster = &model.frame.cluster;
-    let explanation = explain_main_problem(cluster, &model.frame.violations, model.player.events())?;
-    let RootCause::Rules(rules) = explanation.root_cause else { return None };
-    let &[rule] = &rules[..] else { return None };
-    let id = Slot::rule_names(&rules);
-    let sentence = match cluster.rules.keep(rule) {
-        true => phrase!("story.broken.rule.past", id = id),
-        false => phrase!("story.broken.rule", id = id),
-    };
-    Some(sentence.to_string())
 }
 
 /// The line on the screen. While the run plays, a reason stays until it has been read, and the next line waits.

@@ -17,7 +17,7 @@ use crate::ui::state::first_screen::stage::network::{
 };
 use crate::ui::state::model::Model;
 use crate::ui::state::time::notes;
-use crate::words::language::{Phrase, Slot, phrase};
+use crate::words::language::{Phrase, Slot, name_rule, phrase};
 
 /// The write time with which the search stops disks.
 const NEVER: Micros = Micros::millis(3_600_000);
@@ -139,6 +139,6 @@ fn others(cluster: &Cluster) -> Vec<Fault> {
     let rules = cluster
         .rules
         .broken()
-        .map(|rule| (phrase!("fault.rule", rule = rule.id().to_string()), vec![Statement::Mend(vec![rule])]));
+        .map(|rule| (phrase!("fault.rule", rule = name_rule(rule)), vec![Statement::Mend(vec![rule])]));
     held.into_iter().chain(rules).collect()
 }

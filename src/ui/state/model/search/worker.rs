@@ -53,11 +53,13 @@ pub struct BestRun {
 impl SearchRequest {
     /// Converts the request to a search task.
     pub fn task(&self) -> Task {
+        // Two servers are enough for two leaders, but neither leader then has a follower with which to commit a write.
+        let needs_follower = matches!(self.rule, Rule::StepDown | Rule::OneVoteATerm | Rule::MajorityElects);
         Task {
             rule: Some(self.rule),
             kept: false,
             target: protected_invariant(self.rule),
-            servers: self.servers,
+            servers: self.servers.or(needs_follower.then_some(3)),
             actions: self.actions,
             budget: self.budget,
             seed: self.seed,

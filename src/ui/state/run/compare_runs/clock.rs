@@ -5,6 +5,7 @@ use std::rc::Rc;
 use super::captions;
 use crate::raft::Time;
 use crate::recording::Player;
+use crate::story::harm::write_red_line;
 use crate::story::narrate_run;
 use crate::story::turning::stops::{AutomaticStop, Outcome, Position, moment_of};
 use crate::ui::base::direction::Direction;
@@ -221,12 +222,17 @@ impl RunComparison {
     /// Gives each run the sentence about its whole cluster.
     fn describe(&mut self) {
         self.edition = self.edition.wrapping_add(1);
-        self.told = self.players.each_ref().map(|player| {
+        for (side, player) in self.players.iter().enumerate() {
             let frame = player.frame();
             let narration = narrate_run(&frame.cluster, &frame.violations, player.events());
-            // The headline assumes that all of Raft's rules are on.
-            if frame.cluster.rules.are_modified() { narration.verdict } else { narration.headline }
-        });
+            self.harms[side] = write_red_line(&frame.cluster, &frame.violations, player.events());
+            self.told[side] = match &self.harms[side] {
+                Some(harm) => harm.clone(),
+                // The headline assumes that all of Raft's rules are on.
+                None if frame.cluster.rules.are_modified() => narration.meaning,
+                None => narration.headline,
+            };
+        }
     }
 
     fn toggle(&mut self, view: ComparedView) {

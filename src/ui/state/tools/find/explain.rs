@@ -19,7 +19,7 @@ use crate::ui::state::time::playhead::{Playhead, playhead};
 use crate::ui::state::time::seek::sync_with_player;
 use crate::why::{self, Subject};
 use crate::words;
-use crate::words::language::{Slot, phrase};
+use crate::words::language::{Slot, name_rule, phrase};
 
 pub use crate::ui::state::model::explain::{ExplainMsg, OpenExplanation};
 
@@ -116,7 +116,7 @@ fn seek_to_cause(playhead: &mut Playhead, event: EventId) {
 fn replay_without_rule(model: &mut Model, rule: Rule) {
     let Some(event) = model.asked.as_ref().and_then(|asked| asked.why.event) else { return };
     if rule.info().breaks.is_none() {
-        return model.telling.refuse(model.now, &format!("{} cannot be switched off.", rule.id()));
+        return model.telling.refuse(model.now, &format!("{} cannot be switched off.", name_rule(rule)));
     }
     model.playback.pause(Pause::Waiting);
     model.screen.close_tool();
@@ -126,7 +126,7 @@ fn replay_without_rule(model: &mut Model, rule: Rule) {
         return statements::apply_from_ui(model, Statement::Break(vec![rule]));
     }
     let latest = model.latest;
-    if !autosave::branch_off(model, &format!("without {}", rule.id())) {
+    if !autosave::branch_off(model, &format!("without {}", name_rule(rule))) {
         return;
     }
     // The captions no longer hold without the rule.

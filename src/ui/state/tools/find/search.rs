@@ -13,7 +13,7 @@ use crate::ui::state::model::msg::SideEffect;
 use crate::ui::state::model::search::worker::{SearchRequest, WorkerReport};
 use crate::ui::state::time::notes;
 use crate::ui::state::tools::runs::{self, RunsMsg};
-use crate::words::language::phrase;
+use crate::words::language::{name_rule, phrase};
 
 pub use crate::ui::state::model::search::{
     CLUSTER_SIZES, EVENT_LIMITS, RUN_LIMITS, SearchMsg, SearchState, SearchStatus, with_separators,
@@ -88,7 +88,7 @@ fn open_result(model: &mut Model) {
         SearchStatus::Tries { runs, best: Some(best) } | SearchStatus::Waits { runs, best } => (runs, best),
         _ => return,
     };
-    let name = phrase!("found.name", rule = rule.id().to_string()).to_string();
+    let name = phrase!("found.name", rule = name_rule(rule)).to_string();
     let story = Recording::of_text(&best.text).ok().and_then(|(found, _)| write_story(&found, rule));
     let text = story.as_ref().unwrap_or(&best.text).clone();
     runs::change(model, RunsMsg::Opened { name: model.runs.unique_name(&name), text: Ok(text) });

@@ -159,7 +159,8 @@ fn draw_outline(table: &LogTable, group: &LogGroup, top: f64, palette: &Palette)
         return String::new();
     };
     let width = measure(label);
-    let left = x(0).min(end - width).max(0.0);
+    let rightmost = (end - width).max(0.0);
+    let left = if group.has_label_at_end() { rightmost } else { x(0).min(rightmost) };
     let bottom = y(group.rows.len());
     let outline = group.trace_outline(&|columns, rows| format!("{} {}", x(columns), y(rows)));
     let stem = group.find_stem().map(|row| format!("M{} {}V{bottom}", x(0), y(row))).unwrap_or_default();

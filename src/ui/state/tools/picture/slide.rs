@@ -34,7 +34,7 @@ impl Caption {
         self.lines.len() as f64 * self.font_size * LINE_SPACING
     }
 
-    fn draw(&self, Palette { ink, .. }: &Palette) -> String {
+    fn draw(&self, ink: &str) -> String {
         let size = self.font_size;
         let draw_line = |(nth, line): (usize, &String)| {
             let y = size * (1.0 + nth as f64 * LINE_SPACING);
@@ -77,8 +77,17 @@ pub(crate) fn with_caption(drawing: &Drawing, caption: &str, palette: &Palette) 
     let caption = Caption::fit(caption, drawing.width);
     let top = caption.height() + MARGIN;
     let marks =
-        format!(r#"{}<g transform="translate(0 {top})">{}</g>"#, caption.draw(palette), drawing.marks);
+        format!(r#"{}<g transform="translate(0 {top})">{}</g>"#, caption.draw(palette.ink), drawing.marks);
     Drawing { marks, width: drawing.width, height: drawing.height + top }
+}
+
+/// Returns the drawing above the red line. Above the drawing, the line would move it in the middle of an animation.
+pub(super) fn with_red_line(drawing: &Drawing, line: &str, palette: &Palette) -> Drawing {
+    let line = Caption::fit(line, drawing.width);
+    let top = drawing.height;
+    let marks =
+        format!(r#"{}<g transform="translate(0 {top})">{}</g>"#, drawing.marks, line.draw(palette.alarm()));
+    Drawing { marks, width: drawing.width, height: top + line.height() }
 }
 
 /// The room that the captions and the drawings of a story need. All of its slides share it, so that nothing jumps from one
@@ -107,7 +116,7 @@ impl Room {
         let scale = ((width - MARGIN) / self.drawing_width).min((height - top) / self.drawing_height);
         let left = (width - scale * self.drawing_width) / 2.0;
         let top = top + (height - top - scale * self.drawing_height) / 2.0;
-        let caption = Caption::fit(caption, width).draw(palette);
+        let caption = Caption::fit(caption, width).draw(palette.ink);
         let marks = format!(
             r#"{caption}<g transform="translate({left} {top}) scale({scale})">{}</g>"#,
             drawing.marks

@@ -5,9 +5,10 @@ use std::fmt::Write;
 use crate::recording::Frame;
 use crate::store::shown;
 use crate::story::data::{Data, Sight};
+use crate::story::harm::write_red_line;
 use crate::ui::state::model::Model;
 use crate::ui::state::tools::picture::palette::Palette;
-use crate::ui::state::tools::picture::{Drawing, escape_xml, logs};
+use crate::ui::state::tools::picture::{Drawing, escape_xml, logs, slide};
 use crate::words::language::phrase;
 
 const MAX_DATA_LINES: usize = 8;
@@ -45,7 +46,11 @@ pub(crate) fn drawing(ring: &Drawing, model: &Model, palette: &Palette) -> Drawi
         heading(phrase!("data.title").text(), data_top),
         place(&data, ring.width, data_top),
     ];
-    Drawing { marks: marks.concat(), width: ring.width + logs.width.max(data.width), height }
+    let stage = Drawing { marks: marks.concat(), width: ring.width + logs.width.max(data.width), height };
+    match write_red_line(&model.frame.cluster, &model.frame.violations, model.player.events()) {
+        Some(line) => slide::with_red_line(&stage, &line, palette),
+        None => stage,
+    }
 }
 
 /// Draws the verdict, and a line for each value with a dot for each server that holds it.

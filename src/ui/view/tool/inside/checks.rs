@@ -7,7 +7,7 @@ use crate::story::inside::rows::Row;
 use crate::story::inside::{CloseUp, messages, questions};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::figure_2;
-use crate::words::language::phrase;
+use crate::words::language::{name_rule, phrase};
 
 /// The DOM id of the check that is to be guessed next.
 pub(super) const NEXT_CHECK_ID: &str = "next-check";
@@ -69,7 +69,7 @@ fn answered(row: &Row, decides: bool, send: &Callback<Msg>) -> Html {
         .made
         .as_ref()
         .and_then(|it| it.skipped_by)
-        .map(|rule| phrase!("inside.skipped.why", rule = rule.id()).to_string());
+        .map(|rule| phrase!("inside.skipped.why", rule = name_rule(rule)).to_string());
     html! {
         <>
             if let Some(input) = &row.next_input { <li class="next-input">{ phrase!("inside.in").text() }{ ": " }{ messages::of_input(input).name }</li> }

@@ -2,10 +2,11 @@
 
 use yew::prelude::*;
 
+use crate::facts::SavedEntries;
 use crate::raft::observation::Check;
 use crate::raft::progress::{Leader, Progress};
 use crate::raft::server::{Role, Server};
-use crate::raft::{Index, ServerId};
+use crate::raft::{Index, ServerId, Term};
 use crate::sim::machine::Machine;
 use crate::sim::statement::{ClientId, DiskFault};
 use crate::store::shown;
@@ -41,13 +42,24 @@ fn name_vote(vote: Option<ServerId>) -> String {
 
 /// Draws the logs and the other state. `now` is the memory so far, or `None` if the server is down. The disk is shown as it
 /// was before the decision until `has_happened`.
-pub(super) fn view(close_up: &CloseUp, now: Option<&Memory>, has_happened: bool) -> Html {
+pub(super) fn view(
+    close_up: &CloseUp,
+    now: Option<&Memory>,
+    has_happened: bool,
+    saved: &SavedEntries,
+) -> Html {
     let machine = if has_happened { &close_up.after } else { &close_up.before };
     let disk = machine.disk.after_a_crash();
     // While the class guesses, new entries are not on their way to the disk yet, so the disk's log would only repeat the
     // first line.
     let logs = AlignedLogs::of(close_up, now, Some(&disk.log).filter(|_| has_happened));
     let before = Memory::of(&close_up.before);
+    // What a leader commits in this very decision isn't committed in the line before it, nor while the class guesses.
+    let leader = server_of(&close_up.before).filter(|it| it.is_leader()).zip(server_of(&close_up.after));
+    let truth = |index: Index, term: Term, is_believed: bool| match leader {
+        Some((before, after)) if before.commit_index < index && index <= after.commit_index => is_believed,
+        Some(_) | None => saved.contains(index, term),
+    };
     let row = |name: Phrase, read: fn(&Memory) -> String, on_disk: String| {
         let value = match now {
             Some(now) => change(&read(before.as_ref().unwrap_or(now)), &read(now)),
@@ -57,7 +69,7 @@ pub(super) fn view(close_up: &CloseUp, now: Option<&Memory>, has_happened: bool)
     };
     html! {
         <div class="server-state">
-            { aligned_logs::view(&logs) }
+            { aligned_logs::draw(&logs, &[], Some(&truth)) }
             <table class="memory" data-quiet="">
                 <tr>
                     <td></td>

@@ -4,6 +4,7 @@
 use super::found_run::FoundRun;
 use super::harm::{describe_harm, describe_overwrite};
 use super::mistakes::describe_mistake;
+use super::network::{describe_delay, describe_drops};
 use crate::check::CheckedCluster;
 use crate::facts::SavedEntries;
 use crate::raft::configuration::Configuration;
@@ -40,33 +41,40 @@ pub(super) fn write(run: &FoundRun, rule: Rule) -> Option<Vec<Caption>> {
     let decisive = run.find_decisive_step(rule)?;
     let mut captions = vec![Caption::new(0, phrase!("found.opening", rule = rule).to_string())];
     let mut untold: Vec<(Caption, Option<Goal>)> = Vec::new();
+    let mut drops = describe_drops(&run.replay_all()?, played.len());
     for (step, (event, after)) in played.iter().enumerate() {
         let is_last = step + 1 == played.len();
         // Votes and copies go without saying if the victory or the commit follows them directly.
         if let Some(reached) = find_reached_goal(event).filter(|_| !is_last && step != decisive) {
             while untold.pop_if(|(_, goal)| *goal == Some(reached)).is_some() {}
         }
-        let text = describe_step(event, &after.cluster, step == decisive);
+        let delay = describe_delay(&played, step);
+        let goal = find_served_goal(event).filter(|_| delay.is_none());
+        let text =
+            join_sentences(delay.into_iter().chain([describe_step(event, &after.cluster, step == decisive)]));
         if step == decisive {
             captions.extend(join_short(untold.drain(..).map(|(caption, _)| caption)));
             let both = [Caption::new(step + 1, text), write_mistake(rule, step, event)?];
             captions.extend(join_short(both.into_iter().filter(|caption| !caption.text.is_empty())));
         } else if !text.is_empty() && !is_last {
-            untold.push((Caption::new(step + 1, text), find_served_goal(event)));
+            untold.push((Caption::new(step + 1, text), goal));
         }
+        untold.extend(drops.remove(&step).map(|text| (Caption::new(step + 1, text), None)));
     }
     captions.extend(join_short(untold.into_iter().map(|(caption, _)| caption)));
-    let cause = describe_statement(&played.last()?.0).filter(|_| decisive + 1 < played.len());
+    let cause = describe_statement(&played.last()?.0)
+        .or_else(|| describe_delay(&played, played.len() - 1))
+        .filter(|_| decisive + 1 < played.len());
     let harm = describe_harm(rule, run, &played)?;
     captions.push(Caption::new(played.len(), join_sentences(cause.into_iter().chain([harm]))));
     if !run.aftermath.is_empty() {
-        captions.extend(write_aftermath(&run.replay_all()?, played.len())?);
+        captions.extend(write_aftermath(run, &run.replay_all()?, played.len())?);
     }
     Some(captions)
 }
 
 /// Returns the captions of the steps from `first` on, which overwrite a lost entry. Copying goes without saying by now.
-fn write_aftermath(played: &[(Event, CheckedCluster)], first: usize) -> Option<Vec<Caption>> {
+fn write_aftermath(run: &FoundRun, played: &[(Event, CheckedCluster)], first: usize) -> Option<Vec<Caption>> {
     let is_telling = |detail: &EventDetail| {
         matches!(
             detail,
@@ -81,7 +89,7 @@ fn write_aftermath(played: &[(Event, CheckedCluster)], first: usize) -> Option<V
         }
     }
     let mut captions = join_short(told.into_iter());
-    captions.push(Caption::new(played.len(), describe_overwrite(&played.last()?.1)?.to_string()));
+    captions.push(Caption::new(played.len(), describe_overwrite(run, &played.last()?.1)?.to_string()));
     Some(captions)
 }
 

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use crate::check::{CheckedCluster, Invariant};
+use crate::check::{CheckedCluster, Invariant, Violation};
 use crate::raft::rules::Rule;
 use crate::raft::{ServerId, Time};
 use crate::recording::Recording;
@@ -59,6 +59,11 @@ impl FoundRun {
             }
         }
         None
+    }
+
+    /// Returns the violation that is the harm; `None` if it hasn't happened yet.
+    pub fn find_violation<'a>(&self, checked: &'a CheckedCluster) -> Option<&'a Violation> {
+        checked.witness.violations().iter().find(|violation| violation.invariant == self.harm)
     }
 
     /// Like [`FoundRun::replay`], with the aftermath.

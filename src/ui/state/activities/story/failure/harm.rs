@@ -18,7 +18,7 @@ pub(super) fn describe_harm(
 ) -> Option<String> {
     let harm = run.harm;
     let (event, end) = played.last()?;
-    let violation = end.witness.violations().iter().find(|violation| violation.invariant == harm)?;
+    let violation = run.find_violation(end)?;
     let plain = match (harm, &violation.servers[..], violation.terms.first(), violation.index) {
         (Invariant::ElectionSafety, &[a, b], Some(&term), _) => {
             Some(phrase!("found.harm.leaders", a = a, b = b, term = term))
@@ -56,9 +56,11 @@ fn describe_loss(
 }
 
 /// Describes the lost entry that the later leader has replaced, if possible a write whose client got OK.
-pub(super) fn describe_overwrite(end: &CheckedCluster) -> Option<Phrase> {
-    let violation =
-        end.witness.violations().iter().find(|it| it.invariant == Invariant::LeaderCompleteness)?;
+pub(super) fn describe_overwrite(run: &FoundRun, end: &CheckedCluster) -> Option<Phrase> {
+    let violation = run.find_violation(end)?;
+    if run.harm == Invariant::ElectionSafety {
+        return describe_rival_writes(violation, end);
+    }
     let &s = violation.servers.first()?;
     let (entry, client) = find_worst_loss(&end.cluster, s)?;
     let commit_index = facts::running_server(&end.cluster, s)?.commit_index;
@@ -68,6 +70,17 @@ pub(super) fn describe_overwrite(end: &CheckedCluster) -> Option<Phrase> {
         None => phrase!("found.harm.replaced", s = s, index = entry.index),
     };
     Some(announce_loss(&entry.payload, loss))
+}
+
+/// Describes the different writes that two leaders of one term have committed at the same index.
+fn describe_rival_writes(violation: &Violation, end: &CheckedCluster) -> Option<Phrase> {
+    let &[s, by] = &violation.servers[..] else { return None };
+    let second = facts::running_server(&end.cluster, by)?;
+    let lost = second.log.get(second.commit_index)?;
+    let kept = facts::running_server(&end.cluster, s)?.log.get(second.commit_index)?;
+    let &c = end.cluster.clients.keys().last()?;
+    let [what, other] = [lost, kept].map(|entry| words::payload(&entry.payload));
+    (lost != kept).then(|| phrase!("found.harm.rival", what = what, s = s, c = c, by = by, other = other))
 }
 
 fn announce_loss(payload: &Payload, loss: Phrase) -> Phrase {

@@ -2,7 +2,7 @@
 //!
 //! The search stops as soon as such a leader is elected. The entry is still in other logs then, and it is often only the
 //! empty entry that begins a term. So a client's write is first added after that entry, and the new leader then goes on until it
-//! has committed another entry in the write's place.
+//! has committed another entry in the write's place. A run that ends with two leaders goes on until each has answered a write.
 
 use super::found_run::{FoundRun, run_to};
 use crate::check::{CheckedCluster, Invariant};
@@ -13,6 +13,7 @@ use crate::raft::{Index, ServerId, Term, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventId};
 use crate::sim::packet::{Body, Packet, Pattern};
+use crate::sim::settings::Setting;
 use crate::sim::statement::{ClientId, Operation, Party, ReadMode, Statement};
 use crate::store::{Command, Response};
 
@@ -24,6 +25,9 @@ const KEYS: [&str; 4] = ["x", "y", "z", "seat"];
 /// Returns the run with its aftermath; `None` if it does another harm, or if its last leader can't replace the entry.
 /// Nothing is added before the step at position `earliest`.
 pub(super) fn extend(run: &FoundRun, earliest: usize) -> Option<FoundRun> {
+    if run.harm == Invariant::ElectionSafety {
+        return write_to_both_leaders(run);
+    }
     let played = run.replay().filter(|_| run.harm == Invariant::LeaderCompleteness)?;
     let plan = Plan::of(run, &played)?;
     let first = played.iter().position(|(_, after)| after.cluster.committed().last_index() >= plan.index)?;
@@ -48,6 +52,43 @@ pub(super) fn extend(run: &FoundRun, earliest: usize) -> Option<FoundRun> {
         }
     }
     unanswered?.finish(run)
+}
+
+/// Lets each of two leaders of one term answer a write, unnoticed by the other; `None` unless both use the same index.
+fn write_to_both_leaders(run: &FoundRun) -> Option<FoundRun> {
+    let played = run.replay()?;
+    let (_, end) = played.last()?;
+    let &[first, second] = &run.find_violation(end)?.servers[..] else { return None };
+    let writer = Writer::of(run, &end.cluster)?;
+    let mut draft = Draft { checked: end.clone(), steps: run.steps.clone(), events: Vec::new() };
+    let mut write = |leader: ServerId, rival: ServerId| {
+        let servers: Vec<ServerId> = end.cluster.machines.keys().copied().filter(|id| *id != rival).collect();
+        writer.add_write(leader, &servers, false, &mut draft)
+    };
+    if write(first, second)? != write(second, first)? {
+        return None;
+    }
+    draft.finish(run)
+}
+
+/// Returns the same run with a client's write in the place of each empty entry that begins a term; `None` if it then does
+/// no harm. This is for runs that any further entry would spoil, such as Figure 8.
+pub(super) fn fill_empty_entries(run: &FoundRun) -> Option<FoundRun> {
+    let played = run.replay().filter(|_| run.harm == Invariant::LeaderCompleteness)?;
+    let writer = Writer::of(run, &played.last()?.1.cluster)?;
+    let mut filled = run.clone();
+    filled.setup.settings.set(Setting::Noop(false)).ok()?;
+    let mut draft = Draft::begin(&filled)?;
+    let mut new_ids = Vec::new();
+    for (step, (event, _)) in run.steps.iter().zip(&played) {
+        let mut sent_in = draft.repeat(step, event, &new_ids)?;
+        if let Some((leader, _)) = event.notes().find(|(_, note)| matches!(note, Note::TermBegun { .. })) {
+            let asked_in = draft.act(writer.write(&draft, leader))?;
+            sent_in = draft.act(draft.find_delivery(|packet| packet.sent_in == asked_in)?)?;
+        }
+        new_ids.push((event.id, sent_in));
+    }
+    Some(FoundRun { aftermath: Vec::new(), ..draft.finish(&filled)? })
 }
 
 /// Returns the lost entry that matters most, with the client that got OK for it, if there is one. An entry counts once
@@ -107,24 +148,17 @@ struct Plan<'a> {
     committer: ServerId,
     /// The later leader that lacks it.
     successor: ServerId,
-    key: &'static str,
-    /// A client that the run doesn't use. Those with higher ids are free too.
-    client: ClientId,
+    writer: Writer,
 }
 
 impl<'a> Plan<'a> {
     fn of(run: &'a FoundRun, played: &'a [(Event, CheckedCluster)]) -> Option<Plan<'a>> {
         let (_, end) = played.last()?;
-        let violation = end.witness.violations().iter().find(|violation| violation.invariant == run.harm)?;
+        let violation = run.find_violation(end)?;
         let &[successor, committer] = &violation.servers[..] else { return None };
-        let is_used = |key: &str| {
-            let mut statements = run.steps.iter().map(|(_, statement)| statement);
-            statements.any(|it| matches!(it, Statement::Ask { operation, .. } if operation.command.key() == key.as_bytes()))
-        };
-        let key = KEYS.into_iter().find(|key| !is_used(key))?;
-        let client = ClientId(end.cluster.clients.keys().last().map_or(1, |last| last.0 + 1));
+        let writer = Writer::of(run, &end.cluster)?;
         let &[_, term, _] = &violation.terms[..] else { return None };
-        Some(Plan { run, played, index: violation.index?, term, committer, successor, key, client })
+        Some(Plan { run, played, index: violation.index?, term, committer, successor, writer })
     }
 
     /// Returns whether a server's log has the entry that is in danger.
@@ -141,23 +175,13 @@ impl<'a> Plan<'a> {
     /// Plays the run with an addition after the step at `position`, and then its aftermath. After the step at `padding`,
     /// the successor gets a write that it copies to nobody.
     fn play(&self, addition: Addition, position: usize, padding: Option<usize>) -> Option<Draft> {
-        let mut draft = Draft {
-            checked: CheckedCluster::new(&self.run.setup).ok()?,
-            steps: Vec::new(),
-            events: Vec::new(),
-        };
+        let mut draft = Draft::begin(self.run)?;
         let mut new_ids = Vec::new();
         let mut index = self.index;
-        for (step, (at, statement)) in self.run.steps.iter().enumerate() {
-            run_to(&mut draft.checked, *at);
-            let event = &self.played[step].0;
-            let statement = match &event.handled {
-                Some(packet) => draft.redirect(statement, packet, &new_ids)?,
-                None => statement.clone(),
-            };
-            new_ids.push((event.id, draft.act(statement)?));
+        for (step, (event, _)) in self.played.iter().enumerate() {
+            new_ids.push((event.id, draft.repeat(&self.run.steps[step], event, &new_ids)?));
             if Some(step) == padding {
-                let since = draft.act(self.write(self.find_free_client(&draft), self.successor))?;
+                let since = draft.act(self.writer.write(&draft, self.successor))?;
                 while let Some(next) = draft.find_next_step(since, &[self.successor]) {
                     draft.act(next)?;
                 }
@@ -187,33 +211,11 @@ impl<'a> Plan<'a> {
                 }
                 Some(draft.checked.cluster.committed().last_index())
             }
-            Addition::WriteToHolders | Addition::WriteToOthers => self.add_write(&servers, false, draft),
-            Addition::WriteToNobody => self.add_write(&servers, true, draft),
-        }
-    }
-
-    /// Lets a client write until it gets OK, and returns the index of its entry.
-    fn add_write(&self, servers: &[ServerId], loses_entries: bool, draft: &mut Draft) -> Option<Index> {
-        facts::leadership(&draft.checked.cluster, self.committer)?;
-        let client = self.find_free_client(draft);
-        let since = draft.act(self.write(client, self.committer))?;
-        for _ in 0..MAX_ADDED_STEPS {
-            let call = draft.checked.cluster.clients[&client].latest()?;
-            if call.end.is_some() {
-                return facts::Trace::of(&draft.checked.cluster, client, call).committed_at;
+            Addition::WriteToHolders | Addition::WriteToOthers => {
+                self.writer.add_write(self.committer, &servers, false, draft)
             }
-            let has_entries = |packet: &&Packet| {
-                packet.sent_in >= since
-                    && matches!(packet.message(), Some(Message::AppendEntries(it)) if !it.entries.is_empty())
-            };
-            let loss = draft.packets().filter(|_| loses_entries).find(has_entries);
-            let loss = loss.map(|packet| Statement::Drop(Pattern::Number(packet.id)));
-            // The answer goes first, so that the story doesn't wait for further copies.
-            let answer = draft.find_delivery(|packet| packet.to == client.into());
-            let next = answer.or(loss).or_else(|| draft.find_next_step(since, servers));
-            draft.act(next.unwrap_or(Statement::Beat(self.committer)))?;
+            Addition::WriteToNobody => self.writer.add_write(self.committer, &servers, true, draft),
         }
-        None
     }
 
     /// Lets the successor go on until it has committed another entry at this index, or has stepped down.
@@ -231,12 +233,61 @@ impl<'a> Plan<'a> {
             }
             facts::leadership(cluster, self.successor)?;
             let needs_entry = leader.log.last_index() < index || leader.log.last_term() < leader.current_term;
-            let write = || needs_entry.then(|| self.write(self.find_free_client(draft), self.successor));
+            let write = || needs_entry.then(|| self.writer.write(draft, self.successor));
             let is_down =
                 |id: &&ServerId| cluster.machines[id].host.is_none() && !cluster.machines[id].disk.wiped;
             let restart = || servers.iter().find(is_down).map(|id| Statement::Start(*id));
             let next = draft.find_next_step(since, &servers).or_else(write).or_else(restart);
             draft.act(next.unwrap_or(Statement::Beat(self.successor)))?;
+        }
+        None
+    }
+}
+
+/// The source of the writes that are added to a run.
+struct Writer {
+    key: &'static str,
+    /// A client that the run doesn't use. Those with higher ids are free too.
+    client: ClientId,
+}
+
+impl Writer {
+    fn of(run: &FoundRun, end: &Cluster) -> Option<Writer> {
+        let is_used = |key: &str| {
+            let mut statements = run.steps.iter().map(|(_, statement)| statement);
+            statements.any(|it| matches!(it, Statement::Ask { operation, .. } if operation.command.key() == key.as_bytes()))
+        };
+        let key = KEYS.into_iter().find(|key| !is_used(key))?;
+        let client = ClientId(end.clients.keys().last().map_or(1, |last| last.0 + 1));
+        Some(Writer { key, client })
+    }
+
+    /// Lets a client write until it gets OK, and returns the index of its entry.
+    fn add_write(
+        &self,
+        leader: ServerId,
+        servers: &[ServerId],
+        loses_entries: bool,
+        draft: &mut Draft,
+    ) -> Option<Index> {
+        facts::leadership(&draft.checked.cluster, leader)?;
+        let client = self.find_free_client(draft);
+        let since = draft.act(self.write(draft, leader))?;
+        for _ in 0..MAX_ADDED_STEPS {
+            let call = draft.checked.cluster.clients[&client].latest()?;
+            if call.end.is_some() {
+                return facts::Trace::of(&draft.checked.cluster, client, call).committed_at;
+            }
+            let has_entries = |packet: &&Packet| {
+                packet.sent_in >= since
+                    && matches!(packet.message(), Some(Message::AppendEntries(it)) if !it.entries.is_empty())
+            };
+            let loss = draft.packets().filter(|_| loses_entries).find(has_entries);
+            let loss = loss.map(|packet| Statement::Drop(Pattern::Number(packet.id)));
+            // The answer goes first, so that the story doesn't wait for further copies.
+            let answer = draft.find_delivery(|packet| packet.to == client.into());
+            let next = answer.or(loss).or_else(|| draft.find_next_step(since, servers));
+            draft.act(next.unwrap_or(Statement::Beat(leader)))?;
         }
         None
     }
@@ -247,7 +298,8 @@ impl<'a> Plan<'a> {
     }
 
     /// Returns a write. Each added client writes once, and the values count up from 1.
-    fn write(&self, client: ClientId, leader: ServerId) -> Statement {
+    fn write(&self, draft: &Draft, leader: ServerId) -> Statement {
+        let client = self.find_free_client(draft);
         let value = (1 + client.0 - self.client.0).to_string();
         let command = Command::Set { key: self.key.into(), value: value.into(), ttl: None };
         let operation = Operation { command, at: Some(leader), how: ReadMode::AsSet, revision: None };
@@ -259,11 +311,30 @@ impl<'a> Plan<'a> {
 struct Draft {
     checked: CheckedCluster,
     steps: Vec<(Time, Statement)>,
-    /// The event of each step.
+    /// The event of each added step.
     events: Vec<Event>,
 }
 
 impl Draft {
+    fn begin(run: &FoundRun) -> Option<Draft> {
+        Some(Draft { checked: CheckedCluster::new(&run.setup).ok()?, steps: Vec::new(), events: Vec::new() })
+    }
+
+    /// Adds a step of the found run, in which it caused `event`, and returns its new event.
+    fn repeat(
+        &mut self,
+        (at, statement): &(Time, Statement),
+        event: &Event,
+        new_ids: &[(EventId, EventId)],
+    ) -> Option<EventId> {
+        run_to(&mut self.checked, *at);
+        let statement = match &event.handled {
+            Some(packet) => self.redirect(statement, packet, new_ids)?,
+            None => statement.clone(),
+        };
+        self.act(statement)
+    }
+
     /// Adds a step and returns its event; `None` if the step is refused.
     fn act(&mut self, statement: Statement) -> Option<EventId> {
         let event = self.checked.act(&statement).ok()?.into_iter().next()?;

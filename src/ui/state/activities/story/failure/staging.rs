@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 
 use super::captions::Caption;
 use super::found_run::FoundRun;
+use super::harm::describe_overwrite;
 use crate::raft::{Micros, Time};
 use crate::recording::Player;
 use crate::sim::packet::{MessageId, Pattern};
@@ -46,7 +47,7 @@ fn record_with(latency: Micros, run: &FoundRun, captions: &[Caption]) -> Option<
         add_notes(&mut player, captions, position + 1)?;
     }
     let end = player.checked();
-    let is_complete = run.aftermath.is_empty() || end.cluster.has_lost_committed_entry();
+    let is_complete = run.aftermath.is_empty() || describe_overwrite(run, end).is_some();
     (end.witness.violated(run.harm) && is_complete).then_some(player)
 }
 

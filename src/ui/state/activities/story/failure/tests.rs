@@ -5,11 +5,12 @@ use crate::check::Invariant;
 use crate::raft::note::Note;
 use crate::raft::rules::RULES;
 use crate::raft::{Micros, ServerId};
-use crate::recording::Player;
 use crate::sim::event::{Event, Trigger};
 use crate::sim::packet::Pattern;
 use crate::sim::settings::Setting;
 use crate::sim::statement::{Setup, Statement};
+use crate::story::data::{Data, Sight};
+use crate::story::harm::write_red_line;
 use crate::words::language::{Language, phrase};
 
 const HOUR: Micros = Micros::millis(3_600_000);
@@ -73,6 +74,10 @@ fn every_rule_has_a_story_with_one_mistake_that_ends_with_the_harm() {
         let player = play(&story);
         assert_eq!(crate::story::audit::check_pictures(&player), Ok(()), "{}", info.id);
         let captions = list_captions(&player);
+        let end = player.frame();
+        let red_line = write_red_line(&end.cluster, &end.violations, player.events()).expect(info.id);
+        println!("{}: {captions:#?} {red_line}", info.id);
+        assert!(captions.iter().chain([&red_line]).all(|text| !text.contains(info.id)), "{red_line}");
         assert_eq!(
             captions.iter().filter(|it| it.contains("would have stepped in")).count(),
             1,
@@ -211,6 +216,40 @@ fn a_write_is_added_before_the_commit_if_a_copy_is_already_gone_by_then() {
         list_captions(&story).last().unwrap(),
         "The write SET x 1 is lost! c1 got OK for it, but S2 has saved another entry in its place."
     );
+}
+
+fn tell(rule: Rule) -> Player {
+    play(&write_story(&read_run(rule), rule).unwrap())
+}
+
+#[test]
+fn two_leaders_go_on_until_each_has_answered_a_write() {
+    let captions = list_captions(&tell(Rule::OneVoteATerm));
+    assert!(captions[1].contains("drops the news of term 1 on its way to S3."), "{captions:?}");
+    assert_eq!(
+        captions.last().unwrap(),
+        "The write SET x 2 is lost on S1! c2 got OK for it from S3, but S1 has saved SET x 1 in its place."
+    );
+}
+
+#[test]
+fn counting_an_older_terms_copies_loses_a_write_whose_first_copies_were_dropped() {
+    let story = tell(Rule::CommitOwnTerm);
+    let text = list_captions(&story).join(" ");
+    assert!(text.contains("The network drops entry 1 on its way to S1 and S2."), "{text}");
+    assert!(text.contains("The write SET x 1 is lost!"), "{text}");
+    let data = Data::of(&story.checked().cluster, true, &Sight { lines: 9, ..Sight::default() });
+    let lost = data.lines.iter().filter(|line| line.remark == "lost write");
+    assert_eq!(
+        lost.map(|line| (line.value.as_deref(), &line.holders[..])).collect::<Vec<_>>(),
+        [(Some("1"), &[ServerId(1)][..])]
+    );
+}
+
+#[test]
+fn only_a_message_that_is_held_back_is_called_delayed() {
+    let count = |rule| list_captions(&tell(rule)).concat().matches("A delayed message").count();
+    assert_eq!([Rule::CountOwnTermVotes, Rule::OneVoteATerm].map(count), [1, 0]);
 }
 
 /// Returns English and each translation of the course.
