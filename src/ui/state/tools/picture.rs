@@ -214,6 +214,15 @@ mod tests {
     }
 
     #[test]
+    fn long_logs_do_not_shrink_a_slide() {
+        let model = model(&["run until leader within 5s", "load c1 rate=20/s", "run 1s"]);
+        let ring = Drawing { marks: String::new(), width: 610.0, height: 540.0 };
+        let fits = |drawn: Drawing| drawn.width < f64::from(slide::SLIDE_WIDTH);
+        assert!(fits(stage::for_projector(&ring, &model, &palette::LIGHT)));
+        assert!(!fits(stage::drawing(&ring, &model, &palette::LIGHT)));
+    }
+
+    #[test]
     fn the_title_has_the_run_name_time_and_link() {
         let model = model(&["run 250ms"]);
         let drawn = Drawing { marks: String::new(), width: 700.0, height: 100.0 };

@@ -183,7 +183,7 @@ impl Job {
         while let Some(shot) = self.next_shot(&mut film).await? {
             let ring = self.studio.draw_ring(film.model(), &shot).await.ok_or(Failure::Cancelled)?;
             let slide =
-                room.draw_slide(&stage::drawing(&ring, film.model(), palette), &shot.caption, palette);
+                room.draw_slide(&stage::for_projector(&ring, film.model(), palette), &shot.caption, palette);
             let picture = svg_document(&self.title(film.model(), shot.stop), &slide, palette, &faces);
             animation.add_frame(files::read_pixels(&picture).await?, shot.duration)?;
             duration += usize::from(shot.duration);
@@ -212,7 +212,7 @@ impl Job {
         let mut room = Room::default();
         let mut stills = Film::new(&self.story, self.stops.clone(), Medium::Handout);
         while let Some(shot) = self.next_shot(&mut stills).await? {
-            room.include(&stage::drawing(&blank_ring(), stills.model(), palette), &shot.caption);
+            room.include(&stage::for_projector(&blank_ring(), stills.model(), palette), &shot.caption);
         }
         Ok(room)
     }

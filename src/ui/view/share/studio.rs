@@ -26,7 +26,7 @@ use crate::words::language::phrase;
 
 /// Returns an empty drawing with the size that `styles/demo.css` gives the ring.
 pub(super) fn blank_ring() -> Drawing {
-    Drawing { marks: String::new(), width: 640.0, height: 580.0 }
+    Drawing { marks: String::new(), width: 610.0, height: 540.0 }
 }
 
 /// The connection between the task that makes pictures and the component that draws their ring.

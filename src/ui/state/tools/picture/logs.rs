@@ -14,7 +14,9 @@ use crate::words::count_letters;
 use crate::words::language::phrase;
 
 /// The greatest width of the table, in characters.
-const MAX_LETTERS: usize = 120;
+pub(super) const MAX_LETTERS: usize = 120;
+/// The size of the type, which is that of the presenter view at 1280 × 720.
+pub(super) const FONT_SIZE: f64 = 18.0;
 const LETTER_WIDTH: f64 = 11.0;
 const HEIGHT: f64 = 34.0;
 const GAP: f64 = 10.0;
@@ -25,7 +27,7 @@ const LABEL_LETTER_WIDTH: f64 = 8.0;
 const MARGIN: f64 = 16.0;
 const TOP_MARGIN: f64 = 26.0;
 /// The width of each of the columns "next" and "match".
-const NUMBER_WIDTH: f64 = 56.0;
+const NUMBER_WIDTH: f64 = 60.0;
 
 /// Where a cell is: its upper left corner and its width.
 #[derive(Clone, Copy)]
@@ -41,11 +43,21 @@ pub fn drawing(cluster: &Cluster, palette: &Palette) -> Drawing {
 }
 
 pub(crate) fn drawing_in_words(cluster: &Cluster, palette: &Palette, has_paper_words: bool) -> Drawing {
-    let room = Room { letters: MAX_LETTERS, rows: usize::MAX, has_paper_words, ..Room::default() };
+    draw_within(MAX_LETTERS, cluster, palette, has_paper_words)
+}
+
+/// Draws the logs, shortened to a width in characters.
+pub(super) fn draw_within(
+    letters: usize,
+    cluster: &Cluster,
+    palette: &Palette,
+    has_paper_words: bool,
+) -> Drawing {
+    let room = Room { letters, rows: usize::MAX, has_paper_words, ..Room::default() };
     let table = LogTable::of(cluster, room);
-    let mut marks = text(MARGIN, 16.0, 15.0, "start", palette.ink_2, phrase!("log.index").text());
+    let mut marks = text(MARGIN, 16.0, FONT_SIZE, "start", palette.ink_2, phrase!("log.index").text());
     for (column, Place { x, width, .. }) in places(&table, 0.0) {
-        marks += &text(x + width / 2.0, 16.0, 15.0, "middle", palette.ink_2, &table.heading(column));
+        marks += &text(x + width / 2.0, 16.0, FONT_SIZE, "middle", palette.ink_2, &table.heading(column));
     }
     let mut y = TOP_MARGIN;
     let mut right =
@@ -53,7 +65,7 @@ pub(crate) fn drawing_in_words(cluster: &Cluster, palette: &Palette, has_paper_w
     let numbers = [right + NUMBER_WIDTH, right + 2.0 * NUMBER_WIDTH];
     if table.rows().any(|row| row.pointers.next.is_some()) {
         for (x, heading) in numbers.into_iter().zip(["next", "match"]) {
-            marks += &text(x, 16.0, 15.0, "end", palette.ink_2, heading);
+            marks += &text(x, 16.0, FONT_SIZE, "end", palette.ink_2, heading);
             right = x;
         }
     }
@@ -72,7 +84,9 @@ pub(crate) fn drawing_in_words(cluster: &Cluster, palette: &Palette, has_paper_w
             draw_row(&mut marks, &table, line, y, palette);
             for (x, index) in numbers.into_iter().zip([line.pointers.next, line.pointers.matched]) {
                 let baseline = y + HEIGHT / 2.0 + 6.0;
-                marks.extend(index.map(|it| text(x, baseline, 16.0, "end", palette.ink, &it.to_string())));
+                marks.extend(
+                    index.map(|it| text(x, baseline, FONT_SIZE, "end", palette.ink, &it.to_string())),
+                );
             }
             y += ROW_HEIGHT;
         }
@@ -88,8 +102,9 @@ pub(crate) fn drawing_in_words(cluster: &Cluster, palette: &Palette, has_paper_w
     let term = cells
         .filter_map(|cell| if let LogCell::Entry { term, .. } = cell { Some(*term) } else { None })
         .max();
-    legend::draw(&mut marks, (MARGIN, y + 12.0), term.unwrap_or(Term(1)), palette, has_paper_words);
-    Drawing { marks, width: right.max(legend::SIZE.0) + MARGIN, height: y + 12.0 + legend::SIZE.1 }
+    let legend_height =
+        legend::draw(&mut marks, (MARGIN, y + 12.0), term.unwrap_or(Term(1)), palette, has_paper_words);
+    Drawing { marks, width: right.max(legend::WIDTH) + MARGIN, height: y + 12.0 + legend_height }
 }
 
 fn places(table: &LogTable, y: f64) -> impl Iterator<Item = (Column, Place)> {
@@ -114,7 +129,7 @@ fn draw_row(to: &mut String, table: &LogTable, line: &LogLine, y: f64, palette: 
         [only] => format!("{only} {}", line.role),
         all => phrase!("count.servers", n = all.len()).to_string(),
     };
-    *to += &text(MARGIN, baseline, 16.0, "start", palette.ink, name.trim_end());
+    *to += &text(MARGIN, baseline, FONT_SIZE, "start", palette.ink, name.trim_end());
     let mut edge = MARGIN + table.head_letters() as f64 * LETTER_WIDTH;
     if line.pointers.commit == Some(Index(0)) {
         *to += &commit_mark(Place { x: edge - GAP, y, width: 0.0 }, palette);
@@ -168,7 +183,7 @@ fn draw_outline(table: &LogTable, group: &LogGroup, top: f64, palette: &Palette)
     let index = group.saved_to;
     format!(
         r#"<g stroke="{ink}" stroke-width="1.5"><path d="{outline}" fill="none" data-committed-to="{index}"/><path d="{stem}M{left} {bottom}h{width}v{LABEL_HEIGHT}H{left}z" fill="{ink}"/></g>"#
-    ) + &text(left + width / 2.0, bottom + 16.0, 15.0, "middle", palette.raised, label)
+    ) + &text(left + width / 2.0, bottom + 16.0, FONT_SIZE, "middle", palette.raised, label)
 }
 
 /// Draws the row with the committed entries that were lost, struck out.

@@ -7,21 +7,33 @@ use crate::store::shown;
 use crate::story::data::{Data, Sight};
 use crate::story::harm::write_red_line;
 use crate::ui::state::model::Model;
+use crate::ui::state::tools::picture::logs::FONT_SIZE;
 use crate::ui::state::tools::picture::palette::Palette;
 use crate::ui::state::tools::picture::{Drawing, escape_xml, logs, slide};
 use crate::words::language::phrase;
 
 const MAX_DATA_LINES: usize = 8;
 const MAX_LETTERS: usize = 36;
+/// The greatest width of the logs, in characters, with which a slide needn't shrink.
+const MAX_PROJECTED_LETTERS: usize = 53;
 const ROW_HEIGHT: f64 = 30.0;
 /// The width of a key with its value, and of a server's column.
-const TEXT_WIDTH: f64 = 340.0;
+const TEXT_WIDTH: f64 = 436.0;
 const COLUMN_WIDTH: f64 = 36.0;
 const MARGIN: f64 = 16.0;
 
 /// Puts a ring that was copied from the page beside the logs and the data of a frame.
 pub(crate) fn drawing(ring: &Drawing, model: &Model, palette: &Palette) -> Drawing {
-    let logs = logs::drawing_in_words(&model.frame.cluster, palette, model.has_paper_words());
+    draw(ring, model, palette, logs::MAX_LETTERS)
+}
+
+/// Draws the same for a slide. As in the presenter view, long logs are shortened, so that the type stays large.
+pub(crate) fn for_projector(ring: &Drawing, model: &Model, palette: &Palette) -> Drawing {
+    draw(ring, model, palette, MAX_PROJECTED_LETTERS)
+}
+
+fn draw(ring: &Drawing, model: &Model, palette: &Palette, log_letters: usize) -> Drawing {
+    let logs = logs::draw_within(log_letters, &model.frame.cluster, palette, model.has_paper_words());
     let data = data_table(&model.frame, palette);
     let data_top = 2.0 * ROW_HEIGHT + logs.height + MARGIN;
     let height = ring.height.max(data_top + data.height);
@@ -34,7 +46,7 @@ pub(crate) fn drawing(ring: &Drawing, model: &Model, palette: &Palette) -> Drawi
     let heading = |words: &str, y: f64| {
         let (x, ink) = (ring.width + MARGIN, palette.ink);
         format!(
-            r#"<text x="{x}" y="{}" font-size="17" font-weight="600" fill="{ink}">{}</text>"#,
+            r#"<text x="{x}" y="{}" font-size="20" font-weight="600" fill="{ink}">{}</text>"#,
             y - 8.0,
             escape_xml(words)
         )
@@ -62,7 +74,7 @@ fn data_table(frame: &Frame, Palette { ink, ink_2, .. }: &Palette) -> Drawing {
     let y = |row: usize| ROW_HEIGHT * (row as f64 + 0.5);
     let label = |x: f64, row: usize, style: &str, words: &str| {
         format!(
-            r#"<text x="{x}" y="{}" font-size="14" fill="{ink}" {style}>{}</text>"#,
+            r#"<text x="{x}" y="{}" font-size="{FONT_SIZE}" fill="{ink}" {style}>{}</text>"#,
             y(row) + 5.0,
             escape_xml(words)
         )

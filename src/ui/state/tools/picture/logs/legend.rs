@@ -1,25 +1,25 @@
 //! The legend of exported logs.
 
-use super::{HEIGHT, Place, commit_mark, entry_box, hollow_crown, next_mark, text};
+use super::{FONT_SIZE, HEIGHT, Place, commit_mark, entry_box, hollow_crown, next_mark, text};
 use crate::facts::Status;
 use crate::raft::Term;
 use crate::ui::state::tools::picture::palette::{Palette, term_colours};
 use crate::words::language::phrase;
 
-/// The width and height of the legend.
-pub const SIZE: (f64, f64) = (800.0, 56.0);
+pub(super) const WIDTH: f64 = 2.0 * ITEM_WIDTH;
+const LINE_HEIGHT: f64 = 27.0;
 /// The width of one item, and the factor by which its sample is smaller than an entry.
-const ITEM_WIDTH: f64 = 200.0;
+const ITEM_WIDTH: f64 = 300.0;
 const SAMPLE_SCALE: f64 = 0.6;
 
-/// Draws the legend with its upper left corner at `x`, `y`, in the colour of a term.
+/// Draws the legend with its upper left corner at `x`, `y`, in the colour of a term. Returns its height.
 pub(super) fn draw(
     to: &mut String,
     (x, y): (f64, f64),
     term: Term,
     palette: &Palette,
     has_paper_words: bool,
-) {
+) -> f64 {
     let sample = Place { x: 0.0, y: 0.0, width: HEIGHT };
     let entry = |status| entry_box(sample, term, status, palette);
     let (half, on) = (HEIGHT / 2.0, term_colours(term).1);
@@ -35,9 +35,11 @@ pub(super) fn draw(
         (entry(Status::Stored) + &next_mark(sample, palette), phrase!("legend.next").text()),
     ];
     let pointers = pointers.into_iter().filter(|_| has_paper_words);
-    for (nth, (drawn, name)) in states.into_iter().chain(pointers).enumerate() {
-        let (x, y) = (x + ITEM_WIDTH * (nth % 4) as f64, y + SIZE.1 / 2.0 * (nth / 4) as f64);
+    let items: Vec<_> = states.into_iter().chain(pointers).collect();
+    for (nth, (drawn, name)) in items.iter().enumerate() {
+        let (x, y) = (x + ITEM_WIDTH * (nth % 2) as f64, y + LINE_HEIGHT * (nth / 2) as f64);
         *to += &format!(r#"<g transform="translate({x} {y}) scale({SAMPLE_SCALE})">{drawn}</g>"#);
-        *to += &text(x + 30.0, y + 15.0, 13.0, "start", palette.ink_2, name);
+        *to += &text(x + 30.0, y + 16.0, FONT_SIZE, "start", palette.ink_2, name);
     }
+    LINE_HEIGHT * items.len().div_ceil(2) as f64
 }
