@@ -14,13 +14,13 @@ pub(crate) mod files;
 pub(crate) mod focus;
 #[doc(hidden)]
 pub mod language;
+pub(crate) mod lectures;
 pub(crate) mod lessons;
 pub(crate) mod live;
 pub(crate) mod message_log;
 pub mod notes;
 pub mod picker;
 pub mod picture;
-pub(crate) mod playlists;
 pub(crate) mod presentation;
 pub(crate) mod printing;
 pub(crate) mod releases;

@@ -57,6 +57,7 @@ fn is_known(route: &Route, index: &Index) -> bool {
         | Target::LessonList
         | Target::DailyChallenge
         | Target::Figure2(_)
+        | Target::Situation(_)
         | Target::Verify(_)
         | Target::Logs(_) => true,
         Target::Puzzle(number) => number.is_some(),
@@ -69,7 +70,7 @@ fn is_known(route: &Route, index: &Index) -> bool {
             plan.is_ok() && step.as_ref().is_none_or(|link| is_listed(link, index))
         }
         Target::OwnLesson { files, .. } => files.is_ok(),
-        Target::Playlist(runs) => runs.is_ok(),
+        Target::Lecture(parcel) => parcel.is_ok(),
         Target::Script { text, .. } => Script::parse(text).is_ok(),
         Target::Run(run) => {
             run.as_ref().is_ok_and(|run| run.origin.core_version <= Origin::current().core_version)

@@ -12,8 +12,8 @@ use web_sys::{BroadcastChannel, MessageEvent, Window};
 use yew::Callback;
 
 use crate::ui::browser::storage;
+use crate::ui::state::activities::lesson::notes_keys;
 use crate::ui::state::activities::lesson::presenter::SpeakerNotes;
-use crate::ui::state::activities::lesson::{LessonState, notes_keys};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::msg::Msg;
 use crate::words::language::phrase;
@@ -84,7 +84,7 @@ impl Drop for Channel {
 /// The presentation's end of the channel, which keeps the notes window up to date.
 pub struct NotesSender {
     channel: Channel,
-    last_sent: Option<(Rc<LessonState>, bool)>,
+    last_sent: Option<SpeakerNotes>,
 }
 
 impl NotesSender {
@@ -127,12 +127,10 @@ impl NotesSender {
 
     /// Sends the presentation's state if it has changed or `force` is set.
     pub fn send_state(&mut self, model: &Model, force: bool) {
-        let same = |(learning, playing): &(Rc<LessonState>, bool)| {
-            Rc::ptr_eq(learning, &model.learning) && *playing == model.playback.playing
-        };
-        if force || !self.last_sent.as_ref().is_some_and(same) {
-            self.channel.send(&SpeakerNotes::of(model).write());
-            self.last_sent = Some((model.learning.clone(), model.playback.playing));
+        let notes = SpeakerNotes::of(model);
+        if force || self.last_sent.as_ref() != Some(&notes) {
+            self.channel.send(&notes.write());
+            self.last_sent = Some(notes);
         }
     }
 

@@ -93,7 +93,7 @@ pub(super) fn load_last_open_in_tab() -> Option<(String, String)> {
     Some((name.to_string(), text))
 }
 
-/// The browser's local storage, as the place for runs, playlist and progress.
+/// The browser's local storage, as the place for runs, lecture and progress.
 pub(crate) struct Local;
 
 impl work::Storage for Local {

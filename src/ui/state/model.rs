@@ -21,6 +21,7 @@ pub(crate) mod inside;
 pub mod keys;
 pub mod last_statement;
 pub(crate) mod layout;
+pub(crate) mod lecture;
 pub mod lesson;
 pub mod lesson_preview;
 pub mod live;
@@ -34,7 +35,6 @@ pub(crate) mod parameters;
 pub mod picture;
 pub mod place;
 pub(crate) mod plan;
-pub(crate) mod playlist;
 pub mod presenter;
 pub mod press;
 pub(crate) mod puzzles;
@@ -71,6 +71,7 @@ use crate::ui::state::model::explain::OpenExplanation;
 use crate::ui::state::model::guide::Guide;
 use crate::ui::state::model::inside::Inside;
 use crate::ui::state::model::last_statement::LastStatement;
+use crate::ui::state::model::lecture::Lecture;
 use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson_preview::LessonPreview;
 use crate::ui::state::model::live::Live;
@@ -78,7 +79,6 @@ use crate::ui::state::model::msg::SideEffect;
 use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::palette::items::Palette;
 use crate::ui::state::model::panes::Panes;
-use crate::ui::state::model::playlist::Playlist;
 use crate::ui::state::model::puzzles::Puzzles;
 use crate::ui::state::model::reads::Comparison;
 use crate::ui::state::model::runs::{Runs, SavedRunInfo};
@@ -182,7 +182,7 @@ pub struct Model {
     /// What the visitor is doing, and where they have been.
     pub(crate) visit: Visit,
     pub(crate) guide: Guide,
-    pub(crate) playlist: Playlist,
+    pub(crate) lecture: Lecture,
     /// What has yet to reach the storage. Copies of the model share it.
     pub(crate) pending: Rc<RefCell<Pending>>,
     pub(crate) demo: Demo,

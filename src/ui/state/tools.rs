@@ -3,6 +3,7 @@
 pub mod console;
 pub mod find;
 pub(crate) mod history;
+pub(crate) mod lecture;
 pub(crate) mod missing_rule;
 pub mod picture;
 pub(crate) mod route;

@@ -17,6 +17,7 @@ use crate::ui::state::tools::screen::Dialog;
 use crate::ui::view::button::button;
 use crate::ui::view::console::sentence;
 use crate::ui::view::dialog_content::DialogContent;
+use crate::ui::view::header;
 use crate::ui::view::palette::PaletteList;
 use crate::ui::view::{compare_runs, library, main_menu, share};
 use crate::words::language::{phrase, translate};
@@ -99,7 +100,9 @@ fn content(sheet: Sheet, dialog: Dialog, model: &Model, send: &Callback<Msg>) ->
             phrase!("top.menu"),
             main_menu::view(dialog, model.screen.look, network::is_offered(model), send),
         ),
-        Sheet::Comparison => return compare_runs::view(model.beside.as_deref(), send),
+        Sheet::Comparison => {
+            return html! { <>{ header::over_comparison(model, send) }{ compare_runs::view(model.beside.as_deref(), send) }</> };
+        }
         Sheet::Share => {
             let has_own_link = model.learning.link.is_some() || model.unmodified_scenario().is_some();
             let exports = share::exports(dialog == Dialog::Picture, send);

@@ -12,15 +12,19 @@ use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::activities::lesson::update::LessonMsg;
 use crate::ui::state::first_screen::stage::faults;
 use crate::ui::state::first_screen::stops::heading::{self, Heading};
+use crate::ui::state::first_screen::stops::lecture;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::demo::DemoMsg;
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::stops::Control;
+use crate::ui::state::time::notes;
 use crate::ui::state::tools::screen::Dialog;
 use crate::ui::state::tools::sharing::ShareMsg;
 use crate::ui::view::button::{button, icon_button, send_on_click};
 use crate::ui::view::demo::{self, DemoLines};
+use crate::ui::view::guide::narration::draw_control;
 use crate::ui::view::header::place::Place;
 use crate::ui::view::tool;
 use crate::words;
@@ -67,6 +71,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let faults = faults::list(model);
     let is_modified = is_modified(&model.frame.cluster);
     let unsaved = model.has_unsaved_work().then(|| model.name_unsaved_work());
+    let can_be_item = heading.is_some() || notes::exist(model);
     let has_chip = is_modified || !faults.is_empty();
     html! {
         <header class={classes!("top", heading.is_some().then_some("has-activity"), has_chip.then_some("has-chip"))} data-run={model.runs.name.clone()}>
@@ -74,6 +79,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
             if model.layout().tool == Some(Tool::Commands) { { commands_heading(send) } }
             if let Some(heading) = heading { { activity(heading, model, send) } }
             if !faults.is_empty() { { conditions::view(faults, send) } } else if is_modified { { modified_tag() } }
+            if can_be_item { { add_to_lecture("btn plain add-to-lecture", model, send) } }
             <Links {unsaved} is_assigned={!model.locks.is_empty()} {is_modified} send={send.clone()} />
         </header>
     }
@@ -91,14 +97,31 @@ fn name() -> Html {
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn activity(
-    Heading { stops, destination, is_what_if }: Heading,
+    Heading { stops, destination, is_what_if, items }: Heading,
     model: &Model,
     send: &Callback<Msg>,
 ) -> Html {
     let detour = is_what_if.then(|| phrase!("top.what_if").text());
-    let own_list =
-        DemoLines::of(model, &stops, send).map(|lines| Callback::from(move |close| lines.view(&close)));
-    html! { <><Place<Msg> {stops} {destination} {detour} {own_list} send={send.clone()} />{ demo::keep_button(model, send) }</> }
+    let own_list = DemoLines::of(model, &stops, send)
+        .filter(|_| items.is_empty() || !model.screen.present)
+        .map(|lines| Callback::from(move |close| lines.view(&close)));
+    let opening = model.demo.is_list_requested.then_some(Msg::Stage(StageMsg::Demo(DemoMsg::Opened)));
+    html! { <><Place<Msg> {stops} {items} {destination} {detour} {own_list} {opening} send={send.clone()} />{ demo::keep_button(model, send) }</> }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn add_to_lecture(class: &'static str, model: &Model, send: &Callback<Msg>) -> Html {
+    lecture::offer_to_add(model).map(|control| draw_control(class, &control, send)).unwrap_or_default()
+}
+
+/// Draws what a lecturer needs of the top bar while a comparison covers it: the lecture's title, or *Add to lecture*.
+pub(crate) fn over_comparison(model: &Model, send: &Callback<Msg>) -> Html {
+    let content = match heading::of(model).filter(|heading| !heading.items.is_empty()) {
+        Some(heading) if model.screen.present => activity(heading, model, send),
+        _ if model.screen.present || lecture::offer_to_add(model).is_none() => return Html::default(),
+        _ => add_to_lecture("btn", model, send),
+    };
+    html! { <div class="lecture-bar">{ content }</div> }
 }
 
 /// Draws the heading for a phone, where *Commands* fills the screen.

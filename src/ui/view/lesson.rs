@@ -179,7 +179,7 @@ fn text_of_step(learning: &LessonState) -> Html {
     let (Some(lesson), Some(step)) = (&learning.lesson, learning.step()) else { return Html::default() };
     html! {
         <>
-            if learning.at.step == 0 && !learning.is_review && learning.plan.is_none() {
+            if learning.at.step == 0 && !learning.is_review && !learning.is_in_lecture {
                 <p class="question">{ &lesson.question }</p>
                 { prose(&lesson.intro) }
                 if lesson.for_builders && lesson.intro.is_empty() { <p class="over">{ phrase!("lesson.lesson_people").text() }</p> }

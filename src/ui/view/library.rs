@@ -1,6 +1,6 @@
 //! The library: everything that can be opened, in six tabs.
 
-mod playlist;
+mod lecture;
 
 use yew::prelude::*;
 
@@ -33,8 +33,8 @@ pub(super) fn view(shelf: Shelf, model: &Model, send: &Callback<Msg>) -> Html {
         (Shelf::Practice, _) => practice::view(learning, send),
         (Shelf::Runs, _) => html! {
             <>
-                { playlist::offer(&model.playlist, send) }
-                <div class="saved-runs">{ runs::draw(&model.runs, &model.pending.borrow(), send) }{ playlist::view(model, send) }</div>
+                { lecture::offer(model, send) }
+                <div class="saved-runs">{ runs::draw(&model.runs, &model.pending.borrow(), send) }{ lecture::view(model, send) }</div>
                 <div class="runs">{ backup::view(&learning.said, send) }</div>
             </>
         },

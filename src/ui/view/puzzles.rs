@@ -104,7 +104,7 @@ pub(crate) fn narration(model: &Model, send: &Callback<Msg>) -> Html {
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn invitation(learning: &LessonState) -> Html {
     let is_at_end =
-        |lesson: &&Rc<Lesson>| learning.at.step + 1 == lesson.steps.len() && learning.plan.is_none();
+        |lesson: &&Rc<Lesson>| learning.at.step + 1 == lesson.steps.len() && !learning.is_in_lecture;
     let Some(lesson) = learning.lesson.as_ref().filter(is_at_end) else { return Html::default() };
     html! {
         <>

@@ -16,7 +16,6 @@ pub(crate) mod loading;
 pub(crate) mod notes_keys;
 pub(crate) mod opening;
 mod outlook;
-pub(crate) mod plan;
 pub mod presenter;
 pub mod preview;
 pub(crate) mod progress_file;

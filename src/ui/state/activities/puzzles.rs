@@ -325,6 +325,7 @@ fn advance(model: &mut Model) {
             update(model, PuzzleMsg::Answer((!picked.is_empty()).then_some(Guess::Electable(picked))));
         }
         (Disclosure::Hidden | Disclosure::Revealed, Some(run), _) if !is_locked => watch(model, run),
+        _ if !has_question && model.lecture.pass_on(Direction::Onward) => {}
         (_, _, Mode::Practice { number, .. }) => {
             let next = find_neighbour(*number, Direction::Onward);
             show(model, practise(next));
@@ -333,10 +334,22 @@ fn advance(model: &mut Model) {
     }
 }
 
+/// Goes to the table's last question, and reveals its answer.
+pub(crate) fn show_last_answer(model: &mut Model) {
+    let Some(open) = model.puzzles.as_mut().map(Rc::make_mut) else { return };
+    if let Mode::Own { answers, .. } = &open.mode {
+        open.question = answers.len().saturating_sub(1);
+    }
+    update(model, PuzzleMsg::Answer(None));
+}
+
 /// Hides the answer again, or goes to the question before.
 fn go_back(model: &mut Model) {
     let Some(open) = model.puzzles.as_mut().map(Rc::make_mut) else { return };
     let was_hidden = std::mem::replace(&mut open.progress, Disclosure::Hidden) == Disclosure::Hidden;
+    if was_hidden && open.question == 0 && model.lecture.pass_on(Direction::Back) {
+        return;
+    }
     match &mut open.mode {
         Mode::Own { .. } => open.question = open.question.saturating_sub(usize::from(was_hidden)),
         Mode::Practice { number, .. } if was_hidden => {

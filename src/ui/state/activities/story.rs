@@ -7,7 +7,6 @@
 //! and after the last of them *Next* returns to the stop at which the visitor acted.
 
 pub(crate) mod failure;
-pub(crate) mod playlist;
 pub(crate) mod waiting_press;
 
 use crate::raft::{Micros, Time};
@@ -29,7 +28,7 @@ use crate::ui::state::time::playhead::{Playhead, playhead};
 /// For how many election timeouts *Next* shows a "what if" that never settles, before it returns to the story.
 const MAX_REPEATED_TIMEOUTS: u64 = 2;
 
-/// Plays to the next stop, or returns to the previous one. At either end, it goes on with the playlist.
+/// Plays to the next stop, or returns to the previous one. At either end, it goes on with the lecture.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn go(model: &mut Model, direction: Direction) {
     if direction == Direction::Onward && model.navigator().arrive_at_once() {
@@ -58,12 +57,17 @@ pub(crate) fn go(model: &mut Model, direction: Direction) {
         Direction::Back => model.player.events().is_empty(),
         // A cluster that never settles must not keep the clicker for ever.
         Direction::Onward => {
-            model.playlist.recorded_until.is_some_and(|end| model.now >= end)
+            model
+                .lecture
+                .cursor
+                .as_ref()
+                .and_then(|cursor| cursor.recorded_until)
+                .is_some_and(|end| model.now >= end)
                 && stops::last(&model.player).is_none()
                 || found.is_none()
         }
     };
-    if !(is_at_end && playlist::open_neighbour(model, direction)) {
+    if !(is_at_end && model.lecture.pass_on(direction)) {
         model.navigator().go_to_outcome(direction, outcome);
     }
 }
@@ -107,12 +111,13 @@ fn go_to_caption(model: &mut Model, direction: Direction) {
         notes::tell(model);
     }
     notes::update_ending(model);
+    let leaves_item = model.lecture.is_on() && model.now == Time(0) && notes::slide(model).number == 0;
     match (notes::find(model, direction), direction) {
         (Some(position), Direction::Onward) => model.navigator().play_to(position, None),
         (Some(position), Direction::Back) => model.navigator().arrive(position, None),
         (None, Direction::Back) if model.activity().is_mistake() => _ = model.go(Move::Leave),
-        (None, Direction::Back) if model.is_prepared() => go_to_stop(model, 0),
-        (None, _) => _ = playlist::open_neighbour(model, direction),
+        (None, Direction::Back) if model.is_prepared() && !leaves_item => go_to_stop(model, 0),
+        (None, _) => _ = model.lecture.pass_on(direction),
     }
 }
 

@@ -44,8 +44,9 @@ use crate::ui::state::tools::console::command::{self, page_commands};
 use crate::ui::state::tools::console::editing::{self, Edit};
 use crate::ui::state::tools::console::{mistakes, pasting};
 use crate::ui::state::tools::find::palette;
+use crate::ui::state::tools::lecture;
 use crate::ui::state::tools::missing_rule;
-use crate::ui::state::tools::runs::{NewPace, playlist};
+use crate::ui::state::tools::runs::NewPace;
 use crate::ui::state::tools::scenario;
 use crate::ui::state::tools::screen;
 use crate::words;
@@ -162,7 +163,7 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
         StageMsg::SwitchExactness => model.screen.runs_lines_exactly ^= true,
         StageMsg::GoToStop(number) => go_to_stop(model, number),
         StageMsg::Demo(msg) => editor::update(model, msg),
-        StageMsg::Playlist(msg) => playlist::update(model, msg),
+        StageMsg::Lecture(msg) => lecture::update(model, *msg),
         StageMsg::ResumeStory | StageMsg::BackToScenario => resume(model),
         StageMsg::SwitchProse => Rc::make_mut(&mut model.learning).at.is_prose_switched ^= true,
         StageMsg::SetHomework => screen::open_homework_form(model),

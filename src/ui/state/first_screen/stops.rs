@@ -1,6 +1,7 @@
 //! Lists the stops of whatever the guide narrates.
 
 pub(crate) mod heading;
+pub(crate) mod lecture;
 pub(crate) mod lesson;
 
 use crate::examples::Example;
@@ -69,11 +70,11 @@ pub(crate) fn of_notes(model: &Model) -> (Stops<Msg>, String) {
         let open = Msg::Stage(StageMsg::GoToStop(number));
         stops.list.push(Stop { title, result: ("", ""), is_current: number == slide.number, open });
     }
-    let has_neighbour = |direction| model.playlist.neighbour(&model.runs.name, direction).is_some();
+    let item = model.lecture.position().filter(|_| !model.activity().is_mistake());
     let is_last = slide.number == slide.count;
     let has_earlier = slide.number > first || notes::find(model, Direction::Back).is_some();
-    stops.back = stops.back.only_if(has_earlier || has_neighbour(Direction::Back));
-    stops.next = stops.next.only_if(!is_last || has_neighbour(Direction::Onward));
+    stops.back = stops.back.only_if(has_earlier || item.is_some_and(|position| position > 0));
+    stops.next = stops.next.only_if(!is_last);
     if let Some(scenario) = model.unmodified_scenario() {
         add_scenario(&mut stops, scenario);
         if is_last {
@@ -90,9 +91,11 @@ pub(crate) fn of_notes(model: &Model) -> (Stops<Msg>, String) {
         }
     } else {
         add_own_run(&mut stops, model);
-        if is_last && has_neighbour(Direction::Onward) {
-            stops.next.label = phrase!("playlist.next").text();
-        }
+    }
+    if is_last && let Some(position) = item {
+        let has_next = position + 1 < model.lecture.list().len();
+        let label = if has_next { phrase!("playlist.next") } else { phrase!("dock.next") };
+        stops.next = Control::new(label.text(), Msg::Page(Direction::Onward));
     }
     let sentence = slide.text.unwrap_or_else(|| stops.summary.clone());
     (stops, sentence)

@@ -12,7 +12,7 @@ pub(crate) enum Activity {
     #[default]
     FreePlay,
     Story(Story),
-    /// A lesson, a challenge, a lecture plan, homework, or the run that shows a puzzle's answer.
+    /// A lesson, a challenge, homework, or the run that shows a puzzle's answer.
     Course,
     Puzzles,
     /// *Be a server*.

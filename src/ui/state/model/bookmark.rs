@@ -9,6 +9,7 @@ use crate::story::turning::stops::Position;
 use crate::ui::state::model::activity::PlaceId;
 use crate::ui::state::model::compare_runs::ComparisonBookmark;
 use crate::ui::state::model::decide::RoundState;
+use crate::ui::state::model::lecture::Cursor;
 use crate::ui::state::model::lesson::StepBookmark;
 use crate::ui::state::model::puzzles::Disclosure;
 use crate::ui::state::model::runs::TextHash;
@@ -23,7 +24,10 @@ pub(crate) struct Bookmark {
     pub address: String,
     /// The fragment from which the visitor's run was opened; empty if the run didn't come from a link.
     pub link: String,
-    pub is_plan: bool,
+    #[serde(rename = "is_plan")]
+    pub is_in_lecture: bool,
+    /// `None` outside a lecture, and in a bookmark of an earlier release, whose address names its plan.
+    pub lecture: Option<Cursor>,
     pub is_presenting: bool,
     /// Whether a dialog or a tool covered the picture.
     #[serde(skip)]

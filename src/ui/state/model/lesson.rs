@@ -25,7 +25,6 @@ use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::lesson::place::{AnswerState, StepState};
 use crate::ui::state::model::lesson::progress::{Practice, Progress};
 use crate::ui::state::model::lesson::stage::Moment;
-use crate::ui::state::model::plan::Plan;
 use crate::ui::state::model::stretch::StretchKind;
 
 /// The loaded parts of the course, the open lesson and the learner's progress.
@@ -59,8 +58,10 @@ pub struct LessonState {
     pub(crate) editions: LoadState<Vec<Sheet>>,
     /// The table of result codes, or `None` if it is closed.
     pub(crate) results: Option<Rc<Results>>,
-    /// The lecture plan that is being played, if any.
-    pub(crate) plan: Option<Plan>,
+    /// Whether the open step or challenge is an item of a lecture, so that *Next* leads to the next item.
+    pub(crate) is_in_lecture: bool,
+    /// Whether it is the last item of a plan.
+    pub(crate) ends_plan: bool,
     /// The challenges of the homework link that was opened, in its order. Empty if there is no homework.
     pub(crate) homework: Vec<String>,
     /// Whether this site has its owner's lessons in place of the course.
@@ -243,8 +244,7 @@ impl LessonState {
 
     /// Returns whether the challenge with which a lecture plan ends is solved.
     pub(crate) fn has_ended_plan(&self) -> bool {
-        self.plan.is_some_and(|plan| plan.position + 1 == plan.count)
-            && matches!(self.at.reached, Some(Ok(_)))
+        self.ends_plan && matches!(self.at.reached, Some(Ok(_)))
     }
 
     /// Returns whether a question is open and unanswered. The page must not give its answer away meanwhile.

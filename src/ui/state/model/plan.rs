@@ -1,5 +1,6 @@
 //! The lecture plans of `docs/plans.md`, as lists of steps.
 
+use crate::ui::state::model::lecture::item::Item;
 use crate::ui::state::model::lesson::link::Link;
 use crate::words::language::phrase;
 
@@ -54,34 +55,19 @@ pub(crate) const FIRST_LESSON: &str = STOPS[0].0;
 /// The minutes of each plan, and how many of the stops it has.
 pub(crate) const PLANS: [(u8, usize); 2] = [(45, 23), (90, STOPS.len())];
 
-/// A plan that is being played.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Plan {
-    pub minutes: u8,
-    /// The number of its stops.
-    pub count: usize,
-    /// The latest stop that was open, from 0.
-    pub position: usize,
+/// Returns the minutes with which a text such as `45` begins. Fails if there is no plan of that length.
+pub(crate) fn find(text: &str) -> Result<u8, &'static str> {
+    let digits = text.split(|c: char| !c.is_ascii_digit()).next().unwrap_or_default();
+    let found = PLANS.into_iter().find(|(minutes, _)| digits.parse() == Ok(*minutes));
+    found.map(|(minutes, _)| minutes).ok_or_else(|| phrase!("desk.no_plan").text())
 }
 
-impl Plan {
-    /// Returns the plan whose minutes begin a text such as `45`. Fails if there is none of that length.
-    pub fn find(text: &str) -> Result<Plan, &'static str> {
-        let digits = text.split(|c: char| !c.is_ascii_digit()).next().unwrap_or_default();
-        let found = PLANS.into_iter().find(|(minutes, _)| digits.parse() == Ok(*minutes));
-        let plan = found.map(|(minutes, count)| Plan { minutes, count, position: 0 });
-        plan.ok_or_else(|| phrase!("desk.no_plan").text())
-    }
-
-    /// Returns the link to a stop, or `None` after the last one.
-    pub fn stop(self, position: usize) -> Option<Link> {
-        let (file, step) = STOPS[..self.count].get(position)?;
-        Some(Link::lesson(file, Some(*step).filter(|step| !step.is_empty())))
-    }
-
-    /// Moves to the stop that a link leads to. After a detour, the plan goes on where it was.
-    pub fn move_to(&mut self, link: &Link) {
-        let found = (0..self.count).find(|position| self.stop(*position).as_ref() == Some(link));
-        self.position = found.unwrap_or(self.position);
-    }
+/// Returns the items of the plan with these minutes, or else those of the longest plan.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn list_items(minutes: u8) -> Vec<Item> {
+    let count = PLANS.into_iter().find(|plan| plan.0 == minutes).map_or(STOPS.len(), |(_, count)| count);
+    STOPS[..count]
+        .iter()
+        .map(|(file, step)| Item::of_address(&Link::lesson(file, Some(step)).fragment()))
+        .collect()
 }

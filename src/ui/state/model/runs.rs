@@ -88,7 +88,7 @@ pub(crate) fn free_name(first: &str, stem: &str, is_taken: impl Fn(&str) -> bool
 impl Runs {
     /// Returns `wanted`, with a number appended if a saved run already has that name.
     pub(crate) fn unique_name(&self, wanted: &str) -> String {
-        // The stored playlist gives line ends and tabs a meaning.
+        // The stored lecture gives line ends and tabs a meaning.
         let wanted = wanted.replace(char::is_control, " ");
         free_name(&wanted, &wanted, |name| self.has(name))
     }

@@ -13,8 +13,8 @@ use crate::ui::state::model::decide::PracticeMsg;
 use crate::ui::state::model::demo::DemoMsg;
 use crate::ui::state::model::inside::InsideMsg;
 use crate::ui::state::model::layout::{Section, Shelf, Tool};
+use crate::ui::state::model::lecture::LectureMsg;
 use crate::ui::state::model::log_editor::{LogEditor, LogEditorMsg};
-use crate::ui::state::model::playlist::PlaylistMsg;
 use crate::ui::state::model::screen::LanguageChoice;
 use crate::ui::state::model::storage::StorageMsg;
 
@@ -172,7 +172,7 @@ pub enum StageMsg {
     #[doc(hidden)] // internal
     Practice(PracticeMsg),
     #[doc(hidden)] // internal
-    Playlist(PlaylistMsg),
+    Lecture(Box<LectureMsg>),
     #[doc(hidden)] // internal
     Storage(StorageMsg),
     #[doc(hidden)] // internal

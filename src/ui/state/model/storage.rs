@@ -4,7 +4,8 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::ui::state::model::playlist::{NamedRun, PlaylistEdit};
+use crate::ui::state::model::lecture::NamedRun;
+use crate::ui::state::model::lecture::item::{Item, LectureEdit};
 use crate::ui::state::model::runs::{SavedRunInfo, TextHash};
 
 /// The work that isn't in the storage yet. All places of a visit share it, so no move can drop it.
@@ -16,8 +17,8 @@ pub(crate) struct Pending {
     pub closing: Vec<(String, Rc<Cell<Option<TextHash>>>)>,
     /// The runs that the storage has refused, by name.
     pub runs: BTreeMap<String, UnsavedRun>,
-    /// The changes to the playlist that the storage has refused, oldest first.
-    pub edits: Vec<PlaylistEdit>,
+    /// The changes to the lecture that the storage has refused, oldest first.
+    pub edits: Vec<LectureEdit>,
     /// The progress that the storage has refused; `None` if it is saved.
     pub progress: Option<String>,
     /// Whether `progress` has a result code that the storage lacks.
@@ -37,9 +38,9 @@ pub(crate) enum Request {
     Refresh,
     /// Compares the runs that a reload has restored with the stored ones.
     Resume,
-    EditPlaylist(PlaylistEdit),
-    /// Stores the runs of a received playlist. With `presents`, the first of them is then presented.
-    KeepPlaylist {
+    EditLecture(LectureEdit),
+    /// Stores the runs of a received lecture. With `presents`, it is then presented.
+    KeepLecture {
         runs: Vec<NamedRun>,
         presents: bool,
     },
@@ -51,7 +52,7 @@ pub(crate) enum Request {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Backup {
     pub runs: Vec<NamedRun>,
-    /// The lines of the stored playlist.
+    /// The lines of the stored lecture.
     pub playlist: Vec<String>,
     /// The text of a progress file.
     pub progress: String,
@@ -67,7 +68,7 @@ pub enum StorageMsg {
     /// What the storage holds, together with this tab's unsaved work.
     Listed {
         runs: Vec<SavedRunInfo>,
-        playlist: Vec<String>,
+        lecture: Vec<Item>,
         progress: String,
         is_available: bool,
     },

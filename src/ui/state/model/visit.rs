@@ -138,6 +138,20 @@ impl Visit {
         }
     }
 
+    /// Makes *Leave* return to where the lecture began, and lets the open place replace that of the `previous` item.
+    pub fn continue_lecture(&mut self, previous: Option<PlaceId>) {
+        for _ in 0..self.left.len() {
+            let Some(left) = self.here.came_from.and_then(|id| self.find(id)) else { break };
+            if left.bookmark.is_in_lecture {
+                self.here.came_from = left.bookmark.came_from;
+            }
+        }
+        if let Some(id) = previous {
+            self.left.retain(|left| left.bookmark.id != id);
+            self.here.id = id;
+        }
+    }
+
     /// Returns the name, the text and the `Runs::seen` of each saved run that was left.
     pub fn list_saved_runs(&self) -> impl Iterator<Item = (&str, &str, &Cell<Option<TextHash>>)> {
         let saved = self.left.iter().filter(|left| left.bookmark.is_saved);

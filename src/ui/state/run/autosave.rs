@@ -125,7 +125,7 @@ impl Model {
         self.pending.borrow_mut().requests.push(request);
     }
 
-    /// Returns whether closing the page would lose a run, a change to the playlist or a result code.
+    /// Returns whether closing the page would lose a run, a change to the lecture or a result code.
     pub(crate) fn has_unsaved_work(&self) -> bool {
         let pending = self.pending.borrow();
         let has_code = pending.has_code && !self.screen.embedded;

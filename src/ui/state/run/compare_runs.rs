@@ -51,6 +51,13 @@ fn show(model: &mut Model, both: RunComparison) {
     model.screen.dialog = Some(Dialog::Beside);
 }
 
+/// Returns whether a line is a setting, a rule or a seed that this release knows.
+pub(crate) fn is_change(line: &str) -> bool {
+    let is_setting =
+        matches!(script::parse_line(&format!("set {line}")), Ok(Some(Line::Act(Statement::Set(_)))));
+    is_setting || with_change(&Recording::default(), line).is_ok()
+}
+
 /// Returns a copy of the recording with `line` applied to its setup, and the titles of the original and the copy.
 fn with_change(recording: &Recording, line: &str) -> Result<(Recording, [Phrase; 2]), String> {
     let expected = "A setting, a rule or a seed is expected: `set latency=40..60ms`, `break RULE`, `mend RULE`, \

@@ -1,9 +1,9 @@
-//! Keeps runs, the playlist and progress in a key-value storage that several tabs share.
+//! Keeps runs, the lecture and progress in a key-value storage that several tabs share.
 //!
 //! | key | value |
 //! |---|---|
 //! | `run.NAME` | A [saved run](super::saved_run) |
-//! | `playlist` | One item on each line: a run's name, or a tab character and an item of another kind |
+//! | `playlist` | The lecture, with one [`Item`] on each line |
 //! | `progress` | The text of a progress file |
 //! | `open` | The name of the run that was saved last, with which a new tab starts |
 //!
@@ -11,7 +11,7 @@
 //!
 //! 1. A run replaces only the version from which it was made. If another tab has changed that version, both are kept.
 //! 2. A run that the visitor hasn't changed replaces no other version, and doesn't come back after it was deleted.
-//! 3. The playlist and the progress are read, changed and written in one step. Lines of unknown kinds stay.
+//! 3. The lecture and the progress are read, changed and written in one step. Lines of unknown kinds stay.
 //! 4. What the storage refuses stays in [`Pending`], and is tried again. The tab lists, opens and exports it meanwhile.
 
 pub(crate) mod backup;
@@ -20,14 +20,15 @@ pub(crate) mod effects;
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::ui::state::model::lecture::NamedRun;
+use crate::ui::state::model::lecture::item::{Item, LectureEdit};
 use crate::ui::state::model::lesson::progress::Progress;
-use crate::ui::state::model::playlist::{NamedRun, PlaylistEdit};
 use crate::ui::state::model::runs::{SavedRunInfo, TextHash, free_name, hash_text};
 use crate::ui::state::model::storage::{Backup, Pending, UnsavedRun};
 use crate::ui::state::run::saved_run::{self, hash_content};
 
 const RUN_PREFIX: &str = "run.";
-const PLAYLIST_KEY: &str = "playlist";
+const LECTURE_KEY: &str = "playlist";
 const PROGRESS_KEY: &str = "progress";
 const OPEN_RUN_KEY: &str = "open";
 
@@ -171,7 +172,7 @@ impl SavedWork<'_> {
             self.storage.remove(&run_key(old));
         }
         if self.load_run(old).is_none() {
-            self.edit_playlist(PlaylistEdit::Rename(old.into(), name.clone()));
+            self.edit_lecture(LectureEdit::RenameRun(old.into(), name.clone()));
         }
         name
     }
@@ -179,7 +180,7 @@ impl SavedWork<'_> {
     fn delete_run(&self, name: &str) {
         self.pending.borrow_mut().runs.remove(name);
         self.storage.remove(&run_key(name));
-        self.edit_playlist(PlaylistEdit::Remove(name.into()));
+        self.edit_lecture(LectureEdit::RemoveRun(name.into()));
     }
 
     /// Remembers the run with which the next visit starts; empty for a fresh cluster. A failure is harmless.
@@ -213,24 +214,24 @@ impl SavedWork<'_> {
         Some((names, added.len()))
     }
 
-    /// Returns all lines of the playlist, also those that this release can't play.
-    fn load_playlist(&self) -> Vec<String> {
-        let stored = self.storage.get(PLAYLIST_KEY).unwrap_or_default();
-        let mut lines = stored.lines().map(String::from).collect();
-        self.pending.borrow().edits.iter().for_each(|edit| edit.apply(&mut lines));
-        lines
+    /// Returns all items of the lecture, also those that this release can't play.
+    fn load_lecture(&self) -> Vec<Item> {
+        let stored = self.storage.get(LECTURE_KEY).unwrap_or_default();
+        let mut items = stored.lines().map(|line| Item::from(line.to_owned())).collect();
+        self.pending.borrow().edits.iter().for_each(|edit| edit.apply(&mut items));
+        items
     }
 
-    fn edit_playlist(&self, edit: PlaylistEdit) {
+    fn edit_lecture(&self, edit: LectureEdit) {
         self.pending.borrow_mut().edits.push(edit);
-        self.write_playlist();
+        self.write_lecture();
     }
 
-    fn write_playlist(&self) {
-        let stored = self.storage.get(PLAYLIST_KEY).unwrap_or_default();
-        let lines = self.load_playlist();
+    fn write_lecture(&self) {
+        let stored = self.storage.get(LECTURE_KEY).unwrap_or_default();
+        let lines: Vec<String> = self.load_lecture().into_iter().map(String::from).collect();
         let text = lines.join("\n");
-        if text == stored || self.storage.set(PLAYLIST_KEY, &text) {
+        if text == stored || self.storage.set(LECTURE_KEY, &text) {
             self.pending.borrow_mut().edits.clear();
         }
         if lines.len() > stored.lines().count() {
@@ -276,16 +277,17 @@ impl SavedWork<'_> {
             }
         }
         if !self.pending.borrow().edits.is_empty() {
-            self.write_playlist();
+            self.write_lecture();
         }
         moved
     }
 
     fn make_backup(&self) -> Backup {
         let runs = self.load_all_runs();
-        let mut playlist = self.load_playlist();
+        let mut items = self.load_lecture();
         // In another browser, the name of a run that no longer exists could mean a different run.
-        playlist.retain(|line| line.starts_with('\t') || runs.contains_key(line));
+        items.retain(|item| item.run_name().is_none_or(|name| runs.contains_key(name)));
+        let playlist = items.into_iter().map(String::from).collect();
         let runs = runs.into_iter().map(|(name, text)| NamedRun { name, text }).collect();
         Backup { runs, playlist, progress: self.load_progress().write() }
     }
@@ -295,8 +297,9 @@ impl SavedWork<'_> {
     fn merge_backup(&self, backup: &Backup) -> Option<usize> {
         let (names, added) = self.add_runs(&backup.runs)?;
         let new_names: BTreeMap<_, _> = backup.runs.iter().map(|run| &run.name).zip(&names).collect();
-        let lines = backup.playlist.iter().map(|line| new_names.get(line).copied().unwrap_or(line).clone());
-        self.edit_playlist(PlaylistEdit::Include(lines.collect()));
+        let mut items: Vec<Item> = backup.playlist.iter().cloned().map(Item::from).collect();
+        items.iter_mut().for_each(|item| item.rename_run(&new_names));
+        self.edit_lecture(LectureEdit::Include(items));
         let mut progress = self.load_progress();
         if progress.take(&backup.progress).is_ok() {
             self.save_progress(&progress.write());

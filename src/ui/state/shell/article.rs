@@ -48,9 +48,10 @@ pub(crate) fn find_unused_page_key(model: &Model, direction: Direction) -> Optio
     let (is_used, key) = match (direction, model.learning.link.is_some()) {
         _ if !model.screen.embedded || story::find_way_back(model).is_some() => return None,
         (Direction::Onward, true) => (steps::has_more(model), "PageDown"),
-        (Direction::Back, true) => {
-            (model.learning.at.step > 0 || model.learning.plan.is_some_and(|it| it.position > 0), "PageUp")
-        }
+        (Direction::Back, true) => (
+            model.learning.at.step > 0 || model.lecture.position().is_some_and(|position| position > 0),
+            "PageUp",
+        ),
         (Direction::Onward, false) => (notes::find(model, direction).is_some(), "PageDown"),
         (Direction::Back, false) => (notes::find(model, direction).is_some(), "PageUp"),
     };

@@ -83,7 +83,7 @@ pub(crate) fn find_caption(model: &Model) -> Option<String> {
 pub(crate) fn copy_story(model: &Model) -> Model {
     let mut copy = model.clone();
     copy.trails = Default::default();
-    copy.playlist = Default::default();
+    copy.lecture = Default::default();
     copy.stage = Default::default();
     copy.stepping = None;
     copy.goal = None;

@@ -9,6 +9,7 @@ use crate::ui::state::model::inside::InsideMsg;
 use crate::ui::state::model::layout::Narrator;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stops::Stops;
+use crate::ui::state::run::compare_runs;
 use crate::ui::state::shell::article;
 use crate::ui::state::time::inside;
 use crate::ui::state::tools::console::script_runner::{self, ScriptMsg};
@@ -17,6 +18,10 @@ use crate::ui::state::tools::console::script_runner::{self, ScriptMsg};
 /// guide shows in place of *Next*, for the caller to apply.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn turn(model: &mut Model, direction: Direction) -> Option<Msg> {
+    if model.comparison_shown().is_some() {
+        turn_in_comparison(model, direction);
+        return None;
+    }
     let narrator = model.layout().narrator;
     // A lesson or a story keeps the clicker, unless the class is guessing.
     let is_told = !matches!(narrator, None | Some(Narrator::Card)) || model.screen.embedded;
@@ -61,5 +66,18 @@ fn turn_in_activity(model: &mut Model, narrator: Option<Narrator>, direction: Di
             script_runner::update(model, ScriptMsg::Next);
         }
         (false, _) => story::go(model, direction),
+    }
+}
+
+/// Moves both compared runs. A press that changes nothing was at their first or last stop, and goes to the lecture.
+fn turn_in_comparison(model: &mut Model, direction: Direction) {
+    let describe_stop = |model: &Model| {
+        let both = model.comparison_shown().filter(|both| !both.is_moving())?;
+        Some((both.players.each_ref().map(|player| player.time_and_event_count()), both.told.clone()))
+    };
+    let before = describe_stop(model);
+    compare_runs::intercept(&mut model.beside, &model.playback, &Msg::Page(direction));
+    if before.is_some() && before == describe_stop(model) {
+        model.lecture.pass_on(direction);
     }
 }

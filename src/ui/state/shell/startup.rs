@@ -19,11 +19,11 @@ use crate::ui::state::model::guide::Guide;
 use crate::ui::state::model::inside::Inside;
 use crate::ui::state::model::last_statement::LastStatement;
 use crate::ui::state::model::layout::Tool;
+use crate::ui::state::model::lecture::Lecture;
 use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::live::Tracking;
 use crate::ui::state::model::operation_log;
 use crate::ui::state::model::panes::Pane;
-use crate::ui::state::model::playlist::Playlist;
 use crate::ui::state::model::reads::Comparison;
 use crate::ui::state::model::runs::Runs;
 use crate::ui::state::model::screen::{Preferences, Screen};
@@ -137,7 +137,7 @@ impl Model {
             errands: Vec::new(),
             visit: Visit::default(),
             guide: Guide::default(),
-            playlist: Playlist::default(),
+            lecture: Lecture::default(),
             pending: Rc::default(),
             demo: Demo::default(),
             is_blank: false,
@@ -192,7 +192,6 @@ impl Model {
         // The answer was about the previous run.
         self.screen.close_if_open(Tool::Why);
         self.stage = Stage::default();
-        self.playlist.recorded_until = None;
         self.inside.valid_at = None;
         self.inside.shown = None;
         self.branches.begin();

@@ -42,6 +42,7 @@ use crate::ui::state::tools::find::selection::{
 };
 use crate::ui::state::tools::find::{explain, palette, search};
 use crate::ui::state::tools::history;
+use crate::ui::state::tools::lecture::playing;
 use crate::ui::state::tools::screen::{self, Dialog, panes};
 use crate::ui::state::tools::{runs, scenario, sharing};
 use crate::why::Subject;
@@ -56,7 +57,7 @@ pub(crate) fn apply(model: &mut Model, msg: Msg) -> bool {
     let (saved_panes, scene) = (model.screen.panes_to_save(), model.viewport.scene.clone());
     let effects = model.errands.len();
     let countdown = countdown_step(model);
-    let may_change_address = !is_passive(&msg);
+    let may_change_address = !is_passive(&msg) || model.guide.waiting_press.is_some();
     let mut needs_full_render = change(model, msg);
     if may_change_address || model.visit.has_moved() {
         address::sync(model);
@@ -124,7 +125,10 @@ fn change(model: &mut Model, msg: Msg) -> bool {
         model.is_blank = false;
         return true;
     }
-    if model.comparison_shown().is_some() && compare_runs::intercept(&mut model.beside, &model.playback, &msg)
+    let may_change_item = model.lecture.is_on() && matches!(msg, Msg::Page(_));
+    if model.comparison_shown().is_some()
+        && !may_change_item
+        && compare_runs::intercept(&mut model.beside, &model.playback, &msg)
     {
         return true;
     }
@@ -404,6 +408,9 @@ fn apply_palette_input(model: &mut Model, change: palette::PaletteMsg) {
 
 /// Updates all derived state for the current playhead.
 fn sync_views(model: &mut Model, wall: Option<f64>) {
+    if wall.is_none() || model.lecture.passed_press.is_some() {
+        playing::sync(model);
+    }
     lesson::sync::sync_step(model);
     story::sync(model);
     guide::sync(&mut model.guide, &mut model.playback, &model.player, model.live.is_some());

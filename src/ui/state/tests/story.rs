@@ -8,7 +8,8 @@ use crate::ui::state::first_screen::stops::heading;
 use crate::ui::state::model::branches::BranchMsg;
 use crate::ui::state::model::event_list::EventListMsg;
 use crate::ui::state::model::keys::{Focus, KeyPress, message_while_presenting};
-use crate::ui::state::model::playlist::PlaylistMsg;
+use crate::ui::state::model::lecture::LectureMsg;
+use crate::ui::state::model::lecture::item::Item;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::run::compare_runs::CompareMsg;
 use crate::ui::state::run::saved_run;
@@ -127,15 +128,15 @@ fn the_clicker_goes_through_the_playlist_in_both_directions() {
         }
         format!("{}{}", model.runs.name, slide(&model).number)
     };
-    let edit = |msg| Msg::Stage(StageMsg::Playlist(msg));
-    send(edit(PlaylistMsg::Add("A".into())));
-    send(edit(PlaylistMsg::Add("B".into())));
-    send(edit(PlaylistMsg::Move("B".into(), Direction::Back)));
-    let presses = [edit(PlaylistMsg::Present), BACK, NEXT, NEXT, NEXT, BACK, NEXT, NEXT, NEXT, NEXT];
+    let edit = LectureMsg::wrap;
+    send(edit(LectureMsg::Add(Item::of_run("A"))));
+    send(edit(LectureMsg::Add(Item::of_run("B"))));
+    send(edit(LectureMsg::Move(Item::of_run("B"), Direction::Back)));
+    let presses = [edit(LectureMsg::Present(0)), BACK, NEXT, NEXT, NEXT, BACK, NEXT, NEXT, NEXT, NEXT];
     assert_eq!(presses.map(send).join(" "), "B1 B1 B2 B3 A1 B3 A1 A2 A3 A3");
     update(&mut model, Msg::Runs(RunsMsg::Name("C".into())));
     update(&mut model, Msg::Runs(RunsMsg::Forget("B".into())));
-    assert!(model.playlist.names == ["C"] && model.screen.present);
+    assert!(model.lecture.items == [Item::of_run("C")] && model.screen.present);
 }
 
 fn key(key: &str, on: Focus) -> KeyPress {

@@ -3,17 +3,19 @@
 
 use percent_encoding::percent_decode_str;
 
+use crate::examples::{EXAMPLES, Example};
 use crate::lesson::course::Files;
 use crate::lesson::parcel;
 use crate::recording::Origin;
 use crate::recording::link::locks::Locks;
 use crate::recording::link::{Link as RunLink, LinkError, has_link};
 use crate::ui::state::model::decide::Source;
+use crate::ui::state::model::lecture::Parcel;
 use crate::ui::state::model::lesson::link::{Link, read_homework};
 use crate::ui::state::model::parameters::{Parameters, trim_to_word};
-use crate::ui::state::model::plan::Plan;
-use crate::ui::state::model::playlist::NamedRun;
-use crate::ui::state::tools::runs::playlist_link;
+use crate::ui::state::model::plan;
+use crate::ui::state::tools::lecture;
+use crate::ui::state::tools::scenario::situation_id;
 use crate::ui::state::tools::script_link;
 
 /// A parsed address.
@@ -45,20 +47,21 @@ pub(crate) enum Target {
     /// The page *Figure 2*, with the id of the row to mark; empty for none.
     Figure2(String),
     Scenario(String),
+    Situation(&'static Example),
     /// A lesson or a challenge. `homework` lists the challenges to lead through, and may be empty.
     Lesson {
         link: Link,
         homework: Vec<String>,
     },
     Plan {
-        plan: Result<Plan, &'static str>,
+        plan: Result<u8, &'static str>,
         step: Option<Link>,
     },
     OwnLesson {
         files: Result<Files, &'static str>,
         step: Option<Link>,
     },
-    Playlist(Result<Vec<NamedRun>, String>),
+    Lecture(Result<Parcel, String>),
     Script {
         text: String,
         slowdown: Option<u64>,
@@ -75,7 +78,7 @@ pub(crate) struct SharedRun {
 }
 
 impl Route {
-    /// Parses a fragment, or a text such as a mail that contains a link to a run, a playlist or an own lesson.
+    /// Parses a fragment, or a text such as a mail that contains a link to a run, a lecture or an own lesson.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub fn parse(text: &str) -> Route {
         if let Some(encoded) = text.strip_prefix(script_link::PREFIX) {
@@ -126,7 +129,8 @@ fn parse_named(text: &str, parameters: &Parameters) -> Option<Target> {
         "scenario" => {
             Target::Scenario(word.split(|it: char| !it.is_ascii_alphanumeric() && it != '-').next()?.into())
         }
-        "plan" => Target::Plan { plan: Plan::find(word), step: Link::among(parameters) },
+        "situation" => Target::Situation(EXAMPLES.iter().find(|example| situation_id(example) == word)?),
+        "plan" => Target::Plan { plan: plan::find(word), step: Link::among(parameters) },
         _ => return None,
     })
 }
@@ -136,8 +140,8 @@ fn find_link(text: &str, parameters: &Parameters) -> Target {
     if let Some(files) = parcel::decode(text) {
         return Target::OwnLesson { files, step: Link::among(parameters) };
     }
-    if let Some(runs) = playlist_link::decode(text) {
-        return Target::Playlist(runs);
+    if let Some(parcel) = lecture::link::decode(text) {
+        return Target::Lecture(parcel);
     }
     if has_link(text) {
         let add_name =

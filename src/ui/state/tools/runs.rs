@@ -3,8 +3,6 @@
 
 pub(crate) mod file_kind;
 pub(crate) mod opening;
-pub(crate) mod playlist;
-pub(crate) mod playlist_link;
 pub(crate) mod storage_reports;
 
 pub(crate) use crate::ui::state::run::autosave::may_leave;
@@ -18,8 +16,9 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::{Activity, Move};
 use crate::ui::state::model::branches::Branches;
 use crate::ui::state::model::console::line::LineContent;
+use crate::ui::state::model::lecture::Lecture;
+use crate::ui::state::model::lecture::item::LectureEdit;
 use crate::ui::state::model::msg::SideEffect;
-use crate::ui::state::model::playlist::{Playlist, PlaylistEdit};
 use crate::ui::state::model::storage::Request;
 use crate::ui::state::model::time::playback::Pause;
 use crate::ui::state::time::playhead::{Playhead, playhead};
@@ -51,7 +50,7 @@ pub fn change(model: &mut Model, change: RunsMsg) {
         }
         RunsMsg::Scenario(id) => _ = scenario::open(model, id),
         RunsMsg::Name(name) => {
-            let old = rename(&mut model.runs, &mut model.branches, &mut model.playlist, name.trim())
+            let old = rename(&mut model.runs, &mut model.branches, &mut model.lecture, name.trim())
                 .filter(|_| needs_saving(model));
             if let Some(old) = old {
                 model.errands.retain(|effect| *effect != SideEffect::KeepRun);
@@ -132,19 +131,22 @@ pub(crate) fn start_new_run(model: &mut Model, setup: Setup, pace: NewPace) -> b
 }
 
 /// Renames the open run, and returns its earlier name; `None` if the name is empty or the same.
-fn rename(runs: &mut Runs, branches: &mut Branches, playlist: &mut Playlist, name: &str) -> Option<String> {
+fn rename(runs: &mut Runs, branches: &mut Branches, lecture: &mut Lecture, name: &str) -> Option<String> {
     if name.is_empty() || name == runs.name {
         return None;
     }
     let name = runs.unique_name(name);
     let old = std::mem::replace(&mut runs.name, name);
     branches.renamed(&old, &runs.name);
-    PlaylistEdit::Rename(old.clone(), runs.name.clone()).apply(&mut playlist.names);
+    LectureEdit::RenameRun(old.clone(), runs.name.clone()).apply(&mut lecture.items);
+    if let Some(cursor) = &mut lecture.cursor {
+        cursor.item.rename_run(&[(&old, &runs.name)].into());
+    }
     Some(old)
 }
 
 fn delete(model: &mut Model, name: String) {
-    model.playlist.names.retain(|other| *other != name);
+    LectureEdit::RemoveRun(name.clone()).apply(&mut model.lecture.items);
     drop_copies(model, &name);
     model.runs.said = format!("{name} is deleted.");
     let had_no_room = model.runs.trouble.is_some();

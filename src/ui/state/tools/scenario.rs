@@ -52,6 +52,12 @@ pub(crate) fn open_situation(model: &mut Model, example: &'static Example, name:
     has_opened
 }
 
+/// Returns a situation's name in an address: its English title in lower case, with hyphens between the words.
+pub(crate) fn situation_id(example: &Example) -> String {
+    let words = example.title.split(|letter: char| !letter.is_ascii_alphanumeric());
+    words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join("-").to_ascii_lowercase()
+}
+
 fn open_story(model: &mut Model, story: Story, script: &str, name: &str) -> bool {
     if !model.go(Move::Open(Activity::Story(story))) {
         return false;

@@ -27,13 +27,14 @@ use crate::ui::state::time::notes;
 use crate::ui::state::time::playhead::playhead;
 use crate::ui::state::tools::find::highlight;
 use crate::ui::state::tools::find::selection::select;
+use crate::ui::state::tools::lecture::playing;
 use crate::ui::state::tools::route::{Route, SharedRun, Target};
 use crate::ui::state::tools::runs::{self, NewPace};
 use crate::ui::state::tools::scenario;
 use crate::ui::state::tools::screen;
 use crate::ui::state::tools::screen::Dialog;
 use crate::ui::state::tools::script_link::{self, ScriptLink};
-use crate::words::language::phrase;
+use crate::words::language::{phrase, translate};
 
 pub use crate::ui::state::model::sharing::{LinkOption, ShareMsg, Sharing};
 
@@ -190,7 +191,7 @@ pub(crate) fn open_route(model: &mut Model, route: Route) {
     }
 }
 
-fn open_target(model: &mut Model, target: Target) -> Result<(), String> {
+pub(crate) fn open_target(model: &mut Model, target: Target) -> Result<(), String> {
     match target {
         Target::Elsewhere | Target::Unknown => {}
         Target::Live => live::open(model),
@@ -205,12 +206,14 @@ fn open_target(model: &mut Model, target: Target) -> Result<(), String> {
         Target::Figure2(id) => screen::open_library(model, figure_2::find_shelf(&id)),
         Target::Round(source) => decide::open(model, source),
         Target::Scenario(id) => _ = scenario::open(model, &id),
+        Target::Situation(_) if model.locks.has(Lock::Settings) => assignment::show_locks(model),
+        Target::Situation(example) => _ = scenario::open_situation(model, example, &translate(example.title)),
         Target::Lesson { link, homework } => lesson::homework::open_link(model, link, homework),
-        Target::Plan { plan, step } => lesson::plan::begin(model, plan?, step),
+        Target::Plan { plan, step } => playing::present_plan(model, plan?, step),
         Target::OwnLesson { files, step } => preview::receive(model, files?, step)?,
-        Target::Playlist(runs) => {
-            model.playlist.received = runs?;
-            model.playlist.status.clear();
+        Target::Lecture(parcel) => {
+            model.lecture.received = Some(parcel?);
+            model.lecture.status.clear();
             screen::open_library(model, Shelf::Runs);
         }
         Target::Script { text, slowdown } => open_script(model, script_link::record(&text, slowdown)?)?,

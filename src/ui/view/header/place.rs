@@ -14,6 +14,9 @@ pub(crate) const CURRENT_STOP_ID: &str = "current-stop";
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props<M: PartialEq> {
     pub stops: Stops<M>,
+    /// The items of a lecture, of which the current one unfolds to `stops`; empty outside a lecture.
+    #[prop_or_default]
+    pub items: Vec<Stop<M>>,
     /// The way back in a word or two.
     pub destination: &'static str,
     /// What is shown instead of the stop's number, such as `what if`.
@@ -22,16 +25,27 @@ pub(crate) struct Props<M: PartialEq> {
     /// Draws a list that takes the place of the stops. It gets a callback that closes the list.
     #[prop_or_default]
     pub own_list: Option<Callback<Callback<()>, Html>>,
+    /// If set, the list opens by itself, and this message is then sent.
+    #[prop_or_default]
+    pub opening: Option<M>,
     pub send: Callback<M>,
 }
 
 #[component]
 pub(crate) fn Place<M: Clone + PartialEq + 'static>(props: &Props<M>) -> Html {
-    let Props { stops, destination, detour, own_list, send } = props;
+    let Props { stops, items, destination, detour, own_list, opening, send } = props;
     let is_open = use_popover(".place");
     use_effect_with(*is_open, |is_open| {
         if *is_open {
             scroll_into_view(CURRENT_STOP_ID);
+        }
+    });
+    let setter = is_open.setter();
+    let report = send.clone();
+    use_effect_with(opening.clone(), move |opening| {
+        if let Some(msg) = opening {
+            setter.set(true);
+            report.emit(msg.clone());
         }
     });
     let setter = is_open.setter();
@@ -58,7 +72,7 @@ pub(crate) fn Place<M: Clone + PartialEq + 'static>(props: &Props<M>) -> Html {
                     <div class="stop-list" role="group" aria-label={stops.title.clone()}>
                         <p><b>{ &stops.title }</b>{ " " }{ &stops.summary }</p>
                         if let Some(own_list) = own_list { { own_list.emit(close) } } else {
-                            <ol>{ for stops.list.iter().map(|stop| draw_stop(stop, &choose)) }</ol>
+                            { draw_list(items, &stops.list, &choose) }
                         }
                         <div class="row">{ for stops.extras.iter().chain([&stops.leave]).map(|extra| draw_control("btn", extra, &choose)) }</div>
                     </div>
@@ -82,14 +96,25 @@ pub(super) fn way_back<M: Clone + 'static>(
     }
 }
 
-fn draw_stop<M: Clone + 'static>(stop: &Stop<M>, send: &Callback<M>) -> Html {
+fn draw_list<M: Clone + 'static>(items: &[Stop<M>], stops: &[Stop<M>], send: &Callback<M>) -> Html {
+    let inner = html! { <ol>{ for stops.iter().map(|stop| draw_stop(stop, None, send)) }</ol> };
+    if items.is_empty() {
+        return inner;
+    }
+    let unfold = |item: &Stop<M>| (item.is_current && !stops.is_empty()).then(|| inner.clone());
+    html! { <ol>{ for items.iter().map(|item| draw_stop(item, unfold(item), send)) }</ol> }
+}
+
+/// Draws a stop, or an item with the list of its own stops.
+fn draw_stop<M: Clone + 'static>(stop: &Stop<M>, inner: Option<Html>, send: &Callback<M>) -> Html {
     let (sign, words) = stop.result;
     let msg = stop.open.clone();
     html! {
         <li>
-            <button id={stop.is_current.then_some(CURRENT_STOP_ID)} aria-current={stop.is_current.then_some("step")} onclick={send.reform(move |_| msg.clone())}>
+            <button id={(stop.is_current && inner.is_none()).then_some(CURRENT_STOP_ID)} aria-current={stop.is_current.then_some("step")} onclick={send.reform(move |_| msg.clone())}>
                 <span>{ &stop.title }</span><i aria-hidden="true">{ sign }</i><span class="out-of-sight">{ words }</span>
             </button>
+            { for inner }
         </li>
     }
 }

@@ -5,6 +5,7 @@ use yew::prelude::*;
 use crate::ui::state::activities::lesson::LessonState;
 use crate::ui::state::activities::lesson::loading::LoadState;
 use crate::ui::state::activities::lesson::update::LessonMsg;
+use crate::ui::state::model::lecture::LectureMsg;
 use crate::ui::state::model::lesson::data::{Index, IndexEntry};
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::lesson::progress::Progress;
@@ -60,19 +61,28 @@ pub(crate) fn challenges(index: &Index, learning: &LessonState, _: &Callback<Msg
 }
 
 pub(crate) fn teaching(index: &Index, learning: &LessonState, send: &Callback<Msg>) -> Html {
+    let has_plans = index.lessons.iter().any(|listed| listed.id == FIRST_LESSON);
     html! {
         <>
             <p class="row">
                 { button(send, "", phrase!("course.check_result").text(), LessonMsg::ShowResults(None)) }
-                if index.lessons.iter().any(|listed| listed.id == FIRST_LESSON) {
-                    { for PLANS.iter().map(|(minutes, _)| html! { <a class="btn" href={format!("#plan={minutes}")}>{ phrase!("course.plan", minutes = u32::from(*minutes)).to_string() }</a> }) }
-                    <a href="lessons/teaching.html">{ phrase!("course.what_say").text() }</a>
-                }
+                if has_plans { <a href="lessons/teaching.html">{ phrase!("course.what_say").text() }</a> }
             </p>
+            { for PLANS.iter().filter(|_| has_plans).map(|(minutes, _)| plan(*minutes, send)) }
             // A link can't name the challenges of a draft, which are only in this browser.
             if learning.course_progress.is_none() && !index.challenges.is_empty() { <HomeworkForm challenges={index.challenges.clone()} is_open={learning.shows_homework_form} /> }
             { drafts::open_folder_section() }
         </>
+    }
+}
+
+fn plan(minutes: u8, send: &Callback<Msg>) -> Html {
+    let copy = send.reform(move |_: MouseEvent| LectureMsg::CopyPlan(minutes).wrap());
+    html! {
+        <p class="row" role="group" aria-label={phrase!("desk.plan", n = u32::from(minutes)).to_string()}>
+            <a class="btn" href={format!("#plan={minutes}")}>{ phrase!("course.plan", minutes = u32::from(minutes)).to_string() }</a>
+            <button class="btn" onclick={copy}>{ phrase!("lecture.copy").text() }</button>
+        </p>
     }
 }
 

@@ -79,7 +79,7 @@ fn next_challenge(props: &Props) -> Html {
     let is_solved = matches!(learning.at.reached, Some(Ok(_)));
     let Some(next) = learning
         .next_challenge()
-        .filter(|_| is_solved && learning.lesson.is_some() && learning.plan.is_none())
+        .filter(|_| is_solved && learning.lesson.is_some() && !learning.is_in_lecture)
     else {
         return html! {};
     };

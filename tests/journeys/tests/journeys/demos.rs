@@ -66,7 +66,7 @@ fn a_playlist_arrives_in_another_browser_and_overwrites_nothing() {
         page.wait_until("document.querySelector('.playlist .row button')").await;
         page.tap("document.querySelector('.playlist .row button')").await;
         page.eval::<()>(CATCH_OUTPUT, vec![]).await;
-        page.click_button("Save the playlist as a file").await;
+        page.click_button("Save the lecture as a file").await;
         let link: String = page.eval_async("window.saved.text().then(arguments[0])", vec![]).await;
 
         // The other browser has a different run of the same name.
@@ -76,7 +76,7 @@ fn a_playlist_arrives_in_another_browser_and_overwrites_nothing() {
         page.navigate("404.html").await;
         let key: String = page.eval(replace, vec![]).await;
         page.navigate(link.trim()).await;
-        page.wait_for_text("You have opened a playlist with 1 run").await;
+        page.wait_for_text("You have opened a lecture with 1 item").await;
         page.click_button("Keep and present").await;
         page.wait_until(
             "document.querySelector('[data-mode=present]') && !document.querySelector('dialog[open]')",

@@ -30,7 +30,7 @@ fn two_demos_play_by_the_arrow_keys_and_survive_a_reload() {
             page.click_button("Start over").await;
         }
         page.open_runs().await;
-        for name in ["Add “Run 1”", "Add “Run 2”", "Present the playlist"] {
+        for name in ["Add “Run 1”", "Add “Run 2”", "Present the lecture"] {
             page.click_button(name).await;
         }
         wait_for_caption(&page, "one").await;

@@ -50,6 +50,7 @@ pub(crate) fn update(model: &mut Model, msg: PracticeMsg) {
             round.go_to(position.min(round.state.cases.len()));
             round.state.is_reopened = !round.is_over();
         }
+        (PracticeMsg::Next, Some(_)) if model.lecture.pass_on(Direction::Onward) => {}
         (PracticeMsg::Next, Some(round)) => match round.source {
             Source::Own(_) | Source::Rule(_) | Source::Numbered(_) if !round.is_over() => {
                 round.go_to((round.state.position + 1).min(round.state.cases.len()));
@@ -66,10 +67,16 @@ pub(crate) fn update(model: &mut Model, msg: PracticeMsg) {
 /// Handles a clicker. Going on reveals the answer, then plays the mistake, and then asks the next case.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn turn(model: &mut Model, direction: Direction) {
+    if matches!(model.learning.bank, LoadState::Failed(_)) {
+        model.lecture.pass_on(direction);
+    }
     let has_bank = matches!(model.learning.bank, LoadState::Here(_));
     let Some(round) = model.round.as_mut().filter(|_| has_bank).map(Rc::make_mut) else { return };
     let is_hidden = round.shown.is_some() && !round.is_revealed();
+    // An answer that was given can't be hidden again.
+    let is_at_start = !round.is_revealed() || round.asked().is_some_and(|asked| asked.given.is_some());
     match direction {
+        Direction::Back if is_at_start && model.lecture.pass_on(direction) => {}
         Direction::Back => {
             round.go_back();
             round.sync(&model.learning);

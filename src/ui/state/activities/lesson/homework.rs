@@ -10,8 +10,10 @@ use crate::ui::state::model::lesson::link::{Link, print_homework};
 /// Opens a link, and begins the homework with these challenges. A link to any other lesson or challenge ends the
 /// homework.
 pub(crate) fn open_link(model: &mut Model, link: Link, homework: Vec<String>) {
-    let plan = model.learning.plan.filter(|_| homework.is_empty());
-    opening::open_with_route(model, link, plan, homework);
+    let is_homework = !homework.is_empty();
+    if opening::open_with_route(model, link, homework) && is_homework {
+        model.lecture.cursor = None;
+    }
 }
 
 /// Returns the link to the whole homework; `None` if the open challenge isn't part of any homework.

@@ -57,6 +57,9 @@ pub(crate) fn on_file_loaded(model: &mut Model, file: &str, text: Result<String,
         "index" => {
             let is_own = text.as_ref().is_ok_and(|text| text.starts_with(OWN_COURSE_START));
             state_mut(model).is_own_course = is_own;
+            if let (Ok(text), None) = (&text, &model.drafts) {
+                model.lecture.titles = Rc::new(data::read::titles(text).unwrap_or_default());
+            }
             state_mut(model).index = load(text, data::index);
             review::open_daily_if_wanted(model);
         }

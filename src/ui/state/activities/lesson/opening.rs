@@ -10,7 +10,6 @@ use crate::ui::state::model::activity::{Activity, Move};
 use crate::ui::state::model::layout::Shelf;
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::lesson::place::StepState;
-use crate::ui::state::model::plan::Plan;
 use crate::ui::state::model::time::playback::Pause;
 use crate::ui::state::run::autosave;
 use crate::words::language::phrase;
@@ -47,23 +46,17 @@ pub(crate) fn request_index(model: &mut Model) {
     }
 }
 
-/// Opens what a link leads to. The run that is open now is kept, to come back to. A plan or homework goes on.
+/// Opens what a link leads to. The run that is open now is kept, to come back to. Homework goes on.
 pub fn open(model: &mut Model, link: Link) {
-    open_with_route(model, link, model.learning.plan, model.learning.homework.clone());
+    open_with_route(model, link, model.learning.homework.clone());
 }
 
-/// Opens a link as a part of this plan or homework. Returns `false`, with a notice, if the open run can't be left.
-pub(crate) fn open_with_route(
-    model: &mut Model,
-    link: Link,
-    plan: Option<Plan>,
-    homework: Vec<String>,
-) -> bool {
+/// Opens a link as a part of this homework. Returns `false`, with a notice, if the open run can't be left.
+pub(crate) fn open_with_route(model: &mut Model, link: Link, homework: Vec<String>) -> bool {
     let learning = &model.learning;
-    let minutes = |plan: Option<Plan>| plan.map(|plan| plan.minutes);
     let is_open = !learning.is_review
         && learning.link.as_ref().is_some_and(|open| open.file == link.file)
-        && minutes(learning.plan) == minutes(plan)
+        && (model.screen.present || !learning.is_in_lecture)
         && learning.homework == homework;
     if !is_open {
         if !model.go(Move::Open(Activity::Course)) {
@@ -71,7 +64,6 @@ pub(crate) fn open_with_route(
         }
         model.playback.pause(Pause::Waiting);
         let learning = state_mut(model);
-        learning.plan = plan;
         learning.homework = homework;
     }
     go_on_to(model, link);
@@ -141,7 +133,7 @@ pub(crate) fn adopt_run(model: &mut Model) {
     }
     state_mut(model).at.away = true;
     // In front of a class, the "what if" waits for Next, so that everybody can predict what happens.
-    let is_presented = model.screen.present || model.learning.plan.is_some();
+    let is_presented = model.screen.present || model.learning.is_in_lecture;
     model.playback.pause(if is_presented { Pause::Chosen } else { Pause::Waiting });
     model.stretch = None;
     model.player.wait_for(Vec::new());

@@ -2,10 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::ui::state::activities::lesson::slide;
 use crate::ui::state::activities::lesson::update::LessonMsg;
-use crate::ui::state::activities::lesson::{LessonState, LoadState, plan, slide};
 use crate::ui::state::model::Model;
-use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::msg::Msg;
 use crate::words::language::{phrase, scenario_text};
 
@@ -35,23 +34,8 @@ pub struct SpeakerNotes {
 }
 
 impl SpeakerNotes {
-    /// Returns the notes for the current step.
-    pub fn of(model: &Model) -> SpeakerNotes {
-        let learning = &model.learning;
-        let in_lesson = SpeakerNotes::of_step(model);
-        let Some(plan) = learning.plan else { return in_lesson };
-        let challenge = learning.sheet.as_ref().map(|sheet| sheet.challenge.title.clone());
-        SpeakerNotes {
-            lesson: phrase!("desk.plan", n = u32::from(plan.minutes)).to_string(),
-            step: plan.position as u64 + 1,
-            steps: plan.count as u64,
-            title: challenge.unwrap_or(in_lesson.title),
-            next: plan::next_stop(plan).and_then(|link| title_of(learning, &link)).unwrap_or_default(),
-            ..in_lesson
-        }
-    }
-
-    fn of_step(model: &Model) -> SpeakerNotes {
+    /// Returns the notes for the open step of a lesson.
+    pub(crate) fn of_step(model: &Model) -> SpeakerNotes {
         let learning = &model.learning;
         let notes = slide::write_notes(learning, model.locks);
         let (Some(lesson), Some(step)) = (&learning.lesson, learning.step()) else {
@@ -90,16 +74,6 @@ impl SpeakerNotes {
     pub fn read(text: &str) -> Option<SpeakerNotes> {
         serde_json::from_str(text).ok()
     }
-}
-
-/// Returns the title of a step of the open lesson, or else that of the link's lesson or challenge.
-fn title_of(learning: &LessonState, link: &Link) -> Option<String> {
-    let open = learning.lesson.as_ref().filter(|lesson| lesson.id == link.file);
-    let step = open.and_then(|lesson| lesson.steps.iter().find(|step| Some(&step.id) == link.step.as_ref()));
-    let LoadState::Here(index) = &learning.index else { return None };
-    let id = link.to_challenge().unwrap_or(&link.file);
-    let listed = index.lessons.iter().chain(&index.challenges).find(|listed| listed.id == id)?;
-    Some(step.map_or(&listed.title, |step| &step.title).clone())
 }
 
 impl PresenterMsg {

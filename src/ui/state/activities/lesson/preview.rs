@@ -81,13 +81,14 @@ fn begin(model: &mut Model) -> &mut LessonPreview {
         model.go(Move::Become(Activity::FreePlay));
     }
     model.live = None;
+    model.lecture.cursor = None;
     if model.drafts.is_none() {
         model.visit.unload_lessons();
     }
     let learning = lesson::state_mut(model);
     if learning.course_progress.is_none() {
         learning.course_progress = Some(std::mem::take(&mut learning.progress));
-        (learning.plan, learning.review_state.review) = (None, None);
+        learning.review_state.review = None;
         learning.homework.clear();
     }
     Rc::make_mut(model.drafts.get_or_insert_default())

@@ -12,7 +12,7 @@ use crate::ui::state::activities::lesson::opening::{adopt_run, go_on_to, leave, 
 use crate::ui::state::activities::lesson::progress_file::save;
 use crate::ui::state::activities::lesson::show::{self, Stretch};
 use crate::ui::state::activities::lesson::update::LessonMsg;
-use crate::ui::state::activities::lesson::{LessonState, answers, plan, state_mut, subject};
+use crate::ui::state::activities::lesson::{LessonState, answers, state_mut, subject};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::lesson::data::{self, Lesson, Part, Sheet};
 use crate::ui::state::model::lesson::link::Link;
@@ -37,6 +37,8 @@ pub(crate) enum Sequel {
     OpenStep(usize),
     /// Go on to a step in any lesson.
     Open(Link),
+    /// Go to the neighbouring item of the lecture.
+    PassOn(Direction),
     Leave,
 }
 
@@ -47,20 +49,31 @@ pub(crate) fn carry_out(model: &mut Model, sequel: Sequel) {
         Sequel::Show => load_step_run(model, false),
         Sequel::OpenStep(step) => open_step(model, step),
         Sequel::Open(link) => go_on_to(model, link),
+        Sequel::PassOn(direction) => _ = model.lecture.pass_on(direction),
         Sequel::Leave => leave(model),
     }
 }
 
 /// Handles a message for the open lesson or challenge.
 pub fn step(model: &mut Model, learn: LessonMsg) {
-    let has_clicker = model.screen.present || model.learning.plan.is_some();
+    let has_clicker = model.screen.present || model.learning.is_in_lecture;
+    let is_missing_item = model.learning.is_in_lecture && pending_file(&model.learning).is_some();
     let sequel = match learn {
+        LessonMsg::Next | LessonMsg::Back if is_missing_item && model.learning.trouble.is_none() => return,
+        LessonMsg::Next if is_missing_item => Sequel::PassOn(Direction::Onward),
+        LessonMsg::Back if is_missing_item => Sequel::PassOn(Direction::Back),
         _ if model.learning.lesson.is_none() && model.learning.sheet.is_none() => return show_list(model),
         LessonMsg::Next if has_clicker => {
             advance_within_step(&mut playhead!(model), &mut model.learning, model.locks)
                 .unwrap_or_else(|| find_next(model))
         }
         LessonMsg::Next => find_next(model),
+        // The clicker must find its way back from the run of a lecture's puzzle.
+        LessonMsg::Back
+            if model.lecture.is_on() && model.learning.is_generated() && model.learning.at.step == 0 =>
+        {
+            Sequel::Leave
+        }
         LessonMsg::Back if has_clicker => {
             let cue = notes::find(model, Direction::Back);
             go_back_within_step(&mut playhead!(model), &mut model.learning, cue)
@@ -152,17 +165,17 @@ fn go_back_within_step(
 /// Returns whether the open lesson or plan has more to show.
 pub(crate) fn has_more(model: &Model) -> bool {
     let learning = &model.learning;
-    match learning.plan {
-        Some(_) => !learning.has_ended_plan(),
-        None => learning.lesson.as_ref().is_some_and(|lesson| learning.at.step + 1 < lesson.steps.len()),
+    match learning.is_in_lecture {
+        true => !learning.has_ended_plan(),
+        false => learning.lesson.as_ref().is_some_and(|lesson| learning.at.step + 1 < lesson.steps.len()),
     }
 }
 
 /// Returns where *Next* leads from the end of a step.
 fn find_next(model: &Model) -> Sequel {
     let learning = &model.learning;
-    if let Some(plan) = learning.plan {
-        plan::next_stop(plan).map_or(Sequel::Nothing, Sequel::Open)
+    if learning.is_in_lecture {
+        Sequel::PassOn(Direction::Onward)
     } else if learning.is_review || learning.is_generated() && !has_more(model) {
         Sequel::Leave
     } else if has_more(model) {
@@ -174,13 +187,22 @@ fn find_next(model: &Model) -> Sequel {
 
 /// Handles *Back* at the beginning of a step. The first step begins again.
 fn go_back(learning: &mut Rc<LessonState>) -> Sequel {
-    match (learning.plan, learning.at.step.checked_sub(1)) {
-        (Some(plan), _) => {
-            plan::previous_stop(plan, learning.link.as_ref()).map_or(Sequel::Nothing, Sequel::Open)
-        }
-        (None, Some(before)) => Sequel::OpenStep(before),
-        (None, None) => restart(&mut Rc::make_mut(learning).at),
+    match learning.at.step.checked_sub(1) {
+        _ if learning.is_in_lecture => Sequel::PassOn(Direction::Back),
+        Some(before) => Sequel::OpenStep(before),
+        None => restart(&mut Rc::make_mut(learning).at),
     }
+}
+
+/// Shows the step's last stop: its end, with the answer or the solution.
+pub(crate) fn show_outcome(model: &mut Model) {
+    let learning = state_mut(model);
+    if learning.is_asking() {
+        learning.at.answer = AnswerState::Given(None);
+    } else if learning.task().is_some() {
+        learning.at.solution = SolutionState::Played;
+    }
+    load_step_run(model, false);
 }
 
 /// Returns the id of the lesson after the open one.
@@ -228,7 +250,6 @@ fn begin_lesson(learning: &mut LessonState, lesson: Lesson, link: &Link) -> Sequ
 
 fn begin_challenge(learning: &mut LessonState, sheet: Sheet) -> Sequel {
     learning.sheet = Some(Rc::new(sheet));
-    keep_plan_position(learning);
     Sequel::Play
 }
 
@@ -250,17 +271,9 @@ pub fn open_step(model: &mut Model, step: usize) {
         learning.progress.note(&lesson.id, &here.id, StepOutcome::Seen);
         save(&mut model.errands, &model.learning);
     }
-    keep_plan_position(state_mut(model));
     load_step_run(model, true);
     if let Part::Challenge(id) = &here.part {
         fetch(model, &Link::challenge(id).file);
-    }
-}
-
-/// Moves the plan to the open step, if that step is one of the plan's stops.
-fn keep_plan_position(learning: &mut LessonState) {
-    if let (Some(plan), Some(link)) = (&mut learning.plan, &learning.link) {
-        plan.move_to(link);
     }
 }
 

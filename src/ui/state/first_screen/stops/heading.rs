@@ -1,12 +1,14 @@
 //! What the top bar says about the open activity: its name, its stops, and where the way back leads.
 
+use super::lecture;
 use crate::ui::state::activities::story::find_way_back;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::{Activity, Story};
 use crate::ui::state::model::bookmark::Kind;
+use crate::ui::state::model::lecture::LectureMsg;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
-use crate::ui::state::model::stops::{Control, Stops};
+use crate::ui::state::model::stops::{Control, Stop, Stops};
 use crate::words::language::{Phrase, phrase, scenario_text, translate};
 
 /// The open activity in the top bar.
@@ -17,13 +19,15 @@ pub(crate) struct Heading {
     /// The way back in a word or two, for a narrow bar.
     pub destination: &'static str,
     pub is_what_if: bool,
+    /// The lecture's items; empty outside a lecture. `stops` then belongs to the current item.
+    pub items: Vec<Stop<Msg>>,
 }
 
 /// Returns the heading; `None` in free play, where the top bar has the page's name.
 pub(crate) fn of(model: &Model) -> Option<Heading> {
     let is_what_if = !model.screen.embedded && find_way_back(model).is_some();
     match super::current(model) {
-        None if !is_what_if => None,
+        None if !is_what_if && !model.lecture.is_on() => None,
         stops => Some(describe(model, stops, is_what_if)),
     }
 }
@@ -50,8 +54,16 @@ fn describe(model: &Model, stops: Option<Stops<Msg>>, is_what_if: bool) -> Headi
         let (label, name) = name_place(model.visit.way_back());
         stops.leave.label = label.text();
         destination = name.text();
+    } else if model.lecture.is_on() {
+        stops.leave = Control::new(phrase!("lesson.finish").text(), LectureMsg::Finish.wrap());
+        destination = stops.leave.label;
     }
-    Heading { stops, destination, is_what_if }
+    match model.lecture.position() {
+        Some(position) => lecture::adapt(model, &mut stops, position),
+        // A narrow bar has no room for this button.
+        None => stops.extras.extend(lecture::offer_to_add(model)),
+    }
+    Heading { stops, destination, is_what_if, items: lecture::list_items(model) }
 }
 
 fn name_story(model: &Model) -> String {

@@ -1,4 +1,4 @@
-//! Lists the steps of the open lesson, challenge or lecture plan as stops.
+//! Lists the steps of the open lesson or challenge as stops.
 
 use crate::ui::base::direction::Direction;
 use crate::ui::state::activities::lesson::{AnswerState, LessonMsg, LessonState, LoadState, homework, steps};
@@ -16,10 +16,10 @@ pub(crate) fn of(learning: &LessonState, is_playing: bool, is_presented: bool) -
     stops.title = title(learning);
     stops.list = list(learning);
     stops.extras = extras(learning, is_playing);
-    stops.is_unfinished = !is_done(learning) && learning.plan.is_none();
+    stops.is_unfinished = !is_done(learning) && !learning.is_in_lecture;
     stops.next = next(learning, is_playing);
-    stops.back = stops.back.only_if(learning.plan.is_some() || learning.at.step > 0 && !learning.is_review);
-    if learning.plan.is_none() && !stops.list.is_empty() {
+    stops.back = stops.back.only_if(learning.is_in_lecture || learning.at.step > 0 && !learning.is_review);
+    if !stops.list.is_empty() {
         stops.position = Some((learning.at.step + 1, stops.list.len()));
     }
     if learning.is_generated() {
@@ -81,7 +81,7 @@ fn is_done(learning: &LessonState) -> bool {
 
 fn next(learning: &LessonState, is_playing: bool) -> Control<Msg> {
     let finish = control(&phrase!("lesson.finish"), LessonMsg::Leave);
-    if learning.plan.is_some() {
+    if learning.is_in_lecture {
         return if learning.has_ended_plan() {
             finish
         } else {
@@ -145,10 +145,6 @@ fn extras(learning: &LessonState, is_playing: bool) -> Vec<Control<Msg>> {
 
 fn title(learning: &LessonState) -> String {
     match (&learning.lesson, &learning.sheet) {
-        _ if let Some(plan) = learning.plan => {
-            phrase!("lesson.plan", minutes = u32::from(plan.minutes), n = plan.position + 1, all = plan.count)
-                .to_string()
-        }
         (Some(lesson), _) if learning.is_review => {
             phrase!("lesson.review", title = &lesson.title).to_string()
         }

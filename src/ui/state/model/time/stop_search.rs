@@ -65,7 +65,7 @@ pub(crate) struct WaitingPress {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum PressKind {
-    /// *Next* or *Back*, which may also end a "what if" or go on with the playlist.
+    /// *Next* or *Back*, which may also end a "what if" or go on with the lecture.
     Story,
     /// A request for a turning point, which stays in the run.
     TurningPoint,

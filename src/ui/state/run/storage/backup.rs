@@ -1,17 +1,17 @@
-//! The format of the file that holds runs, playlist and progress. `docs/formats.md` describes it.
+//! The format of the file that holds runs, lecture and progress. `docs/formats.md` describes it.
 
 use serde::{Deserialize, Serialize};
 
 use crate::script::file::MAX_SCRIPT_BYTES;
+use crate::ui::state::model::lecture::NamedRun;
 use crate::ui::state::model::lesson::progress::Progress;
-use crate::ui::state::model::playlist::NamedRun;
 use crate::ui::state::model::runs::hash_text;
 use crate::ui::state::model::storage::Backup;
 use crate::words::language::phrase;
 
 pub(crate) const FILE_NAME: &str = "raftarium backup.txt";
 const HEADER_PREFIX: &str = "# A backup of Raftarium";
-/// New lines of progress and new kinds of playlist items need no new version, because they pass through unread.
+/// New lines of progress and new kinds of lecture items need no new version, because they pass through unread.
 const VERSION: u32 = 1;
 const MAX_RUNS: usize = 10_000;
 /// The limit for a progress file, whose unknown lines are kept and could otherwise fill the storage.

@@ -6,9 +6,9 @@ use std::rc::Rc;
 
 use super::{SavedWork, Storage, backup, describe_runs, is_seen};
 use crate::ui::state::model::Model;
+use crate::ui::state::model::lecture::{LectureMsg, NamedRun};
 use crate::ui::state::model::lesson::effects::LessonEffect;
 use crate::ui::state::model::msg::{Msg, SideEffect};
-use crate::ui::state::model::playlist::{NamedRun, PlaylistMsg};
 use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::storage::{Request, StorageMsg};
@@ -46,8 +46,8 @@ pub(crate) fn run_requests(storage: &dyn Storage, model: &Model) -> Vec<Msg> {
         match request {
             Request::Refresh => access.report_if_outdated(),
             Request::Resume => access.resume(),
-            Request::EditPlaylist(edit) => access.work.edit_playlist(edit),
-            Request::KeepPlaylist { runs, presents } => access.keep_playlist(&runs, presents),
+            Request::EditLecture(edit) => access.work.edit_lecture(edit),
+            Request::KeepLecture { runs, presents } => access.keep_lecture(&runs, presents),
             Request::SaveBackup => access.save_backup(),
             Request::MergeBackup(backup) => {
                 access.report(StorageMsg::BackupMerged(access.work.merge_backup(&backup)));
@@ -134,12 +134,12 @@ impl<'a> Access<'a> {
         }
     }
 
-    fn keep_playlist(&mut self, runs: &[NamedRun], presents: bool) {
+    fn keep_lecture(&mut self, runs: &[NamedRun], presents: bool) {
         let outcome = match self.work.add_runs(runs) {
-            Some((names, _)) => PlaylistMsg::Kept { names, presents },
-            None => PlaylistMsg::Report(phrase!("playlist.no_room").to_string()),
+            Some((names, _)) => LectureMsg::Kept { names, presents },
+            None => LectureMsg::Report(phrase!("playlist.no_room").to_string()),
         };
-        self.replies.push(Msg::Stage(StageMsg::Playlist(outcome)));
+        self.replies.push(outcome.wrap());
     }
 
     fn save_backup(&mut self) {
@@ -157,11 +157,11 @@ impl<'a> Access<'a> {
             }
         }
         let runs = self.work.load_all_runs();
-        let mut playlist = self.work.load_playlist();
-        playlist.retain(|name| runs.contains_key(name));
+        let mut lecture = self.work.load_lecture();
+        lecture.retain(|item| item.run_name().is_none_or(|name| runs.contains_key(name)));
         let listed = StorageMsg::Listed {
             runs: describe_runs(runs),
-            playlist,
+            lecture,
             progress: self.work.load_progress().write(),
             is_available: self.work.storage.is_available(),
         };

@@ -51,7 +51,7 @@ pub(super) fn of_place(model: &Model) -> String {
         Activity::Course if let Some(puzzle) = puzzle => return puzzle + "&watch",
         Activity::Course => {
             let Some(link) = &model.learning.link else { return String::new() };
-            let plan = model.learning.plan.map(|plan| format!("#plan={}", plan.minutes));
+            let plan = model.lecture.plan().map(|minutes| format!("#plan={minutes}"));
             let route = parcel.or(plan).or_else(|| homework::fragment(&model.learning));
             route.map_or_else(|| link.fragment(), |route| link.append_to(&route))
         }
@@ -69,7 +69,9 @@ pub(super) fn of_place(model: &Model) -> String {
 /// Returns the number of covers that are open.
 pub(crate) fn count_covers(model: &Model) -> usize {
     let has_tool = model.screen.is_small && model.screen.tool().is_some() && !model.shows_puzzles();
-    usize::from(model.screen.sheet().is_some()) + usize::from(has_tool)
+    let is_item = model.comparison_shown().is_some()
+        && model.lecture.cursor.as_ref().is_some_and(|cursor| !cursor.item.change.is_empty());
+    usize::from(model.screen.sheet().is_some() && !is_item) + usize::from(has_tool)
 }
 
 /// Brings the browser's history up to date with the model.

@@ -49,7 +49,8 @@ pub(super) fn write(model: &Model) -> Bookmark {
         kind: describe(here.activity),
         address: address::of_place(model),
         link: here.link.clone(),
-        is_plan: model.learning.plan.is_some(),
+        is_in_lecture: model.lecture.is_on(),
+        lecture: model.lecture.cursor.clone(),
         is_presenting: model.screen.present,
         is_covered: address::count_covers(model) > 0,
         run_name: model.runs.name.clone(),
@@ -147,6 +148,7 @@ pub(super) fn open(model: &mut Model, bookmark: &Rc<Bookmark>, seen: Option<Text
         true => open_address(model, bookmark),
         false => find_activity(&bookmark.kind),
     };
+    model.lecture.cursor = bookmark.lecture.clone().or(model.lecture.cursor.take());
     let Bookmark { id, came_from, .. } = **bookmark;
     model.visit.here = Place { id, activity, came_from, link: bookmark.link.clone(), ..Place::default() };
     if activity == Activity::Course {

@@ -12,7 +12,7 @@ use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::storage::StorageMsg;
 use crate::ui::state::model::visit::{Place, Snapshot, Visit};
-use crate::ui::state::run::autosave;
+use crate::ui::state::run::{autosave, saved_run, storage};
 use crate::ui::state::shell::visit::{bookmark, visitor};
 use crate::words::language::phrase;
 
@@ -29,6 +29,9 @@ impl Model {
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn go(&mut self, to: Move) -> bool {
         let here = self.visit.here.id;
+        if self.lecture.is_on() && self.activity().is_own() {
+            update_copies(self);
+        }
         match to {
             Move::Open(activity) => open(self, activity),
             Move::Leave => leave(self),
@@ -61,6 +64,18 @@ impl Model {
     }
 }
 
+/// Passes the changes to a lecture's run on to the other places that have this run, such as the one where it was recorded.
+fn update_copies(model: &mut Model) {
+    let text = saved_run::write(model);
+    for left in &mut model.visit.left {
+        if left.bookmark.has_saved_run(&model.runs.name) && !storage::is_seen(left.seen.get(), &text) {
+            Rc::make_mut(&mut left.bookmark).run = Some(text.clone());
+            left.model = None;
+            left.seen = model.runs.seen.clone();
+        }
+    }
+}
+
 fn open(model: &mut Model, activity: Activity) -> bool {
     // A look at a scenario or a puzzle loses nothing, because the latest own run is always remembered.
     let is_glance = matches!(
@@ -84,6 +99,11 @@ fn open_fresh(model: &mut Model, activity: Activity) {
         !activity.is_own() && !before.is_own() && discriminant(&activity) == discriminant(&before);
     let came_from = if is_sequel { came_from } else { Some(id) };
     let mut fresh = Model::blank();
+    // A lecture goes on in a case's mistake, in a puzzle's run, and on a presenter's detour to another lesson or scenario.
+    let is_part_of_item =
+        activity.is_mistake() || before == Activity::Puzzles && activity == Activity::Course;
+    let is_detour = is_sequel && model.screen.present && !model.shows_puzzles();
+    fresh.lecture.cursor = model.lecture.cursor.clone().filter(|_| is_part_of_item || is_detour);
     fresh.runs.name = model.runs.new_name();
     model.visit.latest_id.0 += 1;
     fresh.visit.here = Place { id: model.visit.latest_id, activity, came_from, ..Place::default() };
@@ -111,9 +131,9 @@ fn return_to(model: &mut Model, place: PlaceId) -> bool {
         return false;
     };
     let snapshot = model.visit.left.remove(position);
-    // A lecture plan starts the presenter view by itself, so the presenter view comes and goes with the plan.
-    let involves_plan = model.learning.plan.is_some() || snapshot.bookmark.is_plan;
-    let is_presenting = if involves_plan { snapshot.bookmark.is_presenting } else { model.screen.present };
+    // A lecture starts the presenter view by itself, so the presenter view comes and goes with the lecture.
+    let crosses_lecture = model.lecture.is_on() != snapshot.bookmark.is_in_lecture;
+    let is_presenting = if crosses_lecture { snapshot.bookmark.is_presenting } else { model.screen.present };
     match snapshot.model {
         Some(left) => {
             exchange(model, Rc::unwrap_or_clone(left));

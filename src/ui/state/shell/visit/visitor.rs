@@ -26,7 +26,7 @@ pub(super) fn carry_over(from: &mut Model, to: &mut Model) {
         visit,
         screen,
         learning,
-        playlist,
+        lecture,
         runs,
         talk,
         guide,
@@ -91,7 +91,9 @@ pub(super) fn carry_over(from: &mut Model, to: &mut Model) {
         to.screen.open.set(Pane::History, screen.open.has(Pane::History));
     }
     carry_course(learning, Rc::make_mut(&mut to.learning));
-    to.playlist.names = take(&mut playlist.names);
+    to.lecture.items = take(&mut lecture.items);
+    to.lecture.is_requested = lecture.is_requested;
+    to.lecture.titles = lecture.titles.clone();
     to.pending = pending.clone();
     to.runs.kept = take(&mut runs.kept);
     Rc::make_mut(&mut to.talk).history.clone_from(&talk.history);

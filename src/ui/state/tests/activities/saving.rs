@@ -4,13 +4,14 @@ use std::rc::Rc;
 
 use super::*;
 use crate::ui::state::activities::lesson::progress_file;
+use crate::ui::state::model::lecture::item::Item;
+use crate::ui::state::model::lecture::{LectureMsg, NamedRun};
 use crate::ui::state::model::lesson::progress::FILE_HEADER;
-use crate::ui::state::model::playlist::{NamedRun, PlaylistMsg};
 use crate::ui::state::model::storage::StorageMsg;
 use crate::ui::state::run::branches::BranchMsg;
 use crate::ui::state::run::storage::Storage;
+use crate::ui::state::tests::lecture_link::pack_first_format;
 use crate::ui::state::tools::runs::file_kind::FileKind;
-use crate::ui::state::tools::runs::playlist_link;
 
 const SPECIMEN: &str = include_str!("../../../../../tests/specimens/backup-1.txt");
 
@@ -25,8 +26,8 @@ pub(super) fn solve(tab: &mut Tab, challenge: &str) {
     tab.send(Msg::Still(false));
 }
 
-pub(super) fn edit_playlist(tab: &mut Tab, msg: PlaylistMsg) {
-    tab.send(Msg::Stage(StageMsg::Playlist(msg)));
+pub(super) fn edit_lecture(tab: &mut Tab, msg: LectureMsg) {
+    tab.send(msg.wrap());
 }
 
 pub(super) fn tell(tab: &mut Tab, msg: StorageMsg) {
@@ -138,7 +139,7 @@ fn the_only_statement_stays_undone() {
 #[test]
 fn persistence_is_asked_for_at_a_playlist_or_a_result_code() {
     let reasons: [fn(&mut Tab); 2] =
-        [|tab| edit_playlist(tab, PlaylistMsg::Add("Run 1".into())), |tab| solve(tab, "elect-s3")];
+        [|tab| edit_lecture(tab, LectureMsg::Add(Item::of_run("Run 1"))), |tab| solve(tab, "elect-s3")];
     for give_reason in reasons {
         let mut tab = tab_with_a_run();
         tab.click_link(QUESTION);
@@ -152,7 +153,10 @@ fn persistence_is_asked_for_at_a_playlist_or_a_result_code() {
 fn a_backup_of_the_first_format_opens_and_is_written_again_with_its_unknown_lines() {
     let mut tab = Tab::open("");
     drop_file(&mut tab, "a.txt", &SPECIMEN.replace('\n', "\r\n"));
-    assert_eq!(tab.model.playlist.names, ["Élection", "Run 1"]);
+    assert_eq!(
+        Vec::from_iter(tab.model.lecture.items.iter().filter_map(Item::run_name)),
+        ["Élection", "Run 1"]
+    );
     assert_eq!(tab.model.learning.progress.solution("hand-over").map(|it| it.0), Some(2));
     tell(&mut tab, StorageMsg::SaveBackup);
     assert_eq!(tab.download, SPECIMEN);
@@ -163,19 +167,22 @@ fn a_backup_of_the_first_format_opens_and_is_written_again_with_its_unknown_line
 #[test]
 fn a_backup_overwrites_nothing_and_adds_nothing_twice() {
     let mut tab = tab_with_a_run();
-    edit_playlist(&mut tab, PlaylistMsg::AddOpen);
+    edit_lecture(&mut tab, LectureMsg::AddOpenRun);
     solve(&mut tab, "hand-over");
     let own = tab.storage.runs()["Run 1"].clone();
     for added in [2, 0] {
         drop_file(&mut tab, "a.txt", SPECIMEN);
         assert!(notice(&tab).starts_with(&format!("Imported {added} new runs")), "{}", notice(&tab));
         assert_eq!(tab.storage.runs()["Run 1"], own);
-        assert_eq!(tab.model.playlist.names, ["Run 1", "Élection", "Run 1 2"]);
+        assert_eq!(
+            Vec::from_iter(tab.model.lecture.items.iter().filter_map(Item::run_name)),
+            ["Run 1", "Élection", "Run 1 2"]
+        );
         assert_eq!(tab.model.learning.progress.solution("hand-over").unwrap().1, "hand-over.AQ");
     }
-    edit_playlist(&mut tab, PlaylistMsg::Move("Élection".into(), Direction::Onward));
+    edit_lecture(&mut tab, LectureMsg::Move(Item::of_run("Élection"), Direction::Onward));
     tab.send(Msg::Runs(RunsMsg::Name("Mine".into())));
-    assert_eq!(tab.storage.get("playlist").unwrap(), "Mine\nRun 1 2\n\tan item of another kind\nÉlection");
+    assert_eq!(tab.storage.get("playlist").unwrap(), "Mine\n\tan item of another kind\nÉlection\nRun 1 2");
 }
 
 #[test]
@@ -209,8 +216,8 @@ fn a_received_playlist_overwrites_no_run_and_stores_each_once() {
     tab.storage.set("run.B", &own);
     let runs = [("A", &other), ("B", &own), ("Run 1", &own), ("Run 1", &other)];
     let runs = runs.map(|(name, text)| NamedRun { name: name.into(), text: text.clone() });
-    tab.click_link(&playlist_link::encode(&runs).unwrap());
-    edit_playlist(&mut tab, PlaylistMsg::Keep { presents: false });
+    tab.click_link(&pack_first_format(&runs));
+    edit_lecture(&mut tab, LectureMsg::Keep { presents: false });
     assert_eq!(tab.storage.get("playlist").unwrap(), "A 2\nB\nRun 1\nRun 1 2");
     assert_eq!(tab.model.runs.name, "Run 2", "the fresh cluster makes room");
 }

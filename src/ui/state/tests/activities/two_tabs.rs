@@ -2,12 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::saving::{edit_playlist, notice, solve, tell, type_line};
+use super::saving::{edit_lecture, notice, solve, tell, type_line};
 use super::*;
 use crate::long_runs::sized;
 use crate::recording::Recording;
+use crate::ui::state::model::lecture::LectureMsg;
+use crate::ui::state::model::lecture::item::Item;
 use crate::ui::state::model::lesson::progress::Progress;
-use crate::ui::state::model::playlist::PlaylistMsg;
 use crate::ui::state::model::storage::StorageMsg;
 use crate::ui::state::run::storage::Storage;
 
@@ -180,8 +181,8 @@ fn perform(tab: &mut Tab, act: Act) {
         Act::Rename(name) => tab.send(Msg::Runs(RunsMsg::Name(name))),
         Act::Delete(name) => tab.send(Msg::Runs(RunsMsg::Forget(name))),
         Act::Open(name) => tab.send(Msg::Runs(RunsMsg::Open(name))),
-        Act::List(name) => edit_playlist(tab, PlaylistMsg::Add(name)),
-        Act::Unlist(name) => edit_playlist(tab, PlaylistMsg::Remove(name)),
+        Act::List(name) => edit_lecture(tab, LectureMsg::Add(Item::of_run(&name))),
+        Act::Unlist(name) => edit_lecture(tab, LectureMsg::Remove(Item::of_run(&name))),
         Act::Solve(challenge) => solve(tab, &challenge),
         Act::Link(fragment) => tab.click_link(fragment),
         Act::StartOver => tab.send(Msg::Stage(StageMsg::OpeningScreen)),
@@ -254,7 +255,7 @@ fn check_stored_work_is_shown(tab: &mut Tab) {
         assert_eq!(tab.model.runs.kept.len(), runs.len());
         let stored = tab.storage.get("playlist").unwrap_or_default();
         let playable: Vec<_> = stored.lines().filter(|name| runs.contains_key(*name)).collect();
-        assert_eq!(tab.model.playlist.names, playable);
+        assert_eq!(Vec::from_iter(tab.model.lecture.items.iter().filter_map(Item::run_name)), playable);
         let progress = Progress::read(&tab.storage.get("progress").unwrap_or_default());
         assert!(tab.model.learning.progress.has_same_codes(&progress));
     }

@@ -6,7 +6,8 @@ use crate::recording::link::Link as RunLink;
 use crate::ui::state::activities::lesson::preview::PreviewMsg;
 use crate::ui::state::first_screen::stage::way_on;
 use crate::ui::state::model::keys::{Focus, KeyPress, message_for};
-use crate::ui::state::model::plan::Plan;
+use crate::ui::state::model::lecture::item::{Item, Subject};
+use crate::ui::state::model::plan;
 use crate::ui::state::shell::visit::address;
 use crate::ui::state::time::notes;
 use crate::ui::state::tools::sharing::ShareMsg;
@@ -38,8 +39,9 @@ fn press_in_field(model: &mut Model, key: &str) -> Vec<SideEffect> {
 }
 
 fn stops(minutes: u8) -> Vec<Link> {
-    let plan = Plan::find(&minutes.to_string()).unwrap();
-    (0..).map_while(|position| plan.stop(position)).collect()
+    let read =
+        |item: Item| if let Subject::Address(address) = item.subject { Link::read(&address) } else { None };
+    plan::list_items(minutes).into_iter().filter_map(read).collect()
 }
 
 #[test]
@@ -71,6 +73,7 @@ fn page_down_visits_every_stop_of_a_plan_and_solves_its_tasks() {
             (Some(stop), &None),
             "it must exist"
         );
+        assert_eq!(model.lecture.position(), Some(position));
         let mut last = model.learning.clone();
         for _ in 0..8 {
             if model.learning.link.as_ref() == Some(stop) {
@@ -78,7 +81,6 @@ fn page_down_visits_every_stop_of_a_plan_and_solves_its_tasks() {
                 press_in_field(&mut model, "PageDown");
             }
         }
-        assert_eq!(last.plan.unwrap().position, position);
         assert!(!last.is_asking() && (last.task().is_none() || last.at.reached.is_some()), "{stop:?}");
     }
     assert_eq!(

@@ -21,7 +21,9 @@ fn a_playlist_arrives_from_its_link_and_from_its_file() {
     for msg in [Msg::Linked(fragment.into()), open_file("playlist.txt")] {
         let mut model = new_model();
         update(&mut model, msg);
-        let [first, second] = &model.playlist.received[..] else { panic!("{:?}", model.notice) };
+        let [first, second] = &model.lecture.received.as_ref().unwrap().runs[..] else {
+            panic!("{:?}", model.notice)
+        };
         assert_eq!([&first.name, &second.name], ["Señal", "The write"]);
         assert_eq!(statements(&open(&first.name, first.text.clone()))[1], "kill S3");
         assert_eq!(second.text, specimen("f4a55bbd/marked.raft"));

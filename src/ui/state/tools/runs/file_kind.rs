@@ -6,14 +6,14 @@ use crate::recording::link::is_link;
 use crate::script::parse_line;
 use crate::ui::state::run::saved_run;
 use crate::ui::state::run::storage::backup;
-use crate::ui::state::tools::runs::playlist_link;
+use crate::ui::state::tools::lecture;
 
 #[derive(Debug, PartialEq)]
 pub(crate) enum FileKind<'a> {
     /// A backup, or the progress file of an earlier release.
     Backup,
     Lesson(Files),
-    /// A link to a run, a playlist or a lesson, which a mail may have wrapped.
+    /// A link to a run, a lecture or a lesson, which a mail may have wrapped.
     Link(&'a str),
     /// A saved run or a script. A file of no known kind counts as one, and gets the script parser's message.
     Run,
@@ -37,12 +37,12 @@ impl FileKind<'_> {
     }
 }
 
-/// Returns the text from the fragment of a playlist or a lesson on. Statements and comments are skipped, so that a script
+/// Returns the text from the fragment of a lecture or a lesson on. Statements and comments are skipped, so that a script
 /// with a mistake is still reported as a script.
 fn find_packed_link(text: &str) -> Option<&str> {
     let mut rest = text;
     for line in text.split_inclusive('\n') {
-        if let Some(start) = [playlist_link::MARK, parcel::MARK].iter().find_map(|mark| line.find(mark))
+        if let Some(start) = [lecture::link::MARK, parcel::MARK].iter().find_map(|mark| line.find(mark))
             && !line.trim_start().starts_with("# ")
             && !is_statement(line)
         {

@@ -5,6 +5,7 @@ use crate::recording::{Player, ReadError};
 use crate::ui::state::activities::lesson::progress_file;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::console::line::LineContent;
+use crate::ui::state::model::lecture::Arrival;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::notice::Notice;
 use crate::ui::state::run::autosave::{may_leave, schedule_save};
@@ -14,8 +15,9 @@ use crate::ui::state::run::saved_run::{self, LoadError, SavedRun};
 use crate::ui::state::time::notes;
 use crate::ui::state::time::playhead::Playhead;
 use crate::ui::state::tools::console::script_runner::{self, ScriptRunner};
+use crate::ui::state::tools::lecture::playing;
 use crate::ui::state::tools::runs::file_kind::FileKind;
-use crate::ui::state::tools::runs::{NewPace, RunsMsg, SavedRunInfo, open_free_play, playlist};
+use crate::ui::state::tools::runs::{NewPace, RunsMsg, SavedRunInfo, open_free_play};
 use crate::ui::state::tools::{scenario, sharing};
 use crate::words::language::phrase;
 use crate::words::with_gap;
@@ -75,6 +77,7 @@ fn open_script(model: &mut Model, name: Option<String>, script: &str) -> Result<
 
 /// Opens a text that was read from storage or a file: a run, a link, a lesson or a backup.
 pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String, String>) {
+    let arrival = model.lecture.fetching.take();
     match text.as_deref().map(|text| FileKind::parse(name, text)) {
         Ok(FileKind::Backup) => return progress_file::import(model, &text),
         Ok(FileKind::Lesson(files)) => return sharing::open_own_lesson(model, files),
@@ -91,7 +94,11 @@ pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String,
         ));
         return;
     }
-    if let Err(why) = text.and_then(|text| open_text(model, name, &text, kept)) {
+    if let Err(why) = text.and_then(|text| open_text(model, name, &text, kept, arrival.clone())) {
+        // The next press of the clicker goes on after the run that can't be opened.
+        if let Some(arrival) = arrival.filter(|arrival| !arrival.is_start) {
+            model.lecture.cursor = Some(arrival.cursor);
+        }
         let why = why.trim_end_matches(['.', '?']);
         model.runs.said = format!("{name} cannot be opened: {why}. Your run is unchanged.");
         let text = model.runs.said.clone();
@@ -101,8 +108,14 @@ pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String,
 }
 
 /// Opens the text of a saved run, or with `is_saved` false the text of a file. On an error, the model is unchanged.
-fn open_text(model: &mut Model, name: &str, text: &str, is_saved: bool) -> Result<(), String> {
-    let arrival = model.playlist.arrival.take();
+fn open_text(
+    model: &mut Model,
+    name: &str,
+    text: &str,
+    is_saved: bool,
+    arrival: Option<Arrival>,
+) -> Result<(), String> {
+    let previous = model.visit.place();
     let content = read(text)?;
     if !open_free_play(model, NewPace::Usual) {
         return Ok(());
@@ -111,7 +124,9 @@ fn open_text(model: &mut Model, name: &str, text: &str, is_saved: bool) -> Resul
     model.runs.seen.set(is_saved.then(|| saved_run::hash_content(text)));
     if is_saved {
         model.runs.name = name.into();
-        model.visit.take_over(name);
+        if arrival.is_none() {
+            model.visit.take_over(name);
+        }
     } else {
         model.runs.name =
             model.runs.unique_name(name.strip_suffix(".raft").filter(|it| !it.is_empty()).unwrap_or(name));
@@ -121,7 +136,7 @@ fn open_text(model: &mut Model, name: &str, text: &str, is_saved: bool) -> Resul
         open_story(model);
         notes::open_at_first(model);
     }
-    arrival.into_iter().for_each(|direction| playlist::on_opened(model, direction));
+    arrival.into_iter().for_each(|arrival| playing::arrive(model, arrival, previous));
     schedule_save(model);
     Ok(())
 }

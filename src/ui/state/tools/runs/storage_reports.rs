@@ -14,6 +14,7 @@ use crate::ui::state::model::storage::{Request, StorageMsg};
 use crate::ui::state::run::autosave;
 use crate::ui::state::run::storage::backup;
 use crate::ui::state::time::playhead::playhead;
+use crate::ui::state::tools::lecture::playing;
 use crate::ui::state::tools::runs::set_trouble;
 use crate::words::language::{phrase, translate};
 
@@ -22,9 +23,15 @@ use crate::words::language::{phrase, translate};
 pub(crate) fn update(model: &mut Model, msg: StorageMsg) -> Option<Msg> {
     match msg {
         StorageMsg::Changed => model.request_storage(Request::Refresh),
-        StorageMsg::Listed { runs, playlist, progress, is_available } => {
+        StorageMsg::Listed { runs, lecture, progress, is_available } => {
             model.runs.kept = runs;
-            model.playlist.names = playlist;
+            model.lecture.items = lecture;
+            model.lecture.is_requested = true;
+            // The current item may have been removed.
+            if model.lecture.position().is_none() {
+                model.lecture.cursor = None;
+            }
+            playing::sync(model);
             adopt_progress(&mut model.learning, &progress);
             autosave::give_up_taken_name(model);
             let trouble = describe_trouble(model, is_available);
@@ -91,7 +98,7 @@ fn announce_closed(model: &Model, name: &str) -> Option<Notice> {
         let save = Msg::Stage(StageMsg::Storage(StorageMsg::SaveBackup));
         return Some(Notice::new(text, phrase!("backup.save").text(), save));
     }
-    let is_shown_to_class = model.screen.present || model.playlist.recorded_until.is_some();
+    let is_shown_to_class = model.screen.present || model.lecture.is_on();
     let is_news = model.visit.has_replaced(name) && model.runs.has(name) && !is_shown_to_class;
     (is_news && model.notice.is_none()).then(|| autosave::announce_set_aside(name))
 }

@@ -7,6 +7,7 @@ use serde::de::DeserializeOwned;
 use crate::lesson::Passage;
 use crate::lesson::data::{ChallengeSummary, Contents, Definition, LessonSummary};
 use crate::ui::state::model::lesson::data::{Definitions, Index, IndexEntry, Lesson, Sheet};
+use crate::ui::state::model::lesson::link::Link;
 use crate::words::language::phrase;
 
 /// Reads the list of all lessons and challenges.
@@ -29,6 +30,21 @@ pub fn index(text: &str) -> Result<Index, String> {
         lessons: lessons.into_iter().map(lesson).collect(),
         challenges: challenges.into_iter().map(challenge).collect(),
     })
+}
+
+/// Reads the title of each step and challenge from the same list, by their addresses.
+pub(crate) fn titles(text: &str) -> Result<BTreeMap<String, String>, String> {
+    let Contents { lessons, challenges } = parse(text)?;
+    let mut titles = BTreeMap::new();
+    for lesson in lessons {
+        for step in lesson.steps {
+            titles.insert(Link::lesson(&lesson.id, Some(&step.id)).fragment(), step.title);
+        }
+    }
+    for challenge in challenges {
+        titles.insert(Link::challenge(&challenge.id).fragment(), challenge.title);
+    }
+    Ok(titles)
 }
 
 /// Reads a lesson, which must have a step.

@@ -1,0 +1,170 @@
+//! Tests a lecture with items of every kind: editing it, carrying it, and presenting it with a clicker.
+
+use super::saving::{edit_lecture, notice, type_line};
+use super::tab::Tab;
+use crate::examples::EXAMPLES;
+use crate::ui::base::direction::Direction::{self, Back, Onward};
+use crate::ui::state::activities::lesson::presenter::SpeakerNotes;
+use crate::ui::state::activities::story::find_way_back;
+use crate::ui::state::first_screen::stops::{self, heading};
+use crate::ui::state::model::lecture::LectureMsg;
+use crate::ui::state::model::lecture::item::Item;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::plan;
+use crate::ui::state::run::storage::SavedWork;
+use crate::ui::state::tools::lecture::{items, link};
+
+const SPECIMEN: &str = include_str!("../../../../../tests/specimens/playlist-2.txt");
+/// The positions of the specimen's items that this release knows.
+const KNOWN: [usize; 9] = [0, 1, 3, 4, 5, 7, 8, 10, 11];
+const MAX_PRESSES_IN_ITEM: usize = 60;
+
+fn present(tab: &mut Tab, link: &str) {
+    tab.click_link(link[link.find('#').unwrap()..].trim());
+    edit_lecture(tab, LectureMsg::Keep { presents: true });
+}
+
+fn present_specimen() -> Tab {
+    let mut tab = Tab::open("");
+    present(&mut tab, SPECIMEN);
+    tab
+}
+
+fn make_link(tab: &Tab) -> String {
+    let work = SavedWork { storage: &*tab.storage, pending: &tab.model.pending };
+    link::encode(&work, &tab.model.lecture.items, tab.model.screen.wants_paper_words).unwrap()
+}
+
+fn press_until(tab: &mut Tab, direction: Direction, is_done: impl Fn(&Tab) -> bool) {
+    for _ in 0..MAX_PRESSES_IN_ITEM {
+        tab.send(Msg::Page(direction));
+        if is_done(tab) {
+            return;
+        }
+    }
+    panic!("{direction:?} is stuck at {:?}", tab.model.lecture.cursor);
+}
+
+#[track_caller]
+fn assert_presents(tab: &Tab, position: usize) {
+    let model = &tab.model;
+    assert_eq!(items::find_shown(model).unwrap().key(), model.lecture.items[position].key());
+    let heading = heading::of(model).unwrap();
+    assert!(heading.stops.title.starts_with(&format!("Lecture · {} of", position + 1)), "{heading:?}");
+    assert_eq!(heading.items.iter().position(|item| item.is_current), Some(position));
+    assert_eq!((SpeakerNotes::of(model).step, model.screen.present), (position as u64 + 1, true));
+}
+
+#[test]
+fn the_clicker_visits_every_known_item_in_both_directions() {
+    let mut tab = present_specimen();
+    for pair in KNOWN.windows(2) {
+        press_until(&mut tab, Onward, |tab| tab.model.lecture.position() != Some(pair[0]));
+        assert_presents(&tab, pair[1]);
+    }
+    press_until(&mut tab, Onward, |tab| notice(tab).contains("end of the lecture"));
+    for pair in KNOWN.windows(2).rev() {
+        press_until(&mut tab, Back, |tab| tab.model.lecture.position() != Some(pair[1]));
+        assert_presents(&tab, pair[0]);
+        assert!(heading::of(&tab.model).unwrap().stops.list.last().unwrap().is_current, "{pair:?}");
+    }
+}
+
+#[test]
+fn every_item_survives_a_reload_and_the_browsers_back_leaves_the_lecture() {
+    let mut tab = present_specimen();
+    for position in KNOWN {
+        tab.send(heading::of(&tab.model).unwrap().items[position].open.clone());
+        tab.send(Msg::Page(Onward));
+        tab.send(Msg::Page(Back));
+        let stops = heading::of(&tab.model).unwrap().stops.list;
+        tab.reload();
+        assert_presents(&tab, position);
+        assert_eq!(heading::of(&tab.model).unwrap().stops.list, stops);
+        tab.go_back();
+        assert!(!tab.model.lecture.is_on() && !tab.model.screen.present && !tab.has_left_site, "{position}");
+        tab.go_forward();
+        assert_presents(&tab, position);
+    }
+}
+
+#[test]
+fn a_what_if_returns_to_its_item() {
+    let mut tab = present_specimen();
+    for position in [0, 1, 4] {
+        edit_lecture(&mut tab, LectureMsg::Jump(position, Back));
+        type_line(&mut tab, "kill S2");
+        assert!(heading::of(&tab.model).unwrap().is_what_if, "{position}");
+        press_until(&mut tab, Onward, |tab| find_way_back(&tab.model).is_none());
+        assert_presents(&tab, position);
+    }
+}
+
+#[test]
+fn a_run_that_was_changed_in_the_lecture_is_up_to_date_where_the_lecture_began() {
+    let mut tab = Tab::open("");
+    type_line(&mut tab, "kill S2");
+    edit_lecture(&mut tab, LectureMsg::AddOpenRun);
+    edit_lecture(&mut tab, LectureMsg::Present(0));
+    tab.send(Msg::Latest);
+    type_line(&mut tab, "kill S3");
+    let changed = tab.model.player.recording().clone();
+    edit_lecture(&mut tab, LectureMsg::Finish);
+    assert!(*tab.model.player.recording() == changed && !tab.model.lecture.is_on());
+    assert_eq!((tab.model.runs.name.as_str(), tab.storage.runs().len()), ("Run 1", 1));
+}
+
+#[test]
+fn notes_wording_and_unknown_items_travel_on_and_overwrite_nothing() {
+    let first = present_specimen();
+    let sent = &first.model.lecture.items;
+    assert!(
+        SpeakerNotes::of(&first.model).notes.starts_with("<p>Ask &lt;b&gt;first&lt;/b&gt;</p><p>¿Quién?</p>")
+    );
+    assert_eq!(items::describe(&first.model, &sent[6]), r#"Unknown, and so skipped: {"video":"intro"}"#);
+
+    let mut second = Tab::open("");
+    edit_lecture(&mut second, LectureMsg::Add(Item::of_address("#puzzle=9")));
+    edit_lecture(&mut second, LectureMsg::Add(Item { note: "Mine".into(), ..sent[0].clone() }));
+    present(&mut second, &make_link(&first));
+    assert_presents(&second, 1);
+    assert_eq!(second.model.lecture.items[1].note, "Ask <b>first</b>\n¿Quién?\nMine");
+    assert_eq!(second.model.lecture.items[2..], sent[1..]);
+    assert!(second.model.screen.wants_paper_words);
+}
+
+#[test]
+fn a_copied_plan_asks_before_it_replaces_a_lecture_and_has_a_short_link() {
+    let mut tab = Tab::open("");
+    edit_lecture(&mut tab, LectureMsg::CopyPlan(90));
+    assert!(make_link(&tab).len() < 1_200);
+    let mut tab = tab.open_beside();
+    tab.click_link("#plan=45");
+    for (answer, minutes) in [(LectureMsg::Decline, 90), (LectureMsg::Replace, 45)] {
+        edit_lecture(&mut tab, LectureMsg::CopyPlan(45));
+        edit_lecture(&mut tab, answer);
+        assert_eq!(tab.model.lecture.items, plan::list_items(minutes));
+    }
+    let all = plan::list_items(45);
+    let noted = Item { note: "Slowly".into(), ..all[7].clone() };
+    [7, 1, 3, 1]
+        .into_iter()
+        .for_each(|nth: usize| edit_lecture(&mut tab, LectureMsg::Tick(all[nth].clone())));
+    edit_lecture(&mut tab, LectureMsg::Annotate(noted.clone()));
+    edit_lecture(&mut tab, LectureMsg::RemoveUnticked);
+    edit_lecture(&mut tab, LectureMsg::Move(noted.clone(), Back));
+    tab.reload();
+    assert_eq!(tab.model.lecture.items, [noted, all[3].clone()]);
+}
+
+#[test]
+fn every_situation_can_be_added_and_is_known_by_its_address() {
+    let mut tab = Tab::open("");
+    for (position, example) in EXAMPLES.iter().enumerate() {
+        tab.send(stops::open_situation(example));
+        tab.send(stops::lecture::offer_to_add(&tab.model).unwrap().msg.unwrap());
+        assert_eq!(items::describe(&tab.model, &tab.model.lecture.items[position]), example.title);
+    }
+    edit_lecture(&mut tab, LectureMsg::Present(1));
+    assert_presents(&tab, 1);
+}

@@ -1,0 +1,102 @@
+//! Says what an item opens and what it is called, and which item is on the screen.
+
+use crate::examples::scenarios::Scenario;
+use crate::store::text::cut;
+use crate::ui::state::activities::story::find_way_back;
+use crate::ui::state::model::Model;
+use crate::ui::state::model::activity::{Activity, Story};
+use crate::ui::state::model::compare_runs::OtherRun;
+use crate::ui::state::model::decide::Source;
+use crate::ui::state::model::lecture::item::{Item, Subject};
+use crate::ui::state::model::lesson::LoadState;
+use crate::ui::state::run::{autosave, compare_runs};
+use crate::ui::state::tools::route::{Route, Target};
+use crate::ui::state::tools::scenario;
+use crate::words::language::{phrase, scenario_text, translate};
+
+/// How the addresses begin that an item can have. A lecture from a stranger must not, say, connect to real servers.
+const ADDRESS_PREFIXES: [&str; 7] =
+    ["#scenario=", "#situation=", "#lesson=", "#challenge=", "#case=", "#puzzle=", "#logs="];
+/// An unknown item or a table of logs is shortened to this length in the list.
+const MAX_SHOWN_LETTERS: usize = 60;
+
+/// Returns what an item's address opens; `None` if it has no address that an item can have.
+pub(super) fn find_target(item: &Item) -> Option<Target> {
+    let Subject::Address(address) = &item.subject else { return None };
+    let rest = ADDRESS_PREFIXES.iter().find_map(|prefix| address.strip_prefix(prefix))?;
+    (!rest.contains('#')).then(|| Route::parse(address).target)
+}
+
+/// Returns an item's title; `None` if this release can't open the item.
+pub(crate) fn find_title(model: &Model, item: &Item) -> Option<String> {
+    let title = match item.run_name() {
+        Some(name) => translate(name),
+        None => name_target(model, find_target(item)?)?,
+    };
+    if item.change.is_empty() {
+        return Some(title);
+    }
+    compare_runs::is_change(&item.change)
+        .then(|| phrase!("lecture.compared", title = title, change = &item.change).to_string())
+}
+
+/// Returns an item's title, or else a text that marks the item as unknown.
+pub(crate) fn describe(model: &Model, item: &Item) -> String {
+    find_title(model, item).unwrap_or_else(|| {
+        let (Subject::Run(text) | Subject::Address(text) | Subject::Unknown(text)) = &item.subject;
+        let text = format!("{text} {}", item.change);
+        phrase!("lecture.unknown", item = cut(text.trim(), MAX_SHOWN_LETTERS)).to_string()
+    })
+}
+
+/// Returns the title of something built in. A step or a case counts as known until its list has loaded.
+fn name_target(model: &Model, target: Target) -> Option<String> {
+    let titles = &model.lecture.titles;
+    match target {
+        Target::Scenario(id) => Some(scenario_text(Scenario::find_by_id(&id)?.title).into()),
+        Target::Situation(example) => Some(translate(example.title)),
+        Target::Lesson { link, .. } if titles.is_empty() => Some(link.step.unwrap_or(link.file)),
+        Target::Lesson { link, .. } => titles.get(&link.fragment()).cloned(),
+        Target::Round(Source::Single(number)) => {
+            let is_unknown =
+                matches!(&model.learning.bank, LoadState::Here(bank) if bank.get(number).is_none());
+            (!is_unknown).then(|| phrase!("lecture.case", n = number).to_string())
+        }
+        Target::Puzzle(number) => number.map(|number| phrase!("puzzle.number", n = number).to_string()),
+        Target::Logs(table) => Some(format!("{} {}", phrase!("puzzle.own"), cut(&table, MAX_SHOWN_LETTERS))),
+        // No item has any other target.
+        _ => None,
+    }
+}
+
+/// Returns the item that would open what is on the screen; `None` if there can be no such item.
+pub(crate) fn find_shown(model: &Model) -> Option<Item> {
+    let mut item = match model.activity() {
+        _ if let Some(puzzles) = &model.puzzles => Item::of_address(&puzzles.fragment()),
+        Activity::FreePlay | Activity::Story(Story::Demo) => {
+            autosave::needs_saving(model).then(|| Item::of_run(&model.runs.name))?
+        }
+        Activity::Story(Story::Scenario(scenario)) => Item::of_address(&scenario.fragment()),
+        Activity::Story(Story::Situation(example)) => {
+            Item::of_address(&format!("#situation={}", scenario::situation_id(example)))
+        }
+        Activity::Story(Story::Mistake(number)) => Item::of_address(&Source::Single(number).fragment()),
+        Activity::Decide => {
+            Item::of_address(&Source::Single(model.round.as_ref()?.shown.as_ref()?.case.number).fragment())
+        }
+        // The steps of a draft are only in this browser.
+        Activity::Course if model.drafts.is_none() => {
+            Item::of_address(&model.learning.link.as_ref()?.fragment())
+        }
+        Activity::Course | Activity::Puzzles | Activity::Live => return None,
+    };
+    if let Some(both) = model.comparison_shown() {
+        let OtherRun::Changed(change) = &both.other else { return None };
+        // The item would open another run than the one that is compared here.
+        if find_way_back(model).is_some() || model.activity().is_mistake() || model.puzzles.is_some() {
+            return None;
+        }
+        item.change.clone_from(change);
+    }
+    Some(item)
+}

@@ -1,0 +1,138 @@
+//! The part of the library that edits the visitor's lecture, presents it, and carries it to another browser.
+
+use std::collections::BTreeSet;
+
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+use crate::ui::base::direction::Direction;
+use crate::ui::browser::lectures;
+use crate::ui::browser::storage::Local;
+use crate::ui::state::model::Model;
+use crate::ui::state::model::lecture::LectureMsg;
+use crate::ui::state::model::lecture::item::{Item, Subject};
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::run::storage::SavedWork;
+use crate::ui::state::time::notes;
+use crate::ui::state::tools::lecture::{items, link};
+use crate::ui::view::button::{button, send_on_click};
+use crate::words::language::{Phrase, phrase, translate};
+
+pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
+    let lecture = &model.lecture;
+    let carry = |carry: fn(Result<String, String>, &Callback<Msg>)| {
+        let items = lecture.items.clone();
+        let send = send.clone();
+        let pending = model.pending.clone();
+        let has_paper_words = model.screen.wants_paper_words;
+        move |_: MouseEvent| {
+            let work = SavedWork { storage: &Local, pending: &pending };
+            carry(link::encode(&work, &items, has_paper_words), &send)
+        }
+    };
+    let ticked = lecture.ticked.iter().filter(|item| item.find_in(&lecture.items).is_some()).count();
+    html! {
+        <section class="runs playlist">
+            <h3>{ phrase!("playlist.title").text() }</h3>
+            <p>{ phrase!("playlist.help").text() }</p>
+            <ol>{ for (0..lecture.items.len()).map(|position| row(model, position, send)) }</ol>
+            <div class="row">{ offer_runs(model, send) }</div>
+            <div class="row">
+                if ticked > 0 { { button("btn", &phrase!("lecture.keep_ticked", n = ticked).to_string(), LectureMsg::RemoveUnticked.wrap(), send) } }
+                if !lecture.items.is_empty() {
+                    { button("btn primary", phrase!("playlist.present").text(), LectureMsg::Present(0).wrap(), send) }
+                    <button class="btn" onclick={carry(lectures::copy_link)}>{ phrase!("playlist.copy_link").text() }</button>
+                    <button class="btn" onclick={carry(lectures::save_file)}>{ phrase!("playlist.save_file").text() }</button>
+                }
+                if notes::exist(model) && model.learning.link.is_none() { { button("btn", phrase!("captions.rehearse").text(), Msg::Stage(StageMsg::GoToStop(1)), send) } }
+            </div>
+            <p role="status">if lecture.received.is_none() { { &lecture.status } }</p>
+        </section>
+    }
+}
+
+/// Draws a button for each saved run that isn't in the lecture.
+fn offer_runs(model: &Model, send: &Callback<Msg>) -> Html {
+    let listed: BTreeSet<&str> =
+        model.lecture.items.iter().filter(|item| item.change.is_empty()).filter_map(Item::run_name).collect();
+    let add = |name: &str| {
+        let label = phrase!("playlist.add", name = translate(name)).to_string();
+        let msg = if name == model.runs.name {
+            LectureMsg::AddOpenRun
+        } else {
+            LectureMsg::Add(Item::of_run(name))
+        };
+        button("btn", &label, msg.wrap(), send)
+    };
+    model
+        .runs
+        .kept
+        .iter()
+        .map(|run| run.name.as_str())
+        .filter(|name| !listed.contains(name))
+        .map(add)
+        .collect()
+}
+
+/// Asks whether a plan may replace the lecture, or offers the lecture that has come in a link or a file.
+pub(super) fn offer(model: &Model, send: &Callback<Msg>) -> Html {
+    let lecture = &model.lecture;
+    let decline = button("btn plain", phrase!("playlist.decline").text(), LectureMsg::Decline.wrap(), send);
+    if let Some(minutes) = lecture.replacement {
+        return html! {
+            <section class="runs playlist received" role="alert">
+                <h3>{ phrase!("lecture.replace.ask", minutes = u32::from(minutes)).to_string() }</h3>
+                <p>{ phrase!("lecture.replace.help").text() }</p>
+                <div class="row">{ button("btn primary", phrase!("lecture.replace").text(), LectureMsg::Replace.wrap(), send) }{ decline }</div>
+            </section>
+        };
+    }
+    let Some(parcel) = &lecture.received else { return Html::default() };
+    let keep = |presents| send_on_click(LectureMsg::Keep { presents }.wrap(), send);
+    let title = |(nth, item): (usize, &Item)| html! { <li><b>{ format!("{}. {}", nth + 1, items::describe(model, item)) }</b></li> };
+    html! {
+        <section class="runs playlist received">
+            <h3>{ phrase!("playlist.received", n = parcel.items.len()).to_string() }</h3>
+            <p>{ phrase!("playlist.received.help").text() }</p>
+            <div class="row">
+                <button class="btn primary" onclick={keep(true)}>{ phrase!("playlist.keep_and_present").text() }</button>
+                <button class="btn" onclick={keep(false)}>{ phrase!("playlist.keep").text() }</button>
+                { decline }
+            </div>
+            <p role="status">{ &lecture.status }</p>
+            <ol>{ for parcel.items.iter().enumerate().map(title) }</ol>
+        </section>
+    }
+}
+
+fn row(model: &Model, position: usize, send: &Callback<Msg>) -> Html {
+    let list = &model.lecture.items;
+    let item = &list[position];
+    let title = items::describe(model, item);
+    let control = |sign: &'static str, label: Phrase, msg: LectureMsg, disabled: bool| {
+        html! { <button class="btn" {disabled} aria-label={label.to_string()} title={label.to_string()} onclick={send_on_click(msg.wrap(), send)}>{ sign }</button> }
+    };
+    let shift = |direction| LectureMsg::Move(item.clone(), direction);
+    let checked = item.find_in(&model.lecture.ticked).is_some();
+    let annotated = item.clone();
+    let oninput = send.reform(move |event: InputEvent| {
+        let note = event.target_unchecked_into::<HtmlTextAreaElement>().value();
+        LectureMsg::Annotate(Item { note, ..annotated.clone() }).wrap()
+    });
+    html! {
+        <li key={format!("{:?}", item.key())}>
+            <label>
+                <input type="checkbox" {checked} onclick={send_on_click(LectureMsg::Tick(item.clone()).wrap(), send)} />
+                { format!("{}. {title}", position + 1) }
+            </label>
+            { control("↑", phrase!("playlist.earlier", name = &title), shift(Direction::Back), position == 0) }
+            { control("↓", phrase!("playlist.later", name = &title), shift(Direction::Onward), position + 1 == list.len()) }
+            { control("×", phrase!("playlist.remove", name = &title), LectureMsg::Remove(item.clone()), false) }
+            if !matches!(item.subject, Subject::Unknown(_)) {
+                <textarea rows="1" placeholder={phrase!("lecture.note").text()} aria-label={format!("{}: {title}", phrase!("lecture.note"))}
+                    value={item.note.clone()} {oninput} />
+            }
+        </li>
+    }
+}
