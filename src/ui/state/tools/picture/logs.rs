@@ -23,7 +23,7 @@ const GAP: f64 = 10.0;
 const ROW_HEIGHT: f64 = 40.0;
 /// The height of the outline's label, and the width of one of its characters.
 const LABEL_HEIGHT: f64 = 22.0;
-const LABEL_LETTER_WIDTH: f64 = 8.0;
+const LABEL_LETTER_WIDTH: f64 = 9.6;
 const MARGIN: f64 = 16.0;
 const TOP_MARGIN: f64 = 26.0;
 /// The width of each of the columns "next" and "match".
@@ -189,7 +189,7 @@ fn draw_outline(table: &LogTable, group: &LogGroup, top: f64, palette: &Palette)
 /// Draws the row with the committed entries that were lost, struck out.
 fn draw_lost_row(table: &LogTable, y: f64, palette: &Palette) -> String {
     let mut drawn =
-        text(MARGIN, y + HEIGHT / 2.0 + 6.0, 16.0, "start", palette.alarm(), phrase!("log.lost").text());
+        text(MARGIN, y + HEIGHT / 2.0 + 6.0, FONT_SIZE, "start", palette.alarm(), phrase!("log.lost").text());
     for ((column, place), lost) in places(table, y).zip(&table.lost) {
         let Some(LostCell { term, label, .. }) = lost else { continue };
         let label = if column.has_label && column.count == 1 { label } else { &Label::Blank };
@@ -270,7 +270,7 @@ fn snapshot(Place { x, y, width }: Place, line: &LogLine) -> String {
     let letters = (width / LETTER_WIDTH) as usize;
     let word = if letters >= 8 { line.snapshot_label(letters - 2) } else { "…".into() };
     format!(r#"<path d="M{x} {}l9-{half}h{side}l9 {half}l-9 {half}h-{side}z" fill="{hue}"/>"#, y + half)
-        + &text(x + width / 2.0, y + half + 6.0, 16.0, "middle", on, &word)
+        + &text(x + width / 2.0, y + half + 6.0, FONT_SIZE, "middle", on, &word)
 }
 
 /// What an entry shows besides its label.
