@@ -150,7 +150,9 @@ fn choose_term_order(topic: Topic, first: Ordering, pair: usize) -> Ordering {
     let is_odd = pair % 2 == 1;
     match topic {
         Topic::NewerTerm if is_odd => Ordering::Less,
-        Topic::LeaderTerm | Topic::FreeVote | Topic::TimerVote if is_odd => Ordering::Greater,
+        Topic::LeaderTerm | Topic::FreeVote | Topic::TimerVote | Topic::TimerLeader if is_odd => {
+            Ordering::Greater
+        }
         Topic::CandidateTerm
         | Topic::VoteTerm
         | Topic::NewerTerm

@@ -168,7 +168,8 @@ fn for_duties_of_follower(decision: &Decision) -> Vec<Row> {
     let is_same_term = message.term() == before.term;
     vec![
         (Topic::TimerLeader, false, 0, true),
-        (Topic::TimerLeader, true, 0, after.log == before.log),
+        // Half of the twins have the same term, so at least half are refused.
+        (Topic::TimerLeader, true, 0, !is_granted || !is_same_term && after.log == before.log),
         (Topic::DiskTerm, false, 0, is_same_term && !is_granted),
         (Topic::DiskTerm, true, 0, !is_granted),
         (Topic::DiskEntries, false, 0, after.commit_index > before.commit_index),

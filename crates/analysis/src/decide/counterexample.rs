@@ -6,12 +6,12 @@ use crate::raft::rules::Rule;
 /// Cases in the bank's format, for rules whose harm needs a crash or is rare in random runs. They are never asked.
 const WRITTEN: [&str; 5] = [
     // A late heartbeat makes S2 delete an entry that it has acknowledged.
-    "0 conflict 1 3 1 | 1t 12v1 21V11 1w 12a101 21A1011 | 12a1 | 3t 32v2 23V21",
+    "0 conflict 1 3 1 | 1t 12v1 13v1 21V11 1w 12a101 21A1011 | 12a1 | 3t 32v2 23V21",
     // S2 forgets its term, or its vote, and votes for a second candidate.
     "0 disk-term 0 3 1 | 1t 3t | 12v1 | 21V11 2r 32v1 23V11",
     "0 disk-vote 0 3 1 | 1t 3t | 12v1 | 21V11 2r 32v1 23V11",
     // S2 forgets an entry that it has acknowledged.
-    "0 disk-entries 0 3 1 | 1t 12v1 21V11 1w | 12a101 | 21A1011 2r 3t 32v2 23V21",
+    "0 disk-entries 0 3 1 | 1t 12v1 13v1 21V11 1w | 12a101 | 21A1011 2r 3t 32v2 23V21",
     // S1 acknowledges entry 1, and S2 counts a copy of entry 2.
     "0 reply-reach 2 3 1 | 2t 21v1 12V11 2w 21a101 2w | 12A1011 | 21a1 12A101 1t 13v2 31V21",
 ];
