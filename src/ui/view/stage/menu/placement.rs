@@ -57,7 +57,7 @@ fn measure(area: &NodeRef, menu: &NodeRef, pressed: Selection) -> Option<(Rect, 
         Selection::Server(id) | Selection::Entry(id, _) => party(id.to_string()),
         Selection::Client(id) => party(id.to_string()),
         Selection::Link(ends) => [ends.from, ends.to].map(|end| party(end.to_string())).join(","),
-        Selection::Message(id) => format!(".message.selected .form, [data-arrow='{}']", id.0),
+        Selection::Message(id) => format!(".message.selected .form, [data-arrow='{id}']"),
         Selection::Event(_) => return None,
     };
     let mut buttons = find_rects(".message:not(.quiet) .form");

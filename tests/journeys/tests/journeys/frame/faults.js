@@ -8,6 +8,9 @@ const ABRIDGED =
 const NOT_TEXT = '.out-of-sight, .skip, .reels, .play, .history, .ring, svg, select, textarea';
 const MIN_ROW_HEIGHT = 16,
   MIN_DISC_WIDTH = 24,
+  MAX_CARD_DISTANCE = 120,
+  MAX_OWN_ROWS = 7,
+  MAX_SPARE_HEIGHT = 50,
   MAX_PHONE_WIDTH = 460;
 
 const boxOf = (it) => it.getBoundingClientRect();
@@ -67,7 +70,8 @@ function* pictureFaults(frame) {
   const hasLogs = shown('.logs', frame).length || isCrowded || frame.matches('.has-history, .tells-puzzle');
   const offersThem = shown('.swap, .earlier[aria-expanded=true], .has-history.has-events .tool', frame).length;
   if (!(picture && hasLogs) && !offersThem) yield 'the ring or the logs are missing';
-  for (const server of logs ? servers : []) {
+  // In a larger cluster, rows are shared or scroll.
+  for (const server of logs && servers.length <= MAX_OWN_ROWS ? servers : []) {
     const row = logs.querySelector(`[data-of=${server}]`)?.closest('tr');
     const isWhole = row && fits(boxOf(row), boxOf(logs.querySelector('.log-rows'))) && fits(boxOf(row), boxOf(logs));
     if (!isWhole || boxOf(row).height < MIN_ROW_HEIGHT) yield `${server} has no whole row`;
@@ -100,6 +104,8 @@ function* guideFaults(frame) {
     yield 'no sentence is in sight';
   if (!text || frame.matches('.has-tool, .has-history')) return;
   if (note && !fits(boxOf(note), boxOf(text))) yield `"${note.textContent.slice(0, 30)}" needs scrolling`;
+  const [challenge] = innerWidth <= MAX_PHONE_WIDTH ? shown('.is-challenge .slots', frame) : [];
+  if (challenge && text.clientHeight - challenge.offsetHeight > MAX_SPARE_HEIGHT) yield 'the ring lacks the spare room';
   const [question, options] = shown('.ask-card > :is(.asked, .answers)', frame).map(boxOf);
   if (options && options.bottom - question.top > text.clientHeight) yield 'the options are apart from their question';
 }
@@ -112,6 +118,10 @@ function* cardFaults(frame) {
   const covers = (selector) => shown(selector, frame).some((it) => overlap(card, boxOf(it)));
   if (covers('.told, .health, .now button, .tells-notes .guide-text')) yield 'the card covers the headline';
   if (covers('.hit[data-server][aria-pressed=true], .message.selected .form')) yield 'the card covers its subject';
+  // If only one arrow is highlighted in the History, it is the selected message.
+  const arrows = innerWidth > MAX_PHONE_WIDTH ? shown('.pointed-flight', frame).map(boxOf) : [];
+  const isAboutArrow = arrows.length === 1 && frame.querySelector('.press-menu > p');
+  if (isAboutArrow && !overlap(card, arrows[0], -MAX_CARD_DISTANCE)) yield 'the card is far from its arrow';
 }
 
 // An answer or a mistake lies over no other region, and is whole unless a button offers the rest.
