@@ -86,8 +86,8 @@ impl Layout {
         layout
     }
 
-    /// Places the clients again if a line runs behind a server. The verdicts give way if they must, and then the cards
-    /// become chips. The servers stay where they are.
+    /// Places the clients again if a line runs behind a server. The verdicts give way if they can, and the cards become
+    /// chips if they must. The servers stay where they are.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     fn clear_lines(&mut self, input: &LayoutInput, addressees: &[Option<ServerId>]) {
         if input.clients.len() > MAX_CARDS || !self.hides_a_line(addressees) {
@@ -95,7 +95,7 @@ impl Layout {
         }
         let count_signs =
             |layout: &Layout| layout.verdict_boxes.iter().filter(|it| it.size.width > 0.0).count();
-        for (are_chips, moves_signs) in [(false, false), (false, true), (true, false), (true, true)] {
+        for (are_chips, moves_signs) in [(false, true), (false, false), (true, false)] {
             let mut layout = Layout { cards: Vec::new(), ..self.clone() };
             Rc::make_mut(&mut layout.plan).clients.clear();
             if moves_signs {

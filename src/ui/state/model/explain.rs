@@ -9,7 +9,7 @@ use crate::why::{Subject, Why};
 pub enum ExplainMsg {
     /// Explains the selection, or the caption if nothing is selected. Asking again closes the answer.
     Selected,
-    /// Explains the message whose menu is open, or else the event in the caption.
+    /// Explains the selected message, or else the event in the caption.
     Told,
     /// Explains the given subject.
     Of(Subject),

@@ -155,7 +155,9 @@ fn a_selected_refusal_gives_its_reason_on_its_card_and_under_why() {
         update(&mut model, Msg::Select(Some(Selection::Message(packet.id))));
         let reason = "S3 refuses S2 its vote for term 2: it voted for itself in this term.";
         assert_eq!(menu::explain_refusal(&model, &packet).as_deref(), Some(reason));
-        update(&mut model, why);
-        assert_eq!(sentence(&model), reason);
+        for _ in 0..2 {
+            update(&mut model, why.clone());
+            assert_eq!(sentence(&model), reason);
+        }
     }
 }

@@ -58,7 +58,9 @@ fn caption_subject(model: &Model) -> Option<Subject> {
 /// Returns the selected message as the subject of *Why?*; `None` also if the answer could give a lesson's away.
 pub(crate) fn selected_message(model: &Model) -> Option<Subject> {
     let Some(Selection::Message(id)) = model.selection else { return None };
-    (model.has_menu() && !model.learning.is_asking()).then_some(Subject::Message(id))
+    // A held message stays selected while the run plays on.
+    let is_looked_at = model.has_menu() || !model.playback.playing;
+    (is_looked_at && !model.learning.is_asking()).then_some(Subject::Message(id))
 }
 
 /// Returns the subject of "Why?" for a selected item.
