@@ -71,7 +71,7 @@ pub(crate) struct Parcel {
     pub items: Vec<Item>,
     /// The runs that the items name.
     pub runs: Vec<NamedRun>,
-    /// `None` in format 1, which had no wording.
+    /// `None` if the sender never chose a wording, and in format 1.
     pub has_paper_words: Option<bool>,
 }
 

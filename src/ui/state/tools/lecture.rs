@@ -97,7 +97,7 @@ fn append_received(model: &mut Model, names: &[String], presents: bool) {
     let Some(Parcel { mut items, runs, has_paper_words }) = model.lecture.received.take() else { return };
     let new_names = runs.iter().map(|run| &run.name).zip(names).collect();
     items.iter_mut().for_each(|item| item.rename_run(&new_names));
-    if let Some(has_paper_words) = has_paper_words {
+    if has_paper_words.is_some() {
         model.screen.wants_paper_words = has_paper_words;
         model.errands.push(SideEffect::KeepLook);
     }

@@ -130,7 +130,7 @@ fn notes_wording_and_unknown_items_travel_on_and_overwrite_nothing() {
     assert_presents(&second, 1);
     assert_eq!(second.model.lecture.items[1].note, "Ask <b>first</b>\n¿Quién?\nMine");
     assert_eq!(second.model.lecture.items[2..], sent[1..]);
-    assert!(second.model.screen.wants_paper_words);
+    assert_eq!(second.model.screen.wants_paper_words, Some(true));
 }
 
 #[test]

@@ -30,11 +30,11 @@ struct Document {
     items: Vec<Item>,
     /// The name and text of each run.
     runs: Vec<[String; 2]>,
-    paper_words: bool,
+    paper_words: Option<bool>,
 }
 
 /// Returns the fragment that holds these items and their runs, or says why there can be none.
-pub(crate) fn encode(work: &SavedWork, items: &[Item], paper_words: bool) -> Result<String, String> {
+pub(crate) fn encode(work: &SavedWork, items: &[Item], paper_words: Option<bool>) -> Result<String, String> {
     let names: BTreeSet<&str> = items.iter().filter_map(Item::run_name).collect();
     check_counts(items.len(), names.len())?;
     let mut runs = Vec::new();
@@ -71,7 +71,7 @@ fn read(document: &[u8]) -> Result<Parcel, String> {
     let new_names: BTreeMap<_, _> =
         pairs.iter().zip(&runs).map(|(pair, run)| (&pair[0], &run.name)).collect();
     items.iter_mut().for_each(|item| item.rename_run(&new_names));
-    Ok(Parcel { items, runs, has_paper_words: Some(paper_words) })
+    Ok(Parcel { items, runs, has_paper_words: paper_words })
 }
 
 fn read_first_format(document: &[u8]) -> Result<Parcel, String> {
