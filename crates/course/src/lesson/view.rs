@@ -19,22 +19,20 @@ pub enum Reading {
 }
 
 impl Reading {
-    /// Returns the reading that a step's script chooses. A second reading replaces the first with the answer.
-    pub fn of(script: &str, is_answered: bool) -> Option<Reading> {
-        let (_, names) = script.lines().next_back()?.strip_prefix(COMMENT)?.split_once(LABELS)?;
-        Reading::parse_pair(names).map(|(before, after)| if is_answered { after } else { before })
+    /// Returns the reading that a step's script chooses, if any.
+    pub fn of(script: &str) -> Option<Reading> {
+        let (_, name) = script.lines().next_back()?.strip_prefix(COMMENT)?.split_once(LABELS)?;
+        Reading::named(name)
     }
 
-    fn parse_pair(names: &str) -> Option<(Reading, Reading)> {
-        let parse = |name: &str| match name.trim().to_ascii_lowercase().as_str() {
+    fn named(name: &str) -> Option<Reading> {
+        match name.trim().to_ascii_lowercase().as_str() {
             "commitindex" => Some(Reading::CommitIndex),
             "nextindex" => Some(Reading::NextIndex),
             "data" => Some(Reading::Data),
             "deleted" => Some(Reading::Deleted),
             _ => None,
-        };
-        let (before, after) = names.split_once(',').unwrap_or((names, names));
-        parse(before).zip(parse(after))
+        }
     }
 }
 
@@ -59,7 +57,7 @@ impl View {
 
     pub(super) fn named(block: &str) -> Option<View> {
         let name = match block.split_once(LABELS) {
-            Some((name, readings)) => Reading::parse_pair(readings).and(Some(name))?,
+            Some((name, reading)) => Reading::named(reading).and(Some(name))?,
             None => block,
         };
         match name.to_ascii_lowercase().split_whitespace().collect::<Vec<_>>()[..] {

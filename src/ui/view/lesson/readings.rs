@@ -5,10 +5,10 @@ use crate::raft::ServerId;
 use crate::raft::note::Note;
 use crate::sim::event::Event;
 use crate::store::{Store, Value, text};
+use crate::ui::draw::geometry::text::break_in_two;
 use crate::ui::draw::glyph::label::Line;
 use crate::ui::state::model::Model;
-use crate::ui::state::model::lesson::place::AnswerState;
-use crate::words::language::phrase;
+use crate::words::language::{Phrase, phrase};
 
 /// The maximum number of values in a row such as "11→10→9".
 const MAX_NEXT_INDEXES: usize = 4;
@@ -19,8 +19,7 @@ const MAX_DATA_CHARS: usize = 12;
 pub(crate) fn list(model: &Model) -> Vec<(ServerId, Vec<Line>)> {
     let learning = &model.learning;
     let step = learning.step().filter(|_| learning.is_staged());
-    let is_answered = learning.at.answer != AnswerState::Open;
-    let Some(reading) = step.and_then(|step| Reading::of(&step.show, is_answered)) else { return Vec::new() };
+    let Some(reading) = step.and_then(|step| Reading::of(&step.show)) else { return Vec::new() };
     let hosts = || model.frame.cluster.machines.values().filter_map(|machine| machine.host.as_ref());
     let highest_commit = hosts().map(|host| host.server.commit_index).max();
     let mut labels = Vec::new();
@@ -29,7 +28,7 @@ pub(crate) fn list(model: &Model) -> Vec<(ServerId, Vec<Line>)> {
         let lines = match reading {
             Reading::CommitIndex => {
                 let line =
-                    if Some(server.commit_index) == highest_commit { Line::Strong } else { Line::Plain };
+                    if Some(server.commit_index) == highest_commit { Line::Strong } else { Line::Faint };
                 vec![line(format!("commitIndex {}", server.commit_index))]
             }
             Reading::Data => vec![describe_data(&host.store)],
@@ -46,7 +45,7 @@ pub(crate) fn list(model: &Model) -> Vec<(ServerId, Vec<Line>)> {
 /// Describes the store's first key.
 fn describe_data(store: &Store) -> Line {
     let Some((key, record)) = store.records().next() else {
-        return Line::Plain(phrase!("reading.no_data").to_string());
+        return Line::Faint(phrase!("reading.no_data").to_string());
     };
     let data = match &record.value {
         Value::String(value) => format!("{} = {}", text::word(key), text::word(value)),
@@ -57,15 +56,20 @@ fn describe_data(store: &Store) -> Line {
 
 /// Describes a server's latest deletion. Only a leader says that there was none.
 fn describe_deletion(events: &[Event], id: ServerId, is_leader: bool) -> Vec<Line> {
+    // In a small ring, a label without a name may seem to be about a neighbour.
+    let label = |words: Phrase| -> Vec<Line> {
+        let text = format!("{id} {words}");
+        break_in_two(&text).into_iter().map(|line| Line::Strong(line.into())).collect()
+    };
     for (server, note) in events.iter().rev().flat_map(Event::notes) {
         if let Note::Deleted { from, to } = note
             && server == id
         {
             let entries = if from == to { format!("#{from}") } else { format!("#{from}–{to}") };
-            return vec![Line::Strong(phrase!("reading.deleted", entries = entries).to_string())];
+            return label(phrase!("reading.deleted", entries = entries));
         }
     }
-    if is_leader { vec![Line::Strong(phrase!("reading.no_deletion").to_string())] } else { Vec::new() }
+    if is_leader { label(phrase!("reading.no_deletion")) } else { Vec::new() }
 }
 
 /// Describes the latest series of steps by which a leader has lowered its nextIndex for a follower.

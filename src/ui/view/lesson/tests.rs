@@ -22,7 +22,7 @@ fn play(lesson: &str, step: &str, answer: Option<Msg>) -> Model {
 
 #[test]
 fn the_bold_readings_show_the_point_of_their_step() {
-    let deleted = "S1 deleted nothing, S4 deleted #11, S5 deleted #11–12, S6 deleted #6–7, S7 deleted #4–11";
+    let deleted = "S1 nothing, S4 #11, S5 #11–12, S6 #6–7, S7 #4–11";
     for (lesson, step, is_answered, expected) in [
         ("06-committed", "three-of-five", false, ""),
         ("06-committed", "three-of-five", true, "S1 data: x = 1"),

@@ -1,5 +1,6 @@
 // Opens every `stride`th question of the course, and plays its step to the question. Answers with the number of questions,
-// the number of them whose whole text is in sight too, and what each of the others lacks. It needs `frame/faults.js`.
+// the number of them that fit one page with their text, and what any of them lacks once its text is read.
+// It needs `frame/faults.js`.
 const [stride, done] = arguments;
 const MAX_FRAMES = 8;
 const MAX_HIDDEN_PADDING = 7;
@@ -54,6 +55,10 @@ async function visit() {
     let faults = ['not looked at'];
     for (let frame = 0; frame < MAX_FRAMES && faults.length > 0; frame++) {
       await nextFrame();
+      const guide = find('.guide-text');
+      if (boxOf(find('.answers')).top < boxOf(find('.lesson-text')).bottom)
+        throw new Error(`${question.place}: the options come before the end of the text`);
+      guide.scrollTop = guide.scrollHeight;
       faults = [...new Set(questionFaults())];
     }
     if (faults.length > 0) exceptions.push(`${question.place}: ${faults.join(', ')}`);
