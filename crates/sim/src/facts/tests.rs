@@ -149,3 +149,13 @@ fn the_entries_before_another_servers_snapshot_are_saved() {
     assert!(saved.contains(Index(1), Term(1)));
     assert!(!saved.contains(Index(4), Term(2)));
 }
+
+#[test]
+fn a_change_is_done_even_if_it_takes_the_place_of_a_lost_entry() {
+    let cluster = cluster(
+        "set timers=off fsync=0ms\nbreak vote-for-fresh-log\ntimeout S1\nsettle\npartition S1 S2 | S3\n\
+             SET x 1\nsettle\nSET x 2\nsettle\nheal\ntimeout S3\nsettle\nremove S1\nsettle",
+    );
+    assert_eq!(cluster.committed().term(Index(3)), Some(Term(1)));
+    assert_eq!(cluster.change_requests()[0].state, ChangeState::Done);
+}

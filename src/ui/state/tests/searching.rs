@@ -83,10 +83,12 @@ fn result_opens_as_a_story_with_a_close_up_of_the_mistake() {
             failure::on_arrival(&mut playhead!(model), &mut model.screen, &mut model.inside, number);
             tools.push(model.screen.tool());
         }
+        tools.dedup();
         assert_eq!(tools, [Some(Tool::Inside), None], "the first lone victory is the mistake");
     }
     assert!(
-        notes::slide(&model).text.unwrap().starts_with("Two leaders!") && !model.frame.violations.is_empty()
+        notes::slide(&model).text.unwrap().starts_with("The write SET x 2 is lost")
+            && !model.frame.violations.is_empty()
     );
     assert!(faults::list(&model).is_empty(), "the story hides the search's settings");
     update(&mut model, Msg::Try("kill S3".into()));

@@ -167,7 +167,7 @@ fn a_refusal_offers_to_try_it_without_its_rule() {
     assert_eq!(model.notice, None, "no rule refuses that");
 
     update(&mut model, Msg::Say(Statement::Reconfigure { voters: vec![ServerId(1)], at: None }));
-    assert!(model.notice.unwrap().text.contains("one-server-at-a-time"));
+    assert!(model.notice.unwrap().text.contains("change one voter at a time"));
 }
 
 #[test]

@@ -257,7 +257,14 @@ mod tests {
 
     #[test]
     fn the_picture_for_slides_says_in_red_who_leads_twice() {
-        let model = model(&["break majority-elects", "timeout S2", "timeout S3", "run 5ms"]);
+        let model = model(&[
+            "break majority-elects",
+            "partition S1 S2 | S3 S4 S5",
+            "timeout S2",
+            "run 50ms",
+            "timeout S3",
+            "run 50ms",
+        ]);
         let ring = Drawing { marks: String::new(), width: 700.0, height: 400.0 };
         let marks = stage::drawing(&ring, &model, &palette::LIGHT).marks;
         let line = "Election Safety is broken. S2 and S3 both became leader of term 1.";

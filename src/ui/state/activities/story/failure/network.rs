@@ -19,7 +19,7 @@ type Played = [(Event, CheckedCluster)];
 /// What the receiver of a dropped message misses.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Missed {
-    /// An entry that it doesn't get in another way before the harm.
+    /// An entry that it doesn't get in another way before the harm, although it still plays a part.
     Entry(Index, Term),
     /// The news of a term. Without it, the receiver campaigns for that term too, or goes on leading an older one.
     Term(Term),
@@ -71,8 +71,9 @@ fn find_missed(packet: &Packet, rest: &Played) -> Option<Missed> {
     {
         let index = Index(request.prev_log_index.0 + request.entries.len() as u64);
         let mut logs = rest.iter().filter_map(|(_, after)| Some(after.cluster.machines.get(&to)?.log()));
-        let gets_it = logs.any(|log| log.term(index) == Some(entry.term));
-        return (!gets_it && receiver.current_term <= request.term)
+        let gets_it = logs.any(|log| log.get(index) == Some(entry));
+        let plays_part = rest.iter().any(|(event, _)| event.notes().any(|(id, _)| id == to));
+        return (!gets_it && plays_part && receiver.current_term <= request.term)
             .then_some(Missed::Entry(index, entry.term));
     }
     let term = message.term();

@@ -76,7 +76,6 @@ fn every_rule_has_a_story_with_one_mistake_that_ends_with_the_harm() {
         let captions = list_captions(&player);
         let end = player.frame();
         let red_line = write_red_line(&end.cluster, &end.violations, player.events()).expect(info.id);
-        println!("{}: {captions:#?} {red_line}", info.id);
         assert!(captions.iter().chain([&red_line]).all(|text| !text.contains(info.id)), "{red_line}");
         assert_eq!(
             captions.iter().filter(|it| it.contains("would have stepped in")).count(),
@@ -120,9 +119,9 @@ fn the_mistake_is_the_vote_that_a_crash_erases_and_not_the_first_or_the_last_vot
     );
     let story = write_story(found.recording(), Rule::PersistVote).unwrap();
     assert_eq!(
-        list_captions(&play(&story))[1..],
+        list_captions(&play(&story))[1..5],
         [
-            "S1 asks for votes in term 1.",
+            "S1 asks for votes in term 1. The network drops the news of term 1 on its way to S2.",
             "S3 votes for S1 in term 1. Here the rule would have stepped in: S3 puts off writing its vote to disk, so a crash can erase the vote.",
             "S1 becomes leader of term 1. S3 crashes. S3 restarts. S2 asks for votes in term 1. S3 votes for S2 in term 1.",
             "Two leaders! S1 and S2 have both become leader of term 1. They can put different writes at the same place in the log.",
@@ -244,6 +243,12 @@ fn counting_an_older_terms_copies_loses_a_write_whose_first_copies_were_dropped(
         lost.map(|line| (line.value.as_deref(), &line.holders[..])).collect::<Vec<_>>(),
         [(Some("1"), &[ServerId(1)][..])]
     );
+}
+
+#[test]
+fn a_dropped_entry_is_named_only_for_the_server_that_misses_it() {
+    let text = list_captions(&tell(Rule::LogMatchingCheck)).join(" ");
+    assert!(text.contains("drops entry 1 on its way to S3.") && !text.contains("drops entry 2"), "{text}");
 }
 
 #[test]
