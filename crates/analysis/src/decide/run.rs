@@ -167,6 +167,7 @@ impl Run {
             Step::Write(server) => self.write(server),
             Step::Restart(server) => {
                 self.act(Statement::Kill(server))?;
+                self.act(parse_statement("set fsync=0ms")?)?;
                 self.act(Statement::Start(server))
             }
             Step::Deliver(label) => self.act(Statement::Deliver(Pattern::Number(self.find(label)?.id))),
@@ -178,7 +179,7 @@ impl Run {
     /// Delivers a message to a server that skips one rule, for this message only.
     pub fn play_without(&mut self, rule: Rule, label: Label) -> Option<()> {
         let message = Pattern::Number(self.find(label)?.id);
-        // Only a slow disk lets a reply overtake a write.
+        // Only a slow disk lets a reply overtake a write. Disks stay slow until a restart has lost that write.
         let delays_write = matches!(rule, Rule::PersistTerm | Rule::PersistVote | Rule::PersistEntries);
         if delays_write {
             self.act(parse_statement("set fsync=1s")?)?;
@@ -191,7 +192,6 @@ impl Run {
             while self.checked.cluster.machines.get(&label.to)?.disk.pending.len() > 1 {
                 self.act(Statement::Sync(label.to))?;
             }
-            self.act(parse_statement("set fsync=0ms")?)?;
         }
         self.deliver_answers()
     }
