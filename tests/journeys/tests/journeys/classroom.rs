@@ -83,7 +83,7 @@ fn play_plan(minutes: u8, size: (u32, u32), stops: usize) {
             seen,
             Vec::from_iter((1..=stops).map(|n| format!("{minutes}-minute plan · {n} of {stops}")))
         );
-        page.wait_for_text("That's one way to do it.").await;
+        page.wait_for_text("To take home").await;
         faults.dedup();
         assert!(faults.is_empty(), "{}", faults.join("\n"));
     });

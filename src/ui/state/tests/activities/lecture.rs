@@ -75,8 +75,9 @@ fn every_item_survives_a_reload_and_the_browsers_back_leaves_the_lecture() {
     let mut tab = present_specimen();
     for position in KNOWN {
         tab.send(heading::of(&tab.model).unwrap().items[position].open.clone());
+        // With reduced motion, Next jumps to its stop.
+        tab.send(Msg::Still(true));
         tab.send(Msg::Page(Onward));
-        tab.send(Msg::Page(Back));
         let stops = heading::of(&tab.model).unwrap().stops.list;
         tab.reload();
         assert_presents(&tab, position);
