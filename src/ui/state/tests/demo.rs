@@ -246,7 +246,8 @@ fn an_election_that_an_edit_has_changed_can_go_to_its_earlier_winner_again() {
         let Some(offered) = editor::list_rows(&model)[2].earlier_leader else { continue };
         changed += 1;
         send(&mut model, DemoMsg::KeepWinner(2));
-        assert_eq!(list(&model)[2..], [format!("timeout {offered}"), "two".into()]);
+        assert_eq!(list(&model)[2], format!("timeout {offered}"));
+        assert_eq!(editor::list_rows(&model)[3].earlier_leader, None);
         assert_eq!(model.frame.cluster.leader(), winner);
     }
     assert!(changed > 0);
