@@ -3,14 +3,13 @@
 use yew::prelude::*;
 
 use crate::ui::state::activities::lesson::slide;
-use crate::ui::state::activities::lesson::update::LessonMsg;
 use crate::ui::state::model::lesson::data::{AnswerMethod, Ask, Part, Task};
-use crate::ui::state::model::lesson::place::{AnswerState, SolutionState};
+use crate::ui::state::model::lesson::place::AnswerState;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::button::send_on_click;
 use crate::ui::view::lesson::dial::{Slider, preset_position};
-use crate::ui::view::lesson::{Props, aside, ask, button, plan_summary, prose};
+use crate::ui::view::lesson::{Props, aside, ask, plan_summary, prose};
 use crate::words::language::{phrase, scenario_text};
 
 /// Draws the open step. With `is_told`, its exercise is over.
@@ -35,9 +34,7 @@ pub(super) fn view(props: &Props, action_buttons: &Html, is_told: bool) -> Html 
         <><div {key} class={classes!("slots", "slide", is_told.then_some("is-told"))} data-playing={props.showing.then_some("")}>
             <div class="lesson-text slide-title">
                 <h2 tabindex="-1">{ slide::title(learning) }</h2>
-                if at.away {
-                    { button(send, "primary", phrase!("stops.resume").text(), LessonMsg::ComeBack) }
-                } else {
+                if !at.away {
                     <button class="btn quiet" aria-pressed={shows_prose.to_string()} aria-keyshortcuts="O" onclick={send_on_click(Msg::Stage(StageMsg::SwitchProse), send)}>
                         { phrase!("slide.prose").text() }
                     </button>
@@ -68,14 +65,9 @@ fn question(asked: &Ask, Props { learning, send, .. }: &Props) -> Html {
     }
 }
 
-/// Draws the goal, or what the solution has shown. That text may be false of another way to the goal.
+/// Draws the goal, with the controls for an attempt.
 fn goal(task: &Task, Props { learning, send, .. }: &Props, action_buttons: &Html) -> Html {
     let at = &learning.at;
-    if let Some(then) =
-        task.then.as_ref().filter(|_| at.reached.is_some() && at.solution == SolutionState::Played)
-    {
-        return prose(&format!("<p class=\"then\">{then}</p>"));
-    }
     html! {
         <>
             <div class="asked"><b class="goal-label">{ phrase!("task.goal").text() }</b>{ prose(&task.html) }</div>

@@ -9,7 +9,7 @@ use crate::script::Line;
 use crate::sim::statement::Statement;
 use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::data::{Choice, Part};
-use crate::ui::state::model::lesson::place::AnswerState;
+use crate::ui::state::model::lesson::place::{AnswerState, SolutionState};
 use crate::words::language::{Phrase, phrase};
 
 /// Returns the title of the open challenge or step; empty while it loads.
@@ -26,11 +26,7 @@ pub(crate) fn shows_prose(learning: &LessonState) -> bool {
 /// Returns the classes from which `styles/frame.css` takes the height of the slide's text.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn frame_classes(learning: &LessonState) -> &'static str {
-    if shows_prose(learning)
-        || learning.has_ended_plan()
-        || learning.aside.is_some()
-        || learning.trouble.is_some()
-    {
+    if shows_prose(learning) || learning.aside.is_some() || learning.trouble.is_some() {
         "is-slide with-prose"
     } else if learning.at.away || learning.step().is_some_and(|step| matches!(step.part, Part::Read)) {
         "is-slide"
@@ -49,13 +45,16 @@ pub(crate) fn true_choices(learning: &LessonState) -> Vec<&Choice> {
     ask.choices.iter().zip(happened).filter(|(_, happened)| **happened).map(|(choice, _)| choice).collect()
 }
 
-/// Returns the HTML of the step's text, and of the reason for its answer once that has been shown.
+/// Returns the HTML of the step's text, and of the explanation of its answer or solution once that has been shown.
 pub(crate) fn write_prose(learning: &LessonState) -> String {
     let mut html = learning.step().map(|step| step.html.clone()).unwrap_or_default();
     html.extend(learning.sheet.as_ref().map(|sheet| sheet.html.as_str()));
     for why in true_choices(learning).iter().filter_map(|choice| choice.why.as_ref()) {
         html += &format!("<p>✓ {why}</p>");
     }
+    // The explanation may be false of another way to the goal.
+    let solved = learning.task().filter(|_| learning.at.solution == SolutionState::Played);
+    html.extend(solved.and_then(|task| task.then.as_ref()).map(|then| format!("<p>{then}</p>")));
     html
 }
 

@@ -89,11 +89,15 @@ fn lessons(model: &Model) -> Vec<Item> {
 }
 
 fn teaching() -> [Item; 2] {
+    let item = |name: Phrase, hint, msg| Item::new("Lessons", name.text(), hint, Msg::Stage(msg));
     [
-        (phrase!("palette.lecture"), StageMsg::OpenLibrary(Shelf::Runs)),
-        (phrase!("homework.set"), StageMsg::SetHomework),
+        item(
+            phrase!("palette.lecture"),
+            phrase!("palette.lecture.hint").text(),
+            StageMsg::OpenLibrary(Shelf::Runs),
+        ),
+        item(phrase!("homework.set"), "", StageMsg::SetHomework),
     ]
-    .map(|(name, msg)| Item::new("Lessons", name.text(), "", Msg::Stage(msg)))
 }
 
 fn start_run_message(name: Option<&str>, script: String, play: bool) -> Msg {
