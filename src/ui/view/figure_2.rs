@@ -3,6 +3,8 @@
 use std::rc::Rc;
 
 use wasm_bindgen_futures::spawn_local;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::decide::{Mastery, Topic};
@@ -86,7 +88,7 @@ fn Page(props: &Props) -> Html {
     });
     let is_ready = is_styled && matches!(*texts, LoadState::Here(_));
     use_effect_with((is_ready, props.marked), move |_| {
-        scroll_into_view(MARKED_ROW_ID);
+        focus_marked_row();
         printing::show_only_handout(is_ready);
         || printing::show_only_handout(false)
     });
@@ -109,6 +111,11 @@ fn Page(props: &Props) -> Html {
     html! { <>{ stylesheet }{ content }</> }
 }
 
+fn focus_marked_row() -> Option<()> {
+    scroll_into_view(MARKED_ROW_ID);
+    document().get_element_by_id(MARKED_ROW_ID)?.dyn_into::<HtmlElement>().ok()?.focus().ok()
+}
+
 async fn fetch_texts() -> LoadState<Definitions> {
     let code = language::code().unwrap_or_else(|| "en".into());
     let text = download_text(&format!("{}/{code}/{FIGURE_2_FILE}", language::FOLDER)).await;
@@ -124,7 +131,7 @@ fn draw_for_screen(texts: &Definitions, props: &Props) -> Html {
     let draw_row = |row: &'static Row| {
         let is_marked = props.marked == Some(row.id);
         html! {
-            <li id={is_marked.then_some(MARKED_ROW_ID)} aria-current={is_marked.then_some("true")} data-figure-rule={row.id}>
+            <li id={is_marked.then_some(MARKED_ROW_ID)} tabindex={is_marked.then_some("-1")} aria-current={is_marked.then_some("true")} data-figure-rule={row.id}>
                 { draw_text(texts, row) }{ draw_links(row, props) }
             </li>
         }

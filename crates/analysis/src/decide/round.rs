@@ -54,7 +54,12 @@ impl Bank {
 
     /// Returns the case numbers of a round for one learner about these topics. The most urgent case comes first.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub fn round_about(&self, mut topics: Vec<Topic>, mastery: &Mastery, seed: u64) -> Vec<u32> {
+    pub fn round_about(&self, topics: Vec<Topic>, mastery: &Mastery, seed: u64) -> Vec<u32> {
+        self.draw_round(topics, mastery, seed, |case| case.decide().is_some_and(|it| case.right_answer(&it)))
+    }
+
+    /// Like [`Bank::round_about`], with a function for the right answers, so that tests needn't replay each case.
+    pub(super) fn draw_round(&self, mut topics: Vec<Topic>, mastery: &Mastery, seed: u64, right_answer: fn(&Case) -> bool) -> Vec<u32> {
         let mut deck = Deck::new(self.cases(), seed);
         let mix_ups = mastery.list_mix_ups(&topics).into_iter().take(MAX_RETESTED_MIX_UPS);
         let mut wishes: Vec<Wish> = mix_ups.map(|it| (it.topic, Some(!it.answer))).collect();
@@ -66,7 +71,7 @@ impl Bank {
         let mut answer_counts = [0; 2];
         for (topic, wanted) in wishes.into_iter().take(ROUND_LENGTH) {
             let Some([case, twin]) = deck.draw(topic) else { continue };
-            let drawn = case.decide().is_some_and(|decision| case.right_answer(&decision));
+            let drawn = right_answer(case);
             let mut answer = wanted.unwrap_or(drawn);
             if answer_counts[usize::from(answer)] == MAX_SAME_ANSWERS {
                 answer = !answer;

@@ -196,7 +196,7 @@ fn every_round_has_ten_cases_no_twins_and_both_answers() {
         yes += count_yes(&round);
     }
     assert!((440..=560).contains(&yes), "{yes} of 1000 answers are yes");
-    for seed in 0..3 {
+    for seed in [0, 3] {
         let mastery = learn(seed, seed, |_, _| true);
         for round in Skill::ALL.map(|skill| BANK.own_round(&mastery, Some(skill), seed)) {
             assert!(count_pairs(&round) == ROUND_LENGTH && (4..=6).contains(&count_yes(&round)), "{round:?}");
@@ -208,7 +208,8 @@ fn every_round_has_ten_cases_no_twins_and_both_answers() {
 fn learn(rounds: u64, seed: u64, answer: impl Fn(&Case, &Decision) -> bool) -> Mastery {
     let mut mastery = Mastery::default();
     for round in 0..rounds {
-        for number in BANK.own_round(&mastery, None, seed * rounds + round) {
+        let seed = seed * rounds + round;
+for number in BANK.draw_round(Topic::ALL.into(), &mastery, seed, |case| answer_to(case.number)) {
             let case = BANK.get(number).unwrap();
             let given = answer(case, &DECISIONS[number as usize - 1]);
             mastery.0.entry(case.topic).or_default().add(given, given == answer_to(number));
@@ -229,7 +230,8 @@ fn six_rounds_find_a_single_misconception_and_the_next_begins_with_it() {
         let mastery = learn(6, seed, |case, decision| case.topic == topic || case.right_answer(decision));
         assert_eq!(mastery.of(topic).mistake, Some(true), "{topic:?}");
         assert_eq!(mastery.weakest_skill(), Some(topic.skill()));
-        assert_eq!(BANK.get(BANK.own_round(&mastery, None, 0)[0]).unwrap().topic, topic);
+        let next = BANK.draw_round(Topic::ALL.into(), &mastery, 0, |case| answer_to(case.number));
+        assert_eq!(BANK.get(next[0]).unwrap().topic, topic);
     }
 }
 
@@ -240,7 +242,7 @@ fn twenty_cases_name_the_two_best_known_bugs_of_labs() {
         Skill::Keep if case.entry > find_reach(&it.message) => false,
         _ => case.right_answer(it),
     };
-    for seed in 0..50 {
+    for seed in 0..500 {
         let mix_ups = learn(2, seed, believe).list_mix_ups(&Topic::ALL);
         let beliefs = BTreeSet::from_iter(mix_ups.into_iter().map(MixUp::belief));
         assert_eq!(

@@ -92,7 +92,7 @@ pub(crate) fn advice(mastery: &Mastery, send: &Callback<Msg>) -> Html {
                 <p class="aside">{ phrase!("decide.mix_ups").text() }</p>
                 <ul>{ for mix_ups.iter().take(MAX_NAMED_MIX_UPS).map(draw) }</ul>
             }
-            <p class="offers">
+            <p class="diagnosis-buttons">
                 if let Some(skill) = weakest {
                     { button("btn", &phrase!("practice.next", skill = name(skill)).to_string(), wrap(PracticeMsg::Start(Some(skill))), send) }
                 }

@@ -30,6 +30,9 @@ fn a_wrong_vote_by_keyboard_elects_two_leaders_and_is_remembered() {
         page.click_button("Back to the round").await;
         wait_for_selector(&page, "[data-marked=wrong]").await;
 
+        page.eval::<()>("document.querySelector('.case-check a').click()", vec![]).await;
+        wait_for_selector(&page, "[data-figure-rule=vote-2]:focus [data-mastery=mix-up]").await;
+
         page.navigate("about:blank").await;
         page.navigate(&format!("{here}#lessons")).await;
         page.click_button("Practice").await;
