@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use wasm_bindgen_futures::spawn_local;
 use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::decide::{Mastery, Topic};
-use crate::lesson::data::FIGURE_2_FILE;
+use crate::lesson::data::{FIGURE_2_FILE, Figure2};
 use crate::ui::browser::fetching::download_text;
 use crate::ui::browser::{document, language, printing};
 use crate::ui::draw::auto_scroll::scroll_into_view;
@@ -16,7 +16,7 @@ use crate::ui::state::activities::lesson::{LessonState, LoadState};
 use crate::ui::state::model::decide::Source;
 use crate::ui::state::model::figure_2::{FRAGMENT, ROWS, Row, find_id, find_shelf};
 use crate::ui::state::model::layout::Shelf;
-use crate::ui::state::model::lesson::data::{self, Definitions};
+use crate::ui::state::model::lesson::data::read::parse;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::button::button;
@@ -79,24 +79,24 @@ struct Props {
 #[component]
 fn Page(props: &Props) -> Html {
     let (stylesheet, is_styled) = use_stylesheet();
-    let texts = use_state(|| LoadState::<Definitions>::Coming);
-    let setter = texts.setter();
-    use_effect_with(matches!(*texts, LoadState::Coming), move |is_wanted| {
+    let figure = use_state(|| LoadState::<Figure2>::Coming);
+    let setter = figure.setter();
+    use_effect_with(matches!(*figure, LoadState::Coming), move |is_wanted| {
         if *is_wanted {
-            spawn_local(async move { setter.set(fetch_texts().await) });
+            spawn_local(async move { setter.set(fetch_figure().await) });
         }
     });
-    let is_ready = is_styled && matches!(*texts, LoadState::Here(_));
+    let is_ready = is_styled && matches!(*figure, LoadState::Here(_));
     use_effect_with((is_ready, props.marked), move |_| {
         focus_marked_row();
         printing::show_only_handout(is_ready);
         || printing::show_only_handout(false)
     });
-    let setter = texts.setter();
+    let setter = figure.setter();
     let retry = Callback::from(move |_: MouseEvent| setter.set(LoadState::Coming));
-    let content = match &*texts {
-        LoadState::Here(texts) if is_styled => {
-            html! { <>{ draw_for_screen(texts, props) }{ draw_for_printer(texts) }</> }
+    let content = match &*figure {
+        LoadState::Here(figure) if is_styled => {
+            html! { <>{ draw_for_screen(figure, props) }{ draw_for_printer(figure) }</> }
         }
         LoadState::Failed(why) => html! {
             <p role="alert">
@@ -116,76 +116,78 @@ fn focus_marked_row() -> Option<()> {
     document().get_element_by_id(MARKED_ROW_ID)?.dyn_into::<HtmlElement>().ok()?.focus().ok()
 }
 
-async fn fetch_texts() -> LoadState<Definitions> {
+async fn fetch_figure() -> LoadState<Figure2> {
     let code = language::code().unwrap_or_else(|| "en".into());
     let text = download_text(&format!("{}/{code}/{FIGURE_2_FILE}", language::FOLDER)).await;
-    match text.and_then(|text| data::definitions(&text)) {
-        Ok(texts) => LoadState::Here(Rc::new(texts)),
+    match text.and_then(|text| parse(&text)) {
+        Ok(figure) => LoadState::Here(Rc::new(figure)),
         Err(why) => LoadState::Failed(why),
     }
 }
 
-fn draw_for_screen(texts: &Definitions, props: &Props) -> Html {
+fn draw_for_screen(figure: &Figure2, props: &Props) -> Html {
     // A sandboxed frame ignores the call.
     let print = Callback::from(|_: MouseEvent| drop(web_sys::window().map(|window| window.print())));
     let draw_row = |row: &'static Row| {
         let is_marked = props.marked == Some(row.id);
         html! {
             <li id={is_marked.then_some(MARKED_ROW_ID)} tabindex={is_marked.then_some("-1")} aria-current={is_marked.then_some("true")} data-figure-rule={row.id}>
-                { draw_text(texts, row) }{ draw_links(row, props) }
+                { draw_text(figure, row) }{ draw_links(figure, row, props) }
             </li>
         }
     };
     html! {
-        <article class="figure-2">
+        <article class="figure-page">
             <header>
                 <p>{ phrase!("figure_2.source").text() }{ " " }{ phrase!("figure_2.knowing").text() }</p>
                 <button class="btn" onclick={print}>{ phrase!("figure_2.print").text() }</button>
             </header>
-            { draw_sections(texts, &draw_row) }
+            { draw_sections(figure, &draw_row) }
         </article>
     }
 }
 
 /// Draws a copy without links beside the app, which only the printer sees.
-fn draw_for_printer(texts: &Definitions) -> Html {
+fn draw_for_printer(figure: &Figure2) -> Html {
     let content = html! {
-        <article class="handout figure-2">
+        <article class="handout figure-page">
             <h1>{ phrase!("figure_2.title").text() }</h1>
             <p>{ phrase!("figure_2.source").text() }</p>
-            { draw_sections(texts, &|row: &'static Row| html! { <li>{ draw_text(texts, row) }</li> }) }
+            { draw_sections(figure, &|row: &'static Row| html! { <li>{ draw_text(figure, row) }</li> }) }
         </article>
     };
     document().body().map(|body| create_portal(content, body.into())).unwrap_or_default()
 }
 
-fn draw_sections(texts: &Definitions, draw_row: &dyn Fn(&'static Row) -> Html) -> Html {
+fn draw_sections(figure: &Figure2, draw_row: &dyn Fn(&'static Row) -> Html) -> Html {
     let draw_section = |rows: &'static [Row]| {
-        let (title, text) = look_up(texts, rows[0].section());
+        let (title, text) = look_up(figure, rows[0].section());
         html! { <section><h3>{ title }</h3>{ text }<ul>{ for rows.iter().map(draw_row) }</ul></section> }
     };
     let sections = ROWS.chunk_by(|one, next| one.section() == next.section());
     html! { <div class="figure-sections">{ for sections.map(draw_section) }</div> }
 }
 
-fn draw_text(texts: &Definitions, row: &'static Row) -> Html {
-    let (title, text) = look_up(texts, row.id);
+fn draw_text(figure: &Figure2, row: &'static Row) -> Html {
+    let (title, text) = look_up(figure, row.id);
     html! { <><b>{ title }</b>{ " " }{ text }</> }
 }
 
 /// Returns a title and its text. The renderer of the lessons has escaped any HTML in the Markdown.
-fn look_up(texts: &Definitions, id: &str) -> (String, Html) {
-    let (title, html) = texts.get(id).cloned().unwrap_or_default();
-    (title, Html::from_html_unchecked(html.into()))
+fn look_up(figure: &Figure2, id: &str) -> (String, Html) {
+    let Some(text) = figure.texts.get(id) else { return Default::default() };
+    (text.title.clone(), Html::from_html_unchecked(text.html.clone().into()))
 }
 
-fn draw_links(row: &'static Row, Props { mastery, has_lessons, send, .. }: &Props) -> Html {
+fn draw_links(figure: &Figure2, row: &'static Row, Props { mastery, has_lessons, send, .. }: &Props) -> Html {
+    let run =
+        row.rule.and_then(|rule| Some(StageMsg::RunWithout(rule, figure.scripts.get(rule.id())?.clone())));
     html! {
         <div class="figure-links">
             if *has_lessons { <a href={row.lesson().fragment()}>{ phrase!("figure_2.lesson").text() }</a> }
             if !row.topics.is_empty() { <a href={Source::Rule(row).fragment()}>{ phrase!("figure_2.cases").text() }</a> }
-            if let Some(rule) = row.rule {
-                { button("", phrase!("figure_2.without").text(), Msg::Stage(StageMsg::RunWithout(rule)), send) }
+            if let Some(run) = run {
+                { button("", phrase!("figure_2.without").text(), Msg::Stage(run), send) }
             }
             if !row.topics.is_empty() { { skills::status(row.topics, mastery) } }
         </div>

@@ -59,7 +59,13 @@ impl Bank {
     }
 
     /// Like [`Bank::round_about`], with a function for the right answers, so that tests needn't replay each case.
-    pub(super) fn draw_round(&self, mut topics: Vec<Topic>, mastery: &Mastery, seed: u64, right_answer: fn(&Case) -> bool) -> Vec<u32> {
+    pub(super) fn draw_round(
+        &self,
+        mut topics: Vec<Topic>,
+        mastery: &Mastery,
+        seed: u64,
+        right_answer: fn(&Case) -> bool,
+    ) -> Vec<u32> {
         let mut deck = Deck::new(self.cases(), seed);
         let mix_ups = mastery.list_mix_ups(&topics).into_iter().take(MAX_RETESTED_MIX_UPS);
         let mut wishes: Vec<Wish> = mix_ups.map(|it| (it.topic, Some(!it.answer))).collect();

@@ -209,7 +209,7 @@ fn learn(rounds: u64, seed: u64, answer: impl Fn(&Case, &Decision) -> bool) -> M
     let mut mastery = Mastery::default();
     for round in 0..rounds {
         let seed = seed * rounds + round;
-for number in BANK.draw_round(Topic::ALL.into(), &mastery, seed, |case| answer_to(case.number)) {
+        for number in BANK.draw_round(Topic::ALL.into(), &mastery, seed, |case| answer_to(case.number)) {
             let case = BANK.get(number).unwrap();
             let given = answer(case, &DECISIONS[number as usize - 1]);
             mastery.0.entry(case.topic).or_default().add(given, given == answer_to(number));

@@ -13,6 +13,8 @@
 mod fields;
 mod question;
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 
 use super::{Challenge, Goal, Means};
@@ -23,7 +25,7 @@ pub use question::{AnswerMethod, Ask, Choice};
 /// a lesson's name.
 pub const ALL_CHALLENGES: &str = "challenges.all";
 
-/// The texts of the page *Figure 2*, in the format of the glossary. Even the English file is in its language's folder,
+/// The file with the page *Figure 2*. Even the English file is in its language's folder,
 /// whose files are fetched only when they are used.
 #[doc(hidden)] // internal
 pub const FIGURE_2_FILE: &str = "figure-2.page.json";
@@ -184,6 +186,17 @@ pub struct Sheet {
 pub struct Definition {
     pub title: String,
     pub html: String,
+}
+
+/// The content of [`FIGURE_2_FILE`].
+#[doc(hidden)] // internal
+#[derive(Clone, Debug, Deserialize)]
+#[non_exhaustive]
+pub struct Figure2 {
+    /// The sections and rows, by their ids.
+    pub texts: BTreeMap<String, Definition>,
+    /// For a rule's id, a script that goes wrong without the rule.
+    pub scripts: BTreeMap<String, String>,
 }
 
 fn is_default<T: Default + PartialEq>(value: &T) -> bool {

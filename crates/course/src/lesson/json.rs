@@ -3,6 +3,8 @@
 //! Links to lessons, challenges and scenarios become addresses in the app. Links to words and misconceptions lead to the
 //! plain pages; the app intercepts them and shows the entry in place.
 
+mod rule_scripts;
+
 use std::collections::BTreeMap;
 
 use serde::Serialize;
@@ -37,7 +39,8 @@ pub fn files(course: &Course) -> Vec<(String, String)> {
 /// Returns the content of [`data::FIGURE_2_FILE`].
 #[doc(hidden)] // internal
 pub fn figure_2(course: &Course) -> String {
-    json!(definitions(&course.figure_2)).to_string()
+    let scripts = BTreeMap::from_iter(rule_scripts::RULE_SCRIPTS.iter().copied());
+    json!({ "texts": definitions(&course.figure_2), "scripts": scripts }).to_string()
 }
 
 /// Writes a value with its keys sorted.

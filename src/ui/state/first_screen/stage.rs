@@ -154,7 +154,7 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
             model.screen.open_section(section);
         }
         StageMsg::CloseDialog => screen::close_tool(&mut model.screen, &mut model.selection),
-        StageMsg::RunWithout(rule) => missing_rule::open(model, rule),
+        StageMsg::RunWithout(rule, script) => missing_rule::open(model, rule, script),
         StageMsg::OpenLibrary(shelf) => screen::open_library(model, shelf),
         StageMsg::Inside(msg) => inside::update(model, msg),
         StageMsg::Practice(msg) => decide::controls::update(model, msg),

@@ -149,9 +149,9 @@ pub enum StageMsg {
     OpenSection(Section),
     #[doc(hidden)] // internal
     OpenLibrary(Shelf),
-    /// Opens a run that goes wrong without this rule of Figure 2.
+    /// Opens the story of a script that goes wrong without this rule of Figure 2.
     #[doc(hidden)] // internal
-    RunWithout(Rule),
+    RunWithout(Rule, String),
     /// Switches between the ring and the logs, where a tool leaves room for only one.
     #[doc(hidden)] // internal
     SwapPicture,

@@ -4,6 +4,7 @@ use super::decide::deliver_bank;
 use super::*;
 use crate::decide::Topic;
 use crate::lesson::course::{Course, Files};
+use crate::lesson::data::Figure2;
 use crate::lesson::json;
 use crate::ui::state::model::figure_2::{ROWS, Row, find_shelf};
 use crate::ui::state::model::lesson::data;
@@ -18,12 +19,16 @@ fn open_at(fragment: &str) -> Model {
     model
 }
 
+fn render_page() -> Figure2 {
+    let source =
+        Files::from([("figure-2.md".into(), include_str!("../../../../lessons/figure-2.md").into())]);
+    data::read::parse(&json::figure_2(&Course::read(&source, &Files::new()).0)).unwrap()
+}
+
 #[test]
 fn every_row_has_its_text_and_its_lesson_and_every_topic_has_a_row() {
     let files = super::lesson::files();
-    let source =
-        Files::from([("figure-2.md".into(), include_str!("../../../../lessons/figure-2.md").into())]);
-    let texts = data::definitions(&json::figure_2(&Course::read(&source, &Files::new()).0)).unwrap();
+    let texts = render_page().texts;
     let mut ids: Vec<&str> = ROWS.iter().flat_map(|row| [row.id, row.section()]).collect();
     ids.sort_unstable();
     ids.dedup();
@@ -58,16 +63,15 @@ fn a_rule_leads_to_its_own_cases() {
 }
 
 #[test]
-fn a_rule_leads_to_a_search_for_its_harm_or_to_a_run_that_is_stuck() {
+fn a_rule_leads_to_the_story_of_a_run_without_it() {
+    let scripts = render_page().scripts;
     for rule in ROWS.iter().filter_map(|row| row.rule) {
-        let mut model = open_at("#case=1");
-        update(&mut model, Msg::Stage(StageMsg::RunWithout(rule)));
-        assert!(model.round.is_none(), "{rule:?}");
-        if crate::raft::rules::RULES[rule as usize].breaks == Some("stuck") {
-            assert_eq!(notes::in_run(&model.player).count(), 2, "{rule:?}");
-            assert!(!model.player.checked().cluster.rules.keep(rule), "{rule:?}");
-        } else {
-            assert_eq!(model.searching.latest.as_ref().map(|(searched, _)| *searched), Some(rule));
-        }
+        let mut model =
+            Model::in_new_tab(StartupInput { fragment: "#figure-2".into(), ..StartupInput::default() });
+        update(&mut model, Msg::Stage(StageMsg::RunWithout(rule, scripts[rule.id()].clone())));
+        let captions: String = notes::in_run(&model.player).map(|(_, text)| text.to_string()).collect();
+        let is_stall = crate::raft::rules::RULES[rule as usize].breaks == Some("stuck");
+        let expected = if is_stall { "still stuck" } else { "would have stepped in" };
+        assert!(captions.contains(expected) && model.screen.sheet().is_none(), "{rule:?}: {captions}");
     }
 }

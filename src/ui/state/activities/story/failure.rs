@@ -1,5 +1,6 @@
 //! Turns a run that fails without a rule into a story, whose captions explain how the harm comes about.
 
+pub(crate) mod by_hand;
 mod captions;
 pub(crate) mod case_story;
 mod found_run;

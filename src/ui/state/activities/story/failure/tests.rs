@@ -2,18 +2,13 @@
 
 use super::*;
 use crate::check::Invariant;
-use crate::raft::note::Note;
+use crate::raft::ServerId;
 use crate::raft::rules::RULES;
-use crate::raft::{Micros, ServerId};
-use crate::sim::event::{Event, Trigger};
-use crate::sim::packet::Pattern;
-use crate::sim::settings::Setting;
 use crate::sim::statement::{Setup, Statement};
 use crate::story::data::{Data, Sight};
 use crate::story::harm::write_red_line;
 use crate::words::language::{Language, phrase};
 
-const HOUR: Micros = Micros::millis(3_600_000);
 /// The rules without which a leader commits only an entry whose client it no longer has, or no client's entry at all.
 const UNANSWERED: [Rule; 2] = [Rule::CommitOwnTerm, Rule::RemovedLeaderDoesNotCount];
 
@@ -24,37 +19,10 @@ fn play(text: &str) -> Player {
     player
 }
 
-/// Returns the statement that causes an event by hand.
-fn to_statement(event: &Event) -> Statement {
-    let campaigns = event.notes().any(|(_, note)| matches!(note, Note::ElectionStarted { .. }));
-    match &event.trigger {
-        Trigger::Act(statement) => (**statement).clone(),
-        Trigger::Arrival(packet) => Statement::Deliver(Pattern::Number(packet.id)),
-        Trigger::Written(server) => Statement::Sync(*server),
-        Trigger::Timer(server) if campaigns => Statement::Timeout((*server).into()),
-        Trigger::Timer(server) => Statement::Beat(*server),
-        Trigger::ClientTimer(client) | Trigger::Load(client) => Statement::Timeout((*client).into()),
-    }
-}
-
 /// Returns the run of a rule's script in the search's form, in which nothing happens by itself.
 fn read_run(rule: Rule) -> Recording {
     let path = format!("{}/tests/scripts/rules/{}.raft", env!("CARGO_MANIFEST_DIR"), rule.id());
-    let scripted = play(&std::fs::read_to_string(path).unwrap());
-    let mut setup = scripted.recording().setup.clone();
-    let fsync = if setup.settings.fsync.1 == Micros(0) { Micros(0) } else { HOUR };
-    setup
-        .set_all(&[Setting::Timers(false), Setting::Latency(HOUR, HOUR), Setting::Fsync(fsync, fsync)])
-        .unwrap();
-    let mut by_hand = Player::new(setup).unwrap();
-    for event in scripted.events() {
-        let statement = to_statement(event);
-        if !matches!(statement, Statement::Settle(_) | Statement::Hold(_) | Statement::Release(_)) {
-            by_hand.run_to(event.at);
-            by_hand.act(statement).ok();
-        }
-    }
-    by_hand.recording().clone()
+    by_hand::record(&std::fs::read_to_string(path).unwrap()).unwrap()
 }
 
 fn list_captions(player: &Player) -> Vec<String> {
