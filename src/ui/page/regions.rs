@@ -8,6 +8,7 @@ use crate::ui::page::App;
 use crate::ui::state::activities::lesson;
 use crate::ui::state::activities::lesson::{AnswerState, LessonMsg, answers};
 use crate::ui::state::first_screen::guide::second_line::{self, ShownLine};
+use crate::ui::state::first_screen::stops::offer_comparison;
 use crate::ui::state::first_screen::{guide, stage};
 use crate::ui::state::model::layout::{Host, Narrator, Picture, Tool};
 use crate::ui::state::model::lesson::requests;
@@ -89,7 +90,14 @@ impl App {
             ("embedded", layout.host == Host::Embedded),
             ("about-data", is_lesson && lesson::subject::of(model).has_data),
             ("needs-headline", is_refusal || is_broken || awaits_play || model.learning.at.away),
-            ("has-remark", is_story && (is_broken || awaits_play || !guide::shows_headline(model))),
+            (
+                "has-remark",
+                is_story
+                    && (is_broken
+                        || awaits_play
+                        || !guide::shows_headline(model)
+                        || offer_comparison(model).is_some()),
+            ),
             ("has-steps", !matches!(layout.narrator, None | Some(Narrator::Card | Narrator::Case))),
             ("awaits-play", awaits_play),
             ("has-notice", model.notice.is_some()),

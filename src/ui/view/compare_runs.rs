@@ -7,16 +7,12 @@ use yew::prelude::*;
 
 use crate::diagram::svg::{self, NAMES_WIDTH, Paint};
 use crate::diagram::{Sheet, Style};
-use crate::examples::scenarios::FIGURE_8_ENDINGS;
 use crate::raft::Time;
-use crate::raft::rules::Rule;
 use crate::recording::Player;
-use crate::sim::statement::Statement;
 use crate::story::tallies::Tallies;
 use crate::ui::base::clock;
 use crate::ui::base::direction::Direction;
 use crate::ui::base::moment::Moment;
-use crate::ui::state::model::Model;
 use crate::ui::state::model::compare_runs::ComparedView;
 use crate::ui::state::model::last_statement::last_event_id;
 use crate::ui::state::model::layout::Tool;
@@ -56,16 +52,6 @@ pub fn view(beside: Option<&RunComparison>, send: &Callback<Msg>) -> Html {
             { controls(beside, send) }
         </div>
     }
-}
-
-/// Draws the button that compares Figure 8 with and without its rule; nothing in any other story.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn offer(model: &Model, send: &Callback<Msg>) -> Html {
-    if model.unmodified_scenario() != Some(&FIGURE_8_ENDINGS[0]) || model.screen.embedded {
-        return Html::default();
-    }
-    let change = Statement::Break(vec![Rule::CommitOwnTerm]).to_string();
-    button("compare-offer", phrase!("compare.offer").text(), Msg::Beside(CompareMsg::With(change)), send)
 }
 
 fn controls(beside: &RunComparison, send: &Callback<Msg>) -> Html {

@@ -7,6 +7,7 @@ use crate::story::Narration;
 use crate::story::card::{Card, CardButton};
 use crate::story::second_line::{SecondLine, Topic};
 use crate::ui::state::first_screen::stage::{self, repair};
+use crate::ui::state::first_screen::stops::offer_comparison;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::Activity;
 use crate::ui::state::model::layout::Narrator;
@@ -15,8 +16,8 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::tools::screen::Dialog;
 use crate::ui::view::button::{button, send_on_click};
-use crate::ui::view::compare_runs;
 use crate::ui::view::console::sentence;
+use crate::ui::view::guide::narration::draw_control;
 use crate::ui::view::header::rules_off;
 use crate::words::language::phrase;
 
@@ -57,7 +58,9 @@ pub(crate) fn view(
                     <span>{ sentence(text) }</span>
                     if is_opening { <span class="purpose">{ phrase!("idea.title", title = phrase!("stage.purpose")).to_string() }</span> }
                 </button>
-                if text.is_empty() && model.layout().narrator == Some(Narrator::Notes) { { compare_runs::offer(model, send) } }
+                if text.is_empty() && model.layout().narrator == Some(Narrator::Notes) {
+                    { for offer_comparison(model).map(|it| draw_control("compare-offer", &it, send)) }
+                }
             </p>
             <div class="next-steps">{ for offers }</div>
             <span class="out-of-sight" role="alert">{ if is_alarm { narration.verdict.as_str() } else { "" } }</span>

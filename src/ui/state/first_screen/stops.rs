@@ -12,6 +12,7 @@ use crate::ui::state::activities::lesson::show;
 use crate::ui::state::first_screen::demo_editor as editor;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::{Activity, Story};
+use crate::ui::state::model::compare_runs::CompareMsg;
 use crate::ui::state::model::decide::Round;
 use crate::ui::state::model::event_list::EventListMsg;
 use crate::ui::state::model::layout::Narrator;
@@ -110,6 +111,26 @@ fn add_scenario(stops: &mut Stops<Msg>, scenario: &Scenario) {
     if FIGURE_8_ENDINGS.contains(scenario) {
         stops.extras.extend(figure_8_endings());
     }
+    if *scenario == FIGURE_8_ENDINGS[0] {
+        stops.extras.push(compare_figure_8());
+    }
+}
+
+fn compare_figure_8() -> Control<Msg> {
+    Control::new(
+        phrase!("compare.offer").text(),
+        Msg::Beside(CompareMsg::With("break commit-own-term".into())),
+    )
+}
+
+/// Returns the button under the last caption of Figure 8; `None` at any other stop.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn offer_comparison(model: &Model) -> Option<Control<Msg>> {
+    if *model.unmodified_scenario()? != FIGURE_8_ENDINGS[0] || model.screen.embedded {
+        return None;
+    }
+    let slide = notes::slide(model);
+    (slide.number == slide.count).then(compare_figure_8)
 }
 
 fn add_own_run(stops: &mut Stops<Msg>, model: &Model) {

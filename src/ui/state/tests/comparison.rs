@@ -4,6 +4,7 @@ use super::*;
 use crate::examples::scenarios::SCENARIOS;
 use crate::recording::Player;
 use crate::sim::event::Trigger;
+use crate::ui::state::first_screen::stops::offer_comparison;
 use crate::ui::state::model::panes::Pane;
 use crate::ui::state::run::compare_runs::{CompareMsg, RunComparison, bookmark};
 use crate::ui::state::time::notes;
@@ -148,7 +149,11 @@ fn a_damaged_bookmark_opens_what_it_can() {
 #[test]
 fn figure_8_loses_a_saved_write_only_without_the_rule() {
     let mut model = open_scenario("figure-8");
-    compare(&mut model, "break commit-own-term");
+    assert_eq!(offer_comparison(&model), None);
+    let last = notes::slide(&model).count;
+    notes::go_to_number(&mut model.playhead(), last);
+    let press = offer_comparison(&model).unwrap().msg.unwrap();
+    update(&mut model, press);
     let end = shown(&model).end;
     update(&mut model, Msg::Beside(CompareMsg::Seek(end)));
     let both = shown(&model);

@@ -151,7 +151,7 @@ async fn check_search(page: &Page, screen: &Screen) -> Vec<String> {
         return Vec::new();
     }
     page.run_palette_command("find run one-vote-a-term").await;
-    page.wait_for("the search", async |page| page.text().await.contains("one-vote-a-term").then_some(()))
+    page.wait_for("the search", async |page| page.text().await.contains("vote once a term").then_some(()))
         .await;
     page_violations(page, &format!("{}, a search", screen.name)).await
 }
