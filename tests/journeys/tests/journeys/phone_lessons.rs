@@ -55,6 +55,16 @@ fn the_options_stay_in_place_while_servers_are_picked_the_logs_unfold_and_the_an
 }
 
 #[test]
+fn a_press_on_a_server_turns_the_page_until_the_question_is_in_sight() {
+    journey("an early answer", async |page: Page| {
+        open_step(&page, "08-repairing-logs", ".unread .ask-card").await;
+        page.tap("document.querySelector('.hit[data-server=S4]')").await;
+        page.wait_until("document.querySelector('.guide-text').scrollTop > 0").await;
+        assert_eq!(page.count("[data-pick][aria-pressed=true]").await, 0);
+    });
+}
+
+#[test]
 fn reading_on_past_the_end_skips_no_question_but_the_list_of_stops_does() {
     journey("Read on by touch", async |page: Page| {
         open_step(&page, "08-repairing-logs", ".unread .ask-card").await;
