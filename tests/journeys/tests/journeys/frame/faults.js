@@ -65,8 +65,8 @@ function* pictureFaults(frame) {
   const [picture] = shown('.cluster', frame),
     [logs] = shown('.logs', frame).filter((it) => !shown('.folded-logs', it).length);
   const servers = [...frame.querySelectorAll('.hit[data-member=true]')].map((it) => it.dataset.server);
-  // The lowest phones have no room for the logs between the command field and a narration.
-  const isCrowded = frame.matches('.has-commands:not(.tells-card)') && innerHeight < 640;
+  // The lowest phones have no room for the logs between the command field and a narration or a notice.
+  const isCrowded = frame.matches('.has-commands:is(:not(.tells-card), .has-notice)') && innerHeight < 640;
   const hasLogs = shown('.logs', frame).length || isCrowded || frame.matches('.has-history, .tells-puzzle');
   const offersThem = shown('.swap, .earlier[aria-expanded=true], .has-history.has-events .tool', frame).length;
   if (!(picture && hasLogs) && !offersThem) yield 'the ring or the logs are missing';
@@ -130,6 +130,7 @@ function* replyFaults(frame, regions) {
   if (!replies) return;
   const covered = regions.find((it) => !it.contains(replies) && overlap(boxOf(replies), boxOf(it), 2));
   if (covered) yield `the reply covers ${nameOf(covered)}`;
+  if (frame.matches('.has-mistake') && replies.scrollHeight > replies.clientHeight + 2) yield 'the mistake is sliced';
   for (const text of shown('p:not(:has(.link-button)) > span', replies)) {
     const isCut = text.scrollWidth > text.clientWidth + 1 || text.scrollHeight > text.clientHeight + 3;
     if (isCut) yield `the answer "${text.textContent}" is cut off`;
