@@ -2,7 +2,14 @@
 // `tour.js` does. Time moves only by steps and by `run`, so a seed always gives the same screens.
 const [seed, screens, done] = arguments;
 const COMMANDS = ['SET name Ada', 'GET name', 'HSET pet kind:cat', 'SSET likes chess maths', 'DEL name'];
-const MISTYPED = ['SET city New York', 'SET name Maria Lopez', 'kil S2', 'HSET pet', 'partition S1 S99', 'what is raft'];
+const MISTYPED = [
+  'SET city New York',
+  'SET name Maria Lopez',
+  'kil S2',
+  'HSET pet',
+  'partition S1 S99',
+  'what is raft',
+];
 const FAULTS = ['kill S1', 'kill S2', 'timeout S2', 'timeout S3', 'isolate S1', 'heal', 'set loss=30%'];
 const TOOLS = ['commands', 'inside', 'why', 'events', 'settings', 'data', 'legend'];
 const SCENARIOS = ['crash', 'split-brain', 'stale-read', 'figure-8'];
