@@ -16,10 +16,12 @@ use crate::ui::state::first_screen::stops::lecture;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::demo::DemoMsg;
 use crate::ui::state::model::layout::Tool;
+use crate::ui::state::model::lecture::LectureMsg;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::stops::Control;
 use crate::ui::state::time::notes;
+use crate::ui::state::tools::lecture::playing;
 use crate::ui::state::tools::screen::Dialog;
 use crate::ui::state::tools::sharing::ShareMsg;
 use crate::ui::view::button::{button, icon_button, send_on_click};
@@ -121,7 +123,10 @@ pub(crate) fn over_comparison(model: &Model, send: &Callback<Msg>) -> Html {
         _ if model.screen.present || lecture::offer_to_add(model).is_none() => return Html::default(),
         _ => add_to_lecture("btn", model, send),
     };
-    html! { <div class="lecture-bar">{ content }</div> }
+    let end = model.notice.as_ref().filter(|notice| playing::is_about_end(notice)).map(|notice| {
+        html! { <><span role="status">{ &notice.text }</span>{ button("btn", phrase!("lesson.finish").text(), LectureMsg::Finish.wrap(), send) }</> }
+    });
+    html! { <div class="lecture-bar">{ content }{ for end }</div> }
 }
 
 /// Draws the heading for a phone, where *Commands* fills the screen.

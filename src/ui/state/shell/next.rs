@@ -13,11 +13,13 @@ use crate::ui::state::run::compare_runs;
 use crate::ui::state::shell::article;
 use crate::ui::state::time::inside;
 use crate::ui::state::tools::console::script_runner::{self, ScriptMsg};
+use crate::ui::state::tools::lecture::playing;
 
 /// Goes to the next or previous stop. At the end of a lesson or a scenario, returns the message of the button that the
 /// guide shows in place of *Next*, for the caller to apply.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn turn(model: &mut Model, direction: Direction) -> Option<Msg> {
+    model.notice.take_if(|notice| playing::is_about_end(notice));
     if model.comparison_shown().is_some() {
         turn_in_comparison(model, direction);
         return None;

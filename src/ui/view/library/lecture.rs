@@ -36,18 +36,20 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
         <section class="runs playlist">
             <h3>{ phrase!("playlist.title").text() }</h3>
             <p>{ phrase!("playlist.help").text() }</p>
+            if !lecture.items.is_empty() {
+                <div class="row">
+                    { button("btn primary", phrase!("playlist.present").text(), LectureMsg::Present(0).wrap(), send) }
+                    <button class="btn" onclick={carry(lectures::copy_link)}>{ phrase!("playlist.copy_link").text() }</button>
+                    <button class="btn" onclick={carry(lectures::save_file)}>{ phrase!("playlist.save_file").text() }</button>
+                </div>
+            }
+            <p role="status">if lecture.received.is_none() { { &lecture.status } }</p>
             <ol>{ for (0..lecture.items.len()).map(|position| row(model, position, send)) }</ol>
             <div class="row">{ offer_runs(model, send) }</div>
             <div class="row">
                 if ticked > 0 { { button("btn", &phrase!("lecture.keep_ticked", n = ticked).to_string(), LectureMsg::RemoveUnticked.wrap(), send) } }
-                if !lecture.items.is_empty() {
-                    { button("btn primary", phrase!("playlist.present").text(), LectureMsg::Present(0).wrap(), send) }
-                    <button class="btn" onclick={carry(lectures::copy_link)}>{ phrase!("playlist.copy_link").text() }</button>
-                    <button class="btn" onclick={carry(lectures::save_file)}>{ phrase!("playlist.save_file").text() }</button>
-                }
                 if notes::exist(model) && model.learning.link.is_none() { { button("btn", phrase!("captions.rehearse").text(), Msg::Stage(StageMsg::GoToStop(1)), send) } }
             </div>
-            <p role="status">if lecture.received.is_none() { { &lecture.status } }</p>
         </section>
     }
 }

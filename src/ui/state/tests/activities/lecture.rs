@@ -63,6 +63,8 @@ fn the_clicker_visits_every_known_item_in_both_directions() {
         assert_presents(&tab, pair[1]);
     }
     press_until(&mut tab, Onward, |tab| notice(tab).contains("end of the lecture"));
+    tab.send(Msg::Page(Back));
+    assert_eq!(notice(&tab), "");
     for pair in KNOWN.windows(2).rev() {
         press_until(&mut tab, Back, |tab| tab.model.lecture.position() != Some(pair[1]));
         assert_presents(&tab, pair[0]);

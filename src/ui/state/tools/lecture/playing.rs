@@ -62,6 +62,11 @@ pub(super) fn jump(model: &mut Model, position: usize, direction: Direction) {
     }
 }
 
+/// Returns whether a notice says that the lecture has ended.
+pub(crate) fn is_about_end(notice: &Notice) -> bool {
+    notice.text == phrase!("lecture.end").text()
+}
+
 pub(super) fn finish(model: &mut Model) {
     model.visit.continue_lecture(None);
     model.go(Move::Leave);
