@@ -215,6 +215,28 @@ fn refusals_that_wait_for_the_same_disk_write_keep_their_own_reasons() {
 }
 
 #[test]
+fn a_refused_snapshot_is_explained_by_its_term() {
+    let player = play(&format!(
+        "kill S3
+        {ELECT_S1}
+        snapshot S1
+        run 50ms
+        hold InstallSnapshot
+        start S3
+        beat S1
+        run 50ms
+        timeout S3
+        timeout S3
+        deliver InstallSnapshot
+        run 8ms"
+    ));
+    let mut flights = player.checked().cluster.network.in_flight.values();
+    let reply = flights.find(|flight| flight.packet.kind() == "InstallSnapshotReply").unwrap();
+    let why = ask(&player, Subject::Message(reply.packet.id));
+    assert_eq!(why.sentence, "S3 ignores a message from S1: its term, 1, is over.");
+}
+
+#[test]
 fn every_refusal_in_random_runs_has_a_reason_that_fits_it() {
     use crate::raft::message::Message;
     use crate::sim::packet::{Answer, Body};
