@@ -99,10 +99,10 @@ fn open_fresh(model: &mut Model, activity: Activity) {
         !activity.is_own() && !before.is_own() && discriminant(&activity) == discriminant(&before);
     let came_from = if is_sequel { came_from } else { Some(id) };
     let mut fresh = Model::blank();
-    // A lecture goes on in a case's mistake, in a puzzle's run, and on a presenter's detour to another lesson or scenario.
+    // A lecture goes on in a case's mistake, in a puzzle's run, and on a presenter's detour to another of the same kind.
     let is_part_of_item =
         activity.is_mistake() || before == Activity::Puzzles && activity == Activity::Course;
-    let is_detour = is_sequel && model.screen.present && !model.shows_puzzles();
+    let is_detour = is_sequel && model.screen.present && activity != Activity::Decide;
     fresh.lecture.cursor = model.lecture.cursor.clone().filter(|_| is_part_of_item || is_detour);
     fresh.runs.name = model.runs.new_name();
     model.visit.latest_id.0 += 1;
