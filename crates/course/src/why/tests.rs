@@ -219,6 +219,8 @@ fn a_refused_snapshot_is_explained_by_its_term() {
     let player = play(&format!(
         "kill S3
         {ELECT_S1}
+        SET x 1
+        run 50ms
         snapshot S1
         run 50ms
         hold InstallSnapshot
