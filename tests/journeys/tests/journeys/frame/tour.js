@@ -99,7 +99,10 @@ const parts = {
       await press('.swap');
       await look(`the other picture ${state}`);
       await press('.tool-head .btn');
-      if (!find('.note')) await open('scenario=figure-8', '.note').then(goToNextStop);
+      if (find('.note')) continue;
+      await open('scenario=figure-8', '.note');
+      await pressKey('Home');
+      await goToNextStop();
     }
   },
   async scenarios() {
@@ -116,10 +119,15 @@ const parts = {
   async lessons() {
     for (const [kind, fragment] of Object.entries(STEPS)) {
       await open(fragment, '.slots');
+      // A step may first play up to its question.
+      await until(() => find('.paused'));
       await look(kind);
       if (!find('.ask-card')) continue;
-      await press('.ask-card .quiet');
-      await until(() => find('.is-told') ?? find('.guide-controls .onward').click());
+      await skipAhead(
+        () => press('.ask-card .quiet'),
+        () => press('.guide-controls .onward'),
+      );
+      await until(() => find('.is-told'));
       await look(`${kind}, answered`);
     }
     await lookAtBothViews('a challenge');

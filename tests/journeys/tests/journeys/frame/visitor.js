@@ -13,13 +13,18 @@ let looks = 0;
 
 // Watches for signs that the page is at work: it changes its elements, asks for a frame, or waits for a file.
 function watchPage() {
-  const { requestAnimationFrame, fetch } = window;
-  const work = { changes: 0, downloads: 0, requestFrame: requestAnimationFrame.bind(window) };
+  const { requestAnimationFrame, cancelAnimationFrame, fetch } = window;
+  const work = { changes: 0, downloads: 0, heldFrames: null, requestFrame: requestAnimationFrame.bind(window) };
   const everything = { subtree: true, childList: true, attributes: true, characterData: true };
   new MutationObserver(() => work.changes++).observe(document.body, everything);
   window.requestAnimationFrame = (draw) => {
     work.changes++;
-    return work.requestFrame(draw);
+    const id = work.requestFrame((time) => (work.heldFrames ? work.heldFrames.set(id, draw) : draw(time)));
+    return id;
+  };
+  window.cancelAnimationFrame = (id) => {
+    work.heldFrames?.delete(id);
+    cancelAnimationFrame(id);
   };
   window.fetch = async (...request) => {
     work.downloads++;
@@ -76,12 +81,8 @@ async function press(selector, nth = 0) {
   await click(findTarget());
 }
 
-function sendKey(key, target = document.body) {
+function pressKey(key, target = document.body) {
   target.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
-}
-
-function pressKey(key, target) {
-  sendKey(key, target);
   return settle();
 }
 
@@ -107,10 +108,23 @@ async function openFromMenu(id) {
   await press(`.main-menu [data-opens=${id}]`);
 }
 
-// The first press plays to the stop, and a second one arrives at once.
+// Lets the run play to a stop with `start`, and arrives there at once with `skip`. The page gets no frame in between, or
+// the run might arrive by itself, and `skip` would go one stop too far.
+async function skipAhead(start, skip) {
+  work.heldFrames = new Map();
+  try {
+    await start();
+    if (!find('.paused')) await skip();
+  } finally {
+    work.heldFrames.forEach((draw) => draw(performance.now()));
+    work.heldFrames = null;
+  }
+  await settle();
+}
+
 async function goToNextStop() {
-  await pressKey('PageDown');
-  if (!find('.paused')) await pressKey('PageDown');
+  const pressNext = () => pressKey('PageDown');
+  await skipAhead(pressNext, pressNext);
   await until(() => find('.paused'));
 }
 
