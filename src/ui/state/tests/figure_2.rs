@@ -7,6 +7,7 @@ use crate::lesson::course::{Course, Files};
 use crate::lesson::data::Figure2;
 use crate::lesson::json;
 use crate::ui::state::model::figure_2::{ROWS, Row, find_shelf};
+use crate::ui::state::model::layout::Narrator;
 use crate::ui::state::model::lesson::data;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::shell::visit::address;
@@ -73,5 +74,6 @@ fn a_rule_leads_to_the_story_of_a_run_without_it() {
         let is_stall = crate::raft::rules::RULES[rule as usize].breaks == Some("stuck");
         let expected = if is_stall { "still stuck" } else { "would have stepped in" };
         assert!(captions.contains(expected) && model.screen.sheet().is_none(), "{rule:?}: {captions}");
+        assert_eq!(model.layout().narrator, Some(Narrator::Notes), "{rule:?}");
     }
 }

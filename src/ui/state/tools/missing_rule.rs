@@ -1,6 +1,7 @@
 //! Opens a run that goes wrong without one of Figure 2's rules.
 
 use crate::raft::rules::Rule;
+use crate::recording::Recording;
 use crate::ui::state::activities::story::failure::{by_hand, write_story};
 use crate::ui::state::model::Model;
 use crate::ui::state::time::notes;
@@ -25,7 +26,10 @@ pub(crate) fn open(model: &mut Model, rule: Rule, script: String) {
 fn write_stall(script: &str, cause: Phrase) -> Option<String> {
     let (setup, _) = script.split_once("\nrun ")?;
     let [cause, end] = [cause, phrase!("figure_2.stall.end")].map(|it| it.to_string().replace('"', "'"));
-    Some(format!("{setup}\nnote \"{cause}\"\nrun 1s\nnote \"{end}\"\n"))
+    let captioned = format!("{setup}\nnote \"{cause}\"\nrun 1s\nnote \"{end}\"\n");
+    // As a recording it opens with its captions. A plain script would be stepped through line by line.
+    let (recording, until) = Recording::of_text(&captioned).ok()?;
+    Some(recording.to_script(until))
 }
 
 /// Says why a rule's script gets stuck; `None` for the rules that protect safety.
