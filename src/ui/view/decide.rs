@@ -124,9 +124,9 @@ fn case(round: &Round, asked: Asked, shown: &Replayed, model: &Model, send: &Cal
             if !is_revealed {
                 { question(shown, model.screen.present, send) }
             } else if round.state.shows_twin {
-                { twin(round, shown, send) }
+                { twin(round, model, shown, send) }
             } else {
-                { verdict(round, asked, shown, !model.learning.is_own_course, send) }
+                { verdict(round, model, asked, shown, !model.learning.is_own_course, send) }
             }
         </>
     }
@@ -148,7 +148,14 @@ fn question(shown: &Replayed, is_presenting: bool, send: &Callback<Msg>) -> Html
     }
 }
 
-fn verdict(round: &Round, asked: Asked, shown: &Replayed, has_lessons: bool, send: &Callback<Msg>) -> Html {
+fn verdict(
+    round: &Round,
+    model: &Model,
+    asked: Asked,
+    shown: &Replayed,
+    has_lessons: bool,
+    send: &Callback<Msg>,
+) -> Html {
     let act = words::describe_answer(&shown.case, shown.right_answer());
     let (title, mark) = match asked.given.map(|given| given.is_right) {
         Some(true) => (phrase!("decide.right", act = act), Some("right")),
@@ -167,13 +174,13 @@ fn verdict(round: &Round, asked: Asked, shown: &Replayed, has_lessons: bool, sen
             <div class="case-buttons">
                 if is_dangerous { { press(&play, is_due, PracticeMsg::Watch, send) } }
                 { press(&phrase!("decide.twin"), is_due && !is_dangerous, PracticeMsg::SwitchTwin, send) }
-                { next(round, !is_due, send) }
+                { next(round, model, !is_due, send) }
             </div>
         </div>
     }
 }
 
-fn twin(round: &Round, shown: &Replayed, send: &Callback<Msg>) -> Html {
+fn twin(round: &Round, model: &Model, shown: &Replayed, send: &Callback<Msg>) -> Html {
     html! {
         <div class="case-side">
             { heading(&phrase!("decide.here", act = words::describe_answer(&shown.case, shown.right_answer()))) }
@@ -181,7 +188,7 @@ fn twin(round: &Round, shown: &Replayed, send: &Callback<Msg>) -> Html {
             { for round.compared.as_deref().map(compared_check) }
             <p class="aside">{ phrase!("decide.marked").text() }</p>
             <div class="case-buttons">
-                { press(&phrase!("decide.twin.back"), false, PracticeMsg::SwitchTwin, send) }{ next(round, true, send) }
+                { press(&phrase!("decide.twin.back"), false, PracticeMsg::SwitchTwin, send) }{ next(round, model, true, send) }
             </div>
         </div>
     }
@@ -198,8 +205,9 @@ fn compared_check(asked: &Replayed) -> Html {
     }
 }
 
-fn next(round: &Round, is_primary: bool, send: &Callback<Msg>) -> Html {
+fn next(round: &Round, model: &Model, is_primary: bool, send: &Callback<Msg>) -> Html {
     let label = match round.source {
+        _ if model.lecture.is_on() => phrase!("playlist.next"),
         Source::Single(_) => phrase!("decide.start"),
         _ if round.state.is_reopened => phrase!("decide.to_result"),
         _ => phrase!("dock.next"),
