@@ -23,8 +23,7 @@ pub fn write_red_line(cluster: &Cluster, violations: &[Violation], events: &[Eve
     let loss = cluster.has_lost_committed_entry().then(|| name_loss(cluster).to_string());
     let main = MAIN_GUARANTEES.iter().find_map(|main| violations.iter().find(|it| it.invariant == *main));
     let Some(violation) = main.or(violations.first()) else { return loss };
-    let mut sentences =
-        vec![phrase!("harm.guarantee", name = translate(violation.invariant.name())).to_string()];
+    let mut sentences = vec![name_guarantee(violation.invariant).to_string()];
     if loss.is_none() || violation.invariant == Invariant::ElectionSafety {
         sentences.push(match name_servers(violation) {
             Some(sentence) => sentence.to_string(),
@@ -35,6 +34,15 @@ pub fn write_red_line(cluster: &Cluster, violations: &[Violation], events: &[Eve
     }
     sentences.extend(loss);
     Some(join_sentences(sentences))
+}
+
+/// Names a guarantee of the paper. The names of our further checks would mean nothing to a learner.
+fn name_guarantee(invariant: Invariant) -> Phrase {
+    let is_about_logs = matches!(invariant, Invariant::LeaderAppendOnly | Invariant::LogMatching);
+    match is_about_logs || MAIN_GUARANTEES.contains(&invariant) {
+        true => phrase!("harm.guarantee", name = translate(invariant.name())),
+        false => phrase!("story.broken"),
+    }
 }
 
 /// Names a lost write, or else the index of a lost entry.

@@ -6,7 +6,9 @@ pub(crate) mod lesson;
 
 use crate::examples::Example;
 use crate::examples::scenarios::{FIGURE_8_ENDINGS, SCENARIOS, Scenario};
+use crate::raft::rules::Rule;
 use crate::recording::link::locks::{Lock, Locks};
+use crate::sim::statement::Statement;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::activities::lesson::show;
 use crate::ui::state::first_screen::demo_editor as editor;
@@ -119,7 +121,7 @@ fn add_scenario(stops: &mut Stops<Msg>, scenario: &Scenario) {
 fn compare_figure_8() -> Control<Msg> {
     Control::new(
         phrase!("compare.offer").text(),
-        Msg::Beside(CompareMsg::With("break commit-own-term".into())),
+        Msg::Beside(CompareMsg::With(Statement::Break(vec![Rule::CommitOwnTerm]).to_string())),
     )
 }
 

@@ -72,7 +72,7 @@ fn a_rule_leads_to_the_story_of_a_run_without_it() {
         update(&mut model, Msg::Stage(StageMsg::RunWithout(rule, scripts[rule.id()].clone())));
         let captions: String = notes::in_run(&model.player).map(|(_, text)| text.to_string()).collect();
         let is_stall = crate::raft::rules::RULES[rule as usize].breaks == Some("stuck");
-        let expected = if is_stall { "still stuck" } else { "would have stepped in" };
+        let expected = if is_stall { "still stuck" } else { "is the mistake" };
         assert!(captions.contains(expected) && model.screen.sheet().is_none(), "{rule:?}: {captions}");
         assert_eq!(model.layout().narrator, Some(Narrator::Notes), "{rule:?}");
     }

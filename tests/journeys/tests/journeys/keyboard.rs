@@ -215,10 +215,10 @@ async fn a_broken_rule_is_searched_for(page: &Page) {
     assert_eq!(page.verdict().await, "safe", "the story opens at its beginning");
     page.wait_for("what it is", async |page| page.title().await.contains("Modified Raft").then_some(()))
         .await;
-    for caption in ["the rule would have stepped in", "The network drops", "Two leaders!"] {
+    for caption in ["is the mistake", "The network drops", "Two leaders!"] {
         page.press_key("PageDown").await;
         page.wait_for_text(caption).await;
-        let has_close_up = caption.contains("the rule");
+        let has_close_up = caption.contains("the mistake");
         page.wait_until(&format!("!!document.querySelector('[data-inside]') == {has_close_up}")).await;
     }
     page.wait_for("the violation", async |page| (page.verdict().await == "election-safety").then_some(()))

@@ -10,8 +10,14 @@ use crate::words::language::phrase;
 
 /// How the phrase `found.mistake` begins in each of our languages. Links contain these texts, so if the phrase is reworded,
 /// the old text stays here.
-const OPENINGS: [&str; 3] =
-    ["Here the rule would have stepped in:", "Aquí habría intervenido la regla:", "规则本该在这里起作用："];
+const OPENINGS: [&str; 6] = [
+    "Here is the mistake:",
+    "Este es el error:",
+    "错误就在这里：",
+    "Here the rule would have stepped in:",
+    "Aquí habría intervenido la regla:",
+    "规则本该在这里起作用：",
+];
 
 /// Returns the number of the caption, from 0, and the server that makes the mistake; `None` if the run is no counterexample,
 /// or if a client makes the mistake.

@@ -100,7 +100,11 @@ pub(super) fn describe_delay(played: &Played, step: usize) -> Option<String> {
     let is_late = meanwhile
         .any(|it| find_arrival(it).is_some_and(overtakes) || it.notes().any(|(_, note)| outdates(note)));
     let is_delivery = matches!(find_statement(&played[step].0), Some(Statement::Deliver(_)));
-    (is_late && is_delivery).then(|| phrase!("found.held", s = packet.from, to = packet.to).to_string())
+    let sentence = match matches!(packet.message()?, Message::AppendEntries(it) if it.entries.is_empty()) {
+        true => phrase!("found.held.empty", s = packet.from, to = packet.to),
+        false => phrase!("found.held", s = packet.from, to = packet.to),
+    };
+    (is_late && is_delivery).then(|| sentence.to_string())
 }
 
 /// Returns the message that a step delivers or duplicates.

@@ -45,11 +45,7 @@ fn every_rule_has_a_story_with_one_mistake_that_ends_with_the_harm() {
         let end = player.frame();
         let red_line = write_red_line(&end.cluster, &end.violations, player.events()).expect(info.id);
         assert!(captions.iter().chain([&red_line]).all(|text| !text.contains(info.id)), "{red_line}");
-        assert_eq!(
-            captions.iter().filter(|it| it.contains("would have stepped in")).count(),
-            1,
-            "{captions:?}"
-        );
+        assert_eq!(captions.iter().filter(|it| it.contains("is the mistake")).count(), 1, "{captions:?}");
         let mistake = mistake_caption::find(&player);
         assert_eq!(mistake.is_none(), info.rule == Rule::UnknownIsNotFailed, "{}", info.id);
         if let Some((position, server)) = mistake {
@@ -90,7 +86,7 @@ fn the_mistake_is_the_vote_that_a_crash_erases_and_not_the_first_or_the_last_vot
         list_captions(&play(&story))[1..5],
         [
             "S1 asks for votes in term 1. The network drops the news of term 1 on its way to S2.",
-            "S3 votes for S1 in term 1. Here the rule would have stepped in: S3 puts off writing its vote to disk, so a crash can erase the vote.",
+            "S3 votes for S1 in term 1. Here is the mistake: S3 puts off writing its vote to disk, so a crash can erase the vote.",
             "S1 becomes leader of term 1. S3 crashes. S3 restarts. S2 asks for votes in term 1. S3 votes for S2 in term 1.",
             "Two leaders! S1 and S2 have both become leader of term 1. They can put different writes at the same place in the log.",
         ]
@@ -118,7 +114,7 @@ fn the_mistake_is_the_first_of_two_double_votes() {
     let story = play(&write_story(found.recording(), Rule::OneVoteATerm).unwrap());
     let (position, server) = mistake_caption::find(&story).unwrap();
     assert_eq!(server, ServerId(1));
-    assert!(list_captions(&story)[position].starts_with("S1 votes for S2 in term 1. Here the rule"));
+    assert!(list_captions(&story)[position].starts_with("S1 votes for S2 in term 1. Here is the mistake"));
 }
 
 #[test]
