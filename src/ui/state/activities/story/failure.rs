@@ -45,7 +45,7 @@ fn loses_write(player: &Player) -> bool {
     lost_entries(&player.checked().cluster).iter().any(|entry| entry.request().is_some())
 }
 
-/// Opens the close-up at the caption where the missing rule is the mistake, and closes it at the story's other captions.
+/// Opens the close-up at the caption about the mistake, and closes it at the story's other captions.
 /// Captions are counted from 1.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn on_arrival(
