@@ -8,7 +8,7 @@ use crate::command::{command, root, run};
 
 /// What cargo needs to load the workspace and to compile the command line, as git's pathspecs.
 const WORKSPACE: &str = "Cargo.* LICENSE-* README.md build.rs crates docs/*.md examples/*.rs lessons src styles/*.css \
-                         tests/journeys xtask";
+                         tests/journeys tests/scripts/rules xtask";
 
 /// Replaces a folder by a copy of the workspace, with its uncommitted changes and without the integration tests.
 pub(crate) fn copy_workspace(to: &Path) -> Outcome {
