@@ -22,7 +22,7 @@ use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::run::compare_runs::{CompareMsg, HISTORY_SIZE, RunComparison};
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::sentence;
-use crate::ui::view::logs::Logs;
+use crate::ui::view::logs::LogsWithTerms;
 use crate::ui::view::ring::Ring;
 use crate::ui::view::transport::reels::Clock;
 use crate::words::language::current::has_paper_words;
@@ -111,7 +111,7 @@ fn ring_and_logs(player: &Player, playing: bool) -> Html {
             <div class="cluster" inert=true>
                 <Ring frame={frame.clone()} now={player.now()} selection={None} select={Callback::noop()} say={Callback::noop()} present=true {plain} {playing} {tallies} />
             </div>
-            <div class="logs" inert=true><Logs moment={Moment(frame)} selection={None} {plain} send={Callback::noop()} /></div>
+            <div class="logs" inert=true><LogsWithTerms moment={Moment(frame)} selection={None} {plain} send={Callback::noop()} /></div>
         </>
     }
 }

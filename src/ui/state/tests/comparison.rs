@@ -154,9 +154,12 @@ fn figure_8_loses_a_saved_write_only_without_the_rule() {
     notes::go_to_number(&mut model.playhead(), last);
     let press = offer_comparison(&model).unwrap().msg.unwrap();
     update(&mut model, press);
-    let end = shown(&model).end;
-    update(&mut model, Msg::Beside(CompareMsg::Seek(end)));
+    update(&mut model, Msg::Still(true));
+    for _ in 0..=last {
+        update(&mut model, NEXT);
+    }
     let both = shown(&model);
+    assert!(both.at == both.end && both.told[0].starts_with("(d)"), "{:?}", both.told);
     assert_eq!(both.names, ["With the rule", "Without the rule"]);
     assert_eq!(
         both.harms,

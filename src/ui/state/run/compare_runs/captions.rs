@@ -31,6 +31,12 @@ pub(super) fn find_neighbour(player: &Player, direction: Direction) -> Option<us
     }
 }
 
+/// Returns the caption that is the run's last statement; `None` if the run ends with another statement.
+pub(super) fn find_conclusion(player: &Player) -> Option<&str> {
+    let last = player.recording().acts.last()?;
+    if let Statement::Note(text) = &last.statement { Some(text) } else { None }
+}
+
 /// Plays on to a time, but not beyond the caption of this number if the run has that caption at that time.
 pub(super) fn play_towards(player: &mut Player, number: usize, time: Time) {
     let caption = list(player).nth(number).filter(|(_, at)| *at == time);

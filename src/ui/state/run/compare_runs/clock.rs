@@ -147,7 +147,13 @@ impl RunComparison {
             (Some((number, position)), _) => {
                 Destination::of_first_run(ComparedStop::Caption(number), position)
             }
-            (None, Direction::Onward) => Destination::of_first_run(ComparedStop::at(self.end), (self.end, 0)),
+            (None, Direction::Onward) => {
+                // A story's conclusion stays, unless further statements outdate it.
+                let conclusion =
+                    captions::find_conclusion(player).map(|text| scenario_text(text).to_string());
+                let stop = ComparedStop::Time { at: self.end, sentences: [conclusion, None] };
+                Destination::of_first_run(stop, (self.end, 0))
+            }
             (None, Direction::Back) => Destination::of_first_run(ComparedStop::Beginning, (Time(0), 0)),
         }
     }

@@ -1,6 +1,8 @@
 //! Says what an item opens and what it is called, and which item is on the screen.
 
 use crate::examples::scenarios::Scenario;
+use crate::script::{Line, parse_line};
+use crate::sim::statement::Statement;
 use crate::store::text::cut;
 use crate::ui::state::activities::story::find_way_back;
 use crate::ui::state::model::Model;
@@ -12,7 +14,7 @@ use crate::ui::state::model::lesson::LoadState;
 use crate::ui::state::run::{autosave, compare_runs};
 use crate::ui::state::tools::route::{Route, Target};
 use crate::ui::state::tools::scenario;
-use crate::words::language::{phrase, scenario_text, translate};
+use crate::words::language::{Slot, phrase, scenario_text, translate};
 
 /// How the addresses begin that an item can have. A lecture from a stranger must not, say, connect to real servers.
 const ADDRESS_PREFIXES: [&str; 7] =
@@ -35,6 +37,9 @@ pub(crate) fn find_title(model: &Model, item: &Item) -> Option<String> {
     };
     if item.change.is_empty() {
         return Some(title);
+    }
+    if let Ok(Some(Line::Act(Statement::Break(rules) | Statement::Mend(rules)))) = parse_line(&item.change) {
+        return Some(format!("{title} · {}", phrase!("fault.rule", rule = Slot::rule_names(&rules))));
     }
     compare_runs::is_change(&item.change)
         .then(|| phrase!("lecture.compared", title = title, change = &item.change).to_string())
