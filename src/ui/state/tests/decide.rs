@@ -146,8 +146,8 @@ fn a_slip_that_does_no_damage_in_its_case_is_played_in_another_run() {
         (BANK.get(137).unwrap(), "S2 deletes entries that don't conflict"),
         (find(Topic::Tail, true), "keeps the entries after it"),
         (find(Topic::CandidateTerm, true), "S2 obeys a request from an older term"),
-        (find(Topic::DiskTerm, false), "S2 puts off writing its new term"),
-        (find(Topic::DiskVote, false), "S2 puts off writing its vote"),
+        (find(Topic::DiskTerm, false), "S2 leaves its new term out"),
+        (find(Topic::DiskVote, false), "S2 leaves its vote out"),
         (find(Topic::DiskEntries, false), "before the entry is on its disk"),
         (find(Topic::ReplyReach, true), "S2 counts a copy"),
     ] {

@@ -86,7 +86,7 @@ fn the_mistake_is_the_vote_that_a_crash_erases_and_not_the_first_or_the_last_vot
         list_captions(&play(&story))[1..5],
         [
             "S1 asks for votes in term 1. The network drops the news of term 1 on its way to S2.",
-            "S3 votes for S1 in term 1. Here is the mistake: S3 puts off writing its vote to disk, so a crash can erase the vote.",
+            "S3 votes for S1 in term 1. Here is the mistake: S3 leaves its vote out of what it writes to disk, so a crash can erase the vote.",
             "S1 becomes leader of term 1. S3 crashes. S3 restarts. S2 asks for votes in term 1. S3 votes for S2 in term 1.",
             "Two leaders! S1 and S2 have both become leader of term 1. They can put different writes at the same place in the log.",
         ]
