@@ -88,7 +88,7 @@ fn a_mistake_is_filmed_from_its_first_caption_to_its_harm() {
         apply(&mut model, Msg::Stage(StageMsg::Practice(msg)));
     }
     let titles: Vec<_> = stops::of_notes(&model).0.list.into_iter().map(|stop| stop.title).collect();
-    assert!(titles.last().unwrap().contains("Two leaders"), "{titles:?}");
+    assert!(titles.last().unwrap().contains("SET y 2 is lost"), "{titles:?}");
     for medium in [Medium::Handout, Medium::Animation] {
         let rests = shoot(&model, 1..=titles.len(), medium).into_iter().filter(|(shot, _)| shot.is_at_stop);
         assert_eq!(rests.map(|(shot, _)| shot.caption).collect::<Vec<_>>(), titles);
