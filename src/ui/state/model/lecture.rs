@@ -41,6 +41,8 @@ pub(crate) struct Lecture {
     pub replacement: Option<u8>,
     /// The items that are ticked in the editor.
     pub ticked: Vec<Item>,
+    /// The items that each removal took, with their positions. The latest removal is the last.
+    pub removals: Vec<Vec<(usize, Item)>>,
     /// The outcome of the latest attempt to share or keep a lecture.
     pub status: String,
 }
@@ -99,6 +101,7 @@ pub enum LectureMsg {
     /// Ticks an item, or takes its tick away.
     Tick(Item),
     RemoveUnticked,
+    UndoRemoval,
     /// Makes the plan with these minutes the visitor's lecture, or asks first if they have one.
     CopyPlan(u8),
     /// Agrees that the plan replaces the visitor's lecture.

@@ -25,7 +25,7 @@ pub(crate) fn update(model: &mut Model, msg: LectureMsg) {
     match msg {
         LectureMsg::Add(item) => add(model, item),
         LectureMsg::AddOpenRun => add(model, Item::of_run(&model.runs.name)),
-        LectureMsg::Remove(item) => edit(model, LectureEdit::Remove(vec![item])),
+        LectureMsg::Remove(item) => remove(model, |listed| listed.key() == item.key()),
         LectureMsg::Move(item, direction) => {
             let neighbour = item.find_in(&lecture.items).and_then(|position| match direction {
                 Direction::Back => lecture.items[..position].last(),
@@ -41,9 +41,13 @@ pub(crate) fn update(model: &mut Model, msg: LectureMsg) {
             None => lecture.ticked.push(item),
         },
         LectureMsg::RemoveUnticked => {
-            let mut unticked = lecture.items.clone();
-            LectureEdit::Remove(take(&mut lecture.ticked)).apply(&mut unticked);
-            edit(model, LectureEdit::Remove(unticked));
+            let ticked = take(&mut lecture.ticked);
+            remove(model, |item| item.find_in(&ticked).is_none());
+        }
+        LectureMsg::UndoRemoval => {
+            let mut removed = lecture.removals.pop().unwrap_or_default();
+            removed.retain(|(_, item)| item.run_name().is_none_or(|name| model.runs.has(name)));
+            edit(model, LectureEdit::Restore(removed));
         }
         LectureMsg::CopyPlan(minutes) => {
             lecture.replacement = Some(minutes);
@@ -85,9 +89,20 @@ fn add(model: &mut Model, item: Item) {
     edit(model, LectureEdit::Include(vec![item]));
 }
 
+/// Removes items, and remembers them for *Undo*.
+fn remove(model: &mut Model, is_unwanted: impl Fn(&Item) -> bool) {
+    let listed = model.lecture.items.iter().cloned().enumerate();
+    let removed: Vec<(usize, Item)> = listed.filter(|(_, item)| is_unwanted(item)).collect();
+    if !removed.is_empty() {
+        edit(model, LectureEdit::Remove(removed.iter().map(|(_, item)| item.clone()).collect()));
+        model.lecture.removals.push(removed);
+    }
+}
+
 fn replace_by_plan(model: &mut Model) {
     let Some(minutes) = model.lecture.replacement.take() else { return };
     model.lecture.ticked.clear();
+    model.lecture.removals.clear();
     edit(model, LectureEdit::Remove(model.lecture.items.clone()));
     edit(model, LectureEdit::Append(plan::list_items(minutes)));
 }

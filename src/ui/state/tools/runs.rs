@@ -139,8 +139,9 @@ fn rename(runs: &mut Runs, branches: &mut Branches, lecture: &mut Lecture, name:
     let old = std::mem::replace(&mut runs.name, name);
     branches.renamed(&old, &runs.name);
     LectureEdit::RenameRun(old.clone(), runs.name.clone()).apply(&mut lecture.items);
-    if let Some(cursor) = &mut lecture.cursor {
-        cursor.item.rename_run(&[(&old, &runs.name)].into());
+    let removed = lecture.removals.iter_mut().flatten().map(|(_, item)| item);
+    for item in removed.chain(lecture.cursor.as_mut().map(|cursor| &mut cursor.item)) {
+        item.rename_run(&[(&old, &runs.name)].into());
     }
     Some(old)
 }

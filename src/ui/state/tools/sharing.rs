@@ -213,6 +213,7 @@ pub(crate) fn open_target(model: &mut Model, target: Target) -> Result<(), Strin
         Target::OwnLesson { files, step } => preview::receive(model, files?, step)?,
         Target::Lecture(parcel) => {
             model.lecture.received = Some(parcel?);
+            model.lecture.replacement = None;
             model.lecture.status.clear();
             screen::open_library(model, Shelf::Runs);
         }

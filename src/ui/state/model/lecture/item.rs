@@ -111,6 +111,8 @@ pub(crate) enum LectureEdit {
     /// Appends those of these items that aren't listed yet.
     Include(Vec<Item>),
     Remove(Vec<Item>),
+    /// Puts items back at these positions, which ascend.
+    Restore(Vec<(usize, Item)>),
     Swap(Item, Item),
     /// Gives the listed item this item's note.
     Annotate(Item),
@@ -131,6 +133,11 @@ impl LectureEdit {
             }
             LectureEdit::Include(new) => items.extend_from_slice(new),
             LectureEdit::Remove(removed) => _ = extract(items, removed),
+            LectureEdit::Restore(removed) => {
+                for (position, item) in removed {
+                    items.insert(items.len().min(*position), item.clone());
+                }
+            }
             LectureEdit::Swap(one, other) => {
                 if let Some((one, other)) = one.find_in(items).zip(other.find_in(items)) {
                     items.swap(one, other);

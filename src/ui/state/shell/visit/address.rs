@@ -88,8 +88,10 @@ pub(crate) fn sync(model: &mut Model) {
         let AddressBar { entry, has_entries, .. } = model.visit.bar;
         // The current entry is reused if it leads nowhere, or only to a cover that has been closed.
         let is_cover = entry.is_cover && has_entries;
-        let is_needed =
-            model.visit.find(entry.place).is_some_and(|left| !is_cover || left.bookmark.is_covered);
+        let left = model.visit.find(entry.place).map(|left| &left.bookmark);
+        // A lecture has one entry, which also serves a case's mistake and a puzzle's run.
+        let stays_in_lecture = model.lecture.is_on() && left.is_some_and(|left| left.is_in_lecture);
+        let is_needed = !stays_in_lecture && left.is_some_and(|left| !is_cover || left.is_covered);
         // An embed shares the browser's history with the article around it.
         model.visit.bar.write(HistoryEntry::new(place, 0), address, is_needed && !is_embedded);
         model.visit.bar.covers = 0;

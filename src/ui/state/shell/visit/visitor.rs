@@ -92,6 +92,7 @@ pub(super) fn carry_over(from: &mut Model, to: &mut Model) {
     }
     carry_course(learning, Rc::make_mut(&mut to.learning));
     to.lecture.items = take(&mut lecture.items);
+    to.lecture.removals = take(&mut lecture.removals);
     to.lecture.is_requested = lecture.is_requested;
     to.lecture.titles = lecture.titles.clone();
     to.pending = pending.clone();

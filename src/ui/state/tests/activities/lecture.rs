@@ -11,7 +11,9 @@ use crate::ui::state::model::lecture::LectureMsg;
 use crate::ui::state::model::lecture::item::Item;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::plan;
+use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::run::storage::SavedWork;
+use crate::ui::state::tests::decide::link_to_story;
 use crate::ui::state::tools::lecture::{items, link};
 
 const SPECIMEN: &str = include_str!("../../../../../tests/specimens/playlist-2.txt");
@@ -89,6 +91,49 @@ fn every_item_survives_a_reload_and_the_browsers_back_leaves_the_lecture() {
         tab.go_forward();
         assert_presents(&tab, position);
     }
+}
+
+#[test]
+fn the_browsers_back_leaves_the_lecture_after_a_played_mistake() {
+    for onward in [Msg::Page(Onward), LectureMsg::Jump(1, Onward).wrap()] {
+        let mut tab = Tab::open("");
+        edit_lecture(&mut tab, LectureMsg::Add(Item::of_address(&link_to_story())));
+        edit_lecture(&mut tab, LectureMsg::Add(Item::of_address("#puzzle=3")));
+        edit_lecture(&mut tab, LectureMsg::Present(0));
+        press_until(&mut tab, Onward, |tab| tab.model.activity().is_mistake());
+        tab.send(onward);
+        press_until(&mut tab, Onward, |tab| tab.model.lecture.position() == Some(1));
+        tab.reload();
+        tab.go_back();
+        assert!(!tab.model.lecture.is_on() && !tab.has_left_site);
+    }
+}
+
+#[test]
+fn undo_restores_items_and_notes_despite_a_new_name_and_another_tab() {
+    let mut tab = present_specimen();
+    let mut expected = tab.model.lecture.items.clone();
+    edit_lecture(&mut tab, LectureMsg::Remove(expected[5].clone()));
+    edit_lecture(&mut tab, LectureMsg::Present(4));
+    edit_lecture(&mut tab, LectureMsg::Tick(expected[4].clone()));
+    edit_lecture(&mut tab, LectureMsg::RemoveUnticked);
+    tab.send(Msg::Runs(RunsMsg::Name("Signal".into())));
+    assert_eq!(tab.model.lecture.items, [Item::of_run("Signal")]);
+    expected[4..6].iter_mut().for_each(|item| item.subject = Item::of_run("Signal").subject);
+    expected.push(Item::of_address("#puzzle=9"));
+    edit_lecture(&mut tab.open_beside(), LectureMsg::Add(Item::of_address("#puzzle=9")));
+    edit_lecture(&mut tab, LectureMsg::UndoRemoval);
+    edit_lecture(&mut tab, LectureMsg::UndoRemoval);
+    tab.reload();
+    assert_eq!(tab.model.lecture.items, expected);
+}
+
+#[test]
+fn an_unanswered_question_about_a_plan_hides_no_lecture_that_arrives() {
+    let mut tab = present_specimen();
+    edit_lecture(&mut tab, LectureMsg::CopyPlan(45));
+    tab.click_link(&make_link(&tab));
+    assert!(tab.model.lecture.received.is_some() && tab.model.lecture.replacement.is_none());
 }
 
 #[test]
