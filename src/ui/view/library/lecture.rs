@@ -45,10 +45,10 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
             }
             <p role="status">if lecture.received.is_none() { { &lecture.status } }</p>
             <ol>{ for (0..lecture.items.len()).map(|position| row(model, position, send)) }</ol>
-            if !lecture.removals.is_empty() { { button("btn undo-removal", phrase!("branches.undo").text(), LectureMsg::UndoRemoval.wrap(), send) } }
             <div class="row">{ offer_runs(model, send) }</div>
             <div class="row">
                 if ticked > 0 { { button("btn", &phrase!("lecture.keep_ticked", n = ticked).to_string(), LectureMsg::RemoveUnticked.wrap(), send) } }
+                if !lecture.removals.is_empty() { { button("btn", phrase!("branches.undo").text(), LectureMsg::UndoRemoval.wrap(), send) } }
                 if notes::exist(model) && model.learning.link.is_none() { { button("btn", phrase!("captions.rehearse").text(), Msg::Stage(StageMsg::GoToStop(1)), send) } }
             </div>
         </section>

@@ -182,6 +182,14 @@ fn notes_wording_and_unknown_items_travel_on_and_overwrite_nothing() {
 }
 
 #[test]
+fn a_tab_in_a_note_is_shown_as_a_space() {
+    let mut tab = Tab::open("");
+    edit_lecture(&mut tab, LectureMsg::Add(Item { note: "1.\tAsk".into(), ..Item::of_address("#puzzle=3") }));
+    edit_lecture(&mut tab, LectureMsg::Present(0));
+    assert_eq!(SpeakerNotes::of(&tab.model).notes, "<p>1. Ask</p>");
+}
+
+#[test]
 fn a_copied_plan_asks_before_it_replaces_a_lecture_and_has_a_short_link() {
     let mut tab = Tab::open("");
     edit_lecture(&mut tab, LectureMsg::CopyPlan(90));

@@ -24,8 +24,11 @@ impl SpeakerNotes {
             None if notes::are_told(model) => notes::slide(model).text.unwrap_or_default(),
             None => of_step.cue,
         };
-        let paragraphs: Vec<_> =
-            item.note.lines().map(|line| format!("<p>{}</p>", escape_xml(line))).collect();
+        let paragraphs: Vec<_> = item
+            .note
+            .lines()
+            .map(|line| format!("<p>{}</p>", escape_xml(&line.replace('\t', " "))))
+            .collect();
         SpeakerNotes {
             lesson: name.to_string(),
             step: position as u64 + 1,
