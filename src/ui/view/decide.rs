@@ -159,16 +159,22 @@ fn verdict(
     let act = words::describe_answer(&shown.case, shown.right_answer());
     let (title, mark) = match asked.given.map(|given| given.is_right) {
         Some(true) => (phrase!("decide.right", act = act), Some("right")),
-        Some(false) => (phrase!("decide.wrong", act = act), Some("wrong")),
+        Some(false) => (phrase!("decide.revealed", act = act), Some("wrong")),
         None => (phrase!("decide.revealed", act = act), None),
     };
+    let [_, yes, no] = words::ask(&shown.case);
+    let wrong_answer = if shown.right_answer() { no } else { yes };
+    let said = phrase!("decide.said", answer = wrong_answer);
     let is_right = asked.given.is_some_and(|given| given.is_right);
     let is_due = !is_right && asked.disclosure != Disclosure::Played;
     let is_dangerous = shown.is_dangerous();
     let play = if mark == Some("wrong") { phrase!("decide.see") } else { phrase!("decide.play") };
     html! {
         <div class="case-side" data-marked={mark}>
-            { heading(&title) }
+            <h2 tabindex="-1" data-quiet="">
+                if mark == Some("wrong") { <span class="wrong-answer">{ with_gap(&said.to_string()) }</span> }
+                { title.to_string() }
+            </h2>
             { deciding_check(shown, send) }
             if !is_right { { mix_up(shown, has_lessons) } }
             <div class="case-buttons">

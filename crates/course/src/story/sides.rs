@@ -181,7 +181,7 @@ mod tests {
     fn a_side_names_the_entry_that_an_older_terms_entry_waits_for() {
         let elected = "given S1 log=1\ngiven S2 log=1\nset timers=off fsync=0ms\npartition S1 S2 | S3\ntimeout S1\n\
                        deliver S1 -> S2\ndeliver S2 -> S1";
-        assert_eq!(verdicts(elected)[0], "S1 Saves later: with entry 2");
+        assert_eq!(verdicts(elected)[0], "S1 Could save: with entry 2");
         assert_eq!(verdicts(&format!("{elected}\nsettle"))[0], "S1 Can save: 2 of 3 servers");
     }
 

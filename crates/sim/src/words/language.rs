@@ -31,6 +31,7 @@ const RETIRED_PHRASES: &[&str] = &[
     "fault.scenario",
     "lesson.come_back",
     "ask.wrong",
+    "decide.wrong",
     "message.turning_point",
     "notes.title",
     "story.gives_way",

@@ -6,6 +6,10 @@ use crate::decide::Topic;
 use crate::lesson::course::{Course, Files};
 use crate::lesson::data::Figure2;
 use crate::lesson::json;
+use crate::raft::ServerId;
+use crate::recording::{Player, Recording};
+use crate::story::inside::{CloseUp, questions};
+use crate::ui::state::model::activity::Move;
 use crate::ui::state::model::figure_2::{ROWS, Row, find_shelf};
 use crate::ui::state::model::layout::Narrator;
 use crate::ui::state::model::lesson::data;
@@ -75,5 +79,24 @@ fn a_rule_leads_to_the_story_of_a_run_without_it() {
         let expected = if is_stall { "still stuck" } else { "is the mistake" };
         assert!(captions.contains(expected) && model.screen.sheet().is_none(), "{rule:?}: {captions}");
         assert_eq!(model.layout().narrator, Some(Narrator::Notes), "{rule:?}");
+        assert!(model.has_paper_words(), "{rule:?}");
+        model.go(Move::Leave);
+        assert!(!model.has_paper_words(), "{rule:?}");
     }
+}
+
+#[test]
+fn a_deletion_without_a_conflict_is_shown_as_a_skipped_rule_3() {
+    let (recording, end) = Recording::of_text(&render_page().scripts["keep-matching"]).unwrap();
+    let mut player = Player::open(recording).unwrap();
+    player.seek(end);
+    let deletions: Vec<_> = player
+        .events()
+        .iter()
+        .filter_map(|event| CloseUp::of(&player, event.id, ServerId(2)))
+        .flat_map(|close_up| close_up.rows)
+        .map(|row| (row.id(), row.decides, questions::answer(&row).to_string()))
+        .filter(|(.., answer)| answer.contains("delete"))
+        .collect();
+    assert_eq!(deletions, [("no-conflict".to_string(), true, "skipped: delete entry 1".to_string())]);
 }

@@ -18,6 +18,7 @@ pub(crate) fn open(model: &mut Model, rule: Rule, script: String) {
     let name = model.runs.unique_name(&phrase!("found.name", rule = name_rule(rule)).to_string());
     runs::change(model, RunsMsg::Opened { name, text: Ok(story.unwrap_or(script)) });
     if model.runs.trouble.is_none() {
+        model.screen.is_from_figure_2 = true;
         notes::open_at_first(model);
     }
 }

@@ -22,6 +22,7 @@ fn a_wrong_vote_by_keyboard_elects_two_leaders_and_is_remembered() {
         page.press_key("Tab").await;
         page.press_key("Enter").await;
         page.wait_until("document.activeElement.matches('[data-case=\"3\"] [data-marked=wrong] h2')").await;
+        page.wait_for_text("✕ You said “Grant”.").await;
         page.wait_for_text("A server may change its vote").await;
         page.click_button("See what happens").await;
         page.wait_for_text("This is your case").await;
@@ -56,7 +57,7 @@ fn cases_and_their_verdicts_fit_a_phone_in_every_language() {
                 page.eval::<()>(&format!("location.hash = '#case={number}'"), vec![]).await;
                 wait_for_selector(&page, &format!("[data-case=\"{number}\"] [data-choice=yes]")).await;
                 assert!(page.eval::<bool>(FITS, vec![]).await, "case {number} in {language}");
-                // A revealed answer has as much text as a wrong one.
+                // A revealed answer has the text of a wrong one, except for the line that repeats the choice.
                 page.press_key("PageDown").await;
                 wait_for_selector(&page, "[data-topic]").await;
                 assert!(page.eval::<bool>(FITS, vec![]).await, "the verdict of case {number} in {language}");

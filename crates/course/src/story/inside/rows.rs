@@ -5,6 +5,7 @@ use super::actions::{self, Action};
 use crate::raft::message::Message;
 use crate::raft::observation::Check::{self, *};
 use crate::raft::observation::Checked;
+use crate::raft::rules::Rule;
 use crate::raft::server::Input;
 use crate::raft::{Index, ServerId};
 
@@ -153,6 +154,7 @@ impl Row {
     fn is_weighty(&self) -> bool {
         let would_fail = self.made.as_ref().is_some_and(|it| it.skipped_by.is_some() && !it.holds);
         would_fail
+            || self.made.as_ref().is_some_and(|it| it.skipped_by == Some(Rule::KeepMatching))
             || matches!(
                 (self.check, self.outcome()),
                 (NoConflict, Outcome::Failed) | (EntriesAreNew | IsHandover | ChangeIsStuck, Outcome::Passed)
@@ -215,6 +217,7 @@ fn list_for_input(input: &Input, checks: Vec<Checked>, server: ServerId) -> Vec<
     mark_real_election(&mut rows);
     if let Some(Message::AppendEntries(it)) = message {
         move_appends(&mut rows);
+        move_unchecked_deletion(&mut rows);
         let end = Index(it.prev_log_index.0.saturating_add(it.entries.len() as u64));
         explain_commit_limit(&mut rows, it.leader_commit, end);
     }
@@ -302,6 +305,24 @@ fn move_appends(rows: &mut [Row]) {
     if let [.., conflicts, new] = &mut rows[..=position] {
         new.actions.extend(conflicts.actions.extract_if(.., |it| matches!(it, Action::Append { .. })));
     }
+}
+
+/// Shows a deletion that came before any search for conflicts as a skipped rule 3, so that rule 2 doesn't seem to ask for
+/// it. The core deletes that early only without [`Rule::KeepMatching`].
+fn move_unchecked_deletion(rows: &mut Vec<Row>) {
+    let is_previous = |row: &Row| matches!(row.check, PreviousMatches | PreviousIsInSnapshot);
+    let Some(previous) = rows.iter().rposition(is_previous) else { return };
+    let is_deletion = |it: &Action| matches!(it, Action::Delete { .. });
+    let Some(position) = rows[previous].actions.iter().position(is_deletion) else { return };
+    let deletion = rows[previous].actions.remove(position);
+    if rows.get(previous + 1).is_none_or(|row| row.check != NoConflict) {
+        rows.insert(previous + 1, Row::unreached(NoConflict));
+    }
+    let row = &mut rows[previous + 1];
+    let skipped_by = Some(Rule::KeepMatching);
+    row.made =
+        Some(Checked { check: NoConflict, holds: true, values: vec![], skipped_by, followups: vec![] });
+    row.actions.insert(0, deletion);
 }
 
 /// Says why a follower commits less than its leader has: the message ends at `end`.

@@ -133,29 +133,30 @@ fn explain(leader: ServerId, why: &ChangeRefusal) -> String {
     match why {
         ChangeRefusal::NotLeader => format!("{leader} does not lead"),
         ChangeRefusal::ChangePending => {
-            format!("{leader} has a change under way: one at a time (one-change-at-a-time, D 4.1)")
+            format!("{leader} has a change under way: one at a time (D 4.1)")
         }
-        ChangeRefusal::NothingCommitted => format!(
-            "{leader} has committed nothing in its own term yet (change-after-own-commit, raft-dev 2015-07-10)"
-        ),
+        ChangeRefusal::NothingCommitted => {
+            format!("{leader} has committed nothing in its own term yet (raft-dev 2015-07-10)")
+        }
         ChangeRefusal::MoreThanOne => {
-            "more than one voter would change at once: that needs `membership=joint` (one-server-at-a-time, D 4.1)"
-                .into()
+            "more than one voter would change at once: that needs `membership=joint` (D 4.1)".into()
         }
         ChangeRefusal::NothingChanges => "that changes nothing".into(),
         ChangeRefusal::NoVoterLeft => "no voter would be left".into(),
         ChangeRefusal::Transferring => {
-            format!("{leader} is handing leadership over (transfer-stops-proposals, D 3.10)")
+            format!("{leader} is handing leadership over (D 3.10)")
         }
         ChangeRefusal::NotCaughtUp { server } => {
-            format!("{server} lacks committed entries (catch-up-first, D 4.2.1)")
+            format!("{server} lacks committed entries (D 4.2.1)")
         }
         ChangeRefusal::NoTarget { server } if *server == leader => format!("{server} leads already"),
         ChangeRefusal::NoTarget { server } => format!("{server} is not fit for that in this configuration"),
         ChangeRefusal::DiskLost => format!(
             "{leader} lost its disk and with it its vote: it cannot come back under its old name; \
-             remove it and add a new server (new-disk-new-server, D 3.8)"
+             remove it and add a new server (D 3.8)"
         ),
-        ChangeRefusal::NothingToCompact => format!("{leader} has applied nothing that a snapshot could cover"),
+        ChangeRefusal::NothingToCompact => {
+            format!("{leader} has applied nothing that a snapshot could cover")
+        }
     }
 }
