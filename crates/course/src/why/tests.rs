@@ -20,6 +20,18 @@ fn play(lines: &str) -> Player {
     player
 }
 
+fn play_at_random(seed: u64, steps: usize) -> Player {
+    let mut world = World::new(seed);
+    let mut player = Player::new(world.setup.clone()).unwrap();
+    for _ in 0..steps {
+        match world.statement(&player.checked().cluster) {
+            Some(statement) => drop(player.act(statement)),
+            None => drop(player.step()),
+        }
+    }
+    player
+}
+
 fn ask(player: &Player, subject: Subject) -> Why {
     why(&player.checked().cluster, player.events(), subject).expect("it is answered")
 }
@@ -152,14 +164,7 @@ fn a_lost_message_and_a_clients_answer_are_explained() {
 #[test]
 fn every_subject_in_random_runs_has_an_answer() {
     for seed in 0..20 {
-        let mut world = World::new(seed);
-        let mut player = Player::new(world.setup.clone()).unwrap();
-        for _ in 0..150 {
-            match world.statement(&player.checked().cluster) {
-                Some(statement) => drop(player.act(statement)),
-                None => drop(player.step()),
-            }
-        }
+        let player = play_at_random(seed, 150);
         let cluster = &player.checked().cluster;
         for event in player.events() {
             let why = ask(&player, Subject::Event(event.id));
@@ -245,14 +250,7 @@ fn every_refusal_in_random_runs_has_a_reason_that_fits_it() {
 
     let mut kinds = std::collections::BTreeSet::new();
     for seed in 0..20 {
-        let mut world = World::new(seed);
-        let mut player = Player::new(world.setup.clone()).unwrap();
-        for _ in 0..600 {
-            match world.statement(&player.checked().cluster) {
-                Some(statement) => drop(player.act(statement)),
-                None => drop(player.step()),
-            }
-        }
+        let player = play_at_random(seed, 600);
         for packet in player.events().iter().flat_map(Event::sent) {
             let to = packet.to;
             let expected = match &packet.body {

@@ -142,7 +142,7 @@ pub(super) fn close_up(model: &Model) -> String {
     let mut lines = vec![format!("{} in: {}", shown.server, print(messages::of_cause(&shown.cause)))];
     let count = model.inside.uncovered.unwrap_or(shown.rows.len());
     for row in &shown.rows[..count] {
-        let rule = questions::place_in_figure_2(row).map(|it| format!("[{it}] ")).unwrap_or_default();
+        let rule = questions::find_in_figure_2(row).map(|(_, it)| format!("[{it}] ")).unwrap_or_default();
         let values =
             row.made.as_ref().and_then(questions::values).map(|it| format!(" ({it})")).unwrap_or_default();
         lines.push(format!(

@@ -73,12 +73,7 @@ pub fn question(check: Check) -> Phrase {
 
 /// Returns a row's place in Figure 2, such as `Rule 3`, if the paper's words are chosen.
 pub fn rule(row: &Row) -> Option<Phrase> {
-    place_in_figure_2(row).filter(|_| has_paper_words())
-}
-
-/// Returns a row's place in Figure 2, such as `Rule 3`; `None` if Figure 2 lacks the check.
-pub fn place_in_figure_2(row: &Row) -> Option<Phrase> {
-    find_in_figure_2(row).map(|(_, place)| place)
+    find_in_figure_2(row).map(|(_, place)| place).filter(|_| has_paper_words())
 }
 
 /// Returns the id of a row's rule on the page *Figure 2*, and the words for its place.
