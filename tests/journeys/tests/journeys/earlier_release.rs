@@ -105,7 +105,8 @@ fn stories_reopen_at_their_stops_and_the_playlist_goes_on() {
 #[test]
 fn lessons_reopen_with_their_answers() {
     journey_allowing_errors("earlier lessons", async |page: Page| {
-        reload_tab(&page, "plan", &["6 of 23", "picked a longer timer"]).await;
+        reload_tab(&page, "plan", &["6 of 23", "Nobody leads yet"]).await;
+        page.wait_until("document.querySelector('.choice[aria-pressed=true]')?.textContent === '✕ S1'").await;
         reload_tab(&page, "solution", &["Elect S3", "one way to do it"]).await;
     });
 }
