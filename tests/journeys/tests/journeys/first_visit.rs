@@ -15,6 +15,7 @@ fn the_three_action_buttons_work_without_moving_the_ring() {
         for (button, result) in [
             ("Write x = 1", "A write is saved once a majority"),
             ("Crash the leader", "S1 is down."),
+            ("Start S1 again", "Healthy."),
             ("Split the network", "Only the side with"),
             ("Write x = 2", "an old leader does no harm"),
             ("Write x = 3", "In a split, only a majority can save."),
