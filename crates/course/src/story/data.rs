@@ -361,12 +361,17 @@ fn holds_lost_write(cluster: &Cluster, id: ServerId, key: &[u8]) -> bool {
 /// Returns a line for each value. Servers that don't have the key yet need none.
 fn lines_of(cluster: &Cluster, key: &[u8], versions: Vec<Version>, is_opened: bool) -> Vec<DataLine> {
     let newest = versions.first().map(|version| version.store.applied());
-    let line = |(nth, Version { record, store, holders }): (usize, Version)| {
-        let is_lost = !lost_entries(cluster).is_empty()
+    let is_lost = |holders: &[ServerId]| {
+        !lost_entries(cluster).is_empty()
             && !holders.is_empty()
-            && holders.iter().all(|id| holds_lost_write(cluster, *id, key));
+            && holders.iter().all(|id| holds_lost_write(cluster, *id, key))
+    };
+    // With a rule off, the newest store can lack a key that nobody has deleted.
+    let has_rival =
+        versions.iter().skip(1).any(|it| Some(it.store.applied()) == newest || is_lost(&it.holders));
+    let line = |(nth, Version { record, store, holders }): (usize, Version)| {
         let age = match nth {
-            _ if is_lost && record.is_some() => Some(phrase!("data.lost.value")),
+            _ if is_lost(&holders) && record.is_some() => Some(phrase!("data.lost.value")),
             0 => record.is_none().then(|| phrase!("data.deleted")),
             _ if Some(store.applied()) == newest => Some(phrase!("data.other")),
             _ => Some(phrase!("data.old")),
@@ -381,7 +386,7 @@ fn lines_of(cluster: &Cluster, key: &[u8], versions: Vec<Version>, is_opened: bo
     versions
         .into_iter()
         .enumerate()
-        .filter(|(nth, version)| *nth == 0 || version.record.is_some())
+        .filter(|(nth, version)| *nth == 0 && !has_rival || version.record.is_some())
         .map(line)
         .collect()
 }

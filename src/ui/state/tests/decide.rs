@@ -167,6 +167,16 @@ fn a_slip_that_does_no_damage_in_its_case_is_played_in_another_run() {
 }
 
 #[test]
+fn a_key_that_a_server_never_had_is_not_called_deleted() {
+    use crate::story::data::{Data, Sight};
+    let mut player = tell_mistake(BANK.get(137).unwrap(), &BANK).unwrap();
+    let (end, _) = notes::in_run(&player).next_back().unwrap();
+    player.go_to(crate::story::turning::stops::moment_of(end));
+    let data = Data::of(&player.checked().cluster, true, &Sight { lines: 8, ..Sight::default() });
+    assert_eq!(Vec::from_iter(data.lines.iter().map(|line| line.value.as_deref())), [Some("1"); 2]);
+}
+
+#[test]
 fn a_story_names_the_wrong_step_and_no_correct_one_beside_it() {
     let tell = |number| {
         let player = tell_mistake(BANK.get(number).unwrap(), &BANK).unwrap();
