@@ -9,6 +9,7 @@ use web_sys::{Element, MouseEvent};
 use yew::Callback;
 
 use crate::ui::browser::document;
+use crate::ui::state::model::compare_runs::WhatIfMsg;
 use crate::ui::state::model::msg::{Msg, UserAction};
 
 /// Two clicks are a double press if they are at most this many milliseconds and this many pixels apart. The browser's
@@ -43,7 +44,9 @@ fn redirect(first: &MouseEvent, second: &MouseEvent, send: &Callback<Msg>) {
     if is_double && is_in(first, ".field, .history") && is_in(second, OPENED) {
         second.prevent_default();
         second.stop_immediate_propagation();
-        if is_in(first, ".hit[data-server]") {
+        if is_in(first, ".comparison .hit[data-server]") {
+            send.emit(WhatIfMsg::CrashOrStart.wrap());
+        } else if is_in(first, ".hit[data-server]") {
             send.emit(Msg::Do(UserAction::CrashOrStart));
         }
     }

@@ -5,6 +5,7 @@ use web_sys::KeyboardEvent;
 
 use crate::ui::browser::{address, current_fragment, document, storage, window};
 use crate::ui::state::model::Model;
+use crate::ui::state::model::compare_runs::WhatIfMsg;
 use crate::ui::state::model::keys::{self, Focus, KeyPress};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::shell::visit::reload::{self, TabMemory};
@@ -14,20 +15,41 @@ const BOOKMARK_KEY: &str = "stop";
 
 /// Returns what a key does in the presenter view or in a comparison; `None` if it does the same as elsewhere.
 pub(super) fn message_for(press: &KeyPress, event: &KeyboardEvent) -> Option<Msg> {
-    let exists = |selector| matches!(document().query_selector(selector), Ok(Some(_)));
     if exists("dialog[open].comparison") {
-        let controls = [("dialog input:focus", Focus::Slider), ("dialog button:focus", Focus::Button)];
-        let on =
-            controls.into_iter().find(|(selector, _)| exists(selector)).map_or(Focus::Page, |(_, on)| on);
-        return keys::message_in_comparison(&KeyPress { on, ..press.clone() });
+        return message_in_comparison(press, event);
     }
     // A comparison can be blanked outside the presenter view too.
     if !exists("[data-mode=present], button.blank") {
         return None;
     }
-    let text = Reflect::get(event.target()?.as_ref(), &"value".into()).ok()?.as_string().unwrap_or_default();
+    keys::message_while_presenting(press, press.on == Focus::Text && has_text(event))
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn message_in_comparison(press: &KeyPress, event: &KeyboardEvent) -> Option<Msg> {
+    if press.key == "Escape" && exists(".comparison :is(.press-menu, [role=alert])") {
+        return Some(WhatIfMsg::CloseMenu.wrap());
+    }
+    let controls = [
+        ("dialog [type=text]:focus", Focus::Text),
+        ("dialog input:focus", Focus::Slider),
+        ("dialog button:focus", Focus::Button),
+    ];
+    let on = controls.into_iter().find(|(selector, _)| exists(selector)).map_or(Focus::Page, |(_, on)| on);
+    // A line that is being typed needs its arrows, but no field needs Page Down.
+    let is_typing = on == Focus::Text && has_text(event) && !press.key.starts_with("Page");
+    keys::message_in_comparison(&KeyPress { on, ..press.clone() }).filter(|_| !is_typing)
+}
+
+fn exists(selector: &str) -> bool {
+    matches!(document().query_selector(selector), Ok(Some(_)))
+}
+
+/// Returns whether the key was pressed in a field with text.
+fn has_text(event: &KeyboardEvent) -> bool {
+    let text = event.target().and_then(|field| Reflect::get(&field, &"value".into()).ok()?.as_string());
     // In a field, a clicker's blank-screen key types a b. That must not take the arrows away from the clicker.
-    keys::message_while_presenting(press, press.on == Focus::Text && !text.trim_matches('b').is_empty())
+    text.is_some_and(|text| !text.trim_matches('b').is_empty())
 }
 
 /// Remembers the open place and the way back as the page closes.

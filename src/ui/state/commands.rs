@@ -6,11 +6,13 @@ pub(crate) mod queue;
 pub(crate) mod statements;
 
 use crate::raft::{ServerId, Time};
+use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ReadMode, Statement};
 use crate::story;
 use crate::ui::state::commands::statements::{apply_from_ui, apply_statement};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
+use crate::ui::state::model::stage::Stage;
 use crate::ui::state::time::playhead::Playhead;
 use crate::ui::state::time::seek::sync_with_player;
 
@@ -62,13 +64,7 @@ fn send_or_queue(model: &mut Model, statement: Statement) {
 /// Runs a managed statement whose turn has come.
 fn send(model: &mut Model, mut statement: Statement) {
     let cluster = &model.player.checked().cluster;
-    if let Statement::Ask { client, operation } = &mut statement {
-        *client = queue::watcher(cluster, &operation.command).unwrap_or_else(|| story::idle_client(cluster));
-        // A client never repeats a request that names its server.
-        if operation.how == ReadMode::AsSet {
-            operation.at = operation.at.or(queue::target(&model.stage, cluster));
-        }
-    }
+    address_request(&mut statement, &model.stage, cluster);
     let mut leaving = None;
     if let Statement::Remove { server, .. } = &mut statement {
         *server = cluster.leader().filter(|_| *server == ServerId::LEADER).unwrap_or(*server);
@@ -78,6 +74,17 @@ fn send(model: &mut Model, mut statement: Statement) {
     if model.heard.refused.is_none() {
         model.stage.leaving.extend(leaving);
         model.stage.branches_after = None;
+    }
+}
+
+/// Chooses the client and the server for a request. Any other statement stays as it is.
+pub(crate) fn address_request(statement: &mut Statement, stage: &Stage, cluster: &Cluster) {
+    if let Statement::Ask { client, operation } = statement {
+        *client = queue::watcher(cluster, &operation.command).unwrap_or_else(|| story::idle_client(cluster));
+        // A client never repeats a request that names its server.
+        if operation.how == ReadMode::AsSet {
+            operation.at = operation.at.or(queue::target(stage, cluster));
+        }
     }
 }
 

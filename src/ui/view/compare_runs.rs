@@ -1,5 +1,7 @@
 //! The comparison of two runs on one clock: two rings with their logs, two Histories, or a table of results.
 
+pub(crate) mod what_if;
+
 use std::rc::Rc;
 
 use web_sys::HtmlInputElement;
@@ -9,11 +11,13 @@ use crate::diagram::svg::{self, NAMES_WIDTH, Paint};
 use crate::diagram::{Sheet, Style};
 use crate::raft::Time;
 use crate::recording::Player;
+use crate::sim::statement::Statement;
 use crate::story::tallies::Tallies;
 use crate::ui::base::clock;
 use crate::ui::base::direction::Direction;
 use crate::ui::base::moment::Moment;
-use crate::ui::state::model::compare_runs::ComparedView;
+use crate::ui::base::selection::Selection;
+use crate::ui::state::model::compare_runs::{ComparedView, WhatIfMsg};
 use crate::ui::state::model::last_statement::last_event_id;
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::msg::Msg;
@@ -47,7 +51,8 @@ pub fn view(beside: Option<&RunComparison>, send: &Callback<Msg>) -> Html {
                     { table(beside) }
                 </div>
             } else {
-                <div class="both">{ side(beside, 0) }{ side(beside, 1) }</div>
+                <div class="both">{ side(beside, 0, send) }{ side(beside, 1, send) }</div>
+                { what_if::draw_menu(beside, send).unwrap_or_default() }
             }
             { controls(beside, send) }
         </div>
@@ -79,7 +84,7 @@ fn controls(beside: &RunComparison, send: &Callback<Msg>) -> Html {
 }
 
 /// Draws one run's name, sentence and picture.
-fn side(beside: &RunComparison, index: usize) -> Html {
+fn side(beside: &RunComparison, index: usize, send: &Callback<Msg>) -> Html {
     let player = &beside.players[index];
     let harm = beside.harms[index].as_ref();
     let name = translate(&beside.names[index]);
@@ -95,21 +100,28 @@ fn side(beside: &RunComparison, index: usize) -> Html {
             if beside.view == ComparedView::Histories {
                 <div class="beside-lanes" tabindex="0" role="img" aria-label={name}>{ history(player, index) }</div>
             } else {
-                { ring_and_logs(player, beside.is_moving()) }
+                { ring_and_logs(beside, index, send) }
             }
         </section>
     }
 }
 
-/// Draws a cluster that can't be pressed, because a change would belong to only one of the runs.
-fn ring_and_logs(player: &Player, playing: bool) -> Html {
+/// Draws one cluster. What is done to it is done to both.
+fn ring_and_logs(beside: &RunComparison, side: usize, send: &Callback<Msg>) -> Html {
+    let player = &beside.players[side];
+    let playing = beside.is_moving();
+    let selection = beside.pressed.filter(|pressed| pressed.side == side).map(|pressed| pressed.subject);
+    let select = send.reform(move |subject: Option<Selection>| {
+        subject.map_or(WhatIfMsg::CloseMenu, |subject| WhatIfMsg::Press(side, subject)).wrap()
+    });
+    let say = send.reform(move |statement: Statement| WhatIfMsg::Run(side, statement.to_string()).wrap());
     let frame = player.frame();
     let tallies = Rc::new(Tallies::of(&frame.cluster, player.events()));
     let plain = !has_paper_words();
     html! {
         <>
-            <div class="cluster" inert=true>
-                <Ring frame={frame.clone()} now={player.now()} selection={None} select={Callback::noop()} say={Callback::noop()} present=true {plain} {playing} {tallies} />
+            <div class="cluster">
+                <Ring frame={frame.clone()} now={player.now()} {selection} {select} {say} present=true {plain} {playing} {tallies} />
             </div>
             <div class="logs" inert=true><LogsWithTerms moment={Moment(frame)} selection={None} {plain} send={Callback::noop()} /></div>
         </>

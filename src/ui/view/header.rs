@@ -25,6 +25,7 @@ use crate::ui::state::tools::lecture::playing;
 use crate::ui::state::tools::screen::Dialog;
 use crate::ui::state::tools::sharing::ShareMsg;
 use crate::ui::view::button::{button, icon_button, send_on_click};
+use crate::ui::view::compare_runs::what_if;
 use crate::ui::view::demo::{self, DemoLines};
 use crate::ui::view::guide::narration::draw_control;
 use crate::ui::view::header::place::Place;
@@ -116,17 +117,20 @@ fn add_to_lecture(class: &'static str, model: &Model, send: &Callback<Msg>) -> H
     lecture::offer_to_add(model).map(|control| draw_control(class, &control, send)).unwrap_or_default()
 }
 
-/// Draws what a lecturer needs of the top bar while a comparison covers it: the lecture's title, or *Add to lecture*.
+/// Draws what a lecturer needs of the top bar while a comparison covers it: the lecture's title or *Add to lecture*, and
+/// the controls of a "what if".
 pub(crate) fn over_comparison(model: &Model, send: &Callback<Msg>) -> Html {
     let content = match heading::of(model).filter(|heading| !heading.items.is_empty()) {
         Some(heading) if model.screen.present => activity(heading, model, send),
-        _ if model.screen.present || lecture::offer_to_add(model).is_none() => return Html::default(),
+        _ if model.screen.present || model.comparison_shown().is_some_and(|both| both.what_if.is_some()) => {
+            Html::default()
+        }
         _ => add_to_lecture("btn", model, send),
     };
     let end = model.notice.as_ref().filter(|notice| playing::is_about_end(notice)).map(|notice| {
         html! { <><span role="status">{ &notice.text }</span>{ button("btn", phrase!("lesson.finish").text(), LectureMsg::Finish.wrap(), send) }</> }
     });
-    html! { <div class="lecture-bar">{ content }{ for end }</div> }
+    html! { <div class="lecture-bar">{ content }{ end.unwrap_or_default() }{ what_if::draw_bar(model, send) }</div> }
 }
 
 /// Draws the heading for a phone, where *Commands* fills the screen.

@@ -9,7 +9,7 @@
 pub(crate) mod failure;
 pub(crate) mod waiting_press;
 
-use crate::raft::{Micros, Time};
+use crate::raft::Time;
 use crate::story::turning::stops::{self, Outcome, Position};
 use crate::ui::base::direction::Direction;
 use crate::ui::state::activities::lesson::{self, LessonMsg};
@@ -19,14 +19,11 @@ use crate::ui::state::model::inside::Inside;
 use crate::ui::state::model::screen::Screen;
 use crate::ui::state::model::stretch::{Stretch, StretchKind, is_note};
 use crate::ui::state::model::time::playback::Pause;
-use crate::ui::state::model::time::stop_search::PressKind;
+use crate::ui::state::model::time::stop_search::{PressKind, find_end_of_repeats};
 use crate::ui::state::run::demo;
 use crate::ui::state::run::notes::open_story;
 use crate::ui::state::time::notes;
 use crate::ui::state::time::playhead::{Playhead, playhead};
-
-/// For how many election timeouts *Next* shows a "what if" that never settles, before it returns to the story.
-const MAX_REPEATED_TIMEOUTS: u64 = 2;
 
 /// Plays to the next stop, or returns to the previous one. At either end, it goes on with the lecture.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
@@ -74,10 +71,7 @@ pub(crate) fn go(model: &mut Model, direction: Direction) {
 
 /// Returns whether the cluster never settles, as without a majority, and has shown that for long enough.
 fn only_repeats(model: &Model) -> bool {
-    let changed_at = model.player.recording().acts.iter().next_back().map_or(Time(0), |act| act.at);
-    let longest_timeout = model.frame.cluster.settings.server.election_timeout.1;
-    let shown_until = changed_at + Micros(MAX_REPEATED_TIMEOUTS * longest_timeout.0);
-    model.now >= shown_until && stops::last(&model.player).is_none()
+    model.now >= find_end_of_repeats(&model.player) && stops::last(&model.player).is_none()
 }
 
 /// Returns the time at which the visitor left a story or a lesson's step; `None` unless they are in a "what if".

@@ -4,6 +4,7 @@
 //! lets a command wait for its turn, and switches a removed server off.
 
 pub(crate) mod answers;
+mod comparison;
 pub(crate) mod faults;
 pub(crate) mod log_editor;
 pub(crate) mod menu;
@@ -164,6 +165,7 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
         StageMsg::GoToStop(number) => go_to_stop(model, number),
         StageMsg::Demo(msg) => editor::update(model, msg),
         StageMsg::Lecture(msg) => lecture::update(model, *msg),
+        StageMsg::WhatIf(msg) => comparison::update(model, *msg),
         StageMsg::ResumeStory | StageMsg::BackToScenario => resume(model),
         StageMsg::SwitchProse => Rc::make_mut(&mut model.learning).at.is_prose_switched ^= true,
         StageMsg::SetHomework => screen::open_homework_form(model),

@@ -7,7 +7,11 @@ use serde::{Deserialize, Serialize};
 use crate::compare::Comparison;
 use crate::raft::Time;
 use crate::recording::Player;
+use crate::story::turning::stops::Position;
 use crate::ui::base::direction::Direction;
+use crate::ui::base::selection::Selection;
+use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::stretch::Stretch;
 use crate::ui::state::model::time::picture::parts::Picture;
 use crate::ui::state::model::time::stop_search::StopSearch;
@@ -46,6 +50,37 @@ pub struct RunComparison {
     pub(crate) harms: [Option<String>; 2],
     /// For each run, a label naming the rules that it switches off, if any.
     pub modified: [Option<String>; 2],
+    /// `None` while both runs play as they were recorded.
+    pub(crate) what_if: Option<WhatIf>,
+    /// What the open menu is about; `None` if no menu is open.
+    pub(crate) pressed: Option<Pressed>,
+    /// Why both runs refused the latest action; empty if they didn't.
+    pub(crate) refusal: String,
+}
+
+/// The visitor's changes to both compared runs. They never reach the open run.
+#[derive(Clone, Debug)]
+pub(crate) struct WhatIf {
+    /// The comparison just before the first action.
+    pub original: Rc<RunComparison>,
+    pub actions: Vec<ComparedAction>,
+}
+
+/// One action of a "what if", as each run got it.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct ComparedAction {
+    pub positions: [Position; 2],
+    /// The statements; empty for a run that refused them.
+    pub lines: [Vec<String>; 2],
+}
+
+/// A server, link or message that was pressed in one of the two rings.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Pressed {
+    pub side: usize,
+    pub subject: Selection,
+    /// Whether its menu shows all actions.
+    pub is_expanded: bool,
 }
 
 /// A comparison without its runs, which come from the open run and its branches.
@@ -54,6 +89,8 @@ pub(crate) struct ComparisonBookmark {
     pub other: OtherRun,
     pub stop: ComparedStop,
     pub view: ComparedView,
+    /// The stop at which a "what if" began, and its actions; `None` outside a "what if".
+    pub what_if: Option<(ComparedStop, Vec<ComparedAction>)>,
 }
 
 /// The run with which the open run is compared.
@@ -63,6 +100,28 @@ pub(crate) enum OtherRun {
     Branch(u32),
     /// A copy that has this setting, rule or seed from its start.
     Changed(String),
+    /// The second of these branches. The first takes the open run's place, whichever branch is open.
+    Branches(u32, u32),
+}
+
+impl OtherRun {
+    /// Reads the `change` of a lecture's item.
+    pub fn from_change(change: &str) -> OtherRun {
+        let ids = change.strip_prefix("branches ").and_then(|ids| ids.split_once(' '));
+        match ids.map(|(one, other)| (one.parse(), other.parse())) {
+            Some((Ok(one), Ok(other))) => OtherRun::Branches(one, other),
+            _ => OtherRun::Changed(change.into()),
+        }
+    }
+
+    /// Returns the `change` of a lecture's item, given the id of the open branch.
+    pub fn to_change(&self, open: u32) -> String {
+        match self {
+            OtherRun::Branch(other) => format!("branches {open} {other}"),
+            OtherRun::Branches(one, other) => format!("branches {one} {other}"),
+            OtherRun::Changed(line) => line.clone(),
+        }
+    }
 }
 
 /// A place at which both runs wait.
@@ -104,6 +163,11 @@ impl RunComparison {
     pub(crate) fn is_moving(&self) -> bool {
         self.leg.is_some() || self.searches.is_some() || self.plays_on
     }
+
+    /// Returns the comparison as it was before the "what if", if there is one.
+    pub(crate) fn original(&self) -> &RunComparison {
+        self.what_if.as_ref().map_or(self, |what_if| &what_if.original)
+    }
 }
 
 impl PartialEq for RunComparison {
@@ -125,4 +189,26 @@ pub enum CompareMsg {
     Seek(Time),
     /// Seeks to the first difference.
     First,
+}
+
+/// An action on the compared clusters. A number is the index of the run in whose ring the action began.
+#[doc(hidden)] // internal
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub enum WhatIfMsg {
+    Press(usize, Selection),
+    ExpandMenu(bool),
+    CloseMenu,
+    /// Crashes or starts the pressed server.
+    CrashOrStart,
+    /// Runs the statements of a button or a gesture, one on each line.
+    Run(usize, String),
+    /// Runs a typed line.
+    Submit(String),
+}
+
+impl WhatIfMsg {
+    pub(crate) fn wrap(self) -> Msg {
+        Msg::Stage(StageMsg::WhatIf(Box::new(self)))
+    }
 }

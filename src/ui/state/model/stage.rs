@@ -9,6 +9,7 @@ use crate::sim::statement::Statement;
 use crate::story::turning::stops::Position;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::model::activity::HistoryEntry;
+use crate::ui::state::model::compare_runs::WhatIfMsg;
 use crate::ui::state::model::decide::PracticeMsg;
 use crate::ui::state::model::demo::DemoMsg;
 use crate::ui::state::model::inside::InsideMsg;
@@ -173,6 +174,8 @@ pub enum StageMsg {
     Practice(PracticeMsg),
     #[doc(hidden)] // internal
     Lecture(Box<LectureMsg>),
+    #[doc(hidden)] // internal
+    WhatIf(Box<WhatIfMsg>),
     #[doc(hidden)] // internal
     Storage(StorageMsg),
     #[doc(hidden)] // internal

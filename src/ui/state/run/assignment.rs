@@ -125,7 +125,7 @@ fn forbidding_lock(msg: &Msg) -> Option<Lock> {
     }
 }
 
-fn refusal(lock: Lock) -> String {
+pub(crate) fn refusal(lock: Lock) -> String {
     format!("Locked by this assignment: {}.", lock.sentence())
 }
 

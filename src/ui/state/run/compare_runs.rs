@@ -3,13 +3,14 @@
 pub(crate) mod bookmark;
 mod captions;
 mod clock;
+pub(crate) mod what_if;
 
 use std::mem::discriminant;
 use std::rc::Rc;
 
 use crate::compare::{self};
-use crate::raft::Micros;
 use crate::raft::rules::Rule;
+use crate::raft::{Micros, Time};
 use crate::recording::Recording;
 use crate::script::{self, Line};
 use crate::sim::settings::Setting;
@@ -142,35 +143,67 @@ fn remove_rules(statement: &mut Statement, mended: &[Rule]) -> bool {
     !rules.is_empty()
 }
 
+/// One of the two runs, before it is played.
+struct ComparedRun {
+    name: String,
+    recording: Recording,
+    /// The latest moment that the run has reached.
+    latest: Time,
+}
+
+fn find_branch(model: &Model, id: u32) -> Option<ComparedRun> {
+    if id == model.branches.open {
+        let recording = model.player.recording().clone();
+        return Some(ComparedRun { name: model.branches.name().into(), recording, latest: model.latest });
+    }
+    let branch = model.branches.get(id)?;
+    Some(ComparedRun { name: branch.name.clone(), recording: (*branch.run).clone(), latest: branch.latest })
+}
+
+/// Returns the runs to compare; `None` if a branch doesn't exist.
+fn find_runs(model: &Model, other: &OtherRun) -> Result<Option<[ComparedRun; 2]>, String> {
+    let find_pair = |one, other| Some([find_branch(model, one)?, find_branch(model, other)?]);
+    match other {
+        OtherRun::Branch(id) => Ok(model.branches.get(*id).and_then(|_| find_pair(model.branches.open, *id))),
+        OtherRun::Branches(one, other) => Ok(find_pair(*one, *other)),
+        OtherRun::Changed(line) => {
+            let own = model.player.recording();
+            let (changed, [own_title, title]) = with_change(own, line)?;
+            let titled = |title: Phrase, recording| ComparedRun {
+                name: title.to_string(),
+                recording,
+                latest: model.latest,
+            };
+            Ok(Some([titled(own_title, own.clone()), titled(title, changed)]))
+        }
+    }
+}
+
 /// Compares the open run with another, and goes to their first difference. Returns `None` if there is no such branch.
 fn compare(model: &Model, other: OtherRun) -> Result<Option<RunComparison>, String> {
-    let own = model.player.recording();
-    let (names, run, latest) = match &other {
-        OtherRun::Branch(id) => {
-            let Some(branch) = model.branches.get(*id) else { return Ok(None) };
-            ([model.branches.name().into(), branch.name.clone()], (*branch.run).clone(), branch.latest)
-        }
-        OtherRun::Changed(line) => {
-            let (run, titles) = with_change(own, line)?;
-            (titles.map(|title| title.to_string()), run, model.latest)
-        }
-    };
+    let Some([own, second]) = find_runs(model, &other)? else { return Ok(None) };
+    let ComparedRun { name: own_name, recording: own, latest: own_latest } = own;
+    let ComparedRun { name, recording: run, latest } = second;
     let last_statement = own.acts.iter().chain(run.acts.iter()).map(|act| act.at).max().unwrap_or_default();
     let until = match own.is_real() {
-        true => model.latest.min(latest),
-        false => model.latest.max(latest).max(last_statement + MIN_AFTERMATH),
+        true => own_latest.min(latest),
+        false => own_latest.max(latest).max(last_statement + MIN_AFTERMATH),
     };
-    let comparison = compare::recordings((own, until), (&run, until), MAX_COMPARED_EVENTS)
+    let comparison = compare::recordings((&own, until), (&run, until), MAX_COMPARED_EVENTS)
         .map_err(|why| why.to_string())?;
-    let modified = [own, &run].map(broken_rules_label);
-    let mut beside = model.player.clone();
-    beside.switch_recording(run).map_err(|why| why.to_string())?;
+    let modified = [&own, &run].map(broken_rules_label);
+    let mut players = [model.player.clone(), model.player.clone()];
+    for (player, run) in players.iter_mut().zip([own, run]) {
+        if *player.recording() != run {
+            player.switch_recording(run).map_err(|why| why.to_string())?;
+        }
+    }
     let at = comparison.first.as_ref().map_or(model.now, |first| first.at);
     let mut both = RunComparison {
-        names,
-        players: [model.player.clone(), beside],
+        names: [own_name, name],
+        players,
         other,
-        end: model.latest.max(latest).max(until),
+        end: own_latest.max(latest).max(until),
         until,
         at,
         comparison,
@@ -184,9 +217,12 @@ fn compare(model: &Model, other: OtherRun) -> Result<Option<RunComparison>, Stri
         told: Default::default(),
         harms: Default::default(),
         modified,
+        what_if: None,
+        pressed: None,
+        refusal: String::new(),
     };
     // The end of that time would be after its captions.
-    let caption = captions::find_first_at(&model.player, at);
+    let caption = captions::find_first_at(&both.players[0], at);
     both.arrive(caption.map_or(ComparedStop::at(at), ComparedStop::Caption));
     Ok(Some(both))
 }

@@ -1,11 +1,14 @@
-//! Tests that a comparison has the stops of the single run, and that a reload keeps it.
+//! Tests that a comparison has the stops of the single run, takes a "what if", and is kept over a reload.
 
 use super::*;
 use crate::examples::scenarios::SCENARIOS;
 use crate::recording::Player;
+use crate::recording::link::locks::Locks;
 use crate::sim::event::Trigger;
 use crate::ui::state::first_screen::stops::offer_comparison;
+use crate::ui::state::model::compare_runs::WhatIfMsg;
 use crate::ui::state::model::panes::Pane;
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::run::compare_runs::{CompareMsg, RunComparison, bookmark};
 use crate::ui::state::time::notes;
 use crate::ui::state::tools::runs::RunsMsg;
@@ -182,4 +185,120 @@ fn each_side_is_titled_by_its_own_setting_or_rule() {
         compare(&mut model, change);
         assert_eq!(shown(&model).names, titles);
     }
+}
+
+/// Compares two runs that elect different leaders, at the first of two captions. Their recording later crashes S5.
+fn compare_different_leaders() -> Model {
+    let mut model = open_script("cluster 5\nrun 1s\nnote \"a\"\nrun 10ms\nkill S5\nnote \"b\"");
+    update(&mut model, Msg::Still(true));
+    compare(&mut model, "seed 7");
+    update(&mut model, NEXT);
+    let [one, other] = list_leaders(&model);
+    assert!(one != other && shown(&model).told[0] == "a");
+    model
+}
+
+fn list_leaders(model: &Model) -> [Option<ServerId>; 2] {
+    shown(model).players.each_ref().map(|player| player.checked().cluster.leader())
+}
+
+fn list_last_statements(model: &Model) -> [String; 2] {
+    shown(model)
+        .players
+        .each_ref()
+        .map(|player| player.recording().acts.last().unwrap().statement.to_string())
+}
+
+fn submit(model: &mut Model, line: &str) {
+    update(model, WhatIfMsg::Submit(line.into()).wrap());
+}
+
+/// Presses *Next* until the "what if" is over, and returns the model at its last stop.
+fn play_what_if(model: &mut Model) -> Model {
+    for _ in 0..80 {
+        let before = model.clone();
+        update(model, NEXT);
+        if shown(model).what_if.is_none() {
+            return before;
+        }
+    }
+    panic!("the clicker never returns");
+}
+
+#[test]
+fn a_what_if_plays_in_both_runs_and_returns_to_its_stop() {
+    let mut model = compare_different_leaders();
+    let recording = model.player.recording().clone();
+    let leaders = list_leaders(&model);
+    let results = shown(&model).comparison.table();
+    submit(&mut model, "kill leader");
+    assert_eq!(list_last_statements(&model), leaders.map(|id| format!("kill {}", id.unwrap())));
+    assert_ne!(shown(&model).comparison.table(), results);
+    let successors = list_leaders(&play_what_if(&mut model));
+    assert!((0..2).all(|side| successors[side].is_some() && successors[side] != leaders[side]));
+    assert_eq!((shown(&model).told[0].as_str(), list_leaders(&model)), ("a", leaders));
+    assert!(shown(&model).comparison.table() == results && *model.player.recording() == recording);
+
+    // Without a majority, the clusters never settle.
+    submit(&mut model, "partition S1 | S2 | S3 | S4 | S5");
+    assert!(shown(&play_what_if(&mut model)).at > shown(&model).at);
+    for way_back in [BACK, Msg::Stage(StageMsg::ResumeStory)] {
+        submit(&mut model, "kill leader");
+        update(&mut model, way_back);
+        assert_eq!((shown(&model).told[0].as_str(), list_leaders(&model)), ("a", leaders));
+    }
+}
+
+#[test]
+fn a_request_goes_to_each_runs_own_leader_and_a_message_is_dropped_in_its_own_run() {
+    let mut model = compare_different_leaders();
+    submit(&mut model, "SET x 1");
+    let requests = list_last_statements(&model);
+    for (request, leader) in requests.iter().zip(list_leaders(&model)) {
+        assert!(request.contains(&leader.unwrap().to_string()), "{request}");
+    }
+
+    let mut model = open_script("cluster 3\nset timers=off\ntimeout S1\nnote \"a\"\nrun 1ms\nkill S3");
+    compare(&mut model, "prevote=on");
+    update(&mut model, WhatIfMsg::Run(1, "drop m1".into()).wrap());
+    assert_eq!(list_last_statements(&model), [Statement::Note("a".into()).to_string(), "drop m1".into()]);
+    assert!(shown(&model).told[0].contains("belongs to the other run"));
+}
+
+#[test]
+fn an_action_that_both_runs_refuse_changes_nothing() {
+    let mut model = compare_different_leaders();
+    model.locks = Locks::read("settings");
+    for (line, reason) in [
+        ("start S1", "S1"),
+        ("kil S1", "kill"),
+        ("run 1s", "only commands that change"),
+        ("# kill S1", "only commands that change"),
+        ("set prevote=on", "Locked"),
+    ] {
+        submit(&mut model, line);
+        let both = shown(&model);
+        assert!(both.what_if.is_none() && both.refusal.contains(reason), "{line}: {}", both.refusal);
+    }
+    update(&mut model, NEXT);
+    assert_eq!((shown(&model).told[0].as_str(), shown(&model).refusal.as_str()), ("b", ""));
+}
+
+#[test]
+fn a_reload_keeps_a_what_if_and_its_way_back() {
+    let mut model = compare_different_leaders();
+    let mut reloaded = model.clone();
+    // Only the first run has crashed the server that is started.
+    for line in ["kill leader", &format!("start {}", list_leaders(&model)[0].unwrap()), "SET x \"a b\""] {
+        submit(&mut model, line);
+        update(&mut model, NEXT);
+    }
+    let text = serde_json::to_string(&bookmark::write(shown(&model))).unwrap();
+    bookmark::restore(&mut reloaded, &serde_json::from_str(&text).unwrap());
+    let [before, after] = [&model, &reloaded]
+        .map(shown)
+        .map(|both| (both.at, both.end, &both.told, both.players.each_ref().map(Player::recording)));
+    assert_eq!(after, before);
+    play_what_if(&mut reloaded);
+    assert_eq!(shown(&reloaded).told[0], "a");
 }

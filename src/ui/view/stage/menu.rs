@@ -26,7 +26,9 @@ use crate::words::language::phrase;
 /// Draws the open menu, if there is one.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
-    let Some(menu) = menu::open(model) else { return Html::default() };
+    let Some(menu) = menu::open(model).filter(|_| model.comparison_shown().is_none()) else {
+        return Html::default();
+    };
     let cluster = &model.frame.cluster;
     let flight =
         if let Selection::Message(id) = menu.subject { cluster.network.in_flight.get(&id) } else { None };
@@ -47,24 +49,28 @@ pub(crate) fn expand_on_right_click(send: &Callback<Msg>) -> Callback<MouseEvent
 }
 
 #[derive(Properties, PartialEq)]
-struct Props {
-    menu: Menu,
+pub(crate) struct Props {
+    pub menu: Menu,
     /// What a message carries, or why it refuses; `None` for anything else.
-    sentence: Option<String>,
+    #[prop_or_default]
+    pub sentence: Option<String>,
     /// The number of servers, with which their places change.
-    servers: usize,
-    is_expanded: bool,
-    send: Callback<Msg>,
+    pub servers: usize,
+    pub is_expanded: bool,
+    /// Which of two compared rings was pressed; `None` outside a comparison.
+    #[prop_or_default]
+    pub side: Option<usize>,
+    pub send: Callback<Msg>,
 }
 
 /// Draws the menu beside what was pressed.
 #[component]
-fn PressMenu(Props { menu, sentence, servers, is_expanded, send }: &Props) -> Html {
+pub(crate) fn PressMenu(Props { menu, sentence, servers, is_expanded, side, send }: &Props) -> Html {
     let ((area, size), node) = (use_measure(), use_node_ref());
     let is_expanded = *is_expanded;
     let (placed, shape) = ((area.clone(), node.clone()), (*servers, size, is_expanded, menu.items.len()));
-    use_effect_with((menu.subject, shape), move |(pressed, _)| {
-        placement::keep_placed(placed.0, placed.1, *pressed)
+    use_effect_with((menu.subject, *side, shape), move |(pressed, side, _)| {
+        placement::keep_placed(placed.0, placed.1, *pressed, *side)
     });
     use_effect_with((node.clone(), menu.subject), |(node, _)| borrow_focus(node));
     use_effect_with(is_expanded, |_| focus_revealed_action());
@@ -88,7 +94,7 @@ fn PressMenu(Props { menu, sentence, servers, is_expanded, send }: &Props) -> Ht
                     if has_more {
                         <button class="link-button" aria-expanded={is_expanded.to_string()} onclick={toggle}>{ phrase!("menu.more").text() }</button>
                     }
-                    { button("link-button", &phrase!("menu.details").to_string(), Msg::Stage(StageMsg::OpenTool(Tool::Inside)), send) }
+                    if side.is_none() { { button("link-button", &phrase!("menu.details").to_string(), Msg::Stage(StageMsg::OpenTool(Tool::Inside)), send) } }
                     { icon_button("btn plain square", icons::close(), phrase!("menu.close").text(), Msg::Escape, send) }
                 </div>
             </div>

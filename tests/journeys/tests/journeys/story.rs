@@ -47,19 +47,23 @@ fn two_demos_play_by_the_arrow_keys_and_survive_a_reload() {
     });
 }
 
+async fn compare_with_pre_vote(page: &Page) {
+    page.emulate_screen(&PROJECTOR, THEMES[0]).await;
+    page.wait_for_text("Healthy.").await;
+    page.open_tool("Branches").await;
+    page.wait_until(
+        "(document.querySelector('#compare-with')?.focus(), document.querySelector('#compare-with'))",
+    )
+    .await;
+    page.type_text("prevote=on").await;
+    page.press_key("Enter").await;
+    page.wait_until("document.querySelectorAll('.both .hit[data-server]').length === 10").await;
+}
+
 #[test]
 fn a_comparison_has_two_large_rings_that_a_clicker_moves() {
     journey("with and without", async |page: Page| {
-        page.emulate_screen(&PROJECTOR, THEMES[0]).await;
-        page.wait_for_text("Healthy.").await;
-        page.open_tool("Branches").await;
-        page.wait_until(
-            "(document.querySelector('#compare-with')?.focus(), document.querySelector('#compare-with'))",
-        )
-        .await;
-        page.type_text("prevote=on").await;
-        page.press_key("Enter").await;
-        page.wait_until("document.querySelectorAll('.both .hit[data-server]').length === 10").await;
+        compare_with_pre_vote(&page).await;
         page.press_key("ArrowRight").await;
         page.wait_for_text("are on their way").await;
         assert_eq!(page.eval::<Vec<String>>(SMALL_TEXTS, vec![]).await, [""; 0]);
@@ -69,5 +73,29 @@ fn a_comparison_has_two_large_rings_that_a_clicker_moves() {
             page.press_key("b").await;
             page.wait_until(&format!("document.querySelector('{shown}')")).await;
         }
+    });
+}
+
+#[test]
+fn a_press_or_a_command_changes_both_compared_clusters() {
+    journey("what if, with and without", async |page: Page| {
+        compare_with_pre_vote(&page).await;
+        let press = "document.querySelector('[data-side=\"1\"] .hit[data-server=S2]').click()";
+        let has_crashed = |count: usize| {
+            format!("document.querySelectorAll('.both .hit[aria-label*=crashed]').length === {count}")
+        };
+        page.eval::<()>(press, vec![]).await;
+        page.wait_until("document.querySelector('.comparison .press-menu')").await;
+        page.press_key("Escape").await;
+        page.wait_until("document.querySelector('.comparison[open]:not(:has(.press-menu))')").await;
+        page.eval::<()>(press, vec![]).await;
+        page.click_button("Crash").await;
+        page.wait_until(&has_crashed(2)).await;
+        page.eval::<()>("document.querySelector('.lecture-bar input').focus()", vec![]).await;
+        page.type_text("kill S3").await;
+        page.press_key("Enter").await;
+        page.wait_until(&has_crashed(4)).await;
+        page.press_key("ArrowLeft").await;
+        page.wait_until(&has_crashed(0)).await;
     });
 }

@@ -40,13 +40,24 @@ pub(crate) struct MenuItem {
 
 /// Returns the open menu, if there is one.
 pub(crate) fn open(model: &Model) -> Option<Menu> {
-    let cluster = &model.frame.cluster;
-    match model.selection.filter(|_| model.has_menu())? {
-        Selection::Server(id) => of_server(model, id),
+    let subject = model.selection.filter(|_| model.has_menu())?;
+    if let Selection::Client(id) = subject {
+        return of_client(model, id);
+    }
+    let mut menu = of_part(&model.frame.cluster, subject)?;
+    if let Selection::Server(id) = subject {
+        add_page_actions(&mut menu.items, model, id);
+    }
+    Some(menu)
+}
+
+/// Returns the menu of a server, link or message, with only those actions that are statements.
+pub(crate) fn of_part(cluster: &Cluster, subject: Selection) -> Option<Menu> {
+    match subject {
+        Selection::Server(id) => of_server(cluster, id),
         Selection::Link(Ends { from, to, .. }) => Some(of_link(cluster, from.min(to), from.max(to))),
         Selection::Message(id) => cluster.network.in_flight.get(&id).map(of_message),
-        Selection::Client(id) => of_client(model, id),
-        Selection::Entry(..) | Selection::Event(_) => None,
+        Selection::Client(_) | Selection::Entry(..) | Selection::Event(_) => None,
     }
 }
 
@@ -65,11 +76,9 @@ fn items(actions: Vec<ListedAction>) -> Vec<MenuItem> {
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn of_server(model: &Model, id: ServerId) -> Option<Menu> {
+fn add_page_actions(items: &mut Vec<MenuItem>, model: &Model, id: ServerId) {
     let cluster = &model.frame.cluster;
-    let (machine, is_member) = (cluster.machines.get(&id)?, words::is_member(cluster, id));
-    let mut items = items(action_list::of_server(cluster, id));
-    if !is_member && machine.host.is_none() {
+    if !words::is_member(cluster, id) && cluster.machines[&id].host.is_none() {
         let (label, action) = (phrase!("menu.clear").to_string(), StageMsg::ClearAway(id));
         items.push(MenuItem { symbol: Symbol::Remove, label, action, is_main: true });
     }
@@ -78,8 +87,14 @@ fn of_server(model: &Model, id: ServerId) -> Option<Menu> {
     {
         items.push(MenuItem { symbol: Symbol::Log, label, action, is_main: false });
     }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn of_server(cluster: &Cluster, id: ServerId) -> Option<Menu> {
+    let machine = cluster.machines.get(&id)?;
+    let items = items(action_list::of_server(cluster, id));
     let state = match machine.host.as_ref().map(|host| &host.server) {
-        _ if !is_member => describe_outsider(cluster, id),
+        _ if !words::is_member(cluster, id) => describe_outsider(cluster, id),
         None => phrase!("menu.has_crashed"),
         Some(_) if machine.paused => phrase!("menu.is_paused"),
         Some(server) if server.is_leader() => phrase!("menu.leads"),

@@ -25,7 +25,11 @@ pub(crate) struct Heading {
 
 /// Returns the heading; `None` in free play, where the top bar has the page's name.
 pub(crate) fn of(model: &Model) -> Option<Heading> {
-    let is_what_if = !model.screen.embedded && find_way_back(model).is_some();
+    let has_left_story = match model.comparison_shown() {
+        Some(both) => both.what_if.is_some(),
+        None => find_way_back(model).is_some(),
+    };
+    let is_what_if = has_left_story && !model.screen.embedded;
     match super::current(model) {
         None if !is_what_if && !model.lecture.is_on() => None,
         stops => Some(describe(model, stops, is_what_if)),

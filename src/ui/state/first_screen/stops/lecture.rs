@@ -49,7 +49,7 @@ pub(super) fn adapt(model: &Model, stops: &mut Stops<Msg>, position: usize) {
     stops.title = if is_step { counter.to_string() } else { format!("{counter} · {}", stops.title) };
     stops.summary.clear();
     if let Some(both) = model.comparison_shown() {
-        let player = &both.players[0];
+        let player = &both.original().players[0];
         let passed = notes::in_run(player).filter(|(at, _)| *at <= player.time_and_event_count()).count();
         let captions = notes::in_run(player).map(|(_, text)| scenario_text(text));
         stops.list.clear();

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 #[serde(from = "String", into = "String")]
 pub struct Item {
     pub(crate) subject: Subject,
-    /// The setting, rule or seed of a second run to compare with; empty if the item is no comparison.
+    /// The setting, rule or seed of a second run to compare with, or two branches; empty if the item is no comparison.
     pub(crate) change: String,
     /// The speaker's note, as plain text.
     pub(crate) note: String,

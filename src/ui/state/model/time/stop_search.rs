@@ -1,5 +1,6 @@
 //! Spreads the search for a distant automatic stop over several frames.
 
+use crate::raft::{Micros, Time};
 use crate::recording::Player;
 use crate::story::turning::stops::{Outcome, Search, moment_of};
 use crate::ui::base::direction::Direction;
@@ -8,6 +9,15 @@ use crate::ui::base::direction::Direction;
 const MAX_SYNCHRONOUS_EVENTS: u64 = if cfg!(test) { 5_000 } else { 40_000 };
 /// Events that each later frame searches.
 const EVENTS_PER_FRAME: u64 = if cfg!(test) { 1_000 } else { 4_000 };
+/// For how many election timeouts *Next* shows a "what if" that never settles, before it returns to the story.
+const MAX_REPEATED_TIMEOUTS: u64 = 2;
+
+/// Returns the time by which a cluster that never settles has shown that for long enough.
+pub(crate) fn find_end_of_repeats(player: &Player) -> Time {
+    let changed_at = player.recording().acts.iter().next_back().map_or(Time(0), |act| act.at);
+    let longest_timeout = player.checked().cluster.settings.server.election_timeout.1;
+    changed_at + Micros(MAX_REPEATED_TIMEOUTS * longest_timeout.0)
+}
 
 /// A search for the stop next to a player's position. The player stays where it is meanwhile.
 #[derive(Clone, Debug)]

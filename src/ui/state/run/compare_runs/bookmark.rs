@@ -1,4 +1,4 @@
-//! Keeps a comparison over a reload: what is compared, the stop and the view.
+//! Keeps a comparison over a reload: what is compared, the stop, the view and a "what if".
 
 use crate::ui::state::model::Model;
 use crate::ui::state::model::compare_runs::{ComparisonBookmark, RunComparison};
@@ -6,7 +6,8 @@ use crate::ui::state::model::compare_runs::{ComparisonBookmark, RunComparison};
 /// Returns the comparison's bookmark. If the runs are on their way to a stop, the bookmark names that stop.
 pub(crate) fn write(both: &RunComparison) -> ComparisonBookmark {
     let stop = both.leg.as_ref().map_or(&both.stop, |leg| &leg.stop);
-    ComparisonBookmark { other: both.other.clone(), stop: stop.clone(), view: both.view }
+    let what_if = both.what_if.as_ref().map(|it| (it.original.stop.clone(), it.actions.clone()));
+    ComparisonBookmark { other: both.other.clone(), stop: stop.clone(), view: both.view, what_if }
 }
 
 /// Opens a comparison again, after the run and its branches have been reopened. If the other run doesn't exist, nothing
@@ -15,6 +16,12 @@ pub(crate) fn write(both: &RunComparison) -> ComparisonBookmark {
 pub(crate) fn restore(model: &mut Model, bookmark: &ComparisonBookmark) {
     let Ok(Some(mut both)) = super::compare(model, bookmark.other.clone()) else { return };
     both.view = bookmark.view;
+    if let Some((left_at, actions)) = &bookmark.what_if {
+        both.arrive(left_at.clone());
+        if !actions.iter().all(|action| both.repeat(action)) {
+            both.resume();
+        }
+    }
     both.arrive(bookmark.stop.clone());
     super::show(model, both);
 }

@@ -36,9 +36,12 @@ pub(crate) fn intercept(beside: &mut Option<Rc<RunComparison>>, playback: &Playb
         both.toggle(ComparedView::Histories);
     } else if matches!(msg, Msg::Stage(StageMsg::OpenTool(Tool::Figures)) | Msg::Rail(Rail::Figures)) {
         both.toggle(ComparedView::Results);
+    } else if matches!(msg, Msg::Stage(StageMsg::ResumeStory)) && both.what_if.is_some() {
+        both.resume();
     } else {
         return false;
     }
+    both.close_menu();
     true
 }
 
@@ -92,12 +95,24 @@ impl RunComparison {
     }
 
     fn play_or_pause(&mut self) {
-        self.plays_on = !self.is_moving();
+        let was_moving = self.is_moving();
+        self.pause();
+        self.plays_on = !was_moving;
+        self.describe();
+    }
+
+    pub(crate) fn pause(&mut self) {
+        self.plays_on = false;
         self.searches = None;
         if self.leg.take().is_some() {
             self.stop = ComparedStop::at(self.at);
         }
-        self.describe();
+    }
+
+    /// Closes the menu, and the message about a refused action.
+    fn close_menu(&mut self) {
+        self.pressed = None;
+        self.refusal.clear();
     }
 
     pub(super) fn move_playhead(&mut self, msg: &CompareMsg) {
@@ -117,18 +132,23 @@ impl RunComparison {
             self.view = ComparedView::Rings;
         }
         self.plays_on = false;
+        self.close_menu();
         self.arrive(ComparedStop::at(at));
     }
 
-    /// Starts to play to the next stop, or jumps to the previous one. If the first run has captions, only those are stops.
+    /// Starts to play to the next stop, or jumps to the previous one. If the first run has captions, only those are stops,
+    /// except in a "what if".
     fn head_for_stop(&mut self, direction: Direction, playback: &Playback) {
-        let has_captions = notes::in_run(&self.players[0]).next().is_some();
+        let has_captions = self.what_if.is_none() && notes::in_run(&self.players[0]).next().is_some();
         let found = if has_captions {
             Some(self.find_caption(direction))
         } else {
             self.find_automatic_stop(direction)
         };
         let Some(Destination { stop, side, position }) = found else { return };
+        if self.leaves_what_if(direction, position.0) {
+            return self.resume();
+        }
         let jumps = direction == Direction::Back || playback.still && !self.plays_on || self.at >= self.end;
         let stretch =
             if jumps { None } else { Stretch::to_stop(&self.players[side], position, playback.slowdown()) };

@@ -7,6 +7,8 @@ use crate::ui::base::direction::Direction::{self, Back, Onward};
 use crate::ui::state::activities::lesson::presenter::SpeakerNotes;
 use crate::ui::state::activities::story::find_way_back;
 use crate::ui::state::first_screen::stops::{self, heading};
+use crate::ui::state::model::branches::BranchMsg;
+use crate::ui::state::model::compare_runs::{CompareMsg, WhatIfMsg};
 use crate::ui::state::model::lecture::LectureMsg;
 use crate::ui::state::model::lecture::item::Item;
 use crate::ui::state::model::msg::Msg;
@@ -145,6 +147,49 @@ fn a_what_if_returns_to_its_item() {
         assert!(heading::of(&tab.model).unwrap().is_what_if, "{position}");
         press_until(&mut tab, Onward, |tab| find_way_back(&tab.model).is_none());
         assert_presents(&tab, position);
+    }
+}
+
+#[test]
+fn a_what_if_returns_to_its_comparison_even_at_the_first_and_the_last_stop() {
+    let mut tab = present_specimen();
+    for (entering, leaving) in [(Back, Onward), (Onward, Back)] {
+        edit_lecture(&mut tab, LectureMsg::Jump(5, entering));
+        let stops = heading::of(&tab.model).unwrap().stops.list;
+        tab.send(WhatIfMsg::Submit("kill S2".into()).wrap());
+        tab.reload();
+        let heading = heading::of(&tab.model).unwrap();
+        assert!(heading.is_what_if && heading.stops.list == stops);
+        press_until(&mut tab, leaving, |tab| !heading::of(&tab.model).unwrap().is_what_if);
+        assert_presents(&tab, 5);
+    }
+}
+
+#[test]
+fn two_compared_branches_are_an_item_whichever_branch_is_open() {
+    for address in ["", "#scenario=crash"] {
+        let mut tab = Tab::open(address);
+        type_line(&mut tab, "run 1s");
+        tab.send(Msg::Start);
+        type_line(&mut tab, "kill S2");
+        tab.send(Msg::Beside(CompareMsg::Branch(0)));
+        tab.send(stops::lecture::offer_to_add(&tab.model).unwrap().msg.unwrap());
+        tab.send(Msg::CloseDialog);
+        tab.send(Msg::Fork(BranchMsg::Open(0)));
+
+        let mut other = Tab::open("");
+        present(&mut other, &make_link(&tab));
+        other.reload();
+        assert_presents(&other, 0);
+        let both = other.model.comparison_shown().unwrap();
+        assert_eq!(both.names, ["kill S2", "Main"]);
+        assert_eq!(both.players[0].recording().acts.last().unwrap().statement.to_string(), "kill S2");
+
+        other.send(Msg::CloseDialog);
+        other.send(Msg::Fork(BranchMsg::Open(0)));
+        other.send(Msg::Fork(BranchMsg::Delete(1)));
+        edit_lecture(&mut other, LectureMsg::Present(0));
+        assert!(notice(&other).contains("nothing to compare"), "{address}");
     }
 }
 

@@ -38,6 +38,9 @@ pub(crate) fn find_title(model: &Model, item: &Item) -> Option<String> {
     if item.change.is_empty() {
         return Some(title);
     }
+    if item.run_name().is_some() && matches!(OtherRun::from_change(&item.change), OtherRun::Branches(..)) {
+        return Some(phrase!("compare.branches", title = title).to_string());
+    }
     if let Ok(Some(Line::Act(Statement::Break(rules) | Statement::Mend(rules)))) = parse_line(&item.change) {
         return Some(format!("{title} · {}", phrase!("fault.rule", rule = Slot::rule_names(&rules))));
     }
@@ -76,7 +79,28 @@ fn name_target(model: &Model, target: Target) -> Option<String> {
 
 /// Returns the item that would open what is on the screen; `None` if there can be no such item.
 pub(crate) fn find_shown(model: &Model) -> Option<Item> {
-    let mut item = match model.activity() {
+    let Some(both) = model.comparison_shown() else { return find_open(model) };
+    let change = both.other.to_change(model.branches.open);
+    let item = match both.other {
+        // Only a saved run keeps its branches.
+        OtherRun::Branch(_) | OtherRun::Branches(..) => {
+            let is_saved = autosave::needs_saving(model) || model.runs.seen.get().is_some();
+            is_saved.then(|| Item::of_run(&model.runs.name))?
+        }
+        // The item would open another run than the one that is compared here.
+        OtherRun::Changed(_)
+            if find_way_back(model).is_some() || model.activity().is_mistake() || model.puzzles.is_some() =>
+        {
+            return None;
+        }
+        OtherRun::Changed(_) => find_open(model)?,
+    };
+    Some(Item { change, ..item })
+}
+
+/// Returns the item that would open the activity, without a comparison that covers it.
+fn find_open(model: &Model) -> Option<Item> {
+    let item = match model.activity() {
         _ if let Some(puzzles) = &model.puzzles => Item::of_address(&puzzles.fragment()),
         Activity::FreePlay | Activity::Story(Story::Demo) => {
             autosave::needs_saving(model).then(|| Item::of_run(&model.runs.name))?
@@ -95,13 +119,5 @@ pub(crate) fn find_shown(model: &Model) -> Option<Item> {
         }
         Activity::Course | Activity::Puzzles | Activity::Live => return None,
     };
-    if let Some(both) = model.comparison_shown() {
-        let OtherRun::Changed(change) = &both.other else { return None };
-        // The item would open another run than the one that is compared here.
-        if find_way_back(model).is_some() || model.activity().is_mistake() || model.puzzles.is_some() {
-            return None;
-        }
-        item.change.clone_from(change);
-    }
     Some(item)
 }

@@ -211,9 +211,12 @@ fn enter(model: &mut Model, direction: Direction) {
             Direction::Onward => ComparedStop::Beginning,
             Direction::Back => ComparedStop::at(Time(u64::MAX)),
         };
-        let comparison =
-            ComparisonBookmark { other: OtherRun::Changed(change), stop, view: ComparedView::Rings };
+        let other = OtherRun::from_change(&change);
+        let comparison = ComparisonBookmark { other, stop, view: ComparedView::Rings, what_if: None };
         compare_runs::bookmark::restore(model, &comparison);
+        if model.comparison_shown().is_none() && matches!(comparison.other, OtherRun::Branches(..)) {
+            model.notice = Some(Notice { text: phrase!("compare.no_branch").to_string(), offer: None });
+        }
     }
 }
 
@@ -231,6 +234,7 @@ fn enter_run(model: &mut Model, direction: Direction) {
 
 pub(super) fn go_to_compared_stop(model: &mut Model, number: usize) {
     let Some(mut comparison) = model.comparison_shown().map(compare_runs::bookmark::write) else { return };
+    comparison.what_if = None;
     comparison.stop = number.checked_sub(1).map_or(ComparedStop::Beginning, ComparedStop::Caption);
     compare_runs::bookmark::restore(model, &comparison);
 }

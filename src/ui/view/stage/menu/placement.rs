@@ -20,10 +20,15 @@ const CHECK_INTERVAL_MS: u32 = 100;
 
 /// Places the menu in `area`, and again whenever it gets in the way. Returns the function that ends this.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn keep_placed(area: NodeRef, menu: NodeRef, pressed: Selection) -> impl FnOnce() {
+pub(super) fn keep_placed(
+    area: NodeRef,
+    menu: NodeRef,
+    pressed: Selection,
+    side: Option<usize>,
+) -> impl FnOnce() {
     let mut placed_among: Option<Surroundings> = None;
     let mut check = move || {
-        let Some((rect, around)) = measure(&area, &menu, pressed) else { return };
+        let Some((rect, around)) = measure(&area, &menu, pressed, side) else { return };
         if placed_among.as_ref().is_some_and(|earlier| around.can_keep(rect, earlier)) {
             return;
         }
@@ -41,7 +46,12 @@ pub(super) fn keep_placed(area: NodeRef, menu: NodeRef, pressed: Selection) -> i
 }
 
 /// Returns the menu's box and what is around it; `None` if the menu isn't in the page.
-fn measure(area: &NodeRef, menu: &NodeRef, pressed: Selection) -> Option<(Rect, Surroundings)> {
+fn measure(
+    area: &NodeRef,
+    menu: &NodeRef,
+    pressed: Selection,
+    side: Option<usize>,
+) -> Option<(Rect, Surroundings)> {
     let field = area.cast::<Element>()?.get_bounding_client_rect();
     let rect_of = |element: &Element| {
         let it = element.get_bounding_client_rect();
@@ -49,8 +59,13 @@ fn measure(area: &NodeRef, menu: &NodeRef, pressed: Selection) -> Option<(Rect, 
             Point { x: it.x() + it.width() / 2.0 - field.x(), y: it.y() + it.height() / 2.0 - field.y() };
         Rect { center, size: Size { width: it.width(), height: it.height() } }
     };
+    let scope = side.map(|side| format!("[data-side='{side}'] ")).unwrap_or_default();
     let find_rects = |selector: &str| -> Vec<Rect> {
-        find_all(selector).iter().map(rect_of).filter(|it| it.size.height > 0.0).collect()
+        find_all(&format!("{scope}:is({selector})"))
+            .iter()
+            .map(rect_of)
+            .filter(|it| it.size.height > 0.0)
+            .collect()
     };
     let party = |name: String| format!(".hit:is([data-server={name}], [data-client={name}])");
     let selector = match pressed {
@@ -66,7 +81,7 @@ fn measure(area: &NodeRef, menu: &NodeRef, pressed: Selection) -> Option<(Rect, 
     let around = Surroundings {
         field: Size { width: field.width(), height: field.height() },
         pressed: find_rects(&selector),
-        headlines: find_rects(".now, .tells-notes .guide"),
+        headlines: find_rects(".now, .tells-notes .guide, [data-side] > header"),
         servers: find_rects(".hit[data-server]"),
         buttons,
     };
