@@ -11,7 +11,7 @@ use crate::ui::base::selection::Selection;
 use crate::ui::state::commands;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::compare_runs::{Pressed, RunComparison, WhatIfMsg};
-use crate::ui::state::model::stage::Stage;
+use crate::ui::state::model::stage::{Mistake, Stage};
 use crate::ui::state::run::assignment;
 use crate::ui::state::run::compare_runs::what_if::Order;
 use crate::ui::state::tools::console::{command, mistakes};
@@ -61,7 +61,8 @@ fn read(cluster: &Cluster, locks: Locks, lines: &str) -> Order {
     let only_actions = || phrase!("compare.only_actions").to_string();
     let mut statements = Vec::new();
     for text in lines.lines().map(command::without_slash) {
-        let parsed = command::parse(cluster, text).map_err(|error| mistakes::describe(text, &error))?;
+        let parsed = command::parse(cluster, text)
+            .map_err(|error| describe(mistakes::of_syntax(cluster, text, &error)))?;
         for line in parsed {
             let Line::Act(mut statement) = line else { return Err(only_actions()) };
             if matches!(statement, Statement::Note(_) | Statement::Real(_)) {
@@ -77,4 +78,11 @@ fn read(cluster: &Cluster, locks: Locks, lines: &str) -> Order {
         }
     }
     if statements.is_empty() { Err(only_actions()) } else { Ok(statements) }
+}
+
+fn describe(Mistake { offer, reason, .. }: Mistake) -> String {
+    match offer {
+        Some(line) => format!("{} `{line}` {reason}", phrase!("mistake.offer")),
+        None => reason,
+    }
 }

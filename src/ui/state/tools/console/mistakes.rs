@@ -44,7 +44,7 @@ pub(crate) fn of_syntax(cluster: &Cluster, line: &str, error: &LineError) -> Mis
 }
 
 /// Says what is wrong with a line.
-pub(crate) fn describe(line: &str, error: &LineError) -> String {
+fn describe(line: &str, error: &LineError) -> String {
     let word: String = line.chars().skip(error.column - 1).take(error.length).collect();
     let word = text::cut(&word, MAX_WORD_LETTERS);
     let what = match error.cause {
