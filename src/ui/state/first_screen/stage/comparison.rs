@@ -82,7 +82,7 @@ fn read(cluster: &Cluster, locks: Locks, lines: &str) -> Order {
 
 fn describe(Mistake { offer, reason, .. }: Mistake) -> String {
     match offer {
-        Some(line) => format!("{} `{line}` {reason}", phrase!("mistake.offer")),
+        Some(line) => phrase!("mistake.corrected", line = line, reason = reason).to_string(),
         None => reason,
     }
 }
