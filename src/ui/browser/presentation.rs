@@ -27,8 +27,9 @@ pub(super) fn message_for(press: &KeyPress, event: &KeyboardEvent) -> Option<Msg
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn message_in_comparison(press: &KeyPress, event: &KeyboardEvent) -> Option<Msg> {
-    if press.key == "Escape" && exists(".comparison :is(.press-menu, [role=alert])") {
-        return Some(WhatIfMsg::CloseMenu.wrap());
+    if press.key == "Escape" {
+        // A key that is held down must not close one thing after another.
+        return Some(if event.repeat() { WhatIfMsg::CloseMenu } else { WhatIfMsg::Escape }.wrap());
     }
     let controls = [
         ("dialog [type=text]:focus", Focus::Text),

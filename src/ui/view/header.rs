@@ -130,7 +130,7 @@ pub(crate) fn over_comparison(model: &Model, send: &Callback<Msg>) -> Html {
     let end = model.notice.as_ref().filter(|notice| playing::is_about_end(notice)).map(|notice| {
         html! { <><span role="status">{ &notice.text }</span>{ button("btn", phrase!("lesson.finish").text(), LectureMsg::Finish.wrap(), send) }</> }
     });
-    html! { <div class="lecture-bar">{ content }{ end.unwrap_or_default() }{ what_if::draw_bar(model, send) }</div> }
+    html! { <><div class="lecture-bar">{ content }{ end.unwrap_or_default() }{ what_if::draw_bar(model, send) }</div>{ what_if::draw_status(model) }</> }
 }
 
 /// Draws the heading for a phone, where *Commands* fills the screen.

@@ -199,6 +199,8 @@ pub enum WhatIfMsg {
     Press(usize, Selection),
     ExpandMenu(bool),
     CloseMenu,
+    /// Ends the innermost of these: the menu, the "what if", the presenter view of a lecture, the comparison.
+    Escape,
     /// Crashes or starts the pressed server.
     CrashOrStart,
     /// Runs the statements of a button or a gesture, one on each line.

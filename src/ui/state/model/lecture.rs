@@ -146,6 +146,10 @@ impl Lecture {
         self.cursor.is_some()
     }
 
+    pub fn is_at_comparison(&self) -> bool {
+        self.cursor.as_ref().is_some_and(|cursor| !cursor.item.change.is_empty())
+    }
+
     /// Returns the minutes of the plan that is being given, if one is.
     pub fn plan(&self) -> Option<u8> {
         self.cursor.as_ref()?.plan

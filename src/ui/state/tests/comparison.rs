@@ -242,7 +242,7 @@ fn a_what_if_plays_in_both_runs_and_returns_to_its_stop() {
     // Without a majority, the clusters never settle.
     submit(&mut model, "partition S1 | S2 | S3 | S4 | S5");
     assert!(shown(&play_what_if(&mut model)).at > shown(&model).at);
-    for way_back in [BACK, Msg::Stage(StageMsg::ResumeStory)] {
+    for way_back in [BACK, Msg::Stage(StageMsg::ResumeStory), WhatIfMsg::Escape.wrap()] {
         submit(&mut model, "kill leader");
         update(&mut model, way_back);
         assert_eq!((shown(&model).told[0].as_str(), list_leaders(&model)), ("a", leaders));
@@ -263,6 +263,12 @@ fn a_request_goes_to_each_runs_own_leader_and_a_message_is_dropped_in_its_own_ru
     update(&mut model, WhatIfMsg::Run(1, "drop m1".into()).wrap());
     assert_eq!(list_last_statements(&model), [Statement::Note("a".into()).to_string(), "drop m1".into()]);
     assert!(shown(&model).told[0].contains("belongs to the other run"));
+    assert_eq!(
+        shown(&model).describe_what_if().unwrap(),
+        "`drop m1` replaces the later actions of both runs. "
+    );
+    let ending = shown(&play_what_if(&mut model)).describe_what_if().unwrap();
+    assert!(ending.ends_with("`set timers=on`. Next returns to your stop. "), "{ending}");
 }
 
 #[test]
@@ -270,7 +276,7 @@ fn an_action_that_both_runs_refuse_changes_nothing() {
     let mut model = compare_different_leaders();
     model.locks = Locks::read("settings");
     for (line, reason) in [
-        ("start S1", "S1"),
+        ("start S1", "Nothing changed: S1"),
         ("kil S1", "kill"),
         ("run 1s", "only commands that change"),
         ("# kill S1", "only commands that change"),

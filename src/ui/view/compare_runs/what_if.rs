@@ -12,7 +12,7 @@ use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::button::button;
 use crate::ui::view::console::sentence;
 use crate::ui::view::stage::menu::PressMenu;
-use crate::words::language::{phrase, translate};
+use crate::words::language::phrase;
 
 /// Draws the way back from a "what if", the command field, and why the latest action was refused.
 pub(crate) fn draw_bar(model: &Model, send: &Callback<Msg>) -> Html {
@@ -22,9 +22,15 @@ pub(crate) fn draw_bar(model: &Model, send: &Callback<Msg>) -> Html {
         <>
             if actions > 0 { { button("btn", phrase!("compare.resume").text(), Msg::Stage(StageMsg::ResumeStory), send) } }
             if !model.locks.has(Lock::Console) { <CommandField {actions} send={send.clone()} /> }
-            if !both.refusal.is_empty() { <p role="alert">{ sentence(&translate(&both.refusal)) }</p> }
+            if !both.refusal.is_empty() { <p role="alert">{ sentence(&both.refusal) }</p> }
         </>
     }
+}
+
+/// Draws the line that says what has been changed, and what comes next.
+pub(crate) fn draw_status(model: &Model) -> Html {
+    let status = model.comparison_shown().and_then(RunComparison::describe_what_if);
+    html! { if let Some(text) = status { <p class="what-if" role="status">{ sentence(&text) }</p> } }
 }
 
 #[derive(Properties, PartialEq)]

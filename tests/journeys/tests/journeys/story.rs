@@ -82,7 +82,7 @@ fn a_press_or_a_command_changes_both_compared_clusters() {
         compare_with_pre_vote(&page).await;
         let press = "document.querySelector('[data-side=\"1\"] .hit[data-server=S2]').click()";
         let has_crashed = |count: usize| {
-            format!("document.querySelectorAll('.both .hit[aria-label*=crashed]').length === {count}")
+            format!("document.querySelectorAll('.both .hit[data-state=crashed]').length === {count}")
         };
         page.eval::<()>(press, vec![]).await;
         page.wait_until("document.querySelector('.comparison .press-menu')").await;

@@ -11,6 +11,7 @@ use crate::ui::base::selection::Selection;
 use crate::ui::state::commands;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::compare_runs::{Pressed, RunComparison, WhatIfMsg};
+use crate::ui::state::model::msg::SideEffect;
 use crate::ui::state::model::stage::{Mistake, Stage};
 use crate::ui::state::run::assignment;
 use crate::ui::state::run::compare_runs::what_if::Order;
@@ -20,8 +21,9 @@ use crate::words::language::phrase;
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn update(model: &mut Model, msg: WhatIfMsg) {
     let Some(both) = model.beside.as_mut().map(Rc::make_mut) else { return };
+    let is_item = model.lecture.is_at_comparison();
     let pressed = both.pressed.take();
-    both.refusal.clear();
+    let refusal = std::mem::take(&mut both.refusal);
     both.edition = both.edition.wrapping_add(1);
     match msg {
         WhatIfMsg::Press(side, subject) => {
@@ -30,6 +32,14 @@ pub(super) fn update(model: &mut Model, msg: WhatIfMsg) {
         }
         WhatIfMsg::ExpandMenu(is_expanded) => both.pressed = pressed.map(|it| Pressed { is_expanded, ..it }),
         WhatIfMsg::CloseMenu => {}
+        WhatIfMsg::Escape if pressed.is_some() || !refusal.is_empty() => {}
+        WhatIfMsg::Escape if both.what_if.is_some() => both.resume(),
+        // As in any other item of a lecture, the stop stays.
+        WhatIfMsg::Escape if is_item && model.screen.present => {
+            model.screen.set_presenting(false);
+            model.errands.push(SideEffect::Paint);
+        }
+        WhatIfMsg::Escape => model.screen.dialog = None,
         WhatIfMsg::CrashOrStart => {
             let Some(Pressed { side, subject: Selection::Server(id), .. }) = pressed else { return };
             let machine = both.players[side].checked().cluster.machines.get(&id);
@@ -80,9 +90,7 @@ fn read(cluster: &Cluster, locks: Locks, lines: &str) -> Order {
     if statements.is_empty() { Err(only_actions()) } else { Ok(statements) }
 }
 
-fn describe(Mistake { offer, reason, .. }: Mistake) -> String {
-    match offer {
-        Some(line) => phrase!("mistake.corrected", line = line, reason = reason).to_string(),
-        None => reason,
-    }
+fn describe(mistake: Mistake) -> String {
+    let reason = mistake.reason.clone();
+    command::describe_correction(mistake).unwrap_or(reason)
 }

@@ -8,11 +8,16 @@ use crate::raft::Time;
 use crate::recording::Player;
 use crate::script::{self, Line};
 use crate::sim::statement::Statement;
+use crate::store::text::cut;
 use crate::story::turning::stops::{self, moment_of};
 use crate::ui::base::direction::Direction;
 use crate::ui::state::model::compare_runs::{ComparedAction, ComparedStop, RunComparison, WhatIf};
 use crate::ui::state::model::time::stop_search::find_end_of_repeats;
-use crate::words::language::translate;
+use crate::words::language::{phrase, translate};
+use crate::words::with_gap;
+
+/// A longer statement is shortened in the line about the "what if".
+const MAX_SHOWN_LETTERS: usize = 40;
 
 /// The statements for one run, or the reason why that run gets none.
 pub(crate) type Order = Result<Vec<Statement>, String>;
@@ -25,6 +30,7 @@ impl RunComparison {
     /// Each run's reason, if both refuse. Nothing has changed then.
     pub(crate) fn act(&mut self, orders: &[Order; 2]) -> Result<(), [String; 2]> {
         let outcomes = [0, 1].map(|side| branch_off(&self.players[side], orders[side].as_ref()?));
+        let outcomes = outcomes.map(|outcome| outcome.map_err(|why| describe_refusal(&why)));
         if let [Err(one), Err(other)] = outcomes {
             return Err([one, other]);
         }
@@ -43,7 +49,7 @@ impl RunComparison {
                 }
                 Err(why) => {
                     drop_later_statements(&mut self.players[side]);
-                    sentences[side] = Some(translate(&why));
+                    sentences[side] = Some(why.replace('`', ""));
                 }
             }
         }
@@ -53,6 +59,23 @@ impl RunComparison {
         self.count_results();
         self.arrive(ComparedStop::Time { at: self.at, sentences });
         Ok(())
+    }
+
+    /// Names the latest action. At the last stop, also says what holds the clusters back, and where *Next* leads. Returns
+    /// `None` outside a "what if".
+    pub(crate) fn describe_what_if(&self) -> Option<String> {
+        let line = self.what_if.as_ref()?.actions.last()?.lines.iter().flatten().next()?;
+        let mut sentences = vec![phrase!("compare.what_if", line = cut(line, MAX_SHOWN_LETTERS))];
+        if self.at >= self.end {
+            let clusters = self.players.each_ref().map(|player| &player.checked().cluster);
+            if clusters.iter().flat_map(|it| it.network.in_flight.values()).any(|flight| flight.held) {
+                sentences.push(phrase!("compare.what_if.held"));
+            } else if clusters.iter().any(|cluster| !cluster.settings.timers) {
+                sentences.push(phrase!("compare.what_if.timers"));
+            }
+            sentences.push(phrase!("compare.what_if.end"));
+        }
+        Some(sentences.iter().map(|sentence| with_gap(&sentence.to_string())).collect())
     }
 
     /// Repeats an action after a reload. Returns `false` if the action doesn't fit these runs.
@@ -77,7 +100,7 @@ impl RunComparison {
     }
 
     /// Returns from a "what if" to the stop at which it began.
-    pub(super) fn resume(&mut self) {
+    pub(crate) fn resume(&mut self) {
         let Some(WhatIf { original, .. }) = self.what_if.take() else { return };
         let original = Rc::unwrap_or_clone(original);
         *self = RunComparison { view: self.view, edition: self.edition, plays_on: false, ..original };
@@ -101,6 +124,10 @@ impl RunComparison {
             self.until = self.end;
         }
     }
+}
+
+fn describe_refusal(why: &str) -> String {
+    phrase!("compare.refused", reason = translate(why)).to_string()
 }
 
 /// Returns a copy of a run in which these statements replace all that came after the playhead.

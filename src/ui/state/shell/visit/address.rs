@@ -69,8 +69,7 @@ pub(super) fn of_place(model: &Model) -> String {
 /// Returns the number of covers that are open.
 pub(crate) fn count_covers(model: &Model) -> usize {
     let has_tool = model.screen.is_small && model.screen.tool().is_some() && !model.shows_puzzles();
-    let is_item = model.comparison_shown().is_some()
-        && model.lecture.cursor.as_ref().is_some_and(|cursor| !cursor.item.change.is_empty());
+    let is_item = model.comparison_shown().is_some() && model.lecture.is_at_comparison();
     usize::from(model.screen.sheet().is_some() && !is_item) + usize::from(has_tool)
 }
 

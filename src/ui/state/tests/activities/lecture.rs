@@ -163,6 +163,10 @@ fn a_what_if_returns_to_its_comparison_even_at_the_first_and_the_last_stop() {
         press_until(&mut tab, leaving, |tab| !heading::of(&tab.model).unwrap().is_what_if);
         assert_presents(&tab, 5);
     }
+    for stays_open in [true, false] {
+        tab.send(WhatIfMsg::Escape.wrap());
+        assert_eq!((tab.model.comparison_shown().is_some(), tab.model.screen.present), (stays_open, false));
+    }
 }
 
 #[test]
