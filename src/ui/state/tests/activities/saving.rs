@@ -237,3 +237,15 @@ fn a_script_that_mentions_a_link_is_a_script() {
         assert!(matches!(FileKind::parse("a", &mail), FileKind::Link(link) if link.ends_with(mark)));
     }
 }
+
+#[test]
+fn news_from_another_tab_does_not_hide_that_a_run_was_left_unsaved() {
+    let mut tab = Tab::open("");
+    type_line(&mut tab, "kill S2");
+    tab.click_link("#scenario=crash");
+    type_line(&mut tab.open_beside(), "kill S3");
+    tab.storage.leave_room(0);
+    type_line(&mut tab, "kill S4");
+    tab.go_back();
+    assert!(notice(&tab).contains("couldn't store “A crashed leader”"), "{}", notice(&tab));
+}

@@ -18,6 +18,8 @@ use crate::ui::state::tools::lecture::playing;
 use crate::ui::state::tools::runs::set_trouble;
 use crate::words::language::{phrase, translate};
 
+const SAVE_BACKUP: Msg = Msg::Stage(StageMsg::Storage(StorageMsg::SaveBackup));
+
 /// Handles a report, and returns the message that continues it, if there is one.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn update(model: &mut Model, msg: StorageMsg) -> Option<Msg> {
@@ -38,6 +40,8 @@ pub(crate) fn update(model: &mut Model, msg: StorageMsg) -> Option<Msg> {
             set_trouble(&mut playhead!(model), &mut model.runs, trouble);
         }
         StorageMsg::Closed(name) => model.notice = announce_closed(model, &name).or(model.notice.take()),
+        // An outdated run is no loss, so the warning about an unsaved run stays.
+        StorageMsg::Outdated(_) if model.notice.as_ref().is_some_and(is_about_unsaved_run) => {}
         StorageMsg::Outdated(name) => model.notice = announce_outdated(model, name).or(model.notice.take()),
         StorageMsg::FileRead { name, text } => {
             return Some(Msg::Runs(RunsMsg::Opened { name: model.runs.unique_name(&name), text }));
@@ -95,12 +99,15 @@ fn announce_closed(model: &Model, name: &str) -> Option<Notice> {
     }
     if model.pending.borrow().runs.contains_key(name) {
         let text = phrase!("storage.left_unsaved", name = translate(name)).to_string();
-        let save = Msg::Stage(StageMsg::Storage(StorageMsg::SaveBackup));
-        return Some(Notice::new(text, phrase!("backup.save").text(), save));
+        return Some(Notice::new(text, phrase!("backup.save").text(), SAVE_BACKUP));
     }
     let is_shown_to_class = model.screen.present || model.lecture.is_on();
     let is_news = model.visit.has_replaced(name) && model.runs.has(name) && !is_shown_to_class;
     (is_news && model.notice.is_none()).then(|| autosave::announce_set_aside(name))
+}
+
+fn is_about_unsaved_run(notice: &Notice) -> bool {
+    notice.offer.as_ref().is_some_and(|(_, msg)| *msg == SAVE_BACKUP)
 }
 
 fn announce_outdated(model: &Model, name: String) -> Option<Notice> {
