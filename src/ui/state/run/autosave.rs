@@ -7,7 +7,8 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::runs::{Runs, RunsMsg, SavedRunInfo};
-use crate::ui::state::model::storage::Request;
+use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::model::storage::{Request, StorageMsg};
 use crate::ui::state::run::saved_run;
 use crate::words::language::{phrase, translate};
 
@@ -99,6 +100,19 @@ pub(crate) fn save_closed_run(model: &mut Model, text: &str) {
     });
     runs.kept.sort();
     errands.push(SideEffect::KeepText { name, text: text.into() });
+}
+
+/// Returns the warning for leaving the run of this name; `None` unless the storage has refused that run.
+pub(crate) fn warn_if_unsaved(model: &Model, name: &str) -> Option<Notice> {
+    model.pending.borrow().runs.get(name)?;
+    let text = phrase!("storage.left_unsaved", name = translate(name)).to_string();
+    let save = Msg::Stage(StageMsg::Storage(StorageMsg::SaveBackup));
+    Some(Notice::new(text, phrase!("backup.save").text(), save))
+}
+
+/// Returns whether a notice comes from [`warn_if_unsaved`].
+pub(crate) fn is_about_unsaved_run(notice: &Notice) -> bool {
+    matches!(notice.offer, Some((_, Msg::Stage(StageMsg::Storage(StorageMsg::SaveBackup)))))
 }
 
 /// Returns the notice that says where a run went when another run took its place.

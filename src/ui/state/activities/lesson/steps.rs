@@ -279,12 +279,16 @@ pub fn open_step(model: &mut Model, step: usize) {
 
 /// Loads the step's run, and either plays its stretch or skips to the end.
 pub(super) fn load_step_run(model: &mut Model, play: bool) {
+    // The step's run replaces a "what if", or has loaded just after another run was left. Loading clears the notice.
+    let shown_warning = model.notice.clone().filter(autosave::is_about_unsaved_run);
+    let warning = autosave::warn_if_unsaved(model, &model.runs.name).or(shown_warning);
     match build_step_run(&model.learning).and_then(|staged| open_staged_run(model, &staged)) {
         Ok(()) if play && show::is_under_way(model) => model.playback.play(),
         Ok(()) if play => {}
         Ok(()) => show::finish(model),
         Err(why) => state_mut(model).trouble = Some(why),
     }
+    model.notice = warning.or(model.notice.take());
 }
 
 /// Builds the step's run, including the reveal or solution if the learner has got that far.

@@ -249,3 +249,12 @@ fn news_from_another_tab_does_not_hide_that_a_run_was_left_unsaved() {
     tab.go_back();
     assert!(notice(&tab).contains("couldn't store “A crashed leader”"), "{}", notice(&tab));
 }
+
+#[test]
+fn leaving_an_unsaved_what_if_for_another_step_gives_a_warning() {
+    let mut tab = Tab::open(QUESTION);
+    tab.storage.leave_room(0);
+    type_line(&mut tab, "SET x 1");
+    tab.click_link("#lesson=02-leader-election");
+    assert!(notice(&tab).contains("couldn't store “Leader election, step 3”"), "{}", notice(&tab));
+}

@@ -9,7 +9,6 @@ use crate::ui::state::model::lesson::progress::Progress;
 use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::runs::RunsMsg;
-use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::storage::{Request, StorageMsg};
 use crate::ui::state::run::autosave;
 use crate::ui::state::run::storage::backup;
@@ -17,8 +16,6 @@ use crate::ui::state::time::playhead::playhead;
 use crate::ui::state::tools::lecture::playing;
 use crate::ui::state::tools::runs::set_trouble;
 use crate::words::language::{phrase, translate};
-
-const SAVE_BACKUP: Msg = Msg::Stage(StageMsg::Storage(StorageMsg::SaveBackup));
 
 /// Handles a report, and returns the message that continues it, if there is one.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
@@ -41,7 +38,7 @@ pub(crate) fn update(model: &mut Model, msg: StorageMsg) -> Option<Msg> {
         }
         StorageMsg::Closed(name) => model.notice = announce_closed(model, &name).or(model.notice.take()),
         // An outdated run is no loss, so the warning about an unsaved run stays.
-        StorageMsg::Outdated(_) if model.notice.as_ref().is_some_and(is_about_unsaved_run) => {}
+        StorageMsg::Outdated(_) if model.notice.as_ref().is_some_and(autosave::is_about_unsaved_run) => {}
         StorageMsg::Outdated(name) => model.notice = announce_outdated(model, name).or(model.notice.take()),
         StorageMsg::FileRead { name, text } => {
             return Some(Msg::Runs(RunsMsg::Opened { name: model.runs.unique_name(&name), text }));
@@ -97,17 +94,12 @@ fn announce_closed(model: &Model, name: &str) -> Option<Notice> {
     if name == model.runs.name {
         return None;
     }
-    if model.pending.borrow().runs.contains_key(name) {
-        let text = phrase!("storage.left_unsaved", name = translate(name)).to_string();
-        return Some(Notice::new(text, phrase!("backup.save").text(), SAVE_BACKUP));
+    if let Some(warning) = autosave::warn_if_unsaved(model, name) {
+        return Some(warning);
     }
     let is_shown_to_class = model.screen.present || model.lecture.is_on();
     let is_news = model.visit.has_replaced(name) && model.runs.has(name) && !is_shown_to_class;
     (is_news && model.notice.is_none()).then(|| autosave::announce_set_aside(name))
-}
-
-fn is_about_unsaved_run(notice: &Notice) -> bool {
-    notice.offer.as_ref().is_some_and(|(_, msg)| *msg == SAVE_BACKUP)
 }
 
 fn announce_outdated(model: &Model, name: String) -> Option<Notice> {
