@@ -279,16 +279,12 @@ pub fn open_step(model: &mut Model, step: usize) {
 
 /// Loads the step's run, and either plays its stretch or skips to the end.
 pub(super) fn load_step_run(model: &mut Model, play: bool) {
-    // The step's run replaces a "what if", or has loaded just after another run was left. Loading clears the notice.
-    let shown_warning = model.notice.clone().filter(autosave::is_about_unsaved_run);
-    let warning = autosave::warn_if_unsaved(model, &model.runs.name).or(shown_warning);
     match build_step_run(&model.learning).and_then(|staged| open_staged_run(model, &staged)) {
         Ok(()) if play && show::is_under_way(model) => model.playback.play(),
         Ok(()) if play => {}
         Ok(()) => show::finish(model),
         Err(why) => state_mut(model).trouble = Some(why),
     }
-    model.notice = warning.or(model.notice.take());
 }
 
 /// Builds the step's run, including the reveal or solution if the learner has got that far.
@@ -323,10 +319,12 @@ fn build_step_run(learning: &LessonState) -> Result<StagedRun, String> {
 
 fn open_staged_run(model: &mut Model, staged: &StagedRun) -> Result<(), String> {
     let player = Player::open(staged.recording.clone()).map_err(|refused| refused.to_string())?;
-    // A lesson loads after its link was read, and the report about that link must outlast the loading.
-    let report = model.notice.take().filter(|_| model.unknown_lock.is_some());
+    // A lesson loads after its link was read. A report about that link, or about the run that was left, must outlast that.
+    let report =
+        model.notice.take().filter(|it| model.unknown_lock.is_some() || autosave::is_about_unsaved_run(it));
+    let replaced_what_if = autosave::warn_if_unsaved(model, &model.runs.name);
     model.load_run(player);
-    model.notice = report;
+    model.notice = replaced_what_if.or(report);
     // The console's output belongs to the previous run.
     Rc::make_mut(&mut model.talk).clear();
     model.playback.end_fast_forward();

@@ -146,6 +146,7 @@ impl RandomVisit {
         let before = Holdings::of(&self.tabs);
         let tab = &mut self.tabs[nth];
         let open_before = tab.model.runs.name.clone();
+        let tags_before = find_tags(&saved_run::write(&tab.model));
         let had_trouble = tab.model.runs.trouble.is_some();
         perform(tab, act.clone());
         self.shown.push(tab.model.player.recording().clone());
@@ -153,8 +154,9 @@ impl RandomVisit {
         check_nothing_is_overwritten(&before, &after, &act, &open_before);
         check_nothing_comes_back(&before, &after, &act);
         check_unsaved_work(&before, &after, &act, nth, &self.tabs[nth]);
-        let has_left = self.tabs[nth].model.runs.name != open_before && !matches!(act, Act::Rename(_));
-        if had_trouble && has_left && after.unsaved[nth].contains_key(&open_before) {
+        // The name doesn't tell: a run can change its name, and two runs can have the same.
+        let has_left = !tags_before.is_subset(&find_tags(&saved_run::write(&self.tabs[nth].model)));
+        if had_trouble && has_left && after.unsaved[nth].get(&open_before) == Some(&tags_before) {
             assert!(notice(&self.tabs[nth]).contains("couldn't store"), "an unsaved run is left silently");
         }
         // A tab in the background may hear of a change only late.

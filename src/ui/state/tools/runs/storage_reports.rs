@@ -11,7 +11,7 @@ use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::runs::RunsMsg;
 use crate::ui::state::model::storage::{Request, StorageMsg};
 use crate::ui::state::run::autosave;
-use crate::ui::state::run::storage::backup;
+use crate::ui::state::run::storage::{backup, is_seen};
 use crate::ui::state::time::playhead::playhead;
 use crate::ui::state::tools::lecture::playing;
 use crate::ui::state::tools::runs::set_trouble;
@@ -91,7 +91,10 @@ fn describe_trouble(model: &Model, is_available: bool) -> Option<String> {
 
 /// Warns that a run was left unsaved, or says where it went if another run has taken its place.
 fn announce_closed(model: &Model, name: &str) -> Option<Notice> {
-    if name == model.runs.name {
+    // An earlier place can have another run of the same name, if that run was deleted meanwhile.
+    let is_other_run =
+        model.pending.borrow().runs.get(name).is_some_and(|run| !is_seen(model.runs.seen.get(), &run.text));
+    if name == model.runs.name && !is_other_run {
         return None;
     }
     if let Some(warning) = autosave::warn_if_unsaved(model, name) {
