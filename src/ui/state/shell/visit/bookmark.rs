@@ -219,7 +219,11 @@ pub(super) fn finish(model: &mut Model) {
     };
     lesson::bookmark::restore(model, step);
     match &bookmark.run {
-        Some(_) if step.is_away => open_run(model, &bookmark, bookmark.seen),
+        Some(_) if step.is_away => {
+            open_run(model, &bookmark, bookmark.seen);
+            // The storage may have refused this "what if" before the reload.
+            autosave::schedule_save(model);
+        }
         Some(text) => lesson::bookmark::restore_attempt(model, text),
         None => {}
     }

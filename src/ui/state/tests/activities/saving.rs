@@ -255,6 +255,8 @@ fn leaving_an_unsaved_what_if_for_another_step_gives_a_warning() {
     let mut tab = Tab::open(QUESTION);
     tab.storage.leave_room(0);
     type_line(&mut tab, "SET x 1");
+    tab.reload();
+    assert!(tab.model.has_unsaved_work());
     tab.click_link("#lesson=02-leader-election");
     assert!(notice(&tab).contains("couldn't store “Leader election, step 3”"), "{}", notice(&tab));
 }
