@@ -319,7 +319,8 @@ fn build_step_run(learning: &LessonState) -> Result<StagedRun, String> {
 
 fn open_staged_run(model: &mut Model, staged: &StagedRun) -> Result<(), String> {
     let player = Player::open(staged.recording.clone()).map_err(|refused| refused.to_string())?;
-    // A lesson loads after its link was read. A report about that link, or about the run that was left, must outlast that.
+    // A lesson loads after its link was read. A report about that link, or about the run that was left, must
+    // outlast the loading.
     let report =
         model.notice.take().filter(|it| model.unknown_lock.is_some() || autosave::is_about_unsaved_run(it));
     let replaced_what_if = autosave::warn_if_unsaved(model, &model.runs.name);
