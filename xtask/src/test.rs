@@ -191,10 +191,8 @@ fn test_journeys(sections: &mut Sections, browser: &Browser, tiers: &Tiers, is_o
     }
     let mut third = journeys::in_chromium(browser, RELEASE_FOLDER)?;
     third.args(IN_THIRD);
-    if tiers.all {
-        for journeys in [&mut first, &mut second, &mut third] {
-            journeys.env("RAFTARIUM_LONG_RUNS", "1");
-        }
+    for journeys in [&mut first, &mut second, &mut third] {
+        journeys.env(if tiers.all { "RAFTARIUM_LONG_RUNS" } else { "RAFTARIUM_FEWER_FRAMES" }, "1");
     }
     let others = other_browser_commands(sections, tiers)?;
 

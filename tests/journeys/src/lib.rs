@@ -6,6 +6,7 @@
 //! `cargo xtask test --browser` builds the page and runs the journeys. To run only them, install Chromium and
 //! chromedriver, then run `cargo xtask build` and `cargo test -p journeys`.
 
+mod clock;
 mod devtools;
 mod driver;
 mod file_sizes;

@@ -73,6 +73,9 @@ impl Page {
         page.set_viewport(1440, 900).await;
         // In a shared browser, the previous journey's page may have logged errors until its window was closed.
         page.console_errors().await;
+        if std::env::var_os("RAFTARIUM_FEWER_FRAMES").is_some() {
+            page.draw_fewer_frames().await;
+        }
         page.navigate(address).await;
         (driver, page)
     }

@@ -33,20 +33,16 @@ impl Visitor {
         }
     }
 
-    /// Presses a message of this kind, as soon as it has left its sender.
+    /// Presses a message of this kind, as soon as it has left its sender. Hold the time before the message is sent, or
+    /// it may have arrived by now.
     async fn press_message(&self, kind: &str, from: &str, to: &str) {
         self.presses.fetch_add(1, Ordering::Relaxed);
         let message = format!(
             "document.querySelector('.message[data-kind={kind}][data-from={from}][data-to={to}] .form')"
         );
-        let is_clear = format!(
-            "const e = {message}; if (!e) return false; const b = e.getBoundingClientRect();
-             return document.elementFromPoint(b.x + b.width / 2, b.y + b.height / 2)?.closest('.message') === e.closest('.message')"
-        );
-        self.page
-            .wait_for(&message, async |page| page.eval::<bool>(&is_clear, vec![]).await.then_some(()))
-            .await;
+        self.page.hold_time_when(&format!("{IS_UNCOVERED}({message})")).await;
         self.click(&message).await;
+        self.page.release_time().await;
         self.page
             .wait_for("its menu", async |page| (page.count(".press-menu").await == 1).then_some(()))
             .await;
@@ -87,6 +83,10 @@ const FIND_BUTTON: &str = "(name => [...document.querySelectorAll('.tool button,
     ...document.querySelectorAll('button')].find(e => e.checkVisibility({ visibilityProperty: true }) && !e.disabled
         && [e.ariaLabel, e.innerText.trim(), e.querySelector('b')?.innerText.trim()].includes(name)))";
 
+/// A JavaScript function that tells whether a press on this part of a message would hit that message.
+const IS_UNCOVERED: &str = "(e => { if (!e) return false; const b = e.getBoundingClientRect();
+    return document.elementFromPoint(b.x + b.width / 2, b.y + b.height / 2)?.closest('.message') === e.closest('.message') })";
+
 #[test]
 fn two_candidates_at_once_take_five_presses() {
     journey("two candidates", async |page: Page| {
@@ -122,6 +122,7 @@ fn a_leader_that_crashes_after_reaching_one_follower_takes_seven_presses() {
 fn a_late_vote_request_takes_nine_presses() {
     journey("a late vote request", async |page: Page| {
         let visitor = Visitor::arrive(page).await;
+        visitor.page.hold_time().await;
         visitor.press(&["S2", "Time out"]).await;
         visitor.press_message("RequestVote", "S2", "S4").await;
         visitor.press(&["Hold", "Play"]).await;
@@ -129,12 +130,10 @@ fn a_late_vote_request_takes_nine_presses() {
         visitor.see_entries("S3", 2).await;
         visitor.press(&["S3", "Time out"]).await;
         visitor.see("S4", "follower", 3).await;
+        visitor.page.hold_time().await;
         visitor.press(&["1 message is held", "Undo: 1 message is held"]).await;
         let refusal = ".message[data-kind=RequestVoteReply][data-from=S4][data-to=S2]";
-        visitor
-            .page
-            .wait_for("the answer", async |page| (page.count(refusal).await == 1).then_some(()))
-            .await;
+        visitor.page.hold_time_when(&format!("document.querySelector('{refusal}')")).await;
         visitor.see("S4", "follower", 3).await;
         assert_eq!(visitor.count(), 9);
     });
@@ -144,8 +143,9 @@ fn a_late_vote_request_takes_nine_presses() {
 fn a_lost_reply_takes_four_presses() {
     journey("a lost reply", async |page: Page| {
         let visitor = Visitor::arrive(page).await;
+        visitor.page.hold_time().await;
         visitor.press(&["Write x = 1"]).await;
-        visitor.see_entries("S3", 2).await;
+        visitor.page.hold_time_when("document.querySelector(`[data-entry='S3:2']`)").await;
         visitor.press_message("AppendEntriesReply", "S3", "S1").await;
         visitor.press(&["Drop"]).await;
         visitor.page.wait_for_text("drop m").await;
