@@ -14,6 +14,7 @@ use crate::raft::Time;
 use crate::sim::statement::Statement;
 use crate::ui::base::clock;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::compare_runs::OtherRun;
 use crate::ui::state::model::console::line::LineContent;
 use crate::ui::state::run::autosave;
 use crate::ui::state::run::branches::undo::{load_state, redo, undo};
@@ -56,12 +57,28 @@ pub fn fork(model: &mut Model, statement: &Statement) -> String {
     }
     let from = model.branches.parent_for(open, model.player.recording(), model.now);
     let old = model.branches.name().to_string();
-    let id = model.branches.all.iter().map(|branch| branch.id).max().unwrap_or(0) + 1;
+    let id = find_free_id(model);
     let name = unique_name(model.branches.all.iter(), &statement.to_string());
     let new = branch(&before, id, name, Some((from, model.now)));
     Rc::make_mut(&mut model.branches.all).push(new);
     model.branches.open = id;
     old
+}
+
+/// Returns the id for a new branch. A deleted branch's id stays taken while an item of the lecture names it.
+fn find_free_id(model: &Model) -> u32 {
+    let items = model.lecture.items.iter().filter(|item| item.run_name() == Some(&model.runs.name));
+    let mut taken: Vec<u32> = model.branches.all.iter().map(|branch| branch.id).collect();
+    let mut id = taken.iter().copied().max().unwrap_or(0);
+    for item in items {
+        if let OtherRun::Branches(one, other) = OtherRun::from_change(&item.change) {
+            taken.extend([one, other]);
+        }
+    }
+    while taken.contains(&id) {
+        id = id.wrapping_add(1);
+    }
+    id
 }
 
 /// Stores `state` in the branch that is being closed.

@@ -4,6 +4,7 @@ use super::*;
 use crate::recording::Recording;
 use crate::recording::link::Link;
 use crate::sim::statement::Setup;
+use crate::ui::state::model::lecture::item::Item;
 use crate::ui::state::model::time::playback::Pace;
 use crate::ui::state::run::branches::BranchMsg;
 use crate::ui::state::run::compare_runs::CompareMsg;
@@ -344,4 +345,16 @@ fn run_can_be_compared_with_a_restored_rule_or_another_setting() {
         let mended = line.starts_with("mend");
         assert_eq!(beside.modified.clone().map(|mark| mark.is_some()), [true, !mended], "{line}");
     }
+}
+
+#[test]
+fn a_new_branch_does_not_take_a_deleted_ones_place_in_the_lecture() {
+    let (mut model, _) = model_with_two_branches();
+    let compare = |name: &str, change: &str| Item { change: change.into(), ..Item::of_run(name) };
+    model.lecture.items = vec![compare(&model.runs.name, "branches 0 1"), compare("other", "branches 0 2")];
+    let (_, forked_at) = model.branches.get(1).unwrap().left.unwrap();
+    fork(&mut model, BranchMsg::Open(0));
+    fork(&mut model, BranchMsg::Delete(1));
+    pause_at(&mut model, forked_at, 3);
+    assert_eq!((model.branches.open, model.branches.name()), (2, "pause S3"));
 }
