@@ -245,8 +245,9 @@ fn play_typed(take: &mut Take, mut line: Line, text: &str) -> Result<Micros, Str
     let start = line.at;
     let pasted = paste::read(command::without_slash(text)).map_err(|it| describe(Mistake::from(it)))?;
     for text in pasted.lines.iter().map(|line| &line.text) {
-        let parsed = command::parse(take.cluster(), text);
-        for typed in parsed.map_err(|error| describe(mistakes::of_syntax(take.cluster(), text, &error)))? {
+        let parsed = command::parse(take.cluster(), text)
+            .map_err(|error| describe(mistakes::of_syntax_without_help(take.cluster(), text, &error)))?;
+        for typed in parsed {
             match typed {
                 script::Line::Act(statement) => play_action(take, Line { statement, ..line.clone() }, text)?,
                 script::Line::Run(span) if span <= Micros::millis(1_000 * MAX_INSERTED_SECONDS) => {

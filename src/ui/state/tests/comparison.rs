@@ -278,6 +278,8 @@ fn an_action_that_both_runs_refuse_changes_nothing() {
     for (line, reason) in [
         ("start S1", "Nothing changed: S1"),
         ("kil S1", "kill"),
+        ("frobnicate", "`frobnicate` isn't known here."),
+        ("break frobnicate", "`frobnicate` isn't known here."),
         ("run 1s", "only commands that change"),
         ("# kill S1", "only commands that change"),
         ("set prevote=on", "Locked"),
@@ -285,6 +287,7 @@ fn an_action_that_both_runs_refuse_changes_nothing() {
         submit(&mut model, line);
         let both = shown(&model);
         assert!(both.what_if.is_none() && both.refusal.contains(reason), "{line}: {}", both.refusal);
+        assert!(!both.refusal.contains("help"), "this field refuses `help`: {}", both.refusal);
     }
     update(&mut model, NEXT);
     assert_eq!((shown(&model).told[0].as_str(), shown(&model).refusal.as_str()), ("b", ""));

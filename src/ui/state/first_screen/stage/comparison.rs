@@ -72,7 +72,7 @@ fn read(cluster: &Cluster, locks: Locks, lines: &str) -> Order {
     let mut statements = Vec::new();
     for text in lines.lines().map(command::without_slash) {
         let parsed = command::parse(cluster, text)
-            .map_err(|error| describe(mistakes::of_syntax(cluster, text, &error)))?;
+            .map_err(|error| describe(mistakes::of_syntax_without_help(cluster, text, &error)))?;
         for line in parsed {
             let Line::Act(mut statement) = line else { return Err(only_actions()) };
             if matches!(statement, Statement::Note(_) | Statement::Real(_)) {

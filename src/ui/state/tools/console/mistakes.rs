@@ -43,10 +43,25 @@ pub(crate) fn of_syntax(cluster: &Cluster, line: &str, error: &LineError) -> Mis
     }
 }
 
+/// Like [`of_syntax`], for a field that doesn't take `help`, and so must not recommend it.
+pub(crate) fn of_syntax_without_help(cluster: &Cluster, line: &str, error: &LineError) -> Mistake {
+    let mut mistake = of_syntax(cluster, line, error);
+    let has_list = matches!(error.cause, Cause::Unknown { what, .. } if !matches!(what, Vocabulary::Other));
+    if has_list && mistake.reason == describe(line, error) {
+        mistake.reason = phrase!("mistake.unknown.other", word = quote_word(line, error)).to_string();
+    }
+    mistake
+}
+
+/// Returns the word at fault, shortened if it is long.
+fn quote_word(line: &str, error: &LineError) -> String {
+    let word: String = line.chars().skip(error.column - 1).take(error.length).collect();
+    text::cut(&word, MAX_WORD_LETTERS)
+}
+
 /// Says what is wrong with a line.
 fn describe(line: &str, error: &LineError) -> String {
-    let word: String = line.chars().skip(error.column - 1).take(error.length).collect();
-    let word = text::cut(&word, MAX_WORD_LETTERS);
+    let word = quote_word(line, error);
     let what = match error.cause {
         Cause::Unknown { what: Vocabulary::Other, meant: None } | Cause::Synonym | Cause::Other => {
             return error.message.clone();
