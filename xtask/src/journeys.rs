@@ -15,7 +15,18 @@ pub const RELEASE_FOLDER: &str = "target/given";
 pub const AXE: &str = "axe::";
 
 /// Journeys that need Chromium's DevTools (axe, screen sizes, touch, dragging, throttling, languages) or only count bytes or words.
-const NOT_IN_FIREFOX: [&str; 16] = [
+const NOT_IN_FIREFOX: [&str; 27] = [
+    "demos::a_playlist_arrives",
+    "first_visit::on_a_phone",
+    "frame::",
+    "history::what_is_drawn",
+    "inside::a_projector",
+    "phone_lessons::",
+    "pictures::librsvg",
+    "screen_reader::the_history",
+    "story::a_comparison",
+    "story::a_press",
+    "what_if::",
     "demos::a_story",
     "deployment::",
     "classroom::",

@@ -3,11 +3,16 @@
 use fantoccini::wd::WebDriverCompatibleCommand;
 use serde_json::{Value, json};
 
+use crate::driver::Browser;
 use crate::page::Page;
 
 impl Page {
     /// Runs a DevTools command and returns its result.
     pub async fn devtools(&self, command: &str, parameters: Value) -> Value {
+        assert!(
+            Browser::from_environment() == Browser::Chromium,
+            "only Chromium knows {command}: add this journey to NOT_IN_FIREFOX in xtask/src/journeys.rs"
+        );
         let asked = DevTools(json!({ "cmd": command, "params": parameters }));
         let answer = self.client().issue_cmd(asked).await;
         answer.unwrap_or_else(|error| panic!("{command}: {error}"))

@@ -17,6 +17,7 @@ async fn wait_for_selector(page: &Page, selector: &str) {
 fn a_wrong_vote_by_keyboard_elects_two_leaders_and_is_remembered() {
     journey("be a server", async |page: Page| {
         let here = page.address().await;
+        page.navigate("about:blank").await;
         page.navigate(&format!("{here}{SECOND_VOTE}")).await;
         page.wait_until("document.activeElement.textContent === 'Do you vote for S1?'").await;
         page.press_key("Tab").await;

@@ -21,6 +21,8 @@ type Label = (String, f64, f64, f64, f64);
 async fn open_split_vote(page: &Page, query: &str) {
     let address = page.address().await;
     let script: String = page.eval("return encodeURIComponent(arguments[0])", vec![json!(SPLIT_VOTE)]).await;
+    // Firefox's driver doesn't wait for the new page if only the query changes.
+    page.navigate("about:blank").await;
     page.navigate(&format!(
         "{}?view=history{query}#script={script}",
         address.split(['?', '#']).next().unwrap()

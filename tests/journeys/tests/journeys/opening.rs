@@ -25,8 +25,9 @@ const TIME: &str = "return Number(document.querySelector('[data-time]')?.dataset
 
 /// Returns whether the veil that dims the future in the History begins at the playhead.
 const MEETS_AT_PLAYHEAD: &str =
-    "const left = name => document.querySelector(name)?.getBoundingClientRect().left;
-    return Math.abs(left('.history .playhead') - left('.history-veil')) < 2;";
+    "const [line, veil] = ['.history .playhead', '.history-veil'].map(it => document.querySelector(it)?.getBoundingClientRect());
+    // In Firefox, a line's box has room for its stroke on both sides.
+    return Math.abs((line?.left + line?.right) / 2 - veil?.left) < 2;";
 
 #[test]
 fn a_run_resumes_where_it_was_left() {
