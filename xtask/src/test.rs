@@ -11,9 +11,9 @@ use crate::sections::Sections;
 use crate::{installed, page, tools};
 
 /// The journeys of the second and the third Chromium. The first runs all others, and all three take about equally long.
-const IN_SECOND: [&str; 7] =
-    [AXE, "classroom::", "first_visit::", "hostile::", "ring::", "screens::", "stage::"];
-const IN_THIRD: [&str; 4] = ["deployment::", "frame::", "touch::", "what_if::"];
+const IN_SECOND: [&str; 6] = [AXE, "classroom::", "first_visit::", "ring::", "screens::", "stage::"];
+const IN_THIRD: [&str; 7] =
+    ["deployment::", "frame::", "hostile::", "keyboard::", "navigation::", "touch::", "what_if::"];
 
 /// The tiers to run.
 #[derive(Debug, PartialEq, Eq)]
