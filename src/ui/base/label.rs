@@ -1,10 +1,10 @@
 //! Short labels for commands and log entries, as they appear on messages and in log cells.
 
 use crate::raft::log::Payload;
-use crate::store::{self, Bytes, Command, shown};
+use crate::store::{self, Command, shown};
 use crate::story::log::name_members;
 
-const MAX_LETTERS: usize = 18;
+const MAX_LETTERS: usize = 24;
 
 /// Returns the label of an entry: `x = 1`, `S1–3 → S3–5`, or `∅` for a no-op.
 pub fn entry_label(payload: &Payload) -> String {
@@ -20,28 +20,10 @@ pub fn entry_label(payload: &Payload) -> String {
 
 /// Returns `x = 1` for a write. Other commands appear in their short form, or as typed if that form is cut off.
 pub fn command_label(command: &Command) -> String {
-    label_within(command, MAX_LETTERS, &[])
-}
-
-/// Like [`command_label`], without spaces around the equals sign, and in at most this many letters. A shortened key
-/// stays different from `keys`.
-pub(crate) fn compact_label(command: &Command, letters: usize, keys: &[Bytes]) -> String {
-    match matches!(command, Command::Set { .. }) {
-        true => compact(&label_within(command, letters + "  ".len(), keys)),
-        false => label_within(command, letters, keys),
-    }
-}
-
-fn label_within(command: &Command, letters: usize, keys: &[Bytes]) -> String {
-    if let Command::Set { .. } = command {
-        return shown::label(command, letters, keys);
-    }
     let short = command.short();
-    if !short.ends_with('…') && shown::is_as_stored(&short) {
-        short
-    } else {
-        shown::short_command(command, letters, keys)
-    }
+    let has_short_form =
+        !matches!(command, Command::Set { .. }) && !short.ends_with('…') && shown::is_as_stored(&short);
+    if has_short_form { short } else { shown::label(command, MAX_LETTERS, &[]) }
 }
 
 /// Removes the spaces from `x = 1`.

@@ -79,6 +79,8 @@ pub const CHECK: &str = "M-5.5 .5L-1.8 4.5L5.5-5";
 pub const CROSS: &str = "M-4.5-4.5L4.5 4.5M4.5-4.5L-4.5 4.5";
 /// Path data of a crown, 18 by 13, with the origin at its bottom centre.
 pub const CROWN: &str = "M-9 0V-11L-4-6L0-13L4-6L9-11V0Z";
+/// Path data of the flag that marks the beginning of a term, 10 by 13, around the origin. Its pole needs a stroke.
+pub(crate) const FLAG: &str = "M-4 6.5V-6.5L6-3L-4 .5";
 /// Path data of a receipt: a slip of paper with a torn edge and two lines, 12 by 16, around the origin.
 pub(crate) const RECEIPT: &str = "M-6-8H6V8L3 5.5L0 8L-3 5.5L-6 8ZM-3.5-5V-3.2H3.5V-5ZM-3.5-1V.8H3.5V-1Z";
 

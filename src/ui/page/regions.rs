@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::story::log::Purpose;
 use crate::story::{self, Action};
 use crate::ui::base::moment::Moment;
 use crate::ui::page::App;
@@ -18,7 +19,7 @@ use crate::ui::state::time::notes;
 use crate::ui::view::action_buttons::{self, ActionButtons, Seat};
 use crate::ui::view::caption::Caption;
 use crate::ui::view::header::is_modified;
-use crate::ui::view::logs::{self, Logs, LogsWithTerms};
+use crate::ui::view::logs::{self, LogsForPurpose};
 use crate::ui::view::ring::{FreePlay, Ring};
 use crate::ui::view::stage::{data, field, mark_pointed_key, menu};
 use crate::ui::view::{self, notice};
@@ -241,6 +242,16 @@ impl App {
             quiz,
             send: self.send.clone(),
         };
+        let has_terms = lesson::subject::of(model).has_terms
+            || model.activity().is_mistake()
+            || notes::are_told(model) && is_modified(&model.frame.cluster);
+        let purpose = if has_terms || model.learning.step().is_some() || notes::are_told(model) {
+            Purpose::Explanation
+        } else if model.screen.present {
+            Purpose::Presentation
+        } else {
+            Purpose::Play
+        };
         match model.layout().picture {
             _ if model.comparison_shown().is_some() => Html::default(),
             Picture::Puzzle => Html::default(),
@@ -248,7 +259,7 @@ impl App {
             Picture::Ring | Picture::Logs => html! {
                 <div class="logs" onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
                     if lesson::subject::folds_logs(&model.learning) { { view::lesson::folded_logs::view(&model.frame.cluster, &self.send) } }
-                    if lesson::subject::of(model).has_terms || model.activity().is_mistake() || notes::are_told(model) && is_modified(&model.frame.cluster) { <LogsWithTerms ..logs /> } else { <Logs ..logs /> }
+                    <LogsForPurpose {logs} {purpose} {has_terms} />
                 </div>
             },
         }

@@ -12,6 +12,7 @@ use crate::diagram::{Sheet, Style};
 use crate::raft::Time;
 use crate::recording::Player;
 use crate::sim::statement::Statement;
+use crate::story::log::Purpose;
 use crate::story::tallies::Tallies;
 use crate::ui::base::clock;
 use crate::ui::base::direction::Direction;
@@ -26,7 +27,7 @@ use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::run::compare_runs::{CompareMsg, HISTORY_SIZE, RunComparison};
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::sentence;
-use crate::ui::view::logs::LogsWithTerms;
+use crate::ui::view::logs::{self, LogsForPurpose};
 use crate::ui::view::ring::Ring;
 use crate::ui::view::transport::reels::Clock;
 use crate::words::language::current::has_paper_words;
@@ -118,12 +119,18 @@ fn ring_and_logs(beside: &RunComparison, side: usize, send: &Callback<Msg>) -> H
     let frame = player.frame();
     let tallies = Rc::new(Tallies::of(&frame.cluster, player.events()));
     let plain = !has_paper_words();
+    let logs = yew::props!(logs::Props {
+        moment: Moment(frame.clone()),
+        selection: None,
+        plain,
+        send: Callback::noop()
+    });
     html! {
         <>
             <div class="cluster">
                 <Ring frame={frame.clone()} now={player.now()} {selection} {select} {say} present=true {plain} {playing} {tallies} />
             </div>
-            <div class="logs" inert=true><LogsWithTerms moment={Moment(frame)} selection={None} {plain} send={Callback::noop()} /></div>
+            <div class="logs" inert=true><LogsForPurpose {logs} purpose={Purpose::Explanation} has_terms=true /></div>
         </>
     }
 }

@@ -22,7 +22,7 @@ use crate::ui::draw::glyph::timer::timer;
 use crate::ui::draw::glyph::votes::Votes;
 use crate::ui::state::tools::picture::cells::{Stored, Table, VisibleColumns};
 use crate::ui::view::diagram::raw_svg;
-use crate::ui::view::logs::row::{POINTERS, hollow_crown};
+use crate::ui::view::logs::row::{POINTERS, flag};
 use crate::ui::view::ring::regions::draw_delay;
 use crate::words;
 use crate::words::language::phrase;
@@ -169,7 +169,7 @@ fn items(topic: Topic, plain: bool) -> Vec<(Html, &'static str)> {
         ],
         Topic::Noop => {
             vec![(
-                html! { <span class="entry committed">{ hollow_crown() }</span> },
+                html! { <span class="entry committed">{ flag() }</span> },
                 phrase!("legend.leaders_first").text(),
             )]
         }

@@ -160,7 +160,7 @@ fn message_sample(case: &Case) -> Option<Html> {
         <g class={classes!("message-mark", hue_of(&packet))} data-message={packet.id.to_string()} data-kind={packet.kind()}>
             <g transform={svg_translate(Point { x: 48.0, y: 30.0 })}>
                 { if case.name == "tail" { html! { <path class="tail" d="M-44 0H0" stroke-width="3" /> } } else { Html::default() } }
-                { if case.name == "lost" { lost(&Form::of(&packet, &[], &[]), true) } else { shape(&packet) } }{ more }
+                { if case.name == "lost" { lost(&Form::of(&packet, &[]), true) } else { shape(&packet) } }{ more }
             </g>
         </g>
     };

@@ -43,7 +43,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::check::Invariant;
-use crate::facts::{Activity, Regions, list_activities, list_long_keys};
+use crate::facts::{Activity, Regions, list_activities};
 use crate::raft::note::{CommittedBy, Note};
 use crate::raft::{Micros, ServerId, Time};
 use crate::recording::Frame;
@@ -234,7 +234,7 @@ pub fn Ring(props: &Props) -> Html {
     let picture = html! {
         <Picture scene={scene.clone()} plan={plan.clone()} now={props.now} still={props.still} blink={props.blink} selection={props.selection}
             lost={list_shown_losses(props, &tallies)} latest={event.map(|event| event.at)} pulse={event.and_then(pulse_target)} groups={(*groups).clone()}
-            scenery={scenery.clone()} {wording} {calls} {labels} {answers} keys={list_long_keys(&props.frame.cluster)} misled={find_misled(&props.frame)} carried={drag.and_then(|drag| drag.dragged_message())}
+            scenery={scenery.clone()} {wording} {calls} {labels} {answers} misled={find_misled(&props.frame)} carried={drag.and_then(|drag| drag.dragged_message())}
             pulled={drag.and_then(|drag| drag.dragged_server())}
             {stroke} {label_boxes} playing={props.playing}
             zones={touch.zones.clone()} hint={drag.and_then(|drag| Some((drag.at(), drag.hint(&stage)?)))}>

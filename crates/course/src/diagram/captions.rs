@@ -6,7 +6,7 @@ use super::old_logs::{OldLogs, name_entry};
 use super::step::Step;
 use super::style::{Level, Style};
 use crate::check::invariants::Violation;
-use crate::facts::{Reply, is_removed, is_repeat, list_long_keys, log_of};
+use crate::facts::{Reply, is_removed, is_repeat, log_of};
 use crate::raft::log::Payload;
 use crate::raft::message::Message;
 use crate::raft::note::{CommittedBy, Denial, Note};
@@ -201,8 +201,7 @@ impl Writer<'_> {
                 Claim::Leadership(id, LeadershipClaim::Redirects { leader })
             }
             EventDetail::Invoked { client, command, .. } if step.calls.contains(&(*client, true)) => {
-                let other_keys = list_long_keys(self.cluster);
-                Claim::Run(RunClaim::Invoked { client: *client, command: command.clone(), other_keys })
+                Claim::Run(RunClaim::Invoked { client: *client, command: command.clone() })
             }
             EventDetail::Closed { client, sequence, asked, outcome }
                 if step.calls.contains(&(*client, false)) =>

@@ -11,8 +11,8 @@ use crate::raft::note::{Denial, Refusal, SteppedDown};
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::event::Outcome;
 use crate::sim::statement::{ClientId, Party, Statement};
-use crate::store::shown::{self, cut};
-use crate::store::{Bytes, Command};
+use crate::store::Command;
+use crate::store::shown::{self, abridge_to};
 use crate::story::tallies::{Ballot, Delivery};
 use crate::words::language::{Phrase, phrase, scenario_text, translate};
 
@@ -41,8 +41,6 @@ pub(super) enum RunClaim {
     Invoked {
         client: ClientId,
         command: Command,
-        /// The keys of earlier calls, from which a shortened key must differ.
-        other_keys: Vec<Bytes>,
     },
     Closed {
         client: ClientId,
@@ -164,7 +162,7 @@ fn name_broadcast(style: Style, paper: &str, everyday: Phrase) -> Wording {
 
 /// Lists servers, as in `S1, S3`.
 pub(super) fn list_servers(ids: &[ServerId]) -> String {
-    cut(&ids.iter().map(ServerId::to_string).collect::<Vec<_>>().join(", "), MAX_LETTERS)
+    abridge_to(&ids.iter().map(ServerId::to_string).collect::<Vec<_>>().join(", "), MAX_LETTERS)
 }
 
 impl Claim {
@@ -213,22 +211,21 @@ impl RunClaim {
                 let name = phrase!("diagram.broken", what = translate(invariant.name()));
                 (
                     Tone::Alarm,
-                    vec![name.to_string(), cut(&translate(invariant.text()), MAX_GUARANTEE_LETTERS)],
+                    vec![name.to_string(), abridge_to(&translate(invariant.text()), MAX_GUARANTEE_LETTERS)],
                 )
             }
             Self::Executed(statement) if let Statement::Note(text) = &**statement => {
                 (Tone::Boxed, Vec::from_iter(shorten_note(scenario_text(text))))
             }
-            Self::Executed(statement) => one_line(Tone::Plain, cut(&statement.to_string(), MAX_LETTERS)),
+            Self::Executed(statement) => {
+                one_line(Tone::Plain, abridge_to(&statement.to_string(), MAX_LETTERS))
+            }
             Self::Healed => one_line(Tone::Strong, phrase!("diagram.healed")),
             Self::Cut(cuts) => one_line(Tone::Strong, cuts.describe()),
-            Self::Invoked { client, command, other_keys } => {
-                let name = format!("{client}: ");
-                one_line(
-                    Tone::Strong,
-                    format!("{name}{}", shown::short_command(command, MAX_LETTERS - name.len(), other_keys)),
-                )
-            }
+            Self::Invoked { client, command } => one_line(
+                Tone::Strong,
+                abridge_to(&format!("{client}: {}", shown::command(command)), MAX_LETTERS),
+            ),
             Self::StopsWaiting(client) => {
                 one_line(Tone::Plain, format!("{client}: {}", phrase!("call.timed_out")))
             }
@@ -239,7 +236,7 @@ impl RunClaim {
                     Outcome::Busy => phrase!("tag.busy").to_string(),
                     Outcome::Unknown => phrase!("diagram.unknown").to_string(),
                 };
-                one_line(Tone::Plain, cut(&format!("{client}: {result}"), MAX_LETTERS))
+                one_line(Tone::Plain, abridge_to(&format!("{client}: {result}"), MAX_LETTERS))
             }
         }
     }

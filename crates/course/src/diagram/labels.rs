@@ -5,6 +5,7 @@ use super::claim::{Claim, LeadershipClaim};
 use super::figure::{Area, Caption, Figure, Label, Line, Tone};
 use super::step::Step;
 use crate::sim::statement::Party;
+use crate::store::shown::abridge;
 use crate::story::typeface::text_width;
 
 pub(super) const FONT: i32 = 13;
@@ -35,15 +36,16 @@ pub(super) fn small_width_of(text: &str) -> i32 {
     text_width(text) as i32 * 12 / 100
 }
 
-/// Cuts a text off with `…` where it gets wider than `width`.
+/// Leaves out the words of a text that make it wider than `width`. Empty if none is left.
 pub(super) fn shorten(text: &str, width: i32) -> String {
-    let ends = text.char_indices().map(|(at, _)| format!("{}…", &text[..at]));
-    let cut = || ends.take_while(|words| width_of(words) <= width).last().unwrap_or_default();
-    if width_of(text) <= width { text.into() } else { cut() }
+    abridge(text, &|words| width_of(words) <= width).unwrap_or_default()
 }
 
-/// Breaks a text into lines of at most this width, at spaces where possible.
+/// Breaks a text into lines of at most this width, at spaces where possible. A word that no line has room for is left out.
 pub(super) fn wrap(text: &str, width: i32) -> Vec<String> {
+    let is_too_long = |word: &str| shorten(word, width).is_empty() && !word.is_empty();
+    let text =
+        Vec::from_iter(text.split(' ').map(|word| if is_too_long(word) { "…" } else { word })).join(" ");
     let mut lines = vec![String::new()];
     for letter in text.chars() {
         let line = lines.last_mut().expect("there is one");

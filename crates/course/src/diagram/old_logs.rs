@@ -7,7 +7,12 @@ use crate::facts::log_of;
 use crate::raft::log::Log;
 use crate::raft::{Index, ServerId};
 use crate::sim::cluster::Cluster;
+use crate::store::shown::abridge;
 use crate::story::log::{Label, entry_label};
+use crate::words::count_letters;
+
+/// The number of characters of an entry's name.
+const MAX_NAME_LETTERS: usize = 24;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct OldLogs {
@@ -43,10 +48,10 @@ impl OldLogs {
     }
 }
 
-/// Returns what is written on an entry; `None` if it has no words, like a leader's empty entry.
+/// Returns what is written on an entry; `None` if it has no words, like a leader's empty entry, or if none fit.
 pub(super) fn name_entry(cluster: &Cluster, log: &Log, index: Index, style: Style) -> Option<String> {
     match entry_label(cluster, log, index, style.has_paper_words) {
-        Label::Words(words) => Some(words),
-        Label::Blank | Label::Crown => None,
+        Label::Words(words) => abridge(&words, &|words| count_letters(words) <= MAX_NAME_LETTERS),
+        Label::Blank | Label::Flag => None,
     }
 }

@@ -8,11 +8,13 @@ mod legend;
 mod logs;
 mod notes;
 mod shapes;
+mod spans;
 
 pub use layers::Layers;
 pub use legend::{draw_key, list_key};
 pub use logs::{Holdings, LogRoom, MIN_ENTRY_WIDTH};
 pub use shapes::{Paint, escape};
+pub use spans::Ruler;
 
 use super::export::Drawing;
 use super::figure::Figure;

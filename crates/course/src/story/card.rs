@@ -181,14 +181,14 @@ impl Situation<'_> {
             .is_some_and(|state| clock.simulation_time(state.led_since) > self.since)
     }
 
-    /// Returns whether the user's action has brought the run's second leader, and so its first change of term and crown.
+    /// Returns whether the user's action has brought the run's second leader, and so its first change of term and flag.
     fn has_second_leader(&self) -> bool {
         let leader = self.settled_leader().filter(|leader| self.is_elected_since(*leader));
         leader.and_then(|id| running_server(self.cluster, id)).is_some_and(|server| {
             let mut earlier = server.log.iter().rev().map(|(_, entry)| entry.term).take(MAX_READ_ENTRIES);
             let previous = earlier.find(|term| *term < server.current_term);
-            let has_crown = self.cluster.settings.server.noop;
-            has_crown && previous.is_some() && previous == server.log.term(Index(1))
+            let has_flag = self.cluster.settings.server.noop;
+            has_flag && previous.is_some() && previous == server.log.term(Index(1))
         })
     }
 

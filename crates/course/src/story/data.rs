@@ -414,25 +414,20 @@ fn time_left(cluster: &Cluster, record: &StoredRecord, store: &Store) -> Option<
 pub(super) fn describe_snapshot(machine: &Machine) -> String {
     const MAX_DECODED_BYTES: usize = 1_000;
     const MAX_NAMED_KEYS: usize = 3;
-    const MAX_NAME_LETTERS: usize = 10;
+    const MAX_LETTERS: usize = 40;
     let snapshot = machine.host.as_ref().map_or(&machine.disk.durable.snapshot, |host| &host.server.snapshot);
     let Some(data) = snapshot.as_ref().map(|it| &it.data) else { return String::new() };
     if data.len() > MAX_DECODED_BYTES {
         return format!("{} kB", data.len() / 1_000);
     }
     let store = Store::from_snapshot(data).unwrap_or_default();
-    let keys: Vec<Bytes> = store.all_stored().take(MAX_NAMED_KEYS).map(|(key, _)| key.to_vec()).collect();
     let mut records = store.all_stored();
     let mut parts = Vec::new();
     for (key, record) in records.by_ref().take(MAX_NAMED_KEYS) {
-        parts.push(format!(
-            "{} = {}",
-            shown::key(key, MAX_NAME_LETTERS, &keys),
-            print(&record.value, MAX_NAME_LETTERS)
-        ));
+        parts.push(format!("{} = {}", shown::whole(key), print(&record.value, MAX_LETTERS)));
     }
     parts.extend(records.next().map(|_| "…".into()));
-    parts.join(", ")
+    shown::abridge(&parts.join(", "), &|words| words.chars().count() <= MAX_LETTERS).unwrap_or_default()
 }
 
 /// Prints the beginning of a value, without reading the rest.

@@ -2,9 +2,15 @@
 //! saved, and what the last entry waits for.
 
 mod columns;
+mod detail;
+mod faces;
 mod labels;
 mod lost;
 mod outline;
+mod past;
+mod search;
+#[cfg(test)]
+mod tests;
 
 use super::data::describe_snapshot;
 use super::outsiders::outsider_label;
@@ -19,46 +25,69 @@ use crate::raft::server::Role;
 use crate::raft::{Index, ServerId, Term};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
-use crate::store::{Bytes, shown};
 use crate::words;
 use crate::words::language::{Phrase, phrase};
 
-pub use columns::{Column, SNAPSHOT_LETTERS};
+pub use columns::{Column, name_range};
+pub use detail::Detail;
+pub use faces::Face;
+use faces::Variant;
 pub(crate) use labels::label as entry_label;
 pub use labels::{Label, key_name, label_changes, name_members};
 pub(super) use labels::{command_label, name_servers};
 pub use lost::LostCell;
+pub use past::{Band, Fill, Span};
 
 /// The characters that a row keeps free for its server's name, for the name with a role, and for the receipt.
 const NAME_LETTERS: usize = 5;
 const MIN_ROLE_LETTERS: usize = 12;
 const RECEIPT_LETTERS: usize = 2;
-/// The width from which the roles stay when entries drop their commands, in characters.
-const MIN_LETTERS_WITH_ROLES: usize = 58;
+/// The widths of the columns of nextIndex and matchIndex, in characters. The first heading reaches over the receipts.
+#[doc(hidden)] // internal
+pub const NUMBER_LETTERS: [usize; 2] = [3, 6];
+/// The highest index that has room above each box. Of longer indexes, every second one is written.
+const MAX_NARROW_INDEX: u64 = 999;
 /// From this number of servers on, equal logs always share a row.
 const MIN_GROUPED_SERVERS: usize = 10;
-/// The number of entries, back from the last one in sight, among which repeated requests are marked.
+/// The number of entries, back from the newest or from the focus, among which repeated requests are marked.
 const MAX_SEARCHED_REPEATS: u64 = 24;
 
-/// The visible part of all logs.
-#[derive(Clone, Debug, PartialEq)]
+/// All logs, fitted into a room.
+///
+/// The columns hold every index from 1 to the highest, each once and in order. The work of making a table depends on its
+/// room and its number of servers, and only logarithmically on the length of the logs.
+#[derive(Clone, Debug, Default, PartialEq)]
 #[doc(hidden)] // internal
 pub struct LogTable {
-    /// The columns in sight, oldest first.
     pub columns: Vec<Column>,
-    /// The number of entries before and after them.
-    pub hidden: (u64, u64),
-    /// Whether there is room for the servers' roles.
-    pub has_roles: bool,
+    pub margins: Margins,
     /// Whether entries show their term beside their command.
     pub has_terms: bool,
     pub groups: Vec<LogGroup>,
-    /// Whether the roles need room for the word "pre-candidate".
-    pub has_precandidates: bool,
     /// The entries whose request is also in an earlier entry, oldest first.
     pub repeats: Vec<RepeatedEntry>,
-    /// The lost entry of each column; empty if none is in sight.
+    /// The lost entry of each column; empty if none was lost.
     pub lost: Vec<Option<LostCell>>,
+    /// The newest entry, for the line above the table; `None` if the table needs no such line.
+    pub newest: Option<Detail>,
+}
+
+/// What is beside the columns.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+#[doc(hidden)] // internal
+pub struct Margins {
+    /// The width of the servers' names and roles, in characters; zero for a bare table.
+    pub head_letters: usize,
+    pub has_roles: bool,
+    /// The number of columns that are kept free for nextIndex and matchIndex. The first is that of nextIndex.
+    pub numbers: usize,
+}
+
+impl Margins {
+    fn letters(self) -> usize {
+        let receipts = if self.head_letters == 0 { 0 } else { RECEIPT_LETTERS };
+        self.head_letters + receipts + NUMBER_LETTERS[..self.numbers].iter().sum::<usize>()
+    }
 }
 
 /// The logs on one side of a wall.
@@ -97,19 +126,30 @@ pub struct LogLine {
     pub is_down: bool,
     /// One for each column.
     pub cells: Vec<LogCell>,
-    /// The index of its last entry, if its log ends before the columns.
-    pub ends_at: Option<Index>,
+    /// Its snapshot, and its entries in the pasts, from left to right.
+    pub spans: Vec<Span>,
+    /// The index of its last entry.
+    pub end: Index,
+    /// The words after its last entry, which say where it ends; empty if that entry has a box.
+    pub end_note: String,
+    /// The first and the last index of each stretch of saved entries, in order.
+    pub saved: Vec<(Index, Index)>,
     /// Whether the leader has its receipt for the last entry, which isn't saved yet.
     pub has_receipt: bool,
-    /// The first index in sight at which the leader has another entry; `None` if there is none.
+    /// The first index at which the leader has another entry; `None` if there is none.
     pub conflict: Option<Index>,
     pub pointers: Pointers,
-    /// The term of the last entry in the server's snapshot; zero if the server has no snapshot.
-    pub snapshot_term: Term,
-    /// Whether that entry is saved. Only with a rule off can a snapshot cover entries that aren't.
-    pub is_snapshot_saved: bool,
-    /// The data in that snapshot, such as `p = 7, q = 2`; empty if the snapshot isn't in sight.
+    /// The data in its snapshot, such as `p = 7, q = 2`; empty if it has no snapshot.
     pub snapshot_data: String,
+}
+
+/// Consecutive entries of a log that have come equally far.
+#[derive(Clone, Copy)]
+struct Run {
+    first: Index,
+    last: Index,
+    status: Status,
+    is_applied: bool,
 }
 
 /// The indexes of Figure 2 that point into a log. All are `None` in everyday words.
@@ -135,10 +175,18 @@ impl Pointers {
 pub enum LogCell {
     Missing,
     InSnapshot,
-    /// An entry, or several in a folded column. `term` is that of the last one.
+    /// The entries that a log has in a past, described by the last of them. The row's spans draw them.
+    Past {
+        first: Index,
+        last: Index,
+        term: Term,
+        status: Status,
+    },
     Entry {
         term: Term,
+        /// Its whole label.
         label: Label,
+        face: Face,
         /// The beginning of the key that it writes or reads; `None` if it has no command.
         key: Option<String>,
         status: Status,
@@ -157,14 +205,30 @@ pub struct Room {
     pub letters: usize,
     /// The number of rows, lines of labels and walls.
     pub rows: usize,
-    /// The last index to show, with all commands; `None` for an overview that ends at the newest entry.
-    pub until: Option<Index>,
+    /// An index that must have a box, because the visitor looks at it; `None` if there is none.
+    pub focus: Option<Index>,
+    pub purpose: Purpose,
+    /// Whether the columns get the whole width, because the caller draws no names and no receipts.
+    pub is_bare: bool,
     /// Whether a lesson's question is open. The words "old leader", or a marked conflict, could then give the
     /// answer away.
     pub is_quiz: bool,
     pub has_paper_words: bool,
     /// Whether entries show their term in everyday words too.
     pub has_terms: bool,
+}
+
+/// What the logs are shown for. It only matters for a log of up to twelve entries.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+#[doc(hidden)] // internal
+pub enum Purpose {
+    /// The table holds still, and keeps the servers' roles.
+    #[default]
+    Play,
+    /// Each entry gets a box, even if the roles must go.
+    Presentation,
+    /// Like `Presentation`, and as many entries as possible show their commands, because a text may speak of any of them.
+    Explanation,
 }
 
 impl Room {
@@ -175,7 +239,7 @@ impl Room {
 
 impl LogTable {
     pub fn of(cluster: &Cluster, room: Room) -> LogTable {
-        let mut builder = Builder::new(cluster, room);
+        let builder = Builder::new(cluster, room);
         let mut sides: Vec<Vec<ServerId>> = sides(cluster).into_iter().map(|side| side.servers).collect();
         sides.iter_mut().for_each(|side| side.retain(|id| builder.servers.contains(id)));
         sides.retain(|side| !side.is_empty());
@@ -183,60 +247,56 @@ impl LogTable {
         let count = builder.servers.len();
         let shares_rows = count + 2 * sides.len() - 1 > room.rows || count >= MIN_GROUPED_SERVERS;
 
-        let fit = |head: usize| builder.fit_columns(room.letters.saturating_sub(head + RECEIPT_LETTERS));
-        let has_precandidates = room.has_paper_words && cluster.settings.server.prevote;
-        let (with_roles, is_whole) = fit(role_letters(has_precandidates));
-        // Only the roles say which of two leaders is the old one, so they are worth folding the beginning.
-        let needs_roles = !room.shows_terms()
-            && with_roles.iter().all(|column| column.has_label)
-            && builder.servers.iter().any(|id| is_old_leader(cluster, *id));
-        let has_roles =
-            is_whole || needs_roles || room.letters >= MIN_LETTERS_WITH_ROLES || count >= MIN_GROUPED_SERVERS;
-        let mut columns = if has_roles { with_roles } else { fit(NAME_LETTERS).0 };
-        let head = if has_roles { role_letters(has_precandidates) } else { NAME_LETTERS };
-        if builder.hides_needed_command(&columns) {
-            builder.tighten_labels(&mut columns, room.letters.saturating_sub(head + RECEIPT_LETTERS));
-        }
-        if builder.has_shortened_label(&columns) {
-            builder.lengthen_labels(&mut columns, room.letters.saturating_sub(head + RECEIPT_LETTERS));
-        }
-
-        let mut groups: Vec<LogGroup> = sides.iter().map(|side| builder.group(side, &columns)).collect();
+        let columns::Layout { columns, margins, has_detail } = builder.lay_out();
+        let list_variants = |column: &Column| match column.is_past() {
+            true => Vec::new(),
+            false => builder.list_variants(column.index, if column.has_label { column.letters } else { 0 }),
+        };
+        let variants: Vec<Vec<Variant>> = columns.iter().map(list_variants).collect();
+        let mut groups: Vec<LogGroup> =
+            sides.iter().map(|side| builder.group(side, &columns, &variants)).collect();
         if shares_rows {
             groups.iter_mut().for_each(LogGroup::share_rows);
         }
-        let ends = columns.first().zip(columns.last());
-        let hidden = ends.map_or((0, 0), |(first, last)| (first.first().0 - 1, builder.end.0 - last.index.0));
-        for row in groups.iter().flat_map(|group| &group.rows).filter(|row| !row.snapshot_data.is_empty()) {
-            columns::widen_snapshot(&mut columns, row, room.letters.saturating_sub(head + RECEIPT_LETTERS));
-        }
+        let newest = builder.saved.newest.filter(|_| has_detail);
         LogTable {
             lost: builder.list_lost(&columns),
+            newest: newest.and_then(|log| Detail::of(cluster, log, log.last_index(), room.has_paper_words)),
             columns,
-            hidden,
-            has_roles,
+            margins,
             has_terms: room.shows_terms(),
             groups,
-            has_precandidates,
             repeats: builder.repeats,
         }
     }
 
-    /// Returns what is written above a column: its indexes, and which entry it repeats.
-    pub fn heading(&self, column: Column) -> String {
-        match self.repeats.iter().find(|it| it.index == column.index && column.count == 1 && column.has_label)
-        {
-            Some(repeat) => name_repeat(repeat),
-            None => column.heading(),
+    /// Returns the highest index.
+    pub fn end(&self) -> Index {
+        self.columns.last().map_or(Index(0), |column| column.index)
+    }
+
+    /// Returns what is written above a box: its index, and which entry it repeats. It is empty above a past, whose bands
+    /// have their own headings, and where the next heading needs the room.
+    pub fn heading(&self, column: &Column) -> String {
+        let is_crowded = column.index.0 > MAX_NARROW_INDEX
+            && !column.has_label
+            && (self.end().0 - column.index.0) % 2 == 1
+            && self.columns.iter().any(|it| it.index == column.index.next());
+        match self.repeats.iter().find(|it| it.index == column.index && column.has_label) {
+            Some(repeat) if words::count_letters(&name_repeat(repeat)) <= column.letters => {
+                name_repeat(repeat)
+            }
+            _ if column.is_past() || is_crowded => String::new(),
+            _ => column.heading(),
         }
     }
 
     /// Returns the index of the entry that a cell repeats without effect; `None` for any other cell.
-    pub fn original_of(&self, column: Column, cell: &LogCell) -> Option<Index> {
+    pub fn original_of(&self, column: &Column, cell: &LogCell) -> Option<Index> {
         let LogCell::Entry { term, .. } = cell else { return None };
         let is_here =
             |it: &&RepeatedEntry| (it.index, it.term, it.effect) == (column.index, *term, Repeat::Recognised);
-        Some(self.repeats.iter().find(is_here).filter(|_| column.count == 1)?.original)
+        Some(self.repeats.iter().find(is_here)?.original)
     }
 
     /// Returns the rows of all groups.
@@ -244,55 +304,20 @@ impl LogTable {
         self.groups.iter().flat_map(|group| &group.rows)
     }
 
-    /// Returns whether no log has anything in sight.
+    /// Returns whether all logs are empty.
     pub fn is_empty(&self) -> bool {
         self.lost.is_empty() && self.rows().flat_map(|row| &row.cells).all(|cell| *cell == LogCell::Missing)
     }
 
-    /// Returns whether every repeated entry in sight shows its command.
-    pub fn shows_originals(&self) -> bool {
-        let is_original = |column: &Column| self.repeats.iter().any(|it| it.original == column.index);
-        self.columns.iter().all(|column| column.has_label || !is_original(column))
-    }
-
-    /// Returns the number of rows, lines of labels and walls.
-    pub fn height(&self) -> usize {
-        self.groups.iter().map(|group| group.rows.len() + 2).sum::<usize>() - 1
-            + usize::from(!self.lost.is_empty())
-    }
-
     /// Returns its width, in characters.
     pub fn letters(&self) -> usize {
-        self.head_letters() + columns::total_letters(&self.columns) + RECEIPT_LETTERS
-    }
-
-    /// Returns the width of the servers' names and roles, in characters.
-    pub fn head_letters(&self) -> usize {
-        if self.has_roles { role_letters(self.has_precandidates) } else { NAME_LETTERS }
+        self.margins.letters() + columns::total_letters(&self.columns)
     }
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn name_repeat(repeat: &RepeatedEntry) -> String {
     phrase!("log.repeats", index = repeat.index, original = repeat.original).to_string()
-}
-
-impl LogLine {
-    /// Returns the words on the snapshot, in at most this many characters.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub fn snapshot_label(&self, letters: usize) -> String {
-        let name = phrase!("log.snapshot.short").text();
-        if letters >= words::count_letters(&format!("{name}: x = 1…")) && !self.snapshot_data.is_empty() {
-            // A wide character takes two places.
-            let whole = format!("{name}: {}", self.snapshot_data);
-            shown::cut(
-                &whole,
-                letters.saturating_sub(words::count_letters(&whole).saturating_sub(whole.chars().count())),
-            )
-        } else {
-            name.into()
-        }
-    }
 }
 
 /// Returns the width of a name with the longest role of the current language, in characters.
@@ -310,11 +335,8 @@ struct Builder<'a> {
     servers: Vec<ServerId>,
     leader: Option<ServerId>,
     end: Index,
-    has_crowns: bool,
-    /// The number of characters of a command on an entry.
-    label_letters: usize,
-    /// The keys in sight; empty unless a label is shortened.
-    keys: Vec<Bytes>,
+    /// Whether every empty entry begins a term, because no log has placeholders.
+    has_flags: bool,
     repeats: Vec<RepeatedEntry>,
 }
 
@@ -324,25 +346,26 @@ impl<'a> Builder<'a> {
         let members = saved.members();
         let is_shown = |id: &ServerId| members.contains(id) || cluster.machines[id].host.is_some();
         let servers = cluster.machines.keys().copied().filter(is_shown).collect();
-        let has_crowns = !cluster.machines.values().map(log).any(labels::has_placeholders);
+        let has_flags = !cluster.machines.values().map(log).any(labels::has_placeholders);
         let (leader, end) = (cluster.leader(), highest_index(cluster));
         let end = lost_entries(cluster).last().map_or(end, |lost| end.max(lost.index));
-        let last = room.until.unwrap_or(end).0;
+        let last =
+            room.focus.map_or(end.0, |focus| end.0.min(focus.0.saturating_add(MAX_SEARCHED_REPEATS / 2)));
         let newest = cluster.machines.values().map(log).max_by_key(|it| (it.last_term(), it.last_index()));
         let range = last.saturating_sub(MAX_SEARCHED_REPEATS)..=last;
         let repeats = newest.map(|log| list_repeats(cluster, log, range)).unwrap_or_default();
-        Builder {
-            cluster,
-            room,
-            saved,
-            servers,
-            leader,
-            end,
-            has_crowns,
-            label_letters: labels::USUAL_LETTERS,
-            keys: Vec::new(),
-            repeats,
+        Builder { cluster, room, saved, servers, leader, end, has_flags, repeats }
+    }
+
+    /// Returns the margins with or without roles, and with at most this many columns of numbers.
+    fn margins(&self, has_roles: bool, numbers: usize) -> Margins {
+        if self.room.is_bare {
+            return Margins::default();
         }
+        let has_roles = has_roles || self.servers.len() >= MIN_GROUPED_SERVERS;
+        let has_precandidates = self.room.has_paper_words && self.cluster.settings.server.prevote;
+        let head_letters = if has_roles { role_letters(has_precandidates) } else { NAME_LETTERS };
+        Margins { head_letters, has_roles, numbers: if self.room.has_paper_words { numbers } else { 0 } }
     }
 
     fn machines(&self) -> impl Iterator<Item = &'a Machine> {
@@ -360,26 +383,37 @@ impl<'a> Builder<'a> {
         (status, is_applied)
     }
 
-    fn group(&self, servers: &[ServerId], columns: &[Column]) -> LogGroup {
+    /// Divides a server's entries by how far they have come, oldest first.
+    fn list_runs(&self, machine: &Machine) -> Vec<Run> {
+        let own = log(machine);
+        let mut runs = Vec::new();
+        let mut last = own.last_index();
+        while last > own.prefix.index {
+            let state @ (status, is_applied) = self.status(machine, last);
+            let first = self.find_run_start(own.first_index(), last, &|it| self.status(machine, it) == state);
+            runs.insert(0, Run { first, last, status, is_applied });
+            last = first.previous();
+        }
+        runs
+    }
+
+    /// Returns whether a log has a snapshot of saved entries. Only with a rule off can a snapshot cover others.
+    fn is_snapshot_saved(&self, own: &Log) -> bool {
+        own.prefix.index.0 > 0 && self.saved.is_saved_in(own, own.prefix.index)
+    }
+
+    fn group(&self, servers: &[ServerId], columns: &[Column], variants: &[Vec<Variant>]) -> LogGroup {
         let newest = crate::facts::newest_log(self.cluster, servers).filter(|newest| {
-            let last = newest.last_index();
-            columns.iter().any(|column| column.index == last) && !self.saved.is_saved_in(newest, last)
+            newest.last_index().0 > 0 && !self.saved.is_saved_in(newest, newest.last_index())
         });
         let (waiting, receipts) = newest.map(|log| self.count_receipts(servers, log)).unzip();
         let (waiting, receipts) = (waiting.filter(|_| !self.room.is_quiz), receipts.unwrap_or_default());
         let mut rows: Vec<LogLine> =
-            servers.iter().map(|id| self.row(*id, columns, receipts.contains(id))).collect();
+            servers.iter().map(|id| self.row(*id, columns, variants, receipts.contains(id))).collect();
         rows.sort_by_key(|row| row.servers[0]);
-        let saved_to = servers.iter().filter_map(|id| self.find_last_saved(*id)).max().unwrap_or_default();
+        let saved_to = rows.iter().filter_map(|row| Some(row.saved.last()?.1)).max().unwrap_or_default();
         let (waiting, subject) = waiting.unzip();
         LogGroup { rows, saved_to, waiting: waiting.unwrap_or_default(), subject }
-    }
-
-    fn find_last_saved(&self, id: ServerId) -> Option<Index> {
-        let own = log(&self.cluster.machines[&id]);
-        let highest = self.saved.last_index().max(self.cluster.committed().last_index());
-        let indexes = own.prefix.index.0.max(1)..=own.last_index().min(highest).0;
-        indexes.map(Index).rfind(|index| self.saved.is_saved_in(own, *index))
     }
 
     /// Returns what the last entry of a group waits for, and the voters whose receipt for it the leader has.
@@ -413,7 +447,7 @@ impl<'a> Builder<'a> {
         ((waiting.unwrap_or_else(|| phrase!("log.unsaved").to_string()), subject), receipts)
     }
 
-    fn row(&self, id: ServerId, columns: &[Column], has_receipt: bool) -> LogLine {
+    fn row(&self, id: ServerId, columns: &[Column], variants: &[Vec<Variant>], has_receipt: bool) -> LogLine {
         let machine = &self.cluster.machines[&id];
         let own = log(machine);
         // A leader whose term is older than this log's last entry can't overwrite this log, so no conflict is marked.
@@ -424,29 +458,27 @@ impl<'a> Builder<'a> {
                 .is_some_and(|host| host.server.current_term >= own.last_term())
         };
         let leader = self.leader.filter(has_power).map(|id| log(&self.cluster.machines[&id]));
-        let end = own.last_index();
-        let ends_before = columns.first().is_some_and(|it| it.first().0 > 1 && end < it.first());
-        let differs = |index: &Index| {
-            let both = own.get(*index).zip(leader.and_then(|leader| leader.get(*index)));
-            both.is_some_and(|(own, leaders)| own.term != leaders.term || own.payload != leaders.payload)
-        };
+        let runs = self.list_runs(machine);
+        let mut saved = Vec::from_iter(self.is_snapshot_saved(own).then_some((Index(1), own.prefix.index)));
+        for run in runs.iter().filter(|run| run.status != Status::Stored) {
+            let before = saved.pop_if(|(_, last)| last.next() == run.first);
+            saved.push((before.map_or(run.first, |(first, _)| first), run.last));
+        }
+        let has_spans = own.prefix.index.0 > 0 || columns.iter().any(Column::is_past);
         LogLine {
             servers: vec![id],
             role: self.role(id).map_or("", |role| role.text()),
             leads: machine.host.as_ref().is_some_and(|host| host.server.is_leader()),
             is_down: machine.host.is_none(),
-            cells: columns.iter().map(|column| self.cell(machine, *column)).collect(),
-            ends_at: ends_before.then_some(end),
+            cells: columns.iter().zip(variants).map(|(column, it)| self.cell(machine, column, it)).collect(),
+            spans: if has_spans { self.list_spans(machine, &runs, columns) } else { Vec::new() },
+            end: own.last_index(),
+            end_note: if has_spans { past::describe_end(own, columns) } else { String::new() },
+            saved,
             has_receipt,
-            conflict: columns.iter().map(|column| column.index).find(differs).filter(|_| !self.room.is_quiz),
+            conflict: leader.filter(|_| !self.room.is_quiz).and_then(|it| self.find_difference(own, it)),
             pointers: self.pointers(id),
-            snapshot_term: own.prefix.term,
-            is_snapshot_saved: own.prefix.index.0 > 0 && self.saved.is_saved_in(own, own.prefix.index),
-            snapshot_data: if columns.first().is_some_and(|it| it.index <= own.prefix.index) {
-                describe_snapshot(machine)
-            } else {
-                String::new()
-            },
+            snapshot_data: if has_spans { describe_snapshot(machine) } else { String::new() },
         }
     }
 
@@ -465,34 +497,27 @@ impl<'a> Builder<'a> {
         }
     }
 
-    fn cell(&self, machine: &Machine, Column { index, count, .. }: Column) -> LogCell {
-        let log = log(machine);
-        let (status, is_applied) = self.status(machine, index);
-        match log.get(index) {
-            None if index <= log.prefix.index => LogCell::InSnapshot,
-            None => LogCell::Missing,
-            Some(entry) => LogCell::Entry {
-                term: entry.term,
-                label: if count == 1 { self.label(log, index) } else { Label::Blank },
-                key: labels::key_of(&entry.payload).filter(|_| count == 1),
+    /// Returns a server's cell in a column. `variants` are the different entries in that column.
+    fn cell(&self, machine: &Machine, column: &Column, variants: &[Variant]) -> LogCell {
+        let own = log(machine);
+        let last = column.index.min(own.last_index());
+        if last < column.first() {
+            return LogCell::Missing;
+        }
+        let Some(entry) = own.get(last) else { return LogCell::InSnapshot };
+        let term = entry.term;
+        let (status, is_applied) = self.status(machine, last);
+        match variants.iter().find(|variant| variant.is(entry)) {
+            None => LogCell::Past { first: column.first().max(own.first_index()), last, term, status },
+            Some(Variant { label, face, .. }) => LogCell::Entry {
+                term,
+                label: label.clone(),
+                face: face.clone(),
+                key: labels::key_of(&entry.payload),
                 status,
                 is_applied,
-                is_unsynced: machine.disk.durable.log.term(index) != Some(entry.term),
+                is_unsynced: machine.disk.durable.log.term(last) != Some(term),
             },
-        }
-    }
-
-    fn label(&self, log: &Log, index: Index) -> Label {
-        match labels::label_within(
-            self.cluster,
-            log,
-            index,
-            self.room.has_paper_words,
-            self.label_letters,
-            &self.keys,
-        ) {
-            Label::Crown if !self.has_crowns => Label::Blank,
-            label => label,
         }
     }
 

@@ -1,7 +1,7 @@
 //! The log and the data in chosen situations.
 
 use super::data::{Data, DataLine, Sight};
-use super::log::{Label, LogCell, LogLine, LogTable, Room};
+use super::log::{Label, LogCell, LogLine, LogTable, Purpose, Room};
 use super::tests::cluster;
 use crate::raft::Index;
 use crate::sim::cluster::Cluster;
@@ -9,8 +9,16 @@ use crate::sim::cluster::Cluster;
 const ELECTED: &str = "set timers=off fsync=0ms\ntimeout S1\nsettle";
 /// Lets the followers hear what is saved.
 const HEARD: &str = "settle\nbeat S1\nsettle";
-const ROOM: Room =
-    Room { letters: 60, rows: 12, until: None, is_quiz: false, has_paper_words: false, has_terms: false };
+const ROOM: Room = Room {
+    letters: 60,
+    rows: 12,
+    focus: None,
+    purpose: Purpose::Play,
+    is_bare: false,
+    is_quiz: false,
+    has_paper_words: false,
+    has_terms: false,
+};
 
 fn after(lines: &str) -> Cluster {
     cluster(&format!("{ELECTED}\n{lines}"))
@@ -42,6 +50,7 @@ fn log(cluster: &Cluster, room: Room) -> Vec<String> {
             let words = if let Label::Words(words) = label { words } else { "" };
             format!(" [{words}]{}", &status.name()[..1])
         }
+        LogCell::Past { .. } => " ~".into(),
         LogCell::Missing => " .".into(),
         LogCell::InSnapshot => " #".into(),
     };
@@ -71,17 +80,12 @@ fn a_value_is_listed_once_with_its_holders_and_new_keys_come_first() {
 }
 
 #[test]
-fn a_fold_gives_up_its_words_rather_than_leave_room_empty() {
-    let cluster = after(&format!("{}SET name Maria\n{HEARD}", "SET city Paris\nsettle\n".repeat(9)));
-    let table = LogTable::of(&cluster, Room { letters: 47, ..ROOM });
-    assert_eq!(Vec::from_iter(table.columns.iter().map(|column| column.heading())), ["1–9", "10", "11"]);
-}
-
-#[test]
 fn a_narrow_table_still_says_which_leader_is_the_old_one() {
     let writes = "SET x 1\nsettle\n".repeat(4);
     let cluster = after(&format!("{writes}{HEARD}\npartition S1 | S2 S3\ntimeout S2\nsettle"));
-    assert!(LogTable::of(&cluster, Room { letters: 47, ..ROOM }).has_roles);
+    assert!(
+        LogTable::of(&cluster, Room { letters: 47, purpose: Purpose::Explanation, ..ROOM }).margins.has_roles
+    );
 }
 
 #[test]
@@ -100,7 +104,7 @@ fn old_and_deleted_values_get_a_line_of_their_own() {
 #[test]
 fn the_verdict_counts_only_writes_and_only_servers_that_are_up() {
     let verdict = |lines: &str| data(&after(lines), &Sight::default()).remove(0);
-    assert_eq!(verdict(""), "All three agree", "a crown is no write");
+    assert_eq!(verdict(""), "All three agree", "a no-op is no write");
     assert_eq!(verdict("SET x 1\nsettle"), "S2 and S3 have one write to apply");
     assert_eq!(verdict(&format!("kill S3\nSET x 1\n{HEARD}")), "The two that are up agree");
     assert_eq!(verdict("kill S2\nkill S3"), "S1 holds no data");
@@ -150,58 +154,12 @@ fn a_doomed_entry_does_not_shorten_what_is_saved() {
     assert_eq!(log(&cluster, ROOM), expected);
 }
 
-/// Returns the heading of each column, with a star if it shows its commands, and the numbers of hidden entries.
-fn columns(cluster: &Cluster, room: Room) -> (String, (u64, u64)) {
-    let table = LogTable::of(cluster, room);
-    assert!(table.letters() <= room.letters);
-    let headings = table.columns.iter().map(|it| it.heading() + if it.has_label { "*" } else { "" });
-    (headings.collect::<Vec<_>>().join(" "), table.hidden)
-}
-
-#[test]
-fn as_room_gets_short_entries_fold_then_become_squares_and_only_then_leave() {
-    let writes = "SET x 1\nsettle\n".repeat(4);
-    let cluster = after(&format!("{writes}timeout S2\nsettle\n{writes}beat S2\nsettle"));
-    let within = |letters| columns(&cluster, Room { letters, ..ROOM });
-    assert_eq!(within(99), ("1* 2* 3* 4* 5* 6* 7* 8* 9* 10*".into(), (0, 0)));
-    assert_eq!(within(47), ("1–7* 8* 9* 10*".into(), (0, 0)));
-    assert_eq!(within(37), ("1–8* 9* 10*".into(), (0, 0)));
-    assert_eq!(within(29), ("1–9* 10*".into(), (0, 0)));
-    let within = |letters| columns(&cluster, Room { letters, has_terms: true, ..ROOM });
-    assert_eq!(within(37), ("1 2 3 4 5 6 7 8 9 10".into(), (0, 0)));
-    assert_eq!(within(21), ("1–5 6–8 9 10".into(), (0, 0)), "each term has its own fold");
-    assert_eq!(within(17), ("6–8 9 10".into(), (5, 0)));
-    assert_eq!(
-        columns(&cluster, Room { letters: 24, until: Some(Index(4)), ..ROOM }),
-        ("3* 4*".into(), (2, 6))
-    );
-}
-
-#[test]
-fn entries_in_which_logs_differ_are_never_folded() {
-    let writes = |server: &str| format!("c{server}: SET x 1 @S{server}\nsettle\n");
-    let agreed = writes("1").repeat(3) + HEARD;
-    let cluster = after(&format!(
-        "{agreed}\npartition S1 | S2 S3\ntimeout S2\nsettle\n{}{}",
-        writes("1"),
-        writes("2").repeat(2)
-    ));
-    assert_eq!(columns(&cluster, Room { letters: 20, ..ROOM }), ("1–4 5 6 7".into(), (0, 0)));
-    assert_eq!(columns(&cluster, Room { letters: 14, ..ROOM }), ("6 7".into(), (5, 0)));
-}
-
-#[test]
-fn a_log_that_lags_does_not_turn_commands_into_digits() {
-    let writes = "SET x 1\nsettle\n".repeat(5);
-    let cluster = after(&format!("{writes}{HEARD}\nkill S3\n{writes}{HEARD}"));
-    assert_eq!(columns(&cluster, Room { letters: 50, ..ROOM }), ("1–6* 7–9* 10* 11*".into(), (0, 0)));
-}
-
 #[test]
 fn a_repeat_and_its_original_show_their_commands_before_a_later_entry() {
     let cluster = after("INCR visits @S1\nduplicate c1 -> S1\nsettle\nSET greeting hello\nsettle");
-    for letters in 41..=50 {
-        let table = LogTable::of(&cluster, Room { letters, has_terms: true, ..ROOM });
+    for letters in 43..=50 {
+        let table =
+            LogTable::of(&cluster, Room { letters, has_terms: true, purpose: Purpose::Explanation, ..ROOM });
         assert_eq!([1, 2].map(|at| table.columns[at].has_label), [true; 2], "{letters}");
     }
 }
@@ -318,7 +276,7 @@ fn an_entry_that_overwrites_an_applied_one_is_saved_only_by_its_own_commit_and_n
             "SET x 1\nsettle\n".repeat(1 + later_writes)
         );
         let first_row = |lines: &str| {
-            log(&after(lines), Room { until: Some(Index(2)), ..ROOM }).remove(0).replace(" .", "")
+            log(&after(lines), Room { focus: Some(Index(2)), ..ROOM }).remove(0).replace(" .", "")
         };
         assert_eq!(first_row(&overwrite), "S1 []a []s");
         assert_eq!(first_row(&format!("{overwrite}\nsettle\nkill S3")), "S1 []a []c");

@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use super::{Receipts, Repeat, Replication, SavedEntries, is_long_key, is_overruled, list_long_keys, log_of};
+use super::{Receipts, Repeat, Replication, SavedEntries, is_overruled, log_of};
 use crate::raft::log::{Entry, Log, Payload};
 use crate::raft::quorum::majority;
 use crate::raft::{Index, ServerId, Term};
@@ -14,12 +14,12 @@ use crate::sim::fate::{Fate, request_in_entry};
 use crate::sim::machine::Machine;
 use crate::sim::packet::Body;
 use crate::sim::statement::ClientId;
-use crate::store::{Bytes, Command, Guarantee, Response, decode_command, shown};
+use crate::store::{Command, Guarantee, Response, decode_command, shown};
 
 /// Maximum number of entries searched at the end of each log. It is above the default of `max-uncommitted`.
 const MAX_SEARCHED_ENTRIES: u64 = 1024;
 /// Maximum number of characters with which a sentence names a write.
-const MAX_LABEL_CHARS: usize = 16;
+const MAX_LABEL_CHARS: usize = 28;
 
 /// What has become of a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -61,8 +61,6 @@ pub struct Trace<'a> {
     copies: Vec<(ServerId, Index)>,
     /// The index at which it is committed; `None` if it isn't, or if a real server's journal doesn't say.
     pub committed_at: Option<Index>,
-    /// The keys from which its label must differ; empty if its own key is too short to be shortened.
-    other_keys: Vec<Bytes>,
 }
 
 impl<'a> Trace<'a> {
@@ -92,14 +90,12 @@ impl<'a> Trace<'a> {
             Some(Outcome::Unknown) if is_ruled_out(cluster, client, call) => WriteState::Lost,
             Some(Outcome::Unknown) | None => WriteState::Pending,
         };
-        let other_keys =
-            if is_long_key(call.operation.command.key()) { list_long_keys(cluster) } else { Vec::new() };
-        Trace { client, call, state, copies, committed_at, other_keys }
+        Trace { client, call, state, copies, committed_at }
     }
 
     /// Returns the short name of the write.
     pub fn label(&self) -> String {
-        shown::label(&self.call.operation.command, MAX_LABEL_CHARS, &self.other_keys)
+        label(&self.call.operation.command)
     }
 
     /// Returns whether the store has answered with an error, so that the write changed no data. An expired session is
@@ -207,7 +203,7 @@ impl<'a> Trace<'a> {
     }
 }
 
-/// Names a write in a few characters, without regard to other keys: `x = 1`, or `HSET pet`.
+/// Names a write in a few whole words: `x = 1`, or `HSET pet …`.
 pub fn label(command: &Command) -> String {
     shown::label(command, MAX_LABEL_CHARS, &[])
 }

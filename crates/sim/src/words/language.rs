@@ -29,6 +29,10 @@ use crate::raft::rules::Rule;
 /// The names of phrases that were removed from English. A translation that still has these phrases stays valid.
 const RETIRED_PHRASES: &[&str] = &[
     "fault.scenario",
+    "log.entry.folded",
+    "log.part",
+    "log.newer",
+    "log.older",
     "lesson.come_back",
     "ask.wrong",
     "decide.wrong",

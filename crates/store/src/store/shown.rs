@@ -16,6 +16,8 @@ pub use keys::{KeyNames, key};
 
 const ISOLATE: char = '\u{2068}';
 const END_ISOLATE: char = '\u{2069}';
+/// The number of characters of a value that are read for a command's name.
+const MAX_VALUE_CHARS: usize = 400;
 
 /// Prints a whole key or value. An empty one is `""`.
 pub fn whole(bytes: &[u8]) -> String {
@@ -35,23 +37,59 @@ pub fn assignment(name: &[u8], value: &str, room: usize, others: &[Bytes]) -> St
     cut(&format!("{} = {value}", key(name, room.saturating_sub(reserved), others)), room)
 }
 
-/// Names a command by its key: `x = 1`, `HSET pet` or `INCR n 10`. The key stays different from the keys in `others`.
-pub fn label(command: &Command, room: usize, others: &[Bytes]) -> String {
-    let name = command.name();
-    if let Command::Set { key, value: bytes, .. } = command {
-        assignment(key, &value(bytes, room), room, others)
-    } else if command.key().is_empty() {
-        name.into()
-    } else {
-        let label = format!("{name} {}", key(command.key(), room.saturating_sub(name.len() + 1), others));
-        match command {
-            // Without its amount, the command would look like one that adds 1.
-            Command::Incr { by, .. } if *by != 1 && count_chars(&label) < room => {
-                cut(&format!("{label} {by}"), room)
-            }
-            _ => label,
+/// Prints a whole command for a picture or a sentence: a plain write as `x = 1`, and any other command as it is typed.
+/// Of a very long value, only as much is read as [`abridge`] could ever keep.
+#[doc(hidden)] // internal
+pub fn name(whole_command: &Command) -> String {
+    match whole_command {
+        Command::Set { key, value: bytes, ttl: None } => {
+            format!("{} = {}", whole(key), value(bytes, MAX_VALUE_CHARS))
         }
+        other => command(other),
     }
+}
+
+/// Returns a printed text if it `fits`. Otherwise leaves out words at its end, and marks that with `…`. Returns `None` if
+/// not even the first word fits, so that the caller can say something else, such as "entry 9".
+///
+/// Words end at spaces, and after each Chinese or Japanese character. An isolate that is open at the cut is closed.
+#[doc(hidden)] // internal
+pub fn abridge(printed: &str, fits: &dyn Fn(&str) -> bool) -> Option<String> {
+    if fits(printed) { Some(printed.into()) } else { leave_out_words(printed, fits) }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn leave_out_words(printed: &str, fits: &dyn Fn(&str) -> bool) -> Option<String> {
+    let mut longest = None;
+    let mut is_open = false;
+    let mut previous = ' ';
+    for (at, letter) in printed.char_indices() {
+        if previous != ' ' && (letter == ' ' || is_ideograph(previous)) {
+            let mut short = format!("{}{}…", &printed[..at], if letter == ' ' { " " } else { "" });
+            short.extend(is_open.then_some(END_ISOLATE));
+            if !fits(&short) {
+                break;
+            }
+            longest = Some(short);
+        }
+        if is_isolate(letter) {
+            is_open = letter == ISOLATE;
+        }
+        previous = letter;
+    }
+    longest
+}
+
+/// Like [`abridge`], for a room of this many characters. If no word fits, only `…` is left.
+#[doc(hidden)] // internal
+pub fn abridge_to(printed: &str, room: usize) -> String {
+    abridge(printed, &|short| count_chars(short) <= room).unwrap_or_else(|| "…".into())
+}
+
+/// Names a command in whole words: `x = 1`, `x = …`, or `SET …` if not even the key fits. The last argument has no effect.
+pub fn label(command: &Command, room: usize, _others: &[Bytes]) -> String {
+    abridge(&name(command), &|short| count_chars(short) <= room)
+        .unwrap_or_else(|| abridge_to(&format!("{} …", command.name()), room))
 }
 
 /// Prints a whole command, much as it is typed: `SET doc '{"a":1}'`.
@@ -76,15 +114,9 @@ fn print_without_escapes(whole: &Command) -> String {
     words.join(" ")
 }
 
-/// Prints the beginning of a command. If that would end within the key, prints only the name and the shortened key,
-/// which stays different from the keys in `others`.
-pub fn short_command(whole: &Command, room: usize, others: &[Bytes]) -> String {
-    let (printed, name) = (command(whole), whole.name());
-    let key_room = room.saturating_sub(name.len() + 1);
-    match count_chars(&printed) > room && count_chars(&word(whole.key())) >= key_room {
-        true => format!("{name} {}", key(whole.key(), key_room, others)),
-        false => cut(&printed, room),
-    }
+/// Prints as many words of a command as fit. The last argument has no effect.
+pub fn short_command(whole: &Command, room: usize, _others: &[Bytes]) -> String {
+    abridge_to(&command(whole), room)
 }
 
 /// Prints a response. Its values are in quotes, so that they differ from `nil` and from counts.
@@ -120,7 +152,8 @@ pub fn line(typed: &str) -> String {
     printed + &isolate(word)
 }
 
-/// Shortens a printed text, so that it ends in `…`. An isolate that is open there is closed.
+/// Shortens a printed text, so that it ends in `…`, even within a word. An isolate that is open there is closed. This is
+/// for tables of values; pictures and sentences use [`abridge`].
 pub fn cut(printed: &str, room: usize) -> String {
     if count_chars(printed) <= room {
         return printed.into();
@@ -201,6 +234,11 @@ fn isolate(printed: String) -> String {
 /// Returns whether a character is in one of the ranges that Unicode reserves for right-to-left scripts.
 fn is_right_to_left(letter: char) -> bool {
     matches!(u32::from(letter), 0x590..=0x8ff | 0xfb1d..=0xfdff | 0xfe70..=0xfefe | 0x10800..=0x10fff | 0x1e800..=0x1efff)
+}
+
+/// Returns whether a character belongs to a script that puts no spaces between its words.
+fn is_ideograph(letter: char) -> bool {
+    matches!(u32::from(letter), 0x2e80..=0x9fff | 0xff01..=0xff60)
 }
 
 /// Returns whether a character leaves no trace on the screen. Joiners do, because they shape emoji and Persian words.

@@ -3,8 +3,7 @@
 use yew::prelude::*;
 
 use crate::sim::statement::ClientId;
-use crate::store::{Bytes, shown};
-use crate::ui::base::long_keys::shorten_line;
+use crate::store::shown::abridge;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::text::text_width;
 use crate::ui::draw::geometry::{Plan, Point, Size, TAG_SIZE};
@@ -12,7 +11,7 @@ use crate::ui::draw::glyph::{px, svg_translate, svg_translate_and_scale};
 use crate::words::count_letters;
 
 /// The maximum length of a command or an answer beside a client.
-pub(crate) const MAX_CLIENT_LETTERS: usize = 24;
+const MAX_CLIENT_LETTERS: usize = 24;
 /// The maximum number of letters per line on a phone.
 const MAX_NARROW_LETTERS: usize = 12;
 
@@ -33,11 +32,6 @@ pub struct ClientMark {
 
 /// Draws a client as a tag, with its text towards the edge.
 pub fn client(mark: &ClientMark, at: Point, plan: &Plan, selected: bool) -> Html {
-    tag(mark, at, plan, selected, &[])
-}
-
-/// Like [`client`]. The `keys` stay different when they are shortened.
-pub(crate) fn tag(mark: &ClientMark, at: Point, plan: &Plan, selected: bool, keys: &[Bytes]) -> Html {
     let k = plan.scale.k.max(1.0);
     let right = at.x > plan.size.width / 2.0;
     let class = classes!("client", mark.open.then_some("open"), selected.then_some("selected"));
@@ -49,30 +43,22 @@ pub(crate) fn tag(mark: &ClientMark, at: Point, plan: &Plan, selected: bool, key
                 <text class="client-name" x={if right { "3" } else { "-3" }} y="4.5" font-size="13"
                     text-anchor="middle">{ mark.id.to_string() }</text>
             </g>
-            <g>{ if plan.worded { command_and_answer(mark, at, plan, keys) } else { Html::default() } }</g>
+            <g>{ if plan.worded { command_and_answer(mark, at, plan) } else { Html::default() } }</g>
         </g>
     }
 }
 
 /// Draws a client as a card with a title and what it does: `A client`, `writes a = 5`. If the mark has a command, the
 /// command follows the `name` in the title.
-pub(crate) fn card(
-    mark: &ClientMark,
-    name: &str,
-    rect: Rect,
-    font: f64,
-    class: Classes,
-    keys: &[Bytes],
-) -> Html {
+pub(crate) fn card(mark: &ClientMark, name: &str, rect: Rect, font: f64, class: Classes) -> Html {
     let (width, height, x) = (rect.size.width, rect.size.height, font * 0.7);
     let room = (width - 2.0 * x) / 0.5;
-    let told = shorten(&mark.told, (room / (font * 0.8).max(12.0)).round() as usize, keys);
+    let told = shorten(&mark.told, (room / (font * 0.8).max(12.0)).round() as usize);
     let size = (room / count_letters(&told) as f64).min(font * 0.95).max(12.0);
     // A long title gets smaller type before it is cut short, because the titles of two writes may differ only at the
     // end.
     let title_room = (0.9 * room / (font * 0.7).max(12.0)) as usize;
-    let command = shorten_line(&mark.wants, title_room.saturating_sub(count_letters(name)), keys);
-    let title = shown::cut(&format!("{name}{}", command.as_ref().unwrap_or(&mark.wants)), title_room);
+    let title = fit_words(&format!("{name}{}", mark.wants), title_room);
     let title_size = (0.9 * room / count_letters(&title) as f64).min(font * 0.95).max(12.0);
     let class = classes!("client", mark.open.then_some("open"), class);
     html! {
@@ -99,7 +85,7 @@ pub(crate) fn chip(mark: &ClientMark, answer: &str, rect: Rect, class: Classes) 
 }
 
 /// Draws the command and the answer.
-fn command_and_answer(mark: &ClientMark, at: Point, plan: &Plan, keys: &[Bytes]) -> Html {
+fn command_and_answer(mark: &ClientMark, at: Point, plan: &Plan) -> Html {
     let k = plan.scale.k.max(1.0);
     let (right, below) = (at.x > plan.size.width / 2.0, at.y > plan.size.height / 2.0);
     let (side, anchor) = if right { (1.0, "end") } else { (-1.0, "start") };
@@ -113,10 +99,7 @@ fn command_and_answer(mark: &ClientMark, at: Point, plan: &Plan, keys: &[Bytes])
         (false, true) => (at.x - side * (TAG_SIZE.width * k / 2.0 + 6.0), anchor, at.y - size * 0.1),
     };
     let second = if below && mark.wants.is_empty() { first } else { first + size * 1.2 };
-    let short = |text: &str| match narrow {
-        true => shorten(text, MAX_NARROW_LETTERS, keys),
-        false => shorten_line(text, MAX_CLIENT_LETTERS, keys).unwrap_or_else(|| text.into()),
-    };
+    let short = |text: &str| shorten(text, if narrow { MAX_NARROW_LETTERS } else { MAX_CLIENT_LETTERS });
     html! {
         <>
             <text class="mono" x={px(x)} y={px(first)} font-size={px(size)} text-anchor={anchor}>{ short(&mark.wants) }</text>
@@ -125,17 +108,18 @@ fn command_and_answer(mark: &ClientMark, at: Point, plan: &Plan, keys: &[Bytes])
     }
 }
 
-/// Shortens a text to `room` letters: around the key that it names, or else preferably at a colon, a comma or an equals
-/// sign.
-fn shorten(text: &str, room: usize, keys: &[Bytes]) -> String {
-    if let Some(short) = shorten_line(text, room, keys) {
-        return short;
-    }
-    let end = [": ", ", ", " = ", "：", "，"].iter().filter_map(|sign| text.find(sign)).min();
-    let head = &text[..end.unwrap_or(text.len())];
-    let cuts = (1..=room.min(text.len())).rev().map(|length| shown::cut(text, length));
-    let mut forms = [text.into(), head.into()].into_iter().chain(cuts);
-    forms.find(|form| count_letters(form) <= room).unwrap_or_default()
+/// Shortens a text to `room` letters, preferably to its first clause.
+fn shorten(text: &str, room: usize) -> String {
+    let end = [": ", ", ", "：", "，"].iter().filter_map(|sign| text.find(sign)).min();
+    let clause = &text[..end.unwrap_or(text.len())];
+    let is_clause_enough =
+        count_letters(text) > room && count_letters(clause) <= room && !clause.contains(['=', '"']);
+    if is_clause_enough { clause.into() } else { fit_words(text, room) }
+}
+
+/// Returns as many words of a text as fit `room` letters. An answer of one long word becomes `"…"`.
+pub(crate) fn fit_words(text: &str, room: usize) -> String {
+    abridge(text, &|words| count_letters(words) <= room).unwrap_or_else(|| "\"…\"".into())
 }
 
 #[cfg(test)]
@@ -144,14 +128,13 @@ mod tests {
 
     #[test]
     fn narrow_labels_keep_the_first_clause() {
-        let keys = [b"user:1001".to_vec()];
-        let check = |text, description| assert_eq!(shorten(text, MAX_NARROW_LETTERS, &keys), description);
+        let check = |text, description| assert_eq!(shorten(text, MAX_NARROW_LETTERS), description);
         check("asks S1", "asks S1");
         check("unknown: still open", "unknown");
         check("asks S1, attempt 2", "asks S1");
-        check("writes name = Ada", "writes name");
-        check("writes user:1001 = Ada", "user:1001");
-        check("SET name Augusta", "SET name Au…");
+        check("wrote name = Ada", "wrote name …");
+        check("writes user:1001 = Ada", "writes …");
+        check("SET name Augusta", "SET name …");
         check("未获告知：其实没有生效", "未获告知");
         check("写入一个很长的键", "写入一个很…");
     }

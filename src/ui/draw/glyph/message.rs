@@ -7,14 +7,14 @@ use crate::raft::log::{Entry, Payload};
 use crate::raft::message::Message;
 use crate::raft::{Index, Term};
 use crate::sim::packet::{Answer, Body, Packet};
-use crate::store::shown::{self, cut};
-use crate::store::{Bytes, decode_command};
-use crate::ui::base::label::{compact_label, entry_label};
+use crate::store::shown::{self, abridge_to};
+use crate::story::log::name_range;
+use crate::ui::base::label::{command_label, compact, entry_label};
 use crate::ui::draw::geometry::flight::WORD_HEIGHT;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::text::text_width;
 use crate::ui::draw::geometry::{Point, Size};
-use crate::ui::draw::glyph::{CHECK, CROSS, CROWN, RECEIPT, hue, px};
+use crate::ui::draw::glyph::{CHECK, CROSS, CROWN, FLAG, RECEIPT, hue, px, svg_translate_and_scale};
 use crate::words::count_letters;
 use crate::words::language::{Phrase, phrase};
 
@@ -25,6 +25,8 @@ const LETTER_WIDTH: f64 = 7.8;
 /// The diameters of a message without words, and of a heartbeat.
 const MARK_SIZE: f64 = 20.0;
 const DOT_SIZE: f64 = 13.0;
+/// The width of the flag on the entry that begins a term.
+const FLAG_WIDTH: f64 = 10.0;
 
 /// An entry whose words depend on the entries before it, and those words.
 pub(crate) type EntryLabel = (Entry, String);
@@ -35,6 +37,8 @@ pub(crate) struct Form {
     pub shape: Shape,
     /// The text on the message; empty if the message has no text, or if there is no room for the text.
     pub words: String,
+    /// The indexes of its entries, such as `#9`, which replace words that have no room; empty for other messages.
+    indexes: String,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -78,21 +82,27 @@ pub fn hue_of(packet: &Packet) -> Option<&'static str> {
 
 /// Draws a message with its words around the origin, about 22 pixels high.
 pub fn shape(packet: &Packet) -> Html {
-    Form::of(packet, &[], &[]).draw()
+    Form::of(packet, &[]).draw()
 }
 
 impl Form {
     pub fn new(shape: Shape, words: &str) -> Form {
-        Form { shape, words: words.into() }
+        Form { shape, words: words.into(), indexes: String::new() }
     }
 
-    /// Returns the form of a message, with its words. A request's shortened key stays different from `keys`.
-    pub fn of(packet: &Packet, labels: &[EntryLabel], keys: &[Bytes]) -> Form {
-        let client = |is_reply, words: &str| Form::new(Shape::Client { is_reply }, &cut(words, MAX_LETTERS));
+    /// Returns the form of a message, with its words.
+    pub fn of(packet: &Packet, labels: &[EntryLabel]) -> Form {
+        let client =
+            |is_reply, words: &str| Form::new(Shape::Client { is_reply }, &abridge_to(words, MAX_LETTERS));
         match &packet.body {
             Body::Server(message) => Form::of_raft_message(message, labels),
             Body::Request(asked) => {
-                client(false, &compact_label(&asked.operation.command, MAX_LETTERS, keys))
+                let command = &asked.operation.command;
+                client(
+                    false,
+                    &fit_whole(&command_label(command))
+                        .unwrap_or_else(|| abridge_to(&shown::command(command), MAX_LETTERS)),
+                )
             }
             Body::Reply(answered) => client(true, &answer_label(&answered.answer)),
             Body::Watch(_) => client(false, phrase!("pill.watch").text()),
@@ -111,7 +121,9 @@ impl Form {
             Message::PreVote(_) => worded(Shape::VoteRequest { is_pre: true }, phrase!("pill.prevote")),
             Message::RequestVoteReply(reply) => answer(reply.vote_granted, false),
             Message::PreVoteReply(reply) => answer(reply.vote_granted, true),
-            Message::AppendEntries(request) => Form::of_entries(&request.entries, labels),
+            Message::AppendEntries(request) => {
+                Form::of_entries(request.prev_log_index, &request.entries, labels)
+            }
             Message::AppendEntriesReply(reply) if !reply.success => Form::of_refusal(reply.prev_log_index),
             // The answer to a heartbeat confirms no entry, so it is no receipt.
             Message::AppendEntriesReply(reply) if reply.match_index == reply.prev_log_index => {
@@ -132,31 +144,32 @@ impl Form {
     fn of_refusal(prev: Index) -> Form {
         let words =
             if prev == Index(0) { phrase!("pill.old_term") } else { phrase!("pill.mismatch", index = prev) };
-        Form { shape: Shape::Mismatch, words: words.to_string() }
+        Form::new(Shape::Mismatch, &words.to_string())
     }
 
-    fn of_entries(entries: &[Entry], labels: &[EntryLabel]) -> Form {
+    /// Returns the form of the entries after the index `prev`. An entry whose command is too long is named by its index.
+    fn of_entries(prev: Index, entries: &[Entry], labels: &[EntryLabel]) -> Form {
         let Some(last) = entries.last() else { return Form::new(Shape::Heartbeat, "") };
         let (is_stack, is_noop) = (entries.len() > 1, entries.len() == 1 && last.payload == Payload::Noop);
+        let indexes = format!("#{}", name_range(prev.0 + 1, prev.0 + entries.len() as u64));
         let words = match labels.iter().find(|(known, _)| known == last) {
-            _ if is_stack => phrase!("count.entries", n = entries.len()).to_string(),
-            _ if is_noop => String::new(),
+            _ if is_stack || is_noop => indexes.clone(),
             Some((_, label)) => label.clone(),
-            None if let Payload::Command(bytes) = &last.payload
-                && let Ok((request, _)) = decode_command(bytes) =>
-            {
-                compact_label(&request.command, MAX_LETTERS, &[])
-            }
-            None => cut(&entry_label(&last.payload), MAX_LETTERS),
+            None => fit_whole(&entry_label(&last.payload))
+                .unwrap_or_else(|| phrase!("tally.entry", index = prev.next()).to_string()),
         };
-        Form { shape: Shape::Entries { term: Some(last.term), is_stack, is_noop }, words }
+        Form { shape: Shape::Entries { term: Some(last.term), is_stack, is_noop }, words, indexes }
     }
 
-    /// Returns the form without its words if they would make it wider than `max_width`. Messages from and to a client
-    /// always keep their words.
+    /// Returns the form without its words if they would make it wider than `max_width`. Entries then keep their indexes.
+    /// Messages from and to a client always keep their words.
     pub fn fitted(self, max_width: f64) -> Form {
         let keeps_words = self.size().width <= max_width || matches!(self.shape, Shape::Client { .. });
-        if keeps_words { self } else { Form::new(self.shape, "") }
+        if keeps_words { self } else { Form { words: self.indexes.clone(), ..self } }
+    }
+
+    fn flag_width(&self) -> f64 {
+        if matches!(self.shape, Shape::Entries { is_noop: true, .. }) { FLAG_WIDTH } else { 0.0 }
     }
 
     /// Returns whether it is a heartbeat or the answer to one, which may pass underneath other messages.
@@ -178,7 +191,7 @@ impl Form {
     }
 
     fn is_typed(&self) -> bool {
-        matches!(self.shape, Shape::Entries { is_stack: false, .. } | Shape::Client { is_reply: false })
+        matches!(self.shape, Shape::Entries { .. } | Shape::Client { is_reply: false })
     }
 
     pub fn size(&self) -> Size {
@@ -189,6 +202,10 @@ impl Form {
                 return Size { width: 1.5 * MARK_SIZE, height: WORD_HEIGHT };
             }
             true => return Size { width: MARK_SIZE, height: MARK_SIZE },
+            false if self.words == self.indexes => {
+                let width = count_letters(&self.words) as f64 * LETTER_WIDTH + 5.0 + self.flag_width();
+                return Size { width, height: MARK_SIZE };
+            }
             false if self.is_typed() => count_letters(&self.words) as f64 * LETTER_WIDTH + 11.0,
             false => text_width(&self.words, FONT) + padding,
         };
@@ -200,16 +217,12 @@ impl Form {
         let size = self.size();
         let round = |class: &'static str| rounded_box(class, size, size.height / 2.0);
         let line = |class: &'static str, d: &'static str| html! { <path {class} {d} stroke-width="2.2" transform="scale(.9)" /> };
-        let crown =
-            |class: &'static str| html! { <path {class} d={CROWN} transform="translate(0 4.5) scale(.7)" /> };
         let (outline, ink, symbol) = match self.shape {
             Shape::Heartbeat => (round("filled"), "", Html::default()),
             Shape::HeartbeatReply => (round("hollow"), "", Html::default()),
-            Shape::Entries { term, is_stack, is_noop } => (
-                entry_boxes(size, term, is_stack),
-                "ink",
-                if is_noop { crown("empty-crown") } else { Html::default() },
-            ),
+            Shape::Entries { term, is_stack, .. } => {
+                (entry_boxes(size, term, is_stack), "ink", Html::default())
+            }
             Shape::Snapshot => (hexagon(size), "on", Html::default()),
             Shape::VoteRequest { is_pre: false } => (round("filled"), "on", text("?", "on")),
             Shape::VoteRequest { is_pre: true } => (round("pale dashed"), "ink", text("?", "ink")),
@@ -223,7 +236,11 @@ impl Form {
             ),
             Shape::No => (round("refuses"), "ink", line("ink-line", CROSS)),
             Shape::Mismatch => (rounded_box("refuses", size, 1.0), "ink", text("≠", "ink")),
-            Shape::TakeOver => (round("filled"), "on", crown("on")),
+            Shape::TakeOver => (
+                round("filled"),
+                "on",
+                html! { <path class="on" d={CROWN} transform="translate(0 4.5) scale(.7)" /> },
+            ),
             Shape::Read { is_reply } => {
                 (round(if is_reply { "hollow" } else { "pale" }), "ink", text("R", "ink"))
             }
@@ -232,8 +249,18 @@ impl Form {
             }
         };
         let class = classes!(ink, self.is_typed().then_some("mono"));
-        html! { <>{ outline }{ if self.words.is_empty() { symbol } else { text(&self.words, class) } }</> }
+        let content = if self.words.is_empty() { symbol } else { text(&self.words, class) };
+        if self.flag_width() == 0.0 {
+            return html! { <>{ outline }{ content }</> };
+        }
+        let flag = svg_translate_and_scale(Point { x: (size.width - FLAG_WIDTH) / 2.0 - 2.0, y: 0.0 }, 0.75);
+        html! { <>{ outline }<g transform="translate(-5 0)">{ content }</g><path class="entry-flag" d={FLAG} transform={flag} /></> }
     }
+}
+
+/// Returns a label without the spaces around its equals sign; `None` if it isn't whole, or too long for a message.
+fn fit_whole(label: &str) -> Option<String> {
+    Some(compact(label)).filter(|label| count_letters(label) <= MAX_LETTERS && !label.ends_with('…'))
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.

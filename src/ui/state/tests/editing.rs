@@ -133,8 +133,8 @@ fn an_ambiguous_line_is_refused_only_when_it_is_typed() {
 }
 
 #[test]
-fn pasted_keys_stay_different_in_the_log_and_use_its_room() {
-    use crate::story::log::{Label, LogCell, LogTable, Room};
+fn pasted_commands_are_whole_in_the_log_or_left_out() {
+    use crate::story::log::{Face, Label, LogCell, LogTable, Room};
     let (mut model, _) = with_a_leader();
     edit(
         &mut model,
@@ -146,13 +146,15 @@ fn pasted_keys_stay_different_in_the_log_and_use_its_room() {
         let table = LogTable::of(&model.frame.cluster, Room { letters, ..Room::default() });
         assert!(table.letters() <= letters);
         let words = |cell: &LogCell| match cell {
-            LogCell::Entry { label: Label::Words(words), .. } => Some(words.clone()),
+            LogCell::Entry { face: Face { label: Label::Words(words), .. }, .. } => Some(words.clone()),
             _ => None,
         };
         table.groups[0].rows[0].cells.iter().filter_map(words).collect::<Vec<_>>()
     };
     for letters in 30..110 {
-        assert_ne!(labels(letters)[0], labels(letters)[1], "{letters}");
+        let has_whole_key =
+            |label: &String| label.starts_with("/app/") && label.contains("/db/primary/host ");
+        assert!(labels(letters).iter().all(has_whole_key), "{letters}");
     }
     assert_eq!(labels(110)[0], r#"/app/blue/db/primary/host = {"a":1}"#);
 }

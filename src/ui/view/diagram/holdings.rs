@@ -6,7 +6,7 @@ use crate::raft::ServerId;
 use crate::recording::Frame;
 use crate::store::shown;
 use crate::story::data::{Data, DataLine, Sight};
-use crate::story::log::{LogCell, LogLine, LogTable, Room};
+use crate::story::log::{Fill, LogCell, LogLine, LogTable, Room};
 use crate::ui::view::logs::row::describe_entry;
 use crate::words::language::current::has_paper_words;
 use crate::words::language::phrase;
@@ -38,16 +38,16 @@ pub(crate) fn view(frame: &Frame, is_quiz: bool) -> Html {
 
 fn describe_log(row: &LogLine, table: &LogTable) -> String {
     let mut parts = Vec::new();
-    if row.cells.contains(&LogCell::InSnapshot) {
+    if row.spans.iter().any(|span| span.fill == Fill::Snapshot) {
         parts.push(phrase!("log.snapshot").to_string());
     }
     for (cell, column) in row.cells.iter().zip(&table.columns) {
-        if matches!(cell, LogCell::Entry { .. }) {
-            parts.push(describe_entry(cell, *column, row.conflict.is_some_and(|from| from <= column.index)));
+        if matches!(cell, LogCell::Entry { .. } | LogCell::Past { .. }) {
+            parts.push(describe_entry(cell, column, row.conflict.is_some_and(|from| from <= column.index)));
         }
     }
     if parts.is_empty() {
-        parts.push(phrase!("count.entries", n = row.ends_at.map_or(0, |end| end.0)).to_string());
+        parts.push(phrase!("count.entries", n = row.end).to_string());
     }
     format!("{}: {}", list_servers(&row.servers), parts.join("; "))
 }

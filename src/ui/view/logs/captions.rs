@@ -7,7 +7,9 @@ mod tests;
 
 use yew::prelude::*;
 
-use crate::story::log::{Column, LogCell, LogGroup, Subject};
+use crate::diagram::svg::Ruler;
+use crate::raft::Index;
+use crate::story::log::{LogCell, LogGroup, Subject};
 use crate::ui::draw::geometry::Point;
 use crate::ui::draw::geometry::text::text_width;
 use crate::ui::draw::glyph::{RECEIPT, px, svg_translate_and_scale};
@@ -19,22 +21,26 @@ const LETTER_WIDTH_EM: f64 = 0.6;
 const RECEIPT_WIDTH: f64 = 1.0;
 /// The space before a remark without a receipt, in em.
 const TEXT_INDENT: f64 = 0.3;
-/// How far the word "saved" may be squeezed to stay under the names and the saved entries.
-const MIN_SQUEEZE: f64 = 0.7;
 /// How far to the left of a column the outline runs, in pixels.
-pub(super) const OUTLINE_OFFSET: f64 = 2.0;
+const OUTLINE_OFFSET: f64 = 2.0;
 
 /// The horizontal positions in a table, in pixels from its left edge.
-pub(super) struct Edges {
-    /// Where each column begins, and where the last one ends.
-    pub columns: Vec<f64>,
+pub(super) struct Edges<'a> {
+    pub ruler: Ruler<'a>,
     /// The table's right edge.
     pub right: f64,
     /// The width of a character.
     pub letter: f64,
 }
 
-impl Edges {
+impl Edges<'_> {
+    /// Returns where the outline runs after an index.
+    pub(super) fn locate_outline(&self, index: Index) -> f64 {
+        let is_within_past =
+            self.ruler.table.columns.iter().any(|it| it.first() <= index && index < it.index);
+        f64::from(self.ruler.locate(index)) - if is_within_past { 0.0 } else { OUTLINE_OFFSET }
+    }
+
     fn font(&self) -> f64 {
         self.letter / LETTER_WIDTH_EM
     }
@@ -50,18 +56,16 @@ struct Caption {
     has_receipt: bool,
 }
 
-/// Places the longest label of the outline that fits. It is at a corner of the outline, and grows under the names if it
-/// must. Returns `None` if there is no outline, or no room.
+/// Places the longest label of the outline that fits. It ends under the entry that it names. If even the shortest has no
+/// room before that place, it begins at the table's edge instead. Returns `None` if there is no outline.
 fn place_label(group: &LogGroup, edges: &Edges) -> Option<Caption> {
-    let start = edges.columns[0] - OUTLINE_OFFSET;
-    let end = edges.columns[group.count_label_columns()] - OUTLINE_OFFSET;
+    let end = edges.locate_outline(group.saved_to);
     let measure = |text: &str| text_width(text, edges.font()) + edges.letter;
     let mut versions = group.name_outline();
-    let shortest = versions.pop().filter(|text| MIN_SQUEEZE * measure(text) <= end)?;
+    let shortest = versions.pop()?;
     let text = versions.into_iter().find(|text| measure(text) <= end).unwrap_or(shortest);
-    let width = measure(&text).min(end);
-    let left = if group.has_label_at_end() { end - width } else { start.min(end - width) };
-    Some(Caption { text, left, width, has_receipt: false })
+    let width = measure(&text);
+    Some(Caption { text, left: (end - width).max(0.0), width, has_receipt: false })
 }
 
 /// Returns the versions of the remark about an entry, from long to short: those that name the entry, and those that don't.
@@ -85,38 +89,51 @@ fn list_versions(waiting: &str, subject: Subject, has_rival: bool) -> [Vec<Strin
     [bare.iter().take(2).map(name).collect(), if has_rival { Vec::new() } else { bare }]
 }
 
-/// Places the longest version of a group's remark that fits after the room of the outline's label.
+/// Places the longest version of a group's remark that fits beside the outline's label: after it if possible.
 #[inline(never)] // Keeps it out of the code that a first visit loads first.
-fn place_remark(group: &LogGroup, subject: Subject, columns: &[Column], edges: &Edges) -> Option<Caption> {
-    let first = group.count_label_columns();
-    let own = columns.iter().position(|column| column.index == subject.index)?;
+fn place_remark(
+    group: &LogGroup,
+    subject: Subject,
+    label: Option<&Caption>,
+    edges: &Edges,
+) -> Option<Caption> {
+    let columns = &edges.ruler.table.columns;
+    let own = columns.iter().position(|column| column.contains(subject.index))?;
     let has_rival = group
         .rows
         .iter()
         .any(|row| matches!(row.cells[own], LogCell::Entry { term, .. } if term != subject.term));
     let [named, bare] = list_versions(&group.waiting, subject, has_rival);
     let has_receipt = group.rows.iter().any(|row| row.has_receipt);
-    let place = |text: String, earliest: usize| {
-        let width = text_width(&text, edges.font())
+    let start = f64::from(edges.ruler.locate(subject.index.previous()));
+    let after_label = label.map_or(0.0, |label| label.left + label.width + OUTLINE_OFFSET);
+    let place = |text: &String, earliest: f64, latest: f64| {
+        let width = text_width(text, edges.font())
             + edges.font() * if has_receipt { RECEIPT_WIDTH } else { TEXT_INDENT };
-        let left = edges.columns[own.max(first)].min(edges.right - width);
-        (left >= edges.columns[earliest]).then_some(Caption { text, left, width, has_receipt })
+        let left = start.max(earliest).min(latest - width);
+        (left >= earliest).then(|| Caption { text: text.clone(), left, width, has_receipt })
     };
-    let under_own_entry = || bare.into_iter().filter(|_| own >= first).find_map(|text| place(text, own));
-    named.into_iter().find_map(|text| place(text, first)).or_else(under_own_entry)
+    let before_label = || named.iter().find_map(|text| place(text, 0.0, label?.left - edges.letter));
+    let is_in_box = !columns[own].is_past() && start >= after_label - 0.5;
+    let under_own_entry =
+        || bare.iter().filter(|_| is_in_box).find_map(|text| place(text, start, edges.right));
+    named
+        .iter()
+        .find_map(|text| place(text, after_label, edges.right))
+        .or_else(under_own_entry)
+        .or_else(before_label)
 }
 
 /// Draws the words under a group of logs.
-pub(super) fn draw(group: &LogGroup, columns: &[Column], edges: &Edges) -> Html {
+pub(super) fn draw(group: &LogGroup, edges: &Edges) -> Html {
     let font = edges.font();
     let label = place_label(group, edges);
-    let remark = group.subject.and_then(|subject| place_remark(group, subject, columns, edges));
+    let remark = group.subject.and_then(|subject| place_remark(group, subject, label.as_ref(), edges));
     let draw_label = |Caption { text, left, width, .. }: Caption| {
-        let squeezed = (width < text_width(&text, font) + edges.letter).then(|| px(width - edges.letter));
         html! {
             <>
                 <rect x={px(left - 0.75)} width={px(width + 1.5)} height="1.1em" />
-                <text class="saved" x={px(left + width / 2.0)} y="0.85em" text-anchor="middle" textLength={squeezed} lengthAdjust="spacingAndGlyphs">{ text }</text>
+                <text class="saved" x={px(left + width / 2.0)} y="0.85em" text-anchor="middle">{ text }</text>
             </>
         }
     };

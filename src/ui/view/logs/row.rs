@@ -2,13 +2,14 @@
 
 use yew::prelude::*;
 
+use crate::diagram::svg::{Paint, Ruler};
 use crate::facts::Status;
-use crate::raft::{Index, ServerId, Term};
-use crate::story::log::{Column, Label, LogCell, LogLine, LogTable, Pointers, SNAPSHOT_LETTERS};
-use crate::ui::base::selection::Selection;
+use crate::raft::{Index, ServerId};
+use crate::store::shown;
+use crate::story::log::{Column, Face, Fill, Label, LogCell, LogLine, LogTable, Pointers, name_range};
 use crate::ui::base::term::hue;
-use crate::ui::draw::glyph::server::short_term;
-use crate::ui::draw::glyph::{CROWN, RECEIPT};
+use crate::ui::draw::glyph::{CROWN, FLAG, RECEIPT};
+use crate::ui::view::logs::cursor::Place;
 use crate::words::count_letters;
 use crate::words::language::phrase;
 
@@ -17,6 +18,8 @@ pub(crate) const POINTERS: [(&str, &str); 3] =
     [("commit", "commitIndex"), ("next", "nextIndex"), ("match", "matchIndex")];
 /// The numbers of servers that a shared row names, without and with room for a role. More are counted.
 const MAX_NAMED_SERVERS: [usize; 2] = [2, 3];
+/// The number of characters of a command in an entry's name for a screen reader.
+const MAX_SPOKEN_LETTERS: usize = 80;
 
 /// What a log puzzle says in a row, in place of a running server's name and states.
 pub(crate) struct RowNotes {
@@ -26,46 +29,48 @@ pub(crate) struct RowNotes {
     pub entries: Vec<(Classes, String)>,
 }
 
+/// Draws a row. `numbers` is the number of columns with nextIndex and matchIndex.
 pub(super) fn draw(
     line: &LogLine,
-    table: &LogTable,
-    selection: Option<Selection>,
+    ruler: Ruler,
+    chosen: Option<Place>,
     notes: Option<&RowNotes>,
-    has_numbers: bool,
+    numbers: usize,
     outline: Option<Html>,
 ) -> Html {
     // Where the numbers have columns, the cells keep only the marks that the numbers don't make plain at a glance.
-    let marks = match has_numbers {
-        true => Pointers { next: line.pointers.guessed_next(), matched: None, ..line.pointers },
-        false => line.pointers,
+    let next = line.pointers.guessed_next();
+    let marks = match numbers {
+        0 => line.pointers,
+        1 => Pointers { next, matched: line.pointers.matched.filter(|_| next.is_some()), ..line.pointers },
+        _ => Pointers { next, matched: None, ..line.pointers },
     };
-    let cells = match line.ends_at {
-        Some(end) => bar(end, table),
-        None => cells(line, table, selection, notes, marks),
-    };
+    let has_spans = !line.spans.is_empty() || ruler.table.columns.iter().any(Column::is_past);
+    let drawings = html! { <>{ for has_spans.then(|| spans(line, ruler, marks)) }{ for outline }</> };
     html! {
         <tr key={line.servers[0].0} class={classes!(line.leads.then_some("leads"), line.is_down.then_some("down"))}>
-            { head(line, table, notes, outline) }
-            { cells }
-            if has_numbers { { numbers(line.pointers) } }
+            { head(line, ruler.table, notes, drawings) }
+            { cells(line, ruler.table, chosen, notes, marks) }
+            if numbers > 0 { { draw_numbers(line.pointers, numbers) } }
         </tr>
     }
 }
 
-fn head(line: &LogLine, table: &LogTable, notes: Option<&RowNotes>, outline: Option<Html>) -> Html {
+/// Draws a row's name. The `drawings` reach from there over the row's cells.
+fn head(line: &LogLine, table: &LogTable, notes: Option<&RowNotes>, drawings: Html) -> Html {
     let name = |id: &ServerId| notes.map_or_else(|| id.to_string(), |notes| notes.name.clone());
     let names: Vec<String> = line.servers.iter().map(name).collect();
     let count = phrase!("count.servers", n = names.len()).to_string();
     let name = match names.len() {
-        n if n <= MAX_NAMED_SERVERS[usize::from(table.has_roles)] => names.join(" "),
-        _ if table.has_roles && count_letters(&count) <= table.head_letters() => count,
+        n if n <= MAX_NAMED_SERVERS[usize::from(table.margins.has_roles)] => names.join(" "),
+        _ if table.margins.has_roles && count_letters(&count) <= table.margins.head_letters => count,
         n if line.servers[n - 1].0 - line.servers[0].0 == n as u16 - 1 => {
             format!("{}–{}", names[0], line.servers[n - 1].0)
         }
         _ => format!("{}…", names[0]),
     };
     let commit = line.pointers.commit.map(|index| format!(" · commitIndex {index}")).unwrap_or_default();
-    let has_role = table.has_roles && names.len() == 1;
+    let has_role = table.margins.has_roles && names.len() == 1;
     html! {
         <th scope="row" title={format!("{} {}{commit}", names.join(", "), line.role)}>
             <b data-of={(names.len() == 1).then(|| names[0].clone())}>{ name }</b>{ " " }
@@ -74,7 +79,7 @@ fn head(line: &LogLine, table: &LogTable, notes: Option<&RowNotes>, outline: Opt
             } else {
                 <span class="out-of-sight">{ line.role }</span>{ for line.leads.then(|| crown_for(line.role)) }
             }
-            { for outline }
+            { drawings }
         </th>
     }
 }
@@ -83,30 +88,21 @@ fn head(line: &LogLine, table: &LogTable, notes: Option<&RowNotes>, outline: Opt
 fn cells(
     line: &LogLine,
     table: &LogTable,
-    selection: Option<Selection>,
+    chosen: Option<Place>,
     notes: Option<&RowNotes>,
     marks: Pointers,
 ) -> Html {
-    let count = |cell: LogCell| line.cells.iter().filter(|it| **it == cell).count();
-    let (compacted, missing) = (count(LogCell::InSnapshot), count(LogCell::Missing));
-    let end = line.cells.len() - missing;
-    let entries = (compacted..end).map(|at| entry(line, at, table, selection, notes, marks));
-    let rest = table.columns[end..].iter().map(|column| Some(*column)).chain([None]).enumerate();
-    let after = |(nth, column): (usize, Option<Column>)| {
-        let last = table.columns.last().map_or(Index(0), |column| column.index);
-        let index = column.map_or(last.next(), |column| column.index);
-        let remark = notes.filter(|_| column.is_none()).map(|notes| notes.remark.clone());
-        let sign = remark.or_else(|| (nth == 0 && line.has_receipt).then(receipt));
-        // An empty log has its commitIndex before the first column.
-        html! { <td class="after">{ for sign }{ pointers(marks, index, index, index.0 == 1) }</td> }
+    let empty = |index: Index, content: Option<Html>| {
+        let sign = content.or_else(|| (line.has_receipt && index == line.end.next()).then(receipt));
+        html! { <td key={index.0} class="after">{ for sign }{ pointers(marks, index) }</td> }
     };
-    html! {
-        <>
-            if compacted > 0 { { snapshot(line, &table.columns[..compacted], marks) } }
-            <>{ for entries }</>
-            <>{ for rest.map(after) }</>
-        </>
-    }
+    let cell = |(at, column): (usize, &Column)| match &line.cells[at] {
+        LogCell::Entry { .. } => entry(line, at, table, chosen, notes, marks),
+        LogCell::Missing if !column.is_past() => empty(column.index, None),
+        LogCell::Missing | LogCell::InSnapshot | LogCell::Past { .. } => under_spans(line, at, column, marks),
+    };
+    let after = empty(table.end().next(), notes.map(|notes| notes.remark.clone()));
+    table.columns.iter().enumerate().map(cell).chain([after]).collect()
 }
 
 fn receipt() -> Html {
@@ -114,49 +110,67 @@ fn receipt() -> Html {
     html! { <svg class="receipt" viewBox="-7 -9 14 18" role="img" aria-label={name}><title>{ name }</title><path d={RECEIPT} /></svg> }
 }
 
-/// Draws the cells of nextIndex and matchIndex.
+/// Draws the cells of nextIndex and matchIndex, or only the first.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn numbers(Pointers { next, matched, .. }: Pointers) -> Html {
-    let number = |index: Option<Index>| html! { <td class="number"><span>{ for index.map(|it| it.to_string()) }</span></td> };
-    html! { <>{ number(next) }{ number(matched) }</> }
+fn draw_numbers(Pointers { next, matched, .. }: Pointers, count: usize) -> Html {
+    let number = |index: &Option<Index>| html! { <td class="number"><span>{ for index.map(|it| it.to_string()) }</span></td> };
+    [next, matched][..count].iter().map(number).collect()
 }
 
-/// Draws the marks that point at the indexes of a cell. With `is_first`, a commitIndex of zero is drawn before it.
-fn pointers(Pointers { commit, next, matched }: Pointers, first: Index, last: Index, is_first: bool) -> Html {
-    let is_here = |pointer: Option<Index>| pointer.is_some_and(|index| (first..=last).contains(&index));
+/// Draws the marks that point at an index. A commitIndex of zero is drawn before the first index.
+fn pointers(Pointers { commit, next, matched }: Pointers, index: Index) -> Html {
     let marks = [
-        (is_first && commit == Some(Index(0)), "commit none"),
-        (is_here(commit), "commit"),
-        (is_here(next), if next == Some(first) { "next" } else { "next within" }),
-        (is_here(matched), if matched == Some(last) { "match" } else { "match within" }),
+        (index.0 == 1 && commit == Some(Index(0)), "commit none"),
+        (commit == Some(index), "commit"),
+        (next == Some(index), "next"),
+        (matched == Some(index), "match"),
     ];
     marks.into_iter().filter(|(is_drawn, _)| *is_drawn).map(|(_, class)| html! { <i {class}></i> }).collect()
 }
 
-/// Draws how much a log has that ends before the columns.
+/// Draws a row's snapshot and past, and the receipt of a log that ends within a past.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn bar(end: Index, table: &LogTable) -> Html {
-    let all = table.columns.last().map_or(0, |last| last.index.0) + table.hidden.1;
-    let text = phrase!("log.part", n = end.0, all = all).to_string();
-    html! {
-        <td colspan={(table.columns.len() + 1).to_string()} class="part">
-            <div><progress value={end.to_string()} max={all.to_string()} aria-hidden="true"></progress>{ text }</div>
-        </td>
+fn spans(line: &LogLine, ruler: Ruler, marks: Pointers) -> Html {
+    let mut drawn = ruler.draw_spans(line, marks, &Paint::page(""));
+    if line.has_receipt && ruler.table.columns.iter().any(|it| it.is_past() && it.contains(line.end.next())) {
+        let x = ruler.locate(line.end) + 7;
+        drawn += &format!(
+            r#"<svg x="{x}" y="50%" overflow="visible"><path class="receipt" d="{RECEIPT}" transform="scale(.8)"/></svg>"#
+        );
     }
+    frame_spans(&drawn)
 }
 
-/// Draws one wide cell for the entries in a snapshot.
+/// Puts what a [`Ruler`] has drawn into the first cell of a row. The ruler has escaped all texts.
+pub(super) fn frame_spans(drawn: &str) -> Html {
+    Html::from_html_unchecked(format!(r#"<svg class="spans" aria-hidden="true">{drawn}</svg>"#).into())
+}
+
+/// Draws the cell under a past or a snapshot. It takes the presses, and has the words and attributes of the spans.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn snapshot(line: &LogLine, columns: &[Column], marks: Pointers) -> Html {
-    let (name, last) = (phrase!("log.snapshot").text(), columns[columns.len() - 1].index);
-    let letters = columns.iter().map(|column| column.letters).sum::<usize>();
-    let label = if letters >= SNAPSHOT_LETTERS { line.snapshot_label(letters - 3) } else { "…".into() };
-    let name =
-        if line.snapshot_data.is_empty() { name.into() } else { format!("{name}: {}", line.snapshot_data) };
+fn under_spans(line: &LogLine, at: usize, column: &Column, marks: Pointers) -> Html {
+    let server = line.servers[0];
+    let snapshot = line.spans.first().filter(|span| span.fill == Fill::Snapshot);
+    let snapshot =
+        snapshot.filter(|span| column.contains(span.last)).map(|span| format!("{server}:{}", span.last));
+    let conflicts = line.conflict.is_some_and(|from| from <= column.index);
+    let (place, term, status, fold) = match line.cells[at] {
+        LogCell::Past { last, term, status, .. } => {
+            let status = if conflicts { "conflict" } else { status.name() };
+            (Some(format!("{server}:{last}")), Some(term.to_string()), Some(status), last)
+        }
+        LogCell::Missing | LogCell::InSnapshot | LogCell::Entry { .. } => (None, None, None, column.index),
+    };
+    let name = match &line.cells[at] {
+        LogCell::InSnapshot if line.snapshot_data.is_empty() => phrase!("log.snapshot").to_string(),
+        LogCell::InSnapshot => format!("{}: {}", phrase!("log.snapshot"), line.snapshot_data),
+        cell => describe_entry(cell, column, conflicts),
+    };
+    let name = (!name.is_empty()).then(|| AttrValue::from(name));
     html! {
-        <td colspan={columns.len().to_string()} aria-label={name.clone()} title={name} data-snapshot={format!("{}:{last}", line.servers[0])}>
-            <div class={classes!("entry", "compacted", (!line.is_snapshot_saved).then_some("stored"), hue(line.snapshot_term))}><span>{ label }</span></div>
-            { pointers(marks, columns[0].first(), last, false) }
+        <td key={column.index.0} data-entry={place} data-term={term} data-status={status} data-snapshot={snapshot}
+            data-fold={column.is_past().then(|| fold.to_string())} aria-label={name.clone()} title={name}>
+            if !column.is_past() { { pointers(marks, column.index) } }
         </td>
     }
 }
@@ -165,12 +179,12 @@ fn entry(
     line: &LogLine,
     at: usize,
     table: &LogTable,
-    selection: Option<Selection>,
+    chosen: Option<Place>,
     notes: Option<&RowNotes>,
     marks: Pointers,
 ) -> Html {
-    let (server, column) = (line.servers[0], table.columns[at]);
-    let LogCell::Entry { term, label, key, status, is_applied, is_unsynced } = &line.cells[at] else {
+    let (server, column) = (line.servers[0], &table.columns[at]);
+    let LogCell::Entry { term, face, key, status, is_applied, is_unsynced, .. } = &line.cells[at] else {
         return Html::default();
     };
     let conflicts = line.conflict.is_some_and(|from| from <= column.index);
@@ -183,64 +197,74 @@ fn entry(
         Some(it) => phrase!("log.entry.repeats", entry = name, original = it).to_string(),
         None => name,
     });
-    // A term's first entry always shows the term's number, because different terms can have the same colour.
-    let has_term = table.has_terms || *label == Label::Crown;
-    let label = match label {
-        Label::Crown if column.has_label => Some(hollow_crown()),
-        Label::Words(words) if column.has_label => Some(html! { <span>{ words }</span> }),
-        Label::Blank if column.spans_terms && !column.has_label => Some(html! { <span>{ "…" }</span> }),
-        Label::Blank if column.has_label && column.count > 1 => {
-            Some(html! { <span>{ phrase!("count.entries", n = column.count).to_string() }</span> })
-        }
-        Label::Blank | Label::Crown | Label::Words(_) => None,
-    };
-    // Among commands such as `x = 1`, a bare number would be read as a value.
-    let shown_term = if table.has_terms || label.is_some() { term.to_string() } else { short_term(*term) };
-    let begins_conflict = table.has_terms && line.conflict == Some(column.index);
+    let is_chosen = chosen.is_some_and(|(id, index)| index == column.index && line.servers.contains(&id));
     let class = classes!(
         "entry",
-        hue(if column.spans_terms { Term(0) } else { *term }),
+        hue(*term),
         pattern,
         is_applied.then_some("applied"),
         original.map(|_| "repeated"),
         is_unsynced.then_some("unsynced"),
-        (column.count > 1).then_some("folded"),
-        (selection == Some(Selection::Entry(server, column.index))).then_some("chosen-entry"),
+        is_chosen.then_some("chosen-entry"),
+        (column.letters > 0 && column.letters < count_letters(&face.term) + 1 + usize::from(table.has_terms))
+            .then_some("tight"),
     );
     html! {
         <td key={column.index.0} data-entry={format!("{server}:{}", column.index)} data-term={term.to_string()}
             data-status={if conflicts { "conflict" } else { status.name() }} data-about={key.clone()} data-repeated={original.map(|it| it.to_string())}
-            data-fold={(column.count > 1).then(|| column.index.to_string())} aria-label={name.clone()} title={name}>
-            <div {class}><span>
-                if begins_conflict { <b class="differs" title={phrase!("log.differs").text()}>{ "≠" }</b> }
-                if has_term || label.is_none() { <b class={classes!("entry-term", (!table.has_terms).then_some("lettered"))}>{ shown_term }</b> }{ for label }
-            </span></div>
-            { pointers(marks, column.first(), column.index, column.first().0 == 1) }
+            aria-label={name.clone()} title={name}>
+            <div {class}>{ draw_face(face, table.has_terms) }</div>
+            if line.conflict == Some(column.index) { <b class="differs" title={phrase!("log.differs").text()}>{ "≠" }</b> }
+            { pointers(marks, column.index) }
         </td>
     }
 }
 
-/// Describes an entry for a screen reader: `index 4, term 3, z = 9, copied, not saved`.
-pub(crate) fn describe_entry(cell: &LogCell, column: Column, conflicts: bool) -> String {
-    let LogCell::Entry { term, label, status, is_applied, is_unsynced, .. } = cell else {
-        return String::new();
+/// Draws what is written on an entry.
+pub(super) fn draw_face(Face { term, label }: &Face, has_terms: bool) -> Html {
+    let label = match label {
+        Label::Blank => None,
+        Label::Flag => Some(flag()),
+        Label::Words(words) => Some(html! { <span>{ words }</span> }),
     };
-    let what = match label {
-        Label::Blank => phrase!("count.entries", n = column.count).to_string(),
-        Label::Crown => phrase!("log.crown").to_string(),
-        Label::Words(words) => words.clone(),
-    };
-    let what = match column.spans_terms {
-        true => phrase!("log.entry.folded", index = column.heading(), what = what),
-        false => phrase!("log.entry", index = column.heading(), term = *term, what = what),
+    html! {
+        <span>
+            if !term.is_empty() { <b class={classes!("entry-term", (!has_terms).then_some("lettered"))}>{ term }</b> }{ for label }
+        </span>
+    }
+}
+
+/// Puts a label into words for a screen reader.
+pub(super) fn describe_label(label: &Label) -> String {
+    match label {
+        Label::Blank => phrase!("count.entries", n = 1usize).to_string(),
+        Label::Flag => phrase!("log.crown").to_string(),
+        Label::Words(words) => shown::cut(words, MAX_SPOKEN_LETTERS),
+    }
+}
+
+/// Describes a cell for a screen reader: `index 4, term 3, z = 9, copied, not saved`. Empty if the cell has no entry.
+pub(crate) fn describe_entry(cell: &LogCell, column: &Column, conflicts: bool) -> String {
+    let (what, status, is_applied, is_unsynced) = match *cell {
+        LogCell::Missing | LogCell::InSnapshot => return String::new(),
+        LogCell::Past { first, last, term, status } => (
+            phrase!("log.entry.past", indexes = name_range(first.0, last.0), term = term),
+            status,
+            false,
+            false,
+        ),
+        LogCell::Entry { term, ref label, status, is_applied, is_unsynced, .. } => {
+            let what = phrase!("log.entry", index = column.index, term = term, what = describe_label(label));
+            (what, status, is_applied, is_unsynced)
+        }
     };
     let mut phrase = match status {
-        Status::Stored if *is_applied => phrase!("log.entry.applied.unsaved", what = what),
+        Status::Stored if is_applied => phrase!("log.entry.applied.unsaved", what = what),
         Status::Stored => phrase!("log.entry.copied", what = what),
         Status::Committed => phrase!("log.entry.saved", what = what),
         Status::Applied => phrase!("log.entry.applied", what = what),
     };
-    if *is_unsynced {
+    if is_unsynced {
         phrase = phrase!("log.entry.unsynced", entry = phrase);
     }
     if conflicts {
@@ -262,7 +286,7 @@ fn crown_for(role: &str) -> Html {
     html! { <svg viewBox="-10 -14 20 15" aria-hidden="true"><path d={CROWN} opacity="0.4" transform="rotate(25 0 -7) scale(0.8)" /></svg> }
 }
 
-/// Draws the mark of the empty entry with which a leader starts.
-pub(crate) fn hollow_crown() -> Html {
-    html! { <svg class="hollow-crown" viewBox="-11 -15 22 17" aria-hidden="true"><path d={CROWN} /></svg> }
+/// Draws the mark of the empty entry that begins a term.
+pub(crate) fn flag() -> Html {
+    html! { <svg class="term-flag" viewBox="-7 -8 14 16" aria-hidden="true"><path d={FLAG} /></svg> }
 }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::facts::Status;
 use crate::puzzle::{Answer, Fate, Log, Safety, Table};
 use crate::raft::{Index, ServerId, Term};
-use crate::story::log::{Column, Label, LogCell, LogGroup, LogLine, LogTable};
+use crate::story::log::{Column, Face, Label, LogCell, LogGroup, LogLine, LogTable, Margins};
 use crate::ui::view::logs::{self, row::RowNotes};
 use crate::words::language::phrase;
 
@@ -37,10 +37,11 @@ pub(super) fn view(table: &Table, answer: Option<&Answer>, safety: Option<&Safet
 
 /// Gives each index a column of its own. The stylesheet sets their widths.
 fn lay_out(table: &Table) -> LogTable {
-    let column = |index| Column { index: Index(index), count: 1, ..Column::default() };
+    let column = |index| Column::of_box(Index(index), 0);
     let entry = |term: &usize| LogCell::Entry {
         term: Term(*term as u64),
         label: Label::Blank,
+        face: Face { term: term.to_string(), label: Label::Blank },
         key: None,
         status: Status::Stored,
         is_applied: false,
@@ -53,16 +54,8 @@ fn lay_out(table: &Table) -> LogTable {
     };
     let group = LogGroup { rows: table.logs.iter().zip(1..).map(line).collect(), ..LogGroup::default() };
     let columns = (1..=table.width() as u64).map(column).collect();
-    LogTable {
-        lost: Vec::new(),
-        columns,
-        hidden: (0, 0),
-        has_roles: true,
-        has_terms: true,
-        groups: vec![group],
-        has_precandidates: false,
-        repeats: Vec::new(),
-    }
+    let margins = Margins { has_roles: true, ..Margins::default() };
+    LogTable { columns, margins, has_terms: true, groups: vec![group], ..LogTable::default() }
 }
 
 /// Returns the classes of the entry with which `entry` ends, and its words for a screen reader.

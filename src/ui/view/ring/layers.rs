@@ -9,11 +9,10 @@ use yew::prelude::*;
 use crate::raft::{ServerId, Time};
 use crate::sim::event::EventId;
 use crate::sim::statement::{ClientId, Ends};
-use crate::store::Bytes;
 use crate::ui::draw::geometry::layout::card_size;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::{Plan, Point, Scale, ServerPosition, TAG_SIZE, TIMER_RADIUS};
-use crate::ui::draw::glyph::client::{ClientMark, card, chip, tag};
+use crate::ui::draw::glyph::client::{ClientMark, card, chip, client};
 use crate::ui::draw::glyph::link::{LinkMark, link};
 use crate::ui::draw::glyph::server::{ServerMark, group_letter, named_disc};
 use crate::ui::draw::glyph::timer::{dash_offset, moving_arc, track};
@@ -126,9 +125,6 @@ pub struct ClientsProps {
     /// Whether the stage uses everyday words.
     #[prop_or_default]
     pub plain: bool,
-    /// The long keys of the latest calls, which stay different when they are shortened.
-    #[prop_or_default]
-    pub keys: Vec<Bytes>,
     /// Each client's answer in a few characters, for a card that has room for no more.
     #[prop_or_default]
     pub answers: Vec<String>,
@@ -151,10 +147,10 @@ pub fn Clients(props: &ClientsProps) -> Html {
             if rect.size.height <= TAG_SIZE.height {
                 return Some(chip(mark, props.answers.get(nth).map_or("", String::as_str), *rect, class));
             }
-            return Some(card(mark, &title, *rect, font, class, &props.keys));
+            return Some(card(mark, &title, *rect, font, class));
         }
         let at = props.plan.clients.get(&mark.id)?;
-        Some(tag(mark, *at, &props.plan, selected, &props.keys))
+        Some(client(mark, *at, &props.plan, selected))
     };
     html! { <g>{ for props.clients.iter().enumerate().filter_map(one) }</g> }
 }

@@ -116,7 +116,7 @@ fn arrange<'a>(props: &'a LossesProps, cache: &mut Vec<Spot>) -> Vec<(&'a LostMa
 fn locate(props: &LossesProps, mark: &LostMark) -> Option<Spot> {
     let LostMark { packet, at } = mark;
     let plan = props.plan.clone();
-    let form = Form::of(packet, &[], &[]);
+    let form = Form::of(packet, &[]);
     let side = plan.message_scale() * if form.is_quiet() { QUIET_SIZE } else { MARK_SIZE };
     let size = Size { width: side, height: side };
     let blocked = find_way_to_obstacle(props, mark).filter(|_| *at == packet.sent_at);

@@ -13,7 +13,6 @@ pub use crate::ui::view::ring::losses::{Losses, LossesProps};
 use crate::raft::{Micros, Time};
 use crate::sim::packet::MessageId;
 use crate::sim::statement::Party;
-use crate::store::Bytes;
 use crate::ui::draw::geometry::flight::{Flight, sidestep};
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::resting::{MAX_RESTING, Room, Traveller};
@@ -59,9 +58,6 @@ pub struct FlightsProps {
     /// The words that the log has for changes of members.
     #[prop_or_default]
     pub labels: Vec<EntryLabel>,
-    /// The long keys of the latest calls, which stay different when they are shortened.
-    #[prop_or_default]
-    pub keys: Vec<Bytes>,
     /// The box of each message that is drawn in full, while the picture stands still; empty while it moves.
     #[prop_or_default]
     pub resting_places: Vec<Rect>,
@@ -183,7 +179,7 @@ impl Traffic {
         let (plan, k) = (&props.plan, props.plan.message_scale());
         let one = |mark: &FlightMark| {
             let packet = &mark.packet;
-            let form = room.fit(Form::of(packet, &props.labels, &props.keys), packet.from);
+            let form = room.fit(Form::of(packet, &props.labels), packet.from);
             let size = Size { width: form.size().width * k, height: form.size().height * k };
             let lane = plan.flight_lane(packet.from, packet.to, size, form.is_request())?;
             let drag_position =
@@ -414,11 +410,12 @@ mod tests {
     fn equal_messages_look_equal_and_keep_their_shape_without_words() {
         let entry = Shape::Entries { term: Some(crate::raft::Term(1)), is_stack: false, is_noop: false };
         for (size, words) in
-            [(Size { width: 851.0, height: 385.0 }, "x=1"), (Size { width: 390.0, height: 234.0 }, "")]
+            [(Size { width: 851.0, height: 385.0 }, "x=1"), (Size { width: 390.0, height: 234.0 }, "#2")]
         {
+            let sent = forms("SET x 1\ndeliver c1 -> S1", size);
             assert_eq!(
-                forms("SET x 1\ndeliver c1 -> S1", size),
-                [Form::new(entry, words), Form::new(entry, words)]
+                Vec::from_iter(sent.iter().map(|form| (form.shape, &*form.words))),
+                [(entry, words); 2]
             );
             assert_eq!(
                 forms("beat S1", size),

@@ -10,7 +10,6 @@ use yew::prelude::*;
 use crate::raft::{Micros, ServerId, Time};
 use crate::sim::event::EventId;
 use crate::sim::statement::ClientId;
-use crate::store::Bytes;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::resting::Room;
@@ -93,9 +92,6 @@ pub struct Props {
     /// The words that the log has for changes of members.
     #[prop_or_default]
     pub labels: Vec<EntryLabel>,
-    /// The long keys of the latest calls, which stay different when they are shortened.
-    #[prop_or_default]
-    pub keys: Vec<Bytes>,
     /// Each client's answer in a few characters, for a card that has room for no more.
     #[prop_or_default]
     pub answers: Vec<String>,
@@ -142,7 +138,7 @@ pub fn Picture(props: &Props) -> Html {
                 <PulseRing plan={plan.clone()} pulse={*pulse} />
             </svg>
             <svg class="air" aria-hidden="true">
-                <Clients clients={scene.clients.clone()} plan={plan.clone()} selected={client} misled={props.misled} {cards} {plain} answers={props.answers.clone()} keys={props.keys.clone()} />
+                <Clients clients={scene.clients.clone()} plan={plan.clone()} selected={client} misled={props.misled} {cards} {plain} answers={props.answers.clone()} />
             </svg>
             { props.children.clone() }
             <svg class="air" aria-hidden="true">{ carried.map(|carried| drop_zones(scene, &props.zones, carried)).unwrap_or_default() }</svg>
@@ -180,7 +176,6 @@ fn arrange_messages(props: &Props) -> (FlightsProps, Option<Vec<Rect>>) {
         timers: scene.timers.iter().filter(|mark| props.blink > Micros(0) && mark.runs).copied().collect(),
         plain: props.wording.plain,
         labels: props.labels.clone(),
-        keys: props.keys.clone(),
         resting_places: Vec::new(),
     };
     // While the clock is off, a script plays without time passing, so its messages wait at their senders.

@@ -6,7 +6,7 @@ use std::cmp::Reverse;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use crate::facts::{Majority, Reply, Trace, is_long_key, is_slow_link, list_long_keys};
+use crate::facts::{Majority, Reply, Trace, is_slow_link};
 use crate::raft::server::{Effect, Role, Server};
 use crate::raft::{Micros, ServerId, Time};
 use crate::sim::client::{Call, Client};
@@ -16,11 +16,10 @@ use crate::sim::machine::Machine;
 use crate::sim::network::Flight;
 use crate::sim::packet::{MessageId, Packet};
 use crate::sim::statement::{ClientId, Party, ReadMode};
-use crate::store::{Bytes, Command, shown};
+use crate::store::shown;
 use crate::story::clients::name_location;
 use crate::ui::base::clients::drawn_clients;
-use crate::ui::base::long_keys::{MAX_KEY_LETTERS, name_key};
-use crate::ui::draw::glyph::client::{ClientMark, MAX_CLIENT_LETTERS};
+use crate::ui::draw::glyph::client::{ClientMark, fit_words};
 use crate::ui::draw::glyph::link::LinkMark;
 use crate::ui::draw::glyph::server::{RoleMark, ServerMark, StateMark};
 use crate::ui::draw::glyph::votes::Votes;
@@ -31,6 +30,8 @@ use crate::words::language::phrase;
 
 /// The number of clients that the plain stage has corners for. It draws those that wait, and then the latest.
 const MAX_PLAIN_CLIENTS: usize = 3;
+/// The number of characters of a client's lines. They are shortened further where their room is known.
+const MAX_MARK_LETTERS: usize = 48;
 
 /// Everything on the stage.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -115,7 +116,7 @@ impl Scene {
         let name = format!("{client}, {command}, {told}");
         let clients = Rc::make_mut(&mut self.clients);
         clients.retain(|mark| mark.id != *client);
-        let wants = if wording.plain { String::new() } else { shown::cut(command, MAX_CLIENT_LETTERS) };
+        let wants = if wording.plain { String::new() } else { fit_words(command, MAX_MARK_LETTERS) };
         let mark = ClientMark { id: *client, wants, told, open: false, name };
         clients.insert(clients.partition_point(|other| other.id < *client), mark);
     }
@@ -235,11 +236,10 @@ fn clients(cluster: &Cluster, wording: Wording) -> Vec<ClientMark> {
         drawn.truncate(MAX_PLAIN_CLIENTS);
         drawn.sort_by_key(|client| client.id);
     }
-    let keys = list_long_keys(cluster);
-    drawn.into_iter().filter_map(|asking| client(cluster, asking, wording, &keys)).collect()
+    drawn.into_iter().filter_map(|asking| client(cluster, asking, wording)).collect()
 }
 
-fn client(cluster: &Cluster, client: &Client, wording: Wording, keys: &[Bytes]) -> Option<ClientMark> {
+fn client(cluster: &Cluster, client: &Client, wording: Wording) -> Option<ClientMark> {
     let call = client.latest()?;
     let fate = call.is_unknown().then(|| Trace::of(cluster, client.id, call).location(cluster));
     let was_answered = call.end.as_ref().is_some_and(|end| matches!(end.outcome, Outcome::Answered(_)));
@@ -259,29 +259,10 @@ fn client(cluster: &Cluster, client: &Client, wording: Wording, keys: &[Bytes]) 
     .to_string();
     // In plain wording, the second line includes the command.
     let (wants, told) = match wording.plain {
-        true => (String::new(), describe_plainly(call, keys)),
-        false => (print_command(&call.operation.command, keys), told),
+        true => (String::new(), fit_words(&describe_call(call), MAX_MARK_LETTERS)),
+        false => (fit_words(&shown::command(&call.operation.command), MAX_MARK_LETTERS), told),
     };
     Some(ClientMark { id: client.id, wants, told, open: call.end.is_none(), name })
-}
-
-/// Describes a call in everyday words. A line with a long key is left to be shortened where its room is known.
-fn describe_plainly(call: &Call, keys: &[Bytes]) -> String {
-    let (line, key) = (describe_call(call, keys), call.operation.command.key());
-    let names_long_key = is_long_key(key) && line.contains(&name_key(key, keys));
-    shown::cut(&line, MAX_CLIENT_LETTERS + if names_long_key { MAX_KEY_LETTERS } else { 0 })
-}
-
-/// Prints the command beside a client. A line with a long key is left to be shortened where its room is known.
-fn print_command(command: &Command, keys: &[Bytes]) -> String {
-    let (line, key) = (shown::command(command), command.key());
-    if !is_long_key(key) {
-        return shown::cut(&line, MAX_CLIENT_LETTERS);
-    }
-    shown::cut(
-        &line.replacen(&shown::whole(key), &name_key(key, keys), 1),
-        MAX_CLIENT_LETTERS + MAX_KEY_LETTERS,
-    )
 }
 
 fn describe_outcome(call: &Call) -> String {
@@ -293,9 +274,9 @@ fn describe_outcome(call: &Call) -> String {
         // Any server may answer a local read, and the client's card may be beside another server.
         Reply::Answered(response, _) if call.operation.how == ReadMode::Local => {
             let words = phrase!("tag.answered_by", s = call.asked, answer = shown::response(response));
-            shown::cut(&words.to_string(), MAX_CLIENT_LETTERS)
+            fit_words(&words.to_string(), MAX_MARK_LETTERS)
         }
-        Reply::Answered(response, _) => shown::cut(&shown::response(response), MAX_CLIENT_LETTERS),
+        Reply::Answered(response, _) => fit_words(&shown::response(response), MAX_MARK_LETTERS),
         Reply::NotLeader => phrase!("tag.no_leader", s = call.asked).to_string(),
         Reply::Busy => phrase!("tag.busy").text().into(),
         Reply::TimedOut(_) => phrase!("tag.gave_up").text().into(),

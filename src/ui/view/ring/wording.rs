@@ -1,15 +1,13 @@
 //! The words for servers and clients on the stage.
 
-use crate::facts::{Reply, is_long_key, is_old_leader};
+use crate::facts::{Reply, is_old_leader};
 use crate::raft::ServerId;
 use crate::raft::log::Payload;
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::ClientId;
-use crate::store::{Bytes, Command, Response, shown};
+use crate::store::{Command, Response, shown};
 use crate::story::outsider_label;
-use crate::ui::base::label::command_label;
-use crate::ui::base::long_keys::name_key;
 use crate::ui::state::tools::picture::cells::log;
 use crate::words;
 use crate::words::language::{Phrase, phrase};
@@ -66,19 +64,14 @@ impl Wording {
     }
 }
 
-/// The number of characters of a value that a client writes under a long key.
-const MAX_VALUE_LETTERS: usize = 16;
-
-/// Completes the sentence "A client …". The call's key stays different from `keys`.
-pub(crate) fn describe_call(call: &Call, keys: &[Bytes]) -> String {
+/// Completes the sentence "A client …".
+pub(crate) fn describe_call(call: &Call) -> String {
     let command = &call.operation.command;
     let write = match command {
-        Command::Set { key, value, .. } if is_long_key(key) => {
-            Some(format!("{} = {}", name_key(key, keys), shown::value(value, MAX_VALUE_LETTERS)))
-        }
-        _ => matches!(command, Command::Set { .. }).then(|| command_label(command)),
+        Command::Set { key, value, .. } => Some(format!("{} = {}", shown::whole(key), shown::whole(value))),
+        _ => None,
     };
-    let read_key = matches!(command, Command::Get { .. }).then(|| name_key(command.key(), keys));
+    let read_key = matches!(command, Command::Get { .. }).then(|| shown::whole(command.key()));
     let phrase = match (Reply::of(call), read_key) {
         (Reply::Awaited, Some(key)) => phrase!("call.reads", key = key),
         (Reply::Awaited, None) if let Some(what) = &write => phrase!("call.writes", what = what),
@@ -99,13 +92,15 @@ pub(crate) fn describe_call(call: &Call, keys: &[Bytes]) -> String {
 }
 
 /// Returns a client's latest answer in at most three characters: `…` while it waits, `?` if it never learnt the outcome,
-/// and `×` for a refusal. Empty before its first request.
+/// `×` for a refusal, and `"…"` for a longer answer. Empty before its first request.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn abbreviate_answer(cluster: &Cluster, id: ClientId) -> String {
     match cluster.clients.get(&id).and_then(|client| client.latest()).map(Reply::of) {
         None => String::new(),
         Some(Reply::Awaited) => "…".into(),
-        Some(Reply::Answered(response, _)) => shown::cut(&shown::response(response), 3),
+        Some(Reply::Answered(response, _)) => Some(shown::response(response))
+            .filter(|it| it.chars().count() <= 3)
+            .unwrap_or_else(|| "\"…\"".into()),
         Some(Reply::NotLeader | Reply::Busy) => "×".into(),
         Some(Reply::TimedOut(_) | Reply::ServerUnsure) => "?".into(),
     }

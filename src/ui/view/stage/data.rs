@@ -91,9 +91,10 @@ pub(crate) fn DataSheet(Props { moment, quiz, has_example, send }: &Props) -> Ht
         let head = line_head(it, name, is_open, tab_index(nth), &toggle);
         line(it, head, &data, has_dots)
     };
+    let has_long_names = data.groups.iter().flatten().any(|id| id.0 >= 10);
     let title = phrase!("data.title").to_string();
     html! {
-        <section class="data" ref={node} onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
+        <section class={classes!("data", has_long_names.then_some("long-names"))} ref={node} onpointerover={mark_pointed_key} onpointerout={mark_pointed_key}>
             <i class="room-probe" ref={room_probe}></i><i class="dot-probe" ref={dot_probe}></i><i class="text-probe" ref={text_probe}></i>
             if is_brief {
                 { one_line(&data, *quiz, send) }

@@ -38,7 +38,7 @@ const EXAMPLES: [(&str, &str); 4] = [
 
 /// An answer with more characters than this may not fit, and offers the console.
 const MAX_ANSWER_LETTERS: usize = 50;
-const MAX_OFFERED_KEY_LETTERS: usize = 10;
+const MAX_OFFER_LETTERS: usize = 18;
 
 /// Draws the field with its examples and answers.
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
@@ -200,7 +200,7 @@ fn answer(
             </span>
             if !took.is_empty() { <small class="took" title={phrase!("result.took").text()} data-quiet="">{ took }</small> }
             if let Some((label, msg)) = offer {
-                { button("offer", &name_offer(label, msg, key, keys), Msg::Stage(msg.clone()), send) }
+                { button("offer", &name_offer(label, msg), Msg::Stage(msg.clone()), send) }
             } else if is_long {
                 { button("link-button", &phrase!("field.more").to_string(), Msg::Stage(StageMsg::OpenSection(Section::Transcript)), send) }
             }
@@ -217,12 +217,10 @@ fn draw_command(command: &str, key: &[u8], keys: &[Bytes]) -> Html {
     }
 }
 
-/// Returns the words on an answer's button. A button that reads a value back shortens a long key.
-fn name_offer(label: &str, msg: &StageMsg, key: &[u8], keys: &[Bytes]) -> String {
-    match label.split_once(' ').filter(|_| matches!(msg, StageMsg::Run(line) if line == label)) {
-        Some((name, _)) => format!("{name} {}", shown::key(key, MAX_OFFERED_KEY_LETTERS, keys)),
-        None => label.into(),
-    }
+/// Returns the words on an answer's button. A button that reads a value back leaves out a long key.
+fn name_offer(label: &str, msg: &StageMsg) -> String {
+    let is_command = matches!(msg, StageMsg::Run(line) if line == label);
+    if is_command { shown::abridge_to(&shown::line(label), MAX_OFFER_LETTERS) } else { label.into() }
 }
 
 fn mistake(Mistake { offer, alternative, reason }: &Mistake, send: &Callback<Msg>) -> Html {

@@ -194,6 +194,7 @@ fn logs(model: &Model) -> Vec<String> {
     let cell = |cell: &LogCell| match cell {
         LogCell::Missing => String::new(),
         LogCell::InSnapshot => "s".into(),
+        LogCell::Past { first, last, .. } => format!("[{first}–{last}]"),
         LogCell::Entry { term, status: Status::Stored, .. } => format!("({term})"),
         LogCell::Entry { term, .. } => term.to_string(),
     };
@@ -207,7 +208,7 @@ fn logs(model: &Model) -> Vec<String> {
     for group in table.groups {
         let with_snapshot = group.rows.iter().filter(|row| !row.snapshot_data.is_empty());
         lines.push(join(
-            with_snapshot.map(|row| format!("{} {}", row.servers[0], row.snapshot_label(usize::MAX))),
+            with_snapshot.map(|row| format!("{} snapshot: {}", row.servers[0], row.snapshot_data)),
             " | ",
         ));
         let rows = group

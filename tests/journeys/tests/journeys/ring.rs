@@ -133,7 +133,7 @@ fn nine_servers_keep_their_room_beside_a_tool() {
 
 /// `ui::view::logs::captions::tests` tries many more runs, but only with estimated widths of texts.
 #[test]
-fn the_outline_holds_exactly_the_saved_entries_and_its_label_is_under_no_other() {
+fn the_outline_holds_exactly_the_saved_entries_and_its_label_is_at_the_last() {
     journey("words under the logs", async |page: Page| {
         let waiting = "cluster 3; set timers=off fsync=0ms; timeout S1; settle; partition S1 | S2 S3; SET x 1 @S1; settle";
         for (screen, language) in [(&SCREENS[3], "en"), (&SCREENS[3], "es"), (&SCREENS[2], "en")] {
@@ -150,6 +150,36 @@ fn the_outline_holds_exactly_the_saved_entries_and_its_label_is_under_no_other()
                     screen.name
                 );
             }
+        }
+    });
+}
+
+#[test]
+fn any_entry_of_a_long_log_can_be_looked_up() {
+    journey("a long log", async |page: Page| {
+        let writes: String = (2..=30).map(|nth| format!("; SET deploy/version v{nth}; settle")).collect();
+        let script = format!("cluster 3; set timers=off fsync=0ms; timeout S1; settle; kill S3{writes}");
+        open(&page, &SCREENS[0], "en", &script).await;
+        page.wait_for_text("entry 30 of term 1: deploy/version = v30").await;
+        page.wait_for_text("ends at entry 1, term 1").await;
+        assert_eq!(list(&page, FIND_FALSE_CAPTIONS).await, [""; 0]);
+
+        let past = page.centre_of("document.querySelector('td[data-fold]')").await;
+        for what in ["mousePressed", "mouseReleased"] {
+            page.send_mouse_event(what, past).await;
+        }
+        page.wait_until("document.querySelector(`[data-entry='S1:13']:not([data-fold])`)").await;
+        page.click_button("Back to the newest").await;
+        page.wait_for_text("deploy/version = v30").await;
+
+        page.eval::<()>("document.querySelector('.log-rows').focus()", vec![]).await;
+        for (key, text) in [
+            ("Home", "a term begins"),
+            ("ArrowRight", "entry 2 of term 1: deploy/version = v2"),
+            ("End", "entry 30 of"),
+        ] {
+            page.press_key(key).await;
+            page.wait_for_text(text).await;
         }
     });
 }

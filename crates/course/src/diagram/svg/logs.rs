@@ -1,6 +1,7 @@
 //! Draws each server's log and data at the end of its row.
 
-use super::shapes::{Paint, hollow_crown, line, path, rounded, text};
+use super::Ruler;
+use super::shapes::{Paint, flag, line, rounded, text};
 use crate::diagram::figure::{Area, Figure, Line};
 use crate::diagram::labels::{shorten, small_width_of, width_of};
 use crate::facts::Status;
@@ -8,24 +9,19 @@ use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::store::{Bytes, shown};
 use crate::story::data::{Data, DataLine, Sight};
-use crate::story::log::{Column, Label, LogCell, LogLine, LogTable, Room};
+use crate::story::log::{Column, Face, Label, LogCell, LogLine, LogTable, Pointers, Purpose, Room};
 use crate::words::language::phrase;
 
 /// The width of a character in a log. The second width is used if it lets more entries fit, without their commands.
 const LETTER_WIDTHS: [i32; 2] = [8, 6];
 /// The width of an entry that shows only its term, at the second of the `LETTER_WIDTHS`.
 pub const MIN_ENTRY_WIDTH: i32 = 18;
-/// The width, in characters, that a `LogTable` reserves for a server's name and its receipt mark. Neither is drawn
-/// here, so this width is added to the room that the table is given.
-const HEAD_LETTERS: usize = 7;
 /// The least distance between rows that leaves room for a line of words above each log.
 const MIN_DISTANCE_FOR_ROLES: i32 = 42;
 /// The height of an entry's line if time runs down.
 const UPRIGHT_LINE_HEIGHT: i32 = 22;
 /// The maximum number of lines that are requested from `Data`. Each server's latest values are picked from those lines.
 const MAX_DATA_LINES: usize = 12;
-/// The number of characters that a shortened key or value must keep.
-const MIN_KEPT_LETTERS: usize = 4;
 
 const SMALL: &str = r#"font-size="12""#;
 const BOLD: &str = r#"font-weight="600""#;
@@ -92,40 +88,24 @@ impl Holdings<'_> {
             (figure.style.row_distance - 4).min(if figure.style.row_distance < 54 { 22 } else { 26 });
         let has_roles = figure.style.row_distance >= MIN_DISTANCE_FOR_ROLES;
         let first_row = figure.rows.first().map_or(0, |(id, _)| figure.y((*id).into()));
-        let (mut drawn, mut x) = (String::new(), room.left);
+        let ruler = Ruler { table: &table, left: room.left, hundred_letters: 100 * letter_width as usize };
+        let top = first_row - height / 2 - if has_roles { 22 } else { 6 };
+        let mut drawn = frame_spans(top - 11, 14, &ruler.draw_band_headings(paint.grey));
         for (nth, column) in table.columns.iter().enumerate() {
-            let (width, top) = (
-                column.letters as i32 * letter_width,
-                first_row - height / 2 - if has_roles { 22 } else { 6 },
-            );
-            drawn += &text(
-                x + width / 2 - 2,
-                top,
-                &table.heading(*column),
-                paint.grey,
-                r#"text-anchor="middle" font-size="12""#,
-            );
-            for (id, log) in lines(&table).filter(|(_, log)| log.ends_at.is_none()) {
-                let area = Area {
-                    left: x,
-                    top: figure.y(id.into()) - height / 2,
-                    width: width - letter_width / 2,
-                    height,
-                };
-                // A snapshot is one shape, which is drawn at its last column and reaches back to the first.
-                let is_in_snapshot = |nth: usize| matches!(log.cells.get(nth), Some(LogCell::InSnapshot));
-                let back = if is_in_snapshot(nth) { x - room.left } else { 0 };
-                let area = Area { left: x - back, width: area.width + back, ..area };
-                if !is_in_snapshot(nth + 1) {
-                    drawn += &self.draw_cell(id, (&table, log), nth, column, area);
-                }
+            let left = ruler.locate(column.first().previous());
+            let width = ruler.locate(column.index) - left - letter_width / 2;
+            let heading = table.heading(column);
+            drawn +=
+                &text(left + width / 2, top, &heading, paint.grey, r#"text-anchor="middle" font-size="12""#);
+            for (id, log) in lines(&table) {
+                let area = Area { left, top: figure.y(id.into()) - height / 2, width, height };
+                drawn += &self.draw_cell(id, (&table, log), nth, area);
             }
-            x += width;
         }
+        let mut x = ruler.locate(table.end());
         for (id, log) in lines(&table) {
             let y = figure.y(id.into());
-            let length = log.ends_at.map(|end| phrase!("count.entries", n = end).to_string());
-            drawn.extend(length.map(|words| text(room.left, y + 5, &words, paint.grey, "")));
+            drawn += &frame_spans(y - height / 2, height, &ruler.draw_spans(log, Pointers::default(), paint));
             if has_roles {
                 let words = describe_role(log, room.width);
                 drawn += &text(room.left, y - height / 2 - 4, &words, paint.grey, SMALL);
@@ -139,13 +119,10 @@ impl Holdings<'_> {
     pub fn draw_data(&self, right: i32, width: i32, is_suspect: bool) -> String {
         let Holdings { figure, paint, .. } = self;
         let (data, count) = (self.data(is_suspect), if figure.style.row_distance < 40 { 1 } else { 2 });
-        let keys = data.keys();
         let draw = |id: ServerId| {
             let held = data.lines.iter().filter(|line| line.holders.contains(&id) && line.value.is_some());
-            let lines: Vec<(String, bool)> = held
-                .filter_map(|it| Some((describe_value(it, width, &keys)?, it.is_old)))
-                .take(count)
-                .collect();
+            let lines: Vec<(String, bool)> =
+                held.filter_map(|it| Some((describe_value(it, width)?, it.is_old))).take(count).collect();
             let lines = if data.down.contains(&id) { vec![("–".into(), true)] } else { lines };
             let top = figure.y(id.into()) + 13 - 8 * lines.len() as i32;
             let write = |(nth, (words, is_old)): (usize, &(String, bool))| {
@@ -171,23 +148,23 @@ impl Holdings<'_> {
         for (nth, column) in
             table.columns.iter().enumerate().skip(table.columns.len().saturating_sub(count - 1))
         {
-            let square = Column { has_label: false, ..*column };
-            for (id, log) in lines(&table).filter(|(_, log)| log.ends_at.is_none()) {
+            for (id, log) in lines(&table) {
                 let (left, height) = (figure.y(id.into()) - distance / 2 + 1, UPRIGHT_LINE_HEIGHT - 3);
-                drawn += &self.draw_cell(
-                    id,
-                    (&table, log),
-                    nth,
-                    &square,
-                    Area { left, top: y, width: distance - 2, height },
-                );
+                let area = Area { left, top: y, width: distance - 2, height };
+                drawn += &match log.cells[nth] {
+                    LogCell::InSnapshot | LogCell::Past { .. } => {
+                        rounded(area, &format!(r#"fill="none" stroke="{}""#, paint.grey))
+                            + &text(left + area.width / 2, y + 11, "…", paint.grey, CENTRED)
+                    }
+                    LogCell::Missing | LogCell::Entry { .. } => self.draw_cell(id, (&table, log), nth, area),
+                };
             }
             let mut cells = lines(&table).filter_map(|(_, log)| match log.cells.get(nth)? {
                 LogCell::Entry { label: Label::Words(words), .. } => Some(words.as_str()),
                 _ => None,
             });
             let words = cells.next().filter(|first| cells.all(|other| other == *first));
-            let entry = format!("{} {}", phrase!("log.index"), table.heading(*column));
+            let entry = format!("{} {}", phrase!("log.index"), column.heading());
             drawn += &margin(y, &words.map_or(entry.clone(), |words| format!("{entry}: {words}")));
             y += UPRIGHT_LINE_HEIGHT;
         }
@@ -202,45 +179,32 @@ impl Holdings<'_> {
                 line.holders.iter().map(|id| text(figure.y((*id).into()), y + 14, value, paint.ink, CENTRED)),
             );
         }
-        let print = |room| format!("{}: {}", phrase!("data.title"), shown::key(key, room, &data.keys()));
-        drawn + &margin(y, &fit_text(figure.style.margin, &print))
+        drawn + &margin(y, &format!("{}: {}", phrase!("data.title"), shown::whole(key)))
     }
 
     /// Returns the table of logs for a width in pixels, and the width of a character in that table.
     fn fit_table(&self, width: i32) -> (LogTable, i32) {
         let [usual, narrow] = LETTER_WIDTHS;
         let table = self.table((width / usual) as usize);
-        let shows_each_entry =
-            |table: &LogTable| table.columns.iter().zip(1..).all(|(column, index)| column.index.0 == index);
-        if shows_each_entry(&table) {
-            return (table, usual);
-        }
-        let mut whole = self.table((width / narrow) as usize);
-        if shows_each_entry(&whole) {
-            for column in &mut whole.columns {
-                *column =
-                    Column { has_label: false, letters: (MIN_ENTRY_WIDTH / narrow) as usize, ..*column };
-            }
-            return (whole, narrow);
+        let boxes = table.end().0.saturating_mul((MIN_ENTRY_WIDTH / narrow) as u64);
+        if table.columns.iter().any(Column::is_past) && boxes <= (width / narrow) as u64 {
+            return (self.table(boxes as usize), narrow);
         }
         (table, usual)
     }
 
     fn table(&self, letters: usize) -> LogTable {
-        let (has_paper_words, is_quiz) = (self.figure.style.has_paper_words, self.paint.hides_verdicts);
-        let room = |letters| Room {
+        let room = Room {
             letters,
             rows: usize::MAX,
+            focus: None,
+            purpose: Purpose::Explanation,
+            is_bare: true,
             has_terms: true,
-            has_paper_words,
-            is_quiz,
-            until: None,
+            has_paper_words: self.figure.style.has_paper_words,
+            is_quiz: self.paint.hides_verdicts,
         };
-        let table = LogTable::of(self.cluster, room(letters + HEAD_LETTERS));
-        // A table that shows roles reserves more than `HEAD_LETTERS` beside its columns. Add the actual amount instead.
-        let head = table.letters() - table.columns.iter().map(|column| column.letters).sum::<usize>();
-        let wider = LogTable::of(self.cluster, room(letters + head));
-        if wider.has_roles == table.has_roles { wider } else { table }
+        LogTable::of(self.cluster, room)
     }
 
     fn data(&self, is_suspect: bool) -> Data {
@@ -251,33 +215,16 @@ impl Holdings<'_> {
         )
     }
 
-    /// Draws an entry with its term, and with its command if the column has room for that.
-    fn draw_cell(
-        &self,
-        id: ServerId,
-        (table, log): (&LogTable, &LogLine),
-        nth: usize,
-        column: &Column,
-        area: Area,
-    ) -> String {
-        let Paint { ink, grey, surface, .. } = *self.paint;
+    /// Draws an entry with its term, and with its command if the column has room for that. Other cells are left to the spans.
+    fn draw_cell(&self, id: ServerId, (table, log): (&LogTable, &LogLine), nth: usize, area: Area) -> String {
+        let Paint { ink, surface, .. } = *self.paint;
         let (middle, base) = (area.left + area.width / 2, area.top + area.height / 2 + 5);
-        let (term, label, status, is_applied) = match log.cells.get(nth) {
-            None | Some(LogCell::Missing) => return String::new(),
-            Some(LogCell::InSnapshot) => {
-                let (half, inner) = (area.height / 2, area.width - 10);
-                let hexagon = format!("l5-{half}h{inner}l5 {half}l-5 {half}h-{inner}z");
-                let word = &*log.snapshot_label((inner / LETTER_WIDTHS[0]).max(0) as usize);
-                let (word, base) = if width_of(word) <= inner { (word, base) } else { ("…", base - 3) };
-                return path(area.left, area.top + half, &hexagon, &format!(r#"fill="{grey}""#))
-                    + &text(middle, base, word, surface, CENTRED);
-            }
-            Some(LogCell::Entry { term, label, status, is_applied, .. }) => {
-                (*term, label, *status, *is_applied)
-            }
+        let column = &table.columns[nth];
+        let LogCell::Entry { term, ref face, status, is_applied, .. } = log.cells[nth] else {
+            return String::new();
         };
         let (fill, on_fill) = self.paint.term(term);
-        let original = table.original_of(*column, &log.cells[nth]);
+        let original = table.original_of(column, &log.cells[nth]);
         let repeated = original.map(|it| format!(r#" data-repeated="{it}""#)).unwrap_or_default();
         let (frame, letters) = match status {
             Status::Committed | Status::Applied if original.is_some() => {
@@ -288,22 +235,22 @@ impl Holdings<'_> {
             }
             Status::Committed | Status::Applied => (format!(r#"fill="{fill}" stroke="{fill}""#), on_fill),
         };
-        let short_term = phrase!("label.term.short", term = term).to_string();
+        let Face { term: name, label } = face;
         let words = match label {
-            Label::Words(words) if column.has_label => {
-                text(middle, base, &format!("{term} | {words}"), letters, CENTRED)
-            }
-            Label::Crown if column.has_label => {
-                text(middle - 9, base, &term.to_string(), letters, CENTRED)
-                    + &hollow_crown(middle + 7, base, letters)
-            }
             // Between the servers' numbers and their values, a bare number wouldn't be read as a term.
-            _ if self.figure.style.is_upright() && width_of(&short_term) <= area.width => {
-                text(middle, base, &short_term, letters, CENTRED)
+            _ if self.figure.style.is_upright() => {
+                let short = phrase!("label.term.short", term = name).to_string();
+                text(
+                    middle,
+                    base,
+                    if width_of(&short) <= area.width { &short } else { name },
+                    letters,
+                    CENTRED,
+                )
             }
-            Label::Words(_) | Label::Blank | Label::Crown => {
-                text(middle, base, &term.to_string(), letters, CENTRED)
-            }
+            Label::Words(words) => text(middle, base, &format!("{name} | {words}"), letters, CENTRED),
+            Label::Flag => text(middle - 7, base, name, letters, CENTRED) + &flag(middle + 4, base, letters),
+            Label::Blank => text(middle, base, name, letters, CENTRED),
         };
         // The sign is a badge on the entry's lower edge, because before the term it would read as "not term 2".
         let sign = (log.conflict == Some(column.index)).then(|| {
@@ -320,6 +267,14 @@ impl Holdings<'_> {
             rounded(area, &frame)
         )
     }
+}
+
+/// Gives spans or their headings a line of this height.
+fn frame_spans(top: i32, height: i32, spans: &str) -> String {
+    if spans.is_empty() {
+        return String::new();
+    }
+    format!(r#"<svg y="{top}" height="{height}" overflow="visible" {SMALL}>{spans}</svg>"#)
 }
 
 /// Returns each server of a table with its log.
@@ -345,17 +300,8 @@ fn describe_role(log: &LogLine, width: i32) -> String {
     shorten(&parts.join(" · "), width * 13 / 12)
 }
 
-/// Returns a key with its value, shortened to a width; `None` if too little of them would be left to read.
-fn describe_value(line: &DataLine, width: i32, keys: &[Bytes]) -> Option<String> {
-    let words = fit_text(width, &|room| {
-        shown::assignment(&line.key, line.value.as_deref().unwrap_or_default(), room, keys)
-    });
-    let is_legible = |part: &str| !part.contains('…') || part.chars().count() > MIN_KEPT_LETTERS;
-    let (key, value) = words.split_once(" = ")?;
-    (is_legible(key) && is_legible(value)).then_some(words)
-}
-
-/// Returns the longest text that fits a width, of those that `print` makes for a number of characters.
-fn fit_text(width: i32, print: &dyn Fn(usize) -> String) -> String {
-    shown::fit((width / width_of("t")).max(0) as usize, print, &|words| width_of(words) <= width)
+/// Returns a key with as much of its value as fits a width; `None` if not even the key fits.
+fn describe_value(line: &DataLine, width: i32) -> Option<String> {
+    let words = format!("{} = {}", shown::whole(&line.key), line.value.as_deref()?);
+    shown::abridge(&words, &|words| width_of(words) <= width)
 }

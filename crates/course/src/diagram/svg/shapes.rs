@@ -197,12 +197,12 @@ pub(super) fn crown(x: i32, y: i32, fill: &str) -> String {
     path(x - 7, y, CROWN, &format!(r#"fill="{fill}""#))
 }
 
-/// Like [`crown`], for the empty entry with which a leader starts.
-pub(super) fn hollow_crown(x: i32, y: i32, ink: &str) -> String {
+/// Draws the flag of the empty entry that begins a term. The foot of its pole is at (`x`, `y`).
+pub(super) fn flag(x: i32, y: i32, ink: &str) -> String {
     path(
-        x - 7,
+        x,
         y,
-        CROWN,
-        &format!(r#"fill="none" stroke="{ink}" stroke-width="1.5" stroke-linejoin="round""#),
+        "v-11l8 3l-8 3",
+        &format!(r#"fill="{ink}" stroke="{ink}" stroke-width="1.5" stroke-linejoin="round""#),
     )
 }

@@ -15,7 +15,7 @@ use crate::sim::event::{Event, EventId};
 use crate::sim::statement::{Setup, Statement};
 use crate::store::Store;
 use crate::story::data::{Agreement, Data, Sight};
-use crate::story::log::{Column, LogCell, LogGroup, LogLine, LogTable, Room};
+use crate::story::log::{Column, Fill, LogCell, LogGroup, LogLine, LogTable, Room};
 use crate::story::tallies::{Count, Outlook, Subject, Tallies};
 use crate::words::language::phrase;
 
@@ -73,8 +73,9 @@ pub(super) fn check(checked: &CheckedCluster, events: &[Event], entries: &Entrie
         LogTable::of(cluster, Room { letters, has_paper_words: events.len().is_multiple_of(2), ..ROOM });
     for group in &table.groups {
         group.rows.iter().try_for_each(|row| check_cells(cluster, entries, &table.columns, row))?;
-        check_outline(cluster, entries, &table.columns, group)?;
+        check_outline(cluster, entries, group)?;
     }
+    check_faces(cluster, &table)?;
     for lost in table.lost.iter().flatten() {
         require(entries.has_term(lost.index, lost.term), || format!("never committed: {lost:?}"))?;
     }
@@ -84,6 +85,7 @@ pub(super) fn check(checked: &CheckedCluster, events: &[Event], entries: &Entrie
     check_verdict(checked, entries)
 }
 
+/// Checks that each of a log's entries is drawn exactly once, in a box or in a span, with its term and its state.
 fn check_cells(
     cluster: &Cluster,
     entries: &Entries,
@@ -93,19 +95,25 @@ fn check_cells(
     let id = row.servers[0];
     let own = log(cluster, id);
     for (column, cell) in columns.iter().zip(&row.cells) {
-        let shown = match cell {
-            LogCell::Entry { term, status, is_applied, .. } => Some((*term, status.name(), *is_applied)),
-            LogCell::Missing | LogCell::InSnapshot => None,
-        };
         for index in (column.first().0..=column.index.0).map(Index) {
+            let mut shown = Vec::new();
+            if let LogCell::Entry { term, status, is_applied, .. } = cell {
+                shown.push((Some(*term), status.name(), *is_applied));
+            }
+            for span in row.spans.iter().filter(|span| span.first <= index && index <= span.last) {
+                match span.fill {
+                    Fill::Snapshot => require(index <= own.prefix.index, || format!("{id} has no {span:?}"))?,
+                    Fill::Term(term) => shown.push((Some(term), span.status.name(), span.is_applied)),
+                    Fill::Pale(_) => shown.push((own.term(index), span.status.name(), span.is_applied)),
+                }
+            }
             let is_applied = entries.is_applied(cluster, id, index);
             let status = match entries.is_committed(own, index) {
                 true if is_applied => "applied",
                 true => "committed",
                 false => "stored",
             };
-            let term = own.get(index).and(own.term(if column.spans_terms { column.index } else { index }));
-            let actual = term.map(|term| (term, status, is_applied));
+            let actual = Vec::from_iter(own.get(index).map(|entry| (Some(entry.term), status, is_applied)));
             require(shown == actual, || {
                 format!("entry {index} of {id} is {actual:?}, but drawn as {shown:?}")
             })?;
@@ -114,22 +122,33 @@ fn check_cells(
     Ok(())
 }
 
-/// Checks by position that the outline holds the committed cells and no others, and that it names the highest index.
-fn check_outline(
-    cluster: &Cluster,
-    entries: &Entries,
-    columns: &[Column],
-    group: &LogGroup,
-) -> Result<(), String> {
+/// Checks that two boxes in one column look equal only if their entries are equal.
+fn check_faces(cluster: &Cluster, table: &LogTable) -> Result<(), String> {
+    for (at, Column { index, .. }) in table.columns.iter().enumerate() {
+        let mut seen = Vec::new();
+        for row in table.rows() {
+            let LogCell::Entry { face, .. } = &row.cells[at] else { continue };
+            let entry = log(cluster, row.servers[0]).get(*index).map(|it| (it.term, &it.payload));
+            let is_unique = seen.iter().all(|(other_face, other)| *other_face != face || *other == entry);
+            require(is_unique, || format!("two entries at index {index} look like {face:?}"))?;
+            seen.push((face, entry));
+        }
+    }
+    Ok(())
+}
+
+/// Checks by position that the outline holds the committed entries and no others, and that it names the highest index.
+fn check_outline(cluster: &Cluster, entries: &Entries, group: &LogGroup) -> Result<(), String> {
     let path = group.trace_outline(&|x, y| format!("{x} {y}"));
     let walls = list_vertical_sides(&path);
     let mut highest = None;
     for (y, row) in group.rows.iter().enumerate() {
         let id = row.servers[0];
         let own = log(cluster, id);
-        for (x, Column { index, .. }) in columns.iter().enumerate() {
+        for x in 0..=own.last_index().0 as usize {
+            let index = Index(x as u64 + 1);
             let is_inside = walls.iter().filter(|wall| wall.0 <= x && wall.1 == y).count() % 2 == 1;
-            require(is_inside == entries.is_committed(own, *index), || {
+            require(is_inside == entries.is_committed(own, index), || {
                 format!("the outline {path} is wrong at entry {index} of {id}")
             })?;
         }
@@ -138,7 +157,7 @@ fn check_outline(
     require(group.saved_to == highest.unwrap_or_default(), || format!("not saved up to {}", group.saved_to))
 }
 
-/// Returns the column and the row of each cell whose left side is part of a path.
+/// Returns the index before each vertical side of a path, once for each row that the side passes.
 fn list_vertical_sides(path: &str) -> Vec<(usize, usize)> {
     let mut sides = Vec::new();
     for piece in path.split_terminator('Z') {

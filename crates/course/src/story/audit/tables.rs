@@ -8,14 +8,16 @@ use crate::raft::{Index, ServerId, Term};
 use crate::store::{Bytes, Store};
 use crate::story::Narration;
 use crate::story::data::{Agreement, Data, Sight};
-use crate::story::log::{LogGroup, LogLine, LogTable, Room};
+use crate::story::log::{LogGroup, LogLine, LogTable, Purpose, Room};
 use crate::story::sides::sides;
 use crate::words::language::phrase;
 
 pub(super) const ROOM: Room = Room {
     letters: 38,
     rows: usize::MAX,
-    until: None,
+    focus: None,
+    purpose: Purpose::Play,
+    is_bare: false,
     is_quiz: false,
     has_paper_words: false,
     has_terms: false,

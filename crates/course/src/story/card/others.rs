@@ -6,7 +6,7 @@ use crate::raft::options::BackUp;
 use crate::sim::event::Event;
 use crate::sim::settings::Setting;
 use crate::sim::statement::{Party, Statement};
-use crate::store::text;
+use crate::store::shown;
 use crate::story::writes::latest_write;
 use crate::words::language::{Phrase, phrase};
 use crate::words::{self};
@@ -78,6 +78,8 @@ fn name_action(statement: &Statement) -> Phrase {
         Statement::Duplicate(_) => phrase!("card.you.copy"),
         Statement::Hold(_) if statement.handles().is_some() => phrase!("card.you.hold"),
         Statement::Release(_) if statement.handles().is_some() => phrase!("card.you.release"),
-        _ => phrase!("card.other", statement = text::cut(&statement.to_string(), MAX_STATEMENT_CHARS)),
+        _ => {
+            phrase!("card.other", statement = shown::abridge_to(&statement.to_string(), MAX_STATEMENT_CHARS))
+        }
     }
 }

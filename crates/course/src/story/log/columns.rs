@@ -1,47 +1,43 @@
-//! Fits the logs into their width. As room gets short, the table gives up one thing after the other:
+//! Shares out the table's width among the indexes. As a log grows, it passes through three stages:
 //!
-//! 1. The beginning on which all logs agree is folded into "17 entries". A folded column has one state in each log.
-//!    Where entries show their terms, it also has one term. Elsewhere the fold may go on beyond the end of a log that lags.
-//! 2. Entries drop their commands, the oldest first, and become squares with their term.
-//! 3. The oldest columns are left out, and the reader turns back to them.
+//! 1. Every entry shows its whole command.
+//! 2. Every entry has a box with its term, and the newest entry has the rest of the width for its command.
+//! 3. The oldest entries share a column of fixed width, the *past*. The recent entries keep their boxes.
+//!
+//! From the second stage on, a column's width depends only on its age, so a write just moves the entries by one place.
+//! There are three exceptions. An entry at which two logs begin to differ keeps a box of its own, the visitor can look
+//! into the past, and a short log that is being explained shows as many commands as it can.
 
-use super::{Builder, Label, LogCell, LogLine, labels, log, name_repeat};
-use crate::facts::lost_entries;
+use super::past::Band;
+use super::{Builder, Margins, Purpose, log, name_repeat};
+use crate::facts::{is_old_leader, lost_entries};
+use crate::raft::Index;
 use crate::raft::log::Payload;
-use crate::raft::{Index, ServerId, Term};
 use crate::words::count_letters;
-use crate::words::language::phrase;
 
-/// The width of a square with a term of two digits, of a crown, and of what surrounds a label, in characters.
-const SQUARE_LETTERS: usize = 3;
-const CROWN_LETTERS: usize = 2;
-const PADDING_LETTERS: usize = 3;
-/// The width of the badge ≠ before a label, in characters.
-const CONFLICT_LETTERS: usize = 2;
-/// The width that a snapshot needs for its word, in characters.
-#[doc(hidden)] // internal
-pub const SNAPSHOT_LETTERS: usize = 11;
-/// The number of characters of a command on an entry if room is short, and if there is room to spare.
-const MIN_LABEL_LETTERS: usize = 12;
-const MAX_LABEL_LETTERS: usize = 80;
-/// The number of characters of a command on a repeat and on its original, if only then both have room.
-const MIN_REPEAT_LETTERS: usize = 8;
-/// The number of newest entries that are never folded.
-const MIN_UNFOLDED: u64 = 2;
-/// The minimum number of entries in a column that is labelled with their count. "2 entries" isn't worth the room.
-const MIN_FOLDED: u64 = 3;
-/// If the logs have more entries than this after their snapshot, room is reserved for the newest entry's command, even
-/// if more of the older entries must be folded as a result.
+/// The width of a box with a term of one digit, and of the boxes beside a past, in characters. The second width has room
+/// for two digits, so that the table doesn't change in term 10.
+const MIN_BOX_LETTERS: usize = 3;
+const RECENT_BOX_LETTERS: usize = 4;
+/// The width of the newest entry's place: the least, the usual one beside a past, and the greatest, in characters.
+const MIN_NEWEST_LETTERS: usize = 8;
+const USUAL_NEWEST_LETTERS: usize = 18;
+const MAX_NEWEST_LETTERS: usize = 36;
+/// The width of an older entry whose command is shortened, in characters.
+const SHORTENED_LETTERS: usize = 20;
+/// The least width of a past in everyday words, and of a past that is divided by boxes, in characters.
+const MIN_PALE_PAST_LETTERS: usize = 13;
+const MIN_PAST_LETTERS: usize = 7;
+/// The number of boxes that a past leaves to the recent entries, if there is room.
+const MIN_RECENT_BOXES: usize = 3;
+/// The number of entries that all get a box in front of an audience, even if the roles must go.
 const MAX_SHORT_LOG: u64 = 12;
-/// The number of newest entries among which one that was repeated isn't folded.
-const MAX_ORIGINAL_AGE: u64 = 8;
-/// The number of newest entries among which a repeat and its original get their commands before any other entry.
-const MAX_REPEAT_AGE: u64 = 3;
-/// The number of a fold's newest entries that are compared one by one if a rule was off.
-const MAX_COMPARED_IN_FOLD: u64 = 128;
+/// The table's widths from which a long log has roles, nextIndex, and matchIndex beside it, in characters.
+const MIN_LETTERS_FOR_ROLES: usize = 36;
+const MIN_LETTERS_FOR_NUMBERS: [usize; 2] = [56, 70];
 
-/// One index, or several that look the same in every log.
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
+/// One index, or a past of several.
+#[derive(Clone, Debug, Default, PartialEq)]
 #[doc(hidden)] // internal
 pub struct Column {
     /// The last index.
@@ -50,397 +46,303 @@ pub struct Column {
     pub count: u64,
     /// Its width, in characters.
     pub letters: usize,
-    /// Whether its entries show their commands.
+    /// Whether its entries show their commands, as far as those fit.
     pub has_label: bool,
-    /// Whether it folds entries of several terms.
-    pub spans_terms: bool,
+    /// The parts of a past, oldest first; empty for a single index.
+    pub bands: Vec<Band>,
 }
 
 impl Column {
+    /// Returns the column of one index, without room for commands.
+    pub fn of_box(index: Index, letters: usize) -> Column {
+        Column { index, count: 1, letters, ..Column::default() }
+    }
+
     /// Returns its first index.
-    pub fn first(self) -> Index {
+    pub fn first(&self) -> Index {
         Index(self.index.0 + 1 - self.count)
     }
 
-    fn shows_command(self) -> bool {
-        self.has_label && self.count == 1
+    pub fn is_past(&self) -> bool {
+        self.count > 1
     }
 
-    /// Returns what is written above it: `7` or `1–6`.
-    pub fn heading(self) -> String {
-        if self.count == 1 { self.index.to_string() } else { format!("{}–{}", self.first(), self.index) }
+    pub fn contains(&self, index: Index) -> bool {
+        self.first() <= index && index <= self.index
     }
+
+    /// Names its indexes: `7` or `1–6`.
+    pub fn heading(&self) -> String {
+        name_range(self.first().0, self.index.0)
+    }
+}
+
+/// Names a range of indexes or terms: `7` or `1–6`.
+#[doc(hidden)] // internal
+pub fn name_range(first: u64, last: u64) -> String {
+    if first == last { last.to_string() } else { format!("{first}–{last}") }
 }
 
 pub(super) fn total_letters(columns: &[Column]) -> usize {
     columns.iter().map(|column| column.letters).sum()
 }
 
-/// Shares out the width that is left of `letters` among the columns of a row's snapshot, until its data fits.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn widen_snapshot(columns: &mut [Column], row: &LogLine, letters: usize) {
-    let count = row.cells.iter().filter(|cell| **cell == LogCell::InSnapshot).count();
-    let wanted = count_letters(&row.snapshot_label(usize::MAX)) + PADDING_LETTERS;
-    let missing = wanted.saturating_sub(total_letters(&columns[..count]));
-    for nth in (0..count).cycle().take(missing.min(letters.saturating_sub(total_letters(columns)))) {
-        columns[nth].letters += 1;
-    }
-}
-
-fn count_digits(number: u64) -> usize {
+pub(super) fn count_digits(number: u64) -> usize {
     number.max(1).ilog10() as usize + 1
 }
 
-/// Returns the highest number up to `max` that passes a test, or zero. The numbers that pass must come first.
-fn find_highest(max: u64, passes: &dyn Fn(u64) -> bool) -> u64 {
-    let (mut low, mut high) = (0, max);
-    while low < high {
-        let middle = high - (high - low) / 2;
-        (low, high) = if passes(middle) { (middle, high) } else { (low, middle - 1) };
-    }
-    low
+/// The columns of a table, and what is beside them.
+pub(super) struct Layout {
+    pub columns: Vec<Column>,
+    pub margins: Margins,
+    /// Whether the newest command is also written above the table, where it has more room.
+    pub has_detail: bool,
 }
 
 impl Builder<'_> {
-    /// Returns the columns that fit, oldest first, and whether they show every entry with its command.
-    pub(super) fn fit_columns(&self, letters: usize) -> (Vec<Column>, bool) {
-        if let Some(until) = self.room.until.filter(|until| *until < self.end) {
-            return (self.page_until(until, letters), false);
+    /// Returns the columns that fit, oldest first. Together they hold every index.
+    pub(super) fn lay_out(&self) -> Layout {
+        let roomy = [self.margins(true, 2), self.margins(true, 1), self.margins(false, 1)];
+        let may_drop_roles = self.room.purpose != Purpose::Play && !self.needs_roles();
+        let choices = &roomy[..if may_drop_roles { 3 } else { 2 }];
+        if let Some(mut columns) = self.spell_out(self.letters_beside(choices[choices.len() - 1])) {
+            let used = total_letters(&columns);
+            let margins =
+                choices.iter().copied().find(|it| used <= self.letters_beside(*it)).unwrap_or(roomy[0]);
+            self.widen_snapshots(&mut columns, self.letters_beside(margins));
+            return Layout { columns, margins, has_detail: false };
         }
-        let mut columns = self.collect_back(self.end, letters, &|index| self.column(index, Index(0)));
-        let is_whole = columns.first().is_none_or(|oldest| oldest.first().0 == 1);
-        if is_whole && self.add_labels(&mut columns, letters) {
-            return (columns, true);
-        }
-        if let Some(mut columns) = self.fold_for_labels(letters) {
-            self.unfold_into_spare_room(&mut columns, letters);
-            return (columns, false);
-        }
-        if !is_whole {
-            columns = self.fold(letters);
-            self.add_labels(&mut columns, letters);
-        }
-        (columns, false)
+        self.lay_out_short_log().unwrap_or_else(|| self.lay_out_long_log())
     }
 
-    /// Returns whether the newest entry has no room for its shortened command, or a repeat or its original for theirs.
-    pub(super) fn hides_needed_command(&self, columns: &[Column]) -> bool {
-        let newest = columns.last().filter(|column| !column.has_label);
-        newest
-            .is_some_and(|column| self.machines().any(|it| self.label(log(it), column.index).is_shortened()))
-            || columns.iter().any(|column| !column.has_label && self.is_in_recent_repeat(column.index))
+    fn letters_beside(&self, margins: Margins) -> usize {
+        self.room.letters.saturating_sub(margins.letters())
     }
 
-    /// Returns whether one of the newest entries repeats the entry at an index, or is that entry and repeats another.
-    fn is_in_recent_repeat(&self, index: Index) -> bool {
-        let mut recent = self.repeats.iter().filter(|it| it.index.0 + MAX_REPEAT_AGE > self.end.0);
-        recent.any(|it| it.index == index || it.original == index)
+    /// Returns whether there is an old leader. Only the roles say which of two leaders that is.
+    fn needs_roles(&self) -> bool {
+        !self.room.shows_terms() && self.servers.iter().any(|id| is_old_leader(self.cluster, *id))
     }
 
-    /// Shortens the commands further, if that makes room for those that are needed.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub(super) fn tighten_labels(&mut self, columns: &mut Vec<Column>, letters: usize) {
-        let has_repeat = columns.iter().any(|column| self.is_in_recent_repeat(column.index));
-        let fewest = if has_repeat { MIN_REPEAT_LETTERS } else { MIN_LABEL_LETTERS };
-        for label_letters in (fewest..=MIN_LABEL_LETTERS).rev() {
-            self.label_letters = label_letters;
-            let (tighter, _) = self.fit_columns(letters);
-            let has_room = match has_repeat {
-                true => {
-                    tighter.iter().all(|column| column.has_label || !self.is_in_recent_repeat(column.index))
-                }
-                false => tighter.last().is_some_and(|column| column.has_label),
-            };
-            if has_room {
-                *columns = tighter;
-                return;
+    /// Returns the width of a box that has room for the highest term.
+    fn box_letters(&self) -> usize {
+        count_digits(self.machines().map(|it| log(it).last_term().0).max().unwrap_or(0)) + 2
+    }
+
+    /// Returns a column for each index with its whole commands; `None` if they don't fit.
+    fn spell_out(&self, letters: usize) -> Option<Vec<Column>> {
+        let mut columns = self.list_boxes(self.box_letters(), letters)?;
+        for at in 0..columns.len() {
+            self.add_label(&mut columns, at, usize::MAX, letters).then_some(())?;
+        }
+        Some(columns)
+    }
+
+    /// Returns a box for each index; `None` if they don't fit.
+    fn list_boxes(&self, box_letters: usize, letters: usize) -> Option<Vec<Column>> {
+        let fits = self.end.0 <= (letters / box_letters) as u64;
+        fits.then(|| (1..=self.end.0).map(|index| Column::of_box(Index(index), box_letters)).collect())
+    }
+
+    /// Widens a column for its commands, which are shortened to `max_letters`. Returns false, and changes nothing, if the
+    /// columns would then be wider than `letters`.
+    fn add_label(&self, columns: &mut [Column], at: usize, max_letters: usize, letters: usize) -> bool {
+        let Column { index, letters: before, .. } = columns[at];
+        let mut wanted = self.measure_labels(index, max_letters);
+        if let Some(repeat) = self.repeats.iter().find(|it| it.index == index && wanted > 0) {
+            wanted = wanted.max(count_letters(&name_repeat(repeat)));
+        }
+        let fits = total_letters(columns) + wanted.saturating_sub(before) <= letters;
+        if fits && wanted > 0 {
+            columns[at] = Column { has_label: true, ..Column::of_box(index, wanted.max(before)) };
+        }
+        fits
+    }
+
+    /// Shares out the width that is left of `letters` among the columns of each snapshot, until its data fits.
+    fn widen_snapshots(&self, columns: &mut [Column], letters: usize) {
+        for machine in self.machines().filter(|machine| log(machine).prefix.index.0 > 0) {
+            let count = columns.len().min(log(machine).prefix.index.0 as usize);
+            let missing = self.measure_snapshot(machine).saturating_sub(total_letters(&columns[..count]));
+            for nth in (0..count).cycle().take(missing.min(letters.saturating_sub(total_letters(columns)))) {
+                columns[nth].letters += 1;
             }
         }
-        self.label_letters = labels::USUAL_LETTERS;
     }
 
-    pub(super) fn has_shortened_label(&self, columns: &[Column]) -> bool {
-        let mut labelled =
-            columns.iter().filter(|column| column.shows_command() && column.letters > MIN_LABEL_LETTERS);
-        labelled.any(|column| self.machines().any(|it| self.label(log(it), column.index).is_shortened()))
-    }
-
-    /// Gives the width that is left of `letters` to the shortened commands, and keeps their keys different.
+    /// Gives each entry of a short log a box in front of an audience; `None` in any other case, or without room.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    pub(super) fn lengthen_labels(&mut self, columns: &mut [Column], letters: usize) {
-        while self.label_letters < MAX_LABEL_LETTERS && self.has_shortened_label(columns) {
-            self.label_letters += 1;
-            let widen =
-                |column: &Column| if column.shows_command() { self.with_label(*column) } else { *column };
-            let wider: Vec<Column> = columns.iter().map(widen).collect();
-            if total_letters(&wider) > letters {
-                self.label_letters -= 1;
-                break;
-            }
-            columns.copy_from_slice(&wider);
+    fn lay_out_short_log(&self) -> Option<Layout> {
+        if self.room.purpose == Purpose::Play || self.end.0 > MAX_SHORT_LOG {
+            return None;
         }
-        for column in columns.iter().filter(|column| column.count == 1) {
-            let keys: Vec<_> =
-                self.machines().filter_map(|it| labels::key_at(log(it), column.index)).collect();
-            self.keys.extend(keys);
+        let is_explained = self.room.purpose == Purpose::Explanation;
+        let prefers_commands =
+            is_explained && self.room.letters < MIN_LETTERS_FOR_NUMBERS[0] && !self.needs_roles();
+        let usual = self.box_letters();
+        let choices = [
+            (self.margins(!prefers_commands, 1), usual),
+            (self.margins(false, 1), usual),
+            (self.margins(false, 0), usual),
+            (self.margins(false, 0), MIN_BOX_LETTERS),
+        ];
+        let (margins, mut columns) = choices.into_iter().find_map(|(margins, box_letters)| {
+            Some((margins, self.list_boxes(box_letters, self.letters_beside(margins))?))
+        })?;
+        let letters = self.letters_beside(margins);
+        if !is_explained {
+            self.widen_newest(&mut columns, letters);
+            return Some(Layout { columns, margins, has_detail: true });
         }
+        let has_detail = !self.add_labels_by_importance(&mut columns, letters);
+        self.widen_snapshots(&mut columns, letters);
+        Some(Layout { columns, margins, has_detail })
     }
 
-    /// Folds the beginning on which all logs agree, just far enough that all later entries have room for their
-    /// commands. Returns `None` if even the largest fold leaves too little room.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
-    fn fold_for_labels(&self, letters: usize) -> Option<Vec<Column>> {
-        let fold_up_to = |last: u64| {
-            let columns = self.collect_back(self.end, letters, &|index| match index.0 > last {
-                true => self.with_label(self.column(index, Index(0))),
-                false => self.with_count(self.column(index, Index(last))),
-            });
-            (columns.first()?.first().0 == 1 && total_letters(&columns) <= letters).then_some(columns)
-        };
-        let fold_within = |most: u64| (MIN_FOLDED..=most).rev().map_while(fold_up_to).last();
-        let usual = fold_within(self.find_foldable(self.find_agreed(), MIN_UNFOLDED));
-        if usual.is_some() || self.room.shows_terms() {
-            return usual;
-        }
-        // A reader who isn't shown terms would take the digits in squares for values, so more is folded instead.
-        let unconflicting = self.find_unconflicting();
-        fold_within(self.find_foldable(unconflicting, MIN_UNFOLDED))
-            .or_else(|| fold_within(self.find_foldable(unconflicting, 1)))
-    }
-
-    /// Shows one more entry in place of the words "17 entries", if a quarter of the width would otherwise stay empty.
-    /// The fold's heading still names its indexes.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
-    fn unfold_into_spare_room(&self, columns: &mut Vec<Column>, letters: usize) {
-        let Column { index, count, letters: before, .. } = columns[0];
-        let used = total_letters(columns);
-        if count <= MIN_FOLDED || index <= self.compacted() || used * 4 > letters * 3 {
-            return;
-        }
-        let parts = [self.square(index.previous(), count - 1), self.with_label(self.square(index, 1))];
-        if used - before + total_letters(&parts) <= letters {
-            columns[0] = parts[0];
-            columns.insert(1, parts[1]);
-        }
-    }
-
-    /// Widens a folded column to fit its label, such as "17 entries" or "snapshot".
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
-    fn with_count(&self, column: Column) -> Column {
-        if column.index <= self.compacted() || column.count == 1 && !self.room.shows_terms() {
-            return self.with_label(column);
-        }
-        let letters =
-            count_letters(&phrase!("count.entries", n = column.count).to_string()) + PADDING_LETTERS;
-        let letters = letters + if self.room.shows_terms() { column.letters.min(SQUARE_LETTERS) } else { 0 };
-        let has_label = column.count >= MIN_FOLDED || !self.room.shows_terms();
-        if has_label { Column { letters, has_label, ..column } } else { column }
-    }
-
-    /// Returns the columns that end at an index and fit, oldest first. There is at least one, unless the index is zero.
-    fn collect_back(&self, last: Index, letters: usize, column_at: &dyn Fn(Index) -> Column) -> Vec<Column> {
-        let (mut columns, mut index) = (Vec::new(), last);
-        while index.0 > 0 {
-            let column = column_at(index);
-            if total_letters(&columns) + column.letters > letters && !columns.is_empty() {
-                break;
-            }
-            columns.insert(0, column);
-            index = column.first().previous();
-        }
-        columns
-    }
-
-    /// Returns the entries up to an index with their commands, and later ones if room is left at the log's beginning.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
-    fn page_until(&self, until: Index, letters: usize) -> Vec<Column> {
-        let column_at = |index| self.with_label(self.column(index, Index(0)));
-        let mut columns = self.collect_back(until, letters, &column_at);
-        for column in (until.0 + 1..=self.end.0).map(Index).map(column_at) {
-            if column.count > 1 {
-                columns.clear(); // it covers the same snapshot, and more of it
-            } else if total_letters(&columns) + column.letters > letters {
-                break;
-            }
-            columns.push(column);
-        }
-        columns
-    }
-
-    /// Folds as little of the agreed beginning as it takes.
-    #[inline(never)] // Keeps it out of the code that a first visit loads.
-    fn fold(&self, letters: usize) -> Vec<Column> {
-        let newest = self.square(self.end, 1);
-        let is_long = self.end.0 - self.compacted().0 > MAX_SHORT_LOG;
-        let reserved = if is_long { self.with_label(newest).letters - newest.letters } else { 0 };
-        let letters = letters.saturating_sub(reserved);
-        let agreed = Index(self.find_foldable(self.find_agreed(), MIN_UNFOLDED));
-        let mut columns = self.collect_back(self.end, letters, &|index| self.column(index, agreed));
-        let is_foldable = |column: &Column| column.count > 1 && column.index > self.compacted();
-        while let Some(at) = columns.iter().rposition(is_foldable).filter(|_| columns[0].first().0 == 1) {
-            let Column { index, count, letters: before, .. } = columns[at];
-            let parts = [self.square(index.previous(), count - 1), self.square(index, 1)];
-            if total_letters(&columns) + total_letters(&parts) - before > letters {
-                break;
-            }
-            columns[at] = parts[0];
-            columns.insert(at + 1, parts[1]);
-        }
-        columns
-    }
-
-    /// Gives columns their labels while there is room: first a recent repeat and its original, then the last entry, which
-    /// is what the user has just done, then the configurations and other repeats, then the other entries from newest to
-    /// oldest. Returns whether there was room for every label.
-    fn add_labels(&self, columns: &mut [Column], letters: usize) -> bool {
-        let is_notable = |index: Index| {
+    /// Gives boxes their commands while there is room: first repeats and their originals, then the entries that differ and
+    /// the newest, then the configurations, then the others from newest to oldest. Returns whether the newest is whole.
+    fn add_labels_by_importance(&self, columns: &mut [Column], letters: usize) -> bool {
+        let is_configuration = |index: Index| {
             let mut entries = self.machines().filter_map(|machine| log(machine).get(index));
             entries.any(|entry| matches!(entry.payload, Payload::Configuration(_)))
-                || self.repeats.iter().any(|it| it.index == index || it.original == index)
         };
-        let add_label = |columns: &mut [Column], at: usize| {
-            let labelled = self.with_label(columns[at]);
-            let fits = total_letters(columns) + labelled.letters - columns[at].letters <= letters;
-            if fits {
-                columns[at] = labelled;
-            }
-            fits
-        };
-        for at in (0..columns.len()).rev() {
-            if self.is_in_recent_repeat(columns[at].index) {
-                add_label(columns, at);
-            }
+        let mut wanted: Vec<Index> =
+            self.repeats.iter().rev().flat_map(|it| [it.index, it.original]).collect();
+        wanted.extend(self.list_differences());
+        wanted.push(self.end);
+        wanted.extend((1..self.end.0).rev().map(Index).filter(|index| is_configuration(*index)));
+        for index in wanted {
+            self.add_label(columns, index.0 as usize - 1, SHORTENED_LETTERS, letters);
         }
-        if let Some(last) = columns.len().checked_sub(1) {
-            add_label(columns, last);
-        }
-        let mut has_all = true;
-        for wants_notable in [true, false] {
-            for at in (0..columns.len()).rev() {
-                if is_notable(columns[at].index) == wants_notable && !add_label(columns, at) {
-                    has_all = false;
-                    break;
-                }
+        let newest = columns.len() - 1;
+        let is_newest_whole = self.add_label(columns, newest, usize::MAX, letters);
+        for at in (0..newest).rev() {
+            if !self.add_label(columns, at, SHORTENED_LETTERS, letters) {
+                break;
             }
         }
-        has_all
+        is_newest_whole
     }
 
-    /// Returns the last index that every server has compacted.
-    fn compacted(&self) -> Index {
-        self.machines().map(|machine| log(machine).prefix.index).min().unwrap_or_default()
-    }
-
-    /// Returns the last index that may be folded: at most `limit`, and before this number of newest entries. A recent entry
-    /// that was repeated or lost stays, so that both can be compared.
-    fn find_foldable(&self, limit: u64, unfolded: u64) -> u64 {
-        let lost = lost_entries(self.cluster).iter().map(|it| it.index.0);
-        let originals = self
-            .repeats
-            .iter()
-            .map(|it| it.original.0)
-            .chain(lost)
-            .filter(|it| it + MAX_ORIGINAL_AGE > self.end.0);
-        originals.map(|it| it - 1).fold(limit.min(self.end.0.saturating_sub(unfolded)), u64::min)
-    }
-
-    /// Returns the last index up to which no log conflicts with the longest one. A log may end before that index.
-    fn find_unconflicting(&self) -> u64 {
-        let Some(longest) = self.machines().map(log).max_by_key(|it| it.last_index()) else { return 0 };
-        find_highest(self.end.0, &|index| {
-            self.machines().map(log).all(|own| {
-                let at = own.last_index().min(Index(index));
-                own.term(at).zip(longest.term(at)).is_none_or(|(term, other)| term == other)
-            })
-        })
-    }
-
-    /// Returns the last index up to which all logs agree. Equal entries have equal ones before them (§5.3).
-    fn find_agreed(&self) -> u64 {
-        let shortest = self.machines().map(|machine| log(machine).last_index().0).min().unwrap_or(0);
-        find_highest(shortest, &|index| {
-            let mut terms = self.machines().filter_map(|machine| Some(log(machine).get(Index(index))?.term));
-            terms.next().is_none_or(|first| terms.all(|term| term == first))
-        })
-    }
-
-    /// Returns the column that ends at an index. It is folded up to `folded`, and where every server has a snapshot.
-    fn column(&self, last: Index, folded: Index) -> Column {
-        if last > folded.max(self.compacted()) {
-            return self.square(last, 1);
+    /// Gives the width that is left of `letters` to the newest entry's command. Where logs differ, their commands come
+    /// first.
+    fn widen_newest(&self, columns: &mut [Column], letters: usize) {
+        for index in self.list_differences().into_iter().filter(|index| *index < self.end) {
+            self.add_label(columns, index.0 as usize - 1, SHORTENED_LETTERS, letters);
         }
-        let look = |id: &ServerId, index: Index| {
-            let (machine, pointers) = (&self.cluster.machines[id], self.pointers(*id));
-            let term = log(machine).get(index).map(|it| it.term);
-            let status = term.map(|_| self.status(machine, index));
-            let is_compacted = index <= log(machine).prefix.index;
-            let entry = (term.filter(|_| self.room.shows_terms()), status, is_compacted);
-            let before_next = pointers.next.map(Index::previous);
-            (entry, [pointers.commit, pointers.matched, before_next].map(|pointer| Some(index) <= pointer))
-        };
-        // Terms and states only ever change in one direction along a log, so equal ends mean that all between is equal.
-        let looks_alike =
-            |count: u64| self.servers.iter().all(|id| look(id, Index(last.0 + 1 - count)) == look(id, last));
-        let mut count = find_highest(last.0, &looks_alike);
-        // That takes Raft's guarantees. Without them, an entry in the middle may differ.
-        if self.cluster.committed().is_suspect() {
-            count = (1..count.min(MAX_COMPARED_IN_FOLD)).find(|it| !looks_alike(it + 1)).unwrap_or(count);
+        let spare = letters - total_letters(columns);
+        if let Some(newest) = columns.last_mut().filter(|it| it.letters + spare >= MIN_NEWEST_LETTERS) {
+            newest.letters = MAX_NEWEST_LETTERS.min(newest.letters + spare);
+            newest.has_label = true;
         }
-        self.square(last, count)
     }
 
-    /// Returns a column without labels.
-    fn square(&self, index: Index, count: u64) -> Column {
-        let mut column = Column { index, count, ..Column::default() };
-        let first = column.first();
-        let term_at = |machine, index| Some(log(machine).get(index)?.term);
-        column.spans_terms = count > 1 && self.machines().any(|it| term_at(it, first) != term_at(it, index));
-        let terms = self.machines().filter_map(|machine| log(machine).term(index));
-        let digits = terms.map(|term| count_digits(term.0)).max().unwrap_or(0);
-        // Where terms aren't usually shown, a letter before the number says that it is a term.
-        let term = if self.room.shows_terms() { digits * 3 / 2 } else { digits + 2 };
-        let letters = SQUARE_LETTERS.max(term).max(count_letters(&column.heading()) + 1);
-        Column { letters, ..column }
-    }
-
-    /// Returns whether two logs differ at an index, and not just before it. One of them may then get the badge ≠ there.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
-    fn begins_difference(&self, index: Index) -> bool {
-        let terms_of = |machine| Some((log(machine).term(index.previous()), log(machine).term(index)?));
-        let pairs: Vec<_> = self.machines().filter_map(terms_of).collect();
-        pairs.iter().any(|one| pairs.iter().any(|other| one.0 == other.0 && one.1 != other.1))
+    fn lay_out_long_log(&self) -> Layout {
+        let numbers = MIN_LETTERS_FOR_NUMBERS.iter().filter(|least| self.room.letters >= **least).count();
+        let margins = self.margins(self.room.letters >= MIN_LETTERS_FOR_ROLES, numbers);
+        let letters = self.letters_beside(margins);
+        let reserved = if self.room.shows_terms() { 0 } else { MIN_NEWEST_LETTERS - MIN_BOX_LETTERS };
+        let columns = match self.list_boxes(self.box_letters(), letters.saturating_sub(reserved)) {
+            Some(mut boxes) => {
+                self.widen_newest(&mut boxes, letters);
+                boxes
+            }
+            None => self.divide_with_past(letters),
+        };
+        Layout { columns, margins, has_detail: true }
     }
 
-    /// Widens a column for its longest label. It stays a square if it has none.
-    fn with_label(&self, column: Column) -> Column {
-        if column.index <= self.compacted() {
-            return Column { letters: column.letters.max(SNAPSHOT_LETTERS), has_label: true, ..column };
+    fn recent_box_letters(&self) -> usize {
+        self.box_letters().max(RECENT_BOX_LETTERS)
+    }
+
+    /// Returns the number of recent entries, including the newest, and the width of the newest.
+    fn count_recent(&self, letters: usize) -> (usize, usize) {
+        let each = self.recent_box_letters();
+        let rest = letters.saturating_sub(MIN_PALE_PAST_LETTERS.max(letters * 7 / 25));
+        let widest = rest.saturating_sub(MIN_RECENT_BOXES * each).max(MIN_NEWEST_LETTERS);
+        let newest = USUAL_NEWEST_LETTERS.max(letters / 3).min(widest);
+        if self.room.shows_terms() || rest < newest + each {
+            let most = letters.saturating_sub(MIN_PAST_LETTERS) / each;
+            return ((letters * 9 / 20 / each).max(MIN_RECENT_BOXES).min(most).max(1), each);
         }
-        let (mut entries, mut widest) = (Vec::new(), 0);
-        let width = |term: Term, label: Label| match label {
-            Label::Blank => 0,
-            // A term's first entry always shows the term's number, because the colours of terms repeat.
-            Label::Crown => count_digits(term.0) + CROWN_LETTERS + PADDING_LETTERS - 1,
-            Label::Words(words) => {
-                let term = if self.room.shows_terms() { count_digits(term.0) + 1 } else { 0 };
-                term + count_letters(&words) + PADDING_LETTERS
-            }
-        };
-        for log in self.machines().map(log).filter(|_| column.count == 1) {
-            let Some(entry) = log.get(column.index).filter(|it| !entries.contains(it)) else { continue };
-            entries.push(entry);
-            widest = widest.max(width(entry.term, self.label(log, column.index)));
+        let boxes = (rest - newest) / each;
+        (boxes + 1, rest - boxes * each)
+    }
+
+    /// Returns the columns of a log that is too long for a box at each index.
+    fn divide_with_past(&self, letters: usize) -> Vec<Column> {
+        let each = self.recent_box_letters();
+        let (count, newest_letters) = self.count_recent(letters);
+        let is_recent = |index: &Index, count: usize| index.0 + count as u64 > self.end.0;
+        let differences = self.list_differences();
+        let mut columns = self.arrange(&[], count, newest_letters, letters);
+        if differences.iter().any(|index| !is_recent(index, count)) {
+            // As many differences as possible get a box. The newest command gives up its place, then the recent boxes.
+            let most = count.min(letters / 3 / each).max(2);
+            let mut choices = (1..=differences.len())
+                .rev()
+                .flat_map(|kept| (1..=most).rev().map(move |count| (kept, count)));
+            let with_differences = choices.find_map(|(kept, count)| {
+                let columns = self.arrange(&differences[..kept], count, each, letters);
+                let has_room = columns.iter().all(|it| !it.is_past() || it.letters >= MIN_PAST_LETTERS);
+                (has_room && total_letters(&columns) <= letters).then_some(columns)
+            });
+            columns = with_differences.unwrap_or(columns);
         }
-        if let Some(lost) = self.find_lost(column).filter(|_| column.count == 1) {
-            widest = widest.max(width(lost.term, lost.label));
+        let is_in_past = |index: &Index| columns.iter().any(|it| it.is_past() && it.contains(*index));
+        if let Some(focus) = self.room.focus.filter(is_in_past) {
+            // The boxes are one of a fixed series of pages, so they stay in place while the focus moves among them.
+            let page = (letters.saturating_sub(2 * MIN_PAST_LETTERS.max(letters / 5)) / each).max(1) as u64;
+            let first = (focus.0 - 1) / page * page + 1;
+            let boxes: Vec<Index> = (first..=self.end.0.min(first + page - 1)).map(Index).collect();
+            columns = self.arrange(&boxes, 0, each, letters);
         }
-        if entries.len() > 1 && widest > 0 && self.room.shows_terms() && self.begins_difference(column.index)
-        {
-            widest += CONFLICT_LETTERS;
+        for column in columns.iter_mut().filter(|column| column.is_past()) {
+            column.bands = self.list_bands(column);
         }
-        if let Some(repeat) = self.repeats.iter().find(|it| it.index == column.index && widest > 0) {
-            widest = widest.max(count_letters(&name_repeat(repeat)));
+        columns
+    }
+
+    /// Gives a box to each of the `chosen` indexes and to the `recent` newest ones. The indexes between them become pasts,
+    /// which share the rest of `letters`.
+    fn arrange(&self, chosen: &[Index], recent: usize, newest_letters: usize, letters: usize) -> Vec<Column> {
+        let each = self.recent_box_letters();
+        let first_recent = (self.end.0 + 1).saturating_sub(recent as u64);
+        let mut columns = Vec::new();
+        let mut first = 1;
+        while first <= self.end.0 {
+            let next_box =
+                chosen.iter().map(|it| it.0).filter(|it| *it >= first).fold(first_recent, u64::min);
+            let count = next_box.saturating_sub(first).max(1);
+            let letters = if count == 1 { each } else { 0 };
+            columns.push(Column { count, ..Column::of_box(Index(first + count - 1), letters) });
+            first += count;
         }
-        Column { letters: widest.max(column.letters), has_label: widest > 0, ..column }
+        if let Some(newest) = columns.last_mut().filter(|_| newest_letters > each) {
+            newest.letters = newest_letters;
+            newest.has_label = true;
+        }
+        let mut spare = letters.saturating_sub(total_letters(&columns));
+        let mut pasts = columns.iter().filter(|column| column.is_past()).count();
+        for past in columns.iter_mut().rev().filter(|column| column.is_past()) {
+            past.letters = spare / pasts;
+            spare -= past.letters;
+            pasts -= 1;
+        }
+        columns
+    }
+
+    /// Returns the indexes that need a box wherever they are, the most important first: that of the last lost entry, and
+    /// those at which a log begins to differ from the leader's, or without a leader from the newest log.
+    fn list_differences(&self) -> Vec<Index> {
+        let mut indexes = Vec::from_iter(lost_entries(self.cluster).last().map(|lost| lost.index));
+        let reference = self.leader.map(|id| log(&self.cluster.machines[&id])).or(self.saved.newest);
+        for own in self.machines().map(log) {
+            let index = reference.and_then(|other| self.find_difference(own, other));
+            indexes.extend(index.filter(|index| !indexes.contains(index)));
+        }
+        indexes
     }
 }

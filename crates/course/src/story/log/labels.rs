@@ -9,34 +9,25 @@ use crate::raft::message::Message;
 use crate::raft::{Index, ServerId};
 use crate::sim::cluster::Cluster;
 use crate::sim::packet::{Body, Packet};
-use crate::store::{self, Bytes, Command, shown, text};
+use crate::store::{self, Command, shown, text};
 use crate::words;
 use crate::words::language::{Phrase, phrase};
 
 /// The number of bytes of a key that are compared to find its entries.
 const MAX_KEY_BYTES: usize = 64;
-/// The number of characters of a command on an entry, unless there is room to spare, and beside a count on the ring.
-pub(super) const USUAL_LETTERS: usize = 16;
-const MAX_RING_LETTERS: usize = 12;
-/// The number of entries before and after an entry from whose keys its own key stays different.
-const MAX_NEIGHBOURS: u64 = 8;
+/// The number of characters of a command beside a count on the ring.
+const MAX_RING_LETTERS: usize = 16;
 /// The number of entries at the beginning of a log that are searched for placeholders.
 const MAX_SEARCHED_ENTRIES: usize = 16;
 
 #[derive(Clone, Debug, PartialEq)]
 #[doc(hidden)] // internal
 pub enum Label {
-    /// Nothing but the term: a placeholder, or several entries.
+    /// Nothing but the term.
     Blank,
     /// The empty entry with which a leader begins.
-    Crown,
+    Flag,
     Words(String),
-}
-
-impl Label {
-    pub(super) fn is_shortened(&self) -> bool {
-        matches!(self, Label::Words(words) if words.contains('…'))
-    }
 }
 
 /// Returns the name by which an entry and a line of the data are matched.
@@ -49,9 +40,9 @@ pub(super) fn key_of(payload: &Payload) -> Option<String> {
     command(payload).map(|command| key_name(command.key()))
 }
 
-/// Names a client's command without regard to other keys; `None` for any other entry.
+/// Prints a client's whole command; `None` for any other entry.
 pub(super) fn name_command(payload: &Payload) -> Option<String> {
-    command(payload).map(|command| shown::label(&command, USUAL_LETTERS, &[]))
+    command(payload).map(|command| shown::name(&command))
 }
 
 fn command(payload: &Payload) -> Option<Command> {
@@ -66,43 +57,12 @@ pub(super) fn has_placeholders(log: &Log) -> bool {
     entries.any(|(index, it)| it.payload == Payload::Noop && log.term(index.previous()) == Some(it.term))
 }
 
-/// Returns the label of the entry at an index.
+/// Returns the whole label of the entry at an index.
 pub(crate) fn label(cluster: &Cluster, own: &Log, index: Index, has_paper_words: bool) -> Label {
-    let label = label_within(cluster, own, index, has_paper_words, USUAL_LETTERS, &[]);
-    match label.is_shortened() {
-        true => {
-            label_within(cluster, own, index, has_paper_words, USUAL_LETTERS, &list_keys_around(own, index))
-        }
-        false => label,
-    }
-}
-
-fn list_keys_around(own: &Log, index: Index) -> Vec<Bytes> {
-    let indexes = index.0.saturating_sub(MAX_NEIGHBOURS).max(1)..=index.0 + MAX_NEIGHBOURS;
-    indexes.filter_map(|index| key_at(own, Index(index))).collect()
-}
-
-/// Returns the key of the client's command at an index; `None` for any other entry.
-pub(super) fn key_at(own: &Log, index: Index) -> Option<Bytes> {
-    Some(command(&own.get(index)?.payload)?.key().to_vec())
-}
-
-/// Like [`label`]. A command gets at most this many letters, and its key stays different from `keys`.
-pub(super) fn label_within(
-    cluster: &Cluster,
-    own: &Log,
-    index: Index,
-    has_paper_words: bool,
-    letters: usize,
-    keys: &[Bytes],
-) -> Label {
     let Some(entry) = own.get(index) else { return Label::Blank };
     let words = match &entry.payload {
-        Payload::Noop => return Label::Crown,
-        Payload::Command(_) => match command(&entry.payload) {
-            Some(command) => Some(shown::label(&command, letters, keys)),
-            None => words::system_label(&entry.payload),
-        },
+        Payload::Noop => return Label::Flag,
+        Payload::Command(_) => name_command(&entry.payload).or_else(|| words::system_label(&entry.payload)),
         Payload::Configuration(new) if has_paper_words && new.is_joint() => Some("C_old,new".into()),
         Payload::Configuration(_)
             if has_paper_words && own.configuration_at(index.previous()).1.is_joint() =>
@@ -121,14 +81,13 @@ pub(super) fn label_within(
     words.map_or(Label::Blank, Label::Words)
 }
 
-/// Returns the words of the client's command at an index; `None` for any other entry.
+/// Returns the client's command at an index, for a count on the ring; `None` for any other entry, or if the command is
+/// too long. The count then names the entry by its index.
 pub(in crate::story) fn command_label(own: &Log, index: Index) -> Option<String> {
-    command(&own.get(index)?.payload)
-        .map(|command| shown::label(&command, MAX_RING_LETTERS, &list_keys_around(own, index)))
+    name_command(&own.get(index)?.payload).filter(|name| words::count_letters(name) <= MAX_RING_LETTERS)
 }
 
-/// Returns the labels that depend on the log, for the entries that these messages carry: those of configurations, and
-/// those of writes whose keys are shortened.
+/// Returns the labels of the configurations that these messages carry, which depend on the entries before them.
 #[doc(hidden)] // internal
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn label_changes<'a>(
@@ -139,12 +98,6 @@ pub fn label_changes<'a>(
     let mut labels = Vec::new();
     for packet in packets {
         let Body::Server(Message::AppendEntries(message)) = &packet.body else { continue };
-        if let [entry] = &message.entries[..] {
-            labels.extend(
-                label_long_write(cluster, entry, message.prev_log_index.next())
-                    .map(|words| (entry.clone(), words)),
-            );
-        }
         let entries = message.entries.iter().zip((message.prev_log_index.0 + 1..).map(Index));
         for (entry, index) in entries.filter(|(entry, _)| matches!(entry.payload, Payload::Configuration(_)))
         {
@@ -155,16 +108,6 @@ pub fn label_changes<'a>(
         }
     }
     labels
-}
-
-/// Returns a write's label on a message; `None` if its key is too short to need the other keys in the log.
-fn label_long_write(cluster: &Cluster, entry: &Entry, index: Index) -> Option<String> {
-    let write = command(&entry.payload).filter(|it| it.key().len() > 2 * MAX_RING_LETTERS / 3)?;
-    let own = cluster.machines.values().map(log).find(|own| own.get(index) == Some(entry))?;
-    Some(
-        shown::label(&write, MAX_RING_LETTERS + "  ".len(), &list_keys_around(own, index))
-            .replacen(" = ", "=", 1),
-    )
 }
 
 /// Describes a change that concerns one server; `None` for any other.

@@ -1,38 +1,40 @@
 //! The committed entries that were lost. No log has them any more, so they get a row of their own.
 
-use super::{Builder, Column, Label, labels};
+use super::{Builder, Column, Face, Label, labels};
 use crate::facts::{CommittedEntry, lost_entries};
 use crate::raft::log::Payload;
 use crate::raft::{Index, Term};
 
-/// A lost entry in sight. A folded column shows only the last of its lost entries.
+/// A lost entry. A past shows only the last of its lost entries.
 #[derive(Clone, Debug, PartialEq)]
 #[doc(hidden)] // internal
 pub struct LostCell {
     pub index: Index,
     pub term: Term,
     pub label: Label,
+    pub face: Face,
 }
 
 impl Builder<'_> {
-    /// Returns a cell for each column, which is `None` unless an entry was lost there; empty if none is in sight.
+    /// Returns a cell for each column, which is `None` unless an entry was lost there; empty if none was lost.
     pub(super) fn list_lost(&self, columns: &[Column]) -> Vec<Option<LostCell>> {
-        let cells: Vec<Option<LostCell>> = columns.iter().map(|column| self.find_lost(*column)).collect();
-        if cells.iter().any(Option::is_some) { cells } else { Vec::new() }
+        let lost = lost_entries(self.cluster);
+        let find = |column: &Column| {
+            let entry = lost.iter().rfind(|entry| column.contains(entry.index))?;
+            Some(self.describe_lost(entry, if column.has_label { column.letters } else { 0 }))
+        };
+        if lost.is_empty() { Vec::new() } else { columns.iter().map(find).collect() }
     }
 
-    pub(super) fn find_lost(&self, column: Column) -> Option<LostCell> {
-        let mut lost = lost_entries(self.cluster).iter();
-        lost.rfind(|entry| (column.first()..=column.index).contains(&entry.index)).map(describe)
+    /// Returns a lost entry in a column of this width.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub(super) fn describe_lost(&self, lost: &CommittedEntry, letters: usize) -> LostCell {
+        let label = match &lost.payload {
+            Payload::Noop => Label::Flag,
+            Payload::Command(_) => labels::name_command(&lost.payload).map_or(Label::Blank, Label::Words),
+            Payload::Configuration(members) => Label::Words(labels::name_members(members)),
+        };
+        let face = self.fit_face(lost.term, &label, letters, self.room.shows_terms());
+        LostCell { index: lost.index, term: lost.term, label, face }
     }
-}
-
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-fn describe(CommittedEntry { index, term, payload }: &CommittedEntry) -> LostCell {
-    let label = match payload {
-        Payload::Noop => Label::Crown,
-        Payload::Command(_) => labels::name_command(payload).map_or(Label::Blank, Label::Words),
-        Payload::Configuration(members) => Label::Words(labels::name_members(members)),
-    };
-    LostCell { index: *index, term: *term, label }
 }

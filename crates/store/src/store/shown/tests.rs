@@ -24,9 +24,20 @@ fn only_what_is_invisible_is_replaced() {
     assert_eq!(label(&set("x", ""), 16, &[]), "x = \"\"");
     let incr = |by| Command::Incr { key: b"visits".into(), by };
     let labels = [label(&incr(1), 16, &[]), label(&incr(10), 16, &[]), label(&incr(10), 12, &[])];
-    assert_eq!(labels, ["INCR visits", "INCR visits 10", "INCR visits…"]);
+    assert_eq!(labels, ["INCR visits", "INCR visits 10", "INCR …"]);
     assert_eq!(command(&set("doc", r#"{"a":1}"#)), r#"SET doc '{"a":1}'"#);
     assert_eq!(line("SET א \"ב ג\""), "SET \u{2068}א\u{2069} \u{2068}\"ב ג\"\u{2069}");
+}
+
+#[test]
+fn only_whole_words_are_left_out() {
+    let within = |room| label(&set("deploy/version", "v2.14.1"), room, &[]);
+    assert_eq!(
+        [24, 23, 17, 15].map(within),
+        ["deploy/version = v2.14.1", "deploy/version = …", "deploy/version …", "SET …"]
+    );
+    assert_eq!(abridge("deploy/version = 1", &|it| it.len() < 12), None);
+    assert_eq!(abridge_to("写入一个很长的键", 4), "写入一…");
 }
 
 #[test]

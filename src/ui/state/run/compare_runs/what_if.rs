@@ -8,7 +8,7 @@ use crate::raft::Time;
 use crate::recording::Player;
 use crate::script::{self, Line};
 use crate::sim::statement::Statement;
-use crate::store::text::cut;
+use crate::store::shown::abridge_to;
 use crate::story::turning::stops::{self, moment_of};
 use crate::ui::base::direction::Direction;
 use crate::ui::state::model::compare_runs::{ComparedAction, ComparedStop, RunComparison, WhatIf};
@@ -65,7 +65,7 @@ impl RunComparison {
     /// `None` outside a "what if".
     pub(crate) fn describe_what_if(&self) -> Option<String> {
         let line = self.what_if.as_ref()?.actions.last()?.lines.iter().flatten().next()?;
-        let mut sentences = vec![phrase!("compare.what_if", line = cut(line, MAX_SHOWN_LETTERS))];
+        let mut sentences = vec![phrase!("compare.what_if", line = abridge_to(line, MAX_SHOWN_LETTERS))];
         if self.at >= self.end {
             let clusters = self.players.each_ref().map(|player| &player.checked().cluster);
             if clusters.iter().flat_map(|it| it.network.in_flight.values()).any(|flight| flight.held) {

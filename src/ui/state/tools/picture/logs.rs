@@ -4,10 +4,13 @@ pub(crate) mod legend;
 
 use std::fmt::Write;
 
+use crate::diagram::svg::{Paint, Ruler};
 use crate::facts::Status;
 use crate::raft::{Index, Term};
 use crate::sim::cluster::Cluster;
-use crate::story::log::{Column, Label, LogCell, LogGroup, LogLine, LogTable, LostCell, Room};
+use crate::story::log::{
+    Face, Label, LogCell, LogGroup, LogLine, LogTable, LostCell, Pointers, Purpose, Room,
+};
 use crate::ui::state::tools::picture::palette::{self, Palette};
 use crate::ui::state::tools::picture::{Drawing, escape_xml};
 use crate::words::count_letters;
@@ -25,7 +28,8 @@ const ROW_HEIGHT: f64 = 40.0;
 const LABEL_HEIGHT: f64 = 22.0;
 const LABEL_LETTER_WIDTH: f64 = 9.6;
 const MARGIN: f64 = 16.0;
-const TOP_MARGIN: f64 = 26.0;
+/// The height of the line of the indexes, and of the line with the newest command.
+const LINE_HEIGHT: f64 = 26.0;
 /// The width of each of the columns "next" and "match".
 const NUMBER_WIDTH: f64 = 60.0;
 
@@ -53,19 +57,32 @@ pub(super) fn draw_within(
     palette: &Palette,
     has_paper_words: bool,
 ) -> Drawing {
-    let room = Room { letters, rows: usize::MAX, has_paper_words, ..Room::default() };
-    let table = LogTable::of(cluster, room);
-    let mut marks = text(MARGIN, 16.0, FONT_SIZE, "start", palette.ink_2, phrase!("log.index").text());
-    for (column, Place { x, width, .. }) in places(&table, 0.0) {
-        marks += &text(x + width / 2.0, 16.0, FONT_SIZE, "middle", palette.ink_2, &table.heading(column));
+    let purpose = Purpose::Explanation;
+    let table = LogTable::of(
+        cluster,
+        Room { letters, rows: usize::MAX, has_paper_words, purpose, ..Room::default() },
+    );
+    let mut right = x_after(&table, table.end()) - GAP;
+    let mut marks = String::new();
+    let mut y = 0.0;
+    if let Some(newest) = table.newest.as_ref().filter(|it| !it.words.is_empty()) {
+        let newest = newest.fit(table.letters());
+        let words = phrase!("log.remark", entry = newest.name, words = newest.words).to_string();
+        marks += &text(right, 16.0, FONT_SIZE, "end", palette.ink, &words);
+        y += LINE_HEIGHT;
     }
-    let mut y = TOP_MARGIN;
-    let mut right =
-        places(&table, 0.0).last().map_or(0.0, |(_, place)| place.x + place.width) + 3.0 * LETTER_WIDTH;
+    let headings = y + 16.0;
+    marks += &text(MARGIN, headings, FONT_SIZE, "start", palette.ink_2, phrase!("log.index").text());
+    marks += &frame_spans(y, 20.0, &make_ruler(&table).draw_band_headings(palette.ink_2));
+    for (column, Place { x, width, .. }) in table.columns.iter().zip(places(&table, 0.0)) {
+        marks += &text(x + width / 2.0, headings, FONT_SIZE, "middle", palette.ink_2, &table.heading(column));
+    }
+    y += LINE_HEIGHT;
+    right += 3.0 * LETTER_WIDTH;
     let numbers = [right + NUMBER_WIDTH, right + 2.0 * NUMBER_WIDTH];
     if table.rows().any(|row| row.pointers.next.is_some()) {
         for (x, heading) in numbers.into_iter().zip(["next", "match"]) {
-            marks += &text(x, 16.0, FONT_SIZE, "end", palette.ink_2, heading);
+            marks += &text(x, headings, FONT_SIZE, "end", palette.ink_2, heading);
             right = x;
         }
     }
@@ -102,18 +119,39 @@ pub(super) fn draw_within(
     let term = cells
         .filter_map(|cell| if let LogCell::Entry { term, .. } = cell { Some(*term) } else { None })
         .max();
+    let has_conflict = table.rows().any(|row| row.conflict.is_some());
+    let term = term.unwrap_or(Term(1));
     let legend_height =
-        legend::draw(&mut marks, (MARGIN, y + 12.0), term.unwrap_or(Term(1)), palette, has_paper_words);
+        legend::draw(&mut marks, (MARGIN, y + 12.0), term, palette, has_paper_words, has_conflict);
     Drawing { marks, width: right.max(legend::WIDTH) + MARGIN, height: y + 12.0 + legend_height }
 }
 
-fn places(table: &LogTable, y: f64) -> impl Iterator<Item = (Column, Place)> {
-    let mut right = MARGIN + table.head_letters() as f64 * LETTER_WIDTH;
+fn make_ruler(table: &LogTable) -> Ruler<'_> {
+    let left = (MARGIN + table.margins.head_letters as f64 * LETTER_WIDTH) as i32;
+    Ruler { table, left, hundred_letters: (100.0 * LETTER_WIDTH) as usize }
+}
+
+/// Returns the position of the edge after an index.
+fn x_after(table: &LogTable, index: Index) -> f64 {
+    f64::from(make_ruler(table).locate(index))
+}
+
+/// Returns the place of each column in a row.
+fn places(table: &LogTable, y: f64) -> impl Iterator<Item = Place> {
     table.columns.iter().map(move |column| {
-        let (x, width) = (right, column.letters as f64 * LETTER_WIDTH);
-        right += width;
-        (*column, Place { x, y, width: width - GAP })
+        let x = x_after(table, column.first().previous());
+        Place { x, y, width: x_after(table, column.index) - x - GAP }
     })
+}
+
+/// Gives what a [`Ruler`] has drawn a line of this height.
+fn frame_spans(y: f64, height: f64, spans: &str) -> String {
+    if spans.is_empty() {
+        return String::new();
+    }
+    format!(
+        r#"<svg y="{y}" height="{height}" overflow="visible" font-size="{FONT_SIZE}" font-weight="600">{spans}</svg>"#
+    )
 }
 
 fn text(x: f64, y: f64, size: f64, anchor: &str, fill: &str, words: &str) -> String {
@@ -130,59 +168,48 @@ fn draw_row(to: &mut String, table: &LogTable, line: &LogLine, y: f64, palette: 
         all => phrase!("count.servers", n = all.len()).to_string(),
     };
     *to += &text(MARGIN, baseline, FONT_SIZE, "start", palette.ink, name.trim_end());
-    let mut edge = MARGIN + table.head_letters() as f64 * LETTER_WIDTH;
-    if line.pointers.commit == Some(Index(0)) {
-        *to += &commit_mark(Place { x: edge - GAP, y, width: 0.0 }, palette);
-    }
+    let marks = Pointers { next: line.pointers.guessed_next(), matched: None, ..line.pointers };
+    let paint = Paint { surface: palette.raised, ink: palette.ink, grey: palette.ink_3, ..Paint::print() };
+    *to += &frame_spans(y, HEIGHT, &make_ruler(table).draw_spans(line, marks, &paint));
     let mut pointers = String::new();
-    let mut point = |first: Index, last: Index, place: Place| {
-        let is_here = |index: &Index| (first..=last).contains(index);
-        pointers.extend(line.pointers.commit.filter(is_here).map(|_| commit_mark(place, palette)));
-        pointers.extend(line.pointers.guessed_next().filter(is_here).map(|_| next_mark(place, palette)));
-    };
-    let covered = places(table, y).zip(&line.cells).filter(|(_, cell)| **cell == LogCell::InSnapshot);
-    let whole = covered
-        .map(|((_, place), _)| place)
-        .reduce(|first, last| Place { width: last.x + last.width - first.x, ..first });
-    to.extend(whole.map(|place| snapshot(place, line)));
-    for ((column, place), cell) in places(table, y).zip(&line.cells) {
-        let marks = CellMarks {
-            has_term: table.has_terms,
-            begins_conflict: table.has_terms && line.conflict == Some(column.index),
-            is_repeat: table.original_of(column, cell).is_some(),
-        };
-        *to += &draw_entry(cell, column, place, marks, palette);
-        point(column.first(), column.index, place);
-        edge = place.x + place.width + GAP;
+    for ((column, place), cell) in table.columns.iter().zip(places(table, y)).zip(&line.cells) {
+        if column.is_past() {
+            continue;
+        }
+        *to += &draw_entry(cell, place, table.original_of(column, cell).is_some(), palette);
+        if column.index.0 == 1 && marks.commit == Some(Index(0)) {
+            pointers += &commit_mark(Place { x: place.x - GAP, y, width: 0.0 }, palette);
+        }
+        let is_here = |index: &Index| *index == column.index;
+        pointers.extend(marks.commit.filter(is_here).map(|_| commit_mark(place, palette)));
+        pointers.extend(marks.next.filter(is_here).map(|_| next_mark(place, palette)));
+        pointers.extend(line.conflict.filter(is_here).map(|_| conflict_mark(place, palette)));
     }
-    let after = table.columns.last().map_or(Index(1), |column| column.index.next());
-    point(after, after, Place { x: edge, y, width: 2.0 * LETTER_WIDTH });
+    if marks.next == Some(table.end().next()) {
+        pointers += &next_mark(Place { x: x_after(table, table.end()), y, width: 0.0 }, palette);
+    }
     *to += &pointers;
 }
 
-/// Draws the outline of a group's saved entries with its label; empty if no saved entry is in sight.
+/// Draws the outline of a group's saved entries with its label; empty if no entry is saved.
 fn draw_outline(table: &LogTable, group: &LogGroup, top: f64, palette: &Palette) -> String {
-    let x = |columns: usize| {
-        let letters: usize = table.columns[..columns].iter().map(|column| column.letters).sum();
-        MARGIN + (table.head_letters() + letters) as f64 * LETTER_WIDTH - 3.5
-    };
+    let x = |index: Index| x_after(table, index) - 3.5;
     let y = |rows: usize| top + rows as f64 * ROW_HEIGHT - (ROW_HEIGHT - HEIGHT) / 2.0;
-    let end = x(group.count_label_columns());
+    let index = group.saved_to;
+    let end = x(index);
     let measure = |words: &str| (count_letters(words) + 2) as f64 * LABEL_LETTER_WIDTH;
     let labels = group.name_outline();
     let Some(label) = labels.iter().find(|it| measure(it) <= end).or(labels.last()) else {
         return String::new();
     };
     let width = measure(label);
-    let rightmost = (end - width).max(0.0);
-    let left = if group.has_label_at_end() { rightmost } else { x(0).min(rightmost) };
+    let left = (end - width).max(0.0);
     let bottom = y(group.rows.len());
-    let outline = group.trace_outline(&|columns, rows| format!("{} {}", x(columns), y(rows)));
-    let stem = group.find_stem().map(|row| format!("M{} {}V{bottom}", x(0), y(row))).unwrap_or_default();
+    let outline = group.trace_outline(&|index, rows| format!("{} {}", x(index), y(rows)));
+    let stem = format!(r#"<path d="M{end} {}V{bottom}" stroke-dasharray="3 3"/>"#, y(group.find_stem()));
     let ink = palette.ink_2;
-    let index = group.saved_to;
     format!(
-        r#"<g stroke="{ink}" stroke-width="1.5"><path d="{outline}" fill="none" data-committed-to="{index}"/><path d="{stem}M{left} {bottom}h{width}v{LABEL_HEIGHT}H{left}z" fill="{ink}"/></g>"#
+        r#"<g stroke="{ink}" stroke-width="1.5"><path d="{outline}" fill="none" data-committed-to="{index}"/>{stem}<path d="M{left} {bottom}h{width}v{LABEL_HEIGHT}H{left}z" fill="{ink}"/></g>"#
     ) + &text(left + width / 2.0, bottom + 16.0, FONT_SIZE, "middle", palette.raised, label)
 }
 
@@ -190,13 +217,11 @@ fn draw_outline(table: &LogTable, group: &LogGroup, top: f64, palette: &Palette)
 fn draw_lost_row(table: &LogTable, y: f64, palette: &Palette) -> String {
     let mut drawn =
         text(MARGIN, y + HEIGHT / 2.0 + 6.0, FONT_SIZE, "start", palette.alarm(), phrase!("log.lost").text());
-    for ((column, place), lost) in places(table, y).zip(&table.lost) {
-        let Some(LostCell { term, label, .. }) = lost else { continue };
-        let label = if column.has_label && column.count == 1 { label } else { &Label::Blank };
-        let marks = CellMarks { has_term: table.has_terms, begins_conflict: false, is_repeat: false };
+    for (place, lost) in places(table, y).zip(&table.lost) {
+        let Some(LostCell { term, face, .. }) = lost else { continue };
         drawn += &entry_box(place, *term, Status::Committed, palette);
         drawn += &hollow(place, palette);
-        drawn += &draw_label(label, *term, place, marks, palette.ink);
+        drawn += &draw_face(face, place, palette.ink);
         let _ = write!(
             drawn,
             r#"<path d="M{} {y}l{} {HEIGHT}" stroke="{}" stroke-width="2"/>"#,
@@ -206,6 +231,12 @@ fn draw_lost_row(table: &LogTable, y: f64, palette: &Palette) -> String {
         );
     }
     drawn
+}
+
+/// Draws the sign ≠ as a badge on a cell's corner, because beside the term it would read as "not term 2".
+fn conflict_mark(Place { x, y, width }: Place, palette: &Palette) -> String {
+    format!(r#"<circle cx="{}" cy="{}" r="9" fill="{}"/>"#, x + width, y + 3.0, palette.ink)
+        + &text(x + width, y + 8.5, 16.0, "middle", palette.raised, "≠")
 }
 
 /// Draws the line of commitIndex in the gap after a cell.
@@ -218,10 +249,10 @@ fn next_mark(Place { x, y, .. }: Place, palette: &Palette) -> String {
     format!(r#"<path d="M{} {}l-5 7v-14z" fill="{}"/>"#, x - 1.0, y + HEIGHT / 2.0, palette.ink)
 }
 
-/// Draws the hollow crown of a leader's first entry around a point.
-fn hollow_crown(x: f64, y: f64, ink: &str) -> String {
+/// Draws the flag of the entry that begins a term around a point.
+fn flag(x: f64, y: f64, ink: &str) -> String {
     format!(
-        r#"<path d="M{x} {y}m-9 7v-12l5 5l4-7l4 7l5-5v12z" fill="none" stroke="{ink}" stroke-width="2" stroke-linejoin="round"/>"#
+        r#"<path d="M{x} {y}m-5 8v-16l12 4.5l-12 4.5" fill="{ink}" stroke="{ink}" stroke-width="2" stroke-linejoin="round"/>"#
     )
 }
 
@@ -264,66 +295,38 @@ fn hatching(Place { x, y, width }: Place, term: Term) -> String {
     format!(r#"<path d="{lines}" stroke="{hue}" stroke-opacity="0.35" stroke-width="2"/>"#)
 }
 
-/// Draws a snapshot as a hexagon, with a short label if there is room and an ellipsis otherwise.
-fn snapshot(Place { x, y, width }: Place, line: &LogLine) -> String {
-    let ((hue, on), side, half) = (palette::term_colours(line.snapshot_term), width - 18.0, HEIGHT / 2.0);
-    let letters = (width / LETTER_WIDTH) as usize;
-    let word = if letters >= 8 { line.snapshot_label(letters - 2) } else { "…".into() };
-    format!(r#"<path d="M{x} {}l9-{half}h{side}l9 {half}l-9 {half}h-{side}z" fill="{hue}"/>"#, y + half)
-        + &text(x + width / 2.0, y + half + 6.0, FONT_SIZE, "middle", on, &word)
-}
-
-/// What an entry shows besides its label.
-#[derive(Clone, Copy)]
-struct CellMarks {
-    has_term: bool,
-    begins_conflict: bool,
-    /// Whether the entry repeats an earlier request. It is hollow then, because it changes nothing.
-    is_repeat: bool,
-}
-
-fn draw_entry(cell: &LogCell, column: Column, place: Place, marks: CellMarks, palette: &Palette) -> String {
-    let LogCell::Entry { term, label, status, is_applied, is_unsynced, .. } = cell else {
+/// Draws an entry in its box. A repeat of an earlier request is hollow, because it changes nothing.
+fn draw_entry(cell: &LogCell, place: Place, is_repeat: bool, palette: &Palette) -> String {
+    let LogCell::Entry { term, face, status, is_applied, is_unsynced, .. } = cell else {
         return String::new();
     };
-    let term = &if column.spans_terms { Term(0) } else { *term };
-    let label = match label {
-        _ if column.spans_terms && !column.has_label => Label::Words("…".into()),
-        _ if !column.has_label => Label::Blank,
-        Label::Blank if column.count > 1 => {
-            Label::Words(phrase!("count.entries", n = column.count).to_string())
-        }
-        Label::Blank | Label::Crown | Label::Words(_) => label.clone(),
-    };
-    let is_pale = *status == Status::Stored || marks.is_repeat;
+    let is_pale = *status == Status::Stored || is_repeat;
     let fill = if is_pale { palette.ink } else { palette::term_colours(*term).1 };
     let mut drawn = entry_box(place, *term, *status, palette);
     if *is_applied && *status == Status::Stored {
         drawn += &underline(place, palette.ink);
     }
-    if marks.is_repeat {
+    if is_repeat {
         drawn += &hollow(place, palette);
     } else if *is_unsynced {
         drawn += &hatching(place, *term);
     }
-    drawn + &draw_label(&label, *term, place, marks, fill)
+    drawn + &draw_face(face, place, fill)
 }
 
-/// Draws the text and the crown of an entry.
-fn draw_label(label: &Label, term: Term, place: Place, marks: CellMarks, fill: &str) -> String {
-    let words = match (label, marks.has_term) {
-        (Label::Blank | Label::Crown, _) => term.to_string(),
-        (Label::Words(words), true) => format!("{term}|{words}"),
-        (Label::Words(words), false) => words.clone(),
+/// Draws the text and the flag of an entry.
+fn draw_face(Face { term, label }: &Face, place: Place, fill: &str) -> String {
+    let words = match label {
+        Label::Blank | Label::Flag => term.clone(),
+        Label::Words(words) if term.is_empty() => words.clone(),
+        Label::Words(words) => format!("{term}|{words}"),
     };
-    let words = if marks.begins_conflict { format!("≠{words}") } else { words };
-    let crown_width = if *label == Label::Crown { 3.0 * LETTER_WIDTH } else { 0.0 };
-    let middle = place.x + (place.width - crown_width) / 2.0;
+    let flag_width = if *label == Label::Flag { 2.0 * LETTER_WIDTH } else { 0.0 };
+    let middle = place.x + (place.width - flag_width) / 2.0;
     let y = place.y + HEIGHT / 2.0;
     let mut drawn = String::new();
-    if *label == Label::Crown {
-        let x = middle + count_letters(&words) as f64 * LETTER_WIDTH / 2.0 + crown_width - LETTER_WIDTH;
-        drawn += &hollow_crown(x, y, fill);
+    if *label == Label::Flag {
+        drawn += &flag(middle + (count_letters(&words) as f64 / 2.0 + 1.0) * LETTER_WIDTH, y, fill);
     }
     let words = text(middle, y + 6.0, 18.0, "middle", fill, &words);
     drawn + &format!(r#"<g font-family="JetBrains Mono, monospace">{words}</g>"#)

@@ -4,30 +4,25 @@ use super::*;
 use crate::fixture::cluster;
 use crate::long_runs::sized;
 use crate::recording::Player;
-use crate::sim::cluster::Cluster;
 use crate::story::log::{LogTable, Room};
-use crate::ui::view::logs::{Widths, fit_table};
+use crate::ui::view::logs::measure_edges;
 use crate::world::World;
 
 const LETTER: f64 = 7.2;
 const ELECTED: &str = "set timers=off fsync=0ms\ntimeout S1\nsettle";
 
-fn lay_out(cluster: &Cluster, room: Room) -> (LogTable, Edges) {
-    let table = fit_table(cluster, Room { rows: usize::MAX, ..room });
-    let edges = Widths::of(&table, (room.letters, LETTER)).edges;
-    (table, edges)
-}
-
-/// Returns the captions of a group, each with whether it says that something is saved.
-fn list_captions(group: &LogGroup, table: &LogTable, edges: &Edges) -> Vec<(Caption, bool)> {
-    let remark = group.subject.and_then(|it| Some((place_remark(group, it, &table.columns, edges)?, false)));
-    place_label(group, edges).map(|word| (word, true)).into_iter().chain(remark).collect()
+/// Returns the label of a group's outline, and its remark.
+fn place_captions(group: &LogGroup, edges: &Edges) -> [Option<Caption>; 2] {
+    let label = place_label(group, edges);
+    let remark = group.subject.and_then(|it| place_remark(group, it, label.as_ref(), edges));
+    [label, remark]
 }
 
 fn list_texts(lines: &str, letters: usize) -> Vec<String> {
-    let (table, edges) =
-        lay_out(&cluster(&format!("{ELECTED}\n{lines}")), Room { letters, ..Room::default() });
-    list_captions(&table.groups[0], &table, &edges).into_iter().map(|(caption, _)| caption.text).collect()
+    let room = Room { letters, rows: usize::MAX, ..Room::default() };
+    let table = LogTable::of(&cluster(&format!("{ELECTED}\n{lines}")), room);
+    let captions = place_captions(&table.groups[0], &measure_edges(&table, (letters, LETTER)));
+    captions.into_iter().flatten().map(|caption| caption.text).collect()
 }
 
 #[test]
@@ -35,7 +30,7 @@ fn a_remark_names_its_entry_unless_it_has_room_only_under_that_entry() {
     let waiting = "SET x 1\ndeliver c1 -> S1";
     assert_eq!(list_texts(waiting, 60), ["saved up to 1", "entry 2: 1 receipt, needs 2"]);
     assert_eq!(list_texts(waiting, 36), ["saved up to 1", "1 receipt, needs 2"]);
-    assert_eq!(list_texts(waiting, 20), ["saved", "needs 2"]);
+    assert_eq!(list_texts(waiting, 28), ["saved up to 1", "needs 2"]);
 }
 
 #[test]
@@ -46,7 +41,7 @@ fn a_remark_names_the_term_where_two_entries_have_one_index() {
 }
 
 #[test]
-fn no_caption_is_under_an_entry_of_which_it_is_false() {
+fn the_label_is_at_its_entry_and_the_remark_beside_it() {
     let (mut remarks, mut words) = (0, 0);
     for seed in 0..sized(6, 60) {
         let mut world = World::new(seed);
@@ -62,23 +57,25 @@ fn no_caption_is_under_an_entry_of_which_it_is_false() {
             let letters = 24 + step * 7 % 61;
             let room =
                 Room { letters, has_paper_words: step % 8 == 0, is_quiz: step % 20 == 0, ..Room::default() };
-            let (table, edges) = lay_out(&player.checked().cluster, room);
+            let table = LogTable::of(&player.checked().cluster, Room { rows: usize::MAX, ..room });
+            let edges = measure_edges(&table, (letters, LETTER));
             for group in &table.groups {
-                let captions = list_captions(group, &table, &edges);
-                for (caption, says_saved) in &captions {
-                    let case = format!("seed {seed}, step {step}: {caption:?}");
-                    let (left, right) = (caption.left, caption.left + caption.width);
-                    assert!(left >= 0.0 && right <= edges.right + 0.01, "{case}");
-                    for (sides, at) in edges.columns.windows(2).zip(0..) {
-                        let is_false = *says_saved
-                            && group.rows.iter().rev().find_map(|row| row.is_saved(at)) == Some(false);
-                        assert!(!is_false || right <= sides[0] || sides[1] <= left, "column {at}, {case}");
-                    }
-                    *(if *says_saved { &mut words } else { &mut remarks }) += 1;
+                let [label, remark] = place_captions(group, &edges);
+                let case = format!("seed {seed}, step {step}: {label:?}, {remark:?}");
+                let right = |caption: &Caption| caption.left + caption.width;
+                for caption in label.iter().chain(&remark) {
+                    assert!(caption.left >= 0.0 && right(caption) <= edges.right + 0.01, "{case}");
                 }
-                if let [(word, _), (remark, _)] = &captions[..] {
-                    assert!(word.left + word.width < remark.left, "seed {seed}, step {step}");
+                if let Some(label) = &label {
+                    let overhang = right(label) - edges.locate_outline(group.saved_to);
+                    assert!(overhang.abs() < 0.01 || overhang > 0.0 && label.left == 0.0, "{case}");
+                    assert!(
+                        remark.iter().all(|it| right(label) < it.left || right(it) < label.left),
+                        "{case}"
+                    );
                 }
+                words += usize::from(label.is_some());
+                remarks += usize::from(remark.is_some());
             }
         }
     }

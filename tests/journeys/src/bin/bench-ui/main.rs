@@ -32,14 +32,28 @@ const ROWS: &[Row] = &[
     Row { title: "25 servers, a crowd", speed: DEFAULT_SPEED, setup: MANY_MESSAGES_SETUP },
 ];
 
+/// Returns a case in which five logs begin with this number of terms, each of this number of entries.
+fn with_long_logs(title: &'static str, terms: usize, entries: usize) -> &'static Row {
+    let log = Vec::from_iter((1..=terms).map(|term| format!("{term}*{entries}"))).join(",");
+    let mut setup = vec!["cluster 5"];
+    setup.extend((1..=5).map(|id| &*format!("given S{id} log={log}").leak()));
+    setup.extend([LOAD, "play"]);
+    Box::leak(Box::new(Row { title, speed: DEFAULT_SPEED, setup: setup.leak() }))
+}
+
 fn main() {
     let (others, words): (Vec<String>, Vec<String>) =
         std::env::args().skip(1).partition(|argument| argument.contains("://"));
     let wanted = |title: &str| words.iter().all(|word| title.contains(word.as_str()));
     println!("Milliseconds on the CPU and counts are per frame; `÷4` is a CPU throttled four times.");
     println!("{}", frames::HEADING);
+    let long_logs = [
+        with_long_logs("5 servers, logs of 100 entries", 1, 100),
+        with_long_logs("5 servers, logs of 10,000 entries and 100 terms", 100, 100),
+    ];
     for throttle in [1, 4] {
-        let rows = ROWS.iter().filter(|row| wanted(&format!("| {} | ÷{throttle} |", row.title)));
+        let rows =
+            ROWS.iter().chain(long_logs).filter(|row| wanted(&format!("| {} | ÷{throttle} |", row.title)));
         rows.for_each(|row| frames::measure(row, throttle));
         others.iter().for_each(|address| frames::measure_other_page(address.clone(), throttle));
     }

@@ -29,15 +29,13 @@ function findFaults() {
         const room = document.querySelector('.log-rows, .history').getBoundingClientRect();
         const covers = all('.tool, .press-menu').map(it => it.getBoundingClientRect());
         for (const entry of entries) {
-            const box = entry.firstElementChild.getBoundingClientRect(), { left, right, top, bottom, width } = box;
+            const box = (entry.firstElementChild ?? entry).getBoundingClientRect(), { left, right, top, bottom, width } = box;
             const isInside = left >= room.left && right <= room.right && top >= room.top && bottom <= Math.min(room.bottom, innerHeight);
             if (!isInside || width === 0 || covers.some(it => touch(it, box))) faults.push(`${entry.dataset.entry} is out of sight`);
-            const differs = other => indexOf(other) === indexOf(entry) && other.dataset.term !== entry.dataset.term;
-            if (entry.dataset.fold && entries.some(differs)) faults.push(`${entry.dataset.entry} is folded`);
         }
         const first = Math.min(...entries.map(indexOf));
         if (first > 1 && all('.history').length > 0) faults.push(`the History's logs begin at entry ${first}`);
-        if (all('.log header .link-button, .log .part').length > 0) faults.push('entries are hidden');
+        if (all('.log [data-fold]').length > 0) faults.push('some entries have no box');
     }
     return faults;
 }

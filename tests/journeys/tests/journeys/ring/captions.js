@@ -1,4 +1,4 @@
-// Returns the entries that are on the wrong side of the outline, the labels that are right under an entry that isn't saved,
+// Returns the entries that are on the wrong side of the outline, the labels that aren't at the column of their entry,
 // and the words that reach beyond the table.
 
 const faults = [];
@@ -12,9 +12,12 @@ for (const entry of document.querySelectorAll('.log tbody .entry')) {
 }
 for (const text of document.querySelectorAll('.log .under text')) {
     const box = text.getBoundingClientRect(), lastRow = text.closest('tr').previousElementSibling;
-    for (const entry of text.matches('.saved') ? lastRow.querySelectorAll('.entry.stored') : []) {
-        const { left, right } = entry.getBoundingClientRect();
-        if (left < box.right && box.left < right) faults.push(`"${text.textContent}" is under ${entry.parentElement.dataset.entry}`);
+    if (text.matches('.saved')) {
+        const group = text.closest('tbody'), label = text.previousElementSibling.getBoundingClientRect();
+        const index = group.querySelector('[data-committed-to]').dataset.committedTo;
+        const { left, right } = group.querySelector(`[data-entry$=':${index}']`).getBoundingClientRect();
+        const isAtEdge = label.left <= lastRow.getBoundingClientRect().left;
+        if (label.right < left || label.right > right && !isAtEdge) faults.push(`"${text.textContent}" is not at its column`);
     }
     if (box.right > lastRow.getBoundingClientRect().right + 1) faults.push(`"${text.textContent}" is cut off`);
 }

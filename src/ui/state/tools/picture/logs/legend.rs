@@ -1,6 +1,6 @@
 //! The legend of exported logs.
 
-use super::{FONT_SIZE, HEIGHT, Place, commit_mark, entry_box, hollow_crown, next_mark, text};
+use super::{FONT_SIZE, HEIGHT, Place, commit_mark, conflict_mark, entry_box, flag, next_mark, text};
 use crate::facts::Status;
 use crate::raft::Term;
 use crate::ui::state::tools::picture::palette::{Palette, term_colours};
@@ -19,23 +19,25 @@ pub(super) fn draw(
     term: Term,
     palette: &Palette,
     has_paper_words: bool,
+    has_conflict: bool,
 ) -> f64 {
     let sample = Place { x: 0.0, y: 0.0, width: HEIGHT };
     let entry = |status| entry_box(sample, term, status, palette);
     let (half, on) = (HEIGHT / 2.0, term_colours(term).1);
-    let crown = hollow_crown(half, half, on);
     let states = [
         (entry(Status::Stored), phrase!("legend.copied_not").text()),
         (entry(Status::Committed), phrase!("legend.saved_committed").text()),
         (entry(Status::Applied), phrase!("legend.saved_applied").text()),
-        (entry(Status::Committed) + &crown, phrase!("legend.leaders_first").text()),
+        (entry(Status::Committed) + &flag(half, half, on), phrase!("legend.leaders_first").text()),
     ];
     let pointers = [
         (entry(Status::Stored) + &commit_mark(sample, palette), "commitIndex"),
         (entry(Status::Stored) + &next_mark(sample, palette), phrase!("legend.next").text()),
     ];
     let pointers = pointers.into_iter().filter(|_| has_paper_words);
-    let items: Vec<_> = states.into_iter().chain(pointers).collect();
+    let conflict =
+        (entry(Status::Stored) + &conflict_mark(sample, palette), phrase!("legend.differs_from").text());
+    let items: Vec<_> = states.into_iter().chain(pointers).chain(has_conflict.then_some(conflict)).collect();
     for (nth, (drawn, name)) in items.iter().enumerate() {
         let (x, y) = (x + ITEM_WIDTH * (nth % 2) as f64, y + LINE_HEIGHT * (nth / 2) as f64);
         *to += &format!(r#"<g transform="translate({x} {y}) scale({SAMPLE_SCALE})">{drawn}</g>"#);

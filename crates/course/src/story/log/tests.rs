@@ -1,0 +1,182 @@
+//! The layout of logs that don't fit.
+
+use super::*;
+use crate::story::tests::cluster;
+
+const ELECTED: &str = "set timers=off fsync=0ms\ntimeout S1\nsettle\n";
+/// The widths of the table on a phone, on a projector of 1280 pixels, and in windows of 1366 and 1920 pixels.
+const PHONE: usize = 47;
+const PROJECTOR: usize = 46;
+const LAPTOP: usize = 61;
+const MONITOR: usize = 76;
+
+fn room(letters: usize, has_paper_words: bool) -> Room {
+    Room { letters, rows: usize::MAX, has_paper_words, ..Room::default() }
+}
+
+fn write(count: usize, command: &str) -> String {
+    format!("{command}\nsettle\n").repeat(count)
+}
+
+/// Returns a script in which S1 and S2 lead in turn, and each of these further terms has a no-op and some writes.
+fn add_terms(terms: usize, writes: usize) -> String {
+    let term = |nth: usize| {
+        let leader = 2 - nth % 2;
+        format!(
+            "timeout S{leader}\nsettle\n{}",
+            write(writes, &format!("SET deploy/version v2.14.1 @S{leader}"))
+        )
+    };
+    (0..terms).map(term).collect()
+}
+
+fn lay_out(lines: &str, room: Room) -> LogTable {
+    let table = LogTable::of(&cluster(&format!("{ELECTED}{lines}")), room);
+    assert!(table.letters() <= room.letters, "{table:?}");
+    table
+}
+
+/// Returns each column's indexes, with a star if it has room for commands.
+fn name_columns(table: &LogTable) -> String {
+    let name = |column: &Column| column.heading() + if column.has_label { "*" } else { "" };
+    Vec::from_iter(table.columns.iter().map(name)).join(" ")
+}
+
+fn list_widths(table: &LogTable) -> Vec<usize> {
+    table.columns.iter().map(|column| column.letters).collect()
+}
+
+fn list_texts(row: &LogLine) -> Vec<&str> {
+    row.spans.iter().map(|span| &*span.text).collect()
+}
+
+#[test]
+fn a_growing_log_shows_its_commands_then_boxes_and_then_a_past() {
+    let after = |writes| name_columns(&lay_out(&write(writes, "SET x 1"), room(LAPTOP, false)));
+    assert_eq!(after(6), "1* 2* 3* 4* 5* 6* 7*");
+    assert_eq!(after(7), "1 2 3 4 5 6 7 8*");
+    assert_eq!(after(20), "1–16 17 18 19 20 21*");
+}
+
+#[test]
+fn neither_a_write_nor_a_command_nor_a_lagging_server_changes_the_columns() {
+    let long = write(16, "SET x 1");
+    let changes = [
+        write(1, "SET a/very/long/key/that/fits/nowhere \"and a long value\""),
+        format!("kill S3\n{}", write(9, "SET x 2")),
+        format!("snapshot S1\nsnapshot S2\nsnapshot S3\n{}", write(1, "SET x 2")),
+        add_terms(22, 1),
+    ];
+    let first = cluster(&format!("{ELECTED}{long}"));
+    for change in changes {
+        let second = cluster(&format!("{ELECTED}{long}{change}"));
+        for room in [room(PHONE, false), room(PHONE, true), room(LAPTOP, false), room(LAPTOP, true)] {
+            let [before, after] = [&first, &second].map(|cluster| LogTable::of(cluster, room));
+            assert_eq!(
+                (list_widths(&before), before.margins),
+                (list_widths(&after), after.margins),
+                "{change}"
+            );
+        }
+    }
+}
+
+#[test]
+fn every_index_has_one_place_in_any_room() {
+    let cluster = cluster(&format!("{ELECTED}{}", add_terms(11, 2)));
+    for letters in 0..120 {
+        for focus in [None, Some(Index(1)), Some(Index(17))] {
+            let table = LogTable::of(&cluster, Room { focus, ..room(letters, letters % 2 == 0) });
+            let indexes = table.columns.iter().flat_map(|column| column.first().0..=column.index.0);
+            assert!(indexes.eq(1..=34), "{letters}");
+            assert!(letters < 24 || table.letters() <= letters, "{letters}");
+            let has_box = |index| table.columns.iter().any(|it| it.index == index && !it.is_past());
+            assert!(focus.is_none_or(has_box), "{letters}");
+            let is_found = |index| table.find_index(table.locate(index) - 1) == index;
+            assert!(letters < 24 || (1..=34).map(Index).all(is_found), "{letters}");
+        }
+    }
+}
+
+#[test]
+fn the_past_names_its_latest_terms_and_merges_the_others() {
+    let lines = add_terms(21, 2);
+    let table = lay_out(&format!("{lines}beat S2\nsettle"), room(PHONE, true));
+    assert_eq!(list_texts(&table.groups[0].rows[0]), ["t1–16", "17", "18", "19", "20", "21"]);
+    let table = lay_out(&format!("{lines}beat S2\nsettle"), room(LAPTOP, false));
+    assert_eq!(list_texts(&table.groups[0].rows[0]), ["t1–20", "t21"]);
+    assert_eq!(table.newest.unwrap().fit(PHONE).words, "deploy/version = v2.14.1");
+}
+
+#[test]
+fn a_log_that_ends_in_the_past_says_where_and_a_snapshot_what_it_covers() {
+    let lines =
+        format!("{}kill S3\n{}snapshot S1\n{}", add_terms(1, 2), add_terms(1, 20), write(2, "SET x 1"));
+    let table = lay_out(&lines, room(PHONE, false));
+    let rows = &table.groups[0].rows;
+    assert_eq!(Vec::from_iter(rows.iter().map(|row| &*row.end_note)), ["", "", "ends at entry 4, term 2"]);
+    assert_eq!(list_texts(&rows[0]), ["snapshot 1–25"]);
+    assert_eq!((table.groups[0].saved_to, table.groups[0].find_stem()), (Index(27), 2));
+}
+
+#[test]
+fn the_first_entries_that_differ_keep_their_boxes() {
+    let split = format!(
+        "{}partition S1 | S2 S3\n{}timeout S2\nsettle\n{}",
+        write(14, "SET x 1"),
+        write(1, "c2: SET x 2 @S1"),
+        write(20, "SET x 3 @S2")
+    );
+    for lines in [split.clone(), split + "snapshot S2\nsnapshot S3"] {
+        let table = lay_out(&lines, room(PHONE, false));
+        assert_eq!(name_columns(&table), "1–15 16 17–34 35 36");
+        assert_eq!(Vec::from_iter(table.rows().map(|row| row.conflict)), [Some(Index(16)), None, None]);
+    }
+}
+
+#[test]
+fn different_entries_of_one_index_and_term_look_different() {
+    let lines = "break majority-elects majority-commits\nset timers=off fsync=0ms\npartition S1 | S2 | S3\ntimeout S1\n\
+                 timeout S2\nc1: SET deploy/version v2.14.1 @S1\nc2: SET deploy/version v2.14.2 @S2\nsettle";
+    let faces = |letters| {
+        let table = LogTable::of(&cluster(lines), room(letters, false));
+        let face = |row: &LogLine| match &row.cells[1] {
+            LogCell::Entry { face: Face { term, label: Label::Words(words) }, .. } => {
+                Some(format!("{term}|{words}"))
+            }
+            LogCell::Entry { face, .. } => Some(face.term.clone()),
+            LogCell::Missing | LogCell::InSnapshot | LogCell::Past { .. } => None,
+        };
+        Vec::from_iter(table.rows().filter_map(face))
+    };
+    assert_eq!(faces(LAPTOP), ["|deploy/version = v2.14.1", "|deploy/version = v2.14.2"]);
+    assert_eq!(faces(40), ["t1|deploy/version = …", "t1'|deploy/version = …"]);
+    assert_eq!(faces(30), ["t1", "t1'"]);
+}
+
+#[test]
+fn the_boxes_stay_in_place_while_the_focus_moves_among_them() {
+    let lines = write(40, "SET x 1");
+    let around =
+        |index| name_columns(&lay_out(&lines, Room { focus: Some(Index(index)), ..room(LAPTOP, false) }));
+    assert_eq!([around(8), around(14)], ["1–7 8 9 10 11 12 13 14 15–41"; 2]);
+    assert_eq!(around(38), "1–36 37 38 39 40 41*");
+}
+
+#[test]
+fn more_room_shows_more_entries() {
+    let cluster = cluster(&format!("{ELECTED}{}", write(40, "SET x 1")));
+    for has_paper_words in [false, true] {
+        let counts = [PHONE, LAPTOP, MONITOR]
+            .map(|it| LogTable::of(&cluster, room(it, has_paper_words)).columns.len());
+        assert!(counts[0] < counts[1] && counts[1] < counts[2], "{counts:?}");
+    }
+}
+
+#[test]
+fn a_projector_gives_each_of_twelve_entries_a_box_and_shows_next_index() {
+    let room = Room { purpose: Purpose::Presentation, ..room(PROJECTOR, true) };
+    let table = lay_out(&add_terms(1, 10), room);
+    assert_eq!((table.columns.len(), table.margins.numbers), (12, 1));
+    assert_eq!(lay_out(&add_terms(11, 0), room).columns.len(), 12, "terms of two digits");
+}
