@@ -19,7 +19,7 @@ use crate::facts::Status;
 use crate::raft::Index;
 use crate::sim::cluster::Cluster;
 use crate::story::log::{
-    Column, Detail, LogCell, LogGroup, LogLine, LogTable, NUMBER_LETTERS, Purpose, Room,
+    Column, Detail, Fill, LogCell, LogGroup, LogLine, LogTable, NUMBER_LETTERS, Purpose, Room, Span,
 };
 use crate::story::sides::is_gone;
 use crate::ui::base::moment::Moment;
@@ -171,6 +171,9 @@ fn header(table: &LogTable, room: Room) -> Html {
     let shows_repeat = |line: &LogLine| {
         table.columns.iter().zip(&line.cells).any(|(column, cell)| table.original_of(column, cell).is_some())
     };
+    let is_unnamed_snapshot = |span: &Span| {
+        span.fill == Fill::Snapshot && !span.text.contains(phrase!("log.snapshot.short").text())
+    };
     let has_boxes = table.columns.iter().any(|column| !column.has_label);
     let has_pointers = count_numbers(table) == 0 && table.rows().any(|row| row.pointers.next.is_some());
     let hint = if table.has_terms { phrase!("log.terms") } else { phrase!("log.terms.some") };
@@ -193,6 +196,9 @@ fn header(table: &LogTable, room: Room) -> Html {
             <ul class="pointers">
                 if table.rows().any(|row| row.conflict.is_some()) {
                     <li><b class="differs">{ "≠" }</b>{ phrase!("log.differs").text() }</li>
+                }
+                if table.rows().flat_map(|row| &row.spans).any(is_unnamed_snapshot) {
+                    <li><i class="entry compacted"></i>{ phrase!("log.snapshot.short").text() }</li>
                 }
                 { items }
             </ul>

@@ -18,6 +18,8 @@ use crate::words::language::{Phrase, phrase, scenario_text, translate};
 
 /// The longest command, answer or statement, in characters.
 const MAX_LETTERS: usize = 28;
+/// The number of characters of a statement. Names of rules are long, and are shown whole or not at all.
+const MAX_STATEMENT_LETTERS: usize = 34;
 /// The longest explanation of a guarantee, in characters.
 const MAX_GUARANTEE_LETTERS: usize = 46;
 
@@ -218,7 +220,7 @@ impl RunClaim {
                 (Tone::Boxed, Vec::from_iter(shorten_note(scenario_text(text))))
             }
             Self::Executed(statement) => {
-                one_line(Tone::Plain, abridge_to(&statement.to_string(), MAX_LETTERS))
+                one_line(Tone::Plain, abridge_to(&statement.to_string(), MAX_STATEMENT_LETTERS))
             }
             Self::Healed => one_line(Tone::Strong, phrase!("diagram.healed")),
             Self::Cut(cuts) => one_line(Tone::Strong, cuts.describe()),

@@ -299,7 +299,7 @@ fn data_that_has_no_room_is_left_out() {
     let shown = |width| {
         ["name = Ada", "pet = age", "…"].map(|text| holdings.draw_data(500, width, false).contains(text))
     };
-    assert_eq!([78, 90, 200].map(shown), [[false; 3], [true; 3], [true, true, false]]);
+    assert_eq!([20, 90, 200].map(shown), [[false; 3], [true, false, true], [true, true, false]]);
 }
 
 #[test]

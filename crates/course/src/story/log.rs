@@ -30,8 +30,8 @@ use crate::words::language::{Phrase, phrase};
 
 pub use columns::{Column, name_range};
 pub use detail::Detail;
-pub use faces::Face;
 use faces::Variant;
+pub use faces::{Face, mark_as_term};
 pub(crate) use labels::label as entry_label;
 pub use labels::{Label, key_name, label_changes, name_members};
 pub(super) use labels::{command_label, name_servers};
@@ -234,6 +234,22 @@ pub enum Purpose {
 impl Room {
     fn shows_terms(&self) -> bool {
         self.has_terms || self.has_paper_words
+    }
+}
+
+impl LogLine {
+    /// Returns the pointers that get a mark in the row, given the number of columns that show them as numbers. With those
+    /// columns, the row keeps only the marks that the numbers don't make plain at a glance.
+    pub fn list_marks(&self, numbers: usize) -> Pointers {
+        let Pointers { commit, next, matched } = self.pointers;
+        let is_plain = numbers > 0 && self.pointers.guessed_next().is_none();
+        // The words after the log's end need that room.
+        let is_free = |index: &Index| self.end_note.is_empty() || *index <= self.end;
+        Pointers {
+            commit,
+            next: next.filter(|index| !is_plain && is_free(&index.previous())),
+            matched: matched.filter(|index| !is_plain && numbers < 2 && is_free(index)),
+        }
     }
 }
 

@@ -417,9 +417,11 @@ fn a_write_whose_leader_crashes_is_not_sent_again_without_a_press() {
 fn the_card_counts_the_receipts_of_any_write() {
     let mut visit = at_rest();
     visit.enter("HSET pet kind:cat");
-    visit.wait_for_card("A write is saved at 3 receipts / HSET pet is not saved yet: 2 receipts, needs 3.");
-    assert_eq!(narrate(visit.cluster()).headline, "All have a copy of HSET pet. S1 waits for receipts.");
-    visit.wait_for_card("First the log, then the data / HSET pet is saved.");
+    visit.wait_for_card(
+        "A write is saved at 3 receipts / HSET pet kind:cat is not saved yet: 2 receipts, needs 3.",
+    );
+    assert_eq!(narrate(visit.cluster()).headline, "All have a copy of HSET pet kind:cat. S1 waits for receipts.");
+    visit.wait_for_card("First the log, then the data / HSET pet kind:cat is saved.");
     visit.enter("HGETALL pet");
     visit.wait_for_card(
         "A read adds nothing to the log / S1 checked that it still leads, and answered from its data.",

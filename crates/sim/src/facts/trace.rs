@@ -20,6 +20,8 @@ use crate::store::{Command, Guarantee, Response, decode_command, shown};
 const MAX_SEARCHED_ENTRIES: u64 = 1024;
 /// Maximum number of characters with which a sentence names a write.
 const MAX_LABEL_CHARS: usize = 28;
+/// The number of characters of a key that a label still names.
+const MAX_LABEL_KEY_CHARS: usize = 40;
 
 /// What has become of a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -93,9 +95,15 @@ impl<'a> Trace<'a> {
         Trace { client, call, state, copies, committed_at }
     }
 
-    /// Returns the short name of the write.
+    /// Returns the short name of the write. If its key is too long for that, the name has its entry's index: `SET … (#9)`.
     pub fn label(&self) -> String {
-        label(&self.call.operation.command)
+        let command = &self.call.operation.command;
+        match self.committed_at.or(self.copies.first().map(|(_, index)| *index)) {
+            Some(index) if command.key().len() > MAX_LABEL_KEY_CHARS => {
+                format!("{} (#{index})", label(command))
+            }
+            Some(_) | None => label(command),
+        }
     }
 
     /// Returns whether the store has answered with an error, so that the write changed no data. An expired session is
@@ -205,7 +213,9 @@ impl<'a> Trace<'a> {
 
 /// Names a write in a few whole words: `x = 1`, or `HSET pet …`.
 pub fn label(command: &Command) -> String {
-    shown::label(command, MAX_LABEL_CHARS, &[])
+    // Only the key tells two writes apart, so a long key gets more room.
+    let room = MAX_LABEL_CHARS.max(command.key().len().min(MAX_LABEL_KEY_CHARS) + 2);
+    shown::label(command, room, &[])
 }
 
 /// Like [`Trace::repeat`], without searching the logs. A read is never a repeat, even if it goes through the log.

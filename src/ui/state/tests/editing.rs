@@ -119,7 +119,7 @@ fn the_headline_keeps_similar_keys_apart() {
     let client = cluster.clients.values().next().unwrap();
     let labels: Vec<String> =
         client.closed.iter().map(|call| Trace::of(cluster, client.id, call).label()).collect();
-    assert_eq!(labels, ["…g/blue/dat… = 1", "…g/pink/dat… = 1"]);
+    assert_eq!(labels, ["SET … (#2)", "SET … (#3)"]);
 }
 
 #[test]

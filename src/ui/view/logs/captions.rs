@@ -120,8 +120,8 @@ fn place_remark(
     named
         .iter()
         .find_map(|text| place(text, after_label, edges.right))
-        .or_else(under_own_entry)
         .or_else(before_label)
+        .or_else(under_own_entry)
 }
 
 /// Draws the words under a group of logs.

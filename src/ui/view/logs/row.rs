@@ -38,13 +38,7 @@ pub(super) fn draw(
     numbers: usize,
     outline: Option<Html>,
 ) -> Html {
-    // Where the numbers have columns, the cells keep only the marks that the numbers don't make plain at a glance.
-    let next = line.pointers.guessed_next();
-    let marks = match numbers {
-        0 => line.pointers,
-        1 => Pointers { next, matched: line.pointers.matched.filter(|_| next.is_some()), ..line.pointers },
-        _ => Pointers { next, matched: None, ..line.pointers },
-    };
+    let marks = line.list_marks(numbers);
     let has_spans = !line.spans.is_empty() || ruler.table.columns.iter().any(Column::is_past);
     let drawings = html! { <>{ for has_spans.then(|| spans(line, ruler, marks)) }{ for outline }</> };
     html! {

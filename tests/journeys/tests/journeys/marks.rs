@@ -29,7 +29,7 @@ fn each_mark_is_drawn_in_each_state() {
         check("[data-mark=candidate] [data-count='1/3'] .cell", 5).await;
         check("[data-vote=yes]", 2).await;
         check("[data-vote=no]", 1).await;
-        check(".log .snapshot", 1).await;
+        check("[data-snapshot]", 1).await;
         page.wait_for("the history", async |page| {
             (page.count("[data-mark=history] .lane-name").await >= 5).then_some(())
         })

@@ -72,9 +72,9 @@ impl Ruler<'_> {
         let dashes = if is_saved { "" } else { r#" stroke-dasharray="3 2""# };
         let mut text_colour = ink;
         let mut drawn = match &span.fill {
-            Fill::Snapshot => block(&format!(
-                r#"class="snapshot" rx="4" fill="{surface}" stroke="{grey}" stroke-width="1.5"{dashes}"#
-            )),
+            Fill::Snapshot => {
+                block(&format!(r#"rx="4" fill="{surface}" stroke="{grey}" stroke-width="1.5"{dashes}"#))
+            }
             Fill::Term(term) if is_saved => {
                 let (colour, on_colour) = paint.term(*term);
                 text_colour = on_colour;

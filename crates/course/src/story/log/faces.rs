@@ -35,6 +35,14 @@ impl Face {
     }
 }
 
+/// Puts the one letter before a number that says that it is a term: `t3`. Returns `None` in a language that needs a whole
+/// word for that.
+#[doc(hidden)] // internal
+pub fn mark_as_term(number: &str) -> Option<String> {
+    let marked = phrase!("label.term.short", term = number).to_string();
+    (marked.chars().count() <= number.chars().count() + 1).then_some(marked)
+}
+
 /// One of the different entries at an index, with its whole label and its face.
 pub(super) struct Variant<'a> {
     pub entry: &'a Entry,
@@ -92,7 +100,7 @@ impl<'a> Builder<'a> {
         // Among commands such as `x = 1`, a bare number would be read as a value.
         let name = match self.room.shows_terms() {
             true => term.to_string(),
-            false => phrase!("label.term.short", term = term).to_string(),
+            false => mark_as_term(&term.to_string()).unwrap_or_else(|| term.to_string()),
         };
         let fitted = match label {
             // A term's first entry always shows the term's number, because the colours of terms repeat.

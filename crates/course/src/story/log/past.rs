@@ -8,7 +8,7 @@
 
 use super::columns::{count_digits, name_range};
 use super::search::find_lowest;
-use super::{Builder, Column, LogTable, Run, log};
+use super::{Builder, Column, LogTable, Run, log, mark_as_term};
 use crate::facts::Status;
 use crate::raft::log::Log;
 use crate::raft::{Index, Term};
@@ -17,8 +17,9 @@ use crate::story::data::describe_snapshot;
 use crate::story::typeface::text_width;
 use crate::words::language::phrase;
 
-/// The width of a character of the table, in hundredths of an em.
-const LETTER_WIDTH: usize = 60;
+/// The width of a character of the table, in hundredths of an em. It is really 60, but the widths of texts are estimated
+/// for a bolder type than that of spans.
+const LETTER_WIDTH: usize = 63;
 /// The space between two columns, and the space that a text needs around it.
 pub(super) const GAP: usize = 50;
 const TEXT_PADDING: usize = 30;
@@ -171,19 +172,23 @@ impl Builder<'_> {
             self.find_run_start(span.first, span.last, &|it| term_at(it) == term) == span.first;
         let count = span.last.0 + 1 - span.first.0;
         let terms = name_range(term_at(span.first).0, term.0);
-        let short = phrase!("label.term.short", term = &terms).to_string();
-        let entries = phrase!("count.entries", n = count).to_string();
-        let width = span.right - span.left;
-        let versions = match (self.room.shows_terms(), has_one_term) {
-            (true, true) => vec![phrase!("label.term", term = term).to_string(), terms],
-            (true, false) => vec![phrase!("log.past.terms", terms = &terms).to_string(), short],
-            (false, true) => vec![phrase!("log.past", entries = &entries, terms = &short).to_string(), short],
-            (false, false) => {
-                vec![phrase!("log.past", entries = &entries, terms = &short).to_string(), entries, short]
-            }
+        let long = match has_one_term {
+            true => phrase!("label.term", term = term).to_string(),
+            false => phrase!("log.past.terms", terms = &terms).to_string(),
         };
+        let entries = phrase!("count.entries", n = count).to_string();
+        let mut versions = Vec::new();
+        if !self.room.shows_terms() {
+            versions.push(phrase!("log.past", entries = &entries, terms = &long).to_string());
+        }
+        versions.push(long);
+        // A bare range would be read as indexes.
+        let has_bare_number = has_one_term && self.room.shows_terms();
+        let marked = mark_as_term(&terms).filter(|_| !has_bare_number);
+        versions.push(marked.unwrap_or(if has_one_term { terms } else { entries }));
+        let width = span.right - span.left;
         let text = choose_fitting(versions, width);
-        if has_one_term && self.room.shows_terms() {
+        if has_bare_number {
             return Span { fill: Fill::Term(term), text, ..span };
         }
         let parts = if has_one_term { 1 } else { count.min(MAX_STRIPES) };

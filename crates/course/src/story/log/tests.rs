@@ -111,11 +111,11 @@ fn the_past_names_its_latest_terms_and_merges_the_others() {
 #[test]
 fn a_log_that_ends_in_the_past_says_where_and_a_snapshot_what_it_covers() {
     let lines =
-        format!("{}kill S3\n{}snapshot S1\n{}", add_terms(1, 2), add_terms(1, 20), write(2, "SET x 1"));
+        format!("{}kill S3\n{}snapshot S1\n{}", add_terms(1, 2), write(21, "SET x 2"), write(2, "SET x 1"));
     let table = lay_out(&lines, room(PHONE, false));
     let rows = &table.groups[0].rows;
     assert_eq!(Vec::from_iter(rows.iter().map(|row| &*row.end_note)), ["", "", "ends at entry 4, term 2"]);
-    assert_eq!(list_texts(&rows[0]), ["snapshot 1–25"]);
+    assert_eq!(list_texts(&rows[0]), ["snapshot 1–24"]);
     assert_eq!((table.groups[0].saved_to, table.groups[0].find_stem()), (Index(27), 2));
 }
 

@@ -9,7 +9,7 @@ use crate::facts::Status;
 use crate::raft::{Index, Term};
 use crate::sim::cluster::Cluster;
 use crate::story::log::{
-    Face, Label, LogCell, LogGroup, LogLine, LogTable, LostCell, Pointers, Purpose, Room,
+    Face, Label, LogCell, LogGroup, LogLine, LogTable, LostCell, NUMBER_LETTERS, Purpose, Room,
 };
 use crate::ui::state::tools::picture::palette::{self, Palette};
 use crate::ui::state::tools::picture::{Drawing, escape_xml};
@@ -168,7 +168,7 @@ fn draw_row(to: &mut String, table: &LogTable, line: &LogLine, y: f64, palette: 
         all => phrase!("count.servers", n = all.len()).to_string(),
     };
     *to += &text(MARGIN, baseline, FONT_SIZE, "start", palette.ink, name.trim_end());
-    let marks = Pointers { next: line.pointers.guessed_next(), matched: None, ..line.pointers };
+    let marks = line.list_marks(NUMBER_LETTERS.len());
     let paint = Paint { surface: palette.raised, ink: palette.ink, grey: palette.ink_3, ..Paint::print() };
     *to += &frame_spans(y, HEIGHT, &make_ruler(table).draw_spans(line, marks, &paint));
     let mut pointers = String::new();
