@@ -420,7 +420,10 @@ fn the_card_counts_the_receipts_of_any_write() {
     visit.wait_for_card(
         "A write is saved at 3 receipts / HSET pet kind:cat is not saved yet: 2 receipts, needs 3.",
     );
-    assert_eq!(narrate(visit.cluster()).headline, "All have a copy of HSET pet kind:cat. S1 waits for receipts.");
+    assert_eq!(
+        narrate(visit.cluster()).headline,
+        "All have a copy of HSET pet kind:cat. S1 waits for receipts."
+    );
     visit.wait_for_card("First the log, then the data / HSET pet kind:cat is saved.");
     visit.enter("HGETALL pet");
     visit.wait_for_card(

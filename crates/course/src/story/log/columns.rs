@@ -23,8 +23,9 @@ const RECENT_BOX_LETTERS: usize = 4;
 const MIN_NEWEST_LETTERS: usize = 8;
 const USUAL_NEWEST_LETTERS: usize = 18;
 const MAX_NEWEST_LETTERS: usize = 36;
-/// The width of an older entry whose command is shortened, in characters.
+/// The usual and the least width of an older entry whose command is shortened, in characters.
 const SHORTENED_LETTERS: usize = 20;
+const MIN_SHORTENED_LETTERS: usize = 12;
 /// The least width of a past in everyday words, and of a past that is divided by boxes, in characters.
 const MIN_PALE_PAST_LETTERS: usize = 13;
 const MIN_PAST_LETTERS: usize = 7;
@@ -181,7 +182,7 @@ impl Builder<'_> {
             is_explained && self.room.letters < MIN_LETTERS_FOR_NUMBERS[0] && !self.needs_roles();
         let usual = self.box_letters();
         let choices = [
-            (self.margins(!prefers_commands, 1), usual),
+            (self.margins(!prefers_commands, usize::from(!prefers_commands)), usual),
             (self.margins(false, 1), usual),
             (self.margins(false, 0), usual),
             (self.margins(false, 0), MIN_BOX_LETTERS),
@@ -200,7 +201,8 @@ impl Builder<'_> {
     }
 
     /// Gives boxes their commands while there is room: first repeats and their originals, then the entries that differ and
-    /// the newest, then the configurations, then the others from newest to oldest. Returns whether the newest is whole.
+    /// the newest, then the configurations, then the other commands from newest to oldest, and last the flags.
+    /// Returns whether the newest is whole.
     fn add_labels_by_importance(&self, columns: &mut [Column], letters: usize) -> bool {
         let is_configuration = |index: Index| {
             let mut entries = self.machines().filter_map(|machine| log(machine).get(index));
@@ -216,9 +218,17 @@ impl Builder<'_> {
         }
         let newest = columns.len() - 1;
         let is_newest_whole = self.add_label(columns, newest, usize::MAX, letters);
-        for at in (0..newest).rev() {
-            if !self.add_label(columns, at, SHORTENED_LETTERS, letters) {
-                break;
+        let is_flag = |at: &usize| {
+            let mut entries = self.machines().filter_map(|machine| log(machine).get(Index(*at as u64 + 1)));
+            entries.all(|entry| entry.payload == Payload::Noop)
+        };
+        for wants_flags in [false, true] {
+            for at in (0..newest).rev().filter(|at| is_flag(at) == wants_flags) {
+                if !self.add_label(columns, at, SHORTENED_LETTERS, letters)
+                    && !self.add_label(columns, at, MIN_SHORTENED_LETTERS, letters)
+                {
+                    break;
+                }
             }
         }
         is_newest_whole
@@ -334,10 +344,12 @@ impl Builder<'_> {
         columns
     }
 
-    /// Returns the indexes that need a box wherever they are, the most important first: that of the last lost entry, and
-    /// those at which a log begins to differ from the leader's, or without a leader from the newest log.
+    /// Returns the indexes that need a box wherever they are, the most important first: those of the first and the last lost
+    /// entry, and those at which a log begins to differ from the leader's, or without a leader from the newest log.
     fn list_differences(&self) -> Vec<Index> {
-        let mut indexes = Vec::from_iter(lost_entries(self.cluster).last().map(|lost| lost.index));
+        let lost = lost_entries(self.cluster);
+        let mut indexes = Vec::from_iter(lost.first().into_iter().chain(lost.last()).map(|lost| lost.index));
+        indexes.dedup();
         let reference = self.leader.map(|id| log(&self.cluster.machines[&id])).or(self.saved.newest);
         for own in self.machines().map(log) {
             let index = reference.and_then(|other| self.find_difference(own, other));
