@@ -19,11 +19,12 @@ use crate::facts::Status;
 use crate::raft::Index;
 use crate::sim::cluster::Cluster;
 use crate::story::log::{
-    Column, Detail, Fill, LogCell, LogGroup, LogLine, LogTable, NUMBER_LETTERS, Purpose, Room, Span,
+    Column, Detail, Fill, LogCell, LogGroup, LogLine, LogTable, NUMBER_LETTERS, Purpose, Room,
 };
 use crate::story::sides::is_gone;
 use crate::ui::base::moment::Moment;
 use crate::ui::base::selection::Selection;
+use crate::ui::draw::geometry::text::text_width;
 use crate::ui::draw::glyph::px;
 use crate::ui::draw::motion::AnimatedStyle;
 use crate::ui::state::model::msg::Msg;
@@ -35,6 +36,11 @@ use crate::words::language::phrase;
 /// The width of a table that isn't measured, in characters, and that of a character, in pixels.
 const DEFAULT_LETTERS: usize = 80;
 const DEFAULT_LETTER_WIDTH: f64 = 8.0;
+/// The width of the title, and of a mark in the legend with the space around it, in characters.
+const TITLE_LETTERS: usize = 4;
+const MARK_LETTERS: usize = 4;
+/// The width of a character, in em of the legend's type.
+const LEGEND_LETTER_WIDTH: f64 = 0.63;
 /// The width of the key of commitIndex in the line of the indexes, in characters.
 const KEY_LETTERS: usize = 11;
 /// Up to this number of servers, equal logs never share a row. The stylesheet makes room for all rows instead.
@@ -164,46 +170,73 @@ fn count_numbers(table: &LogTable) -> usize {
     if table.rows().any(|row| row.pointers.next.is_some()) { table.margins.numbers } else { 0 }
 }
 
-/// Draws the title, and what the marks mean. The stylesheet leaves out the last items if they have no room.
+/// Draws the title, and as many explanations of marks as have room beside it.
 fn header(table: &LogTable, room: Room) -> Html {
-    let has_commands =
-        |line: &LogLine| line.cells.iter().any(|cell| matches!(cell, LogCell::Entry { key: Some(_), .. }));
+    let mut letters = TITLE_LETTERS;
+    let mut items = Vec::new();
+    for (mark, words) in list_explanations(table, room) {
+        letters += (text_width(words, 1.0) / LEGEND_LETTER_WIDTH).ceil() as usize
+            + if mark.is_some() { MARK_LETTERS } else { 1 };
+        if letters > room.letters && !items.is_empty() {
+            break;
+        }
+        items.push(html! { <li>{ for mark }{ words }</li> });
+    }
+    html! { <header><h2>{ phrase!("log.title").text() }</h2><ul class="pointers">{ for items }</ul></header> }
+}
+
+/// Returns the marks of a table with their meanings, the most important first. A hint about the whole table has no mark.
+fn list_explanations(table: &LogTable, room: Room) -> Vec<(Option<Html>, &'static str)> {
+    let sample = |class: &'static str| Some(html! { <i class={classes!("entry", class)}></i> });
+    let snapshot = phrase!("log.snapshot.short").text();
+    let mut items = Vec::new();
+    if table.is_empty() {
+        items.extend((!room.has_paper_words).then(|| (None, phrase!("log.subtitle").text())));
+        return items;
+    }
+    if table.rows().any(|row| row.conflict.is_some()) {
+        items.push((Some(html! { <b class="differs">{ "≠" }</b> }), phrase!("log.differs").text()));
+    }
     let shows_repeat = |line: &LogLine| {
         table.columns.iter().zip(&line.cells).any(|(column, cell)| table.original_of(column, cell).is_some())
     };
-    let is_unnamed_snapshot = |span: &Span| {
-        span.fill == Fill::Snapshot && !span.text.contains(phrase!("log.snapshot.short").text())
-    };
-    let has_boxes = table.columns.iter().any(|column| !column.has_label);
-    let has_pointers = count_numbers(table) == 0 && table.rows().any(|row| row.pointers.next.is_some());
-    let hint = if table.has_terms { phrase!("log.terms") } else { phrase!("log.terms.some") };
-    let items = if !room.is_quiz && table.rows().any(shows_repeat) {
-        html! { <li><i class="entry repeated"></i>{ phrase!("log.key.repeat").text() }</li> }
-    } else if table.is_empty() {
-        html! { <li>{ for (!room.has_paper_words).then(|| phrase!("log.subtitle").text()) }</li> }
-    } else if room.has_paper_words {
-        pointer_items(if has_pointers { row::POINTERS.len() } else { 1 })
-    } else if has_boxes {
-        html! { <><li>{ hint.text() }</li>{ state_items() }</> }
-    } else if table.rows().any(has_commands) {
-        html! { <>{ state_items() }<li>{ row::flag() }{ phrase!("log.key.crown").text() }</li></> }
-    } else {
-        html! { <li>{ if table.has_terms { hint } else { phrase!("log.subtitle") }.text() }</li> }
-    };
-    html! {
-        <header>
-            <h2>{ phrase!("log.title").text() }</h2>
-            <ul class="pointers">
-                if table.rows().any(|row| row.conflict.is_some()) {
-                    <li><b class="differs">{ "≠" }</b>{ phrase!("log.differs").text() }</li>
-                }
-                if table.rows().flat_map(|row| &row.spans).any(is_unnamed_snapshot) {
-                    <li><i class="entry compacted"></i>{ phrase!("log.snapshot.short").text() }</li>
-                }
-                { items }
-            </ul>
-        </header>
+    if !room.is_quiz && table.rows().any(shows_repeat) {
+        items.push((sample("repeated"), phrase!("log.key.repeat").text()));
     }
+    if table
+        .rows()
+        .flat_map(|row| &row.spans)
+        .any(|it| it.fill == Fill::Snapshot && !it.text.contains(snapshot))
+    {
+        items.push((sample("compacted"), snapshot));
+    }
+    if room.has_paper_words {
+        let has_marks = count_numbers(table) == 0 && table.rows().any(|row| row.pointers.next.is_some());
+        for (class, name) in &row::POINTERS[..if has_marks { row::POINTERS.len() } else { 1 }] {
+            items.push((Some(html! { <i class={*class}></i> }), *name));
+        }
+        return items;
+    }
+    let has_boxes = table.columns.iter().any(|column| !column.has_label);
+    let has_commands =
+        table.rows().flat_map(|row| &row.cells).any(|it| matches!(it, LogCell::Entry { key: Some(_), .. }));
+    if has_boxes || !has_commands {
+        let hint = match table.has_terms {
+            true => phrase!("log.terms"),
+            false if has_boxes => phrase!("log.terms.some"),
+            false => phrase!("log.subtitle"),
+        };
+        items.push((None, hint.text()));
+    }
+    if has_boxes || has_commands {
+        items.push((sample(Status::Stored.name()), phrase!("log.key.copied").text()));
+        items.push((sample(Status::Committed.name()), phrase!("log.saved").text()));
+        items.push((sample(Status::Applied.name()), phrase!("log.key.applied").text()));
+    }
+    if has_commands && !has_boxes {
+        items.push((Some(row::flag()), phrase!("log.key.crown").text()));
+    }
+    items
 }
 
 /// Returns the positions in a table that is `letters` characters of `letter` pixels wide.
@@ -309,16 +342,6 @@ pub fn static_view(cluster: &Cluster) -> Html {
         ..Room::default()
     };
     html! { <div class="log">{ draw_table(&LogTable::of(cluster, room), (DEFAULT_LETTERS, DEFAULT_LETTER_WIDTH), None, &[]) }</div> }
-}
-
-/// Draws a list item for each state of an entry.
-fn state_items() -> Html {
-    let states = [
-        (Status::Stored, phrase!("log.key.copied")),
-        (Status::Committed, phrase!("log.saved")),
-        (Status::Applied, phrase!("log.key.applied")),
-    ];
-    states.into_iter().map(|(status, name)| html! { <li><i class={classes!("entry", status.name())}></i>{ name.text() }</li> }).collect()
 }
 
 /// Draws a list item for each index of Figure 2 that points into a log.

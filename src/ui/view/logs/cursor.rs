@@ -8,6 +8,7 @@ use crate::raft::{Index, ServerId};
 use crate::story::log::{Detail, LogTable};
 use crate::ui::base::selection::Selection;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::view::logs::TITLE_LETTERS;
 use crate::words::language::phrase;
 
 /// A server, and an index in its log.
@@ -15,8 +16,6 @@ pub(super) type Place = (ServerId, Index);
 
 /// The number of characters of a command in the line of an entry that was looked up. *Inside* shows longer ones.
 const MAX_LOOKED_UP_LETTERS: usize = 300;
-/// The width of the title at the beginning of the line, in a low region, in characters.
-const TITLE_LETTERS: usize = 4;
 /// With the Shift key, the cursor crosses the whole log in this number of steps.
 const LONG_STEPS: u64 = 10;
 

@@ -117,7 +117,7 @@ impl Ruler<'_> {
         }
         let mut notches = String::new();
         for index in span.first.0..span.last.0 {
-            notches += &format!("M{}.5 0v4", self.locate(Index(index)) - 1);
+            notches += &format!("M{}.5 0v3", self.locate(Index(index)) - 1);
         }
         format!(r#"<path d="{notches}" stroke="{colour}"/>"#)
     }
