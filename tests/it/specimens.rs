@@ -122,7 +122,13 @@ fn a_lesson_in_a_link_opens() {
 
 #[test]
 fn an_old_translation_opens_with_all_its_phrases() {
-    for file in ["phrases.txt", "phrases-4f07cb25.txt", "phrases-56727aad.txt", "phrases-f4a55bbd.txt"] {
+    for file in [
+        "phrases.txt",
+        "phrases-4f07cb25.txt",
+        "phrases-56727aad.txt",
+        "phrases-f4a55bbd.txt",
+        "phrases-f4dc7ca0.txt",
+    ] {
         let phrases = fs::read_to_string(folder().join(file)).expect("a specimen");
         let language = Language::translation(&phrases).unwrap_or_else(|why| panic!("{file}: {why}"));
         assert_eq!(language.names().count(), phrases.lines().count(), "{file}");

@@ -8,7 +8,7 @@ use crate::command::{cargo, executable_name, root, run};
 use crate::{Outcome, npm, sources};
 
 /// The commits whose programs must keep working, oldest first. CONTRIBUTING.md states the promise.
-const RELEASES: [&str; 7] = [
+const RELEASES: [&str; 8] = [
     "567b522948d2405c8bcac2afd0afd87d4ac91ed8",
     "8ce973d1d81ac1f26096b7efbc73c2343cd3aec6",
     "85a0f56616a4255085e1bed309e2d0a39489bf84",
@@ -16,6 +16,7 @@ const RELEASES: [&str; 7] = [
     "4f07cb25901103159b87b79d8cebbed81dbbdc45",
     "56727aadf22cd5b6768f6902e8e7913b064f5874",
     "f4a55bbddd163092b89135335473099a783fcdb8",
+    "f4dc7ca008626e169d4fdd43037319abccc3cf12",
 ];
 
 /// The code that a release's test programs share.

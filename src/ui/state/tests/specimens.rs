@@ -1,6 +1,7 @@
 //! Tests that data stored or exported by earlier releases still opens completely.
 
 mod demos_and_rounds;
+mod lecture_and_backup;
 mod tabs;
 
 use std::fs;

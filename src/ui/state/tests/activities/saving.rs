@@ -165,6 +165,16 @@ fn a_backup_of_the_first_format_opens_and_is_written_again_with_its_unknown_line
 }
 
 #[test]
+fn a_backup_from_the_released_page_opens_whole() {
+    let backup = include_str!("../../../../../tests/specimens/f4dc7ca0/backup.txt");
+    let mut tab = Tab::open("");
+    drop_file(&mut tab, "a.txt", backup);
+    assert_eq!((stored_names(&tab), tab.model.lecture.items.len()), (vec!["Run 1".into()], 4));
+    tell(&mut tab, StorageMsg::SaveBackup);
+    assert_eq!(tab.download, backup);
+}
+
+#[test]
 fn a_backup_overwrites_nothing_and_adds_nothing_twice() {
     let mut tab = tab_with_a_run();
     edit_lecture(&mut tab, LectureMsg::AddOpenRun);
