@@ -48,6 +48,10 @@ const MAX_SERVERS_WITH_OWN_ROWS: usize = 7;
 /// The heights of the captions under a group and of a wall, in hundredths of a row. `styles/logs.css` has the same values.
 const CAPTION_HEIGHT: usize = 75;
 const WALL_HEIGHT: usize = 40;
+/// The height of the line with the newest command, and the height to which rows shrink to make room for that line, in
+/// hundredths of a row. With less room, the line is left out.
+const LINE_HEIGHT: usize = 83;
+const MIN_ROW_HEIGHT: usize = 86;
 
 /// What the logs show.
 #[derive(Properties, PartialEq)]
@@ -122,7 +126,7 @@ fn use_logs(props: &Props, purpose: Purpose, has_terms: bool) -> Html {
         has_paper_words: !plain,
         has_terms,
     };
-    let table = Rc::new(LogTable::of(&moment.cluster, room));
+    let mut table = LogTable::of(&moment.cluster, room);
     let node = use_node_ref();
     // Where the height is short, the captions go before the rows get too thin.
     let sides = table.groups.len();
@@ -130,14 +134,14 @@ fn use_logs(props: &Props, purpose: Purpose, has_terms: bool) -> Html {
         + 100 * usize::from(!table.lost.is_empty())
         + WALL_HEIGHT * sides.saturating_sub(1);
     let has_captions = bare + CAPTION_HEIGHT * sides <= free_height;
-    use_effect_with(
-        (node.clone(), bare + if has_captions { CAPTION_HEIGHT * sides } else { 0 }),
-        |(node, height)| {
-            AnimatedStyle::of(node, "--rows")
-                .into_iter()
-                .for_each(|style| style.set(format!("calc({height} / 100)")));
-        },
-    );
+    let height = bare + if has_captions { CAPTION_HEIGHT * sides } else { 0 };
+    use_effect_with((node.clone(), height), |(node, height)| {
+        AnimatedStyle::of(node, "--rows")
+            .into_iter()
+            .for_each(|style| style.set(format!("calc({height} / 100)")));
+    });
+    table.newest.take_if(|_| height * MIN_ROW_HEIGHT / 100 + LINE_HEIGHT > free_height);
+    let table = Rc::new(table);
     let letter = if letter.0 > 0.0 { letter.0 } else { DEFAULT_LETTER_WIDTH };
     let onclick = {
         let (cursor, table) = (cursor.clone(), table.clone());

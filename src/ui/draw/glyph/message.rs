@@ -20,8 +20,9 @@ use crate::words::language::{Phrase, phrase};
 
 const MAX_LETTERS: usize = 12;
 const FONT: f64 = 13.0;
-/// The width of a letter in the typeface of commands.
+/// The width of a letter in the typeface of commands, and of a letter of an entry's index, which is set more tightly.
 const LETTER_WIDTH: f64 = 7.8;
+const INDEX_LETTER_WIDTH: f64 = 6.3;
 /// The diameters of a message without words, and of a heartbeat.
 const MARK_SIZE: f64 = 20.0;
 const DOT_SIZE: f64 = 13.0;
@@ -203,7 +204,8 @@ impl Form {
             }
             true => return Size { width: MARK_SIZE, height: MARK_SIZE },
             false if self.words == self.indexes => {
-                let width = count_letters(&self.words) as f64 * LETTER_WIDTH + 5.0 + self.flag_width();
+                let width = MARK_SIZE
+                    .max(count_letters(&self.words) as f64 * INDEX_LETTER_WIDTH + 4.0 + self.flag_width());
                 return Size { width, height: MARK_SIZE };
             }
             false if self.is_typed() => count_letters(&self.words) as f64 * LETTER_WIDTH + 11.0,
@@ -248,7 +250,8 @@ impl Form {
                 (rounded_box("spoken", size, if is_reply { 8.0 } else { 3.0 }), "ink", Html::default())
             }
         };
-        let class = classes!(ink, self.is_typed().then_some("mono"));
+        let is_index = !self.words.is_empty() && self.words == self.indexes;
+        let class = classes!(ink, self.is_typed().then_some("mono"), is_index.then_some("index"));
         let content = if self.words.is_empty() { symbol } else { text(&self.words, class) };
         if self.flag_width() == 0.0 {
             return html! { <>{ outline }{ content }</> };
