@@ -242,6 +242,6 @@ pub(super) fn describe_end(own: &Log, columns: &[Column]) -> String {
         phrase!("log.ends", index = index, term = term).to_string(),
         phrase!("log.ends.short", index = index, term = short_term).to_string(),
     ];
-    // Two characters are kept free for a receipt.
-    choose_fitting(versions, (locate(columns, Index(u64::MAX)) - locate(columns, index)).saturating_sub(200))
+    // A receipt before the words moves them into the table's margin for receipts.
+    choose_fitting(versions, locate(columns, Index(u64::MAX)) - locate(columns, index))
 }
