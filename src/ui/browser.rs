@@ -28,6 +28,7 @@ pub(crate) mod run_files;
 pub(crate) mod storage;
 pub(crate) mod worker;
 pub mod worker_side;
+mod zoom;
 
 use gloo_events::{EventListener, EventListenerOptions};
 use js_sys::{Array, Function, Reflect};
@@ -369,6 +370,7 @@ pub fn listen(send: &Callback<Msg>, on_close: Callback<()>) -> Vec<EventListener
         report.into_iter().for_each(|report| folder.emit(Msg::Draft(PreviewMsg::Read(report))));
     }));
     listeners.extend(address::listen(&keeper));
+    listeners.extend(zoom::listen());
     listeners.extend(listen_for_dropped_files(&keeper));
     listeners
 }

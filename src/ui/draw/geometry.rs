@@ -4,6 +4,7 @@
 //! spaced on an ellipse, the first at the top. Labels are outside it, where no message flies ([`placement`]).
 //! Messages travel on their link ([`flight`]), and make way for texts while the picture stands still ([`resting`]).
 
+pub(crate) mod barrier;
 pub mod curve;
 pub mod ellipse;
 pub(crate) mod flight;

@@ -4,18 +4,11 @@
 use yew::prelude::*;
 
 use crate::sim::statement::{Ends, Party};
-use crate::ui::draw::geometry::rect::Rect;
-use crate::ui::draw::geometry::wall::Wall;
-use crate::ui::draw::geometry::{Lane, Plan, Size};
+use crate::ui::draw::geometry::barrier::{self, BRICK_SCALE, Barrier};
+use crate::ui::draw::geometry::{Lane, Plan};
 use crate::ui::draw::glyph::wall::wall;
 use crate::ui::draw::glyph::{px, svg_translate_and_scale};
 use crate::words::language::phrase;
-
-/// How far to the right of its link a blocked direction is drawn, at scale 1.
-pub(crate) const BLOCKED_OFFSET: f64 = 14.0;
-
-/// The size of the bricks in a cut link's wall, relative to the bricks in the wall of a network split.
-const BRICK_SCALE: f64 = 0.75;
 
 /// The visible state of a link in both directions.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -63,10 +56,23 @@ impl LinkMark {
 
 /// Draws a link, and a wider invisible line as its touch target.
 pub fn link(mark: &LinkMark, plan: &Plan, selected: bool) -> Option<Html> {
+    let is_cut = mark.cut.0 || mark.cut.1;
+    let barrier = is_cut.then(|| barrier::place_all(plan, &[(mark.ends, mark.cut)]).pop()).flatten();
+    link_with_barrier(mark, barrier.as_ref(), plan, selected)
+}
+
+/// Like [`link`], with a barrier that was placed among the other links.
+pub(crate) fn link_with_barrier(
+    mark: &LinkMark,
+    barrier: Option<&Barrier>,
+    plan: &Plan,
+    selected: bool,
+) -> Option<Html> {
     let cut = mark.cut.0 || mark.cut.1;
     let class = classes!(
         "link",
         cut.then_some("cut"),
+        (mark.cut.0 && mark.cut.1).then_some("closed"),
         (mark.slow && !cut).then_some("slow"),
         selected.then_some("selected")
     );
@@ -75,38 +81,33 @@ pub fn link(mark: &LinkMark, plan: &Plan, selected: bool) -> Option<Html> {
     Some(html! {
         <g key={key.clone()} {class}>
             <path class="line" d={d.clone()} stroke-dasharray={mark.dashes()} />
-            <g class="bars">{ for cut.then(|| barrier(plan, mark)).flatten() }</g>
+            <g class="bars">{ for barrier.map(|it| draw_barrier(mark, it)) }</g>
             <path class="reach" {d} data-link={key} />
         </g>
     })
 }
 
-/// Returns the box of the piece of wall on a cut link.
+/// Draws the piece of wall that cuts a link, and for a one-way cut the arrow that runs into it. Where no piece has room, a
+/// small cross takes its place.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn barrier_box(plan: &Plan, mark: &LinkMark) -> Option<Rect> {
-    let (from, to) = if mark.cut.0 { mark.ends } else { (mark.ends.1, mark.ends.0) };
-    let k = plan.scale.k.max(0.7);
-    let center = plan.lane(from, to)?.beside(0.5, if mark.cut.0 == mark.cut.1 { 0.0 } else { 18.0 * k });
-    Some(Rect { center, size: Size { width: 28.0 * k, height: 28.0 * k } })
-}
-
-/// Draws the piece of wall that cuts a link, and for a one-way cut the arrow that runs into it.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
-fn barrier(plan: &Plan, mark: &LinkMark) -> Option<Html> {
-    let (from, to) = if mark.cut.0 { mark.ends } else { (mark.ends.1, mark.ends.0) };
-    let (lane, k) = (plan.lane(from, to)?, plan.scale.k.max(0.7));
-    let beside = |share: f64, right: f64| lane.beside(share, right * k);
+fn draw_barrier(mark: &LinkMark, barrier: &Barrier) -> Html {
+    let Barrier { approach, wall: piece, scale: k, .. } = *barrier;
+    let stop = match piece {
+        Some(piece) => wall(piece, k * BRICK_SCALE),
+        None => {
+            html! { <path class="blocked" d="M-5-5L5 5M-5 5L5-5" transform={svg_translate_and_scale(approach.end, k)} /> }
+        }
+    };
     if mark.cut.0 && mark.cut.1 {
-        return Some(wall(Wall { from: beside(0.5, -17.0), to: beside(0.5, 17.0) }, k * BRICK_SCALE));
+        return stop;
     }
-    let (start, middle) = (beside(0.0, BLOCKED_OFFSET), beside(0.5, BLOCKED_OFFSET));
-    let arrow = Lane::new(start, middle, 0.0, 7.0 * k, 0.0);
+    let arrow = Lane::new(approach.start, approach.end, 0.0, 7.0 * k, 0.0);
     let head = format!("{} rotate({})", svg_translate_and_scale(arrow.end, k), px(arrow.degrees()));
-    Some(html! {
+    html! {
         <>
             <path class="blocked" d={arrow.path(0.0, 1.0)} stroke-dasharray="5 4" />
             <path class="blocked" d="M-8-5L0 0L-8 5" transform={head} />
-            { wall(Wall { from: beside(0.5, 4.0), to: beside(0.5, 32.0) }, k * BRICK_SCALE) }
+            { stop }
         </>
-    })
+    }
 }

@@ -204,8 +204,8 @@ impl Drag {
         Some(hint.to_string())
     }
 
-    /// Returns the partition for a dragged server. On another server it joins that group; far from all it is
-    /// isolated.
+    /// Returns the partition for a dragged server. On another server, or inside the outline of a side, it joins that
+    /// group; far from all it is isolated.
     fn partition_for(&self, id: ServerId, scene: &Scene, plan: &Plan) -> Option<Statement> {
         let reach = plan.scale.hit_radius();
         let is_under = |at: Point| at.distance(self.at()) < reach;
@@ -214,10 +214,15 @@ impl Drag {
         if onto.is_none() && home.distance(self.at()) <= MIN_ISOLATING_DRAG.max(reach) {
             return None;
         }
+        let side = stroke::find_side_at(self.at(), plan, &scene.links).unwrap_or_default();
+        if onto.is_none() && side.contains(&id) {
+            return None;
+        }
+        let host = onto.map(|(other, _)| other).or(side.first());
         let before = stroke::groups(plan, &scene.links);
         let mut groups: Vec<Vec<ServerId>> = before.clone();
         groups.iter_mut().for_each(|group| group.retain(|other| *other != id));
-        match onto.and_then(|(other, _)| groups.iter_mut().find(|group| group.contains(other))) {
+        match host.and_then(|other| groups.iter_mut().find(|group| group.contains(other))) {
             Some(group) => group.push(id),
             None => groups.push(vec![id]),
         }
@@ -249,7 +254,9 @@ mod tests {
     use crate::sim::cluster::Cluster;
     use crate::sim::packet::Pattern;
     use crate::sim::statement::Setup;
+    use crate::story::sides::sides;
     use crate::ui::draw::geometry::Size;
+    use crate::ui::draw::geometry::layout::{Layout, LayoutInput};
 
     /// A cluster in which messages are in flight.
     fn stage() -> (Scene, Plan) {
@@ -304,28 +311,46 @@ mod tests {
         assert_eq!(gesture_of(&far.moved(start), &scene, &plan), Gesture::Say(vec![]));
     }
 
+    /// Where a server is dropped.
+    enum Place {
+        Outside,
+        On(u16),
+        Between(u16, u16),
+    }
+
     #[test]
     fn dragging_a_server_isolates_it_or_joins_it_to_a_group() {
         let mut cluster = Cluster::new(&Setup { servers: 5, ..Setup::default() }).expect("it begins");
-        let mut drag = |id: u16, to: Option<u16>| {
+        let mut drag = |id: u16, to: Place| {
             let scene = Scene::of(&cluster, &Scene::default());
-            let plan = Plan::new(Size { width: 808.0, height: 360.0 }, false, &scene.server_ids(), &[]);
-            let from = plan.servers[&ServerId(id)].at;
-            let to = to.map_or(at(404.0, 180.0), |to| plan.servers[&ServerId(to)].at);
-            let grip = Drag::new(DragTarget::Server(ServerId(id)), from).moved(to);
+            let input = LayoutInput {
+                size: Size { width: 808.0, height: 480.0 },
+                servers: scene.server_ids(),
+                groups: sides(&cluster).into_iter().map(|side| side.servers).collect(),
+                ..LayoutInput::default()
+            };
+            let plan = Layout::new(&input).plan;
+            let place = |id: u16| plan.servers[&ServerId(id)].at;
+            let to = match to {
+                Place::Outside => at(-50.0, -50.0),
+                Place::On(other) => place(other),
+                Place::Between(one, other) => place(one).toward(place(other), 0.5),
+            };
+            let grip = Drag::new(DragTarget::Server(ServerId(id)), place(id)).moved(to);
             let Gesture::Say(action) = gesture_of(&grip, &scene, &plan) else {
                 panic!("{id} is not pressed")
             };
             action.iter().for_each(|statement| cluster.act(statement).expect("it can be done"));
             action.iter().map(Statement::to_string).collect::<String>()
         };
-        assert_eq!(drag(2, None), "partition S1 S3 S4 S5 | S2");
-        assert_eq!(drag(4, None), "partition S1 S3 S5 | S2 | S4");
-        assert_eq!(drag(4, None), "");
-        assert_eq!(drag(5, Some(2)), "partition S1 S3 | S2 S5 | S4");
-        assert_eq!(drag(4, Some(1)), "partition S1 S3 S4 | S2 S5");
-        assert_eq!(drag(2, Some(3)), "partition S1 S2 S3 S4 | S5");
-        assert_eq!(drag(5, Some(1)), "heal");
+        assert_eq!(drag(2, Place::Between(1, 3)), "partition S1 S3 S4 S5 | S2", "there is no outline yet");
+        assert_eq!(drag(4, Place::Between(1, 3)), "", "it is on that side already");
+        assert_eq!(drag(4, Place::Outside), "partition S1 S3 S5 | S2 | S4");
+        assert_eq!(drag(4, Place::Outside), "");
+        assert_eq!(drag(5, Place::On(2)), "partition S1 S3 | S2 S5 | S4");
+        assert_eq!(drag(4, Place::Between(1, 3)), "partition S1 S3 S4 | S2 S5");
+        assert_eq!(drag(2, Place::On(3)), "partition S1 S2 S3 S4 | S5");
+        assert_eq!(drag(5, Place::Between(1, 3)), "heal");
     }
 
     #[test]

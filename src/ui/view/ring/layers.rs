@@ -8,13 +8,13 @@ use yew::prelude::*;
 
 use crate::raft::{ServerId, Time};
 use crate::sim::event::EventId;
-use crate::sim::statement::{ClientId, Ends};
+use crate::sim::statement::{ClientId, Ends, Party};
 use crate::store::Bytes;
 use crate::ui::draw::geometry::layout::card_size;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::{Plan, Point, Scale, ServerPosition, TAG_SIZE, TIMER_RADIUS};
 use crate::ui::draw::glyph::client::{ClientMark, card, chip, tag};
-use crate::ui::draw::glyph::link::{LinkMark, link};
+use crate::ui::draw::glyph::link::{LinkMark, link, link_with_barrier};
 use crate::ui::draw::glyph::server::{ServerMark, group_letter, named_disc};
 use crate::ui::draw::glyph::timer::{dash_offset, moving_arc, track};
 use crate::ui::draw::glyph::{px, svg_translate};
@@ -22,7 +22,7 @@ use crate::ui::draw::motion::{AnimatedStyles, DisplayTime, children, use_motion}
 use crate::ui::view::ring::FreePlay;
 use crate::ui::view::ring::groups::Groups;
 use crate::ui::view::ring::scene::TimerMark;
-use crate::ui::view::ring::scenery::Scenery;
+use crate::ui::view::ring::scenery::{Scenery, place_barriers};
 use crate::words::language::phrase;
 
 /// With more servers, links are thinner. All are still drawn, because a missing line looks like a split.
@@ -48,12 +48,26 @@ pub fn Links(props: &LinksProps) -> Html {
     let is_walled = |mark: &LinkMark| {
         props.scenery.as_ref().is_some_and(|scenery| scenery.separates(mark.ends.0, mark.ends.1))
     };
-    let links = |walled: bool| {
-        let marks = props.links.iter().filter(|mark| is_walled(mark) == walled);
-        marks.filter_map(|mark| link(mark, &props.plan, chosen(mark))).collect::<Html>()
+    let barriers = place_barriers(&props.plan, &props.links, props.scenery.as_ref());
+    let draw = |mark: &LinkMark| match barriers.iter().find(|barrier| barrier.ends == mark.ends) {
+        Some(barrier) => link_with_barrier(mark, Some(barrier), &props.plan, chosen(mark)),
+        None => link(mark, &props.plan, chosen(mark)),
     };
+    let links = |walled: bool| {
+        props.links.iter().filter(|mark| is_walled(mark) == walled).filter_map(draw).collect::<Html>()
+    };
+    let between_servers =
+        || props.links.iter().filter(|mark| matches!(mark.ends.0, Party::Server(_)) && !is_walled(mark));
+    let cuts = between_servers().filter(|mark| mark.cut != (false, false)).count();
+    let is_sparse = cuts > 0 && 3 * cuts >= between_servers().count();
+    let class = classes!(
+        "links",
+        crowded.then_some("crowded"),
+        (cuts > 0).then_some("partial"),
+        is_sparse.then_some("sparse")
+    );
     html! {
-        <g key={props.scenery.as_ref().map_or(0, |scenery| scenery.generation)} class={if crowded { "links crowded" } else { "links" }}>
+        <g key={props.scenery.as_ref().map_or(0, |scenery| scenery.generation)} {class}>
             <g class="walled">{ links(true) }</g>
             <g>{ links(false) }</g>
         </g>

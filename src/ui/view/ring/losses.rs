@@ -9,11 +9,11 @@ use crate::sim::packet::MessageId;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::resting::{Room, Traveller};
 use crate::ui::draw::geometry::{Lane, Plan, Size, progress};
-use crate::ui::draw::glyph::link::{BLOCKED_OFFSET, LinkMark};
+use crate::ui::draw::glyph::link::LinkMark;
 use crate::ui::draw::glyph::message::{EntryLabel, Form, hue_of, lost, lost_word_box};
 use crate::ui::draw::glyph::{px, svg_translate_and_scale};
 use crate::ui::state::model::time::lost::LostMark;
-use crate::ui::view::ring::scenery::Scenery;
+use crate::ui::view::ring::scenery::{Scenery, place_barriers};
 
 /// The width and height of a lost message and of a lost heartbeat, at scale 1.
 const MARK_SIZE: f64 = 24.0;
@@ -140,8 +140,10 @@ fn find_way_to_obstacle(props: &LossesProps, LostMark { packet, .. }: &LostMark)
     let at_cut = || {
         let link = props.links.iter().find(|link| link.both().cover(packet.from, packet.to))?;
         let is_cut = if link.ends.0 == packet.from { link.cut.0 } else { link.cut.1 };
-        let aside = if link.cut.0 == link.cut.1 { 0.0 } else { BLOCKED_OFFSET * plan.scale.k };
-        is_cut.then(|| (rest.beside(0.0, aside), rest.beside(0.5, aside)))
+        let barriers = is_cut.then(|| place_barriers(plan, &props.links, props.scenery.as_ref()))?;
+        let approach = barriers.iter().find(|barrier| barrier.ends == link.ends)?.approach;
+        // A link that is cut in both directions has one barrier, which messages approach from both ends.
+        Some((if link.cut.0 == link.cut.1 { rest.start } else { approach.start }, approach.end))
     };
     let at_wall = walls.reduce(f64::min).map(|share| (rest.start, rest.start.toward(rest.end, share)));
     let (from, obstacle) = at_wall.or_else(at_cut)?;

@@ -14,8 +14,8 @@ use crate::store::Bytes;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::resting::Room;
-use crate::ui::draw::geometry::{Lane, Plan, Point};
-use crate::ui::draw::glyph::link::{LinkMark, barrier_box};
+use crate::ui::draw::geometry::{Lane, Plan, Point, Size};
+use crate::ui::draw::glyph::link::LinkMark;
 use crate::ui::draw::glyph::message::EntryLabel;
 use crate::ui::draw::glyph::px;
 use crate::ui::state::model::time::lost::LostMark;
@@ -25,10 +25,13 @@ use crate::ui::view::ring::hints::Hints;
 use crate::ui::view::ring::layers::{Clients, Links, PulseRing, Servers, Timers};
 use crate::ui::view::ring::messages::{Flights, FlightsProps, Losses};
 use crate::ui::view::ring::scene::Scene;
-use crate::ui::view::ring::scenery::{Scenery, Split};
+use crate::ui::view::ring::scenery::{Scenery, Split, place_barriers};
 use crate::ui::view::ring::wording::Wording;
 use crate::ui::view::ring::zones::{self, Zones};
 use crate::words::count_letters;
+
+/// The width and height that resting messages leave free for the piece of wall on a cut link, at scale 1.
+const BARRIER_SIZE: f64 = 28.0;
 
 /// What the picture is drawn from.
 #[derive(Properties, PartialEq)]
@@ -203,10 +206,9 @@ fn seat_messages(
     labels: &[Rect],
 ) -> Vec<Rect> {
     let mut taken = labels.to_vec();
-    for link in
-        links.iter().filter(|link| (link.cut.0 || link.cut.1) && !scenery.separates(link.ends.0, link.ends.1))
-    {
-        taken.extend(barrier_box(&scenery.layout.plan, link));
+    for barrier in place_barriers(&scenery.layout.plan, links, Some(scenery)) {
+        let side = BARRIER_SIZE * barrier.scale;
+        taken.push(Rect { center: barrier.approach.end, size: Size { width: side, height: side } });
     }
     flights.resting_places = flights.find_resting_places(Room::new(&scenery.layout, &taken));
     taken.extend(&flights.resting_places);

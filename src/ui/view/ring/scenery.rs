@@ -7,9 +7,11 @@ use yew::prelude::*;
 use crate::raft::ServerId;
 use crate::sim::statement::Party;
 use crate::story::sides::Side;
+use crate::ui::draw::geometry::barrier::{self, Barrier, LinkState};
 use crate::ui::draw::geometry::layout::{Layout, LayoutInput};
 use crate::ui::draw::geometry::rect::Rect;
-use crate::ui::draw::geometry::{Lane, Size, TIMER_RADIUS};
+use crate::ui::draw::geometry::{Lane, Plan, Size, TIMER_RADIUS};
+use crate::ui::draw::glyph::link::LinkMark;
 use crate::ui::draw::glyph::wall::{floor, sign, wall};
 use crate::ui::draw::glyph::{px, svg_translate};
 use crate::ui::draw::motion::AnimatedStyle;
@@ -52,6 +54,17 @@ impl Scenery {
             format!(" {}{verdict}", phrase!("side.members", servers = names.join(", ")))
         };
         self.sides.iter().map(describe).collect()
+    }
+}
+
+/// Places the barriers of the cut links that no wall of a split crosses.
+pub(super) fn place_barriers(plan: &Plan, links: &[LinkMark], scenery: Option<&Scenery>) -> Vec<Barrier> {
+    let is_open = |link: &&LinkMark| scenery.is_none_or(|it| !it.separates(link.ends.0, link.ends.1));
+    let states: Vec<LinkState> = links.iter().filter(is_open).map(|link| (link.ends, link.cut)).collect();
+    if states.iter().all(|(_, cut)| *cut == (false, false)) {
+        Vec::new()
+    } else {
+        barrier::place_all(plan, &states)
     }
 }
 

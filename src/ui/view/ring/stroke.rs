@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::raft::ServerId;
 use crate::sim::statement::{Party, Statement};
+use crate::ui::draw::geometry::wall::is_on_floor;
 use crate::ui::draw::geometry::{Plan, Point};
 use crate::ui::draw::glyph::link::LinkMark;
 
@@ -85,6 +86,23 @@ pub fn groups(plan: &Plan, links: &[LinkMark]) -> Vec<Vec<ServerId>> {
         None => groups.push(others.collect()),
     }
     groups
+}
+
+/// Returns the side of a split whose outline encloses a point; `None` if no outline does, or if there is no split.
+pub(super) fn find_side_at(point: Point, plan: &Plan, links: &[LinkMark]) -> Option<Vec<ServerId>> {
+    let (mut members, mut joined) = (BTreeSet::new(), BTreeSet::new());
+    for link in links {
+        if let (Party::Server(a), Party::Server(b)) = link.ends {
+            members.extend([a, b]);
+            joined.extend((!is_cut(link)).then_some((a, b)));
+        }
+    }
+    let sides = connected_components(members.into_iter().collect(), &joined);
+    let encloses = |side: &&Vec<ServerId>| {
+        let corners: Vec<Point> = side.iter().filter_map(|id| plan.at((*id).into())).collect();
+        is_on_floor(point, &corners, plan.scale)
+    };
+    sides.iter().find(encloses).filter(|_| sides.len() > 1).cloned()
 }
 
 /// Returns the connected components.

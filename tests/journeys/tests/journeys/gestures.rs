@@ -90,7 +90,7 @@ fn mouse_right_click_opens_one_menu_and_ctrl_k_spares_a_message() {
 }
 
 #[test]
-fn touch_that_scrolls_or_has_a_second_finger_cuts_nothing() {
+fn touch_that_scrolls_or_pans_or_has_a_second_finger_cuts_nothing() {
     journey("imprecise fingers", async |page: Page| {
         page.wait_for_text("Healthy.").await;
         page.press_key("Space").await;
@@ -112,6 +112,16 @@ fn touch_that_scrolls_or_has_a_second_finger_cuts_nothing() {
         assert!(page.text().await.contains("Split the network"));
         swipe(&page, [64.0, y + 20.0], [380.0, y + 20.0]).await;
         page.wait_for_text("Heal the network").await;
+
+        page.click_button("Heal the network").await;
+        page.devtools("Emulation.setPageScaleFactor", json!({ "pageScaleFactor": 1.3 })).await;
+        page.wait_until("document.documentElement.hasAttribute('data-zoomed')").await;
+        page.wait_until_idle().await;
+        let left = page.eval::<f64>("return visualViewport.offsetLeft", vec![]).await;
+        swipe(&page, [290.0, y + 20.0], [40.0, y + 20.0]).await;
+        page.wait_until(&format!("visualViewport.offsetLeft > {left}")).await;
+        assert!(page.text().await.contains("Split the network"));
+        page.devtools("Emulation.setPageScaleFactor", json!({ "pageScaleFactor": 1 })).await;
     });
 }
 
