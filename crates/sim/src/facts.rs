@@ -11,7 +11,9 @@
 //! | Was a saved entry lost? | [`lost_entries`] |
 //! | Has this server sent it yet? | [`Sending`], [`is_announcing_commit`], [`is_sending_log`] |
 //! | What became of this change of members, or handover? | [`ChangeState`] |
-//! | Is this server a member? | [`Standing`] |
+//! | Could the leader save this change? What holds it up? | [`can_save_change`], [`ChangeObstacle`] |
+//! | Is this server a member? | [`Standing`], [`has_left`] |
+//! | Did the log's time affect this answer? | [`LogTimeLag`] |
 //! | How did this election end? | [`Election`] |
 //! | Why does this message refuse? | [`find_refusal`] |
 //! | Can anybody win the next one? | [`NextElection`] |
@@ -29,6 +31,7 @@
 mod activity;
 mod changes;
 mod elections;
+mod expiry;
 mod faults;
 mod keys;
 mod majority;
@@ -51,8 +54,8 @@ pub use crate::sim::observed::{Freshness, Repeat};
 #[doc(hidden)] // internal
 pub use regions::{RegionDelay, Regions};
 pub use {
-    activity::*, changes::*, elections::*, faults::*, keys::*, majority::*, refusals::*, replication::*,
-    reply::*, saved::*, sending::*, servers::*, standing::*, trace::*, watches::*,
+    activity::*, changes::*, elections::*, expiry::*, faults::*, keys::*, majority::*, refusals::*,
+    replication::*, reply::*, saved::*, sending::*, servers::*, standing::*, trace::*, watches::*,
 };
 
 #[cfg(test)]

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use crate::facts::seated_servers;
 use crate::story::{self, Action};
 use crate::ui::base::moment::Moment;
 use crate::ui::page::App;
@@ -60,7 +61,7 @@ impl App {
             Some(Narrator::Puzzle) => "tells-puzzle",
             Some(Narrator::Case) => "tells-case",
         };
-        let servers = cluster.machines.len();
+        let servers = seated_servers(cluster).count();
         let is_lesson = layout.narrator == Some(Narrator::Lesson);
         let told = &model.reading.told;
         let is_refusal = told.at.is_some() && told.event.is_none();
@@ -194,7 +195,6 @@ impl App {
         let suggestion =
             guide::suggestion(model).map(|leader| (leader, action_buttons::suggestion(leader, send)));
         let play = FreePlay {
-            cleared: stage::cleared_servers(model),
             // The page's own write has no answer under the field, so its client stays and says what it did.
             omits_idle_clients: stage::is_free_play(model)
                 && !model.guide.has_only_auto_write

@@ -13,6 +13,7 @@ pub(crate) mod loading;
 pub(crate) mod notes;
 pub mod plan;
 pub mod presets;
+pub(crate) mod rewiring;
 pub mod saved_run;
 pub mod set_button;
 pub(crate) mod starting_logs;

@@ -18,7 +18,8 @@ use crate::words::with_gap;
 #[derive(Properties, PartialEq)]
 pub(crate) struct Props {
     pub offers: [Offer; 3],
-    /// *Crash the leader*, while the second button starts a server. The two then share that button's place.
+    /// *Crash the leader*, while the second offer starts a server. *Crash the leader* keeps its whole place, so that a second
+    /// press there crashes the next leader. *Start* shares the third button's place.
     pub crash: Option<Offer>,
     /// The side of a split network that gets the write, such as `to S5`. It is shown where the hints have no room.
     pub side: Option<AttrValue>,
@@ -67,8 +68,8 @@ pub(crate) fn ActionButtons(props: &Props) -> Html {
     html! {
         <div class="acts" role="group" aria-label={name}>
             { act(first) }
-            <div class={props.crash.is_some().then_some("pair")}>{ act(second) }if let Some(crash) = &props.crash { { act(crash) } }</div>
-            { act(third) }
+            { act(props.crash.as_ref().unwrap_or(second)) }
+            <div class={props.crash.is_some().then_some("pair")}>if props.crash.is_some() { { act(second) } }{ act(third) }</div>
             if let Some(seat) = &props.seat { { size_buttons(seat, &props.send) } }
         </div>
     }

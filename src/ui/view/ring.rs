@@ -27,6 +27,7 @@ pub mod messages;
 mod outline;
 pub mod picture;
 pub(crate) mod regions;
+mod removed;
 pub mod scene;
 pub mod scenery;
 pub(crate) mod standing;
@@ -43,7 +44,7 @@ use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 use crate::check::Invariant;
-use crate::facts::{Activity, Regions, list_activities, list_long_keys};
+use crate::facts::{Activity, Regions, has_left, list_activities, list_long_keys};
 use crate::raft::note::{CommittedBy, Note};
 use crate::raft::{Micros, ServerId, Time};
 use crate::recording::Frame;
@@ -59,6 +60,7 @@ use crate::ui::base::selection::Selection;
 use crate::ui::draw::geometry::Size;
 use crate::ui::draw::geometry::layout::LayoutInput;
 use crate::ui::draw::glyph::client::ClientMark;
+use crate::ui::draw::glyph::server::ServerMark;
 use crate::ui::draw::measure::use_size;
 use crate::ui::state::model::lesson::requests::UpcomingRequest;
 use crate::ui::state::model::msg;
@@ -163,8 +165,6 @@ impl PartialEq for Props {
 /// How the ring differs in free play and in lessons. It is a context, so that the ring also works without one.
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct FreePlay {
-    /// The servers that are left out.
-    pub cleared: Vec<ServerId>,
     /// Whether only waiting clients are drawn, because the answers are under the field.
     pub omits_idle_clients: bool,
     /// Whether to show what can be pressed and dragged.
@@ -182,7 +182,7 @@ pub fn Ring(props: &Props) -> Html {
     let measured = size.setter();
     let field = use_size(Callback::from(move |(width, height)| measured.set(Size { width, height })));
     let wording = Wording { plain: props.plain, quiz: props.quiz };
-    let scene = use_scene(props, wording);
+    let (scene, removed) = (*use_scene(props, wording)).clone();
     let regions = use_memo(Moment(props.frame.clone()), |moment| Regions::of(&moment.cluster));
     let regions = (*regions).as_ref();
     let scenery = use_layout(props, &scene, regions, *size);
@@ -250,6 +250,7 @@ pub fn Ring(props: &Props) -> Html {
                 { if size.width > 0.0 { picture } else { html! { <div></div> } } }
                 <div>{ for bubble }</div>
             </div>
+            if !removed.is_empty() { { removed::view(&removed, props) } }
             if groups.is_some() { { bar(&scene, props, groups.as_ref(), &bar_action(props)) } }
         </div>
     }
@@ -307,9 +308,9 @@ fn use_layout(props: &Props, scene: &Scene, regions: Option<&Regions>, size: Siz
     use_scenery(cast, scene.clients.iter().map(addressee).collect(), &sides)
 }
 
-/// Returns the scene of the current frame.
+/// Returns the scene of the current frame, and the servers that it leaves out, because they have given up their seats.
 #[hook]
-fn use_scene(props: &Props, wording: Wording) -> Rc<Scene> {
+fn use_scene(props: &Props, wording: Wording) -> Rc<(Rc<Scene>, Rc<[ServerMark]>)> {
     let latest = use_mut_ref(Scene::default);
     let play = use_context::<FreePlay>().unwrap_or_default();
     use_memo(
@@ -322,10 +323,13 @@ fn use_scene(props: &Props, wording: Wording) -> Rc<Scene> {
             if play.omits_idle_clients && scene.clients.iter().any(is_idle) {
                 Rc::make_mut(&mut scene.clients).retain(|mark| !is_idle(mark));
             }
-            for id in &play.cleared {
-                Rc::make_mut(&mut scene.servers).retain(|mark| mark.id != *id);
+            let has_left = |mark: &ServerMark| has_left(&moment.cluster, mark.id);
+            let removed: Rc<[ServerMark]> =
+                scene.servers.iter().filter(|mark| has_left(mark)).cloned().collect();
+            if !removed.is_empty() {
+                Rc::make_mut(&mut scene.servers).retain(|mark| !has_left(mark));
             }
-            scene
+            (Rc::new(scene), removed)
         },
     )
 }

@@ -1,14 +1,16 @@
 //! The answer to a request or to a change of members, in a few words. The command field and the console show it.
 
+use super::sides::share_side;
 use crate::facts::{
-    self, ChangeFailure, ChangeGoal, ChangeRequest, ChangeState, Freshness, Repeat, Reply, Trace, WriteState,
+    self, ChangeFailure, ChangeGoal, ChangeObstacle, ChangeRequest, ChangeState, Freshness, LogTimeLag,
+    Repeat, Reply, Trace, WriteState,
 };
 use crate::raft::Micros;
 use crate::raft::membership::Change;
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::ClientId;
-use crate::store::{Command, Response, shown};
+use crate::store::{Command, Response, shown, text};
 use crate::words::language::{Phrase, phrase};
 use crate::words::span;
 
@@ -37,7 +39,7 @@ impl Answer {
     /// Describes a client's write or read.
     pub fn of_call(cluster: &Cluster, client: ClientId, call: &Call) -> Answer {
         match call.operation.command.reads_only() {
-            true => of_read(call),
+            true => of_read(cluster, call),
             false => of_write(cluster, &Trace::of(cluster, client, call)),
         }
     }
@@ -54,12 +56,19 @@ impl Answer {
             ) => (phrase!("result.unsaved"), phrase!("result.saved")),
             ChangeGoal::Handover(to) => (phrase!("result.hands_over"), phrase!("result.leads", s = to)),
         };
+        let obstacle = ChangeObstacle::of(cluster, request).map(describe_obstacle);
         match request.state {
             ChangeState::Preparing if request.given_up.is_some() => {
                 pending(phrase!("result.order_under_way", s = request.leader))
             }
-            ChangeState::Preparing | ChangeState::Saving if facts::best_minority(cluster).is_some() => {
+            ChangeState::Preparing | ChangeState::Saving if lacks_majority(cluster, request) => {
                 pending(phrase!("result.waits.majority"))
+            }
+            ChangeState::Preparing if let Some(why) = obstacle => {
+                pending(phrase!("result.waits.for", why = why))
+            }
+            ChangeState::Preparing | ChangeState::Saving if joins_side(cluster, request) => {
+                pending(phrase!("result.joins_side", s = request.leader))
             }
             ChangeState::Preparing
                 if matches!(request.goal, ChangeGoal::Members(Change::Remove(_) | Change::Demote(_))) =>
@@ -69,12 +78,14 @@ impl Answer {
             ChangeState::Preparing | ChangeState::Saving => pending(under_way),
             ChangeState::Undoing => pending(phrase!("result.undoing")),
             ChangeState::Done => {
-                Answer { took: Some(request.updated_at - request.asked_at), ..finished(done, None) }
+                Answer { took: Some(request.updated_at - request.asked_at), ..finished(done, obstacle) }
             }
             ChangeState::NotDone(why) if matches!(request.goal, ChangeGoal::Members(Change::Add { .. })) => {
-                failed(phrase!("result.not_joined"), describe_failure(why))
+                failed(phrase!("result.not_joined"), describe_failure(cluster, request, why))
             }
-            ChangeState::NotDone(why) => failed(phrase!("result.not_done"), describe_failure(why)),
+            ChangeState::NotDone(why) => {
+                failed(phrase!("result.not_done"), describe_failure(cluster, request, why))
+            }
         }
     }
 }
@@ -91,8 +102,45 @@ fn failed(result: Phrase, detail: Phrase) -> Answer {
     Answer { state: AnswerState::Failed, ..finished(result, Some(detail)) }
 }
 
+/// Returns whether a change can't be saved because no server reaches a majority, neither today's nor that of the change.
+fn lacks_majority(cluster: &Cluster, request: &ChangeRequest) -> bool {
+    let leader = facts::running_server(cluster, request.leader).filter(|server| server.is_leader());
+    let has_own_majority = match &request.goal {
+        ChangeGoal::Members(change) => leader.is_some_and(|it| facts::has_majority_for(cluster, it, change)),
+        ChangeGoal::Handover(_) => false,
+    };
+    !has_own_majority && facts::best_minority(cluster).is_some()
+}
+
+/// Returns whether a change adds a server that is on its leader's side of a split.
+pub(super) fn joins_side(cluster: &Cluster, request: &ChangeRequest) -> bool {
+    matches!(request.goal, ChangeGoal::Members(Change::Add { server, .. })
+        if server != request.leader && share_side(cluster, server, request.leader))
+}
+
+/// Says what keeps a server from doing its part in a change.
+pub(super) fn describe_obstacle(obstacle: ChangeObstacle) -> Phrase {
+    match obstacle {
+        ChangeObstacle::Off(id) => phrase!("result.why.off", s = id),
+        ChangeObstacle::Paused(id) => phrase!("result.why.paused", s = id),
+        ChangeObstacle::Cut(id) => phrase!("result.why.cut", s = id),
+    }
+}
+
+/// Returns the label of the button that ends an obstacle.
+pub fn name_remedy(obstacle: ChangeObstacle) -> Phrase {
+    match obstacle {
+        ChangeObstacle::Off(id) => phrase!("result.start", s = id),
+        ChangeObstacle::Paused(id) => phrase!("result.resume", s = id),
+        ChangeObstacle::Cut(_) => phrase!("story.heal"),
+    }
+}
+
 /// Says why a change wasn't carried out.
-pub(super) fn describe_failure(why: ChangeFailure) -> Phrase {
+pub(super) fn describe_failure(cluster: &Cluster, request: &ChangeRequest, why: ChangeFailure) -> Phrase {
+    if let Some(obstacle) = ChangeObstacle::of(cluster, request) {
+        return describe_obstacle(obstacle);
+    }
     match why {
         ChangeFailure::TooSlow => phrase!("result.why.slow"),
         ChangeFailure::LeaderChanged => phrase!("result.why.leader"),
@@ -125,10 +173,21 @@ pub fn describe_peculiarity(call: &Call) -> Option<Phrase> {
     }
 }
 
-fn of_read(call: &Call) -> Answer {
+/// Says that a read's answer is as of the log's time; `None` if that made no difference.
+pub fn describe_log_time(cluster: &Cluster, call: &Call) -> Option<Phrase> {
+    Some(match LogTimeLag::of(cluster, call)? {
+        LogTimeLag::Overdue(key) => phrase!("result.overdue", key = text::name(&key)),
+        LogTimeLag::SlowCountdown => phrase!("result.log_time"),
+    })
+}
+
+fn of_read(cluster: &Cluster, call: &Call) -> Answer {
     match Reply::of(call) {
         Reply::Awaited => pending(describe_missing_result(call)),
-        Reply::Answered(response, _) => of_response(call, response),
+        Reply::Answered(response, _) => {
+            let answer = of_response(call, response);
+            Answer { detail: answer.detail.or_else(|| describe_log_time(cluster, call)), ..answer }
+        }
         Reply::NotLeader | Reply::Busy | Reply::TimedOut(_) | Reply::ServerUnsure => {
             failed(phrase!("result.not_read"), describe_missing_result(call))
         }

@@ -72,12 +72,18 @@ fn leader_headline(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Phrase
             .or_else(|| news::describe_old_leader(cluster, server))
             .or_else(|| describe_write(cluster, scene, leader))
             .or_else(|| describe_catch_up(cluster, server))
+            .or_else(|| describe_absent_joiner(cluster, leader))
             .or_else(|| describe_removal(cluster, server))
             .or_else(|| Some(news::describe_repeat(&news::repeated_write(cluster, server)?)?.0))
     });
     match news {
         Some(news) => news,
         None if scene.all_voters() == [leader].into() => phrase!("story.leads.alone", s = leader),
+        None if cluster.network.any_cut()
+            && let Some(other) = facts::deaf_disturber(cluster) =>
+        {
+            phrase!("story.leads.disturbed", s = leader, other = other)
+        }
         None if cluster.network.any_cut() || scene.running_voters() < scene.voters.len() => {
             phrase!("story.leads.some", s = leader)
         }
@@ -160,6 +166,13 @@ fn describe_catch_up(cluster: &Cluster, leader: &Server) -> Option<Phrase> {
         true => phrase!("story.catches_up.snapshot", servers = servers, n = n, s = leader.id),
         false => phrase!("story.catches_up", servers = servers, n = n, s = leader.id),
     })
+}
+
+/// Names a server that the leader wants to catch up, but that is off.
+fn describe_absent_joiner(cluster: &Cluster, leader: ServerId) -> Option<Phrase> {
+    let joining = &leadership(cluster, leader)?.catch_up.as_ref()?.servers;
+    let other = joining.iter().find(|id| cluster.machines.get(id).is_some_and(|it| it.host.is_none()))?;
+    Some(phrase!("story.leads.joiner_off", s = leader, other = *other))
 }
 
 /// Names a server that is leaving or has just left.

@@ -1,14 +1,15 @@
 //! Explains the current situation: what to notice after an action, and the short answer to *Why?*.
 
 use super::action::Action;
+use super::answers::describe_obstacle;
 use super::headline::last_loser;
 use super::health::describe_doubt;
 use super::news;
 use super::scene::Scene;
 use super::writes;
 use crate::check::Violation;
-use crate::facts;
 use crate::facts::prospects::{Doubt, has_bad_disk};
+use crate::facts::{self, ChangeObstacle, ChangeState};
 use crate::raft::ServerId;
 use crate::raft::rules::Rule;
 use crate::sim::cluster::Cluster;
@@ -92,6 +93,7 @@ pub fn reason(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> 
         trouble.or_else(|| suspects.find_map(|subject| why::why(cluster, events, subject)?.explanation));
     let trouble = trouble.or_else(|| stalls::explain_loss(cluster)).map(Reason::from);
     trouble
+        .or_else(|| explain_obstacle(cluster))
         .or_else(|| explain_defeat(cluster, &scene, events))
         .or_else(|| explain_repeat(cluster, &scene))
         .or_else(|| explain_late_message(events))
@@ -151,6 +153,24 @@ fn explain_repeat(cluster: &Cluster, scene: &Scene) -> Option<Reason> {
 fn explain_late_message(events: &[Event]) -> Option<Reason> {
     let (caption, _) = caption_phrase(&[], news::late_arrival(events, latest_action(events)?)?);
     Some(without_advice(&caption.in_selected_words(), &phrase!("follows.late")))
+}
+
+/// Explains what holds up the latest change of members or handover.
+fn explain_obstacle(cluster: &Cluster) -> Option<Reason> {
+    let request = facts::recent_changes(cluster).next().filter(|it| it.state == ChangeState::Preparing)?;
+    let obstacle = ChangeObstacle::of(cluster, request)?;
+    let remedy = obstacle.remedy(cluster);
+    let advice = match obstacle {
+        ChangeObstacle::Off(id) if remedy.is_none() => phrase!("helps.wiped", servers = id, n = 1usize),
+        ChangeObstacle::Off(id) => phrase!("helps.start", servers = id),
+        ChangeObstacle::Paused(id) => phrase!("helps.resume", servers = id),
+        ChangeObstacle::Cut(_) => phrase!("helps.heal"),
+    };
+    Some(Reason {
+        advice: advice.to_string(),
+        remedy: Vec::from_iter(remedy),
+        ..without_advice(&describe_obstacle(obstacle), &phrase!("follows.obstacle", s = request.leader))
+    })
 }
 
 /// Explains why nobody leads, if the latest election was lost or split.

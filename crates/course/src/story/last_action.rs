@@ -113,19 +113,37 @@ impl<'a> LastAction<'a> {
     }
 }
 
-/// Returns whether a statement is no action of the user: a note, a client's timeout, or the `kill` that follows a
-/// removal.
+/// Returns whether a statement is no action of the user: a note, a client's timeout, the `kill` that follows a
+/// removal, or what puts a new server on one side of a split.
 fn is_automatic(cluster: &Cluster, at: Time, statement: &Statement, before: History) -> bool {
     let Statement::Kill(id) = statement else {
         return matches!(
             statement,
             Statement::Note(_) | Statement::Real(_) | Statement::Timeout(Party::Client(_))
-        );
+        ) || places_new_server(at, statement, before);
     };
     let mut recent =
         before.iter().take_while(|(then, _)| at - *then < cluster.settings.server.election_timeout.0);
     standing(cluster, *id) == Standing::Removed
         && recent.any(|(_, earlier)| matches!(earlier, Statement::Remove { server, .. } if server == id))
+}
+
+/// Returns whether a statement changes the links of a server that was added in the same moment, during a split.
+fn places_new_server(at: Time, statement: &Statement, before: History) -> bool {
+    let is_about_link = |it: &Statement| matches!(it, Statement::Cut(_) | Statement::Heal(Some(_)));
+    let simultaneous = before.iter().take_while(|(then, _)| *then == at);
+    let added = match simultaneous.map(|(_, earlier)| *earlier).find(|earlier| !is_about_link(earlier)) {
+        Some(Statement::Add { server, .. }) => std::slice::from_ref(server),
+        Some(Statement::Reconfigure { voters, .. }) => voters,
+        _ => return false,
+    };
+    let names_it = match statement {
+        Statement::Cut(ends) | Statement::Heal(Some(ends)) => {
+            added.iter().any(|id| ends.from == (*id).into())
+        }
+        other => matches!(other, Statement::Partition(_)),
+    };
+    names_it && first_cut(before).is_some()
 }
 
 /// Returns the kind of a statement that has a card of its own.

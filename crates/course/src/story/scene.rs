@@ -61,7 +61,7 @@ impl Scene {
             voters.iter().chain(&old_voters).copied().chain(leaving).chain(leader).collect();
         let mut startable =
             servers_that_are(cluster, &Vec::from_iter(counted.clone()), ProcessState::Crashed);
-        startable.retain(|id| !cluster.machines[id].disk.wiped);
+        startable.retain(|id| !cluster.machines[id].disk.wiped && !facts::has_left(cluster, *id));
         let sides = connected_components(cluster, counted);
         let has_majority =
             |side: &&Vec<ServerId>| side.iter().any(|id| facts::reaches_majority(cluster, *id));

@@ -2,7 +2,8 @@
 
 use super::scene::Scene;
 use crate::facts::{
-    Activity, Majority, SavedEntries, Turnout, VoterSet, leadership, list_activities, newest_log, prospects,
+    Activity, Majority, SavedEntries, Turnout, VoterSet, has_left, leadership, list_activities, newest_log,
+    prospects,
 };
 use crate::raft::{Index, ServerId};
 use crate::sim::cluster::Cluster;
@@ -31,10 +32,17 @@ pub fn sides(cluster: &Cluster) -> Vec<Side> {
     groups.into_iter().filter_map(|servers| judge_side(cluster, servers)).collect()
 }
 
-/// Returns whether a server was removed and switched off. It neither joins two sides nor is one.
+/// Returns whether a server is off, and removed or being removed. It neither joins two sides nor is one.
 #[doc(hidden)] // internal
 pub fn is_gone(cluster: &Cluster, id: ServerId) -> bool {
-    cluster.machines.get(&id).is_some_and(|machine| machine.host.is_none()) && !words::is_member(cluster, id)
+    cluster.machines.get(&id).is_some_and(|machine| machine.host.is_none())
+        && (!words::is_member(cluster, id) || has_left(cluster, id))
+}
+
+/// Returns whether the network is split, and the link between two servers works.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn share_side(cluster: &Cluster, one: ServerId, other: ServerId) -> bool {
+    cluster.network.any_cut() && cluster.can_talk(one, other) && connected_groups(cluster).len() > 1
 }
 
 fn connected_groups(cluster: &Cluster) -> Vec<Vec<ServerId>> {

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::explanation::{Explanation, RootCause, Sentences};
 use super::stalls;
-use crate::facts::{is_removed, reaches_majority, running_server, would_win};
+use crate::facts::{is_deaf, is_removed, reaches_majority, running_server, would_win};
 use crate::raft::message::Message;
 use crate::raft::note::{Note, SteppedDown};
 use crate::raft::{Micros, ServerId, Term};
@@ -13,7 +13,7 @@ use crate::sim::event::{Event, EventDetail, EventId, Loss, Trigger};
 use crate::sim::packet::Packet;
 use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::{DiskFault, Ends, Statement};
-use crate::words::language::{Phrase, phrase};
+use crate::words::language::{Phrase, Slot, phrase};
 use crate::words::{self, span};
 
 /// Minimum number of recent elections that counts as a problem.
@@ -56,21 +56,30 @@ pub(super) fn explain(cluster: &Cluster, events: &[Event]) -> Option<Explanation
     if begun.len() < MIN_REPEATED_ELECTIONS {
         return None;
     }
-    let mut found: BTreeMap<MissedLeader, usize> = BTreeMap::new();
+    // For each cause, the number of elections that it began, and whether one of them deposed a leader.
+    let mut found: BTreeMap<MissedLeader, (usize, bool)> = BTreeMap::new();
+    let latest_leader = cluster.leader().or_else(|| leader_before(recent));
     for (event, server) in begun {
-        let missed = diagnose(cluster, events, event, server);
         // A crash explains a single election, but not repeated ones.
         let lasts = |missed: &MissedLeader| {
             !matches!(missed.silence, SilenceCause::Crashed | SilenceCause::Paused)
                 && !missed.is_over(cluster)
         };
-        missed.filter(lasts).into_iter().for_each(|missed| *found.entry(missed).or_default() += 1);
-    }
-    let commonest = found.into_iter().max_by_key(|(_, times)| *times).filter(|(_, times)| *times > 1);
-    match commonest {
-        Some((missed, _)) => {
-            Some(missed.explain(cluster, was_deposed(recent, missed.leader) && !missed.is_harmless(cluster)))
+        if let Some(missed) = diagnose(cluster, events, event, server).filter(lasts) {
+            let (times, deposes) = found.entry(missed.with_leader(cluster, latest_leader)).or_default();
+            *times += 1;
+            *deposes |= was_deposed(recent, missed.leader);
         }
+    }
+    let commonest =
+        found.into_iter().max_by_key(|(_, (times, _))| *times).filter(|(_, (times, _))| *times > 1);
+    match commonest {
+        Some((missed, _)) if missed.is_harmless(cluster) => Some(missed.explain(cluster, false)),
+        Some((missed, (_, true))) if !was_deposed(recent, missed.leader) => Some(Explanation {
+            consequence: phrase!("follows.deposed.earlier", s = missed.server).to_string(),
+            ..missed.explain(cluster, false)
+        }),
+        Some((missed, (_, deposes))) => Some(missed.explain(cluster, deposes)),
         None => explain_settings(cluster),
     }
 }
@@ -246,6 +255,14 @@ fn skewed_clock(cluster: &Cluster, leader: ServerId, follower: ServerId) -> Opti
 }
 
 impl MissedLeader {
+    /// Replaces the leader by a later one, if a cut link keeps the server from hearing that leader too.
+    fn with_leader(self, cluster: &Cluster, later: Option<ServerId>) -> MissedLeader {
+        let is_unheard = |id: &ServerId| {
+            self.silence == SilenceCause::LinkCut && cluster.network.is_cut((*id).into(), self.server.into())
+        };
+        MissedLeader { leader: later.filter(is_unheard).unwrap_or(self.leader), ..self }
+    }
+
     /// Returns whether the cause of the leader's silence has ended. This is always false for a blocked disk, a wrong
     /// clock or a short timeout, because those are named as the cause only while they last.
     fn is_over(self, cluster: &Cluster) -> bool {
@@ -300,6 +317,9 @@ impl MissedLeader {
         // A lasting cause may already have cost the leader its role.
         let by_role = |former, current| if cluster.leader() == Some(leader) { current } else { former };
         match silence {
+            SilenceCause::LinkCut if !is_over && is_deaf(cluster, s) => {
+                (RootCause::Cut, phrase!("cause.hears_nobody", s = s))
+            }
             SilenceCause::LinkCut => {
                 let past = phrase!("cause.link.past", s = s, leader = leader);
                 let former = phrase!("cause.link.former", s = s, leader = leader);
@@ -352,14 +372,15 @@ impl MissedLeader {
     fn remedy(self, cluster: &Cluster) -> (Phrase, Vec<Statement>) {
         let MissedLeader { silence, leader, server: s } = self;
         match silence {
-            SilenceCause::LinkCut => {
-                let both = cluster.network.is_cut(s.into(), leader.into());
-                let link = Ends { from: leader.into(), to: s.into(), both };
-                (phrase!("helps.heal.link", s = s, leader = leader), vec![Statement::Heal(Some(link))])
-            }
+            SilenceCause::LinkCut => advise_healing(cluster, leader, s),
             SilenceCause::MessagesLost => (phrase!("helps.loss"), stalls::stop_loss(cluster)),
             SilenceCause::DiskBlocked => {
-                (phrase!("helps.disks", servers = leader), vec![Statement::Disk(leader, None)])
+                // The next leader would fall silent in the same way.
+                let blocks =
+                    |id: &&ServerId| matches!(cluster.machines[id].disk.fault, Some(DiskFault::Blocks(..)));
+                let servers = || cluster.machines.keys().filter(blocks);
+                let remedy = servers().map(|id| Statement::Disk(*id, None)).collect();
+                (phrase!("helps.disks", servers = Slot::list(servers())), remedy)
             }
             SilenceCause::ClockSkew(id) => {
                 (phrase!("helps.clock", s = id), vec![Statement::Clock(id, Share(1_000_000))])
@@ -378,6 +399,21 @@ impl MissedLeader {
             .latency
             .1
     }
+}
+
+/// Advises healing the link from `leader` to `server`, together with all other cut links. If any of those stayed, the
+/// trouble could return with the next leader.
+fn advise_healing(cluster: &Cluster, leader: ServerId, server: ServerId) -> (Phrase, Vec<Statement>) {
+    let both = cluster.network.is_cut(server.into(), leader.into());
+    let link = Ends { from: leader.into(), to: server.into(), both };
+    if cluster.network.cuts().all(|(from, to)| link.cover(from, to)) {
+        return (phrase!("helps.heal.link", s = server, leader = leader), vec![Statement::Heal(Some(link))]);
+    }
+    let advice = match cluster.network.cuts().all(|(from, to)| from == link.to || to == link.to) {
+        true => phrase!("helps.heal.server", s = server),
+        false => phrase!("helps.heal"),
+    };
+    (advice, vec![Statement::Heal(None)])
 }
 
 /// Suggests an election timeout that is long enough for heartbeats and votes, and varies enough to end a split vote.

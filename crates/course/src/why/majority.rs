@@ -2,12 +2,15 @@
 
 use super::explanation::{Explanation, RootCause, Sentences};
 use crate::facts::{
-    Connection, DiskState, Majority, NextElection, ProcessState, Turnout, VoterSet, is_removed,
-    list_learners, may_lead, prospects, reaches_majority, running_server, running_servers, would_win,
+    ChangeGoal, Connection, DiskState, Majority, NextElection, ProcessState, Turnout, VoterSet,
+    can_save_change, has_left, is_removed, list_learners, may_lead, prospects, reaches_majority,
+    running_server, running_servers, would_win,
 };
 use crate::raft::ServerId;
+use crate::raft::membership::Change;
 use crate::raft::quorum::majority;
 use crate::raft::rules::Rule;
+use crate::raft::server::Server;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{DiskFault, Statement};
 use crate::words;
@@ -147,6 +150,13 @@ impl Reachability {
         (self.voters - self.down.len() < majority(self.voters)).then(|| phrase!("follows.no_removal"))
     }
 
+    /// Returns a change of members that gives the leader a majority again, and that it can save; `None` if there is none.
+    fn find_way_out(&self, cluster: &Cluster, leader: &Server) -> Option<Change> {
+        let removals = self.down.iter().map(|id| Change::Remove(*id));
+        let promotions = self.learners.iter().map(|id| Change::Promote(*id));
+        removals.chain(promotions).find(|change| can_save_change(cluster, leader, change))
+    }
+
     fn root_cause(&self) -> RootCause {
         match self {
             _ if self.is_cut_off() => RootCause::Cut,
@@ -216,7 +226,9 @@ pub(super) fn explain_leader(cluster: &Cluster, id: ServerId) -> Option<Explanat
             phrase!("follows.leader.learners", s = id, needed = needed, voters = voters, reached = reached)
         }
     })];
-    follows.extend(reach.describe_learners().filter(|_| newer.is_none()));
+    let way_out = reach.find_way_out(cluster, server).filter(|_| newer.is_none());
+    let may_promote = reach.learners.iter().any(|it| can_save_change(cluster, server, &Change::Promote(*it)));
+    follows.extend(reach.describe_learners().filter(|_| newer.is_none() && !may_promote));
     follows.extend(Majority::of_read(server).map(|_| phrase!("follows.leader.read", s = id)));
     let is_leaving = !server.configuration().contains(id);
     follows.extend(is_leaving.then(|| phrase!("follows.leader.leaving", s = id)));
@@ -236,9 +248,17 @@ pub(super) fn explain_leader(cluster: &Cluster, id: ServerId) -> Option<Explanat
     } else {
         follows.extend(describe_loyal_servers(cluster, id).filter(|_| newer.is_none()));
     }
-    follows
-        .extend(reach.describe_lasting_loss().filter(|_| prospects::is_at_rest(server) && newer.is_none()));
     let (mut advice, remedy) = reach.remedy(cluster);
+    // Servers that are only cut off or paused may return, and a removal may then succeed.
+    let is_beyond_repair = reach.voters - reach.down.len() < majority(reach.voters - 1)
+        || reach.available.len() + reach.down.len() == reach.voters;
+    if let Some(change) = way_out {
+        follows.push(phrase!("follows.way_out"));
+        advice
+            .push(phrase!("helps.way_out", statement = ChangeGoal::Members(change).statement().to_string()));
+    } else if is_beyond_repair && prospects::is_at_rest(server) && newer.is_none() {
+        follows.extend(reach.describe_lasting_loss());
+    }
     if let Some(leader) = newer.filter(|_| reach.is_cut_off() && words::is_member(cluster, id)) {
         advice.push(phrase!("helps.follows", s = id, leader = leader));
     }
@@ -349,7 +369,8 @@ fn explain_all_down(cluster: &Cluster) -> Option<Explanation> {
     if !others.is_empty() || down.is_empty() {
         return None;
     }
-    let ids: Vec<ServerId> = down.into_iter().map(|(id, _)| *id).collect();
+    let ids: Vec<ServerId> =
+        down.into_iter().map(|(id, _)| *id).filter(|id| !has_left(cluster, *id)).collect();
     let (advice, remedy) = restart(cluster, &ids);
     let sentences = Sentences {
         cause: vec![phrase!("cause.down", others = Slot::list(&ids), n = ids.len())],

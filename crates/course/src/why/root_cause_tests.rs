@@ -122,6 +122,20 @@ fn transient_states_are_not_reported() {
 }
 
 #[test]
+fn the_remedy_for_a_deaf_follower_heals_all_its_links() {
+    let deaf = "cut S1 -> S3\ncut S2 -> S3\ncut S4 -> S3\ncut S5 -> S3";
+    for seed in 1..4 {
+        let script = format!("cluster 5\nseed {seed}\n{ELECT_S1}{deaf}\nrun 2s\nrun until leader");
+        let cause = "S3 hears no other server, though its own messages get through: all links to S3 are cut.";
+        check(&script, &RootCause::Cut, cause);
+        let run = Run::from_script(&script);
+        assert!(run.trouble().unwrap().advice.starts_with("Heal all links of S3."));
+        let headline = crate::story::narrate(&run.checked().cluster).headline;
+        assert!(headline.ends_with("S3 hears nobody and keeps forcing elections."), "{headline}");
+    }
+}
+
+#[test]
 fn a_lost_majority_names_the_missing_servers() {
     check(
         &format!("{ELECT_S1}kill S2\nkill S3\nrun 1s"),

@@ -1,8 +1,14 @@
-//! Finds the changes of members and the handovers that leaders have accepted.
+//! Finds the changes of members and the handovers that leaders have accepted, and judges whether they can succeed.
 
-use super::{ChangeGoal, ChangeRequest};
+use super::{
+    ChangeFailure, ChangeGoal, ChangeRequest, ChangeState, ProcessState, are_majority, running_server,
+};
 use crate::raft::ServerId;
+use crate::raft::configuration::Configuration;
 use crate::raft::membership::Change;
+use crate::raft::options::Membership;
+use crate::raft::rules::Rule;
+use crate::raft::server::Server;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
@@ -52,4 +58,86 @@ pub fn change_in(cluster: &Cluster, event: EventId) -> Option<&ChangeRequest> {
 /// Returns the latest request to remove this server; `None` if none is remembered.
 pub fn latest_removal(cluster: &Cluster, id: ServerId) -> Option<&ChangeRequest> {
     recent_changes(cluster).find(|request| request.goal == ChangeGoal::Members(Change::Remove(id)))
+}
+
+/// Returns whether a leader would accept a change of members now, and reaches enough servers to save it.
+pub fn can_save_change(cluster: &Cluster, leader: &Server, change: &Change) -> bool {
+    leader.check_change(change).is_ok() && has_majority_for(cluster, leader, change)
+}
+
+/// Returns whether a leader reaches the majorities that a change of members needs.
+///
+/// A configuration counts as soon as it is in the log (D 4.1), so the new voters decide. A leader that reaches two of four
+/// voters can therefore remove a third. The old voters are needed too in a joint change, and for the entry that makes a
+/// new server a learner first.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn has_majority_for(cluster: &Cluster, leader: &Server, change: &Change) -> bool {
+    let old = leader.configuration();
+    let mut new = Configuration { outgoing: None, ..old.clone() };
+    match change {
+        Change::Add { learner: true, .. } => {}
+        Change::Add { server, learner: false } | Change::Promote(server) => _ = new.voters.insert(*server),
+        Change::Demote(server) | Change::Remove(server) => _ = new.voters.remove(server),
+        Change::Reconfigure(voters) => new.voters.clone_from(voters),
+    }
+    let adds_learner = new.voters.iter().any(|id| !old.contains(*id))
+        && cluster.rules.broken().all(|rule| rule != Rule::CatchUpFirst);
+    let needs_old = adds_learner || cluster.settings.server.membership == Membership::Joint;
+    // The change itself starts a server that doesn't exist yet.
+    let answers = |id: ServerId| cluster.can_talk(leader.id, id) || !cluster.machines.contains_key(&id);
+    are_majority(&new, answers) && (!needs_old || are_majority(old, answers))
+}
+
+/// Why a server can't do its part in a change: catch up in order to join, or take over as the leader.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ChangeObstacle {
+    Off(ServerId),
+    Paused(ServerId),
+    /// Its link with the leader is cut, in at least one direction.
+    Cut(ServerId),
+}
+
+impl ChangeObstacle {
+    /// Returns what holds a change up now, or what would make a change that was too slow fail again. `None` for a change
+    /// in any other state, and if its servers are in order.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn of(cluster: &Cluster, request: &ChangeRequest) -> Option<ChangeObstacle> {
+        let is_learner = matches!(request.goal, ChangeGoal::Members(Change::Add { learner: true, .. }));
+        let leader = match request.state {
+            ChangeState::Preparing => request.leader,
+            ChangeState::NotDone(ChangeFailure::TooSlow) => cluster.leader()?,
+            // The entry that adds a learner is saved without that learner.
+            ChangeState::Saving | ChangeState::Done if is_learner => cluster.leader()?,
+            ChangeState::Saving | ChangeState::Undoing | ChangeState::Done | ChangeState::NotDone(_) => {
+                return None;
+            }
+        };
+        let members = running_server(cluster, leader)?.configuration();
+        let needed: Vec<ServerId> = match &request.goal {
+            ChangeGoal::Members(Change::Add { server, .. } | Change::Promote(server)) => vec![*server],
+            ChangeGoal::Members(Change::Reconfigure(voters)) => {
+                voters.difference(&members.voters).copied().collect()
+            }
+            ChangeGoal::Members(Change::Demote(_) | Change::Remove(_)) => Vec::new(),
+            ChangeGoal::Handover(to) => vec![*to],
+        };
+        needed.into_iter().filter(|id| members.contains(*id)).find_map(|id| {
+            match ProcessState::of(cluster.machines.get(&id)?) {
+                ProcessState::Crashed => Some(ChangeObstacle::Off(id)),
+                ProcessState::Paused => Some(ChangeObstacle::Paused(id)),
+                ProcessState::Running | ProcessState::Blocked => {
+                    (!cluster.can_talk(leader, id)).then_some(ChangeObstacle::Cut(id))
+                }
+            }
+        })
+    }
+
+    /// Returns the statement that ends the obstacle; `None` if the server can't start, because its disk was wiped.
+    pub fn remedy(self, cluster: &Cluster) -> Option<Statement> {
+        match self {
+            ChangeObstacle::Off(id) => (!cluster.machines[&id].disk.wiped).then_some(Statement::Start(id)),
+            ChangeObstacle::Paused(id) => Some(Statement::Resume(id)),
+            ChangeObstacle::Cut(_) => Some(Statement::Heal(None)),
+        }
+    }
 }

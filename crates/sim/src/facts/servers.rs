@@ -6,6 +6,7 @@ use crate::raft::ServerId;
 use crate::raft::configuration::Configuration;
 use crate::raft::progress::Leader;
 use crate::raft::server::{Role, Server};
+use crate::sim::client::Client;
 use crate::sim::cluster::Cluster;
 
 /// Returns the running servers.
@@ -45,4 +46,10 @@ pub fn is_member(cluster: &Cluster, id: ServerId) -> bool {
 /// Returns the learners of the cluster's [`configuration`]. While there are any, a count of voters must say "voters".
 pub fn list_learners(cluster: &Cluster) -> Vec<ServerId> {
     configuration(cluster).into_iter().flat_map(|members| &members.learners).copied().collect()
+}
+
+/// Returns whether a server has received a client's open request, and is still working on it.
+pub fn is_serving(cluster: &Cluster, server: ServerId, client: &Client) -> bool {
+    let host = cluster.machines.get(&server).and_then(|machine| machine.host.as_ref());
+    host.zip(client.open.as_ref()).is_some_and(|(host, call)| host.is_serving(client.id.0, call.sequence))
 }

@@ -1,6 +1,6 @@
 //! The progress of a server in a change of members, and which servers disturb a leader.
 
-use super::{is_member, log_of, running_server, running_servers};
+use super::{configuration, is_member, log_of, running_server, running_servers};
 use crate::raft::configuration::Configuration;
 use crate::raft::log::Payload;
 use crate::raft::server::Server;
@@ -27,7 +27,12 @@ pub fn standing(cluster: &Cluster, id: ServerId) -> Standing {
     if is_member(cluster, id) {
         return Standing::Member;
     }
-    // The leader may be outdated. The most up-to-date log has every committed entry.
+    // The leader may be outdated.
+    standing_in_newest_log(cluster, id)
+}
+
+/// Returns a server's standing by the most up-to-date log, which has every committed entry.
+fn standing_in_newest_log(cluster: &Cluster, id: ServerId) -> Standing {
     let Some(newest) = newest_machine(cluster) else { return Standing::Member };
     if configuration_at(newest, log_of(newest).last_index()).contains(id) {
         Standing::Member
@@ -41,6 +46,18 @@ pub fn standing(cluster: &Cluster, id: ServerId) -> Standing {
 /// Returns whether a server is in neither the latest nor the committed configuration.
 pub fn is_removed(cluster: &Cluster, id: ServerId) -> bool {
     standing(cluster, id) == Standing::Removed
+}
+
+/// Returns whether a server is removed and off. That stays true while no member runs.
+pub fn has_left(cluster: &Cluster, id: ServerId) -> bool {
+    cluster.machines.get(&id).is_some_and(|machine| machine.host.is_none())
+        && configuration(cluster).is_none_or(|members| !members.contains(id))
+        && standing_in_newest_log(cluster, id) == Standing::Removed
+}
+
+/// Returns the servers that have a seat in the ring, which are all that haven't left.
+pub fn seated_servers(cluster: &Cluster) -> impl Iterator<Item = ServerId> {
+    cluster.machines.keys().copied().filter(|id| !has_left(cluster, *id))
 }
 
 /// Returns whether a server was started to join, and has no entry of the cluster's log that lets it in.
@@ -89,6 +106,31 @@ pub fn disturbs(cluster: &Cluster, id: ServerId) -> bool {
         && standing(cluster, id) == Standing::Removed
         && server.next_deadline().is_some()
         && server.configuration().voters.iter().any(is_heard_by)
+}
+
+/// Returns whether a server hears no other voter, although some hear it.
+pub fn is_deaf(cluster: &Cluster, id: ServerId) -> bool {
+    let is_cut = |from: ServerId, to: ServerId| cluster.network.is_cut(from.into(), to.into());
+    let others =
+        || configuration(cluster).into_iter().flat_map(|it| &it.voters).filter(|other| **other != id);
+    others().all(|other| is_cut(*other, id)) && others().any(|other| !is_cut(id, *other))
+}
+
+/// Returns a candidate that will depose one leader after the other, because it hears none of them, and they hear it.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn deaf_disturber(cluster: &Cluster) -> Option<ServerId> {
+    if !cluster.settings.timers || is_ignoring_removed_servers(cluster) {
+        return None;
+    }
+    let is_heard = |id: ServerId| {
+        running_servers(cluster).any(|other| {
+            other.id != id
+                && is_member(cluster, other.id)
+                && !cluster.network.is_cut(id.into(), other.id.into())
+        })
+    };
+    let candidates = running_servers(cluster).filter(|server| server.votes().is_some());
+    candidates.map(|server| server.id).find(|id| is_deaf(cluster, *id) && is_heard(*id))
 }
 
 /// Returns whether a setting protects the leader from removed servers.

@@ -5,6 +5,7 @@
 //! page's command line uses it. Scripts go straight to the parser, because their meaning must never change.
 
 mod ambiguity;
+pub mod greetings;
 mod programs;
 mod readings;
 mod remarks;
@@ -19,6 +20,7 @@ use super::parse::{ask, parse_line};
 use super::synonyms;
 use super::text::{self, Word};
 use crate::sim::statement::Statement;
+use crate::store::Bytes;
 use crate::store::text::cut;
 use crate::words::language::{Phrase, phrase, translate};
 
@@ -29,12 +31,17 @@ const MAX_JOINED_BYTES: usize = 20_000;
 /// The number of characters of a word that a message repeats.
 const MAX_WORD_LETTERS: usize = 24;
 
+/// The number of wrong lines after which the rest of a text isn't read.
+pub const MAX_PROBLEMS: usize = 50;
+
 /// The commands in a text.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Paste {
     pub lines: Vec<PastedLine>,
     /// The number of lines that were skipped as a transcript's answers.
     pub answers: usize,
+    /// What is wrong with the lines that are missing from `lines`. A transaction with a wrong line is missing as a whole.
+    pub problems: Vec<Problem>,
 }
 
 /// One line for the parser, which may still refuse it.
@@ -45,19 +52,27 @@ pub struct PastedLine {
     pub text: String,
 }
 
-/// The reason why none of a text may be run.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// The reason why a line can't be run.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Problem {
     /// The line at fault, from 1.
     pub number: usize,
     pub reason: String,
     /// The lines that may have been meant, the likelier first. There are at most two.
     pub offers: Vec<String>,
+    /// The prefix of the keys that the line would delete, as `FLUSHDB` does; `None` for any other problem.
+    pub deleted_prefix: Option<Bytes>,
+    /// Whether it is unclear where the line ends, so that the lines after it can't be trusted.
+    pub has_no_end: bool,
 }
 
 impl Problem {
     fn new(reason: Phrase) -> Problem {
-        Problem { number: 1, reason: reason.to_string(), offers: Vec::new() }
+        Problem { number: 1, reason: reason.to_string(), ..Problem::default() }
+    }
+
+    fn without_end(reason: Phrase) -> Problem {
+        Problem { has_no_end: true, ..Problem::new(reason) }
     }
 
     /// Adds an offer, unless the parser would refuse it.
@@ -73,46 +88,88 @@ impl Problem {
     }
 }
 
-/// Reads a whole text.
-#[inline(never)] // Keeps it out of the code that a first visit loads.
+/// Reads a whole text, and fails with its first problem.
 pub fn read(text: &str) -> Result<Paste, Problem> {
-    let rows: Vec<&str> = text.lines().collect();
-    let (mut rest, mut paste) = (&rows[..], Paste::default());
-    let mut context = transcript::Context::default();
-    while let Some(row) = rest.split_off_first() {
-        let number = rows.len() - rest.len();
-        let at_fault = |problem: Problem| problem.in_line(number);
-        let (has_prompt, line) = transcript::unwrap(row);
-        if transcript::is_decoration(line) {
-            continue;
+    let paste = read_all(text);
+    paste.problems.first().cloned().map_or(Ok(paste), Err)
+}
+
+/// Reads a whole text, and goes on after a line that has a problem.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn read_all(text: &str) -> Paste {
+    let Paste { lines, answers, mut problems } = find_commands(text);
+    let mut lines = ambiguity::split_at_semicolons(lines, &mut problems);
+    lines.retain_mut(|line| {
+        if let Err(problem) = ambiguity::check(&line.text, false) {
+            problems.push(problem.in_line(line.number));
+            return false;
         }
-        if context.is_answer(has_prompt, line.trim()).map_err(at_fault)? {
-            paste.answers += 1;
-            continue;
-        }
-        let has_program = programs::is_call(line);
-        let commands = match has_program {
-            true => read_call(row, &mut rest),
-            false => join_continued(line, has_prompt, &mut rest).map(|line| vec![line]),
-        };
-        for text in commands.map_err(at_fault)? {
-            if has_program || transcript::has_redis_prompt(row) {
-                ambiguity::check(&text, true).map_err(at_fault)?;
-            }
-            context = transcript::Context::after(&text, has_prompt, has_program);
-            paste.lines.extend((!text.is_empty()).then_some(PastedLine { number, text }));
-        }
-    }
-    let mut lines = ambiguity::split_at_semicolons(paste.lines)?;
-    for line in &mut lines {
-        ambiguity::check(&line.text, false).map_err(|problem| problem.in_line(line.number))?;
         if line.text.contains('\n')
             && let Ok(Some(parsed)) = parse_line(&line.text)
         {
             line.text = parsed.to_string();
         }
+        true
+    });
+    problems.truncate(MAX_PROBLEMS);
+    Paste { lines: join_transactions(lines, &mut problems), answers, problems }
+}
+
+/// Finds the commands among the prompts and answers of a text.
+fn find_commands(text: &str) -> Paste {
+    let rows: Vec<&str> = text.lines().collect();
+    let (mut rest, mut paste) = (&rows[..], Paste::default());
+    let mut context = transcript::Context::default();
+    while let Some(row) = rest.split_off_first().filter(|_| paste.problems.len() < MAX_PROBLEMS) {
+        let number = rows.len() - rest.len();
+        let (has_prompt, line) = transcript::unwrap(row);
+        if transcript::is_decoration(line) {
+            continue;
+        }
+        let has_program = programs::is_call(line);
+        let commands = match context.is_answer(has_prompt, line.trim()) {
+            Ok(true) => {
+                paste.answers += 1;
+                continue;
+            }
+            Ok(false) => read_row(row, &mut rest),
+            Err(problem) => {
+                paste.problems.push(problem.in_line(number));
+                continue;
+            }
+        };
+        match commands {
+            Ok(commands) => {
+                for text in commands {
+                    context = transcript::Context::after(&text, has_prompt, has_program);
+                    paste.lines.extend((!text.is_empty()).then_some(PastedLine { number, text }));
+                }
+            }
+            Err(problem) => {
+                context = transcript::Context::after_refusal(has_prompt, has_program);
+                let has_no_end = problem.has_no_end;
+                paste.problems.push(problem.in_line(number));
+                if has_no_end {
+                    break;
+                }
+            }
+        }
     }
-    Ok(Paste { lines: join_transactions(lines)?, ..paste })
+    paste
+}
+
+/// Returns the commands in a row, and in the rows that continue it.
+fn read_row(row: &str, rest: &mut &[&str]) -> Result<Vec<String>, Problem> {
+    let (has_prompt, line) = transcript::unwrap(row);
+    let has_program = programs::is_call(line);
+    let commands = match has_program {
+        true => read_call(row, rest)?,
+        false => vec![join_continued(line, has_prompt, rest)?],
+    };
+    if has_program || transcript::has_redis_prompt(row) {
+        commands.iter().try_for_each(|text| ambiguity::check(text, true))?;
+    }
+    Ok(commands)
 }
 
 /// Appends the rows that continue a command, after an open quote or bracket, or after a shell's backslash.
@@ -135,7 +192,7 @@ fn join_continued(first: &str, has_prompt: bool, rest: &mut &[&str]) -> Result<S
             None => format!("{line}\n{row}"),
         };
     }
-    Err(Problem::new(phrase!("paste.open")))
+    Err(Problem::without_end(phrase!("paste.open")))
 }
 
 /// Returns the commands in a row that calls a program, and in the rows that continue it.
@@ -165,7 +222,7 @@ fn join_shell_rows(first: &str, has_prompt: bool, rest: &mut &[&str]) -> Result<
             None => format!("{line}\n{row}"),
         };
     }
-    Err(Problem::new(phrase!("paste.open")))
+    Err(Problem::without_end(phrase!("paste.open")))
 }
 
 /// Removes the next row, to continue `line`. Returns `None` if there is none, or if the line is too long already.
@@ -205,25 +262,38 @@ fn has_open_value(line: &str) -> bool {
     })
 }
 
-/// Replaces the lines from `MULTI` to `EXEC` by one, and drops those from `MULTI` to `DISCARD`.
-fn join_transactions(lines: Vec<PastedLine>) -> Result<Vec<PastedLine>, Problem> {
+/// Replaces the lines from `MULTI` to `EXEC` by one. Drops those from `MULTI` to `DISCARD`, and a transaction in which
+/// any line has a problem.
+fn join_transactions(lines: Vec<PastedLine>, problems: &mut Vec<Problem>) -> Vec<PastedLine> {
     let mut joined: Vec<PastedLine> = Vec::new();
     let mut lines = lines.into_iter();
-    while let Some(first) = lines.next() {
+    while let Some(first) = lines.next().filter(|_| problems.len() < MAX_PROBLEMS) {
         let words = request_words(&first.text);
         let Some(multi) = words.first().filter(|it| it.is("multi") && !words.iter().any(|it| it.is("exec")))
         else {
             joined.push(first);
             continue;
         };
-        if let Some(watch) = joined.iter().find(|line| first_word(&line.text).eq_ignore_ascii_case("watch")) {
-            return Err(Problem::new(phrase!("paste.watch")).in_line(watch.number));
+        for watch in joined.extract_if(.., |line| first_word(&line.text).eq_ignore_ascii_case("watch")) {
+            problems.push(Problem::new(phrase!("paste.watch")).in_line(watch.number));
         }
         let (head, rest) = split_at_column(&first.text, end_of(multi));
-        let body = read_transaction(PastedLine { text: rest.into(), ..first }, &mut lines)?;
-        joined.extend(body.map(|body| PastedLine { text: format!("{head} {body}"), ..first }));
+        let mut last_number = first.number;
+        let mut later = lines.by_ref().inspect(|line| last_number = line.number);
+        let body = read_transaction(PastedLine { text: rest.into(), ..first }, &mut later);
+        let mut is_whole = true;
+        for problem in problems.iter_mut().filter(|it| (first.number..=last_number).contains(&it.number)) {
+            // A `DEL` in the place of this line wouldn't bring the transaction back.
+            problem.deleted_prefix = None;
+            is_whole = false;
+        }
+        match body {
+            Ok(Some(body)) if is_whole => joined.push(PastedLine { text: format!("{head} {body}"), ..first }),
+            Ok(_) => {}
+            Err(problem) => problems.push(problem),
+        }
     }
-    Ok(joined)
+    joined
 }
 
 /// Returns what follows a `MULTI`, up to the end of the line with its `EXEC`; `None` if the transaction is discarded.
@@ -231,7 +301,7 @@ fn read_transaction(
     first: PastedLine,
     rest: &mut impl Iterator<Item = PastedLine>,
 ) -> Result<Option<String>, Problem> {
-    let unfinished = Problem::new(phrase!("paste.multi")).in_line(first.number);
+    let unfinished = Problem::without_end(phrase!("paste.multi")).in_line(first.number);
     let mut commands = Vec::new();
     let mut first_error = None;
     for PastedLine { number, text } in [first].into_iter().chain(rest) {
@@ -248,7 +318,7 @@ fn read_transaction(
             Ok(line) => commands.extend(line.map(|line| line.to_string())),
             Err(error) => {
                 let reason = translate(&error.message);
-                first_error = first_error.or(Some(Problem { number, reason, offers: Vec::new() }))
+                first_error = first_error.or(Some(Problem { number, reason, ..Problem::default() }))
             }
         }
         if exec.is_some() {

@@ -30,6 +30,7 @@ use crate::raft::rules::Rule;
 const RETIRED_PHRASES: &[&str] = &[
     "fault.scenario",
     "lesson.come_back",
+    "menu.clear",
     "ask.wrong",
     "decide.wrong",
     "message.turning_point",

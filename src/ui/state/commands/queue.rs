@@ -1,8 +1,11 @@
 //! Decides when a waiting command's turn has come, and where it goes. `commands` then runs it.
 //!
+//! Each request has a client of its own, and Raft promises no order among concurrent requests. So a request waits here
+//! until no earlier one can take effect after it.
+//!
 //! The queue is the page's own: a statement is recorded only when it is run, so runs replay without it.
 
-use crate::facts::{self, ChangeRequest, prospects};
+use crate::facts::{self, ChangeGoal, ChangeRequest, prospects};
 use crate::raft::server::Server;
 use crate::raft::{ServerId, Time};
 use crate::script::{self, Line};
@@ -27,6 +30,7 @@ pub(crate) fn take_due(stage: &mut Stage, cluster: &Cluster) -> Option<Statement
     // Requests and changes each keep their order, so only the first of each kind can be due.
     let firsts = [stage.queue.iter().position(is_request), stage.queue.iter().position(is_change)];
     let due = firsts.into_iter().flatten().filter(|nth| is_ready(stage, cluster, &stage.queue[*nth])).min();
+    let due = due.or_else(|| stage.queue.iter().position(|waiting| restores_majority(cluster, waiting)));
     due.map(|nth| stage.queue.remove(nth))
 }
 
@@ -55,7 +59,7 @@ fn continue_removals(stage: &mut Stage, cluster: &Cluster, end: Time) {
 pub(crate) fn is_due(stage: &Stage, cluster: &Cluster, statement: &Statement) -> bool {
     let is_behind_others = is_request(statement) && stage.queue.iter().any(is_request)
         || is_change(statement) && stage.queue.iter().any(is_change);
-    !is_behind_others && is_ready(stage, cluster, statement)
+    !is_behind_others && is_ready(stage, cluster, statement) || restores_majority(cluster, statement)
 }
 
 /// Returns whether the cluster is ready for a statement.
@@ -63,10 +67,43 @@ fn is_ready(stage: &Stage, cluster: &Cluster, statement: &Statement) -> bool {
     match statement {
         Statement::Ask { operation, .. } if is_request(statement) => {
             let needs_leader = operation.at.is_none() && operation.how == ReadMode::AsSet;
-            !could_overtake(cluster) && (!needs_leader || target(stage, cluster).is_some())
+            let server = operation.at.or_else(|| target(stage, cluster));
+            let is_accepted = server.is_some_and(|id| !is_giving_way(cluster, id));
+            (!needs_leader || is_accepted) && !could_overtake(cluster, server, Some(&operation.command))
         }
-        other => !is_change(other) || settled_leader(cluster).is_some(),
+        // A leader that hands over refuses new requests, and drops those that it hasn't answered.
+        Statement::Transfer { at: None, .. } => {
+            settled_leader(cluster).is_some_and(|leader| !could_overtake(cluster, Some(leader.id), None))
+        }
+        other => !is_change(other) || settled_leader(cluster).is_some() || can_save_change(cluster, other),
     }
+}
+
+/// Returns whether a statement is a change of members that the leader could save now, with no other change under way.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn can_save_change(cluster: &Cluster, statement: &Statement) -> bool {
+    let leader = cluster.leader().and_then(|id| facts::running_server(cluster, id));
+    let goal = cluster.resolve_leader(statement).ok().and_then(|it| ChangeGoal::of(&it));
+    let (Some(leader), Some(ChangeGoal::Members(change))) = (leader, goal) else { return false };
+    prospects::is_at_rest(leader) && facts::can_save_change(cluster, leader, &change)
+}
+
+/// Returns whether a statement is a change that gives the leader its majority back. Such a change goes before the
+/// others, which may be waiting for that very majority.
+fn restores_majority(cluster: &Cluster, statement: &Statement) -> bool {
+    is_change(statement)
+        && cluster.leader().is_some_and(|leader| !facts::reaches_majority(cluster, leader))
+        && can_save_change(cluster, statement)
+}
+
+/// Returns whether a working leader is about to step down, so that a request should wait for its successor. With the
+/// timers off, that might never end.
+fn is_giving_way(cluster: &Cluster, id: ServerId) -> bool {
+    let Some(server) = facts::running_server(cluster, id) else { return false };
+    let steps_down = facts::leadership(cluster, id).is_some_and(|state| state.transfer.is_some())
+        || !server.configuration().is_voter(id)
+        || facts::rival(cluster, id).is_some();
+    steps_down && cluster.settings.timers && facts::reaches_majority(cluster, id)
 }
 
 /// Returns whether a statement is a request that keeps its order: a write, or a read that leaves its server and its
@@ -97,19 +134,35 @@ pub(crate) fn has_open_request(stage: &Stage, cluster: &Cluster) -> bool {
     stage.queue.iter().any(is_request) || own_clients(cluster).any(|client| client.open.is_some())
 }
 
-/// Returns whether a request sent now could reach a log before one of the user's earlier writes, or before an
-/// earlier watch has begun.
-fn could_overtake(cluster: &Cluster) -> bool {
+/// Returns whether `later`, sent to `server` now, could take effect before one of the user's earlier requests, in a way
+/// that changes an answer. `later` is `None` for a handover, which must overtake no request at all.
+///
+/// A request that is stuck doesn't count: it is at another server or at a leader without a majority, or messages are held.
+fn could_overtake(cluster: &Cluster, server: Option<ServerId>, later: Option<&Command>) -> bool {
+    let is_read = later.map(Command::reads_only);
+    let conflicts = |earlier: &Command| !(earlier.reads_only() && is_read == Some(true));
     let is_in_flight = |id: ClientId| {
         let mut flights = cluster.network.in_flight.values().filter(|flight| !flight.held);
         flights.any(|it| it.packet.from == id.into() && matches!(it.packet.body, Body::Request(_)))
     };
+    let is_being_served = |client: &Client| {
+        server
+            .is_some_and(|id| facts::is_serving(cluster, id, client) && facts::reaches_majority(cluster, id))
+            && !cluster.network.holds_any()
+    };
     own_clients(cluster).any(|client| {
-        let write = client.open.as_ref().filter(|call| !call.operation.command.reads_only());
-        // A request that names no server tries one after the other, until it has its answer.
-        write.is_some_and(|call| call.operation.at.is_none() || is_in_flight(client.id))
+        let is_undecided = client.open.as_ref().is_some_and(|call| {
+            let is_write = !call.operation.command.reads_only();
+            // A write that names no server tries one after the other, until it has its answer. The log keeps two writes
+            // in order once the first has arrived, but a read is served beside the log.
+            conflicts(&call.operation.command)
+                && (is_write && call.operation.at.is_none()
+                    || is_in_flight(client.id)
+                    || !(is_write && is_read == Some(false)) && is_being_served(client))
+        });
+        is_undecided
             || is_starting_watch(client)
-            || client.waiting.iter().any(|operation| !operation.command.reads_only())
+            || client.waiting.iter().any(|operation| conflicts(&operation.command))
     })
 }
 

@@ -7,6 +7,7 @@ use crate::facts::ChangeGoal;
 use crate::sim::statement::{Party, Statement};
 use crate::ui::state::activities::lesson;
 use crate::ui::state::activities::live::orders;
+use crate::ui::state::commands::newcomers::Newcomers;
 use crate::ui::state::commands::queue;
 use crate::ui::state::commands::{self, Manner};
 use crate::ui::state::model::Model;
@@ -44,14 +45,21 @@ pub(crate) fn perform(model: &mut Model, action: UserAction) {
     }
 }
 
-/// Applies a statement from a button or gesture, and echoes it in the console.
+/// Applies a statement from a button or gesture, and echoes it in the console. A server that it brings into a split joins
+/// one side.
 pub(crate) fn apply_from_ui(model: &mut Model, statement: Statement) {
     let text = statement.to_string();
     let line = model.talk.total_lines();
     model.heard = LastStatement { asker: model.heard.asker, ..LastStatement::since(&model.player) };
     Rc::make_mut(&mut model.talk).append(model.now, LineContent::Clicked(text));
+    let cluster = &model.player.checked().cluster;
+    let may_be_split = cluster.network.any_cut() && commands::can_manage(model);
+    let newcomers = may_be_split.then(|| Newcomers::of(cluster, &statement)).flatten();
     apply_statement(model, statement.clone());
     Rc::make_mut(&mut model.talk).record_command(line, Some(statement));
+    if let Some(newcomers) = newcomers.filter(|_| model.heard.refused.is_none()) {
+        newcomers.place(model);
+    }
 }
 
 /// Applies a statement to the real cluster if the page shows one live, and else to the simulated one.

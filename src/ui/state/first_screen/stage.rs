@@ -13,7 +13,7 @@ pub(crate) mod repair;
 
 use std::rc::Rc;
 
-use crate::facts::highest_index;
+use crate::facts::{highest_index, seated_servers};
 use crate::raft::ServerId;
 use crate::script::{self, Line};
 use crate::sim::cluster::Cluster;
@@ -21,7 +21,6 @@ use crate::sim::machine::Machine;
 use crate::sim::settings::Setting;
 use crate::sim::setup::MAX_SERVERS;
 use crate::sim::statement::Statement;
-use crate::story::sides::{is_gone, sides};
 use crate::story::{self, Action, Scene};
 use crate::ui::state::activities::decide;
 use crate::ui::state::activities::lesson;
@@ -58,19 +57,10 @@ const NAME_COMMAND: &str = "SET name ";
 /// The number of servers from which adding one has to be typed.
 const MAX_SEATED_SERVERS: usize = 9;
 
-/// Returns the removed servers that the ring leaves out. In a split they would seem to count for a side.
-pub(crate) fn cleared_servers(model: &Model) -> Vec<ServerId> {
-    let cluster = &model.frame.cluster;
-    let is_cleared =
-        |id: &ServerId| model.stage.cleared.contains(id) || is_free_play(model) && !sides(cluster).is_empty();
-    cluster.machines.keys().copied().filter(|id| is_gone(cluster, *id)).filter(is_cleared).collect()
-}
-
 /// Returns the server that the seat adds; `None` if there is no room for one.
 pub(crate) fn next_server(model: &Model) -> Option<ServerId> {
     let next = model.stage.unused_server(&model.frame.cluster);
-    let all = model.frame.cluster.machines.len() + model.stage.waiting_servers().count();
-    let drawn = all - cleared_servers(model).len();
+    let drawn = seated_servers(&model.frame.cluster).count() + model.stage.waiting_servers().count();
     (drawn < MAX_SEATED_SERVERS && next.0 <= MAX_SERVERS).then_some(next)
 }
 
@@ -137,10 +127,8 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
             model.notice.take_if(|notice| Some(&notice.text) == unrecorded.as_ref());
             queue::cancel(&mut model.stage, &statement);
         }
-        StageMsg::ClearAway(server) => {
-            model.stage.cleared.push(server);
-            model.selection = None;
-        }
+        StageMsg::RunRest => pasting::run_rest(model, run_line),
+        StageMsg::ClearAway(_) => model.selection = None,
         StageMsg::AskName => {
             editing::edit(model, Edit::Draft(NAME_COMMAND.into()));
             model.stage.asks_name = true;

@@ -32,8 +32,6 @@ pub(crate) struct Stage {
     /// The end of a run that was opened from storage or a link; `None` once it plays on from there. A recording doesn't
     /// store `leaving`, so that is then restored from the removals that were under way.
     pub reopened_at: Option<Time>,
-    /// The removed servers that the ring leaves out, as long as they are off.
-    pub cleared: Vec<ServerId>,
     /// Whether the field asks for a name, which then needs no quotes.
     pub asks_name: bool,
     /// Why the line in the field wasn't run; `None` once it is edited.
@@ -75,11 +73,23 @@ pub(crate) struct Mistake {
     /// The other reading of an ambiguous line; `None` unless there are two.
     pub alternative: Option<String>,
     pub reason: String,
+    /// The label of a button and the lines that it runs in place of a refused paste; `None` if there is no such offer.
+    pub rest: Option<(String, Rc<[PlannedLine]>)>,
+}
+
+/// A line of a paste that has passed its checks.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct PlannedLine {
+    /// The line of the text on which it begins, from 1.
+    pub number: usize,
+    pub text: String,
+    /// The page's own answer to a line that isn't run; `None` for a line that is.
+    pub note: Option<String>,
 }
 
 impl Mistake {
     pub fn new(offer: Option<String>, reason: String) -> Mistake {
-        Mistake { offer, alternative: None, reason }
+        Mistake { offer, alternative: None, reason, rest: None }
     }
 }
 
@@ -104,7 +114,10 @@ pub enum StageMsg {
     AddServer,
     /// Takes a command out of the queue.
     Cancel(Statement),
-    /// Hides a server that was removed and switched off.
+    /// Runs the lines that are offered in place of a refused paste.
+    #[doc(hidden)] // internal
+    RunRest,
+    /// Only closes the server's menu, because a server that was removed and switched off gives up its seat by itself.
     ClearAway(ServerId),
     /// Begins the command that stores the visitor's name.
     AskName,

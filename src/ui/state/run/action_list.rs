@@ -12,6 +12,7 @@ use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::{Ends, Party, Statement};
 use crate::ui::base::selection::Selection;
 use crate::ui::state::model::msg::UserAction;
+use crate::ui::state::run::rewiring::split_off;
 use crate::ui::state::run::zone::Zone;
 use crate::words;
 use crate::words::language::{Phrase, phrase};
@@ -199,7 +200,7 @@ fn connection(cluster: &Cluster, id: ServerId) -> ListedAction {
     let is_cut = |one: ServerId, other: ServerId| cluster.network.is_cut(one.into(), other.into());
     let others = || other_servers(cluster, id);
     if others().next().is_none() || others().any(|other| !is_cut(id, other) || !is_cut(other, id)) {
-        let action = ListedAction::new(Symbol::Cut, phrase!("menu.cut_off"), cut_off(cluster, id));
+        let action = ListedAction::new(Symbol::Cut, phrase!("menu.cut_off"), split_off(cluster, &[id]));
         return action.with_hint(phrase!("inspector.cut_off"));
     }
     // A plain `heal` is shorter, but heals all links. If any other link is cut, even a client's, heal only this
@@ -212,23 +213,6 @@ fn connection(cluster: &Cluster, id: ServerId) -> ListedAction {
         false => vec![Statement::Heal(None)],
     };
     ListedAction::new(Symbol::Heal, phrase!("menu.reconnect"), statements)
-}
-
-/// Returns the statements that cut a server off from all other servers, without changing the links among the others.
-pub(crate) fn cut_off(cluster: &Cluster, id: ServerId) -> Vec<Statement> {
-    let others = || other_servers(cluster, id);
-    let reached_by =
-        |one: ServerId| others().filter(|to| !cluster.network.is_cut(one.into(), (*to).into())).collect();
-    let mut groups: Vec<Vec<ServerId>> = others().map(reached_by).collect();
-    groups.sort();
-    groups.dedup();
-    // Each group is the set of servers that one of the other servers can reach. If the groups don't overlap, a single
-    // `partition` statement is enough, which a challenge counts as only one action.
-    if !groups.is_empty() && groups.iter().map(Vec::len).sum::<usize>() == others().count() {
-        groups.insert(0, vec![id]);
-        return vec![Statement::Partition(groups)];
-    }
-    others().map(|other| Statement::Cut(Ends { from: id.into(), to: other.into(), both: true })).collect()
 }
 
 fn one_way_links(cluster: &Cluster, id: ServerId, is_incoming: bool) -> Vec<Ends> {

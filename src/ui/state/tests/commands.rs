@@ -34,22 +34,26 @@ fn moves(lines: &[&[&'static str]], msgs: &[Msg]) -> impl Strategy<Value = Vec<M
     vec(prop_oneof![2 => lines, 1 => select(msgs.to_vec()).prop_map(Move::Send)], 2..6)
 }
 
-/// Returns a paused cluster of three servers, in which S1 leads or nobody does.
-fn three_servers(has_leader: bool) -> Model {
+/// Returns a paused cluster, in which S1 leads or nobody does.
+pub(super) fn paused_cluster(servers: u16, has_leader: bool) -> Model {
     let mut model = new_model();
     let election: &[&str] = if has_leader { &["timeout S1", "run 60ms"] } else { &[] };
-    for line in ["pause", "cluster 3"].iter().chain(election) {
+    for line in ["pause", &format!("cluster {servers}")].iter().chain(election) {
         assert!(command::run_command_line(&mut model, line), "{line}");
     }
     model
 }
 
+fn three_servers(has_leader: bool) -> Model {
+    paused_cluster(3, has_leader)
+}
+
 /// Returns a copy that shares no state with the original.
-fn copy(model: &Model) -> Model {
+pub(super) fn copy(model: &Model) -> Model {
     Model { trails: Default::default(), ..model.clone() }
 }
 
-fn paste(model: &mut Model, lines: &[&str]) {
+pub(super) fn paste(model: &mut Model, lines: &[&str]) {
     update(model, Msg::Edit(Edit::Paste(lines.join("\n"))));
 }
 

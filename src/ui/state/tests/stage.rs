@@ -1,9 +1,10 @@
 //! The stage's field, seat and menus, played as on the page.
 
 use super::*;
+use crate::facts::seated_servers;
 use crate::story::Action;
 use crate::ui::state::commands::queue;
-use crate::ui::state::first_screen::stage::{self, answers, menu};
+use crate::ui::state::first_screen::stage::{answers, menu, network};
 use crate::ui::state::model::panes::Pane;
 use crate::ui::state::model::stage::{Help, StageMsg};
 use crate::ui::state::tools::console::editing::Edit;
@@ -23,7 +24,7 @@ pub(super) fn enter(model: &mut Model, line: &str) {
 }
 
 /// Returns the answers as `SET x 1 → OK. Saved. [GET x]`.
-fn replies(model: &Model) -> Vec<String> {
+pub(super) fn replies(model: &Model) -> Vec<String> {
     let print = |answer: answers::Answer| {
         let offer = answer.offer.map_or_else(String::new, |(label, _)| format!("[{label}]"));
         let parts = [answer.command, "→".into(), answer.result, answer.detail, offer];
@@ -44,7 +45,7 @@ fn await_reply(model: &mut Model, expected: &str) -> f64 {
     panic!("no {expected:?} in {:?} after {:?}", replies(model), statements(model));
 }
 
-fn press_offer(model: &mut Model, label: &str) {
+pub(super) fn press_offer(model: &mut Model, label: &str) {
     let offers = answers::latest(model).into_iter().filter_map(|answer| answer.offer);
     let (_, msg) = { offers }.find(|(text, _)| text == label).expect(label);
     update(model, Msg::Stage(msg));
@@ -183,23 +184,49 @@ fn a_removed_leader_is_switched_off_too() {
     let mut model = settled();
     enter(&mut model, "remove leader");
     await_reply(&mut model, "remove S1 → Removed. Switched off.");
-    press_menu(&mut model, 1, "Clear away");
-    assert_eq!(stage::cleared_servers(&model), [ServerId(1)]);
-    enter(&mut model, "start S1");
-    assert_eq!(stage::cleared_servers(&model), [], "a server that runs is always drawn");
+    let seats = |model: &Model| Vec::from_iter(seated_servers(&model.frame.cluster).map(|id| id.0));
+    assert_eq!(seats(&model), [2, 3, 4, 5]);
+    press_menu(&mut model, 1, "Switch on");
+    assert_eq!(seats(&model), [1, 2, 3, 4, 5]);
+    enter(&mut model, "kill S1");
+    assert_eq!(replies(&model)[0], "kill S1 → Switched off.");
+    enter(&mut model, "kill S2 S3 S4 S5");
+    assert_eq!(
+        seats(&model),
+        [2, 3, 4, 5],
+        "crashed members keep their seats, and nobody else gets one back"
+    );
+    update(&mut model, Msg::Act(Action::Start));
+    assert_eq!(seats(&model), [2, 3, 4, 5]);
 }
 
 #[test]
-fn a_removed_server_is_left_out_while_the_network_is_split() {
+fn an_old_failure_gives_its_row_to_newer_answers() {
     let mut model = settled();
-    enter(&mut model, "remove S5");
-    await_reply(&mut model, "remove S5 → Removed. Switched off.");
-    for (action, hidden) in [(Action::Split, vec![ServerId(5)]), (Action::Heal, vec![])] {
-        update(&mut model, Msg::Act(action));
-        assert_eq!(stage::cleared_servers(&model), hidden);
+    ["SET order/1 paid", "kill leader", "run 2s", "GET a", "run 100ms"]
+        .iter()
+        .for_each(|line| enter(&mut model, line));
+    assert_eq!(replies(&model)[1], "SET order/1 paid → Not saved. It never will be. [Send again]");
+    ["GET b", "run 100ms"].iter().for_each(|line| enter(&mut model, line));
+    assert_eq!(replies(&model), ["GET b → No such key.", "GET a → No such key."]);
+    enter(&mut model, "start S1");
+    assert_eq!(replies(&model)[1], "GET b → No such key.", "it doesn't come back");
+}
+
+#[test]
+fn a_further_split_heals_nothing() {
+    let mut model = settled();
+    let split_off = |model: &Model, chosen: &[u16]| {
+        let chosen: Vec<ServerId> = chosen.iter().copied().map(ServerId).collect();
+        network::split(&model.frame.cluster, &network::separable_servers(model), &chosen)
+    };
+    for chosen in [&[1][..], &[2, 3], &[3, 4]] {
+        let press = split_off(&model, chosen).unwrap();
+        update(&mut model, press);
     }
-    ["start S5", "kill S5"].iter().for_each(|line| enter(&mut model, line));
-    assert_eq!(replies(&model)[0], "kill S5 → Switched off.");
+    let expected = ["S1 | S2 S3 S4 S5", "S2 S3 | S1 | S4 S5", "S3 | S1 | S2 | S4 | S5"];
+    assert_eq!(statements(&model), expected.map(|sides| format!("partition {sides}")));
+    assert_eq!(split_off(&model, &[1]), None, "nothing is left to cut");
 }
 
 #[test]

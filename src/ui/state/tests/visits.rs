@@ -70,7 +70,7 @@ fn check_failures(model: &Model) -> bool {
     let is_lost = latest("SET x ").is_some_and(|value| !values.contains(&value.into()));
     let is_outside = latest("add S").is_some_and(|id| !voters.contains(&ServerId(id)));
     let shown = answers::latest(model);
-    let has_offer = shown.iter().any(|answer| answer.has_failed && answer.offer.is_some());
+    let has_offer = shown.iter().any(|answer| answer.failed_at.is_some() && answer.offer.is_some());
     assert!(has_offer || !(is_lost || is_outside), "{shown:?} after {all:?}");
     is_lost || is_outside
 }

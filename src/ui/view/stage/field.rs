@@ -183,7 +183,7 @@ fn list_keys_to_compare(answers: &[Answer], model: &Model) -> Vec<Bytes> {
 
 /// Draws an answer, whose key stays different from `keys`.
 fn answer(
-    Answer { command, key, result, detail, took, is_pending, offer, .. }: &Answer,
+    Answer { command, key, result, detail, took, is_pending, is_explained, offer, .. }: &Answer,
     is_newest: bool,
     keys: &[Bytes],
     send: &Callback<Msg>,
@@ -192,7 +192,7 @@ fn answer(
     let offer = offer.as_ref().filter(|(label, msg)| is_newest || *msg != StageMsg::Run(label.clone()));
     let is_long = count_letters(result) + count_letters(&translate(detail)) > MAX_ANSWER_LETTERS;
     html! {
-        <p data-quiet={(*is_pending || !is_newest).then_some("")}>
+        <p class={(*is_explained && is_newest).then_some("explained")} data-quiet={(*is_pending || !is_newest).then_some("")}>
             <code title={command.clone()}>{ draw_command(command, key, keys) }</code>
             <span title={with_gap(result) + &translate(detail)}>
                 if !(result.is_empty() && detail.is_empty()) { <i aria-hidden="true">{ "→ " }</i> }
@@ -225,7 +225,7 @@ fn name_offer(label: &str, msg: &StageMsg, key: &[u8], keys: &[Bytes]) -> String
     }
 }
 
-fn mistake(Mistake { offer, alternative, reason }: &Mistake, send: &Callback<Msg>) -> Html {
+fn mistake(Mistake { offer, alternative, reason, rest }: &Mistake, send: &Callback<Msg>) -> Html {
     html! {
         <>
             if let Some(command) = offer {
@@ -234,7 +234,10 @@ fn mistake(Mistake { offer, alternative, reason }: &Mistake, send: &Callback<Msg
                     if let Some(other) = alternative { { phrase!("mistake.offer.or").text() }{ command_button(other, send) } }
                 </p>
             }
-            <p class="reason">{ sentence(reason) }</p>
+            <p class="reason">
+                if let Some((label, _)) = rest { { button("offer", label, Msg::Stage(StageMsg::RunRest), send) }{ " " } }
+                { sentence(reason) }
+            </p>
         </>
     }
 }
@@ -267,6 +270,7 @@ fn overview(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <>
             <dl>{ for topics.into_iter().map(topic) }</dl>
+            <p>{ phrase!("help.sent_once").text() }</p>
             <p>{ sentence(&phrase!("help.more").to_string()) }{ " " }{ all }</p>
         </>
     }

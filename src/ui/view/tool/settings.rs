@@ -36,7 +36,7 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <>
             <div class="panel network-choices">
-                <SplitChoice servers={network::separable_servers(model)} send={send.clone()} />
+                <SplitChoice moment={moment()} servers={network::separable_servers(model)} send={send.clone()} />
                 <>{ for network::rows(model).iter().map(row) }</>
             </div>
             { fold(Section::Faults, phrase!("tool.links_machines").text(), model, send, faults) }
@@ -55,13 +55,14 @@ fn choice(Choice { label, msg, is_current }: &Choice, send: &Callback<Msg>) -> H
 
 #[derive(Properties, PartialEq)]
 struct Props {
+    moment: Moment,
     servers: Vec<ServerId>,
     send: Callback<Msg>,
 }
 
 /// Draws a toggle for each server, and the button that splits the chosen ones off.
 #[component]
-fn SplitChoice(Props { servers, send }: &Props) -> Html {
+fn SplitChoice(Props { moment, servers, send }: &Props) -> Html {
     let chosen = use_state(Vec::<ServerId>::new);
     let toggle = |id: &ServerId| {
         let (is_chosen, setter) = (chosen.contains(id), chosen.setter());
@@ -71,7 +72,7 @@ fn SplitChoice(Props { servers, send }: &Props) -> Html {
     };
     let split = Choice {
         label: phrase!("network.split").to_string(),
-        msg: network::split(servers, &chosen),
+        msg: network::split(&moment.cluster, servers, &chosen),
         is_current: None,
     };
     html! {

@@ -166,3 +166,25 @@ fn near_servers_are_outlined_as_regions() {
         assert_eq!(list(&page, regions).await, [""; 0]);
     });
 }
+
+#[test]
+fn crash_the_leader_keeps_its_place_and_a_removed_server_gives_up_its_seat() {
+    journey("places and seats", async |page: Page| {
+        let find_crash = "const buttons = [...document.querySelectorAll('.acts .act')];
+            const box = buttons.find(it => it.innerText.startsWith('Crash')).getBoundingClientRect();
+            return [box.left, box.right].map(Math.round)";
+        for screen in [&SCREENS[0], &SCREENS[3]] {
+            open(&page, screen, "en", "cluster 5; timeout S1; run 100ms").await;
+            let place: [i64; 2] = page.eval(find_crash, vec![]).await;
+            page.click_button("Crash the leader").await;
+            page.wait_for_text("Start S1 again").await;
+            assert_eq!(page.eval::<[i64; 2]>(find_crash, vec![]).await, place, "{}", screen.name);
+        }
+        enter(&page, "run 1s; remove S1; run 200ms").await;
+        page.wait_until("document.querySelector('.removed-servers [data-server=S1]')").await;
+        assert_eq!(page.count(".stage .server > .disc").await, 4);
+        page.select("S1").await;
+        page.click_button("Switch on").await;
+        page.wait_until("document.querySelectorAll('.stage .server > .disc').length === 5").await;
+    });
+}

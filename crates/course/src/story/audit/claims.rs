@@ -58,6 +58,9 @@ const GENERAL: &[&str] = &[
     "count.servers",
     "idea.heal",
     "idea.start",
+    "result.resume",
+    "result.start",
+    "story.heal",
     "story.held.means",
     "story.loss.all.means",
     "story.loss.means",
@@ -251,13 +254,28 @@ fn about_faults(facts: &Facts, slots: &Slots) -> Option<bool> {
         "story.links.deaf" => {
             facts.leader() == Some(s) && slots.names_only("servers", |id| facts.is_cut(s, id))
         }
-        "card.down" => facts.is_down(s),
+        "story.leads.disturbed" => {
+            facts.can_save(s)
+                && facts.server(other).is_some_and(|it| it.votes().is_some())
+                && facts.voters.iter().all(|id| *id == other || facts.is_cut(*id, other))
+                && facts.running.iter().any(|it| it.id != other && !facts.is_cut(other, it.id))
+        }
+        "story.leads.joiner_off" => {
+            let change = facts.leadership(s).and_then(|state| state.catch_up.as_ref());
+            facts.is_down(other) && change.is_some_and(|change| change.servers.contains(&other))
+        }
+        "card.add.side" => {
+            let is_beyond_wall = |id: &ServerId| [s, other].iter().all(|near| facts.is_cut(*near, *id));
+            facts.talk(s, other) && facts.cluster.machines.keys().any(is_beyond_wall)
+        }
+        "result.why.cut" => facts.running.iter().any(|it| it.is_leader() && !facts.talk(it.id, s)),
+        "card.down" | "result.why.off" => facts.is_down(s),
         "card.down.enough" => facts.is_down(s) && slots.number("count") == running && facts.anyone_can_win(),
         "card.down.too_few" => {
             facts.is_down(s) && slots.number("count") == running && (1..needed).contains(&running)
         }
         "card.down.all" => facts.cluster.machines.keys().all(|id| facts.is_down(*id)),
-        "card.paused" => facts.is_paused(s),
+        "card.paused" | "result.why.paused" => facts.is_paused(s),
         "card.resumed" => facts.runs(s),
         "card.cut" => facts.is_cut(a, b) && facts.is_cut(b, a),
         "card.cut.one_way" => facts.is_cut(a, b),

@@ -2,14 +2,15 @@
 
 use super::{Card, Line, Situation, spell};
 use crate::facts::{
-    self, ChangeGoal, ChangeRequest, ChangeState, Election, Standing, leadership, running_server,
+    self, ChangeGoal, ChangeObstacle, ChangeRequest, ChangeState, Election, Standing, leadership,
+    running_server,
 };
 use crate::raft::ServerId;
 use crate::raft::membership::Change;
 use crate::raft::quorum::majority;
 use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
-use crate::story::answers::describe_failure;
+use crate::story::answers::{describe_failure, describe_obstacle, joins_side, name_remedy};
 use crate::story::headline::describe_candidate;
 use crate::words::language::{Phrase, phrase};
 
@@ -22,6 +23,9 @@ pub(super) fn added(now: &Situation, request: &ChangeRequest, id: ServerId, is_n
     let status = match request.state {
         ChangeState::Done => phrase!("card.add.done", s = id),
         ChangeState::Saving if is_voter => phrase!("card.add.saving", s = id),
+        ChangeState::Preparing if let Some(obstacle) = ChangeObstacle::of(now.cluster, request) => {
+            return offer_remedy(Card::new(title, text, describe_obstacle(obstacle)), now, obstacle);
+        }
         ChangeState::Preparing if now.scene.leader == Some(request.leader) => {
             phrase!("card.add.copying", s = id)
         }
@@ -29,7 +33,19 @@ pub(super) fn added(now: &Situation, request: &ChangeRequest, id: ServerId, is_n
             return card_with_outcome(title, text, now, request);
         }
     };
-    Card::new(title, text, status)
+    let line = match joins_side(now.cluster, request) {
+        true => Line::Answer(phrase!("card.add.side", s = id, other = request.leader)),
+        false => Line::Text,
+    };
+    Card::new(title, text, status).with_line(line)
+}
+
+/// Adds the button that ends what holds a change up, if a statement can do that.
+fn offer_remedy(card: Card, now: &Situation, obstacle: ChangeObstacle) -> Card {
+    match obstacle.remedy(now.cluster) {
+        Some(remedy) => card.with_button(name_remedy(obstacle), remedy),
+        None => card,
+    }
 }
 
 /// Builds the card for `remove`, and for whatever is done to the removed server later.
@@ -154,7 +170,7 @@ fn card_with_outcome(title: Phrase, text: Phrase, now: &Situation, request: &Cha
         ChangeState::Undoing => phrase!("result.undoing"),
         ChangeState::Done => phrase!("card.change.saved"),
         ChangeState::NotDone(why) => {
-            let why = describe_failure(why);
+            let why = describe_failure(now.cluster, request, why);
             let status = match request.goal {
                 ChangeGoal::Members(Change::Add { server, .. }) => {
                     phrase!("card.failed.add", s = server, why = why)
@@ -167,11 +183,11 @@ fn card_with_outcome(title: Phrase, text: Phrase, now: &Situation, request: &Cha
                 }
                 ChangeGoal::Handover(to) => phrase!("card.failed.handover", to = to, why = why),
             };
-            return offer_to_try_again(
-                Card::new(title, text, status).with_line(Line::Status),
-                now,
-                &request.goal,
-            );
+            let card = Card::new(title, text, status).with_line(Line::Status);
+            return match ChangeObstacle::of(now.cluster, request) {
+                Some(obstacle) => offer_remedy(card, now, obstacle),
+                None => offer_to_try_again(card, now, &request.goal),
+            };
         }
     };
     Card::new(title, text, status)

@@ -7,6 +7,7 @@ use super::{
     split_at_column,
 };
 use crate::script::text::Word;
+use crate::store::Bytes;
 use crate::store::text::{quoted, word};
 use crate::words::language::phrase;
 
@@ -15,11 +16,11 @@ const SIGNS: [&str; 6] = ["|", "||", "&&", ">", ">>", "<"];
 
 /// Splits `DEL a; DEL b` into two lines. A semicolon at the end of a line could belong to the value. It is dropped only
 /// after a quote or a space, in a transaction, or if each of several commands has one.
-pub(super) fn split_at_semicolons(lines: Vec<PastedLine>) -> Result<Vec<PastedLine>, Problem> {
+pub(super) fn split_at_semicolons(lines: Vec<PastedLine>, problems: &mut Vec<Problem>) -> Vec<PastedLine> {
     let has_semicolon = |line: &PastedLine| request_words(&line.text).last().is_some_and(ends_command);
     let is_style = lines.len() > 1 && lines.iter().all(has_semicolon);
     let (mut split, mut is_in_transaction) = (Vec::new(), false);
-    for PastedLine { number, text } in lines {
+    'lines: for PastedLine { number, text } in lines {
         let words = request_words(&text);
         let has_word = |name: &str| words.iter().any(|word| word.split(b';')[0].is(name));
         is_in_transaction |= words.first().is_some_and(|word| word.split(b';')[0].is("multi"));
@@ -32,9 +33,9 @@ pub(super) fn split_at_semicolons(lines: Vec<PastedLine>) -> Result<Vec<PastedLi
             let command = split_at_column(split_at_column(&text, column).0, start).1.trim();
             let is_clear = is_style || is_in_transaction || start > 1 || word.is_quoted() || word.is(";");
             if is_last && !is_clear {
-                return Err(Problem::new(phrase!("paste.semicolon"))
-                    .offering(command.into())
-                    .in_line(number));
+                problems
+                    .push(Problem::new(phrase!("paste.semicolon")).offering(command.into()).in_line(number));
+                continue 'lines;
             }
             split.push(PastedLine { number, text: command.into() });
             start = column + 1;
@@ -43,7 +44,7 @@ pub(super) fn split_at_semicolons(lines: Vec<PastedLine>) -> Result<Vec<PastedLi
         split.push(PastedLine { number, text: split_at_column(&text, start).1.trim().into() });
     }
     split.retain(|line| !line.text.is_empty() && !line.text.starts_with('#'));
-    Ok(split)
+    split
 }
 
 fn ends_command(word: &Word) -> bool {
@@ -66,6 +67,9 @@ pub(super) fn check(line: &str, is_for_redis: bool) -> Result<(), Problem> {
     let words = request_words(line);
     let Some((name, arguments)) = words.split_first() else { return Ok(()) };
     remarks::check(line, &words)?;
+    if let Some(prefix) = find_deleted_prefix(line, name, arguments) {
+        return Err(Problem { deleted_prefix: Some(prefix), ..Problem::new(phrase!("paste.flush")) });
+    }
     // The parser refuses a second value for these, and the page then offers to put both in quotes.
     let has_one_value = name.is("set") || name.is("put");
     for (nth, word) in arguments.iter().enumerate() {
@@ -87,6 +91,23 @@ pub(super) fn check(line: &str, is_for_redis: bool) -> Result<(), Problem> {
     }
     remarks::check_comment(line)?;
     readings::check(line, is_for_redis)
+}
+
+/// Returns the prefix of the keys that `FLUSHDB`, `FLUSHALL` or `del --prefix` deletes; `None` for any other command.
+fn find_deleted_prefix(line: &str, name: &Word, arguments: &[Word]) -> Option<Bytes> {
+    if name.is("flushdb") || name.is("flushall") {
+        return arguments.iter().all(|it| it.is("async") || it.is("sync")).then(Bytes::new);
+    }
+    let is_prefix = |word: &Word| {
+        let typed = source(line, word);
+        is_option(typed) && ["prefix", "prefix=true"].contains(&typed.trim_start_matches(['-', '–', '—']))
+    };
+    let key = match arguments {
+        _ if !name.is("del") && !name.is("rm") => return None,
+        [option, key] | [key, option] if is_prefix(option) => key,
+        _ => return None,
+    };
+    (!is_option(source(line, key))).then(|| key.value())
 }
 
 /// Prints a value so that [`check`] takes it for one.

@@ -1,7 +1,7 @@
 //! Finds the store command in a call of `etcdctl` or `redis-cli`.
 
 use super::shell::{self, ShellWord};
-use super::{Problem, ambiguity, first_word, is_store_command, remarks, shorten};
+use super::{Problem, ambiguity, first_word, greetings, is_store_command, remarks, shorten};
 use crate::script::text;
 use crate::words::language::phrase;
 
@@ -87,6 +87,7 @@ fn read_arguments(program: &str, arguments: &str) -> Result<String, Problem> {
         match () {
             () if is_ignored => is_ignored = false,
             () if is_option && IGNORED_OPTIONS.contains(&name) => is_ignored = name == word.value,
+            () if is_option && name == "--version" && kept.is_empty() => kept.push("version".into()),
             () if is_option && IGNORED_FLAGS.contains(&name) => {}
             () if is_option && (kept.is_empty() || !name.starts_with("--")) => {
                 return Err(Problem::new(phrase!("paste.option.program", word = shorten(name))));
@@ -133,7 +134,7 @@ fn check_end(word: &ShellWord, arguments: &str, kept: &[String]) -> Result<(), P
 /// Refuses what means something else here: `compact 5` would name a server, and `del a c` would leave `b`.
 fn check_command(program: &str, command: &str) -> Result<(), Problem> {
     let words = text::words(command).unwrap_or_default();
-    let Some(name) = words.first() else { return Ok(()) };
+    let Some(name) = words.first().filter(|_| greetings::answer(command).is_none()) else { return Ok(()) };
     if program != ETCDCTL {
         let unknown = || Problem::new(phrase!("mistake.unknown", word = shorten(first_word(command))));
         return is_store_command(name).then_some(()).ok_or_else(unknown);

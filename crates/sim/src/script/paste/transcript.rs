@@ -1,6 +1,6 @@
 //! Tells the commands in a tutorial from its prompts, answers and Markdown.
 
-use super::{Problem, first_word, is_read, is_request, programs};
+use super::{Problem, first_word, greetings, is_read, is_request, programs};
 use crate::script::parse::parse_lines;
 use crate::words::language::phrase;
 
@@ -26,14 +26,20 @@ impl Context {
             follows_command: true,
             has_prompt,
             has_program,
-            has_values: returns_value || is_read(command),
+            has_values: returns_value || is_read(command) || greetings::answer(command).is_some(),
         }
+    }
+
+    /// Returns the context after a line that was refused, whose answer could be anything.
+    pub fn after_refusal(has_prompt: bool, has_program: bool) -> Context {
+        Context { follows_command: true, has_prompt, has_program, has_values: true }
     }
 
     /// Returns whether a line is an answer. Fails if it could just as well be a command.
     pub fn is_answer(&self, has_prompt: bool, line: &str) -> Result<bool, Problem> {
-        let is_status =
-            ["OK", "QUEUED"].contains(&line) || TYPED_ANSWERS.iter().any(|it| line.starts_with(it));
+        let is_status = ["OK", "QUEUED", "PONG"].contains(&line)
+            || TYPED_ANSWERS.iter().any(|it| line.starts_with(it))
+            || line.starts_with("etcdctl version:");
         let is_value = line.starts_with('"') || line == "nil";
         let is_number = line.parse::<i64>().is_ok();
         if self.follows_command && is_status || self.has_values && (is_value || is_number) {

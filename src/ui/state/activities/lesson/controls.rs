@@ -12,7 +12,7 @@ use crate::sim::machine::Machine;
 use crate::sim::packet::Pattern;
 use crate::sim::statement::{ClientId, Ends, Operation, Party, Statement};
 use crate::ui::state::model::lesson::place::TaskControl;
-use crate::ui::state::run::action_list::cut_off;
+use crate::ui::state::run::rewiring::split_off;
 use crate::words::language::{Phrase, phrase};
 
 /// A larger cluster has too many groups of servers to list.
@@ -118,7 +118,7 @@ fn for_network(statement: &Statement, cluster: &Cluster) -> Option<TaskControl> 
     let servers = cluster.machines.keys().copied();
     let (label, targets) = match statement {
         Statement::Partition(_) => {
-            (phrase!("menu.cut_off"), servers.map(|id| (id.to_string(), cut_off(cluster, id))).collect())
+            (phrase!("menu.cut_off"), servers.map(|id| (id.to_string(), split_off(cluster, &[id]))).collect())
         }
         Statement::Cut(Ends { to, both: false, .. }) => {
             let others = servers.map(Party::from).filter(|other| other != to);

@@ -1,6 +1,7 @@
 //! The answers under the stage's field: what became of the latest commands, as of the playhead.
 
-use crate::facts::{self, ChangeGoal, ChangeState, WatchProgress};
+use crate::facts::{self, ChangeGoal, ChangeObstacle, ChangeState, LogTimeLag, WatchProgress};
+use crate::raft::Time;
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventId;
@@ -28,6 +29,8 @@ const MAX_RECENT_COMMANDS: usize = 4;
 const MAX_READ_COMMANDS: usize = 24;
 /// The number of a client's latest calls among which a request is looked for.
 const MAX_SEARCHED_CALLS: usize = 256;
+/// The write that moves the log's time. *Why?* suggests the same one where any write would do.
+const ANY_WRITE: &str = "INCR writes";
 
 /// A command and what became of it.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -43,7 +46,12 @@ pub(crate) struct Answer {
     pub took: String,
     /// Whether the outcome is still open.
     pub is_pending: bool,
-    pub has_failed: bool,
+    /// When the command failed; `None` if it hasn't.
+    pub failed_at: Option<Time>,
+    /// When a request or a change was given; `None` for any other command.
+    pub asked_at: Option<Time>,
+    /// Whether the detail is an explanation that needs the room of all answers.
+    pub is_explained: bool,
     /// Whether the command is a write whose outcome was still unknown when the next command was given.
     pub was_interrupted: bool,
     /// The latest revision that an active watch has heard of; `None` for any other command.
@@ -53,8 +61,9 @@ pub(crate) struct Answer {
 }
 
 /// Returns the latest answers, newest first, beginning with the commands that still wait in the queue. A recent command
-/// that is pending, has failed or was interrupted is moved up to second place, so that it stays in sight. Without such
-/// a command, that place goes to the watch with the latest change.
+/// that is pending, has failed or was interrupted is moved up to second place, so that it stays in sight. A failure
+/// loses that place when enough requests have followed it. Without such a command, the place goes to the watch with the
+/// latest change.
 pub(crate) fn latest(model: &Model) -> Vec<Answer> {
     let waiting = model.stage.queue.iter().rev().map(|statement| waiting(&model.frame.cluster, statement));
     let commands = model.talk.issued_commands();
@@ -71,9 +80,13 @@ pub(crate) fn latest(model: &Model) -> Vec<Answer> {
         |nth: usize| answers[..nth].iter().any(|newer| newer.command == answers[nth].command);
     let is_latest_request =
         |nth: usize| answers[..nth].iter().all(|newer| !newer.is_pending && newer.offer.is_none());
-    let needs_attention = |&nth: &usize| {
-        let Answer { is_pending, has_failed, was_interrupted, .. } = answers[nth];
-        is_pending || has_failed && !was_sent_again(nth) || was_interrupted && is_latest_request(nth)
+    let is_news = |nth: usize, failed_at: Time| {
+        let later = answers[..nth].iter().filter(|newer| newer.asked_at >= Some(failed_at));
+        later.count() < MAX_ANSWERS && !was_sent_again(nth)
+    };
+    let needs_attention = |&nth: &usize| match answers[nth] {
+        Answer { failed_at: Some(at), .. } => is_news(nth, at),
+        Answer { is_pending, was_interrupted, .. } => is_pending || was_interrupted && is_latest_request(nth),
     };
     if let Some(nth) = (1..answers.len()).find(needs_attention) {
         answers.swap(1, nth);
@@ -82,7 +95,7 @@ pub(crate) fn latest(model: &Model) -> Vec<Answer> {
     {
         answers.insert(answers.len().min(1), watch);
     }
-    answers.truncate(MAX_ANSWERS);
+    answers.truncate(if answers.first().is_some_and(|newest| newest.is_explained) { 1 } else { MAX_ANSWERS });
     answers
 }
 
@@ -128,6 +141,7 @@ fn waiting(cluster: &Cluster, statement: &Statement) -> Answer {
         key: key_of(statement),
         detail: detail.to_string(),
         is_pending: true,
+        asked_at: Some(Time(u64::MAX)),
         offer: Some((phrase!("result.cancel").to_string(), StageMsg::Cancel(statement.clone()))),
         ..Answer::default()
     }
@@ -172,6 +186,9 @@ fn answer(cluster: &Cluster, command: &IssuedCommand, next: Option<&IssuedComman
         command: statement.map_or_else(|| shown::line(text_of(line)), without_client),
         key: statement.map(key_of).unwrap_or_default(),
         was_interrupted,
+        asked_at: statement
+            .filter(|it| matches!(it, Statement::Ask { .. }) || queue::is_change(it))
+            .map(|_| line.at),
         ..outcome.unwrap_or_else(|| result(phrase!("result.done")))
     }
 }
@@ -257,8 +274,9 @@ fn command_line(operation: &Operation) -> String {
     }
 }
 
-/// Renders an answer. If its command has failed, `retry` gives the label and the line of the button that repeats it.
-fn render(answer: answers::Answer, retry: &dyn Fn() -> (Phrase, String)) -> Answer {
+/// Renders the answer to a command that ended at the time `end`. If the command has failed, `retry` gives the label and the
+/// line of the button that repeats it.
+fn render(answer: answers::Answer, end: Time, retry: &dyn Fn() -> (Phrase, String)) -> Answer {
     let text = |phrase: Option<Phrase>| phrase.map_or_else(String::new, |phrase| phrase.to_string());
     let has_failed = answer.state == AnswerState::Failed;
     Answer {
@@ -266,7 +284,7 @@ fn render(answer: answers::Answer, retry: &dyn Fn() -> (Phrase, String)) -> Answ
         detail: text(answer.detail),
         took: answer.took.filter(|time| time.0 > 0).map_or_else(String::new, words::span),
         is_pending: answer.state == AnswerState::Pending,
-        has_failed,
+        failed_at: has_failed.then_some(end),
         offer: has_failed.then(retry).map(|(label, line)| (label.to_string(), StageMsg::Run(line))),
         ..Answer::default()
     }
@@ -286,7 +304,14 @@ fn of_call(cluster: &Cluster, client: ClientId, call: &Call) -> Answer {
         Command::SSet { .. } => Some(Kind::Set),
         _ => None,
     };
-    let mut answer = render(answer, &|| (phrase!("result.again"), command_line(&call.operation)));
+    let is_answered = answer.took.is_some();
+    let end = call.end.as_ref().map_or(cluster.now, |end| end.at);
+    let mut answer = render(answer, end, &|| (phrase!("result.again"), command_line(&call.operation)));
+    if is_answered && LogTimeLag::of(cluster, call).is_some() {
+        let lines = format!("{ANY_WRITE}\n{}", command_line(&call.operation));
+        answer.offer = Some((phrase!("result.write_and_read").to_string(), StageMsg::Run(lines)));
+        answer.is_explained = true;
+    }
     if let Some(read) = written.map(|kind| mistakes::read_of(kind, command.key()).to_string()) {
         answer.offer = Some((read.clone(), StageMsg::Run(read)));
     }
@@ -321,9 +346,16 @@ fn change(cluster: &Cluster, statement: &Statement, event: EventId) -> Option<An
         true => facts::recent_changes(cluster).filter(|it| it.event >= event && it.goal == goal).last(),
     };
     let Some(request) = request else { return Some(pending(phrase!("result.none"))) };
-    let mut answer = render(answers::Answer::of_change(cluster, request), &|| {
+    let mut answer = render(answers::Answer::of_change(cluster, request), request.updated_at, &|| {
         (phrase!("result.retry"), goal.statement().to_string())
     });
+    if let Some(obstacle) = ChangeObstacle::of(cluster, request)
+        && let Some(remedy) = obstacle.remedy(cluster)
+    {
+        let retry = answer.failed_at.map(|_| goal.statement().to_string()).unwrap_or_default();
+        let label = answers::name_remedy(obstacle).to_string();
+        answer.offer = Some((label, StageMsg::Run(format!("{remedy}\n{retry}"))));
+    }
     if matches!(statement, Statement::Remove { server, .. } if request.state == ChangeState::Done && is_gone(cluster, *server))
     {
         answer.detail = phrase!("result.off").to_string();

@@ -45,8 +45,8 @@ pub(crate) fn open(model: &Model) -> Option<Menu> {
         return of_client(model, id);
     }
     let mut menu = of_part(&model.frame.cluster, subject)?;
-    if let Selection::Server(id) = subject {
-        add_page_actions(&mut menu.items, model, id);
+    if let Selection::Server(_) = subject {
+        add_page_actions(&mut menu.items, model);
     }
     Some(menu)
 }
@@ -76,12 +76,7 @@ fn items(actions: Vec<ListedAction>) -> Vec<MenuItem> {
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-fn add_page_actions(items: &mut Vec<MenuItem>, model: &Model, id: ServerId) {
-    let cluster = &model.frame.cluster;
-    if !words::is_member(cluster, id) && cluster.machines[&id].host.is_none() {
-        let (label, action) = (phrase!("menu.clear").to_string(), StageMsg::ClearAway(id));
-        items.push(MenuItem { symbol: Symbol::Remove, label, action, is_main: true });
-    }
+fn add_page_actions(items: &mut Vec<MenuItem>, model: &Model) {
     if let Choice { label, msg: Some(Msg::Stage(action)), .. } = network::edit_logs(model)
         && network::is_offered(model)
     {

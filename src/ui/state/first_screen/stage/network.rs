@@ -1,5 +1,6 @@
 //! The choices of *Network and size*.
 
+use crate::facts::Connection;
 use crate::raft::options::BackUp;
 use crate::raft::{Micros, ServerId};
 use crate::sim::cluster::Cluster;
@@ -11,6 +12,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::run::assignment;
+use crate::ui::state::run::rewiring::split_off;
 use crate::words::language::phrase;
 
 const LOSS_PERCENTS: [u32; 5] = [0, 10, 30, 50, 100];
@@ -108,11 +110,16 @@ pub(crate) fn separable_servers(model: &Model) -> Vec<ServerId> {
     if are_allowed(model, &[Statement::Partition(vec![servers.clone()])]) { servers } else { Vec::new() }
 }
 
-/// Returns the message that splits the chosen servers from the others; `None` unless both sides have a server.
-pub(crate) fn split(servers: &[ServerId], chosen: &[ServerId]) -> Option<Msg> {
+/// Returns the message that splits the chosen servers off; `None` unless some of the separable `servers` are chosen and
+/// some aren't, and a link between them still works.
+pub(crate) fn split(cluster: &Cluster, servers: &[ServerId], chosen: &[ServerId]) -> Option<Msg> {
     let (near, far): (Vec<ServerId>, Vec<ServerId>) = servers.iter().partition(|id| chosen.contains(id));
-    let has_two_sides = !near.is_empty() && !far.is_empty();
-    has_two_sides.then(|| Msg::Stage(StageMsg::Run(Statement::Partition(vec![near, far]).to_string())))
+    let is_linked = |one: &ServerId| {
+        far.iter()
+            .any(|other| Connection::between(cluster, (*one).into(), (*other).into()) != Connection::Cut)
+    };
+    let lines = || split_off(cluster, &near).iter().map(|statement| format!("{statement}\n")).collect();
+    near.iter().any(is_linked).then(|| Msg::Stage(StageMsg::Run(lines())))
 }
 
 /// Returns a link's latency, loss and duplicates as settings.

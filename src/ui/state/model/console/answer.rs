@@ -8,7 +8,7 @@ use crate::sim::event::EventId;
 use crate::sim::statement::ClientId;
 use crate::sim::watch::WatchEvent;
 use crate::store::{Command, KeyChange, Response, Value, shown};
-use crate::story::answers::{Answer, describe_missing_result, describe_peculiarity};
+use crate::story::answers::{Answer, describe_log_time, describe_missing_result, describe_peculiarity};
 use crate::words;
 use crate::words::language::{Phrase, phrase, translate};
 
@@ -81,7 +81,12 @@ impl RequestStatus {
             Some(call) if call.end.is_none() && is_overruled(cluster, client, call) => {
                 ("…".into(), phrase!("reply.overruled").to_string())
             }
-            Some(call) => describe_call(call, replication.as_ref()),
+            Some(call) => {
+                let (answer, more) = describe_call(call, replication.as_ref());
+                let remark = describe_log_time(cluster, call)
+                    .filter(|_| matches!(Reply::of(call), Reply::Answered(..)));
+                (answer, more + &remark.map(|it| format!(" · {it}")).unwrap_or_default())
+            }
             None => ("…".into(), phrase!("reply.after_previous").text().into()),
         };
         let closed = end.map(|(at, _)| (at, replication.clone())).or_else(|| self.completion.clone());

@@ -110,7 +110,7 @@ fn report_mistake(model: &mut Model, text: &str, error: LineError) {
 }
 
 /// Returns a sentence that suggests the corrected line; `None` if the mistake has no correction.
-pub(crate) fn describe_correction(Mistake { offer, alternative, reason }: Mistake) -> Option<String> {
+pub(crate) fn describe_correction(Mistake { offer, alternative, reason, .. }: Mistake) -> Option<String> {
     let sentence = match alternative {
         Some(other) => phrase!("mistake.corrected.either", line = offer?, other = other, reason = reason),
         None => phrase!("mistake.corrected", line = offer?, reason = reason),

@@ -88,8 +88,9 @@ pub(crate) fn of_type(cluster: &Cluster, statement: &Statement) -> Option<Mistak
     let reads_whole =
         matches!(command, Command::Get { .. } | Command::HGetAll { .. } | Command::SMembers { .. });
     let leader = cluster.machines.get(&cluster.leader()?)?.host.as_ref()?;
-    let record =
-        leader.store.stored(command.key()).filter(|_| reads_whole && operation.revision.is_none())?;
+    // A new leader may not have applied the write that changed the key's type.
+    let is_current = operation.revision.is_none() && leader.store.applied() >= cluster.highest_applied().0;
+    let record = leader.store.stored(command.key()).filter(|_| reads_whole && is_current)?;
     let (right, key) = (read_of(record.value.kind(), command.key()), text::name(command.key()));
     let reason = match record.value.kind() {
         Kind::String => phrase!("mistake.is_string", key = key),

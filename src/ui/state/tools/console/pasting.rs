@@ -1,20 +1,23 @@
 //! Runs what was typed or pasted into the command line. A text of which a line is wrong changes nothing.
 
+mod plan;
+
 use std::rc::Rc;
 
 use crate::script::Line;
 use crate::script::parse::parse_lines_with_cause;
-use crate::script::paste::{self, Paste, PastedLine, Problem};
+use crate::script::paste::{self, MAX_PROBLEMS, Problem};
 use crate::sim::cluster::Cluster;
 use crate::store::text::cut;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::console::line::LineContent;
 use crate::ui::state::model::msg::SideEffect;
-use crate::ui::state::model::stage::Mistake;
+use crate::ui::state::model::stage::{Mistake, PlannedLine};
 use crate::ui::state::tools::console::command::{self, page_commands, print_line};
 use crate::ui::state::tools::console::mistakes;
+use crate::ui::state::tools::console::pasting::plan::Plan;
 use crate::words::join_sentences;
-use crate::words::language::{phrase, translate};
+use crate::words::language::{Slot, phrase, translate};
 
 /// The number of characters of a line that a message repeats.
 const MAX_LINE_LETTERS: usize = 32;
@@ -29,31 +32,28 @@ pub(crate) fn run(model: &mut Model, text: &str, run_line: LineRunner) {
     let text = text.trim_end();
     model.stage.mistake = None;
     Rc::make_mut(&mut model.talk).take_input();
-    match paste::read(command::without_slash(text)) {
-        Ok(Paste { lines, .. }) if lines.len() <= 1 && !text.contains('\n') => {
-            run_line(model, lines.first().map_or("", |line| &line.text));
-        }
-        Ok(paste) => match check_syntax(&model.frame.cluster, &paste.lines) {
-            Ok(()) => run_lines(model, text, &paste, run_line),
-            Err(problem) => refuse(model, text, problem),
-        },
-        Err(problem) => refuse(model, text, problem),
+    let paste = paste::read_all(command::without_slash(text));
+    let answers = paste.answers;
+    let is_one_line = paste.lines.len() + paste.problems.len() <= 1 && !text.contains('\n');
+    if is_one_line && paste.problems.is_empty() && !paste.lines.iter().any(plan::is_greeting) {
+        run_line(model, paste.lines.first().map_or("", |line| &line.text));
+        return;
+    }
+    let plan = Plan::of(model, text, paste);
+    match &plan.problems[..] {
+        [] => run_lines(model, text, &plan.lines, answers, run_line),
+        [problem] if is_one_line => keep(model, text.into(), problem.clone().into()),
+        _ => refuse_plan(model, text, plan),
     }
 }
 
-/// Checks that every line parses.
-fn check_syntax(cluster: &Cluster, lines: &[PastedLine]) -> Result<(), Problem> {
-    for PastedLine { number, text } in lines {
-        let text = command::without_slash(text);
-        let mistake = match page_commands::check(text) {
-            Some(checked) => checked.err().map(|usage| Mistake::new(None, usage.into())),
-            None => parse_lines_with_cause(text).err().map(|it| mistakes::of_syntax(cluster, text, &it)),
-        };
-        if let Some(Mistake { offer, reason, .. }) = mistake {
-            return Err(Problem { number: *number, reason, offers: Vec::from_iter(offer) });
-        }
+/// Runs the lines that the stage's mistake offers in place of the text on the command line.
+pub(crate) fn run_rest(model: &mut Model, run_line: LineRunner) {
+    if let Some((_, lines)) = model.stage.mistake.take().and_then(|mistake| mistake.rest) {
+        let text = Rc::make_mut(&mut model.talk).take_input();
+        model.errands.extend([SideEffect::FillLine, SideEffect::KeepHistory]);
+        run_lines(model, &text, &lines, 0, run_line);
     }
-    Ok(())
 }
 
 /// Returns the mistake of a line that names an unknown server or client. Which ones exist depends on the lines before
@@ -67,22 +67,47 @@ fn find_unknown_name(cluster: &Cluster, text: &str) -> Option<Mistake> {
 impl From<Problem> for Mistake {
     fn from(Problem { reason, offers, .. }: Problem) -> Mistake {
         let mut offers = offers.into_iter();
-        Mistake { offer: offers.next(), alternative: offers.next(), reason }
+        Mistake { offer: offers.next(), alternative: offers.next(), reason, rest: None }
     }
 }
 
+/// Refuses a text because of one line.
 fn refuse(model: &mut Model, text: &str, problem: Problem) {
-    let number = problem.number;
-    let mistake = Mistake::from(problem);
     // An offer's button replaces the whole text, so a correction of only a part is given in words.
-    if !text.contains('\n') && !text.trim_end_matches(';').contains(';') {
-        return keep(model, text.into(), mistake);
+    let mistake = match text.contains('\n') || text.trim_end_matches(';').contains(';') {
+        true => Mistake::new(None, describe_problems(text, &[problem])),
+        false => problem.into(),
+    };
+    keep(model, text.into(), mistake);
+}
+
+/// Refuses a text because of all its wrong lines, and offers what can be run of it.
+fn refuse_plan(model: &mut Model, text: &str, plan: Plan) {
+    let reason = describe_problems(text, &plan.problems);
+    keep(model, text.into(), Mistake { rest: plan.into_offer(), ..Mistake::new(None, reason) });
+}
+
+/// Names the wrong lines of a text, and says what is wrong with the first.
+fn describe_problems(text: &str, problems: &[Problem]) -> String {
+    let rows: Vec<&str> = text.lines().collect();
+    let quote = |problem: &Problem| {
+        cut(&rows.get(problem.number - 1).unwrap_or(&"").trim().replace('`', ""), MAX_LINE_LETTERS)
+    };
+    let Some(first) = problems.first() else { return String::new() };
+    let reason = translate(&first.reason);
+    let mistake = Mistake { reason: reason.clone(), ..first.clone().into() };
+    let cause = command::describe_correction(mistake).unwrap_or(reason);
+    if problems.len() == 1 {
+        return join_sentences([
+            phrase!("paste.refused", n = first.number, line = quote(first)).to_string(),
+            cause,
+        ]);
     }
-    let line = text.lines().nth(number - 1).unwrap_or_default().trim().replace('`', "");
-    let place = phrase!("paste.refused", n = number, line = cut(&line, MAX_LINE_LETTERS)).to_string();
-    let reason = translate(&mistake.reason);
-    let cause = command::describe_correction(Mistake { reason: reason.clone(), ..mistake }).unwrap_or(reason);
-    keep(model, text.into(), Mistake::new(None, join_sentences([place, cause])));
+    let lines = Slot::list(problems.iter().map(|it| format!("{} (`{}`)", it.number, quote(it))));
+    let mut sentences = vec![phrase!("paste.refused.several", lines = lines).to_string()];
+    sentences.extend((problems.len() >= MAX_PROBLEMS).then(|| phrase!("paste.refused.more").to_string()));
+    sentences.push(phrase!("paste.cause", n = first.number, cause = cause).to_string());
+    join_sentences(sentences)
 }
 
 /// Puts a text back on the command line, and shows the mistake under it.
@@ -94,11 +119,15 @@ fn keep(model: &mut Model, text: String, mistake: Mistake) {
 
 /// Runs lines that parse. If a line names an unknown server or client, or the cluster refuses a statement, everything is
 /// taken back. If another line fails, such as an `expect`, the run stays where it failed, and that line and the rest go
-/// back on the command line.
-fn run_lines(model: &mut Model, text: &str, Paste { lines, answers }: &Paste, run_line: LineRunner) {
+/// back on the command line. `answers` is the number of lines that were skipped as a transcript's answers.
+fn run_lines(model: &mut Model, text: &str, lines: &[PlannedLine], answers: usize, run_line: LineRunner) {
     let before = model.clone();
     for (index, line) in lines.iter().enumerate() {
         Rc::make_mut(&mut model.talk).add_to_history(&line.text);
+        if let Some(note) = &line.note {
+            print_note(model, &line.text, note);
+            continue;
+        }
         let is_expected =
             lines.get(index + 1).is_some_and(|next| next.text.eq_ignore_ascii_case("expect refused"));
         let unknown_name = find_unknown_name(&model.player.checked().cluster, &line.text);
@@ -114,14 +143,23 @@ fn run_lines(model: &mut Model, text: &str, Paste { lines, answers }: &Paste, ru
         let refusal = || Mistake::new(None, model.talk.latest_error().unwrap_or_default().into());
         let Mistake { offer, reason, .. } = mistake.unwrap_or_else(refusal);
         take_back(model, before);
-        return refuse(model, text, Problem { number: line.number, reason, offers: Vec::from_iter(offer) });
+        let offers = Vec::from_iter(offer);
+        return refuse(model, text, Problem { number: line.number, reason, offers, ..Problem::default() });
     }
     if lines.len() != 1 {
         print_line(model, LineContent::Remark(phrase!("console.ran", n = lines.len()).to_string()));
     }
-    if *answers > 0 {
-        print_line(model, LineContent::Remark(phrase!("paste.skipped", n = *answers).to_string()));
+    if answers > 0 {
+        print_line(model, LineContent::Remark(phrase!("paste.skipped", n = answers).to_string()));
     }
+}
+
+/// Prints a line that isn't run, with the page's own answer.
+fn print_note(model: &mut Model, text: &str, note: &str) {
+    let number = model.talk.total_lines();
+    print_line(model, LineContent::Asked(text.into()));
+    print_line(model, LineContent::Remark(note.into()));
+    Rc::make_mut(&mut model.talk).record_command(number, None);
 }
 
 fn is_statement(text: &str) -> bool {
@@ -137,7 +175,7 @@ fn take_back(model: &mut Model, before: Model) {
 }
 
 /// Reports that the first of the lines that are `left` has failed, in a text of `all` lines.
-fn stop(model: &mut Model, left: &[PastedLine], all: usize) {
+fn stop(model: &mut Model, left: &[PlannedLine], all: usize) {
     let rest = match left.len() - 1 {
         0 => phrase!("console.stopped.last"),
         1 => phrase!("console.stopped.one"),

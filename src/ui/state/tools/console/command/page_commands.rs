@@ -12,8 +12,8 @@ use crate::ui::state::commands::statements;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::console::line::LineContent;
 use crate::ui::state::model::time::playback::Pause;
-use crate::ui::state::run::action_list;
 use crate::ui::state::run::branches::{self, BranchMsg};
+use crate::ui::state::run::rewiring;
 use crate::ui::state::time::places::{self, Destination};
 use crate::ui::state::time::playhead::Playhead;
 use crate::ui::state::tools::console::command::print_line;
@@ -78,7 +78,7 @@ pub(crate) fn check(text: &str) -> Option<Result<(), &'static str>> {
 fn isolate(model: &mut Model, text: &str, name: &str) -> Option<bool> {
     let Some(Selection::Server(id)) = parse_selection(model, name) else { return None };
     print_line(model, LineContent::Asked(text.into()));
-    for statement in action_list::cut_off(&model.frame.cluster, id) {
+    for statement in rewiring::split_off(&model.frame.cluster, &[id]) {
         statements::apply_from_ui(model, statement);
     }
     Some(true)
@@ -180,6 +180,7 @@ pub(crate) const PAGE_HELP: &str = "On this page
   isolate S1  Cuts a server off from all others, which is a partition.
   undo, redo  Take back what was done last, and do it again.
   play, pause  Let time run, or stand.
+  SET x 1  A typed write is sent once, to the leader. After `c1:`, that client repeats it until it has an answer.
   Tab  Completes a word; where there are several, the arrows choose, and Tab or Enter takes one.
   ↑ ↓  Bring back what was typed, in earlier visits too.
   Ctrl R  Searches what was typed.

@@ -1,0 +1,92 @@
+//! What happens to the lines that tutorials of Redis and etcd begin with, and to their examples of expiry.
+
+use super::commands::{paste, paused_cluster};
+use super::stage::{enter, press_offer, replies};
+use super::*;
+use crate::ui::state::model::stage::StageMsg;
+
+/// Returns the requests that were sent, after time has passed for all of them.
+fn list_requests(model: &mut Model) -> Vec<String> {
+    enter(model, "run 400ms");
+    let command = |act: &crate::recording::Timed| match &act.statement {
+        Statement::Ask { operation, .. } => Some(operation.command.to_string()),
+        _ => None,
+    };
+    model.player.recording().acts.iter().filter_map(command).collect()
+}
+
+/// Presses the button that a refused paste offers, and returns its label.
+fn run_rest(model: &mut Model) -> String {
+    let (label, _) = model.stage.mistake.clone().unwrap().rest.unwrap();
+    update(model, Msg::Stage(StageMsg::RunRest));
+    assert_eq!((&*model.talk.input, &model.stage.mistake), ("", &None));
+    label
+}
+
+#[test]
+fn opening_lines_are_answered_or_skipped() {
+    let mut model = paused_cluster(3, true);
+    let prompt = "127.0.0.1:6379>";
+    let lines = [
+        format!("{prompt} PING\nPONG\n{prompt} SELECT 0\nOK\n{prompt} FLUSHDB\nOK"),
+        format!("{prompt} SET town Oslo\nOK"),
+    ];
+    paste(&mut model, &[&lines[0], &lines[1], "$ etcdctl member list", "8e9e05c5, started, default"]);
+    assert_eq!(list_requests(&mut model), ["SET town Oslo"]);
+    assert_eq!(console_lines(&model).iter().filter(|line| line.contains("Skipped:")).count(), 3);
+    enter(&mut model, "ECHO \"hello there\"");
+    assert_eq!(replies(&model)[0], "ECHO \"hello there\" → hello there (answered by the page)");
+}
+
+#[test]
+fn a_line_that_deletes_many_keys_offers_the_del_of_those_keys() {
+    let mut model = paused_cluster(3, true);
+    paste(&mut model, &["SET /app/a 1", "SET other 1", "run 100ms", "SET /app/b 1", "SET \"/app/c d\" 1"]);
+    for (line, offer) in [
+        ("etcdctl del --prefix /app/", "DEL /app/a /app/b \"/app/c d\""),
+        ("FLUSHDB", "DEL /app/a /app/b \"/app/c d\" other"),
+    ] {
+        enter(&mut model, line);
+        assert_eq!(model.stage.mistake.clone().unwrap().offer.as_deref(), Some(offer));
+    }
+    paste(&mut model, &["SET n 1", "del n --prefix", "SET next 1"]);
+    assert_eq!(run_rest(&mut model), "Run it with DEL");
+    assert_eq!(list_requests(&mut model)[4..], ["SET n 1", "DEL n", "SET next 1"]);
+}
+
+#[test]
+fn all_unknown_lines_are_named_and_the_rest_is_offered() {
+    let mut model = paused_cluster(3, true);
+    paste(&mut model, &["SET a 1", "HINCRBY h f 1", "GET a => \"1\"", "redis-cli LLEN q", "redis-cli GET a"]);
+    let reason = model.stage.mistake.clone().unwrap().reason;
+    let names = "lines 2 (`HINCRBY h f 1`), 3 (`GET a => \"1\"`) and 4 (`redis-cli LLEN q`). Line 2:";
+    assert!(reason.contains(names), "{reason}");
+    assert_eq!(statements(&model), ["timeout S1"]);
+    assert_eq!(run_rest(&mut model), "Run the rest");
+    assert_eq!(list_requests(&mut model), ["SET a 1", "GET a"]);
+    paste(&mut model, &["SET b 1", "SET c 'open", "SET d 1"]);
+    assert_eq!(model.stage.mistake.clone().unwrap().rest, None, "the quote may have swallowed lines");
+}
+
+#[test]
+fn an_answer_that_the_logs_time_has_affected_says_so_and_offers_a_write() {
+    let mut model = paused_cluster(3, true);
+    paste(&mut model, &["SET lock me EX 2", "SET lease me EX 60", "SET name Ada", "run 3s"]);
+    let overdue = "Time is up for lock, but the log's time moves only with a write. [Write, then read again]";
+    for (read, answer) in [
+        ("GET name", "Ada".into()),
+        ("GET lease", "me".into()),
+        ("KEYS n", "\"name\"".into()),
+        ("KEYS lo", format!("\"lock\" {overdue}")),
+        ("EXISTS lock", format!("1 {overdue}")),
+    ] {
+        paste(&mut model, &[read, "run 100ms"]);
+        assert_eq!(replies(&model)[0], format!("{read} → {answer}"));
+    }
+    let mut asked_again = super::commands::copy(&model);
+    press_offer(&mut asked_again, "Write, then read again");
+    enter(&mut asked_again, "run 200ms");
+    assert_eq!(replies(&asked_again)[0], "EXISTS lock → 0");
+    paste(&mut model, &["TTL lease", "run 100ms"]);
+    assert!(replies(&model)[0].contains("Less is really left"), "{:?}", replies(&model));
+}

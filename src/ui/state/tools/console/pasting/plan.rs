@@ -1,0 +1,125 @@
+//! Decides what becomes of each line of a paste before any is run: it is run, answered by the page, or wrong.
+
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+use crate::script::Line;
+use crate::script::parse::{parse_line, parse_lines_with_cause};
+use crate::script::paste::{MAX_PROBLEMS, Paste, PastedLine, Problem, greetings};
+use crate::sim::cluster::Cluster;
+use crate::sim::statement::Statement;
+use crate::store::{Bytes, Command};
+use crate::ui::state::model::Model;
+use crate::ui::state::model::stage::{Mistake, PlannedLine};
+use crate::ui::state::tools::console::command::{self, page_commands};
+use crate::ui::state::tools::console::mistakes;
+use crate::words::language::phrase;
+
+/// The lines of a paste, each list in the order of the text.
+pub(super) struct Plan {
+    pub lines: Vec<PlannedLine>,
+    pub problems: Vec<Problem>,
+}
+
+impl Plan {
+    /// Checks that the lines of `text` parse, and finds a `DEL` for each line that deletes keys by their prefix.
+    pub fn of(model: &Model, text: &str, Paste { lines, problems, .. }: Paste) -> Plan {
+        let mut plan = Plan { lines: Vec::new(), problems: Vec::new() };
+        for line in lines {
+            let note = greetings::answer(&line.text).map(|answer| answer.to_string());
+            match check_syntax(&model.frame.cluster, &line) {
+                Err(problem) if note.is_none() => plan.problems.push(problem),
+                Ok(()) | Err(_) => {
+                    plan.lines.push(PlannedLine { number: line.number, text: line.text, note })
+                }
+            }
+            if plan.problems.len() >= MAX_PROBLEMS {
+                break;
+            }
+        }
+        let is_complete = problems.len() < MAX_PROBLEMS;
+        for mut problem in problems {
+            let prefix = problem.deleted_prefix.as_ref().filter(|_| is_complete);
+            match prefix.and_then(|prefix| plan.list_keys(model, prefix, problem.number)) {
+                Some(keys) if keys.is_empty() => {
+                    let row = text.lines().nth(problem.number - 1).unwrap_or_default();
+                    let note = Some(phrase!("paste.skipped.flush").to_string());
+                    plan.lines.push(PlannedLine { number: problem.number, text: row.trim().into(), note });
+                    continue;
+                }
+                Some(keys) => problem.offers = vec![Command::Del { keys }.to_string()],
+                None => {}
+            }
+            plan.problems.push(problem);
+        }
+        plan.lines.sort_by_key(|line| line.number);
+        plan.problems.sort_by_key(|problem| problem.number);
+        plan
+    }
+
+    /// Returns the keys with this prefix that may exist when the line with this number runs. Returns `None` if no running
+    /// server has the latest data.
+    fn list_keys(&self, model: &Model, prefix: &[u8], number: usize) -> Option<Vec<Bytes>> {
+        let cluster = &model.frame.cluster;
+        let stores = cluster.machines.values().filter_map(|machine| Some(&machine.host.as_ref()?.store));
+        let store =
+            stores.max_by_key(|it| it.applied()).filter(|it| it.applied() >= cluster.highest_applied().0)?;
+        let mut keys: BTreeSet<Bytes> =
+            store.stored_with_prefix(prefix).map(|(key, _)| key.to_vec()).collect();
+        let mut add_written = |command: &Command| {
+            let written =
+                command.keys().into_iter().filter(|key| !command.reads_only() && key.starts_with(prefix));
+            keys.extend(written.cloned());
+        };
+        for client in cluster.clients.values() {
+            client.open.iter().for_each(|call| add_written(&call.operation.command));
+        }
+        let earlier = self.lines.iter().filter(|line| line.number <= number);
+        let earlier = earlier.filter_map(|line| match parse_line(&line.text) {
+            Ok(Some(Line::Act(statement))) => Some(statement),
+            _ => None,
+        });
+        for statement in model.stage.queue.iter().cloned().chain(earlier) {
+            if let Statement::Ask { operation, .. } = statement {
+                add_written(&operation.command);
+            }
+        }
+        Some(keys.into_iter().collect())
+    }
+
+    /// Returns the label and the lines of the button that runs what can be run; `None` if that is nothing, or if the text
+    /// wasn't read to its end.
+    pub fn into_offer(self) -> Option<(String, Rc<[PlannedLine]>)> {
+        let Plan { mut lines, problems } = self;
+        if problems.len() >= MAX_PROBLEMS || problems.iter().any(|problem| problem.has_no_end) {
+            return None;
+        }
+        let replace = |problem: &Problem| {
+            let text = problem.offers.first().filter(|_| problem.deleted_prefix.is_some())?.clone();
+            Some(PlannedLine { number: problem.number, text, note: None })
+        };
+        let label = match problems.iter().map(replace).collect::<Option<Vec<_>>>() {
+            Some(deletions) => {
+                lines.extend(deletions);
+                lines.sort_by_key(|line| line.number);
+                phrase!("paste.run_with_del")
+            }
+            None => phrase!("paste.run_rest"),
+        };
+        lines.iter().any(|line| line.note.is_none()).then(|| (label.to_string(), lines.into()))
+    }
+}
+
+pub(super) fn is_greeting(line: &PastedLine) -> bool {
+    greetings::answer(&line.text).is_some()
+}
+
+fn check_syntax(cluster: &Cluster, PastedLine { number, text }: &PastedLine) -> Result<(), Problem> {
+    let text = command::without_slash(text);
+    let mistake = match page_commands::check(text) {
+        Some(checked) => checked.err().map(|usage| Mistake::new(None, usage.into())),
+        None => parse_lines_with_cause(text).err().map(|it| mistakes::of_syntax(cluster, text, &it)),
+    };
+    let Some(Mistake { offer, reason, .. }) = mistake else { return Ok(()) };
+    Err(Problem { number: *number, reason, offers: Vec::from_iter(offer), ..Problem::default() })
+}
