@@ -9,6 +9,7 @@ use yew::prelude::*;
 use crate::raft::{ServerId, Time};
 use crate::sim::event::EventId;
 use crate::sim::statement::{ClientId, Ends, Party};
+use crate::store::Bytes;
 use crate::ui::draw::geometry::layout::card_size;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::{Plan, Point, Scale, ServerPosition, TAG_SIZE, TIMER_RADIUS};
@@ -139,6 +140,9 @@ pub struct ClientsProps {
     /// Whether the stage uses everyday words.
     #[prop_or_default]
     pub plain: bool,
+    /// Has no effect; a key is shown whole, or not at all.
+    #[prop_or_default]
+    pub keys: Vec<Bytes>,
     /// Each client's answer in a few characters, for a card that has room for no more.
     #[prop_or_default]
     pub answers: Vec<String>,

@@ -8,7 +8,8 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-pub use crate::ui::view::ring::losses::{Losses, LossesProps};
+pub use crate::store::Bytes;
+use crate::ui::view::ring::losses::{Losses, LossesProps};
 
 use crate::raft::{Micros, Time};
 use crate::sim::packet::MessageId;
@@ -58,6 +59,9 @@ pub struct FlightsProps {
     /// The words that the log has for changes of members.
     #[prop_or_default]
     pub labels: Vec<EntryLabel>,
+    /// Has no effect; a key is shown whole, or not at all.
+    #[prop_or_default]
+    pub keys: Vec<Bytes>,
     /// The box of each message that is drawn in full, while the picture stands still; empty while it moves.
     #[prop_or_default]
     pub resting_places: Vec<Rect>,

@@ -10,6 +10,7 @@ use yew::prelude::*;
 use crate::raft::{Micros, ServerId, Time};
 use crate::sim::event::EventId;
 use crate::sim::statement::ClientId;
+use crate::store::Bytes;
 use crate::ui::base::selection::Selection;
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::resting::Room;
@@ -95,6 +96,9 @@ pub struct Props {
     /// The words that the log has for changes of members.
     #[prop_or_default]
     pub labels: Vec<EntryLabel>,
+    /// Has no effect; a key is shown whole, or not at all.
+    #[prop_or_default]
+    pub keys: Vec<Bytes>,
     /// Each client's answer in a few characters, for a card that has room for no more.
     #[prop_or_default]
     pub answers: Vec<String>,
@@ -179,6 +183,7 @@ fn arrange_messages(props: &Props) -> (FlightsProps, Option<Vec<Rect>>) {
         timers: scene.timers.iter().filter(|mark| props.blink > Micros(0) && mark.runs).copied().collect(),
         plain: props.wording.plain,
         labels: props.labels.clone(),
+        keys: Vec::new(),
         resting_places: Vec::new(),
     };
     // While the clock is off, a script plays without time passing, so its messages wait at their senders.
