@@ -154,8 +154,8 @@ fn walls(floors: &[Vec<Point>], labels: &[Rect], size: Size, scale: Scale) -> Ve
     }
 }
 
-/// Returns whether a point is within the shaded area around the servers at `corners`, which may be in any order.
-pub(crate) fn is_on_floor(point: Point, corners: &[Point], scale: Scale) -> bool {
+/// Returns whether a point is at most `margin` away from the convex polygon with these `corners`, in any order.
+pub(crate) fn is_on_floor(point: Point, corners: &[Point], margin: f64) -> bool {
     let lines = || corners.iter().flat_map(|from| corners.iter().map(|to| Wall { from: *from, to: *to }));
     let turn = |line: Wall, at: Point| {
         (line.to.x - line.from.x) * (at.y - line.from.y) - (line.to.y - line.from.y) * (at.x - line.from.x)
@@ -163,8 +163,7 @@ pub(crate) fn is_on_floor(point: Point, corners: &[Point], scale: Scale) -> bool
     // A line is an edge if no corner is to its left. A point is outside if it is to the left of any edge.
     let is_beyond =
         |line: Wall| turn(line, point) < 0.0 && corners.iter().all(|corner| turn(line, *corner) >= 0.0);
-    lines().any(|line| line.distance(point) <= scale.floor_radius())
-        || corners.len() > 2 && !lines().any(is_beyond)
+    lines().any(|line| line.distance(point) <= margin) || corners.len() > 2 && !lines().any(is_beyond)
 }
 
 /// Returns the mean of some points.

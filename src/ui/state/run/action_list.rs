@@ -108,7 +108,9 @@ pub(crate) fn of_server(cluster: &Cluster, id: ServerId) -> Vec<ListedAction> {
         pause(id, machine).with_key(UserAction::PauseOrResume).enabled_if(is_up).main_if(is_member),
         connection(cluster, id).with_key(UserAction::Isolate).main_if(is_up && is_member),
         lead.with_key(UserAction::MakeLeader).enabled_if(may_lead),
-        membership(id, is_member).enabled_if(cluster.machines.len() > 1 && (is_member || is_up)),
+        membership(id, is_member, is_up).enabled_if(
+            cluster.machines.len() > 1 && (is_member || is_up || !machine.disk.wiped && !cluster.is_replay()),
+        ),
         one_way(cluster, incoming, phrase!("inspector.cant_hear"), phrase!("menu.hear_again"))
             .with_hint(phrase!("inspector.drop_all")),
         one_way(cluster, outgoing, phrase!("inspector.cant_send"), phrase!("menu.send_again"))
@@ -156,14 +158,15 @@ fn pause(id: ServerId, machine: &Machine) -> ListedAction {
     ListedAction::new(symbol, label, [statement]).with_hint(phrase!("inspector.freeze_process"))
 }
 
-fn membership(server: ServerId, is_member: bool) -> ListedAction {
+fn membership(server: ServerId, is_member: bool, is_up: bool) -> ListedAction {
     let (remove, add) =
         (Statement::Remove { server, at: None }, Statement::Add { server, learner: false, at: None });
     match is_member {
         true => ListedAction::new(Symbol::Remove, phrase!("menu.remove"), [remove])
             .with_hint(phrase!("inspector.remove_from"))
             .with_key(UserAction::Remove),
-        false => ListedAction::new(Symbol::Heal, phrase!("menu.add"), [add]),
+        false if is_up => ListedAction::new(Symbol::Heal, phrase!("menu.add"), [add]),
+        false => ListedAction::new(Symbol::Heal, phrase!("menu.add"), [add, Statement::Start(server)]),
     }
 }
 

@@ -140,6 +140,9 @@ fn a_removed_server_that_returns_joins_no_two_sides() {
     let mut model = after(4, removed);
     press_menu(&mut model, 4, "Switch on");
     assert_eq!(list_sides(&model), [vec![1, 2, 4], vec![3]]);
-    let model = after(4, "remove S4; run 200ms; partition S1 S2 | S3; add S4");
+    let mut model = after(4, "remove S4; run 200ms; partition S1 S2 | S3");
+    press_menu(&mut model, 4, "Add again");
+    enter(&mut model, "run 140ms");
     assert_eq!(list_sides(&model), [vec![1, 2, 4], vec![3]]);
+    assert!(facts::configuration(&model.frame.cluster).unwrap().is_voter(ServerId(4)));
 }

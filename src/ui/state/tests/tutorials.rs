@@ -52,6 +52,10 @@ fn a_line_that_deletes_many_keys_offers_the_del_of_those_keys() {
     paste(&mut model, &["SET n 1", "del n --prefix", "SET next 1"]);
     assert_eq!(run_rest(&mut model), "Run it with DEL");
     assert_eq!(list_requests(&mut model)[4..], ["SET n 1", "DEL n", "SET next 1"]);
+    paste(&mut model, &["LPUSH jobs a", "del n --prefix"]);
+    assert!(model.stage.mistake.clone().unwrap().reason.contains("Line 2: Did you mean `DEL next`?"));
+    assert_eq!(run_rest(&mut model), "Run the rest, with DEL");
+    assert_eq!(list_requests(&mut model)[7..], ["DEL next"]);
 }
 
 #[test]

@@ -214,7 +214,7 @@ impl Drag {
         if onto.is_none() && home.distance(self.at()) <= MIN_ISOLATING_DRAG.max(reach) {
             return None;
         }
-        let side = stroke::find_side_at(self.at(), plan, &scene.links).unwrap_or_default();
+        let side = stroke::find_side_at(id, self.at(), plan, &scene.links).unwrap_or_default();
         if onto.is_none() && side.contains(&id) {
             return None;
         }

@@ -88,8 +88,14 @@ pub fn groups(plan: &Plan, links: &[LinkMark]) -> Vec<Vec<ServerId>> {
     groups
 }
 
-/// Returns the side of a split whose outline encloses a point; `None` if no outline does, or if there is no split.
-pub(super) fn find_side_at(point: Point, plan: &Plan, links: &[LinkMark]) -> Option<Vec<ServerId>> {
+/// Returns the side of a split into whose outline the `dragged` server is dropped at `point`; `None` if there is no such
+/// side. Another side's outline also takes a server whose disc only overlaps it.
+pub(super) fn find_side_at(
+    dragged: ServerId,
+    point: Point,
+    plan: &Plan,
+    links: &[LinkMark],
+) -> Option<Vec<ServerId>> {
     let (mut members, mut joined) = (BTreeSet::new(), BTreeSet::new());
     for link in links {
         if let (Party::Server(a), Party::Server(b)) = link.ends {
@@ -100,9 +106,11 @@ pub(super) fn find_side_at(point: Point, plan: &Plan, links: &[LinkMark]) -> Opt
     let sides = connected_components(members.into_iter().collect(), &joined);
     let encloses = |side: &&Vec<ServerId>| {
         let corners: Vec<Point> = side.iter().filter_map(|id| plan.at((*id).into())).collect();
-        is_on_floor(point, &corners, plan.scale)
+        let overlap = if side.contains(&dragged) { 0.0 } else { plan.scale.radius };
+        is_on_floor(point, &corners, plan.scale.floor_radius() + overlap)
     };
-    sides.iter().find(encloses).filter(|_| sides.len() > 1).cloned()
+    let mut own_first = sides.iter().filter(|side| side.contains(&dragged)).chain(&sides);
+    own_first.find(encloses).filter(|_| sides.len() > 1).cloned()
 }
 
 /// Returns the connected components.

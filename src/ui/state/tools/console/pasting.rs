@@ -87,26 +87,30 @@ fn refuse_plan(model: &mut Model, text: &str, plan: Plan) {
     keep(model, text.into(), Mistake { rest: plan.into_offer(), ..Mistake::new(None, reason) });
 }
 
-/// Names the wrong lines of a text, and says what is wrong with the first.
+/// Names the wrong lines of a text, and says what is wrong with the first, and with each that a `DEL` could replace.
 fn describe_problems(text: &str, problems: &[Problem]) -> String {
     let rows: Vec<&str> = text.lines().collect();
     let quote = |problem: &Problem| {
         cut(&rows.get(problem.number - 1).unwrap_or(&"").trim().replace('`', ""), MAX_LINE_LETTERS)
     };
-    let Some(first) = problems.first() else { return String::new() };
-    let reason = translate(&first.reason);
-    let mistake = Mistake { reason: reason.clone(), ..first.clone().into() };
-    let cause = command::describe_correction(mistake).unwrap_or(reason);
-    if problems.len() == 1 {
-        return join_sentences([
-            phrase!("paste.refused", n = first.number, line = quote(first)).to_string(),
-            cause,
-        ]);
+    let describe_cause = |problem: &Problem| {
+        let reason = translate(&problem.reason);
+        command::describe_correction(Mistake { reason: reason.clone(), ..problem.clone().into() })
+            .unwrap_or(reason)
+    };
+    if let [only] = problems {
+        let place = phrase!("paste.refused", n = only.number, line = quote(only)).to_string();
+        return join_sentences([place, describe_cause(only)]);
     }
     let lines = Slot::list(problems.iter().map(|it| format!("{} (`{}`)", it.number, quote(it))));
     let mut sentences = vec![phrase!("paste.refused.several", lines = lines).to_string()];
     sentences.extend((problems.len() >= MAX_PROBLEMS).then(|| phrase!("paste.refused.more").to_string()));
-    sentences.push(phrase!("paste.cause", n = first.number, cause = cause).to_string());
+    // The parser's messages have no full stop, so the first problem's cause comes last.
+    let deletions = problems.iter().skip(1).filter(|problem| problem.deleted_prefix.is_some());
+    for problem in deletions.chain(problems.first()) {
+        sentences
+            .push(phrase!("paste.cause", n = problem.number, cause = describe_cause(problem)).to_string());
+    }
     join_sentences(sentences)
 }
 

@@ -98,14 +98,14 @@ impl Plan {
             let text = problem.offers.first().filter(|_| problem.deleted_prefix.is_some())?.clone();
             Some(PlannedLine { number: problem.number, text, note: None })
         };
-        let label = match problems.iter().map(replace).collect::<Option<Vec<_>>>() {
-            Some(deletions) => {
-                lines.extend(deletions);
-                lines.sort_by_key(|line| line.number);
-                phrase!("paste.run_with_del")
-            }
-            None => phrase!("paste.run_rest"),
+        let deletions: Vec<PlannedLine> = problems.iter().filter_map(replace).collect();
+        let label = match deletions.len() {
+            0 => phrase!("paste.run_rest"),
+            count if count == problems.len() => phrase!("paste.run_with_del"),
+            _ => phrase!("paste.run_rest_with_del"),
         };
+        lines.extend(deletions);
+        lines.sort_by_key(|line| line.number);
         lines.iter().any(|line| line.note.is_none()).then(|| (label.to_string(), lines.into()))
     }
 }
