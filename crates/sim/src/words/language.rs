@@ -34,6 +34,7 @@ const RETIRED_PHRASES: &[&str] = &[
     "log.newer",
     "log.older",
     "lesson.come_back",
+    "menu.clear",
     "ask.wrong",
     "decide.wrong",
     "message.turning_point",
