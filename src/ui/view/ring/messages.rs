@@ -8,12 +8,12 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-pub use crate::store::Bytes;
-use crate::ui::view::ring::losses::{Losses, LossesProps};
+pub use crate::ui::view::ring::losses::{Losses, LossesProps};
 
 use crate::raft::{Micros, Time};
 use crate::sim::packet::MessageId;
 use crate::sim::statement::Party;
+use crate::store::Bytes;
 use crate::ui::draw::geometry::flight::{Flight, sidestep};
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::resting::{MAX_RESTING, Room, Traveller};
