@@ -3,6 +3,7 @@
 const [place, title, done] = arguments;
 const MAX_FRAMES = 10, MAX_PRESSES = 20;
 const has = selector => !!document.querySelector(selector);
+const readName = () => document.querySelector('.place')?.textContent.replace(/\d+ \/ \d+/, '');
 const nextFrame = () => new Promise(resolve => requestAnimationFrame(() => setTimeout(resolve)));
 
 const found = new Set();
@@ -29,14 +30,16 @@ async function pressWhile(goesOn) {
 }
 
 async function visit() {
-    const before = document.querySelector('.place')?.textContent;
+    // A scenario plays on between two drawings, so a press may arrive at its end and open the next one.
+    const before = readName(), isOpenAlready = location.hash === place;
     location.hash = place;
     const isOpen = () => title ? document.querySelector('.lesson-text h2')?.textContent === title && !has('.loading')
-        : has('.tells-notes') && document.querySelector('.place').textContent !== before;
+        : has('.tells-notes') && (isOpenAlready || readName() !== before);
     do await nextFrame(); while (!isOpen());
     await look();
     const hasMoreNotes = () => new Set(document.querySelector('.place b').textContent.match(/\d+/g)).size > 1;
-    if (!title) return pressWhile(hasMoreNotes);
+    const name = readName();
+    if (!title) return pressWhile(() => readName() === name && hasMoreNotes());
     await pressWhile(() => has('[data-playing]'));
     await pressWhile(() => document.querySelector('.onward').textContent === 'Read on');
     if (has('.exercise')) await pressAndLook();
