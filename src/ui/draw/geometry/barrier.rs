@@ -62,7 +62,7 @@ impl Barrier {
             (false, true) => (ends.1, ends.0),
         };
         let (lane, scale) = (plan.lane(from, to)?, plan.scale.k.max(0.7));
-        // If the other direction works, the piece stands beside the link.
+        // If the other direction works, the piece is drawn beside the link.
         let aside = if cut.0 == cut.1 { 0.0 } else { BLOCKED_OFFSET };
         let piece = |share: f64, half: f64| {
             let half = if aside > 0.0 { half.min(aside - CLEARANCE) } else { half };
