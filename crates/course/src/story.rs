@@ -61,8 +61,12 @@ pub use action::idle_client;
 pub use action::{Action, Offer, offer, offers};
 #[doc(hidden)] // internal
 pub use action::{describe_side, redirect_write, write_after};
+#[doc(hidden)] // internal
+pub use insight::explain_trouble;
 pub use insight::{Insight, Reason, insight, reason};
 pub use narration::{Narration, narrate, narrate_run};
+#[doc(hidden)] // internal
+pub use narration::{describe_modified, narrate_after_harm};
 pub use next::{Step, Suggestion, TriedActions, next};
 #[doc(hidden)] // internal
 pub use outsiders::{describe_outsider, outsider_label};

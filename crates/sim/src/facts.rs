@@ -8,7 +8,7 @@
 //! | What has this watch received? | [`WatchProgress`] |
 //! | Is this entry saved, and who has it? | [`SavedEntries`], [`Replication`] |
 //! | Has this server applied it? Can it still be saved? | [`has_applied`], [`is_overruled`] |
-//! | Was a saved entry lost? | [`lost_entries`] |
+//! | Was a saved entry lost? | [`lost_entries`], [`find_rival_commits`] |
 //! | Has this server sent it yet? | [`Sending`], [`is_announcing_commit`], [`is_sending_log`] |
 //! | What became of this change of members, or handover? | [`ChangeState`] |
 //! | Could the leader save this change? What holds it up? | [`can_save_change`], [`ChangeObstacle`] |

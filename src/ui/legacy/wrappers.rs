@@ -141,7 +141,11 @@ fn dialog_content(open: Dialog, props: &DialogsProps) -> Html {
         ),
         Dialog::Why => (
             phrase!("stage.why"),
-            props.reason.iter().map(|it| why::short_answer(it, cluster, send)).collect(),
+            props
+                .reason
+                .iter()
+                .map(|it| why::short_answer(why::reason_view(it, cluster, send), send))
+                .collect(),
         ),
         Dialog::Runs => (phrase!("library.runs"), runs::view(&props.runs, send)),
         Dialog::NewRun => (phrase!("top.new_run"), html! { <new_run::NewRun send={send.clone()} /> }),

@@ -9,7 +9,9 @@ use crate::ui::base::moment::Moment;
 use crate::ui::page::App;
 use crate::ui::state::activities::lesson;
 use crate::ui::state::activities::lesson::{AnswerState, LessonMsg, answers};
-use crate::ui::state::first_screen::guide::second_line::{self, ShownLine};
+use crate::ui::state::first_screen::guide::alarm::{self, Alarm};
+use crate::ui::state::first_screen::guide::invitation::Invitation;
+use crate::ui::state::first_screen::guide::second_line::ShownLine;
 use crate::ui::state::first_screen::stops::offer_comparison;
 use crate::ui::state::first_screen::{guide, stage};
 use crate::ui::state::model::layout::{Host, Narrator, Picture, Tool};
@@ -35,7 +37,6 @@ const ROW_CLASSES: [&str; 5] = ["rows-3", "rows-4", "rows-5", "rows-6", "rows-7"
 pub(super) struct Story {
     headline: AttrValue,
     is_troubled: bool,
-    is_your_turn: bool,
     pub(super) line: ShownLine,
     status: Html,
     action_buttons: Html,
@@ -66,7 +67,7 @@ impl App {
         let is_lesson = layout.narrator == Some(Narrator::Lesson);
         let told = &model.reading.told;
         let is_refusal = told.at.is_some() && told.event.is_none();
-        let is_broken = second_line::has_alarm(model);
+        let is_broken = matches!(Alarm::of(model), Alarm::Since(_));
         let awaits_play = !model.learning.is_asking() && guide::awaits_play(model);
         let is_story = layout.narrator == Some(Narrator::Notes);
         let is_slide = is_lesson && model.screen.present;
@@ -117,7 +118,7 @@ impl App {
         let model = &self.model;
         html! {
             <>
-                if let Some(tool) = model.layout().tool { { view::tool::view(tool, model, &self.send) } }
+                if let Some(tool) = model.layout().tool { { view::tool::view(tool, model, &self.outer_regions.story.line.explanations, &self.send) } }
                 { notice::view(model.notice.as_ref(), None, &self.send) }
             </>
         }
@@ -139,11 +140,12 @@ impl App {
     /// Draws the line under the headline, the action buttons and the guide.
     pub(super) fn story(&self) -> Story {
         let (model, send, frame) = (&self.model, &self.send, &self.model.frame);
-        let telling = story::narrate_run(&frame.cluster, &frame.violations, model.player.events());
+        let telling = alarm::narrate(model);
         let narrator = model.layout().narrator;
-        let (next, card) = guide::advise(model).map_or((None, None), |(next, card)| (Some(next), card));
-        let wanted = second_line::choose(model, &telling, card.as_ref());
-        let line = self.outer_regions.story.line.update(model, wanted, card.as_ref());
+        let (next, mut card) = guide::advise(model).map_or((None, None), |(next, card)| (Some(next), card));
+        let mut line = self.outer_regions.story.line.clone();
+        line.update(model, &telling, card.as_ref());
+        card.iter_mut().for_each(|card| card.is_your_turn &= line.invitation == Invitation::Shown(0));
         // The tour goes on only when the line about this moment is there to be read.
         let is_reading = line.is_overtaken && model.playback.playing;
         let next =
@@ -156,20 +158,12 @@ impl App {
             .then(|| story::offer(&frame.cluster, Action::Crash));
         let action_buttons = html! { <ActionButtons {offers} {crash} {side} {next} seat={Seat::of(model)} send={send.clone()} /> };
         Story {
-            status: view::second_line::view(model, &line.line, &telling, card.as_ref(), send),
+            status: view::second_line::view(model, &line, &telling, card.as_ref(), send),
             line,
             guide: view::guide::view(model, &action_buttons, send),
             action_buttons: if has_own_buttons { Html::default() } else { action_buttons },
-            is_your_turn: card.as_ref().is_some_and(|card| card.is_your_turn),
             is_troubled: !telling.is_healthy,
-            headline: if model.learning.is_asking() {
-                phrase!("story.question").to_string().into()
-            } else if is_modified(&frame.cluster) && !frame.cluster.has_lost_committed_entry() {
-                // Every other headline assumes that all of Raft's rules are on.
-                telling.verdict.into()
-            } else {
-                telling.headline.into()
-            },
+            headline: guide::write_headline(model, &telling).into(),
         }
     }
 
@@ -200,7 +194,10 @@ impl App {
             omits_idle_clients: stage::is_free_play(model)
                 && !model.guide.has_only_auto_write
                 && !model.playback.is_scenario,
-            has_hints: story.is_your_turn && !model.has_menu() && self.ring.tallies.ballots.is_empty(),
+            omits_waiting_clients: false,
+            has_hints: story.line.invitation == Invitation::Shown(0)
+                && !model.has_menu()
+                && self.ring.tallies.ballots.is_empty(),
             filling: stage::filling_servers(model),
             readings: model.learning.link.as_ref().map(|_| view::lesson::readings::list(model).into()),
         };

@@ -37,6 +37,7 @@ pub(crate) mod runs;
 mod scenarios;
 pub(crate) mod script_runner;
 pub(crate) mod searching;
+mod sitting;
 pub(crate) mod specimens;
 mod stage;
 mod story;

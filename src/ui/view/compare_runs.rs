@@ -28,7 +28,7 @@ use crate::ui::state::run::compare_runs::{CompareMsg, HISTORY_SIZE, RunCompariso
 use crate::ui::view::button::{button, send_on_click};
 use crate::ui::view::console::sentence;
 use crate::ui::view::logs::{self, LogsForPurpose};
-use crate::ui::view::ring::Ring;
+use crate::ui::view::ring::{FreePlay, Ring};
 use crate::ui::view::transport::reels::Clock;
 use crate::words::language::current::has_paper_words;
 use crate::words::language::{phrase, translate};
@@ -128,7 +128,9 @@ fn ring_and_logs(beside: &RunComparison, side: usize, send: &Callback<Msg>) -> H
     html! {
         <>
             <div class="cluster">
-                <Ring frame={frame.clone()} now={player.now()} {selection} {select} {say} present=true {plain} {playing} {tallies} />
+                <ContextProvider<FreePlay> context={FreePlay { omits_waiting_clients: true, ..FreePlay::default() }}>
+                    <Ring frame={frame.clone()} now={player.now()} {selection} {select} {say} present=true {plain} {playing} {tallies} />
+                </ContextProvider<FreePlay>>
             </div>
             <div class="logs" inert=true><LogsForPurpose {logs} purpose={Purpose::Explanation} has_terms=true /></div>
         </>

@@ -81,7 +81,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
             { name() }
             if model.layout().tool == Some(Tool::Commands) { { commands_heading(send) } }
             if let Some(heading) = heading { { activity(heading, model, send) } }
-            if !faults.is_empty() { { conditions::view(faults, send) } } else if is_modified { { modified_tag() } }
+            if !faults.is_empty() { { conditions::view(faults, model.frame.cluster.settings.link.loss, send) } } else if is_modified { { modified_tag() } }
             if can_be_item { { add_to_lecture("btn plain add-to-lecture", model, send) } }
             <Links {unsaved} is_assigned={!model.locks.is_empty()} {is_modified} send={send.clone()} />
         </header>

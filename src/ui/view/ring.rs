@@ -162,11 +162,13 @@ impl PartialEq for Props {
     }
 }
 
-/// How the ring differs in free play and in lessons. It is a context, so that the ring also works without one.
+/// How the ring differs in free play, in lessons and in comparisons. It is a context, so that the ring also works without one.
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct FreePlay {
     /// Whether only waiting clients are drawn, because the answers are under the field.
     pub omits_idle_clients: bool,
+    /// Whether a client that only waits is left out, so that a comparison's logs have the room and the attention.
+    pub omits_waiting_clients: bool,
     /// Whether to show what can be pressed and dragged.
     pub has_hints: bool,
     /// The new servers that lack a part of the log, each with the percentage that it has.
@@ -319,9 +321,15 @@ fn use_scene(props: &Props, wording: Wording) -> Rc<(Rc<Scene>, Rc<[ServerMark]>
             let mut scene = Scene::with_wording(&moment.cluster, &latest.borrow(), *wording);
             latest.replace(scene.clone());
             upcoming.iter().for_each(|request| scene.add_upcoming(request, *wording));
-            let is_idle = |mark: &ClientMark| !mark.open && !moment.cluster.loads.contains_key(&mark.id);
-            if play.omits_idle_clients && scene.clients.iter().any(is_idle) {
-                Rc::make_mut(&mut scene.clients).retain(|mark| !is_idle(mark));
+            let flights = scene.flights.clone();
+            let has_message =
+                |id: ClientId| flights.iter().any(|it| [it.packet.from, it.packet.to].contains(&id.into()));
+            let is_omitted = |mark: &ClientMark| match mark.open {
+                true => play.omits_waiting_clients && !has_message(mark.id),
+                false => play.omits_idle_clients && !moment.cluster.loads.contains_key(&mark.id),
+            };
+            if scene.clients.iter().any(is_omitted) {
+                Rc::make_mut(&mut scene.clients).retain(|mark| !is_omitted(mark));
             }
             let has_left = |mark: &ServerMark| has_left(&moment.cluster, mark.id);
             let removed: Rc<[ServerMark]> =

@@ -1,4 +1,4 @@
-//! The quiet line under the headline, and the buttons beside it. A press on the line opens the cluster's health.
+//! The quiet line under the headline, and the buttons beside it. A press on the line opens *Why?*.
 
 use yew::prelude::*;
 
@@ -6,6 +6,10 @@ use crate::check::invariants::Invariant;
 use crate::story::Narration;
 use crate::story::card::{Card, CardButton};
 use crate::story::second_line::{SecondLine, Topic};
+use crate::ui::draw::icons::OutlineIcon;
+use crate::ui::state::first_screen::guide::alarm::Alarm;
+use crate::ui::state::first_screen::guide::invitation::Invitation;
+use crate::ui::state::first_screen::guide::second_line::ShownLine;
 use crate::ui::state::first_screen::stage::{self, repair};
 use crate::ui::state::first_screen::stops::offer_comparison;
 use crate::ui::state::model::Model;
@@ -27,11 +31,12 @@ const MAX_LARGE_LENGTH: usize = 108;
 /// Draws the line. Screen readers also get the verdict on the cluster's health, which others see in the picture.
 pub(crate) fn view(
     model: &Model,
-    SecondLine { topic, text }: &SecondLine,
+    shown: &ShownLine,
     narration: &Narration,
     card: Option<&Card>,
     send: &Callback<Msg>,
 ) -> Html {
+    let SecondLine { topic, text, .. } = &shown.line;
     let broken = model.frame.violations.first().map(|violation| violation.invariant);
     let is_alarm = *topic == Topic::BrokenGuarantee;
     let is_opening = card.is_none()
@@ -39,7 +44,8 @@ pub(crate) fn view(
         && model.guide.is_untouched()
         && model.activity() == Activity::FreePlay
         && model.layout().narrator == Some(Narrator::Card);
-    let offers = offers(model, card, send);
+    // A card's button would seem to belong to the red line.
+    let offers = offers(model, card.filter(|_| !is_alarm), shown.invitation, send);
     let class = classes!(
         "status",
         is_opening.then_some("is-opening"),
@@ -54,7 +60,7 @@ pub(crate) fn view(
             </span>
             <p class="second-line">
                 <button class={classes!("health", is_alarm.then_some("broken"))} data-verdict={broken.map_or("safe", Invariant::id)}
-                    title={phrase!("health.show").text()} disabled={text.is_empty()} onclick={send_on_click(Msg::Show(Dialog::Health), send)}>
+                    title={phrase!("health.show").text()} disabled={text.is_empty()} onclick={send_on_click(Msg::Explain, send)}>
                     <span>{ sentence(text) }</span>
                     if is_opening { <span class="purpose">{ phrase!("idea.title", title = phrase!("stage.purpose")).to_string() }</span> }
                 </button>
@@ -63,13 +69,25 @@ pub(crate) fn view(
                 }
             </p>
             <div class="next-steps">{ for offers }</div>
+            if Alarm::of(model) == Alarm::Shrunk { { harm_mark(send) } }
             <span class="out-of-sight" role="alert">{ if is_alarm { narration.verdict.as_str() } else { "" } }</span>
         </div>
     }
 }
 
+/// Draws what is left of the red line.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn harm_mark(send: &Callback<Msg>) -> Html {
+    let name = phrase!("harm.reopen").text();
+    html! {
+        <button class="btn harm-mark" aria-label={name} title={name} onclick={send_on_click(Msg::Stage(StageMsg::ReopenAlarm), send)}>
+            { OutlineIcon::WARNING.view() }<span>{ name }</span>
+        </button>
+    }
+}
+
 /// Returns the buttons beside the line, the most useful first. A narrow line has room for two.
-fn offers(model: &Model, card: Option<&Card>, send: &Callback<Msg>) -> Vec<Html> {
+fn offers(model: &Model, card: Option<&Card>, invitation: Invitation, send: &Callback<Msg>) -> Vec<Html> {
     let mut offers = Vec::new();
     if let Some((label, msg)) = stage::way_on(model) {
         offers.push(button("btn primary way-on", label, msg, send));
@@ -81,8 +99,13 @@ fn offers(model: &Model, card: Option<&Card>, send: &Callback<Msg>) -> Vec<Html>
     match card {
         // A card's buttons act on the cluster, which would replace the rest of the run.
         _ if model.now < model.latest => {}
-        Some(card) if card.is_your_turn && offers.is_empty() => offers.extend([
-            button("btn primary", phrase!("card.turn.watch").text(), Msg::Show(Dialog::Scenarios), send),
+        Some(card) if matches!(invitation, Invitation::Shown(_)) && offers.is_empty() => offers.extend([
+            button(
+                if card.is_your_turn { "btn primary" } else { "btn" },
+                phrase!("card.turn.watch").text(),
+                Msg::Show(Dialog::Scenarios),
+                send,
+            ),
             button("btn", phrase!("card.turn.learn").text(), Msg::Learn(LessonMsg::Show), send),
             button("btn", phrase!("card.turn.name").text(), Msg::Stage(StageMsg::AskName), send),
         ]),
@@ -96,15 +119,4 @@ fn offers(model: &Model, card: Option<&Card>, send: &Callback<Msg>) -> Vec<Html>
 fn remedy(CardButton { label, statement, is_primary }: &CardButton, send: &Callback<Msg>) -> Html {
     let class = if *is_primary { "btn primary" } else { "btn" };
     button(class, &label.to_string(), Msg::Remedy(vec![statement.clone()]), send)
-}
-
-/// Draws the whole card about the user's last action, with which *Why?* begins.
-pub(crate) fn card(card: &Card) -> Html {
-    html! {
-        <div class="short-answer"><div class="cause action-card">
-            <p><b>{ phrase!("idea.title", title = card.title.clone()).to_string() }</b></p>
-            <p>{ card.text.to_string() }</p>
-            <p>{ card.status.to_string() }</p>
-        </div></div>
-    }
 }

@@ -10,12 +10,11 @@ use web_sys::{HtmlElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use crate::recording::link::locks::{Lock, Locks};
-use crate::story;
 use crate::ui::base::ids::OPEN_TAB_ID;
 use crate::ui::base::moment::Moment;
 use crate::ui::browser::document;
 use crate::ui::draw::icons::{self, OutlineIcon};
-use crate::ui::state::first_screen::guide;
+use crate::ui::state::first_screen::guide::short_answer::ShortAnswer;
 use crate::ui::state::first_screen::stage::network;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::layout::{Picture, Section, Tool};
@@ -26,7 +25,6 @@ use crate::ui::view::clients::Clients;
 use crate::ui::view::console::{Transcript, sentence};
 use crate::ui::view::figures::Figures;
 use crate::ui::view::rules::Rules;
-use crate::ui::view::second_line;
 use crate::ui::view::stage::{data, field};
 use crate::ui::view::{branches, diagram, health, legend, why};
 use crate::words::language::{phrase, translate};
@@ -50,15 +48,16 @@ pub(crate) fn name(tool: Tool) -> &'static str {
     .text()
 }
 
+/// Draws the tool. `explanations` are those that the line under the headline has given, oldest first.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn view(tool: Tool, model: &Model, send: &Callback<Msg>) -> Html {
+pub(crate) fn view(tool: Tool, model: &Model, explanations: &[String], send: &Callback<Msg>) -> Html {
     html! {
         <section class="tool" aria-label={name(tool)} data-tool={tool.id()}>
             <h2 class="out-of-sight" id={OPEN_TAB_ID} tabindex="-1">{ name(tool) }</h2>
             if !model.shows_puzzles() {
                 <Head {tool} picture={model.layout().picture} can_edit_logs={network::is_offered(model)} send={send.clone()} />
             }
-            <><div key={tool.id()} class="tool-body" tabindex="0" role="group" aria-label={name(tool)}>{ content(tool, model, send) }</div></>
+            <><div key={tool.id()} class="tool-body" tabindex="0" role="group" aria-label={name(tool)}>{ content(tool, model, explanations, send) }</div></>
         </section>
     }
 }
@@ -97,12 +96,12 @@ fn Head(HeadProps { tool, picture, can_edit_logs, send }: &HeadProps) -> Html {
     }
 }
 
-fn content(tool: Tool, model: &Model, send: &Callback<Msg>) -> Html {
+fn content(tool: Tool, model: &Model, explanations: &[String], send: &Callback<Msg>) -> Html {
     let moment = Moment(model.frame.clone());
     match tool {
         Tool::Commands => unless_locked(Lock::Console, model.locks, commands(model, send)),
         Tool::Inside => inside::view(model, send),
-        Tool::Why => explanation(model, send),
+        Tool::Why => explanation(model, explanations, send),
         Tool::Events => events(model, send),
         Tool::Settings => settings::view(model, send),
         Tool::Rules => {
@@ -136,25 +135,19 @@ fn commands(model: &Model, send: &Callback<Msg>) -> Html {
 }
 
 /// Draws the answer to *Why?*, and under it the cluster's health.
-fn explanation(model: &Model, send: &Callback<Msg>) -> Html {
+fn explanation(model: &Model, explanations: &[String], send: &Callback<Msg>) -> Html {
     let frame = &model.frame;
     let answer = match model.asked.as_deref() {
         Some(asked) => why::view(Some(asked), false, &frame.cluster, send),
         None if model.learning.is_asking() => {
             return html! { <p class="panel">{ phrase!("story.question.means").text() }</p> };
         }
-        None => why::short_answer(
-            &story::reason(&frame.cluster, &frame.violations, model.player.events()),
-            Some(&frame.cluster),
-            send,
-        ),
+        None => why::draw_short_answer(&ShortAnswer::of(model, explanations), &frame.cluster, send),
     };
     let health = fold(Section::Health, phrase!("dialog.health_cluster").text(), model, send, || {
         health::details(frame, send)
     });
-    // An answer about one message, server or event doesn't begin with the user's last action.
-    let card = guide::advise(model).and_then(|(_, card)| card).filter(|_| model.asked.is_none());
-    html! { <>{ for card.iter().map(second_line::card) }{ answer }{ health }</> }
+    html! { <>{ answer }{ health }</> }
 }
 
 fn events(model: &Model, send: &Callback<Msg>) -> Html {

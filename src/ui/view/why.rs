@@ -10,6 +10,7 @@ use crate::sim::event::EventId;
 use crate::sim::statement::Statement;
 use crate::story::Reason;
 use crate::ui::base::clock;
+use crate::ui::state::first_screen::guide::short_answer::ShortAnswer;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::tools::find::explain::{ExplainMsg, OpenExplanation};
 use crate::ui::view::button::button;
@@ -58,11 +59,32 @@ fn answer(OpenExplanation { why, news }: &OpenExplanation, cluster: &Cluster, se
     }
 }
 
-/// Draws the short explanation of the cluster's state, with a button for the detailed one.
-pub(crate) fn short_answer(reason: &Reason, cluster: Option<&Cluster>, send: &Callback<Msg>) -> Html {
+/// Draws what the user's last action has done, the cluster's problem, and the earlier explanations.
+pub(crate) fn draw_short_answer(answer: &ShortAnswer, cluster: &Cluster, send: &Callback<Msg>) -> Html {
+    let paragraph =
+        |(nth, text): (usize, &String)| html! { <p>if nth == 0 { <b>{ text }</b> } else { { text } }</p> };
+    let action = html! {
+        if !answer.action.is_empty() { <div class="cause action-card">{ for answer.action.iter().enumerate().map(paragraph) }</div> }
+    };
+    let reason = answer.reason.as_ref().map(|reason| reason_view(reason, Some(cluster), send));
+    html! {
+        <>
+            { short_answer(html! { <>{ action }{ for reason }</> }, send) }
+            if !answer.earlier.is_empty() {
+                <section class="why explained">
+                    <h3>{ phrase!("why.explained").text() }</h3>
+                    <ul>{ for answer.earlier.iter().map(|text| html! { <li>{ console::sentence(text) }</li> }) }</ul>
+                </section>
+            }
+        </>
+    }
+}
+
+/// Draws a short explanation of the cluster's state, with a button for the detailed one.
+pub(crate) fn short_answer(explanation: Html, send: &Callback<Msg>) -> Html {
     html! {
         <div class="short-answer" data-announce="">
-            { reason_view(reason, cluster, send) }
+            { explanation }
             { button("link-button", phrase!("why.latest").text(), Msg::Ask(ExplainMsg::Told), send) }
         </div>
     }

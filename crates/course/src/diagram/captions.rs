@@ -9,7 +9,7 @@ use crate::check::invariants::Violation;
 use crate::facts::{Reply, is_removed, is_repeat, log_of};
 use crate::raft::log::Payload;
 use crate::raft::message::Message;
-use crate::raft::note::{CommittedBy, Denial, Note};
+use crate::raft::note::{CommittedBy, Denial, Note, Refusal};
 use crate::raft::rules::Rule;
 use crate::raft::server::{Role, Server};
 use crate::raft::{Index, ServerId, Time};
@@ -121,7 +121,16 @@ impl Writer<'_> {
         use LogClaim::{BacksUp, Commits, Refuses, Stores};
         match claim {
             Claim::Leadership(id, GrantsVote { .. }) => self.shows_contest(*id),
-            Claim::Leadership(_, DeniesVote { why, .. }) => !matches!(why, Denial::AlreadyVoted(_)),
+            // If time runs down, all labels share one margin. In a tie, the refused votes are the news there, and the
+            // refused heartbeats of the old leader aren't.
+            Claim::Leadership(id, DeniesVote { why: Denial::AlreadyVoted(_), .. }) => {
+                self.style.is_upright() && self.shows_contest(*id)
+            }
+            Claim::Log(id, Refuses { why: Refusal::StaleTerm, .. })
+                if self.style.is_upright() && self.shows_contest(*id) =>
+            {
+                false
+            }
             Claim::Leadership(_, SendsHeartbeats | Redirects { .. }) => false,
             Claim::Log(_, Commits { name, .. }) => name.is_some(),
             Claim::Log(_, Stores { .. } | Refuses { .. } | BacksUp { .. })

@@ -56,6 +56,18 @@ fn a_split_vote_with_a_stopped_clock_is_spread_out_by_its_order() {
 }
 
 #[test]
+fn a_narrow_history_labels_the_refused_votes_of_a_tie_and_not_the_refused_heartbeats() {
+    let player = play(&format!("{ELECTED}beat S1\ntimeout S2\ntimeout S3\nrun 60ms"));
+    let count_needed = |margin: i32, words: &str| {
+        let sheet = open(&player, Style { margin, ..Style::default() });
+        let needed = sheet.figure().labels.iter().filter(|label| label.caption.is_needed);
+        needed.filter(|label| label.caption.lines.join(" ").contains(words)).count()
+    };
+    assert!(count_needed(0, "old term") > 0);
+    assert_eq!([count_needed(150, "has voted"), count_needed(150, "old term")], [3, 0]);
+}
+
+#[test]
 fn heartbeats_and_repeats_are_folded() {
     let waiting = |time: &str| lay_out(&format!("{ELECTED}cut S3 -> S1\nSET x 1\nrun {time}"));
     let (short, long) = (waiting("1s"), waiting("30s"));

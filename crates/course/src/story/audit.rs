@@ -17,6 +17,7 @@ mod labels;
 mod outcomes;
 mod picture;
 mod remedies;
+mod sitting;
 mod tables;
 mod visitor;
 
@@ -29,6 +30,7 @@ use super::last_action::{LastAction, MAX_STATEMENTS};
 use super::{Scene, TriedActions, narrate_run, next, prompt_retry};
 use crate::check::CheckedCluster;
 use crate::raft::{ServerId, Time};
+use crate::recording::Player;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
 use crate::sim::statement::{Setup, Statement};
@@ -40,7 +42,6 @@ use visitor::Visitor;
 
 pub use picture::{check_pictures, play_without_rule};
 
-const ACTIONS_PER_VISIT: usize = 8;
 /// The maximum numbers of characters that fit into the card.
 const MAX_TITLE_CHARS: usize = 48;
 const MAX_TEXT_CHARS: usize = 120;
@@ -122,6 +123,38 @@ pub fn play_with_episodes(seed: u64, shown: &mut BTreeSet<&'static str>) -> Resu
     play_visit(Visitor::new(seed).with_episodes(), seed, shown)
 }
 
+/// Like [`play`], with a visitor who takes at least 160 actions.
+///
+/// # Errors
+/// If a sentence is false, or if the sitting lacks a size of the cluster, a high term, a snapshot or a step back in time.
+#[doc(hidden)] // internal
+pub fn play_sitting(seed: u64, shown: &mut BTreeSet<&'static str>) -> Result<Played, String> {
+    play_visit(Visitor::new(seed).with_sitting(), seed, shown)
+}
+
+/// Plays a long sitting without checks and without going back, and calls `watch` after each statement and each event.
+///
+/// # Errors
+/// If the cluster can't be set up.
+#[doc(hidden)] // internal
+pub fn watch_sitting(seed: u64, watch: &mut dyn FnMut(&Player)) -> Result<(), String> {
+    let mut visitor = Visitor::new(seed).with_sitting();
+    let setup = Setup { servers: visitor.choose_size(), seed, ..Setup::default() };
+    let mut player = Player::new(setup).map_err(|refused| refused.to_string())?;
+    for _ in 0..sitting::SITTING_ACTIONS {
+        for _ in 0..visitor.choose_wait() {
+            player.step();
+            watch(&player);
+        }
+        for statement in visitor.choose_action(&player.checked().cluster, None).0 {
+            if player.act(statement).is_ok() {
+                watch(&player);
+            }
+        }
+    }
+    Ok(())
+}
+
 fn play_visit(mut visitor: Visitor, seed: u64, shown: &mut BTreeSet<&'static str>) -> Result<Played, String> {
     let setup = Setup { servers: visitor.choose_size(), seed, ..Setup::default() };
     let checked = CheckedCluster::new(&setup).map_err(|refused| refused.to_string())?;
@@ -163,7 +196,10 @@ impl Visit<'_> {
             self.act(statement)?;
         }
         let mut past = self.run.clone();
-        for _ in 0..ACTIONS_PER_VISIT {
+        for actions in 0.. {
+            if visitor.is_done(actions) {
+                break;
+            }
             if visitor.goes_back() {
                 self.run = past.clone();
                 self.played.clear();
@@ -187,7 +223,10 @@ impl Visit<'_> {
             }
             self.check_pause()?;
         }
-        Ok(())
+        let sitting = visitor.sitting;
+        require(sitting.is_none_or(|it| it.is_complete()), || {
+            format!("the sitting didn't get far: {sitting:?}")
+        })
     }
 
     /// Runs a statement, and returns whether the cluster accepted it.

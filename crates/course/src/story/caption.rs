@@ -8,6 +8,7 @@ use crate::raft::note::Note;
 use crate::raft::rules::Rule;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::{Event, EventDetail, Trigger};
+use crate::sim::settings::{Setting, Share};
 use crate::sim::statement::{Party, Statement};
 use crate::why::defeats;
 use crate::words::language::{Phrase, Slot, phrase};
@@ -20,7 +21,7 @@ pub fn describe_event(cluster: &Cluster, before: &[Event], event: &Event, is_lat
     let is_unusual = cluster.network.any_cut() || !cluster.clients.is_empty();
     let phrase =
         is_unusual.then(|| describe_with_state(cluster, event, is_latest)).flatten().unwrap_or(phrase);
-    let phrase = describe_switching_off(cluster, event).unwrap_or(phrase);
+    let phrase = describe_switching_off(cluster, event).or_else(|| describe_setting(event)).unwrap_or(phrase);
     let text = phrase.in_selected_words().to_string();
     let candidate = defeats::answered_in(event).filter(|_| is_latest);
     match candidate.and_then(|id| defeats::describe_result(cluster, id, |rivals| Slot::list(rivals))) {
@@ -43,6 +44,19 @@ fn describe_switching_off(cluster: &Cluster, event: &Event) -> Option<Phrase> {
     let removal = facts::latest_removal(cluster, id)?;
     (removal.state == ChangeState::Done && removal.updated_at <= event.at && facts::is_removed(cluster, id))
         .then(|| phrase!("crashed.removed", s = id))
+}
+
+/// Describes a change of one setting of *Network and size* without the script's syntax.
+fn describe_setting(event: &Event) -> Option<Phrase> {
+    let Trigger::Act(statement) = &event.trigger else { return None };
+    let Statement::Set(settings) = &**statement else { return None };
+    let percent = |share: Share| share.0.is_multiple_of(10_000).then_some(u64::from(share.0 / 10_000));
+    Some(match settings[..] {
+        [Setting::Loss(share)] => phrase!("act.set.loss", percent = percent(share)?),
+        [Setting::Duplicate(share)] => phrase!("act.set.duplicates", percent = percent(share)?),
+        [Setting::Latency(_, longest)] => phrase!("act.set.latency", time = words::span(longest)),
+        _ => return None,
+    })
 }
 
 /// Describes a cut link that lies between two sides of a split. A wall is drawn by cutting its links one by one.

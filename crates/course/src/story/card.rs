@@ -35,6 +35,8 @@ pub struct Card {
     pub buttons: Vec<CardButton>,
     /// Whether the tour has ended, so that the page offers the scenarios and the course.
     pub is_your_turn: bool,
+    /// Whether a restarted server is catching up, so that the tour waits with its next step.
+    pub is_under_way: bool,
     /// When the user acted.
     pub since: Time,
     line: Line,
@@ -114,8 +116,7 @@ impl Card {
         // The cure stays one press away, whatever the user does meanwhile.
         let lacks_cure = |id: &ServerId| card.buttons.iter().all(|it| it.statement != Statement::Kill(*id));
         if let Some(removed) = facts::disturber(cluster).filter(lacks_cure) {
-            (card.is_your_turn, card.buttons) = (false, Vec::new());
-            card = card
+            card = Card { is_your_turn: false, buttons: Vec::new(), line: Line::Nothing, ..card }
                 .with_primary_button(phrase!("card.switch_off.named", s = removed), Statement::Kill(removed));
         }
         Card { since: action.at, ..card }
@@ -131,6 +132,14 @@ impl Card {
         }
     }
 
+    /// Returns the key of the card's line if that line is a general tip: it reports no outcome, names no server and no
+    /// write, and explains no urgent button.
+    pub fn tip(&self) -> Option<&'static str> {
+        let line = self.line().filter(|_| self.line != Line::Status)?;
+        let is_general = line.slots.iter().all(|(_, slot)| matches!(slot, Slot::Number(_)));
+        (is_general && !self.buttons.iter().any(|button| button.is_primary)).then_some(line.name)
+    }
+
     /// Returns whether the card has the best next step, so that none of the three buttons is highlighted.
     pub fn has_primary_button(&self) -> bool {
         self.is_your_turn || self.buttons.iter().any(|button| button.is_primary)
@@ -143,6 +152,7 @@ impl Card {
             status,
             buttons: Vec::new(),
             is_your_turn: false,
+            is_under_way: false,
             since: Time(0),
             line: Line::Text,
         }
@@ -216,18 +226,23 @@ impl Situation<'_> {
         host.is_some_and(|host| host.store.applied() >= self.cluster.committed().last_index().0)
     }
 
-    /// Returns whether the tour is over, the cluster is at rest, and the user hasn't written a name yet.
-    fn is_your_turn(&self) -> bool {
+    /// Returns whether all voters follow one leader, and have applied all committed entries.
+    fn is_at_rest(&self) -> bool {
         let Some(leader) = self.settled_leader() else { return false };
         let is_at_rest = |id: &ServerId| {
             self.has_caught_up(*id)
                 && running_server(self.cluster, *id).is_some_and(|server| server.leader() == Some(leader))
         };
+        self.scene.voters.iter().all(is_at_rest)
+    }
+
+    /// Returns whether the tour is over, the cluster is at rest, and the user hasn't written a name yet.
+    fn is_your_turn(&self) -> bool {
         let has_name = |id: ServerId| {
             self.cluster.machines[&id].host.as_ref().is_some_and(|host| host.store.get(b"name").is_some())
         };
         matches!(self.next.step, Step::Watch(_) | Step::Learn)
-            && self.scene.voters.iter().all(is_at_rest)
+            && self.is_at_rest()
             && !running_servers(self.cluster).any(|server| has_name(server.id))
             && facts::disturber(self.cluster).is_none()
     }

@@ -37,6 +37,8 @@ pub struct Data {
     pub down: Vec<ServerId>,
     pub agreement: Agreement,
     pub verdict: String,
+    /// Whether a store contradicts another store or the newest log. Unlike the loss of an entry, that can end.
+    pub has_conflict: bool,
     pub lines: Vec<DataLine>,
     /// The number of keys in the store that is furthest ahead.
     pub key_count: usize,
@@ -113,20 +115,31 @@ impl Data {
         }
         let down: Vec<ServerId> = members.iter().copied().filter(|id| store(id).is_none()).collect();
         let writes = saved.newest.map_or_else(Vec::new, |log| recent_writes(log, &saved));
-        let (agreement, verdict) = match stores.find_lost_write(cluster, &saved) {
-            Some(id) => (Agreement::Disagree, phrase!("data.lost", s = id)),
-            None if has_lost && stores.find_disagreement().is_none() => {
-                (Agreement::Disagree, phrase!("data.lost.entry"))
-            }
+        let stray = stores.find_stray_entry(cluster, &saved);
+        let is_divided = stores.find_disagreement().is_some();
+        let (agreement, verdict) = match stray {
+            Some((id, _)) if has_lost => (Agreement::Disagree, phrase!("data.lost", s = id)),
+            Some((id, other)) => (Agreement::Disagree, phrase!("data.stray", s = id, other = other)),
+            None if has_lost && !is_divided => (Agreement::Disagree, phrase!("data.lost.entry")),
             None => stores.judge(cluster, &writes, &down),
         };
+        let has_conflict = stray.is_some() || is_divided;
         let (lines, has_more) = stores.lines(cluster, &writes, sight);
         let mut groups: Vec<Vec<ServerId>> = sides(cluster).into_iter().map(|side| side.servers).collect();
         groups.iter_mut().for_each(|group| group.retain(|id| members.contains(id)));
         groups.retain(|group| !group.is_empty());
         let groups = if groups.is_empty() { vec![members] } else { groups };
         let key_count = stores.saved.as_ref().or(ahead).map_or(0, Store::key_count);
-        Data { groups, down, agreement, verdict: verdict.to_string(), lines, key_count, has_more }
+        Data {
+            groups,
+            down,
+            agreement,
+            verdict: verdict.to_string(),
+            has_conflict,
+            lines,
+            key_count,
+            has_more,
+        }
     }
 
     /// Returns the keys of the lines, which must stay different when they are shortened.
@@ -193,19 +206,23 @@ impl Stores<'_> {
                 |store: &Store| writes.iter().filter(|(index, _)| index.0 > store.applied()).count() as u64;
             unapplied(store).max(first.revision().saturating_sub(store.revision()) + unapplied(first))
         };
-        let behind: BTreeMap<ServerId, u64> =
+        let mut behind: BTreeMap<ServerId, u64> =
             self.all.iter().map(|(id, store)| (*id, lag(store))).filter(|(_, lag)| *lag > 0).collect();
-        let Some(&most) = behind.values().max() else {
+        if behind.is_empty() {
             return (Agreement::Agree, self.agreement(cluster, down));
+        }
+        // Beside a log that has the writes, "behind" would seem to contradict the picture. Servers that lack a write are
+        // further behind than those that only have to apply it, so the verdict is about them if there are any.
+        let saved = SavedEntries::of(cluster);
+        let lacks_write = |id: &ServerId| {
+            let own = log_of(&cluster.machines[id]);
+            writes.first().is_none_or(|(latest, _)| !saved.is_saved_in(own, *latest))
         };
+        let is_only_unapplied = !behind.keys().any(lacks_write);
+        behind.retain(|id, _| is_only_unapplied || lacks_write(id));
+        let most = behind.values().copied().max().unwrap_or_default();
         let (n, who) = (behind.len(), Slot::list(behind.keys()));
         let who = if n <= 2 { who } else { phrase!("count.servers", n = n).into() };
-        // Beside a log that has the write, "behind" would seem to contradict the picture.
-        let saved = SavedEntries::of(cluster);
-        let is_only_unapplied = self.all.iter().any(|(id, store)| {
-            let own = log_of(&cluster.machines[id]);
-            writes.iter().any(|(index, _)| index.0 > store.applied() && saved.is_saved_in(own, *index))
-        });
         let verdict = match behind.values().all(|lag| *lag == most) {
             true if is_only_unapplied => {
                 phrase!("data.to_apply", who = who, n = n, count = spelled(most), writes = most)
@@ -236,8 +253,9 @@ impl Stores<'_> {
         }
     }
 
-    /// Returns a server that has applied an entry which the newest log lacks. That takes a broken rule.
-    fn find_lost_write(&self, cluster: &Cluster, saved: &SavedEntries) -> Option<ServerId> {
+    /// Returns a server that has applied an entry which the newest log lacks, and the server with that log. That takes a
+    /// broken rule.
+    fn find_stray_entry(&self, cluster: &Cluster, saved: &SavedEntries) -> Option<(ServerId, ServerId)> {
         let newest = saved.newest.filter(|_| self.is_suspect && self.find_disagreement().is_none())?;
         let has_lost = |(id, store): &&(ServerId, &Store)| {
             let (index, own) = (Index(store.applied()), log_of(&cluster.machines[id]));
@@ -245,7 +263,8 @@ impl Stores<'_> {
                 && (own.term(index) != newest.term(index) || index > newest.last_index())
                 && store.key_count() > 0
         };
-        self.all.iter().find(has_lost).map(|(id, _)| *id)
+        let (other, _) = cluster.machines.iter().find(|(_, it)| std::ptr::eq(log_of(it), newest))?;
+        self.all.iter().find(has_lost).map(|(id, _)| (*id, *other))
     }
 
     fn find_disagreement(&self) -> Option<(ServerId, ServerId)> {

@@ -1,15 +1,24 @@
-//! The red line, which names a broken guarantee and its harm. Single runs, comparisons and saved pictures share it.
+//! The red line, which says what harm was done to whom, and what allowed it. Single runs, comparisons and saved
+//! pictures share it.
 
+use super::data::{Agreement, Data, Sight};
 use super::writes::describe_loss;
 use crate::check::{Invariant, Violation};
-use crate::facts::lost_entries;
+use crate::facts::{self, find_rival_commits, lost_entries};
+use crate::raft::log::Payload;
+use crate::raft::server::Server;
+use crate::raft::{Index, Time};
 use crate::sim::cluster::Cluster;
-use crate::sim::event::Event;
-use crate::why::{RootCause, explain_main_problem};
+use crate::sim::event::{Event, EventDetail};
+use crate::sim::statement::Statement;
+use crate::store::decode_command;
+use crate::why::{Explanation, RootCause, explain_main_problem};
 use crate::words::join_sentences;
+use crate::words::language::current::has_paper_words;
 use crate::words::language::{Phrase, phrase, translate};
 
-/// The guarantees that are named rather than any other, causes before their effects. The others are early warnings of these.
+/// The guarantees that are reported rather than any other, causes before their effects. The others are early warnings of
+/// these.
 const MAIN_GUARANTEES: [Invariant; 4] = [
     Invariant::ElectionSafety,
     Invariant::LeaderCompleteness,
@@ -17,32 +26,65 @@ const MAIN_GUARANTEES: [Invariant; 4] = [
     Invariant::Linearizability,
 ];
 
-/// Returns the red line; `None` if no guarantee is broken and no committed entry is lost.
+/// Returns the red line about the whole run; `None` if no guarantee is broken and no committed entry is lost.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn write_red_line(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> Option<String> {
-    let loss = cluster.has_lost_committed_entry().then(|| name_loss(cluster).to_string());
-    let main = MAIN_GUARANTEES.iter().find_map(|main| violations.iter().find(|it| it.invariant == *main));
-    let Some(violation) = main.or(violations.first()) else { return loss };
-    let mut sentences = vec![name_guarantee(violation.invariant).to_string()];
-    if loss.is_none() || violation.invariant == Invariant::ElectionSafety {
-        sentences.push(match name_servers(violation) {
-            Some(sentence) => sentence.to_string(),
-            None => {
-                find_cause(cluster, violations, events).unwrap_or_else(|| describe(violation).to_string())
-            }
-        });
-    }
-    sentences.extend(loss);
-    Some(join_sentences(sentences))
+    let sentences = list_sentences(cluster, violations, events, Time(0));
+    (!sentences.is_empty()).then(|| join_sentences(sentences))
 }
 
-/// Names a guarantee of the paper. The names of our further checks would mean nothing to a learner.
-fn name_guarantee(invariant: Invariant) -> Phrase {
-    let is_about_logs = matches!(invariant, Invariant::LeaderAppendOnly | Invariant::LogMatching);
-    match is_about_logs || MAIN_GUARANTEES.contains(&invariant) {
-        true => phrase!("harm.guarantee", name = translate(invariant.name())),
-        false => phrase!("story.broken"),
+/// Returns the sentences about the harm that was done at `since` or later: what happened, and then what allowed it.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn list_sentences(
+    cluster: &Cluster,
+    violations: &[Violation],
+    events: &[Event],
+    since: Time,
+) -> Vec<String> {
+    let violations = &violations[violations.partition_point(|it| it.at < since)..];
+    let is_new_loss = cluster.has_lost_committed_entry() && cluster.committed().lost_at() >= since;
+    let loss = describe_rival_commits(cluster).or_else(|| is_new_loss.then(|| name_loss(cluster)));
+    let main = MAIN_GUARANTEES.iter().find_map(|main| violations.iter().find(|it| it.invariant == *main));
+    let mut sentences = Vec::new();
+    if let Some(violation) = main.or(violations.first()) {
+        sentences.extend(name_guarantee(violation.invariant));
+        if loss.is_none() || violation.invariant == Invariant::ElectionSafety && has_paper_words() {
+            sentences.push(describe(cluster, violation, events));
+        }
     }
+    sentences.extend(loss);
+    let mut sentences: Vec<String> = sentences.iter().map(Phrase::to_string).collect();
+    if !sentences.is_empty() {
+        sentences.extend(explain_main_problem(cluster, violations, events).and_then(name_cause));
+    }
+    sentences
+}
+
+/// Says what has happened in one violation, in the sentences of the red line.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn describe_violation(cluster: &Cluster, violation: &Violation, events: &[Event]) -> String {
+    let what = describe_rival_commits(cluster).unwrap_or_else(|| describe(cluster, violation, events));
+    join_sentences(name_guarantee(violation.invariant).into_iter().chain([what]))
+}
+
+/// Returns whether the harm goes on: two servers lead one term, two leaders have saved different entries, or two stores
+/// contradict each other.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn is_ongoing(cluster: &Cluster) -> bool {
+    let leaders: Vec<&Server> = facts::running_servers(cluster).filter(|it| it.is_leader()).collect();
+    let has_twin =
+        |one: &&Server| leaders.iter().any(|it| it.id != one.id && it.current_term == one.current_term);
+    leaders.iter().any(has_twin)
+        || find_rival_commits(cluster).is_some()
+        || Data::of(cluster, true, &Sight::default()).has_conflict
+}
+
+/// Names a guarantee of the paper; `None` in everyday words, and for our further checks, whose names would mean nothing
+/// to a learner.
+fn name_guarantee(invariant: Invariant) -> Option<Phrase> {
+    let is_about_logs = matches!(invariant, Invariant::LeaderAppendOnly | Invariant::LogMatching);
+    (has_paper_words() && (is_about_logs || MAIN_GUARANTEES.contains(&invariant)))
+        .then(|| phrase!("harm.guarantee", name = translate(invariant.name())))
 }
 
 /// Names a lost write, or else the index of a lost entry.
@@ -55,30 +97,85 @@ fn name_loss(cluster: &Cluster) -> Phrase {
     }
 }
 
-/// Says who leads twice, lacks an entry or disagrees; `None` for any other violation.
-fn name_servers(violation: &Violation) -> Option<Phrase> {
-    let &[a, b] = &violation.servers[..] else { return None };
-    match (violation.invariant, violation.terms.first(), violation.index) {
-        (Invariant::ElectionSafety, Some(&term), _) => {
-            Some(phrase!("harm.leaders", a = a, b = b, term = term))
+/// Says that two leaders have saved different entries, and names their writes if each has one since their logs parted.
+fn describe_rival_commits(cluster: &Cluster) -> Option<Phrase> {
+    let ([a, b], first) = find_rival_commits(cluster)?;
+    let name_write = |leader: &Server| {
+        (first.0..=leader.commit_index.0).find_map(|index| {
+            let Payload::Command(bytes) = &leader.log.get(Index(index))?.payload else { return None };
+            let command = decode_command(bytes).ok()?.0.command;
+            (!command.reads_only()).then(|| facts::label(&command))
+        })
+    };
+    Some(match name_write(a).zip(name_write(b)).filter(|(what, other)| what != other) {
+        Some((what, other)) => phrase!("harm.rivals.writes", a = a.id, what = what, b = b.id, other = other),
+        None => phrase!("harm.rivals", a = a.id, b = b.id, index = first),
+    })
+}
+
+/// Says what has happened to whom.
+fn describe(cluster: &Cluster, violation: &Violation, events: &[Event]) -> Phrase {
+    let described = match (violation.invariant, &violation.servers[..], violation.index) {
+        (Invariant::ElectionSafety, &[a, b], _) => {
+            violation.terms.first().map(|&term| phrase!("harm.leaders", a = a, b = b, term = term))
         }
-        (Invariant::LeaderCompleteness, _, Some(index)) => Some(phrase!("harm.lacks", s = a, index = index)),
-        (Invariant::StateMachineSafety, _, Some(index)) if a != b => {
-            Some(phrase!("harm.differ", a = a, b = b, index = index))
+        (Invariant::LeaderCompleteness, &[s, _], Some(index)) => {
+            Some(phrase!("harm.lacks", s = s, index = index))
+        }
+        (Invariant::LeaderAppendOnly, &[s], Some(index)) => {
+            Some(phrase!("harm.dropped", s = s, index = index))
+        }
+        (Invariant::LogMatching, &[a, b], _) if a != b => Some(phrase!("harm.logs", a = a, b = b)),
+        (Invariant::StateMachineSafety, &[a, b], Some(index)) => Some(match a == b {
+            true => phrase!("harm.reapplied", s = a, index = index),
+            // Entries can differ in what no key shows, such as their time. *Data* then says that all agree.
+            false if Data::of(cluster, true, &Sight::default()).agreement != Agreement::Disagree => {
+                phrase!("harm.differ.unseen", a = a, b = b, index = index)
+            }
+            false => phrase!("harm.differ", a = a, b = b, index = index),
+        }),
+        (Invariant::CommittedStays, &[s], Some(index)) => Some(phrase!("harm.early", s = s, index = index)),
+        (Invariant::CommittedStays, &[s, _], Some(index)) => Some(phrase!("harm.copy", s = s, index = index)),
+        (Invariant::TrueMatches, &[s, other], Some(index)) => {
+            Some(phrase!("harm.miscounted", s = s, other = other, index = index))
+        }
+        // The check's own sentence begins with the server, and says in plain words what it forgot.
+        (Invariant::Monotonic, ..) => Some(phrase!("harm.forgot", how = translate(&violation.text))),
+        (Invariant::TrueRefusals, &[s], _) => Some(phrase!("harm.refused", s = s)),
+        (Invariant::Linearizability, ..) => {
+            Some(describe_answer(cluster, violation, events).unwrap_or_else(|| phrase!("harm.answer")))
         }
         _ => None,
-    }
+    };
+    described.unwrap_or_else(|| phrase!("harm.other", how = translate(&violation.text)))
 }
 
-/// Says what a disk or a setting has done; `None` if a rule is to blame, because that cause doesn't say what happened.
-fn find_cause(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> Option<String> {
-    let explanation = explain_main_problem(cluster, violations, events)?;
-    (!matches!(explanation.root_cause, RootCause::Rules(_))).then_some(explanation.cause)
+/// Names the command that got a wrong answer; `None` if the violation's event or call is no longer kept.
+fn describe_answer(cluster: &Cluster, violation: &Violation, events: &[Event]) -> Option<Phrase> {
+    let event = &events[events.binary_search_by_key(&violation.event, |it| it.id).ok()?];
+    event.news.iter().find_map(|news| {
+        let EventDetail::Closed { client, sequence, .. } = news else { return None };
+        let call = cluster.clients.get(client)?.call(*sequence)?;
+        Some(phrase!("harm.answer.named", c = *client, what = facts::label(&call.operation.command)))
+    })
 }
 
-fn describe(violation: &Violation) -> Phrase {
-    match violation.invariant == Invariant::Linearizability {
-        true => phrase!("harm.answer"),
-        false => phrase!("harm.other", how = translate(&violation.text)),
-    }
+/// Says what allowed the harm; `None` if the explanation is about another problem.
+fn name_cause(Explanation { root_cause, cause, remedy, .. }: Explanation) -> Option<String> {
+    let is_setting = matches!(remedy[..], [Statement::Set(_)]);
+    let phrase = match root_cause {
+        RootCause::Rules(_) => phrase!("harm.cause.rule"),
+        RootCause::LocalReads if is_setting => phrase!("harm.cause.reads"),
+        RootCause::LocalReads => phrase!("harm.cause.local"),
+        RootCause::NoSessions => phrase!("harm.cause.sessions"),
+        RootCause::Clock(s) => phrase!("harm.cause.clock", s = s),
+        RootCause::ForgetfulDisk(_) | RootCause::HandMade => return Some(cause),
+        RootCause::Cut
+        | RootCause::Down(_)
+        | RootCause::Paused(_)
+        | RootCause::Disks(_)
+        | RootCause::ShortTimeout
+        | RootCause::Loss => return None,
+    };
+    Some(phrase.to_string())
 }

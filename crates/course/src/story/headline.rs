@@ -2,7 +2,7 @@
 
 use super::news;
 use super::scene::{Scene, name_servers};
-use super::writes::{describe_loss, latest_write};
+use super::writes::latest_write;
 use crate::facts::prospects::Doubt;
 use crate::facts::{
     self, DiskState, Election, ProcessState, Sending, Standing, WriteState, leadership, running_server,
@@ -14,11 +14,8 @@ use crate::sim::cluster::Cluster;
 use crate::why::defeats;
 use crate::words::language::{Phrase, phrase};
 
-/// Returns the headline.
+/// Returns the headline, whether or not a saved entry was lost.
 pub(super) fn headline(cluster: &Cluster, scene: &Scene) -> Phrase {
-    if cluster.has_lost_committed_entry() {
-        return describe_loss(cluster);
-    }
     if Doubt::of(cluster) == Some(Doubt::TotalLoss) {
         return phrase!("story.loss.all");
     }
@@ -39,8 +36,8 @@ pub(super) fn headline(cluster: &Cluster, scene: &Scene) -> Phrase {
             phrase!("story.split.one", s = leader)
         }
         (Some(leader), _) => leader_headline(cluster, scene, leader),
-        (None, true) if scene.is_split() => describe_defeat(cluster)
-            .filter(|_| !has_minority_lost(cluster, scene))
+        (None, true) if scene.is_split() => describe_contest(cluster, scene)
+            .or_else(|| describe_defeat(cluster).filter(|_| !has_minority_lost(cluster, scene)))
             .unwrap_or(match scene.has_one_majority() {
                 true => phrase!("story.split.elects"),
                 false => phrase!("story.split.elects.one"),
@@ -78,6 +75,9 @@ fn leader_headline(cluster: &Cluster, scene: &Scene, leader: ServerId) -> Phrase
     });
     match news {
         Some(news) => news,
+        None if let Some(other) = facts::disturber(cluster) => {
+            phrase!("story.leads.removed_runs", s = leader, other = other)
+        }
         None if scene.all_voters() == [leader].into() => phrase!("story.leads.alone", s = leader),
         None if cluster.network.any_cut()
             && let Some(other) = facts::deaf_disturber(cluster) =>
@@ -187,20 +187,7 @@ fn describe_removal(cluster: &Cluster, leader: &Server) -> Option<Phrase> {
 
 /// Returns the headline for a cluster that has no leader but can elect one.
 fn election_headline(cluster: &Cluster, scene: &Scene) -> Phrase {
-    let open =
-        || candidates(cluster).filter(|server| Election::of(cluster, server.id) == Some(Election::Open));
-    // A candidate whose requests wait for a stuck disk competes with nobody.
-    let is_silenced = |id: ServerId| {
-        DiskState::of(cluster, &cluster.machines[&id]) == DiskState::Stuck
-            && facts::is_storing_own_vote(cluster, id)
-    };
-    let heard = || open().filter(|server| !is_silenced(server.id));
-    // Candidates of different terms don't compete for the same votes, so only the newest term counts.
-    let newest = heard().map(|server| server.current_term).max();
-    let mut asking: Vec<_> = heard().filter(|it| Some(it.current_term) == newest).map(|it| it.id).collect();
-    if asking.is_empty() {
-        asking.extend(open().next().map(|server| server.id));
-    }
+    let asking = list_askers(cluster, &|_| true);
     let asks = match asking[..] {
         [_, _, ..] => phrase!("story.asks.several", servers = name_servers(&asking)),
         [candidate] => describe_candidate(cluster, candidate),
@@ -213,6 +200,51 @@ fn election_headline(cluster: &Cluster, scene: &Scene) -> Phrase {
     match &scene.voters_that_are(cluster, ProcessState::Crashed)[..] {
         [] => asks,
         down => phrase!("story.crashed", servers = name_servers(down), n = down.len(), then = asks),
+    }
+}
+
+/// Returns the candidates that compete for votes, among the servers for which `is_wanted` is true.
+fn list_askers(cluster: &Cluster, is_wanted: &dyn Fn(ServerId) -> bool) -> Vec<ServerId> {
+    let is_open =
+        |server: &&Server| is_wanted(server.id) && Election::of(cluster, server.id) == Some(Election::Open);
+    let open = || candidates(cluster).filter(is_open);
+    // A candidate whose requests wait for a stuck disk competes with nobody.
+    let is_silenced = |id: ServerId| {
+        DiskState::of(cluster, &cluster.machines[&id]) == DiskState::Stuck
+            && facts::is_storing_own_vote(cluster, id)
+    };
+    let heard = || open().filter(|server| !is_silenced(server.id));
+    // Candidates of different terms don't compete for the same votes, so only the newest term counts.
+    let newest = heard().map(|server| server.current_term).max();
+    let mut asking: Vec<_> = heard().filter(|it| Some(it.current_term) == newest).map(|it| it.id).collect();
+    if asking.is_empty() {
+        asking.extend(open().next().map(|server| server.id));
+    }
+    asking
+}
+
+/// Says that several candidates compete on the larger side of a split, or that they have tied; `None` otherwise.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn describe_contest(cluster: &Cluster, scene: &Scene) -> Option<Phrase> {
+    let side = scene.majority_side.as_ref()?;
+    match &list_askers(cluster, &|id| side.contains(&id))[..] {
+        [] => {
+            let own = candidates(cluster).filter(|server| side.contains(&server.id));
+            let last = own.max_by_key(|server| server.current_term)?;
+            let Election::Split(rivals) = Election::of(cluster, last.id)? else { return None };
+            Some(phrase!("story.votes.split", servers = name_servers(&rivals)))
+        }
+        [_] => None,
+        several => Some(phrase!("story.asks.several", servers = name_servers(several))),
+    }
+}
+
+/// Says who leads. Unlike the other headlines, this one is also true while a rule is off.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn name_leaders(cluster: &Cluster) -> Phrase {
+    match &Vec::from_iter(running_servers(cluster).filter(|it| it.is_leader()).map(|it| it.id))[..] {
+        [] => phrase!("story.modified.nobody"),
+        leaders => phrase!("story.modified.leads", servers = name_servers(leaders), n = leaders.len()),
     }
 }
 

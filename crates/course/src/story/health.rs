@@ -13,11 +13,8 @@ use crate::sim::settings::Reads;
 use crate::words;
 use crate::words::language::{Phrase, phrase};
 
-/// Returns the health verdict and its explanation.
+/// Returns the health verdict and its explanation, whether or not a saved entry was lost.
 pub(super) fn describe_health(cluster: &Cluster, scene: &Scene) -> (Phrase, Phrase) {
-    if cluster.has_lost_committed_entry() {
-        return (phrase!("story.lost"), phrase!("story.lost.means"));
-    }
     // The verdicts below assume that all of Raft's rules are on.
     if let Some(risk) = words::describe_risk(cluster.rules) {
         return (phrase!("story.no_guarantee"), risk);
@@ -47,10 +44,7 @@ pub(super) fn describe_health(cluster: &Cluster, scene: &Scene) -> (Phrase, Phra
 /// Describes what is wrong although neither the headline nor the picture shows it; `None` if there is nothing. A slow
 /// disk or link doesn't count, because the picture has a mark for it.
 pub(super) fn describe_hidden_trouble(cluster: &Cluster, scene: &Scene) -> Option<(Phrase, Phrase)> {
-    if cluster.has_lost_committed_entry()
-        || cluster.rules.are_modified()
-        || facts::disturber(cluster).is_some()
-    {
+    if cluster.rules.are_modified() || facts::disturber(cluster).is_some() {
         return Some(describe_health(cluster, scene));
     }
     let doubt = Doubt::of(cluster).filter(|doubt| !matches!(doubt, Doubt::Disk(_) | Doubt::SlowLinks));

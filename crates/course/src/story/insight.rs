@@ -76,8 +76,19 @@ pub fn insight(cluster: &Cluster, latest: Action) -> Insight {
 
 /// Answers *Why?* for the whole cluster. Explains its most serious problem or, if it has none, the current situation.
 pub fn reason(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> Reason {
+    explain_trouble(cluster, violations, events).unwrap_or_else(|| {
+        let scene = Scene::of(cluster);
+        let writing = scene.working_leader().and_then(|leader| writes::pending_write(cluster, leader));
+        let (cause, consequence) = title_and_text(&scene, writing.map(|_| Action::Write));
+        without_advice(&phrase!("idea.title", title = cause), &consequence)
+    })
+}
+
+/// Explains the cluster's most serious problem, or its latest news; `None` if there is neither.
+#[doc(hidden)] // internal
+pub fn explain_trouble(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> Option<Reason> {
     if let Some(removed) = facts::disturber(cluster).filter(|_| violations.is_empty()) {
-        return explain_disturber(removed);
+        return Some(explain_disturber(removed));
     }
     let scene = Scene::of(cluster);
     let waiting = cluster.clients.values().filter(|client| client.open.is_some());
@@ -87,7 +98,7 @@ pub fn reason(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> 
     if trouble.is_none()
         && let Some(news) = explain_old_value(cluster, events).or_else(|| explain_old_leader(cluster, &scene))
     {
-        return news;
+        return Some(news);
     }
     let trouble =
         trouble.or_else(|| suspects.find_map(|subject| why::why(cluster, events, subject)?.explanation));
@@ -99,15 +110,6 @@ pub fn reason(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> 
         .or_else(|| explain_late_message(events))
         .or_else(|| explain_doubt(cluster, &scene))
         .or_else(|| stalls::explain_client_timeout(cluster).map(Reason::from))
-        .unwrap_or_else(|| {
-            let writing = scene.working_leader().and_then(|leader| writes::pending_write(cluster, leader));
-            let (cause, consequence) = title_and_text(&scene, writing.map(|_| Action::Write));
-            Reason {
-                cause: phrase!("idea.title", title = cause).to_string(),
-                consequence: consequence.to_string(),
-                ..Reason::default()
-            }
-        })
 }
 
 fn without_advice(cause: &Phrase, consequence: &Phrase) -> Reason {

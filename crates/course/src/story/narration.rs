@@ -1,6 +1,6 @@
 //! What is happening now, for somebody who has never heard of Raft.
 
-use super::headline::headline;
+use super::headline::{headline, name_leaders};
 use super::health::{describe_doubt, describe_health};
 use super::scene::Scene;
 use super::writes;
@@ -31,6 +31,21 @@ pub struct Narration {
 
 /// Describes this moment.
 pub fn narrate(cluster: &Cluster) -> Narration {
+    let narration = narrate_present(cluster);
+    if !cluster.has_lost_committed_entry() {
+        return narration;
+    }
+    Narration {
+        headline: writes::describe_loss(cluster).to_string(),
+        verdict: phrase!("story.lost").to_string(),
+        meaning: phrase!("story.lost.means").to_string(),
+        is_healthy: false,
+        ..narration
+    }
+}
+
+/// Describes this moment without the harm that was done before it.
+pub(super) fn narrate_present(cluster: &Cluster) -> Narration {
     let scene = Scene::of(cluster);
     let (verdict, meaning) = describe_health(cluster, &scene);
     Narration {
@@ -45,7 +60,27 @@ pub fn narrate(cluster: &Cluster) -> Narration {
 
 /// Like [`narrate`], but also reports violated invariants and repeated elections.
 pub fn narrate_run(cluster: &Cluster, violations: &[Violation], events: &[Event]) -> Narration {
-    let narration = narrate(cluster);
+    add_trouble(narrate(cluster), cluster, violations, events)
+}
+
+/// Like [`narrate_run`], for a visitor who has gone on since a guarantee was broken or an entry was lost.
+#[doc(hidden)] // internal
+pub fn narrate_after_harm(cluster: &Cluster, events: &[Event]) -> Narration {
+    add_trouble(narrate_present(cluster), cluster, &[], events)
+}
+
+/// Returns a headline for a cluster in which a rule is off. The usual headlines assume that all rules are on.
+#[doc(hidden)] // internal
+pub fn describe_modified(cluster: &Cluster) -> String {
+    name_leaders(cluster).to_string()
+}
+
+fn add_trouble(
+    narration: Narration,
+    cluster: &Cluster,
+    violations: &[Violation],
+    events: &[Event],
+) -> Narration {
     let cause = || why::explain_main_problem(cluster, violations, events).map(|trouble| trouble.cause);
     let (verdict, meaning) = match violations.first() {
         Some(violation) => {

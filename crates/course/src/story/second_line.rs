@@ -2,7 +2,7 @@
 
 use super::card::Card;
 use super::health::{describe_hidden_trouble, describe_majority};
-use super::narration::{Narration, narrate};
+use super::narration::{Narration, narrate_present};
 use super::scene::Scene;
 use crate::facts::prospects::Doubt;
 use crate::sim::cluster::Cluster;
@@ -16,6 +16,8 @@ pub struct SecondLine {
     pub topic: Topic,
     /// Empty if there is nothing to say.
     pub text: String,
+    /// The key of a general tip, which is given only once in a visit; `None` for a line about this moment.
+    pub tip: Option<&'static str>,
 }
 
 /// What the line is about. Of those that apply, it takes the first.
@@ -35,27 +37,38 @@ pub enum Topic {
 }
 
 impl SecondLine {
-    /// Chooses the line for a cluster in which no guarantee is broken. `card` is about the user's last action.
-    pub fn of(cluster: &Cluster, narration: &Narration, card: Option<&Card>) -> SecondLine {
-        let reason = card.and_then(Card::line);
+    /// Returns a line about this moment.
+    pub fn new(topic: Topic, text: String) -> SecondLine {
+        SecondLine { topic, text, tip: None }
+    }
+
+    /// Chooses the line for a cluster in which no guarantee is broken. `card` is about the user's last action, and
+    /// `old_tips` are the tips that the visitor has had before.
+    pub fn of(
+        cluster: &Cluster,
+        narration: &Narration,
+        card: Option<&Card>,
+        old_tips: &[&str],
+    ) -> SecondLine {
+        let reason = card.and_then(|card| {
+            let line = SecondLine { topic: Topic::Reason, text: card.line()?.to_string(), tip: card.tip() };
+            line.tip.is_none_or(|tip| !old_tips.contains(&tip)).then_some(line)
+        });
         // A card's button needs the card's own sentence beside it.
         let has_cure = reason.is_some() && card.is_some_and(|card| !card.buttons.is_empty());
         if !narration.is_healthy
             && !has_cure
             && let Some(text) = describe_trouble(cluster, narration)
         {
-            return SecondLine { topic: Topic::Trouble, text };
+            return SecondLine::new(Topic::Trouble, text);
         }
-        match reason {
-            Some(reason) => SecondLine { topic: Topic::Reason, text: reason.to_string() },
-            None => SecondLine { topic: Topic::Health, text: explain_health(cluster, narration) },
-        }
+        reason.unwrap_or_else(|| explain_health(cluster, narration, card.map(|_| old_tips)))
     }
 }
 
 /// Describes trouble that the picture doesn't show. Only the run's events reveal some of it, such as repeated elections.
 fn describe_trouble(cluster: &Cluster, narration: &Narration) -> Option<String> {
-    if narrate(cluster).verdict != narration.verdict {
+    if narrate_present(cluster).verdict != narration.verdict {
         return Some(narration.meaning.clone());
     }
     let (verdict, meaning) = describe_hidden_trouble(cluster, &Scene::of(cluster))?;
@@ -63,13 +76,24 @@ fn describe_trouble(cluster: &Cluster, narration: &Narration) -> Option<String> 
 }
 
 /// Says what the health means. Without a leader, the meaning needs its verdict, which the headline has already given.
-fn explain_health(cluster: &Cluster, narration: &Narration) -> String {
+/// `old_tips` is `None` until the user acts. Until then, the line introduces the cluster.
+fn explain_health(cluster: &Cluster, narration: &Narration, old_tips: Option<&[&str]>) -> SecondLine {
     if narration.can_save {
-        return narration.meaning.clone();
+        let is_news = old_tips.is_none() || !narration.is_healthy;
+        return SecondLine::new(
+            Topic::Health,
+            if is_news { narration.meaning.clone() } else { String::new() },
+        );
     }
     let scene = Scene::of(cluster);
-    match scene.majority_side.is_some() && cluster.settings.timers && Doubt::of(cluster).is_none() {
-        true => phrase!("card.election.text").to_string(),
-        false => describe_majority(&scene).to_string(),
+    if scene.majority_side.is_none() || !cluster.settings.timers || Doubt::of(cluster).is_some() {
+        return SecondLine::new(Topic::Health, describe_majority(&scene).to_string());
+    }
+    let timer = phrase!("card.election.text");
+    match old_tips {
+        Some(old_tips) if old_tips.contains(&timer.name) => SecondLine::default(),
+        Some(_) | None => {
+            SecondLine { topic: Topic::Health, text: timer.to_string(), tip: old_tips.map(|_| timer.name) }
+        }
     }
 }

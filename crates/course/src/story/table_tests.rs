@@ -108,7 +108,7 @@ fn the_verdict_counts_only_writes_and_only_servers_that_are_up() {
     assert_eq!(verdict("SET x 1\nsettle"), "S2 and S3 have one write to apply");
     assert_eq!(verdict(&format!("kill S3\nSET x 1\n{HEARD}")), "The two that are up agree");
     assert_eq!(verdict("kill S2\nkill S3"), "S1 holds no data");
-    assert_eq!(verdict("SET x 1\nsettle\nkill S2\nkill S3"), "Only S1 holds data");
+    assert_eq!(verdict("SET x 1\nsettle\nkill S2\nkill S3"), "Only S1 is up");
     let restarted = "SET x 1\nsettle\nkill S1\nstart S1";
     assert_eq!(verdict(restarted), "3 servers have one write to apply");
 }

@@ -8,6 +8,7 @@ mod counts;
 #[cfg(test)]
 mod tests;
 
+use crate::raft::note::Denial;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::Event;
 
@@ -17,6 +18,9 @@ pub use counts::{Count, CountRow, Outlook, Subject};
 /// The maximum number of recent events that are read. An election began before those events only if its candidate has
 /// been paused for a long time. The refused votes of such an election are no longer shown.
 const MAX_READ_EVENTS: usize = 3_000;
+/// An election with more candidates or more voters than this is crowded.
+const MAX_ROOMY_CANDIDATES: usize = 2;
+const MAX_ROOMY_VOTERS: usize = 9;
 
 /// The votes and counts of one moment.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -37,5 +41,14 @@ impl Tallies {
         let ballots =
             if electing.is_empty() { Vec::new() } else { ballots::list(cluster, events, &electing) };
         Tallies { ballots, counts }
+    }
+
+    /// Returns whether an answer is worth a mark and words of its own. In a crowded election, a refusal because of
+    /// another vote isn't: that vote is drawn, and the candidate's count has a cross for the refusal.
+    pub fn is_notable(&self, ballot: &Ballot) -> bool {
+        let elections = || self.counts.iter().filter(|count| count.subject.is_election());
+        let is_crowded = elections().count() > MAX_ROOMY_CANDIDATES
+            || elections().flat_map(|count| &count.rows).any(|row| row.voters.len() > MAX_ROOMY_VOTERS);
+        !is_crowded || !matches!(ballot.denial, Some(Denial::AlreadyVoted(_)))
     }
 }

@@ -499,9 +499,9 @@ fn a_removed_server_topples_leaders_until_it_is_switched_off_or_ignored() {
         visit.enter("kill S3");
         assert_eq!(
             visit.read_card(),
-            "S3 is removed, and switched off / Switching S3 off is our job, not Raft’s. What if it keeps running? / [Switch it on and see]"
+            "S3 is removed, and switched off / S1 leads, and can save. / [Switch S3 on]"
         );
-        visit.press_on_card("Switch it on and see");
+        visit.press_on_card("Switch S3 on");
         visit.wait_for_card(
             "S3 can topple any leader / S3 can topple leaders until it is switched off or ignored. / [Switch it off] / [Have it ignored]",
         );

@@ -431,7 +431,7 @@ fn a_lost_election_and_a_split_vote_name_who_refused_and_why() {
     }
     let split = Run::from_script("set timers=off\nkill S3\ntimeout S1\ntimeout S2\nrun 100ms");
     let reasons =
-        "S1 and S2 split the votes: none of them won. S2 had already voted, and not for S1. No vote of S3";
+        "S1 and S2 split the votes, and none won. S2 had already voted, and not for S1. No vote of S3";
     assert!(split.ask(Subject::Role(ServerId(1))).sentence.contains(reasons));
     let open = Run::from_script("set timers=off\ntimeout S1");
     assert_eq!(

@@ -52,6 +52,25 @@ pub fn lost_entries(cluster: &Cluster) -> &[CommittedEntry] {
     cluster.committed().lost()
 }
 
+/// Returns two leaders that have saved different entries at one index, and the first such index among their latest
+/// entries; `None` while Raft's guarantees hold.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn find_rival_commits(cluster: &Cluster) -> Option<([&Server; 2], Index)> {
+    const MAX_COMPARED_ENTRIES: u64 = 64;
+    let leaders: Vec<&Server> = SavedEntries::of(cluster).servers().filter(|it| it.is_leader()).collect();
+    for (nth, one) in leaders.iter().copied().enumerate() {
+        for other in leaders[nth + 1..].iter().copied() {
+            let last = one.commit_index.min(other.commit_index).0;
+            let differ =
+                |index: &Index| one.log.get(*index).zip(other.log.get(*index)).is_some_and(|(a, b)| a != b);
+            if let Some(index) = (last.saturating_sub(MAX_COMPARED_ENTRIES)..=last).map(Index).find(differ) {
+                return Some(([one, other], index));
+            }
+        }
+    }
+    None
+}
+
 /// Returns whether a server has applied the entry that its log now has at an index. With a rule off, that entry may have
 /// replaced the one that the server applied.
 pub fn has_applied(cluster: &Cluster, machine: &Machine, index: Index) -> bool {

@@ -15,7 +15,7 @@ use crate::host::Action;
 use crate::raft::log::{Entry, Payload};
 use crate::raft::note::{CommittedBy, Note};
 use crate::raft::server::Server;
-use crate::raft::{Index, ServerId, Term};
+use crate::raft::{Index, ServerId, Term, Time};
 use crate::store::wire::client_and_sequence;
 use ledger::{Ledger, Posting};
 
@@ -48,6 +48,8 @@ pub struct Committed {
     pub(super) latest: Arc<VecDeque<CommittedEntry>>,
     /// The committed entries that are lost, by index. `lost.rs` finds them.
     pub(super) lost: Arc<Vec<CommittedEntry>>,
+    /// When an entry last joined `lost`; zero if none has.
+    pub(super) lost_at: Time,
 }
 
 /// An entry that was committed.
@@ -134,6 +136,11 @@ impl Committed {
     /// Returns the committed entries that are lost, by index. Of many that are lost at once, only the latest are known.
     pub fn lost(&self) -> &[CommittedEntry] {
         &self.lost
+    }
+
+    /// Returns when the latest loss of a committed entry happened; zero if there was none.
+    pub fn lost_at(&self) -> Time {
+        self.lost_at
     }
 
     /// Records what a server has just committed and applied. `led_up_to` is its commit index before that; `None` if it
@@ -265,7 +272,7 @@ impl Cluster {
     }
 
     /// Returns whether a committed entry has disappeared from all logs, or a later leader has committed another in its
-    /// place. That can happen only if a rule is switched off, or if disks lose data.
+    /// place and no leader holds it any more. That can happen only if a rule is switched off, or if disks lose data.
     #[doc(hidden)] // internal
     pub fn has_lost_committed_entry(&self) -> bool {
         let is_kept = |&(index, term): &(Index, Term)| {

@@ -48,16 +48,27 @@ impl Cluster {
         };
         let mut lost = self.committed.lost.to_vec();
         // A message that was still in flight may have brought an entry back.
-        lost.retain(|entry| !newest.log().get(entry.index).is_some_and(|own| entry.matches(own)));
+        lost.retain(|entry| !holds(newest, entry) && !self.is_upheld(entry));
         for entry in self.committed.latest.iter() {
-            if (self.is_in_no_log(entry) || has_replaced(newest, entry)) && !lost.contains(entry) {
+            let is_lost = self.is_in_no_log(entry) || has_replaced(newest, entry) && !self.is_upheld(entry);
+            if is_lost && !lost.contains(entry) {
                 lost.insert(lost.partition_point(|other| other.index <= entry.index), entry.clone());
+                self.committed.lost_at = self.now;
             }
         }
         if lost != *self.committed.lost {
             self.committed.lost = Arc::new(lost);
             self.committed.is_suspect = true;
         }
+    }
+
+    /// Returns whether a server that is up still leads, and holds the entry as committed. If a later leader has committed
+    /// another entry in its place, the two disagree, but nothing is lost yet.
+    fn is_upheld(&self, entry: &CommittedEntry) -> bool {
+        self.machines.values().any(|machine| {
+            let has_committed = machine.host.as_ref().is_some_and(|it| it.server.commit_index >= entry.index);
+            leads(machine) && has_committed && holds(machine, entry)
+        })
     }
 
     fn is_in_no_log(&self, entry: &CommittedEntry) -> bool {
@@ -67,6 +78,10 @@ impl Cluster {
             None => entry.index < log.prefix.index || log.term(entry.index) == Some(entry.term),
         })
     }
+}
+
+fn holds(machine: &Machine, entry: &CommittedEntry) -> bool {
+    machine.log().get(entry.index).is_some_and(|own| entry.matches(own))
 }
 
 fn leads(machine: &Machine) -> bool {

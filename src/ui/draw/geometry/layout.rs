@@ -241,8 +241,26 @@ impl Layout {
         Obstacles {
             layout: self,
             boxes: self.text_boxes(),
-            lines: if plan.servers.len() <= MAX_SERVERS_WITH_ROLES { self.links() } else { Vec::new() },
+            lines: if plan.servers.len() <= MAX_SERVERS_WITH_ROLES {
+                self.links()
+            } else {
+                self.sample_links()
+            },
         }
+    }
+
+    /// Returns a few links of each server in a large ring. They are enough to keep labels out of the ring, where the
+    /// messages fly.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    fn sample_links(&self) -> Vec<(Point, Point)> {
+        let discs: Vec<Point> = self.plan.servers.values().map(|place| place.at).collect();
+        let mut links = Vec::new();
+        for (nth, disc) in discs.iter().enumerate() {
+            for step in [1, discs.len() / 4, discs.len() / 2] {
+                links.push((*disc, discs[(nth + step) % discs.len()]));
+            }
+        }
+        links
     }
 
     /// Returns the boxes of the clients and of the groups' verdicts.

@@ -29,7 +29,7 @@ pub(crate) enum Detail {
     /// Each filled cell has its voter's name.
     Names,
     Dots,
-    /// Only the number of counted voters and of all voters: `2/5`.
+    /// Only the number of counted voters, on a track that is full at the majority.
     Digits,
 }
 
@@ -38,6 +38,8 @@ const NAMED_CELL: f64 = 1.8;
 const DOT_CELL: f64 = 0.92;
 const BAR: f64 = 0.5;
 const HEIGHT: f64 = 1.6;
+/// The width of a count in digits, in em.
+const DIGITS_WIDTH: f64 = 2.1;
 
 impl CountMark {
     /// Returns the value of `data-count`, such as `2/3` for two of the three voters that are needed. It ends at `3/3`.
@@ -45,9 +47,9 @@ impl CountMark {
         format!("{}/{}", self.got.len().min(self.needed), self.needed)
     }
 
-    /// Returns the count as it is drawn in digits. Readers take the second number for all voters, not for the majority.
+    /// Returns the count as it is drawn in digits. It has no second number, which could be the majority or all voters.
     fn digits(&self) -> String {
-        format!("{}/{}", self.got.len(), self.voters)
+        self.got.len().to_string()
     }
 
     fn lead_width(&self, font: f64) -> f64 {
@@ -61,7 +63,7 @@ impl CountMark {
 
     pub fn size(&self, font: f64) -> Size {
         let width = match self.detail {
-            Detail::Digits => text_width(&self.digits(), font) + 0.6 * font,
+            Detail::Digits => DIGITS_WIDTH * font,
             Detail::Names | Detail::Dots => {
                 self.needed as f64 * self.cell(font)
                     + (BAR + DOT_CELL * (self.voters - self.needed) as f64) * font
@@ -98,6 +100,7 @@ impl CountMark {
                 if !self.lead.is_empty() { <text class="plain" y={px(font * 0.35)}>{ self.lead }</text> }
                 <rect class="track" x={px(left)} y={px(1.0 - height / 2.0)} width={px(track)} height={px(height - 2.0)} rx="4" />
                 if self.detail == Detail::Digits {
+                    <rect class="share" x={px(left)} y={px(1.0 - height / 2.0)} width={px(track * (self.got.len() as f64 / self.needed as f64).min(1.0))} height={px(height - 2.0)} rx="4" />
                     <text class="digits" x={px(left + track / 2.0)} y={px(font * 0.36)} text-anchor="middle">{ self.digits() }</text>
                 } else {
                     <path class="bar" d={format!("M{} {}v{}", px(left + track + font * BAR / 3.0), px(-height / 2.0), px(height))} stroke-width={px(font / 5.0)} />
@@ -151,6 +154,6 @@ mod tests {
             is_pre: false,
             detail: Detail::Digits,
         };
-        assert_eq!([count.digits(), count.share()], ["4/5", "3/3"]);
+        assert_eq!([count.digits(), count.share()], ["4", "3/3"]);
     }
 }

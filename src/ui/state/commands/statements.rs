@@ -152,6 +152,7 @@ fn record_statement(model: &mut Model, statement: &Statement, is_what_if: bool) 
     model.stretch.take_if(|stretch| stretch.kind == StretchKind::Story);
     model.guide.shortens_waits &= matches!(statement, Statement::Note(_));
     model.guide.has_only_auto_write = false;
+    model.guide.shows_events &= statement.handles().is_some() || matches!(statement, Statement::Note(_));
     model.guide.statement_event = model.player.events().last().map(|event| event.id);
 }
 

@@ -1,6 +1,9 @@
 //! Guides a new visitor: the Write, Crash and Split buttons, the short answer to *Why?*, and prompts when idle.
 
+pub(crate) mod alarm;
+pub(crate) mod invitation;
 pub(crate) mod second_line;
+pub(crate) mod short_answer;
 
 use std::rc::Rc;
 
@@ -11,10 +14,12 @@ use crate::sim::event::Trigger;
 use crate::sim::statement::{Setup, Statement};
 use crate::story::card::Card;
 use crate::story::last_action::{LastAction, MAX_STATEMENTS};
-use crate::story::{self, Offer, Scene, Step, Suggestion};
+use crate::story::{self, Narration, Offer, Scene, Step, Suggestion};
 use crate::ui::state::activities::live;
 use crate::ui::state::commands::statements::apply_from_ui;
 use crate::ui::state::commands::{can_manage, keep_watching};
+use crate::ui::state::first_screen::guide::alarm::Alarm;
+use crate::ui::state::first_screen::guide::short_answer::ShortAnswer;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::Activity;
 use crate::ui::state::model::guide::Guide;
@@ -29,6 +34,7 @@ use crate::ui::state::time::playhead::Playhead;
 use crate::ui::state::tools::find::explain::{self, ExplainMsg};
 use crate::ui::state::tools::runs::{self, NewPace};
 use crate::ui::state::tools::screen;
+use crate::words::language::phrase;
 
 /// Idle microseconds after which a client writes.
 const IDLE_TIME_BEFORE_WRITE: f64 = 10_000_000.0;
@@ -104,10 +110,10 @@ pub(crate) fn apply_remedy(model: &mut Model, statements: Vec<Statement>) {
 /// Returns whether `remedy` belongs to advice to start over, and no lesson or assignment keeps the visitor in this run.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn calls_for_new_run(model: &Model, remedy: &[Statement]) -> bool {
-    let violations = &model.frame.violations;
-    let reason = story::reason(&model.frame.cluster, violations, model.player.events());
+    let reason = ShortAnswer::of(model, &[]).reason.unwrap_or_default();
     reason.remedy == remedy
-        && reason.needs_new_run(violations)
+        && Alarm::of(model) != Alarm::Shrunk
+        && reason.needs_new_run(&model.frame.violations)
         && can_manage(model)
         && !model.locks.has(Lock::Settings)
 }
@@ -129,7 +135,8 @@ pub(crate) fn advise(model: &Model) -> Option<(Step, Option<Card>)> {
         return None;
     }
     let next = live::adapt_suggestion(model, story::next(cluster, &model.guide.tried));
-    Some((next.step, card(model, &next)))
+    let card = card(model, &next);
+    Some((if card.as_ref().is_some_and(|card| card.is_under_way) { Step::Wait } else { next.step }, card))
 }
 
 /// Returns the card about the user's last action before the playhead; `None` if there was none.
@@ -214,6 +221,18 @@ pub(crate) fn sync(guide: &mut Guide, playback: &mut Playback, player: &Player, 
     }
 }
 
+/// Returns the sentence that describes the whole cluster.
+pub(crate) fn write_headline(model: &Model, narration: &Narration) -> String {
+    let cluster = &model.frame.cluster;
+    if model.learning.is_asking() {
+        phrase!("story.question").to_string()
+    } else if cluster.rules.are_modified() && !Alarm::of(model).reports_loss(model) {
+        story::describe_modified(cluster)
+    } else {
+        narration.headline.clone()
+    }
+}
+
 /// Returns whether the sentence on top describes the whole cluster in plain words, rather than the latest event.
 pub(crate) fn shows_headline(model: &Model) -> bool {
     let shown = &model.reading.told;
@@ -223,7 +242,8 @@ pub(crate) fn shows_headline(model: &Model) -> bool {
         return !model.guide.shows_events || model.player.events().last().is_some_and(is_note);
     }
     // Later events must not make a cluster look healthy that has lost a saved entry.
-    let has_loss = model.frame.cluster.has_lost_committed_entry() && !shown.broken;
+    let alarm = Alarm::of(model);
+    let has_loss = alarm.reports_loss(model) && !shown.broken;
     if (model.learning.is_for_beginners() || has_loss) && !model.guide.shows_events {
         return !is_remark;
     }
@@ -231,11 +251,12 @@ pub(crate) fn shows_headline(model: &Model) -> bool {
     let at = &model.learning.at;
     let is_untouched =
         model.learning.is_staged() && model.learning.task().is_some() && at.shown && at.actions == 0;
-    // The plain headlines assume that all of Raft's rules are on.
-    let is_expert =
-        (model.learning.link.is_some() && !is_untouched) || model.frame.cluster.rules.are_modified();
-    let is_echo = shown.event.is_some() && shown.event == model.guide.statement_event;
-    let is_alarm = shown.broken && model.unmodified_scenario().is_none();
+    // With a rule off, the headline can say little, so a run that plays is told by its events.
+    let is_expert = (model.learning.link.is_some() && !is_untouched)
+        || model.frame.cluster.rules.are_modified() && model.playback.playing;
+    let is_latest = model.playback.playing || shown.event == model.frame.event.as_ref().map(|event| event.id);
+    let is_echo = shown.event.is_some() && shown.event == model.guide.statement_event && is_latest;
+    let is_alarm = shown.broken && model.unmodified_scenario().is_none() && alarm != Alarm::Shrunk;
     // The sentence about an event might answer a lesson's question.
     (model.learning.is_asking() && !is_remark)
         || !(is_expert || model.guide.shows_events || is_remark || is_echo || is_alarm)

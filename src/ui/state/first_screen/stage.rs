@@ -134,6 +134,9 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
             model.stage.asks_name = true;
         }
         StageMsg::Target(leader) => model.stage.target = Some(leader),
+        StageMsg::ReopenAlarm => {
+            model.guide.alarm_reopened_at = Some(model.player.executed_statement_count())
+        }
         StageMsg::SwitchWords => screen::toggle_paper_words(model),
         StageMsg::ExpandMenu(expands) => model.screen.expanded_menu = model.selection.filter(|_| expands),
         StageMsg::ShowNetwork => open_tool(model, Tool::Settings),

@@ -12,6 +12,7 @@ use crate::raft::note::Note;
 use crate::recording::Frame;
 use crate::sim::event::{Event, EventId, Trigger};
 use crate::story::caption::describe_event;
+use crate::story::harm::describe_violation;
 use crate::ui::state::model::announcements::to_sentence;
 use crate::words::language::{phrase, translate};
 use crate::words::{self, Sentence, Weight};
@@ -73,7 +74,7 @@ impl CaptionState {
         if let Some(violation) =
             frame.violations.iter().find(|violation| self.is_new_violation(violation, latest))
         {
-            self.show_violation(violation);
+            self.show_violation(violation, events, frame);
             return;
         }
         let back = self.event.is_some_and(|shown| latest.id < shown);
@@ -159,13 +160,8 @@ impl CaptionState {
     }
 
     /// Shows a broken invariant.
-    pub(crate) fn show_violation(&mut self, violation: &Violation) {
-        let text = phrase!(
-            "caption.broken",
-            guarantee = translate(violation.invariant.name()),
-            how = translate(&violation.text)
-        )
-        .to_string();
+    pub(crate) fn show_violation(&mut self, violation: &Violation, events: &[Event], frame: &Frame) {
+        let text = format!("✕ {}", describe_violation(&frame.cluster, violation, events));
         let (weight, event) = (Some(Weight::Turning), Some(violation.event));
         let shown = CaptionText { at: Some(violation.at), text, section: None, broken: true, event };
         *self = CaptionState {

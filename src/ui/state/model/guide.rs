@@ -33,6 +33,8 @@ pub(crate) struct Guide {
     pub waiting_press: Option<WaitingPress>,
     /// The event of the latest statement, which the caption confirms. `None` after the Write, Crash and Split buttons.
     pub statement_event: Option<EventId>,
+    /// The number of statements that had run when the visitor reopened the red line. It shrinks again at the next one.
+    pub alarm_reopened_at: Option<usize>,
 }
 
 impl Guide {

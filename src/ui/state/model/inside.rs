@@ -10,7 +10,7 @@ use crate::ui::base::direction::Direction;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Inside {
-    /// The server that is looked into; `None` until one is chosen, or has decided something.
+    /// The server that is looked into while none is selected, as in a lesson; `None` shows all servers then.
     pub server: Option<ServerId>,
     pub shown: Option<Rc<CloseUp>>,
     /// The moment for which `shown` is right.
@@ -45,5 +45,7 @@ pub enum InsideMsg {
     FollowWaiting(usize),
     /// Goes to what a server did in an event.
     Visit(ServerId, EventId),
+    /// Selects a server, or with `None` shows all servers side by side.
+    Show(Option<ServerId>),
     SwitchGuessing,
 }

@@ -110,6 +110,8 @@ pub enum StageMsg {
     Submit,
     /// Runs the commands of a button, one on each line.
     Run(String),
+    /// Shows the red line again after it has shrunk to a mark.
+    ReopenAlarm,
     /// Adds the next server.
     AddServer,
     /// Takes a command out of the queue.

@@ -216,7 +216,10 @@ fn apply_message(model: &mut Model, msg: Msg) {
         model.guide.idle_time = None;
         model.last_key.take_if(|_| !matches!(msg, Msg::Key { .. }));
     }
-    model.guide.shows_events |= is_seek(&msg);
+    if is_seek(&msg) {
+        // A jump in time chooses no event, so the headline goes on describing the situation.
+        model.guide.shows_events = !matches!(msg, Msg::Start | Msg::Latest | Msg::Seek(_));
+    }
     model.viewport.is_panned &= !is_seek(&msg);
     if needs_history(&msg) && !model.shows_history() {
         model.screen.open.set(Pane::History, true);

@@ -43,7 +43,7 @@ fn a_visitor_who_only_watches_sees_a_write_and_then_a_suggestion() {
 fn only_a_first_visit_gets_the_example_and_is_told_so() {
     let mut first = new_model();
     watch(&mut first, 12);
-    let line = guide::second_line::choose(&first, &story::narrate(&first.frame.cluster), None);
+    let line = guide::second_line::choose(&first, &story::narrate(&first.frame.cluster), None, &[]);
     assert!(line.text.starts_with("We wrote a = 5 as an example"), "{line:?}");
     update(&mut first, Msg::StartOver);
     let progress = format!("{FILE_HEADER}\nstep a b seen\n");

@@ -18,6 +18,8 @@ fn open_after(lines: &[&str]) -> Model {
         update(&mut model, Msg::Try((*line).into()));
     }
     update(&mut model, Msg::Stage(StageMsg::OpenTool(Tool::Inside)));
+    assert!(model.inside.shown.is_none(), "it begins with all servers");
+    send(&mut model, InsideMsg::Show(Some(crate::raft::ServerId(3))));
     model
 }
 
@@ -43,6 +45,17 @@ fn it_opens_at_the_last_decision_and_follows_a_message_there_and_back() {
         send(&mut model, InsideMsg::Step(Direction::Back));
     }
     assert_eq!(model.player.moment(), start);
+}
+
+#[test]
+fn it_shows_all_servers_again_when_none_is_selected() {
+    for deselect in [Msg::Select(None), Msg::Stage(StageMsg::Inside(InsideMsg::Show(None)))] {
+        let mut model = open_after(&["timeout S3"]);
+        send(&mut model, InsideMsg::Step(Direction::Onward));
+        assert_eq!(shown(&model).server.0, 3);
+        update(&mut model, deselect);
+        assert!(model.inside.shown.is_none() && model.screen.tool() == Some(Tool::Inside));
+    }
 }
 
 #[test]

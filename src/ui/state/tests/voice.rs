@@ -4,8 +4,9 @@ use std::cell::Cell;
 
 use super::*;
 use crate::story::second_line::{SecondLine, Topic};
-use crate::story::{self, Action, Step};
+use crate::story::{Action, Step};
 use crate::ui::state::first_screen::guide;
+use crate::ui::state::first_screen::guide::alarm;
 use crate::ui::state::first_screen::guide::second_line::{self, ShownLine};
 use crate::ui::state::first_screen::stops::heading;
 use crate::ui::state::tools::runs::RunsMsg;
@@ -36,7 +37,7 @@ impl Reader {
         CLOCK_MS.set(CLOCK_MS.get() + FRAME_MS);
         update(&mut self.model, Msg::Tick(FRAME_MS * 1_000.0));
         let (step, card) = guide::advise(&self.model).unwrap();
-        self.shown = self.shown.update(&self.model, line(&self.model), card.as_ref());
+        self.shown.update(&self.model, &alarm::narrate(&self.model), card.as_ref());
         match self.read.last_mut() {
             Some((text, time)) if *text == self.shown.line.text => *time += FRAME_MS,
             _ => self.read.push((self.shown.line.text.clone(), FRAME_MS)),
@@ -50,9 +51,9 @@ impl Reader {
 }
 
 fn line(model: &Model) -> SecondLine {
-    let narration = story::narrate_run(&model.frame.cluster, &model.frame.violations, model.player.events());
+    let narration = alarm::narrate(model);
     let card = guide::advise(model).and_then(|(_, card)| card);
-    second_line::choose(model, &narration, card.as_ref())
+    second_line::choose(model, &narration, card.as_ref(), &[])
 }
 
 /// Each answer must be there when the next button turns black, because the visitor may press it soon after.
@@ -108,7 +109,7 @@ fn the_line_takes_the_first_topic_that_applies() {
         (&["set sessions=off", "SET a 1", "run 100ms"], Topic::Trouble, "Unsafe setting."),
         (&["kill S4", "run 10ms"], Topic::Reason, "Saving takes 3 of 5 servers."),
         (&["pause S4", "run 10ms"], Topic::Reason, "To the others, a pause looks like a crash."),
-        (&["run 100ms", "snapshot S2", "run 10ms"], Topic::Health, "Any two servers can fail"),
+        (&["run 100ms", "kill S4", "snapshot S2", "run 10ms"], Topic::Health, "The others carry on"),
     ];
     for (lines, topic, start) in cases {
         let (mut model, _) = with_a_leader();

@@ -104,15 +104,18 @@ fn refresh(model: &mut Model, wall: Option<f64>) {
     }
     let events = model.player.events();
     let cluster = &model.player.checked().cluster;
-    let chosen = now.server.filter(|id| cluster.machines.contains_key(id));
-    let unseen = count_unseen_events(&model.inside, now).filter(|_| chosen.is_some());
+    let Some(server) = now.server.filter(|id| cluster.machines.contains_key(id)) else {
+        // With no server chosen, the tool shows all of them.
+        model.inside =
+            Inside { valid_at: Some(now), guesses_first: model.inside.guesses_first, ..Inside::default() };
+        return;
+    };
+    let unseen = count_unseen_events(&model.inside, now);
     let searched = unseen.unwrap_or(MAX_SEARCHED_EVENTS);
     // The message that was selected in flight is shown when it arrives, even if it is only a heartbeat.
     let awaited = model.inside.valid_at.filter(|before| now.message.is_none() && before.server == now.server);
     let arrival = awaited.and_then(|before| decisions::find_arrival(events, searched, before.message?));
-    let latest = arrival.or_else(|| decisions::find_latest(events, searched, chosen));
-    let known = chosen.or(latest.map(|(_, id)| id)).or_else(|| cluster.leader());
-    let Some(server) = known.or(cluster.machines.keys().next().copied()) else { return };
+    let latest = arrival.or_else(|| decisions::find_latest(events, searched, Some(server)));
     let own =
         || events.iter().rev().take(searched).filter(|event| decisions::find_actor(event) == Some(server));
     let event = latest
@@ -130,8 +133,10 @@ fn refresh(model: &mut Model, wall: Option<f64>) {
             Inside { shown: shown.map(Rc::new), guesses_first: inside.guesses_first, ..Inside::default() };
     }
     inside.is_quiet_since |= is_quiet_since && now.message.is_none();
-    inside.server = now.server.or(known);
-    inside.valid_at = Some(Viewpoint { server: inside.server, ..now });
+    // A selected server is shown only while it is selected. A lesson always shows some server.
+    let is_selected = matches!(model.selection, Some(Selection::Server(_))) && model.learning.link.is_none();
+    inside.server = now.server.filter(|_| !is_selected);
+    inside.valid_at = Some(now);
 }
 
 /// Returns the number of events since the close-up was checked; `None` if more than that has changed.
@@ -159,6 +164,11 @@ pub(crate) fn update(model: &mut Model, msg: InsideMsg) {
         InsideMsg::Follow(message) => follow(playhead, screen, inside, message),
         InsideMsg::FollowWaiting(position) => follow_waiting(playhead, screen, inside, position),
         InsideMsg::Visit(server, event) => visit(playhead, screen, inside, server, event),
+        InsideMsg::Show(server) => {
+            *playhead.selection = server.map(Selection::Server);
+            screen.hides_menu = true;
+            inside.server = None;
+        }
         InsideMsg::SwitchGuessing => {
             inside.guesses_first ^= true;
             if inside.uncovered.take().is_some() {
@@ -271,13 +281,12 @@ fn visit(
 
 /// Shows this close-up until its server decides something else.
 fn pin(playhead: &mut Playhead, screen: &mut Screen, inside: &mut Inside, close_up: CloseUp) {
-    let server = Some(close_up.server);
-    *playhead.selection = server.map(Selection::Server);
+    *playhead.selection = Some(Selection::Server(close_up.server));
     screen.hides_menu = true;
     playhead.guide.shows_events = true;
     let valid_at = Some(find_viewpoint(inside, playhead.player, playhead.frame, *playhead.selection));
     *inside = Inside {
-        server,
+        server: inside.server,
         shown: Some(Rc::new(close_up)),
         valid_at,
         guesses_first: inside.guesses_first,

@@ -145,10 +145,12 @@ fn seek_to_position(playhead: &mut Playhead, x: f64) {
     let position = playhead.viewport.position_at(x);
     match playhead.viewport.figure().map(|figure| figure.place_at(position, *playhead.latest)) {
         Some(Place::After(event)) => seek_event(playhead, event),
-        Some(Place::At(time)) => playhead.seek(time),
+        Some(Place::At(time)) => {
+            playhead.seek(time);
+            playhead.guide.shows_events = false;
+        }
         None => {}
     }
-    playhead.guide.shows_events = true;
     playhead.viewport.is_panned = false;
 }
 

@@ -99,8 +99,11 @@ impl Model {
             return;
         }
         current::select_paper_words(self.has_paper_words());
-        if let Some(event) = self.telling.told.event.filter(|_| !self.telling.told.broken) {
-            self.telling.show_event(event, self.player.events(), &self.frame);
+        if let Some(event) = self.telling.told.event {
+            match self.frame.violations.iter().find(|it| it.event == event && self.telling.told.broken) {
+                Some(violation) => self.telling.show_violation(violation, self.player.events(), &self.frame),
+                None => self.telling.show_event(event, self.player.events(), &self.frame),
+            }
             self.reading.told = self.telling.told.clone();
         }
     }

@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use super::popover::use_popover;
+use crate::sim::settings::Share;
 use crate::ui::draw::icons::OutlineIcon;
 use crate::ui::state::first_screen::stage::network::Choice;
 use crate::ui::state::model::msg::Msg;
@@ -15,16 +16,18 @@ const MAX_NAME_LENGTH: usize = 36;
 #[derive(Properties, PartialEq)]
 struct Props {
     faults: Vec<Choice>,
+    /// The share of messages that the network loses. Nothing else shows it, so even a phone's chip names it.
+    loss: Share,
     send: Callback<Msg>,
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn view(faults: Vec<Choice>, send: &Callback<Msg>) -> Html {
-    html! { <Conditions {faults} send={send.clone()} /> }
+pub(super) fn view(faults: Vec<Choice>, loss: Share, send: &Callback<Msg>) -> Html {
+    html! { <Conditions {faults} {loss} send={send.clone()} /> }
 }
 
 #[component]
-fn Conditions(Props { faults, send }: &Props) -> Html {
+fn Conditions(Props { faults, loss, send }: &Props) -> Html {
     let is_open = use_popover(".conditions");
     let handle = is_open.clone();
     let count = phrase!("fault.count", n = faults.len()).to_string();
@@ -34,6 +37,11 @@ fn Conditions(Props { faults, send }: &Props) -> Html {
             format!("{} · +{}", first.label, rest.len())
         }
         _ => count.clone(),
+    };
+    let brief = match (loss.0 / 10_000, faults.len()) {
+        (0, all) => all.to_string(),
+        (percent, 1) => phrase!("fault.loss.short", percent = u64::from(percent)).to_string(),
+        (percent, _) => format!("{} +", phrase!("fault.loss.short", percent = u64::from(percent))),
     };
     let row = |Choice { label, msg, .. }: &Choice| {
         html! {
@@ -47,7 +55,7 @@ fn Conditions(Props { faults, send }: &Props) -> Html {
     html! {
         <div class="conditions" role="group" aria-label={phrase!("fault.title").text()}>
             <button class="btn" title={phrase!("fault.title").text()} aria-expanded={is_open.to_string()} onclick={move |_| handle.set(!*handle)}>
-                { OutlineIcon::WARNING.view() }<span>{ name }</span><small>{ count }</small><b>{ faults.len() }</b>
+                { OutlineIcon::WARNING.view() }<span>{ name }</span><small>{ count }</small><b>{ brief }</b>
             </button>
             if *is_open { <ul class="not-normal">{ for faults.iter().map(row) }</ul> }
         </div>

@@ -73,11 +73,7 @@ fn place_label(group: &LogGroup, edges: &Edges) -> Option<Caption> {
 fn list_versions(waiting: &str, subject: Subject, has_rival: bool) -> [Vec<String>; 2] {
     let Subject { index, term, has_saved_rival, receipts } = subject;
     let bare = match receipts {
-        Some((n, needed)) => vec![
-            waiting.into(),
-            phrase!("log.receipts.short", n = n, needed = needed).to_string(),
-            phrase!("tally.needs", needed = needed).to_string(),
-        ],
+        Some((_, needed)) => vec![waiting.into(), phrase!("tally.needs", needed = needed).to_string()],
         None => vec![waiting.into(), phrase!("log.unsaved").to_string()],
     };
     // "Entry 2: not saved" would contradict an outline that holds another entry 2.
@@ -86,7 +82,10 @@ fn list_versions(waiting: &str, subject: Subject, has_rival: bool) -> [Vec<Strin
         false => phrase!("tally.entry", index = index),
     };
     let name = |words: &String| phrase!("log.remark", entry = entry.clone(), words = words).to_string();
-    [bare.iter().take(2).map(name).collect(), if has_rival { Vec::new() } else { bare }]
+    [
+        bare.iter().take(if receipts.is_some() { 1 } else { 2 }).map(name).collect(),
+        if has_rival { Vec::new() } else { bare },
+    ]
 }
 
 /// Places the longest version of a group's remark that fits beside the outline's label: after it if possible.

@@ -63,6 +63,9 @@ pub(crate) struct Wish {
     /// For a label that joins a role and a count, the two as separate labels. They replace it if its shortest version,
     /// which has no role, is the only one that fits.
     parts: Vec<Wish>,
+    /// Whether it has a candidate's count that is still open. All of those take the same version, so that they can be
+    /// compared.
+    is_open_election: bool,
 }
 
 /// A label whose version and position have been chosen.
@@ -108,7 +111,9 @@ impl Facts<'_> {
         for mark in self.scene.servers.iter() {
             for mut wish in self.wishes_of(mark) {
                 wish.versions.retain(|lines| !lines.is_empty());
-                wish.versions.dedup();
+                if !wish.is_open_election {
+                    wish.versions.dedup();
+                }
                 if !wish.versions.is_empty() {
                     wishes.insert(wishes.partition_point(|other| other.need <= wish.need), wish);
                 }
@@ -128,6 +133,7 @@ impl Facts<'_> {
             need,
             is_at_home,
             parts: Vec::new(),
+            is_open_election: false,
         };
         let (roles, remarks) = (self.roles(mark), sentences::remarks(self, mark));
         let is_follower = mark.role == RoleMark::Follower && mark.state == StateMark::Running && mark.member;
@@ -144,7 +150,8 @@ impl Facts<'_> {
             if matches!((activity, mark.role), (Activity::CatchesUp { .. }, RoleMark::Candidate(_))) {
                 continue;
             }
-            if !is_common || self.scene.servers.len() <= MAX_WORDED_SERVERS {
+            let is_routine = is_common || matches!(activity, Activity::AwaitsDisk { .. }) && is_follower;
+            if !is_routine || self.scene.servers.len() <= MAX_WORDED_SERVERS {
                 let is_at_home = is_follower && own.is_empty() && (remarks.is_empty() || !is_common);
                 own.push(wish(
                     activities::versions(mark.id, activity),
@@ -161,18 +168,25 @@ impl Facts<'_> {
         }
         let count = self.tallies.counts.iter().find(|count| count.server == mark.id);
         let counts = count.map(|count| self.count_versions(count));
+        let is_open_election = count.is_some_and(|it| it.subject.is_election() && !it.is_reached);
+        let count_wish =
+            |versions, is_at_home| Wish { is_open_election, ..wish(versions, Need::Always, is_at_home) };
         let is_beside = self.plan.scale.roles
             && self.plan.servers.get(&mark.id).is_some_and(|it| it.label.anchor != Anchor::Middle);
         match counts {
             Some(counts) if is_beside => {
                 let with_role =
                     counts.iter().flat_map(|count| roles.first().map(|role| [&role[..], count].concat()));
-                let joined = wish(with_role.chain(counts.last().cloned()).collect(), Need::Always, true);
-                let mut parts = vec![wish(counts, Need::Always, false), wish(roles, Need::High, true)];
+                let joined = count_wish(with_role.chain(counts.last().cloned()).collect(), true);
+                let mut parts = vec![count_wish(counts, false), wish(roles, Need::High, true)];
                 parts.retain(|part| !part.versions.is_empty());
                 wishes.push(Wish { parts, ..joined });
             }
-            Some(counts) => wishes.extend([wish(roles, Need::High, true), wish(counts, Need::Always, false)]),
+            // A large ring has little room outside, and none inside. The count chooses its place before the role.
+            Some(counts) if self.scene.servers.len() > MAX_WORDED_SERVERS => {
+                wishes.extend([count_wish(counts, false), wish(roles, Need::Medium, true)])
+            }
+            Some(counts) => wishes.extend([wish(roles, Need::High, true), count_wish(counts, false)]),
             None => wishes.push(wish(roles, if is_follower { Need::Low } else { Need::High }, true)),
         }
         wishes.append(&mut own);
@@ -261,6 +275,7 @@ impl Facts<'_> {
             [&dots[..], &needs].concat(),
             [result, &dots].concat(),
             dots,
+            [&digits[..], &needs].concat(),
             digits,
         ]
     }
@@ -337,6 +352,10 @@ pub(crate) fn place(wishes: &[Wish], layout: &Layout, taken: &[Rect]) -> Vec<Pla
         wishes.insert(0, role);
         return place(&wishes, layout, taken);
     }
+    let has_rivals = wishes.iter().filter(|wish| wish.is_open_election).count() > 1;
+    if has_rivals && let Some(equalised) = equalise_counts(wishes, &places) {
+        return place(&equalised, layout, taken);
+    }
     let placed = |(wish, place): (&Wish, Option<Place>)| {
         let (place, disc) = (place?, layout.plan.at(wish.server.into())?);
         Some(PlacedLabel {
@@ -352,6 +371,26 @@ pub(crate) fn place(wishes: &[Wish], layout: &Layout, taken: &[Rect]) -> Vec<Pla
         labels.insert(labels.partition_point(|other| other.server <= label.server), label);
     }
     labels
+}
+
+/// Removes the versions of the candidates' counts that are longer than the shortest one in use; `None` if all counts use
+/// the same version already.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn equalise_counts(wishes: &[Wish], places: &[Option<Place>]) -> Option<Vec<Wish>> {
+    let counts = wishes.iter().zip(places).filter(|(wish, _)| wish.is_open_election);
+    let versions = counts.filter_map(|(_, place)| place.map(|it| it.version));
+    let shortest = versions.clone().max().filter(|shortest| Some(*shortest) != versions.clone().min())?;
+    let shorten = |wish: &mut Wish| {
+        if wish.is_open_election {
+            wish.versions.drain(..shortest.min(wish.versions.len() - 1));
+        }
+    };
+    let mut wishes = wishes.to_vec();
+    for wish in &mut wishes {
+        wish.parts.iter_mut().for_each(shorten);
+        shorten(wish);
+    }
+    Some(wishes)
 }
 
 /// Returns the boxes of the badges that mark a server whose clock is wrong. A badge sticks out of the server's disc, so

@@ -25,8 +25,11 @@ use crate::ui::view::ring::scene::TimerMark;
 use crate::ui::view::ring::scenery::{Scenery, place_barriers};
 use crate::words::language::phrase;
 
-/// With more servers, links are thinner. All are still drawn, because a missing line looks like a split.
+/// With more servers, links are thinner.
 const MAX_SERVERS_WITH_BOLD_LINKS: usize = 7;
+/// With more servers, the links would be a grey mesh. While none is cut, they are all left out: a few missing lines would
+/// look like a split.
+const MAX_SERVERS_WITH_IDLE_LINKS: usize = 9;
 
 #[derive(Properties, PartialEq)]
 pub struct LinksProps {
@@ -63,6 +66,7 @@ pub fn Links(props: &LinksProps) -> Html {
     let class = classes!(
         "links",
         crowded.then_some("crowded"),
+        (cuts == 0 && props.plan.servers.len() > MAX_SERVERS_WITH_IDLE_LINKS).then_some("idle"),
         (cuts > 0).then_some("partial"),
         is_sparse.then_some("sparse")
     );

@@ -34,6 +34,8 @@ const TAIL_FRACTION: f64 = 0.25;
 const TAIL_LENGTH: f64 = 100.0;
 /// The number of straight segments that approximate the path of a message that curves or dodges another message.
 const CURVE_SEGMENTS: u32 = 16;
+/// With more messages in flight than this, refused votes are drawn faintly, so that the granted ones stand out.
+const MAX_BOLD_REFUSALS: usize = 20;
 
 #[derive(Properties, PartialEq)]
 pub struct FlightsProps {
@@ -328,6 +330,7 @@ fn message_box(props: &FlightsProps, Route { mark, form, drag_position, .. }: &R
         "message",
         hue_of(packet),
         form.is_quiet().then_some("quiet"),
+        (form.shape == Shape::No && props.flights.len() > MAX_BOLD_REFUSALS).then_some("faint"),
         (props.selected == Some(packet.id)).then_some("selected"),
         drag_position.map(|_| "carried")
     );

@@ -75,7 +75,7 @@ fn redraw(
     };
     let known = cache.take().filter(|(known, ..)| *known == input);
     let (_, drawing, boxes) = cache.insert(known.unwrap_or_else(|| {
-        let mut taken = [&input.clocks[..], &cross_boxes(&input.tallies.ballots, facts.plan)].concat();
+        let mut taken = [&input.clocks[..], &cross_boxes(&list_notable(facts.tallies), facts.plan)].concat();
         taken.extend(bubble.map(|disc| scenery.layout.place_bubble(disc)));
         let outlines =
             regions.map(|it| (regions::draw(it, &scenery.layout, &mut taken), regions::describe(it)));
@@ -105,14 +105,21 @@ fn draw(labels: &[PlacedLabel], facts: &Facts, regions: (Html, String), is_one_r
         .filter(|group| !is_counted(group))
         .map(|group| html! { <g data-voters={group.title.clone()} /> });
     html! {
-        <svg class="air tallies" role="img" aria-hidden={description.is_empty().to_string()} aria-label={description}>
-            if is_one_ring && facts.has_two_majorities() { { outline::view(groups, plan) } }
-            <g>{ regions.0 }</g>
-            <g class="ballots">{ draw_ballots(&tallies.ballots, plan) }</g>
-            { labels::view(labels, plan.scale.font) }
-            <g>{ for uncounted }</g>
-        </svg>
+        <>
+            <svg class="air tallies" role="img" aria-hidden={description.is_empty().to_string()} aria-label={description}>
+                if is_one_ring && facts.has_two_majorities() { { outline::view(groups, plan) } }
+                <g>{ regions.0 }</g>
+                <g class="ballots">{ draw_ballots(&list_notable(tallies), plan) }</g>
+                <g>{ for uncounted }</g>
+            </svg>
+            // The stylesheet lifts the labels above the messages.
+            <svg class="air tallies lifted" aria-hidden="true">{ labels::view(labels, plan.scale.font) }</svg>
+        </>
     }
+}
+
+pub(super) fn list_notable(tallies: &Tallies) -> Vec<Ballot> {
+    tallies.ballots.iter().filter(|ballot| tallies.is_notable(ballot)).cloned().collect()
 }
 
 /// Draws the answers to all candidates.

@@ -281,7 +281,7 @@ fn dot(line: &DataLine, data: &Data, id: ServerId, class: Option<&'static str>) 
 }
 
 fn count(line: &DataLine, data: &Data) -> Html {
-    let (n, all) = (line.holders.len(), data.groups.concat().len() - data.down.len());
+    let (n, all) = (line.holders.len(), data.groups.concat().len());
     let text = match n {
         0 => "0".into(),
         _ if n == all => phrase!("data.held_by.all", n = n).to_string(),

@@ -2,6 +2,7 @@
 
 mod checks;
 mod memory;
+mod servers;
 mod traffic;
 
 use std::rc::Rc;
@@ -21,6 +22,7 @@ use crate::ui::base::selection::Selection;
 use crate::ui::base::term::hue;
 use crate::ui::draw::auto_scroll::scroll_into_view;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::activity::Activity;
 use crate::ui::state::model::inside::InsideMsg;
 use crate::ui::state::model::layout::Section;
 use crate::ui::state::model::msg::Msg;
@@ -34,7 +36,12 @@ use crate::words;
 use crate::words::language::{phrase, translate};
 
 pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
-    let Some(close_up) = inside::current(model) else { return details(model.selection, model, send) };
+    let Some(close_up) = inside::current(model) else {
+        return match model.selection {
+            Some(_) => details(model.selection, model, send),
+            None => servers::view(&model.frame.cluster, model.learning.is_asking(), send),
+        };
+    };
     let state = &model.inside;
     let flight = state.valid_at.and_then(|it| model.frame.cluster.network.in_flight.get(&it.message?));
     let more = || {
@@ -65,6 +72,7 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
             }
             { fold(Section::More, phrase!("menu.more").text(), model, send, more) }
             <div class="decision-controls">
+                if model.activity() == Activity::FreePlay { { button("link-button", phrase!("inside.all").text(), wrap(InsideMsg::Show(None)), send) } }
                 <button class="btn plain" role="switch" aria-checked={state.guesses_first.to_string()} onclick={send_on_click(wrap(InsideMsg::SwitchGuessing), send)}>
                     <i class="switch"></i>{ phrase!("inside.guess").text() }
                 </button>

@@ -46,7 +46,7 @@ pub(super) fn all(model: &Model) -> String {
     let events = model.player.events();
     let narration = story::narrate_run(&frame.cluster, &frame.violations, events);
     let advice = guide::advise(model).and_then(|(_, card)| card);
-    let second_line = guide::second_line::choose(model, &narration, advice.as_ref());
+    let second_line = guide::second_line::choose(model, &narration, advice.as_ref(), &[]);
     [
         section("headline", [narration.headline]),
         section("line", [second_line.text]),

@@ -87,7 +87,7 @@ fn the_back_button_leads_out_of_a_scenario() {
         for _ in 0..8 {
             page.send_shortcut("PageDown").await;
         }
-        page.wait_for_text("Linearizability is broken").await;
+        page.wait_for_text("got a wrong answer to GET").await;
         page.click_button("Why?").await;
         page.wait_for_text("What helps: Set reads=index").await;
         page.send_shortcut("Escape").await;

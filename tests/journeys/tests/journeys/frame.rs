@@ -96,8 +96,9 @@ fn nothing_is_clipped_or_covered_on_random_visits() {
             let screen = &MAIN_WINDOWS[seed % 4];
             let progress = matches!(seed % 5, 0 | 2).then_some(PROGRESS);
             open_paused(&page, &format!("{address}?lang={language}"), screen, progress).await;
-            let (looks, found): (usize, Vec<String>) =
-                page.eval_async(RANDOM_VISIT, vec![json!(seed), json!(SCREENS_PER_VISIT)]).await;
+            let is_sitting = seed % 7 == 0;
+            let arguments = vec![json!(seed), json!(SCREENS_PER_VISIT), json!(is_sitting)];
+            let (looks, found): (usize, Vec<String>) = page.eval_async(RANDOM_VISIT, arguments).await;
             assert_eq!(looks, SCREENS_PER_VISIT, "seed {seed}: {found:?}");
             faults.extend(
                 found.iter().map(|fault| format!("seed {seed}, {language}, {:?}, {fault}", screen.size)),

@@ -22,6 +22,28 @@ async fn wait_for_outcomes(page: &Page, expected: &str) {
 }
 
 #[test]
+fn all_servers_are_side_by_side_until_a_row_is_pressed() {
+    journey("all servers", async |page: Page| {
+        open_script(
+            &page,
+            "",
+            "cluster 3\nset timers=off\ntimeout S1\nsettle\npartition S1 | S2 S3\ntimeout S2\nsettle",
+        )
+        .await;
+        page.open_tool("Inside").await;
+        page.wait_until("document.querySelectorAll('.all-servers tbody tr').length === 3").await;
+        let marked = "return [...document.querySelectorAll('.all-servers tbody tr')].map(it => it.querySelectorAll('mark').length)";
+        // S3 lacks only the news that entry 2 is committed.
+        assert_eq!(page.eval::<Vec<usize>>(marked, vec![]).await, [5, 0, 2]);
+        page.eval::<()>("document.querySelector('.all-servers tbody tr:last-child td').click()", vec![])
+            .await;
+        page.wait_until("document.querySelector('[data-inside=S3]')").await;
+        page.click_button("All servers").await;
+        page.wait_until("document.querySelector('.all-servers')").await;
+    });
+}
+
+#[test]
 fn a_class_guesses_a_vote_that_then_waits_for_the_disk() {
     journey("guess first", async |page: Page| {
         open_script(&page, "inside=S2", "cluster 3\nset timers=off\nkill S3\ntimeout S1").await;

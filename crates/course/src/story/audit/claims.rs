@@ -42,10 +42,10 @@ const GENERAL: &[&str] = &[
     "card.stop_loss",
     "card.write.joint.text",
     "card.switch_off",
-    "card.switch_on",
     "card.term.text",
     "card.topples.text",
-    "card.transfer.text",
+    "card.handover.text",
+    "card.removed.off",
     "card.try_again",
     "card.why.leader",
     "card.why.receipts",
@@ -78,8 +78,9 @@ pub(super) fn is_true(facts: &Facts, phrase: &Phrase) -> Option<bool> {
         let latest = requests.clone().find(|request| Some(request.key.0) == facts.record.last_client);
         let verdict = about_request(facts, latest?, &slots)?;
         Some(match slots.get("what") {
-            Some(Slot::Word(what)) => requests
-                .any(|request| request.label == *what && about_request(facts, request, &slots) == Some(true)),
+            Some(Slot::Word(what)) => requests.any(|request| {
+                is_named(request, what) && about_request(facts, request, &slots) == Some(true)
+            }),
             // These are about the latest write, which a read may have followed.
             _ if ["card.repeat", "card.timed_out"].contains(&phrase.name) => {
                 requests.any(|request| about_request(facts, request, &slots) == Some(true))
@@ -97,6 +98,11 @@ pub(super) fn is_true(facts: &Facts, phrase: &Phrase) -> Option<bool> {
             let is_general = ["card.number.", "card.you."].iter().any(|start| phrase.name.starts_with(start));
             (is_general || GENERAL.contains(&phrase.name)).then_some(true)
         })
+}
+
+/// Returns whether words name a request. If its key is too long to show, its label is followed by its entry's index.
+fn is_named(request: &Request, words: &str) -> bool {
+    words.strip_prefix(&request.label).is_some_and(|rest| rest.is_empty() || rest.starts_with(" (#"))
 }
 
 fn about_leader(facts: &Facts, slots: &Slots) -> Option<bool> {
@@ -260,6 +266,7 @@ fn about_faults(facts: &Facts, slots: &Slots) -> Option<bool> {
                 && facts.voters.iter().all(|id| *id == other || facts.is_cut(*id, other))
                 && facts.running.iter().any(|it| it.id != other && !facts.is_cut(other, it.id))
         }
+        "story.leads.removed_runs" => facts.can_save(s) && facts.has_disturber() && !facts.is_member(other),
         "story.leads.joiner_off" => {
             let change = facts.leadership(s).and_then(|state| state.catch_up.as_ref());
             facts.is_down(other) && change.is_some_and(|change| change.servers.contains(&other))
@@ -269,7 +276,8 @@ fn about_faults(facts: &Facts, slots: &Slots) -> Option<bool> {
             facts.talk(s, other) && facts.cluster.machines.keys().any(is_beyond_wall)
         }
         "result.why.cut" => facts.running.iter().any(|it| it.is_leader() && !facts.talk(it.id, s)),
-        "card.down" | "result.why.off" => facts.is_down(s),
+        "card.read.alone" => facts.voters.len() == 1,
+        "card.down" | "card.switch_on.named" | "result.why.off" => facts.is_down(s),
         "card.down.enough" => facts.is_down(s) && slots.number("count") == running && facts.anyone_can_win(),
         "card.down.too_few" => {
             facts.is_down(s) && slots.number("count") == running && (1..needed).contains(&running)
@@ -377,7 +385,7 @@ fn about_members(facts: &Facts, slots: &Slots) -> Option<bool> {
             is_leaving(s) || change().is_some_and(|change| !change.voters.contains(&s))
         }
         "card.stays" => facts.is_member(s) || !facts.is_out(s),
-        "card.removed" | "card.removed.status" => facts.is_out(s) && facts.is_down(s),
+        "card.removed" => facts.is_out(s) && facts.is_down(s),
         "card.removed.runs" => facts.is_out(s) && !facts.is_down(s),
         "card.removed.quiet" => !facts.disturbs(s),
         "card.removed.alone" => voters == 1,

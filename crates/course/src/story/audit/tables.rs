@@ -22,6 +22,8 @@ pub(super) const ROOM: Room = Room {
     has_paper_words: false,
     has_terms: false,
 };
+/// The characters that keep a right-to-left value from reordering the text around it.
+const DIRECTION_MARKS: [char; 2] = ['\u{2068}', '\u{2069}'];
 const NUMBERS: [&str; 9] = ["one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
 
 /// Checks the receipts and the word "old leader". `picture.rs` checks the entries.
@@ -90,13 +92,14 @@ pub(super) fn check_data(Moment { facts, .. }: &Moment) -> Result<(), String> {
         let value = |id: &ServerId| stores[id].get(&line.key).map(|record| &record.value);
         let text = value(&line.holders[0]).and_then(|value| value.string());
         let is_true = line.holders.iter().all(|id| value(id) == value(&line.holders[0]))
-            && text.is_none_or(|text| line.value.as_ref().is_some_and(|shown| shown.as_bytes() == &text[..]));
+            && text.is_none_or(|text| {
+                line.value
+                    .as_ref()
+                    .is_some_and(|shown| shown.replace(DIRECTION_MARKS, "").as_bytes() == &text[..])
+            });
         require(is_true, || format!("wrong value: {line:?}"))?;
     }
     check_saved_keys(facts, &data)?;
-    require(!data.verdict.contains("holds data") || !data.lines.is_empty(), || {
-        format!("no keys, but: {}", data.verdict)
-    })?;
     require(is_verdict_true(facts, &data, &stores), || format!("false: {}", data.verdict))
 }
 
@@ -110,13 +113,20 @@ fn check_saved_keys(facts: &Facts, data: &Data) -> Result<(), String> {
 fn is_verdict_true(facts: &Facts, data: &Data, stores: &BTreeMap<ServerId, &Store>) -> bool {
     let lag =
         |store: &Store| facts.record.committed_writes.iter().filter(|it| it.0 > store.applied()).count();
-    let behind: Vec<&ServerId> =
-        stores.iter().filter(|(_, store)| lag(store) > 0).map(|(id, _)| id).collect();
+    let lacks_write = |id: &ServerId| {
+        let mut unapplied = facts.record.committed_writes.iter().filter(|it| it.0 > stores[id].applied());
+        unapplied.any(|it| log(facts.cluster, *id).term(*it) != Some(facts.record.committed_terms[it]))
+    };
+    // The verdict counts the servers that lack a write, or else those that only have to apply one.
+    let is_lacking = stores.keys().any(lacks_write);
+    let is_counted = |id: &&ServerId| if is_lacking { lacks_write(id) } else { lag(stores[*id]) > 0 };
+    let behind: Vec<&ServerId> = stores.keys().filter(is_counted).collect();
+    let counted = stores.iter().map(|(id, store)| if behind.contains(&id) { lag(store) } else { 0 });
     let are_equal =
         stores.values().zip(stores.values().skip(1)).all(|(one, other)| one.records().eq(other.records()));
     let has_snapshot = facts.cluster.machines.keys().any(|id| log(facts.cluster, *id).prefix.index.0 > 0);
     let is_named = |id: &&ServerId| data.verdict.contains(&id.to_string());
-    match (data.agreement, stores.values().map(|store| lag(store)).max()) {
+    match (data.agreement, counted.max()) {
         // A snapshot keeps no trace of a write that changed nothing, so we can't count how many writes a store is behind.
         (agreement, _) if has_snapshot => agreement == Agreement::Behind || are_equal,
         (Agreement::Behind, None) => true,
@@ -125,14 +135,8 @@ fn is_verdict_true(facts: &Facts, data: &Data, stores: &BTreeMap<ServerId, &Stor
             let count = NUMBERS.get(most - 1).map_or_else(|| most.to_string(), ToString::to_string);
             let are_named =
                 behind.iter().all(is_named) || data.verdict.starts_with(&behind.len().to_string());
-            let has_unapplied = |id: &&ServerId| {
-                let mut unapplied =
-                    facts.record.committed_writes.iter().filter(|it| it.0 > stores[*id].applied());
-                unapplied
-                    .any(|it| log(facts.cluster, **id).term(*it) == Some(facts.record.committed_terms[it]))
-            };
             are_named
-                && behind.iter().any(has_unapplied) == data.verdict.ends_with("to apply")
+                && is_lacking != data.verdict.ends_with("to apply")
                 && data.verdict.contains(&format!(" {count} write"))
         }
         (Agreement::Agree | Agreement::Behind | Agreement::Disagree, _) => false,

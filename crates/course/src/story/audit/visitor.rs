@@ -4,6 +4,7 @@
 use rand_core::Rng;
 use rand_pcg::Pcg32;
 
+use super::sitting::{SITTING_ACTIONS, Sitting};
 use crate::raft::{Micros, ServerId};
 use crate::sim::cluster::Cluster;
 use crate::sim::settings::Setting;
@@ -14,6 +15,7 @@ use crate::story::{Action, idle_client, offer, offers};
 
 /// The numbers of events between two actions: from none to enough for an election.
 const WAITS: [usize; 10] = [0, 1, 4, 7, 10, 20, 30, 50, 90, 150];
+const VISIT_ACTIONS: usize = 8;
 const SIZES: [u16; 10] = [1, 2, 3, 3, 4, 5, 5, 5, 5, 7];
 
 pub(super) struct Visitor {
@@ -22,6 +24,8 @@ pub(super) struct Visitor {
     uses_console: bool,
     /// The actions that are left of the current episode, last first; `None` for a visitor who plays no episodes.
     episode: Option<Vec<Vec<Statement>>>,
+    /// `None` for a visitor who doesn't stay long.
+    pub sitting: Option<Sitting>,
 }
 
 impl Visitor {
@@ -31,6 +35,7 @@ impl Visitor {
             typed_commands: 0,
             uses_console: !seed.is_multiple_of(3),
             episode: None,
+            sitting: None,
         }
     }
 
@@ -39,8 +44,26 @@ impl Visitor {
         Visitor { episode: Some(Vec::new()), ..self }
     }
 
+    /// Makes the visit a long sitting.
+    pub fn with_sitting(self) -> Visitor {
+        Visitor { sitting: Some(Sitting::default()), uses_console: false, ..self }
+    }
+
+    /// Returns whether the visitor leaves after this many actions. A sitting goes on until it is complete.
+    pub fn is_done(&self, actions: usize) -> bool {
+        match self.sitting {
+            Some(sitting) => {
+                actions >= SITTING_ACTIONS && sitting.is_complete() || actions >= 3 * SITTING_ACTIONS
+            }
+            None => actions >= VISIT_ACTIONS,
+        }
+    }
+
     /// Returns the number of servers to begin with.
     pub fn choose_size(&mut self) -> u16 {
+        if self.sitting.is_some() {
+            return 5;
+        }
         SIZES[self.below(SIZES.len())]
     }
 
@@ -52,17 +75,26 @@ impl Visitor {
 
     /// Returns whether to go back in time before the next action.
     pub fn goes_back(&mut self) -> bool {
-        self.below(10) == 0
+        let goes_back = self.below(10) == 0;
+        self.sitting.iter_mut().for_each(|sitting| sitting.has_gone_back |= goes_back);
+        goes_back
     }
 
     /// Returns the number of events to watch.
     pub fn choose_wait(&mut self) -> usize {
-        WAITS[self.below(WAITS.len())]
+        // A sitting watches longer, because its larger clusters need more events for the same step.
+        let shortest = if self.sitting.is_some() { 4 } else { 0 };
+        WAITS[shortest + self.below(WAITS.len() - shortest)]
     }
 
     /// Returns the statements of an action, which the cluster may refuse, and whether a removed server is switched off
     /// afterwards.
     pub fn choose_action(&mut self, cluster: &Cluster, card: Option<&Card>) -> (Vec<Statement>, bool) {
+        if let Some(mut sitting) = self.sitting {
+            let statements = self.continue_sitting(&mut sitting, cluster);
+            self.sitting = Some(sitting);
+            return (statements, self.below(4) > 0);
+        }
         if self.episode.is_some() && self.below(3) > 0 {
             return (self.continue_episode(cluster), true);
         }

@@ -12,6 +12,7 @@ use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::story::answers::{describe_failure, describe_obstacle, joins_side, name_remedy};
 use crate::story::headline::describe_candidate;
+use crate::story::health::describe_majority;
 use crate::words::language::{Phrase, phrase};
 
 /// Builds the card for `add`.
@@ -75,9 +76,8 @@ fn switched_off_card(now: &Situation, id: ServerId) -> Card {
     if now.cluster.is_replay() || now.cluster.machines.get(&id).is_none_or(|machine| machine.disk.wiped) {
         return card;
     }
-    Card { status: phrase!("card.removed.status", s = id), ..card }
-        .with_line(Line::Status)
-        .with_button(phrase!("card.switch_on"), Statement::Start(id))
+    card.with_line(Line::Answer(phrase!("card.removed.off")))
+        .with_button(phrase!("card.switch_on.named", s = id), Statement::Start(id))
 }
 
 fn describe_remaining(now: &Situation) -> Phrase {
@@ -127,7 +127,7 @@ fn still_running_card(now: &Situation, id: ServerId) -> Card {
 /// Builds the card for `transfer`.
 pub(super) fn handed_over(now: &Situation, request: &ChangeRequest, to: ServerId) -> Card {
     let title = phrase!("card.transfer", s = request.leader, to = to);
-    let text = phrase!("card.transfer.text", to = to);
+    let text = phrase!("card.handover.text");
     let has_let_go = leadership(now.cluster, request.leader).is_none_or(|leader| leader.transfer.is_none());
     let status = match request.state {
         ChangeState::Done if now.scene.leader == Some(to) => phrase!("card.won", s = to),
@@ -168,7 +168,10 @@ fn card_with_outcome(title: Phrase, text: Phrase, now: &Situation, request: &Cha
     let status = match request.state {
         ChangeState::Preparing | ChangeState::Saving => phrase!("card.change.unsaved"),
         ChangeState::Undoing => phrase!("result.undoing"),
-        ChangeState::Done => phrase!("card.change.saved"),
+        // The text is advice for a change that is under way.
+        ChangeState::Done => {
+            return Card::new(title, describe_majority(&now.scene), phrase!("card.change.saved"));
+        }
         ChangeState::NotDone(why) => {
             let why = describe_failure(now.cluster, request, why);
             let status = match request.goal {

@@ -97,7 +97,14 @@ pub(super) fn healed(now: &Situation, link: Option<ServerLink>, cut_at: Time) ->
     };
     let card = Card::new(phrase!("idea.heal"), text, status).with_invitation(now);
     let writes = unsaved_writes(now, cut_at);
-    let Some(write) = writes.first() else { return card };
+    let Some(write) = writes.first() else {
+        // Once all follow the leader, that is no longer news.
+        return if now.is_at_rest() && card.text.name == "card.heal.stays" {
+            card.with_line(Line::Nothing)
+        } else {
+            card
+        };
+    };
     // The line stays for a while, so it gives the write's outcome only when that is final.
     let line = if write.state == WriteState::Lost { Line::Text } else { Line::Answer(card.text.clone()) };
     let card = Card { text: describe_outcome(now.cluster, &now.scene, write), line, ..card };

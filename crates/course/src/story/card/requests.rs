@@ -22,9 +22,15 @@ pub(super) fn card(now: &Situation, client: ClientId, call: &Call) -> Card {
         return read_card(now, client, call);
     }
     let write = Trace::of(now.cluster, client, call);
+    // The tips about copies and receipts don't fit a server that is alone.
+    let fit = |card: Card| {
+        if members(now).len() == 1 && card.tip().is_some() { card.with_line(Line::Nothing) } else { card }
+    };
     match write.state {
-        WriteState::Pending => pending_card(now, &write),
-        WriteState::Saved => card_for_lost_answer(now, &write).unwrap_or_else(|| saved_card(now, &write)),
+        WriteState::Pending => fit(pending_card(now, &write)),
+        WriteState::Saved => {
+            card_for_lost_answer(now, &write).unwrap_or_else(|| fit(saved_card(now, &write)))
+        }
         WriteState::Lost | WriteState::Refused => {
             let text = describe_outcome(now.cluster, &now.scene, &write);
             let card =
@@ -177,6 +183,9 @@ fn describe_other_side(now: &Situation, write: &Trace) -> Option<(Phrase, Phrase
 fn read_card(now: &Situation, client: ClientId, call: &Call) -> Card {
     let mode = Some(call.read_mode).filter(|_| call.operation.how == ReadMode::AsSet);
     let (title, text) = match mode {
+        Some(Reads::Index) if now.scene.all_voters().len() == 1 => {
+            (phrase!("card.read"), phrase!("card.read.alone"))
+        }
         Some(Reads::Index) => (phrase!("card.read"), phrase!("card.read.text")),
         Some(Reads::Log) => (phrase!("card.read.log"), phrase!("card.read.log.text")),
         Some(Reads::Lease | Reads::Local) | None => (phrase!("card.read"), phrase!("card.read.other.text")),

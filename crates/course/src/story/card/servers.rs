@@ -64,16 +64,17 @@ pub(super) fn started(now: &Situation, id: Option<ServerId>) -> Card {
     let status = id.map_or_else(|| now.describe_leader(), |id| describe_catching_up(now, id));
     let has_snapshot = now.cluster.machines.values().any(|machine| machine.disk.durable.snapshot.is_some());
     let text = if has_snapshot { phrase!("card.started.snapshot") } else { phrase!("card.started.text") };
+    let is_under_way = status.name == "card.catches_up" && now.scene.will_save(now.cluster);
     let line = explain_size(now).map_or(Line::Text, Line::Answer);
-    Card::new(phrase!("idea.start"), text, status).with_line(line).with_invitation(now)
+    Card { is_under_way, line, ..Card::new(phrase!("idea.start"), text, status) }.with_invitation(now)
 }
 
-/// Says why the cluster has this many servers, once the tour has started all of them again; `None` otherwise, and
-/// if none may fail.
+/// Says why the cluster has this many servers, once the tour has started all of them again and they have caught up;
+/// `None` otherwise, and if none may fail.
 fn explain_size(now: &Situation) -> Option<Phrase> {
     let scene = &now.scene;
     let (voters, needed) = (scene.voters.len(), scene.majority_size());
-    let is_whole = now.settled_leader().is_some()
+    let is_whole = now.is_at_rest()
         && scene.running_voters() == voters
         && !now.cluster.network.any_cut()
         && Doubt::of(now.cluster).is_none();

@@ -36,7 +36,7 @@ pub(super) fn hide_earlier_losses(playhead: &mut Playhead) {
 /// Shows the caption of what decided the step, even if an earlier event of the step was more important.
 pub(super) fn caption_stop(playhead: &mut Playhead, learning: &LessonState) {
     if let Some(violation) = find_violation(playhead, learning).cloned() {
-        playhead.telling.show_violation(&violation);
+        playhead.telling.show_violation(&violation, playhead.player.events(), playhead.frame);
     } else if let Some(event) = find_deciding_event(playhead).map(|event| event.id) {
         playhead.telling.show_event(event, playhead.player.events(), playhead.frame);
     }

@@ -1,50 +1,67 @@
-//! Chooses the line under the headline for each activity, and keeps a line until it has been read.
+//! Chooses the line under the headline for each activity. It keeps a line until it has been read, and remembers what the
+//! visitor has been told.
+
+use std::rc::Rc;
 
 use crate::raft::Time;
-use crate::story::Narration;
 use crate::story::card::Card;
-use crate::story::harm::write_red_line;
 use crate::story::second_line::{SecondLine, Topic};
-use crate::ui::state::first_screen::guide::{awaits_play, shows_headline};
+use crate::story::{Narration, harm};
+use crate::ui::state::first_screen::guide::alarm::Alarm;
+use crate::ui::state::first_screen::guide::invitation::Invitation;
+use crate::ui::state::first_screen::guide::{awaits_play, shows_headline, write_headline};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::layout::Narrator;
 use crate::words::join_sentences;
 use crate::words::language::phrase;
 
+/// The number of explanations that can be read again.
+const MAX_KEPT_EXPLANATIONS: usize = 12;
 /// The time to read one byte of a line, in milliseconds. A Chinese character has three bytes, and takes that much longer.
 const READING_MS_PER_BYTE: f64 = 50.0;
 
-/// Returns whether a guarantee is broken, or a saved entry is lost.
-pub(crate) fn has_alarm(model: &Model) -> bool {
-    !model.frame.violations.is_empty() || model.frame.cluster.has_lost_committed_entry()
-}
-
-/// Returns the line that fits this moment. `card` is about the user's last action.
-pub(crate) fn choose(model: &Model, narration: &Narration, card: Option<&Card>) -> SecondLine {
+/// Returns the line that fits this moment. `card` is about the user's last action, and `old_tips` aren't given again.
+pub(crate) fn choose(
+    model: &Model,
+    narration: &Narration,
+    card: Option<&Card>,
+    old_tips: &[&str],
+) -> SecondLine {
     let cluster = &model.frame.cluster;
-    let narrator = model.layout().narrator;
-    // With a rule off, the headline is the verdict.
-    let is_verdict_shown =
-        cluster.rules.are_modified() && shows_headline(model) && narrator != Some(Narrator::Notes);
-    let health = |meaning: String| match is_verdict_shown {
-        true => meaning,
-        false => join_sentences([narration.verdict.clone(), meaning]),
-    };
     if model.learning.is_asking() {
         SecondLine::default()
-    } else if has_alarm(model) {
-        let text = write_red_line(cluster, &model.frame.violations, model.player.events());
-        SecondLine { topic: Topic::BrokenGuarantee, text: text.unwrap_or_default() }
+    } else if let Alarm::Since(since) = Alarm::of(model) {
+        SecondLine::new(Topic::BrokenGuarantee, write_red_line(model, narration, since))
     } else if awaits_play(model) {
-        SecondLine { topic: Topic::Pause, text: phrase!("time.awaits_play").to_string() }
-    } else if !matches!(narrator, None | Some(Narrator::Card | Narrator::Script)) {
+        SecondLine::new(Topic::Pause, phrase!("time.awaits_play").to_string())
+    } else if !matches!(model.layout().narrator, None | Some(Narrator::Card | Narrator::Script)) {
         SecondLine::default()
     } else if cluster.rules.are_modified() {
-        SecondLine { topic: Topic::Trouble, text: health(narration.meaning.clone()) }
+        SecondLine::new(Topic::Trouble, join_sentences([&narration.verdict, &narration.meaning]))
     } else if model.guide.has_only_auto_write && model.player.executed_statement_count() == 1 {
-        SecondLine { topic: Topic::Reason, text: phrase!("story.example").to_string() }
+        SecondLine::new(Topic::Reason, phrase!("story.example").to_string())
     } else {
-        SecondLine::of(cluster, narration, card)
+        SecondLine::of(cluster, narration, card, old_tips)
+    }
+}
+
+/// Returns the red line without the sentences that the headline has already.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn write_red_line(model: &Model, narration: &Narration, since: Time) -> String {
+    let frame = &model.frame;
+    let mut sentences = harm::list_sentences(&frame.cluster, &frame.violations, model.player.events(), since);
+    // A story's caption takes the headline's place.
+    if model.layout().narrator != Some(Narrator::Notes) {
+        let headline = if shows_headline(model) {
+            write_headline(model, narration)
+        } else {
+            model.reading.told.text.clone()
+        };
+        sentences.retain(|sentence| !headline.contains(sentence));
+    }
+    match sentences.is_empty() {
+        true => phrase!("story.lost.means").to_string(),
+        false => join_sentences(sentences),
     }
 }
 
@@ -54,6 +71,11 @@ pub(crate) struct ShownLine {
     pub line: SecondLine,
     /// Whether another line waits for this one to be read.
     pub is_overtaken: bool,
+    pub invitation: Invitation,
+    /// The latest explanations of this visit, oldest first. The line on the screen is among them.
+    pub explanations: Rc<Vec<String>>,
+    /// The keys of the tips that were shown before this line, or for an earlier action.
+    old_tips: Rc<Vec<&'static str>>,
     /// When the line will have been read, by the model's stopwatch.
     read_at: f64,
     /// The time of the action that the line explains; `None` if it explains none.
@@ -63,26 +85,51 @@ pub(crate) struct ShownLine {
 }
 
 impl ShownLine {
-    /// Returns what to show now that `wanted` fits the moment.
-    pub fn update(&self, model: &Model, wanted: SecondLine, card: Option<&Card>) -> ShownLine {
+    /// Brings the line up to date with the model. `card` is about the user's last action.
+    pub fn update(&mut self, model: &Model, narration: &Narration, card: Option<&Card>) {
         let clock = (model.stopwatch)();
         let action = card.map(|card| card.since);
-        let playback = (model.now, model.playback.playing);
-        let (seen_at, was_playing) = self.playback;
+        let is_new_action = std::mem::replace(&mut self.action, action) != action;
+        let (seen_at, was_playing) =
+            std::mem::replace(&mut self.playback, (model.now, model.playback.playing));
         let has_jumped =
             model.now < seen_at || model.now != seen_at && !was_playing && !model.playback.playing;
-        let is_same_story = action == self.action && !has_jumped;
-        if is_same_story && wanted == self.line {
-            return ShownLine { is_overtaken: false, playback, ..self.clone() };
+        self.invitation = self.invitation.update(model, card, is_new_action);
+        if is_new_action {
+            self.retire_tip();
         }
-        let may_wait = self.line.topic == Topic::Reason && wanted.topic == Topic::Reason;
+        let wanted = choose(model, narration, card, &self.old_tips);
+        let is_same_story = !is_new_action && !has_jumped;
+        let may_wait =
+            self.line.topic == Topic::Reason && matches!(wanted.topic, Topic::Reason | Topic::Health);
         // In a run without further events no frame comes that could end the wait.
         let goes_on = model.player.next_at().is_some() || model.tracks_real_time();
-        if is_same_story && may_wait && goes_on && clock < self.read_at {
-            return ShownLine { is_overtaken: true, playback, ..self.clone() };
+        self.is_overtaken =
+            wanted != self.line && is_same_story && may_wait && goes_on && clock < self.read_at;
+        if !self.is_overtaken && (wanted != self.line || !is_same_story) {
+            self.show(wanted, clock);
         }
-        let read_at = clock + READING_MS_PER_BYTE * wanted.text.len() as f64;
-        ShownLine { line: wanted, is_overtaken: false, read_at, action, playback }
+    }
+
+    fn show(&mut self, line: SecondLine, clock: f64) {
+        if line.tip != self.line.tip {
+            self.retire_tip();
+        }
+        let is_explanation = line.tip.is_some() || line.topic == Topic::Reason;
+        if is_explanation {
+            let explanations = Rc::make_mut(&mut self.explanations);
+            explanations.retain(|text| *text != line.text);
+            explanations.push(line.text.clone());
+            explanations.drain(..explanations.len().saturating_sub(MAX_KEPT_EXPLANATIONS));
+        }
+        self.read_at = clock + READING_MS_PER_BYTE * line.text.len() as f64;
+        self.line = line;
+    }
+
+    fn retire_tip(&mut self) {
+        if let Some(tip) = self.line.tip.filter(|tip| !self.old_tips.contains(tip)) {
+            Rc::make_mut(&mut self.old_tips).push(tip);
+        }
     }
 
     /// Returns whether the line has been read, and another one waits.

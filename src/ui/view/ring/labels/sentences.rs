@@ -52,7 +52,8 @@ pub(super) fn remarks(facts: &Facts, mark: &ServerMark) -> Vec<Vec<Line>> {
 
 /// Returns a server's answers to the candidates.
 fn votes(facts: &Facts, mark: &ServerMark) -> Vec<Remark> {
-    let own = || facts.tallies.ballots.iter().filter(move |ballot| ballot.voter == mark.id);
+    let own =
+        || facts.tallies.ballots.iter().filter(move |it| it.voter == mark.id && facts.tallies.is_notable(it));
     // An earlier candidate may still count a vote, although the voter has voted again since.
     let yes = own().filter(|ballot| ballot.denial.is_none()).min_by_key(|ballot| ballot.is_superseded);
     // Beside a candidate's vote for itself, its vote from an earlier term would look like a second vote in one term.
@@ -81,7 +82,7 @@ fn votes(facts: &Facts, mark: &ServerMark) -> Vec<Remark> {
 /// from that vote is mentioned without a reason.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn refusals(facts: &Facts, mark: &ServerMark, yes: Option<&Ballot>) -> Vec<Remark> {
-    let own = facts.tallies.ballots.iter().filter(|ballot| ballot.voter == mark.id);
+    let own = facts.tallies.ballots.iter().filter(|it| it.voter == mark.id && facts.tallies.is_notable(it));
     let refusal = |ballot: &Ballot| {
         let why = ballot.denial?;
         // After "its yes was lost", a "so" would give the loss as the reason, of which the voter knows nothing.

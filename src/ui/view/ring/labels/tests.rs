@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::process::Command;
 
 use super::*;
+use crate::facts::{has_left, seated_servers};
 use crate::long_runs::sized;
 use crate::raft::message::Field;
 use crate::raft::note::Note;
@@ -13,6 +14,7 @@ use crate::script;
 use crate::sim::cluster::Cluster;
 use crate::sim::event::EventDetail;
 use crate::sim::statement::Setup;
+use crate::story::audit::watch_sitting;
 use crate::story::sides::sides;
 use crate::story::voters::voter_groups;
 use crate::ui::draw::geometry::MIN_LAPTOP_WIDTH;
@@ -30,7 +32,7 @@ const STAGES: [(f64, f64, bool); 4] =
 const LANGUAGE_VARIABLE: &str = "RAFTARIUM_TEST_LANGUAGE";
 
 /// Calls `check` during random runs with three to nine servers: at every tenth step, and also at every third step while
-/// there is a candidate.
+/// there is a candidate. Some moments of a long sitting follow, with its long keys, high terms and removed servers.
 fn visit_moments(mut check: impl FnMut(&Player, &str)) {
     for seed in 0..sized(7, 21) {
         let mut world = World::new(seed);
@@ -49,6 +51,14 @@ fn visit_moments(mut check: impl FnMut(&Player, &str)) {
             }
         }
     }
+    let (mut step, stride) = (0, sized(211, 23));
+    let mut watch = |player: &Player| {
+        step += 1;
+        if step % stride == 0 && seated_servers(&player.checked().cluster).count() <= 9 {
+            check(player, &format!("sitting, step {step}"));
+        }
+    };
+    watch_sitting(0, &mut watch).unwrap();
 }
 
 fn candidates(cluster: &Cluster) -> Vec<ServerId> {
@@ -65,8 +75,10 @@ pub(crate) fn lay_out(
     is_plain: bool,
 ) -> (Layout, Vec<PlacedLabel>) {
     let cluster = &player.checked().cluster;
-    let scene = Scene::with_wording(cluster, &Scene::default(), Wording { plain: is_plain, quiz: false });
-    let groups: Vec<Vec<ServerId>> = sides(cluster).into_iter().map(|side| side.servers).collect();
+    let mut scene = Scene::with_wording(cluster, &Scene::default(), Wording { plain: is_plain, quiz: false });
+    Rc::make_mut(&mut scene.servers).retain(|mark| !has_left(cluster, mark.id));
+    let mut groups: Vec<Vec<ServerId>> = sides(cluster).into_iter().map(|side| side.servers).collect();
+    groups.iter_mut().for_each(|group| group.retain(|id| !has_left(cluster, *id)));
     let side_of = |mark: &ClientMark| {
         let asked = cluster.clients[&mark.id].latest()?.asked;
         groups.iter().position(|group| group.contains(&asked))
@@ -156,7 +168,11 @@ fn split_with_two_leaders(old: u16, new: u16) -> Player {
         "set timers=off fsync=0ms; timeout S{old}; settle; partition S{old} S{second} | S{third} S{fourth} S{fifth}; \
          SET x 1 @S{old}; settle; timeout S{new}; settle"
     );
-    let mut player = Player::new(Setup { servers: 5, ..Setup::default() }).unwrap();
+    play(5, &lines)
+}
+
+fn play(servers: u16, lines: &str) -> Player {
+    let mut player = Player::new(Setup { servers, ..Setup::default() }).unwrap();
     for line in lines.split("; ") {
         let Ok(Some(script::Line::Act(statement))) = script::parse_line(line) else { panic!("{line}") };
         player.act(statement).unwrap();
@@ -185,6 +201,49 @@ fn in_a_split_both_leaders_keep_their_crowns_and_the_waiting_write_its_count() {
             let has_words = count.lines.iter().any(|line| matches!(line, Line::Plain(_)));
             assert!(has_words || stage.0 < MIN_LAPTOP_WIDTH, "S{old} in {stage:?}: {count:?}");
             assert_eq!(layout.cards.len(), 1);
+        }
+    }
+}
+
+/// Returns each count's label with the name of its form: its detail, and its words without their numbers.
+fn list_counts(labels: &[PlacedLabel]) -> Vec<(&PlacedLabel, String)> {
+    let name_form = |line: &Line| match line {
+        Line::Count(count) => format!("{:?} ", count.detail),
+        Line::Plain(words) => words.replace(|it: char| it.is_ascii_digit() || it == 's', ""),
+        _ => String::new(),
+    };
+    let counts = labels.iter().filter(|label| label.lines.iter().any(|line| matches!(line, Line::Count(_))));
+    counts.map(|label| (label, label.lines.iter().map(name_form).collect())).collect()
+}
+
+#[test]
+fn in_a_tie_on_a_phone_all_counts_have_one_form_and_no_refusal_is_repeated() {
+    let player = play(
+        5,
+        "set timers=off fsync=0ms; partition S1 S2 | S3 S4 S5; timeout S3; timeout S4; timeout S5; settle",
+    );
+    let (_, labels) = lay_out(&player, (382.0, 240.0, false), true);
+    let forms: Vec<String> = list_counts(&labels).into_iter().map(|(_, form)| form).collect();
+    assert_eq!(forms, [forms[0].as_str(); 3]);
+    assert!(!format!("{labels:?}").contains("voted"), "{labels:?}");
+}
+
+#[test]
+fn in_a_large_ring_the_counts_are_outside_where_no_message_flies() {
+    for (servers, rivals) in [(15, [8, 14, 15]), (15, [1, 2, 9]), (25, [3, 11, 19]), (25, [1, 13, 14])] {
+        let timeouts = rivals.map(|id| format!("; timeout S{id}")).concat();
+        let (layout, labels) = lay_out(
+            &play(servers, &format!("set timers=off fsync=0ms{timeouts}")),
+            (750.0, 400.0, false),
+            true,
+        );
+        let counts = list_counts(&labels);
+        assert_eq!(counts.len(), 3);
+        for (label, _) in counts {
+            let discs = || layout.plan.servers.values().map(|place| place.at);
+            let covered =
+                discs().flat_map(|from| discs().map(move |to| label.place.rect.line_overlap(from, to, 1.0)));
+            assert_eq!(covered.sum::<f64>(), 0.0, "{servers} servers: {label:?}");
         }
     }
 }

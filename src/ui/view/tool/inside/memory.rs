@@ -36,7 +36,7 @@ fn server_of(machine: &Machine) -> Option<&Server> {
     machine.host.as_ref().map(|host| &host.server)
 }
 
-fn name_vote(vote: Option<ServerId>) -> String {
+pub(super) fn name_vote(vote: Option<ServerId>) -> String {
     vote.map_or("–".into(), |id| id.to_string())
 }
 

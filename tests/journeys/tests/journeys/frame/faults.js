@@ -155,6 +155,9 @@ function findFrameFaults(mayScroll = false) {
   const apart = regions.filter((it) => !it.matches('.tells-notes .guide'));
   const faults = [...overlapsAmong(apart), ...pictureFaults(frame), ...(mayScroll ? [] : guideFaults(frame))];
   faults.push(...ringFaults(frame), ...cardFaults(frame), ...replyFaults(frame, regions), ...historyFaults(frame));
+  const isLaptop = innerWidth >= 1280 && innerHeight >= 600 && !frame.matches('.is-bare');
+  const field = frame.querySelector('#command');
+  if (isLaptop && field && !isShown(field)) faults.push('the command field is out of sight');
   for (const region of regions) {
     if (!fits(boxOf(region), window)) faults.push(`${nameOf(region)} leaves the window`);
     faults.push(...textFaults(region, minSize));

@@ -1,7 +1,16 @@
 // Does what a seed chooses on the page, which is open and paused, and looks at the screen after each action. Answers as
 // `tour.js` does. Time moves only by steps and by `run`, so a seed always gives the same screens.
-const [seed, screens, done] = arguments;
+const [seed, screens, isSitting, done] = arguments;
 const COMMANDS = ['SET name Ada', 'GET name', 'HSET pet kind:cat', 'SSET likes chess maths', 'DEL name'];
+const REALISTIC = [
+  'SET deploy/version v2.14.1',
+  'SET config/app/eu-west-1/feature-flags/checkout on',
+  `SET service/api '{"image":"api:2.14","replicas":3}'`,
+  'SET 用户/名字 北京市海淀区',
+  'GET deploy/version',
+];
+// A long sitting takes this many further actions before each screen.
+const ACTIONS_PER_SCREEN = 15;
 const MISTYPED = [
   'SET city New York',
   'SET name Maria Lopez',
@@ -68,9 +77,24 @@ const actions = {
   },
 };
 
+// Writes, changes the leader, takes a snapshot, goes back, or moves the cluster's size towards nine and then towards three.
+let isShrinking = false;
+let newest = 5;
+async function playOn() {
+  const ids = [...document.querySelectorAll('.field .hit[data-server]')].map((it) => it.dataset.server);
+  isShrinking = ids.length >= 9 || (isShrinking && ids.length > 3);
+  const resize = () => enter(isShrinking ? `remove ${pick(ids)}` : `add S${++newest}`, 'run 500ms');
+  const write = () => enter(pick(REALISTIC), 'run 100ms');
+  const elect = () => enter(`timeout ${pick(ids)}`, 'run 200ms');
+  const repair = () =>
+    enter('heal', 'set loss=0%', ...['S1', 'S2'].filter((id) => ids.includes(id)).map((id) => `start ${id}`));
+  const compact = () => enter('snapshot leader');
+  await pick([write, write, write, elect, elect, elect, resize, resize, repair, compact, actions.step])();
+}
+
 // A visit begins in a scenario, in a challenge, or in free play with some number of servers.
 async function begin() {
-  const start = pick([pick(SCENARIOS), pick(CHALLENGES), 3, 5, 5, 7, 9]);
+  const start = isSitting ? 5 : pick([pick(SCENARIOS), pick(CHALLENGES), 3, 5, 5, 7, 9]);
   if (SCENARIOS.includes(start)) {
     await open(`scenario=${start}`, '.note');
     await pressKey('Home');
@@ -89,6 +113,7 @@ async function visit() {
   const plays = (name) => find('.tells-lesson') && ['command', 'fault'].includes(name);
   const names = [...Object.keys(actions), 'server', 'server', 'close'].filter((name) => !plays(name));
   while (looks < screens) {
+    for (let nth = 0; isSitting && nth < ACTIONS_PER_SCREEN; nth++) await playOn();
     const name = pick(names);
     const choice = await actions[name]();
     trail.push(choice ? `${name} (${choice})` : name);
