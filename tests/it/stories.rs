@@ -108,15 +108,27 @@ fn audit_visits(seeds: Range<u64>) {
     }
 }
 
-// Two tests, so that they run side by side.
+// Only the first of each pair of tests is in `long-runs --part`.
 #[test]
-fn nothing_false_is_said_in_600_random_visits() {
-    audit_visits(0..sized(1, 600));
+fn nothing_false_is_said_in_random_visits() {
+    audit_visits(0..sized(1, 400));
 }
 
 #[test]
-fn nothing_false_is_said_in_another_600() {
-    audit_visits(600..sized(601, 1_200));
+fn nothing_false_is_said_in_further_visits() {
+    audit_visits(400..sized(401, 1_200));
+}
+
+#[test]
+#[ignore = "a sitting takes minutes without optimisation"]
+fn nothing_false_is_said_in_long_sittings() {
+    play_visits(0..2, audit::play_sitting);
+}
+
+#[test]
+#[ignore = "a sitting takes minutes without optimisation"]
+fn nothing_false_is_said_in_further_sittings() {
+    play_visits(2..12, audit::play_sitting);
 }
 
 #[test]

@@ -10,7 +10,6 @@ use crate::ui::page::App;
 use crate::ui::state::activities::lesson;
 use crate::ui::state::activities::lesson::{AnswerState, LessonMsg, answers};
 use crate::ui::state::first_screen::guide::alarm::{self, Alarm};
-use crate::ui::state::first_screen::guide::invitation::Invitation;
 use crate::ui::state::first_screen::guide::second_line::ShownLine;
 use crate::ui::state::first_screen::stops::offer_comparison;
 use crate::ui::state::first_screen::{guide, stage};
@@ -145,7 +144,7 @@ impl App {
         let (next, mut card) = guide::advise(model).map_or((None, None), |(next, card)| (Some(next), card));
         let mut line = self.outer_regions.story.line.clone();
         line.update(model, &telling, card.as_ref());
-        card.iter_mut().for_each(|card| card.is_your_turn &= line.invitation == Invitation::Shown(0));
+        card.iter_mut().for_each(|card| card.is_your_turn &= line.invitation.is_new());
         // The tour goes on only when the line about this moment is there to be read.
         let is_reading = line.is_overtaken && model.playback.playing;
         let next =
@@ -195,7 +194,7 @@ impl App {
                 && !model.guide.has_only_auto_write
                 && !model.playback.is_scenario,
             omits_waiting_clients: false,
-            has_hints: story.line.invitation == Invitation::Shown(0)
+            has_hints: story.line.invitation.has_hints()
                 && !model.has_menu()
                 && self.ring.tallies.ballots.is_empty(),
             filling: stage::filling_servers(model),

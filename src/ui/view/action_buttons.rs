@@ -11,7 +11,6 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::button::{button, send_on_click};
-use crate::ui::view::guide::keep_equations_whole;
 use crate::words::language::phrase;
 use crate::words::with_gap;
 
@@ -59,7 +58,7 @@ pub(crate) fn ActionButtons(props: &Props) -> Html {
         html! {
             <button {class} aria-disabled={idle} onclick={send_on_click(Msg::Act(offer.action), &props.send)}>
                 { icon(offer.action).view() }
-                <b>{ keep_equations_whole(&offer.title) } if let Some(side) = side { { " " }<span class="act-side">{ side }</span> }</b>
+                <b>{ &offer.title } if let Some(side) = side { { " " }<span class="act-side">{ side }</span> }</b>
                 <small>{ &offer.hint }</small>
             </button>
         }

@@ -32,7 +32,7 @@ fn notes(model: &Model, send: &Callback<Msg>) -> Html {
 }
 
 /// Keeps a line from breaking inside `x = 4`.
-pub(crate) fn keep_equations_whole(sentence: &str) -> Html {
+fn keep_equations_whole(sentence: &str) -> Html {
     let mut parts = Vec::new();
     let mut rest = sentence;
     while let Some((before, after)) = rest.split_once(" = ") {

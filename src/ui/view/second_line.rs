@@ -99,7 +99,7 @@ fn offers(model: &Model, card: Option<&Card>, invitation: Invitation, send: &Cal
     match card {
         // A card's buttons act on the cluster, which would replace the rest of the run.
         _ if model.now < model.latest => {}
-        Some(card) if matches!(invitation, Invitation::Shown(_)) && offers.is_empty() => offers.extend([
+        Some(card) if invitation.is_shown() && offers.is_empty() => offers.extend([
             button(
                 if card.is_your_turn { "btn primary" } else { "btn" },
                 phrase!("card.turn.watch").text(),

@@ -22,6 +22,12 @@ use crate::words::language::{Phrase, Slot, phrase};
 
 /// The number of entries at the end of a log that are read to find the previous term.
 const MAX_READ_ENTRIES: usize = 64;
+/// The general tips that name a server as their example.
+const NAMING_TIPS: [&str; 4] =
+    ["card.add.text", "card.heal.elected", "card.heal.stays", "card.why.old_leader"];
+/// The tips that say that no harm can be done. They would contradict a run in which harm was done.
+pub const SAFETY_TIPS: [&str; 4] =
+    ["card.heal.elected", "card.heal.stays", "card.split.text", "card.why.old_leader"];
 
 /// The explanation of an action.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -132,11 +138,12 @@ impl Card {
         }
     }
 
-    /// Returns the key of the card's line if that line is a general tip: it reports no outcome, names no server and no
-    /// write, and explains no urgent button.
+    /// Returns the key of the card's line if that line is a general tip: it reports no outcome, and explains no
+    /// urgent button. Apart from the `NAMING_TIPS`, it names no server and no write.
     pub fn tip(&self) -> Option<&'static str> {
         let line = self.line().filter(|_| self.line != Line::Status)?;
-        let is_general = line.slots.iter().all(|(_, slot)| matches!(slot, Slot::Number(_)));
+        let is_general = NAMING_TIPS.contains(&line.name)
+            || line.slots.iter().all(|(_, slot)| matches!(slot, Slot::Number(_)));
         (is_general && !self.buttons.iter().any(|button| button.is_primary)).then_some(line.name)
     }
 

@@ -116,7 +116,7 @@ impl Data {
         let down: Vec<ServerId> = members.iter().copied().filter(|id| store(id).is_none()).collect();
         let writes = saved.newest.map_or_else(Vec::new, |log| recent_writes(log, &saved));
         let stray = stores.find_stray_entry(cluster, &saved);
-        let is_divided = stores.find_disagreement().is_some();
+        let is_divided = stores.find_disagreement(cluster).is_some();
         let (agreement, verdict) = match stray {
             Some((id, _)) if has_lost => (Agreement::Disagree, phrase!("data.lost", s = id)),
             Some((id, other)) => (Agreement::Disagree, phrase!("data.stray", s = id, other = other)),
@@ -196,7 +196,7 @@ impl Stores<'_> {
         writes: &[(Index, Command)],
         down: &[ServerId],
     ) -> (Agreement, Phrase) {
-        if let Some((one, other)) = self.find_disagreement() {
+        if let Some((one, other)) = self.find_disagreement(cluster) {
             return (Agreement::Disagree, phrase!("data.disagree", servers = Slot::list([one, other])));
         }
         let Some((_, first)) = self.all.first() else { return (Agreement::Behind, phrase!("data.all_down")) };
@@ -256,7 +256,7 @@ impl Stores<'_> {
     /// Returns a server that has applied an entry which the newest log lacks, and the server with that log. That takes a
     /// broken rule.
     fn find_stray_entry(&self, cluster: &Cluster, saved: &SavedEntries) -> Option<(ServerId, ServerId)> {
-        let newest = saved.newest.filter(|_| self.is_suspect && self.find_disagreement().is_none())?;
+        let newest = saved.newest.filter(|_| self.is_suspect && self.find_disagreement(cluster).is_none())?;
         let has_lost = |(id, store): &&(ServerId, &Store)| {
             let (index, own) = (Index(store.applied()), log_of(&cluster.machines[id]));
             index >= newest.prefix.index.max(own.prefix.index)
@@ -267,15 +267,21 @@ impl Stores<'_> {
         self.all.iter().find(has_lost).map(|(id, _)| (*id, *other))
     }
 
-    fn find_disagreement(&self) -> Option<(ServerId, ServerId)> {
+    fn find_disagreement(&self, cluster: &Cluster) -> Option<(ServerId, ServerId)> {
         // Stores that have made the same number of changes must be equal too, even if one has applied further no-ops.
-        let are_level = |one: &Store, other: &Store| {
-            one.applied() == other.applied() || one.revision() == other.revision()
+        // A store that has applied a lost write has made one change more, so its number says nothing if it only lags.
+        let only_lags = |[(ahead, _), (behind, store)]: [(ServerId, &Store); 2]| {
+            let [ahead, behind] =
+                [ahead, behind].map(|id| log_of(&cluster.machines[&id]).term(Index(store.applied())));
+            !lost_entries(cluster).is_empty() && (ahead.is_none() || ahead == behind)
+        };
+        let are_level = |pair @ [(_, one), (_, other)]: [(ServerId, &Store); 2]| {
+            one.applied() == other.applied() || one.revision() == other.revision() && !only_lags(pair)
         };
         let differ = |pair: &&[(ServerId, &Store)]| {
             let [one, other] =
                 [pair[0].1, pair[1].1].map(|store| store.all_stored().map(|(key, it)| (key, &it.value)));
-            self.is_suspect && are_level(pair[0].1, pair[1].1) && !one.eq(other)
+            self.is_suspect && are_level([pair[0], pair[1]]) && !one.eq(other)
         };
         self.all.windows(2).find(differ).map(|pair| (pair[0].0, pair[1].0))
     }

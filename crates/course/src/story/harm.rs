@@ -63,8 +63,22 @@ pub fn list_sentences(
 /// Says what has happened in one violation, in the sentences of the red line.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn describe_violation(cluster: &Cluster, violation: &Violation, events: &[Event]) -> String {
-    let what = describe_rival_commits(cluster).unwrap_or_else(|| describe(cluster, violation, events));
+    // Which two servers the check has compared matters less than the write that is gone.
+    let is_lost = lost_entries(cluster).iter().any(|lost| Some(lost.index) == violation.index);
+    let loss = describe_rival_commits(cluster).or_else(|| is_lost.then(|| name_loss(cluster)));
+    let what = loss.unwrap_or_else(|| describe(cluster, violation, events));
     join_sentences(name_guarantee(violation.invariant).into_iter().chain([what]))
+}
+
+/// Returns when the latest harm was done. A lost entry breaks guarantees again at later elections, and whenever a store
+/// that applied it is compared with another. That is no new harm.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn find_latest(cluster: &Cluster, violations: &[Violation]) -> Time {
+    let is_echo = |violation: &Violation, lost: Index| {
+        violation.index == Some(lost) || violation.invariant == Invariant::StateMachineSafety
+    };
+    let is_new = |it: &&Violation| !lost_entries(cluster).iter().any(|lost| is_echo(it, lost.index));
+    violations.iter().rfind(is_new).map_or(Time(0), |it| it.at).max(cluster.committed().lost_at())
 }
 
 /// Returns whether the harm goes on: two servers lead one term, two leaders have saved different entries, or two stores

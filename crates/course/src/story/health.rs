@@ -248,6 +248,7 @@ fn describe_spare(scene: &Scene) -> Phrase {
         0 if scene.voters.len() == 2 => phrase!("story.spare.pair"),
         0 => phrase!("story.spare.none"),
         1 if scene.running_voters() < scene.voters.len() => phrase!("story.spare.more"),
+        spare if scene.running_voters() < scene.voters.len() => phrase!("story.spare.further", n = spare),
         1 => phrase!("story.spare.one"),
         2 => phrase!("story.spare.two"),
         3 => phrase!("story.spare.three"),

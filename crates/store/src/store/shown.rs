@@ -16,6 +16,9 @@ pub use keys::{KeyNames, key};
 
 const ISOLATE: char = '\u{2068}';
 const END_ISOLATE: char = '\u{2069}';
+/// The number of parts that are left out at the beginning of a path, at most.
+const MAX_FOLDERS: usize = 16;
+
 /// The number of characters of a value that are read for a command's name.
 const MAX_VALUE_CHARS: usize = 400;
 
@@ -52,10 +55,25 @@ pub fn name(whole_command: &Command) -> String {
 /// Returns a printed text if it `fits`. Otherwise leaves out words at its end, and marks that with `…`. Returns `None` if
 /// not even the first word fits, so that the caller can say something else, such as "entry 9".
 ///
-/// Words end at spaces, and after each Chinese or Japanese character. An isolate that is open at the cut is closed.
+/// Words end at spaces, and after each Chinese or Japanese character. An isolate that is open at the cut is closed. If the
+/// first word is a path that doesn't fit, its first parts are left out too: `…/version = …`.
 #[doc(hidden)] // internal
 pub fn abridge(printed: &str, fits: &dyn Fn(&str) -> bool) -> Option<String> {
-    if fits(printed) { Some(printed.into()) } else { leave_out_words(printed, fits) }
+    match fits(printed) {
+        true => Some(printed.into()),
+        false => leave_out_words(printed, fits).or_else(|| leave_out_folders(printed, fits)),
+    }
+}
+
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn leave_out_folders(printed: &str, fits: &dyn Fn(&str) -> bool) -> Option<String> {
+    // Only a key is followed by an equals sign, and a cut inside an isolate would leave it unbalanced.
+    let key = printed.split_once(" = ")?.0;
+    let slashes = key.match_indices('/').filter(|_| !key.contains(is_isolate) && !key.contains(' '));
+    slashes.take(MAX_FOLDERS).find_map(|(at, _)| {
+        let rest = format!("…{}", &printed[at..]);
+        if fits(&rest) { Some(rest) } else { leave_out_words(&rest, fits) }
+    })
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.

@@ -244,7 +244,8 @@ pub(crate) fn shows_headline(model: &Model) -> bool {
     // Later events must not make a cluster look healthy that has lost a saved entry.
     let alarm = Alarm::of(model);
     let has_loss = alarm.reports_loss(model) && !shown.broken;
-    if (model.learning.is_for_beginners() || has_loss) && !model.guide.shows_events {
+    let is_old_harm = shown.broken && alarm == Alarm::Shrunk;
+    if (model.learning.is_for_beginners() || has_loss || is_old_harm) && !model.guide.shows_events {
         return !is_remark;
     }
     // Before a task's first action, the latest event is only a leftover of its set-up.
@@ -256,7 +257,7 @@ pub(crate) fn shows_headline(model: &Model) -> bool {
         || model.frame.cluster.rules.are_modified() && model.playback.playing;
     let is_latest = model.playback.playing || shown.event == model.frame.event.as_ref().map(|event| event.id);
     let is_echo = shown.event.is_some() && shown.event == model.guide.statement_event && is_latest;
-    let is_alarm = shown.broken && model.unmodified_scenario().is_none() && alarm != Alarm::Shrunk;
+    let is_alarm = shown.broken && model.unmodified_scenario().is_none();
     // The sentence about an event might answer a lesson's question.
     (model.learning.is_asking() && !is_remark)
         || !(is_expert || model.guide.shows_events || is_remark || is_echo || is_alarm)

@@ -183,6 +183,7 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
 
 /// Runs the action of one of the three buttons, and resumes playback.
 pub(crate) fn press_button(model: &mut Model, action: Action) {
+    model.guide.pressed_at = Some(model.now);
     model.stage.target.take_if(|_| action == Action::Split);
     // The leader may change while a write waits. In a split, the button has chosen a side.
     let keeps_server = !commands::can_manage(model) || Scene::of(&model.frame.cluster).is_split();

@@ -1,5 +1,6 @@
 //! The state of the guide for new visitors.
 
+use crate::raft::Time;
 use crate::sim::event::EventId;
 use crate::story::TriedActions;
 use crate::story::turning::stops::Position;
@@ -33,6 +34,8 @@ pub(crate) struct Guide {
     pub waiting_press: Option<WaitingPress>,
     /// The event of the latest statement, which the caption confirms. `None` after the Write, Crash and Split buttons.
     pub statement_event: Option<EventId>,
+    /// When one of those buttons was last pressed.
+    pub pressed_at: Option<Time>,
     /// The number of statements that had run when the visitor reopened the red line. It shrinks again at the next one.
     pub alarm_reopened_at: Option<usize>,
 }

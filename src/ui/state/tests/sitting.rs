@@ -6,7 +6,6 @@ use crate::story::Action;
 use crate::story::data::{Data, Sight};
 use crate::story::second_line::Topic;
 use crate::ui::state::first_screen::guide::alarm::{self, Alarm};
-use crate::ui::state::first_screen::guide::invitation::Invitation;
 use crate::ui::state::first_screen::guide::second_line::ShownLine;
 use crate::ui::state::first_screen::guide::short_answer::ShortAnswer;
 use crate::ui::state::first_screen::guide::{advise, shows_headline, write_headline};
@@ -167,6 +166,11 @@ fn a_write_is_lost_only_when_no_leader_holds_it_as_saved() {
     page.enter("heal; beat S3; run 500ms");
     assert_eq!(lost_entries(&page.model.frame.cluster).len(), 1);
     assert_eq!(page.read().matches("x = Ann was saved, and then lost.").count(), 1, "{}", page.read());
+
+    page.enter("mend majority-commits; set timers=on; SET x Cy; run 300ms; snapshot S3; kill S3; run 1s; start S3; isolate S2; run 1s");
+    assert_eq!(Alarm::of(&page.model), Alarm::Shrunk, "{}", page.read());
+    page.enter("heal; run 1s");
+    assert!(!page.read().contains(['✕']) && !page.read().contains("saved write"), "{}", page.read());
 }
 
 #[test]
@@ -188,17 +192,18 @@ fn the_invitation_ends_the_tour_keeps_its_place_for_a_while_and_never_returns() 
     let tour = [Action::Write, Action::Crash, Action::Start, Action::Split, Action::Heal];
     let mut page = Page::new();
     tour.iter().for_each(|action| press(&mut page, *action));
-    assert_eq!(page.shown.invitation, Invitation::Shown(0));
+    assert!(page.shown.invitation.is_new());
+    assert!(!page.shown.invitation.has_hints(), "the visitor has made S1 lead, and so knows the menu");
     page.enter("SET q 1; run 1s");
-    assert_eq!(page.shown.invitation, Invitation::Shown(1));
+    assert!(page.shown.invitation.is_shown() && !page.shown.invitation.is_new());
     tour.iter().for_each(|action| press(&mut page, *action));
-    assert_eq!(page.shown.invitation, Invitation::Over);
+    assert!(!page.shown.invitation.is_shown());
 
     let mut experiment = Page::new();
-    experiment
-        .enter("SET a 1; run 1s; kill S2; run 1s; start S2; run 1s; isolate S3; run 100ms; heal; run 1s");
+    experiment.enter("SET a 1; run 1s; kill S2; run 1s; start S2; run 1s; isolate S3; run 100ms");
+    press(&mut experiment, Action::Heal);
     assert!(advise(&experiment.model).unwrap().1.unwrap().is_your_turn);
-    assert_eq!(experiment.shown.invitation, Invitation::NotYet);
+    assert!(!experiment.shown.invitation.is_shown());
 }
 
 #[test]

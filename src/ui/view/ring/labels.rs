@@ -182,9 +182,9 @@ impl Facts<'_> {
                 parts.retain(|part| !part.versions.is_empty());
                 wishes.push(Wish { parts, ..joined });
             }
-            // A large ring has little room outside, and none inside. The count chooses its place before the role.
-            Some(counts) if self.scene.servers.len() > MAX_WORDED_SERVERS => {
-                wishes.extend([count_wish(counts, false), wish(roles, Need::Medium, true)])
+            // A large ring has little room outside, and none inside. A count of votes says enough without the role.
+            Some(counts) if is_open_election && self.scene.servers.len() > MAX_WORDED_SERVERS => {
+                wishes.extend([count_wish(counts, false), wish(roles, Need::Modest, true)])
             }
             Some(counts) => wishes.extend([wish(roles, Need::High, true), count_wish(counts, false)]),
             None => wishes.push(wish(roles, if is_follower { Need::Low } else { Need::High }, true)),

@@ -213,7 +213,7 @@ fn about_faults(facts: &Facts, slots: &Slots) -> Option<bool> {
         "story.spare.one" => running == needed + 1,
         "story.spare.two" => running == needed + 2,
         "story.spare.three" => running == needed + 3,
-        "story.spare" => running == needed + slots.number("n"),
+        "story.spare" | "story.spare.further" => running == needed + slots.number("n"),
         "story.crashed" | "story.away" => slots.names_all("servers", voters(), |id| facts.is_down(id)),
         "story.away.paused" => slots.names_all("servers", voters(), |id| facts.is_paused(id)),
         "story.away.both" => {

@@ -75,7 +75,7 @@ fn read(phrase: &Phrase) -> Option<Forecast> {
         "story.spare.one" | "story.spare.more" => saves(1),
         "story.spare.two" => saves(2),
         "story.spare.three" => saves(3),
-        "story.spare" => saves(Slots(phrase).number("n")),
+        "story.spare" | "story.spare.further" => saves(Slots(phrase).number("n")),
         "story.stuck"
         | "story.deadlock"
         | "story.disks_full"

@@ -2,12 +2,11 @@
 //! again, and takes snapshots. Unlike a short visit, a sitting repairs what it breaks, so that it gets far.
 
 use super::visitor::Visitor;
-use crate::facts;
 use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Operation, ReadMode, Statement};
 use crate::store::Command;
-use crate::story::{Action, Scene, idle_client, offer};
+use crate::story::{Action, Scene, idle_client, offer, reason};
 
 /// The number of actions of a sitting.
 pub(super) const SITTING_ACTIONS: usize = 160;
@@ -56,7 +55,7 @@ impl Sitting {
         self.was_largest |= voters == MAX_SERVERS;
         self.was_smallest |= voters == MIN_SERVERS;
         self.is_shrinking = voters >= MAX_SERVERS || self.is_shrinking && voters > MIN_SERVERS;
-        self.has_high_term |= facts::running_servers(cluster).any(|it| it.log.last_term().0 >= MIN_TERM);
+        self.has_high_term |= cluster.machines.values().any(|it| it.log().last_term().0 >= MIN_TERM);
         self.has_snapshot |= cluster.machines.values().any(|it| it.disk.durable.snapshot.is_some());
     }
 }
@@ -100,8 +99,9 @@ impl Visitor {
 
 /// Returns the statements that end one fault; `None` if there is no fault.
 fn find_repair(cluster: &Cluster, scene: &Scene) -> Option<Vec<Statement>> {
-    if let Some(removed) = facts::disturber(cluster) {
-        Some(vec![Statement::Kill(removed)])
+    let remedy = reason(cluster, &[], &[]).remedy;
+    if matches!(remedy[..], [Statement::Kill(_)]) {
+        Some(remedy)
     } else if cluster.network.any_cut() {
         Some(vec![Statement::Heal(None)])
     } else {

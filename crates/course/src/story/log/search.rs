@@ -49,9 +49,12 @@ impl Builder<'_> {
     pub(super) fn find_difference(&self, own: &Log, other: &Log) -> Option<Index> {
         let differs = |index: u64| match (own.get(Index(index)), other.get(Index(index))) {
             (Some(own), Some(other)) => own.term != other.term || own.payload != other.payload,
-            // The other log has a snapshot here, which holds the committed entry.
+            // The other log has a snapshot here, which holds a committed entry. With a rule off, that need not be the
+            // entry that was committed first.
             (Some(own), None) => {
-                self.cluster.committed().term(Index(index)).is_some_and(|term| term != own.term)
+                let record = self.cluster.committed();
+                record.term(Index(index)).is_some()
+                    && record.contains(Index(index), own.term, None) == Some(false)
             }
             (None, _) => false,
         };

@@ -151,7 +151,7 @@ fn different_entries_of_one_index_and_term_look_different() {
     };
     assert_eq!(faces(LAPTOP), ["|deploy/version = v2.14.1", "|deploy/version = v2.14.2"]);
     assert_eq!(faces(40), ["t1|deploy/version = …", "t1'|deploy/version = …"]);
-    assert_eq!(faces(30), ["t1", "t1'"]);
+    assert_eq!(faces(30), ["t1|…/version = …", "t1'|…/version = …"]);
 }
 
 #[test]
@@ -179,4 +179,12 @@ fn a_projector_gives_each_of_twelve_entries_a_box_and_shows_next_index() {
     let table = lay_out(&add_terms(1, 10), room);
     assert_eq!((table.columns.len(), table.margins.numbers), (12, 1));
     assert_eq!(lay_out(&add_terms(11, 0), room).columns.len(), 12, "terms of two digits");
+}
+
+#[test]
+fn an_entry_that_replaced_a_lost_one_does_not_differ_from_the_leaders_snapshot() {
+    let lines = "break majority-commits\npartition S1 | S2 S3\nSET x 1 @S1\nsettle\ntimeout S2\nsettle\nheal\nbeat S2\nsettle\nsnapshot S2\nsettle";
+    let table = lay_out(lines, room(LAPTOP, false));
+    assert_eq!(table.lost.iter().flatten().count(), 1);
+    assert_eq!(Vec::from_iter(table.rows().map(|row| row.conflict)), [None; 3]);
 }

@@ -34,10 +34,15 @@ fn only_whole_words_are_left_out() {
     let within = |room| label(&set("deploy/version", "v2.14.1"), room, &[]);
     assert_eq!(
         [24, 23, 17, 15].map(within),
-        ["deploy/version = v2.14.1", "deploy/version = …", "deploy/version …", "SET …"]
+        ["deploy/version = v2.14.1", "deploy/version = …", "deploy/version …", "…/version = …"]
     );
     assert_eq!(abridge("deploy/version = 1", &|it| it.len() < 12), None);
     assert_eq!(abridge_to("写入一个很长的键", 4), "写入一…");
+    let path = |room| abridge_to("config/app/eu-west-1/limit = 5000", room);
+    assert_eq!(
+        [30, 24, 14, 6].map(path),
+        ["config/app/eu-west-1/limit = …", "…/app/eu-west-1/limit …", "…/limit = 5000", "…"]
+    );
 }
 
 #[test]

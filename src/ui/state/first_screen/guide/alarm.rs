@@ -41,8 +41,7 @@ fn judge_harm(model: &Model) -> Alarm {
     if model.activity() != Activity::FreePlay || notes::are_told(model) || frame.cluster.is_replay() {
         return Alarm::Since(Time(0));
     }
-    let latest = frame.violations.last().map_or(Time(0), |violation| violation.at);
-    let harmed_at = latest.max(frame.cluster.committed().lost_at());
+    let harmed_at = harm::find_latest(&frame.cluster, &frame.violations);
     let executed = model.player.executed_statement_count();
     let acts = &model.player.recording().acts;
     let is_action = |it: &Statement| !matches!(it, Statement::Note(_) | Statement::Timeout(Party::Client(_)));

@@ -4,9 +4,9 @@
 use std::rc::Rc;
 
 use crate::raft::Time;
-use crate::story::card::Card;
+use crate::story::card::{Card, SAFETY_TIPS};
 use crate::story::second_line::{SecondLine, Topic};
-use crate::story::{Narration, harm};
+use crate::story::{Action, Narration, harm};
 use crate::ui::state::first_screen::guide::alarm::Alarm;
 use crate::ui::state::first_screen::guide::invitation::Invitation;
 use crate::ui::state::first_screen::guide::{awaits_play, shows_headline, write_headline};
@@ -28,9 +28,10 @@ pub(crate) fn choose(
     old_tips: &[&str],
 ) -> SecondLine {
     let cluster = &model.frame.cluster;
+    let alarm = Alarm::of(model);
     if model.learning.is_asking() {
         SecondLine::default()
-    } else if let Alarm::Since(since) = Alarm::of(model) {
+    } else if let Alarm::Since(since) = alarm {
         SecondLine::new(Topic::BrokenGuarantee, write_red_line(model, narration, since))
     } else if awaits_play(model) {
         SecondLine::new(Topic::Pause, phrase!("time.awaits_play").to_string())
@@ -40,6 +41,8 @@ pub(crate) fn choose(
         SecondLine::new(Topic::Trouble, join_sentences([&narration.verdict, &narration.meaning]))
     } else if model.guide.has_only_auto_write && model.player.executed_statement_count() == 1 {
         SecondLine::new(Topic::Reason, phrase!("story.example").to_string())
+    } else if alarm == Alarm::Shrunk {
+        SecondLine::of(cluster, narration, card, &[old_tips, &SAFETY_TIPS].concat())
     } else {
         SecondLine::of(cluster, narration, card, old_tips)
     }
@@ -78,8 +81,8 @@ pub(crate) struct ShownLine {
     old_tips: Rc<Vec<&'static str>>,
     /// When the line will have been read, by the model's stopwatch.
     read_at: f64,
-    /// The time of the action that the line explains; `None` if it explains none.
-    action: Option<Time>,
+    /// The action that the line explains, by its time or its button; `None` if it explains none.
+    action: Option<(Time, Option<Action>)>,
     /// The playhead at the latest update, and whether the run was playing then.
     playback: (Time, bool),
 }
@@ -88,13 +91,17 @@ impl ShownLine {
     /// Brings the line up to date with the model. `card` is about the user's last action.
     pub fn update(&mut self, model: &Model, narration: &Narration, card: Option<&Card>) {
         let clock = (model.stopwatch)();
-        let action = card.map(|card| card.since);
+        // The recording of real servers doesn't say when a button was pressed.
+        let action = card.map(|card| match model.frame.cluster.is_replay() {
+            true => (Time(0), model.guide.tried.latest),
+            false => (card.since, None),
+        });
         let is_new_action = std::mem::replace(&mut self.action, action) != action;
         let (seen_at, was_playing) =
             std::mem::replace(&mut self.playback, (model.now, model.playback.playing));
         let has_jumped =
             model.now < seen_at || model.now != seen_at && !was_playing && !model.playback.playing;
-        self.invitation = self.invitation.update(model, card, is_new_action);
+        self.invitation.update(model, card, is_new_action);
         if is_new_action {
             self.retire_tip();
         }

@@ -1,5 +1,6 @@
 //! Puts together the short answer to *Why?*, so that it says nothing twice.
 
+use crate::story::card::SAFETY_TIPS;
 use crate::story::{self, Reason};
 use crate::ui::state::first_screen::guide::advise;
 use crate::ui::state::first_screen::guide::alarm::Alarm;
@@ -23,7 +24,8 @@ impl ShortAnswer {
     pub fn of(model: &Model, explanations: &[String]) -> ShortAnswer {
         let (cluster, events) = (&model.frame.cluster, model.player.events());
         let all = &model.frame.violations;
-        let violations = match Alarm::of(model) {
+        let alarm = Alarm::of(model);
+        let violations = match alarm {
             Alarm::Since(since) => &all[all.partition_point(|it| it.at < since)..],
             Alarm::None | Alarm::Shrunk => &[],
         };
@@ -43,7 +45,8 @@ impl ShortAnswer {
         if let Some(card) = card {
             action.push(phrase!("idea.title", title = card.title).to_string());
             // A problem's explanation gives the same reason more exactly.
-            action.extend(reason.is_none().then(|| card.text.to_string()));
+            let is_refuted = alarm == Alarm::Shrunk && SAFETY_TIPS.contains(&card.text.name);
+            action.extend((reason.is_none() && !is_refuted).then(|| card.text.to_string()));
             action.push(card.status.to_string());
         }
         action.retain(&mut is_new);

@@ -9,6 +9,7 @@ use crate::raft::ServerId;
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 use crate::story::log::name_members;
+use crate::story::outsider_label;
 use crate::ui::state::model::inside::InsideMsg;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::button::send_on_click;
@@ -47,7 +48,11 @@ fn list_rows(cluster: &Cluster, is_quiz: bool) -> Vec<Row> {
     let leader = cluster.leader().map(|id| read_values(&cluster.machines[&id]));
     let mut rows = Vec::new();
     for (&id, machine) in cluster.machines.iter().filter(|(id, _)| !has_left(cluster, **id)) {
-        let mut row = Row { id, role: translate(words::role_in(cluster, id)), cells: Vec::new() };
+        let mut row = Row { id, role: translate(words::role(machine)), cells: Vec::new() };
+        // A removed server may not know that, and goes on in its role.
+        if words::role_in(cluster, id) != words::role(machine) {
+            row.role += &format!(" ({})", outsider_label(cluster, id));
+        }
         for (nth, value) in read_values(machine).into_iter().enumerate() {
             let differs = leader.as_ref().is_some_and(|leader| leader[nth] != value);
             row.cells.push(if is_quiz { (HIDDEN.into(), false) } else { (value, differs) });
