@@ -8,5 +8,6 @@ pub mod ids;
 pub(crate) mod label;
 pub(crate) mod long_keys;
 pub mod moment;
+pub(crate) mod paper_rules;
 pub mod selection;
 pub(crate) mod term;

@@ -4,9 +4,8 @@
 //! real server decides. `xtask/miner` finds the cases, and writes them to `public/cases.txt`.
 //!
 //! In reading order: `topic` (what is asked), `run` (the compact steps, and how they play), `decision` (what the server
-//! knows and does), `bank` (the file), `counterexample` (where a mistake does harm),
-//! `mastery` (what a learner has shown),
-//! and `round` (which cases come next).
+//! knows and does), `bank` (the file), `value` (the second question), `counterexample` (where a mistake does harm),
+//! `mastery` (what a learner has shown), and `round` (which cases come next).
 
 mod bank;
 mod counterexample;
@@ -18,6 +17,7 @@ mod run;
 #[cfg(test)]
 mod tests;
 mod topic;
+mod value;
 
 pub use bank::{BadLine, Bank, Case};
 pub use decision::{Decision, Knowledge, Standing};
@@ -26,6 +26,7 @@ pub use mastery::{Mastery, MixUp, Record};
 pub use round::ROUND_LENGTH;
 pub use run::{HARMS, Label, Run, Step};
 pub use topic::{Skill, Topic};
+pub use value::{ValueQuestion, Variable};
 
 use crate::raft::ServerId;
 

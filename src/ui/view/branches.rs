@@ -3,13 +3,14 @@
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use crate::raft::rules::{RULES, Rule, Rules};
+use crate::raft::rules::{Rule, Rules};
 use crate::sim::statement::Statement;
 use crate::ui::base::clock;
+use crate::ui::base::paper_rules::{self, TAUGHT_RULES};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::run::branches::{Branch, BranchMsg, Branches};
 use crate::ui::state::run::compare_runs::CompareMsg;
-use crate::words::language::{name_rule, phrase};
+use crate::words::language::phrase;
 
 /// Renders the dialog's content.
 pub fn view(branches: &Branches, send: &Callback<Msg>) -> Html {
@@ -87,13 +88,16 @@ fn rule_list(rules: Rules, send: &Callback<Msg>) -> Html {
     let option = |rule: Rule| {
         let change =
             if rules.keep(rule) { Statement::Break(vec![rule]) } else { Statement::Mend(vec![rule]) };
-        html! { <option value={change.to_string()}>{ name_rule(rule) }</option> }
+        html! { <option value={change.to_string()}>{ paper_rules::name_in_list(rule) }</option> }
     };
     let prompt = phrase!("compare.choose").text();
     html! {
         <select aria-label={prompt} {onchange}>
             <option selected=true disabled=true>{ prompt }</option>
-            { for RULES.iter().filter(|info| info.breaks.is_some()).map(|info| option(info.rule)) }
+            <optgroup label={phrase!("compare.choose.taught").text()}>{ for TAUGHT_RULES.map(option) }</optgroup>
+            <optgroup label={phrase!("compare.choose.others").text()}>
+                { for paper_rules::list_others().filter(|rule| rule.info().breaks.is_some()).map(option) }
+            </optgroup>
         </select>
     }
 }

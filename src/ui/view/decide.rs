@@ -4,6 +4,7 @@ mod cards;
 mod difference;
 pub(crate) mod skills;
 mod summary;
+mod value;
 mod words;
 
 use std::rc::Rc;
@@ -11,7 +12,7 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-use crate::decide::Bank;
+use crate::decide::{Bank, ValueQuestion};
 use crate::ui::browser::fetching::download_text;
 use crate::ui::state::activities::lesson::LoadState;
 use crate::ui::state::model::Model;
@@ -73,7 +74,7 @@ fn Screen(Props { round, needs_bank, children, send }: &Props) -> Html {
     });
     let number = round.shown.as_ref().map(|shown| shown.case.number.to_string());
     // The key replaces the buttons, so that a key that is held down doesn't answer the next case too.
-    let key = format!("{number:?} {:?}", round.asked().map(|asked| asked.disclosure));
+    let key = format!("{number:?} {:?}", round.asked().map(|asked| (asked.disclosure, asked.awaits_value())));
     html! {
         <>
             { stylesheet }
@@ -121,10 +122,14 @@ fn case(round: &Round, asked: Asked, shown: &Replayed, model: &Model, send: &Cal
     html! {
         <>
             { cards::view(shown, is_revealed) }
-            if !is_revealed {
+            if let Some((open, given)) = shown.value.zip(asked.given).filter(|_| !is_revealed) {
+                { value::question(open, &words::name_answer(&shown.case, given.answer), send) }
+            } else if !is_revealed {
                 { question(shown, model.screen.present, send) }
             } else if round.state.shows_twin {
                 { twin(round, model, shown, send) }
+            } else if let Some((missed, said)) = shown.value.zip(asked.given.filter(|it| it.is_right).and_then(|it| it.wrong_value)) {
+                { value_verdict(round, model, shown, (missed, said), send) }
             } else {
                 { verdict(round, model, asked, shown, !model.learning.is_own_course, send) }
             }
@@ -162,12 +167,11 @@ fn verdict(
         Some(false) => (phrase!("decide.revealed", act = act), Some("wrong")),
         None => (phrase!("decide.revealed", act = act), None),
     };
-    let [_, yes, no] = words::ask(&shown.case);
-    let wrong_answer = if shown.right_answer() { no } else { yes };
-    let said = phrase!("decide.said", answer = wrong_answer);
+    let said = phrase!("decide.said", answer = words::name_answer(&shown.case, !shown.right_answer()));
     let is_right = asked.given.is_some_and(|given| given.is_right);
     let is_due = !is_right && asked.disclosure != Disclosure::Played;
-    let is_dangerous = shown.is_dangerous();
+    // A learner who was right has no mistake to play, but a class may want to see it.
+    let is_dangerous = shown.is_dangerous() && (!is_right || model.screen.present);
     let play = if mark == Some("wrong") { phrase!("decide.see") } else { phrase!("decide.play") };
     html! {
         <div class="case-side" data-marked={mark}>
@@ -176,12 +180,35 @@ fn verdict(
                 { title.to_string() }
             </h2>
             { deciding_check(shown, send) }
+            { for shown.value.map(|it| value::result(it, asked.given.and_then(|given| given.wrong_value))) }
             if !is_right { { mix_up(shown, has_lessons) } }
             <div class="case-buttons">
                 if is_dangerous { { press(&play, is_due, PracticeMsg::Watch, send) } }
                 { press(&phrase!("decide.twin"), is_due && !is_dangerous, PracticeMsg::SwitchTwin, send) }
                 { next(round, model, !is_due, send) }
             </div>
+        </div>
+    }
+}
+
+/// Draws the verdict for a right yes or no with a wrong value.
+fn value_verdict(
+    round: &Round,
+    model: &Model,
+    shown: &Replayed,
+    (question, said): (ValueQuestion, u64),
+    send: &Callback<Msg>,
+) -> Html {
+    let act = words::describe_answer(&shown.case, shown.right_answer());
+    html! {
+        <div class="case-side" data-marked="wrong">
+            <p>{ phrase!("decide.right", act = act).to_string() }</p>
+            <h2 tabindex="-1" data-quiet="">
+                <span class="wrong-answer">{ with_gap(&phrase!("decide.said", answer = said).to_string()) }</span>
+                { phrase!("decide.revealed", act = value::describe(question)).to_string() }
+            </h2>
+            { value::explanation(question, &shown.decision, send) }
+            <div class="case-buttons">{ next(round, model, true, send) }</div>
         </div>
     }
 }

@@ -6,12 +6,13 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-use crate::raft::rules::{RULES, Rule};
+use crate::raft::rules::Rule;
 use crate::raft::{ServerId, Term, Time};
 use crate::sim::event::EventId;
 use crate::ui::base::clock;
 use crate::ui::base::ids::NOTE_FIELD_ID;
 use crate::ui::base::moment::Moment;
+use crate::ui::base::paper_rules;
 use crate::ui::draw::icons;
 use crate::ui::state::model::event_list::filter::Filter;
 use crate::ui::state::model::event_list::kind::Kind;
@@ -174,7 +175,7 @@ fn filters(props: &Props) -> Html {
         })
     };
     let kinds = Kind::ALL.map(|(_, name)| name.to_string());
-    let rules = RULES.iter().map(|info| info.id.to_string()).collect::<Vec<_>>();
+    let rules = paper_rules::list_all().map(|rule| rule.id().to_string()).collect::<Vec<_>>();
     let kind = filter
         .kind
         .and_then(|kind| Kind::ALL.iter().find(|(other, _)| *other == kind))

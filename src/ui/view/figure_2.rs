@@ -13,14 +13,15 @@ use crate::ui::browser::fetching::download_text;
 use crate::ui::browser::{document, language, printing};
 use crate::ui::draw::auto_scroll::scroll_into_view;
 use crate::ui::state::activities::lesson::{LessonState, LoadState};
-use crate::ui::state::model::decide::Source;
+use crate::ui::state::model::decide::{PracticeMsg, Source};
 use crate::ui::state::model::figure_2::{FRAGMENT, ROWS, Row, find_id, find_shelf};
 use crate::ui::state::model::layout::Shelf;
+use crate::ui::state::model::lesson::LessonMsg;
 use crate::ui::state::model::lesson::data::read::parse;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::button::button;
-use crate::ui::view::decide::skills;
+use crate::ui::view::decide::{skills, wrap};
 use crate::ui::view::puzzles::use_stylesheet;
 use crate::words::language::{Phrase, phrase, translate};
 
@@ -33,11 +34,10 @@ pub(crate) fn view(marked: Option<u8>, learning: &LessonState, send: &Callback<M
     html! { <Page marked={find_id(marked)} {mastery} has_lessons={!learning.is_own_course} send={send.clone()} /> }
 }
 
-/// Draws the button that opens the page, with the number of rules that the learner knows.
+/// Draws the button that opens the page, with the learner's right answers so far.
 pub(crate) fn invitation(mastery: &Mastery, send: &Callback<Msg>) -> Html {
-    let tested = ROWS.iter().filter(|row| !row.topics.is_empty());
-    let known = tested.clone().filter(|row| mastery.knows(row.topics)).count();
-    let label = phrase!("figure_2.known", n = known, all = tested.count());
+    let (right, needed) = mastery.count_right_answers(&Topic::ALL);
+    let label = phrase!("figure_2.progress", count = phrase!("decide.count", n = right, all = needed));
     button("btn", &label.to_string(), Msg::Stage(StageMsg::OpenLibrary(Shelf::Figure2(None))), send)
 }
 
@@ -51,11 +51,17 @@ pub(crate) fn link(id: &'static str, label: &Phrase, send: &Callback<Msg>) -> Ht
     html! { <a href={format!("{FRAGMENT}={id}")} {onclick}>{ label.to_string() }</a> }
 }
 
-/// Draws a link to the rule that decides a topic, such as "Figure 2: AppendEntries 3".
+/// Draws a link to the rule that decides a topic.
 pub(crate) fn cite_topic(topic: Topic, send: &Callback<Msg>) -> Html {
-    let Some(row) = Row::of_topic(topic) else { return Html::default() };
-    let number = row.id.split('-').nth(1).unwrap_or_default();
-    let place = match row.section() {
+    Row::of_topic(topic).map(|row| cite(row.id, send)).unwrap_or_default()
+}
+
+/// Draws a link that names a row's place, such as "Figure 2: AppendEntries 3".
+pub(crate) fn cite(id: &'static str, send: &Callback<Msg>) -> Html {
+    let mut words = id.split('-');
+    let section = words.next().unwrap_or_default();
+    let number = words.next().unwrap_or_default();
+    let place = match section {
         "append" => format!("AppendEntries {number}"),
         "vote" => format!("RequestVote {number}"),
         "all" => phrase!("inside.rule.all").to_string(),
@@ -64,7 +70,7 @@ pub(crate) fn cite_topic(topic: Topic, send: &Callback<Msg>) -> Html {
         "leaders" => phrase!("inside.rule.leaders").to_string(),
         _ => phrase!("figure_2.state").to_string(),
     };
-    link(row.id, &phrase!("figure_2.cite", place = place), send)
+    link(id, &phrase!("figure_2.cite", place = place), send)
 }
 
 #[derive(Properties, PartialEq)]
@@ -182,13 +188,28 @@ fn look_up(figure: &Figure2, id: &str) -> (String, Html) {
 fn draw_links(figure: &Figure2, row: &'static Row, Props { mastery, has_lessons, send, .. }: &Props) -> Html {
     let run =
         row.rule.and_then(|rule| Some(StageMsg::RunWithout(rule, figure.scripts.get(rule.id())?.clone())));
+    // The row is marked first, so that the way back leads to it.
+    let follow = |msg: Msg| {
+        let send = send.clone();
+        Callback::from(move |event: MouseEvent| {
+            // The browser opens the link in another tab or window.
+            if event.ctrl_key() || event.meta_key() || event.shift_key() {
+                return;
+            }
+            event.prevent_default();
+            send.emit(Msg::Stage(StageMsg::OpenLibrary(find_shelf(row.id))));
+            send.emit(msg.clone());
+        })
+    };
     html! {
         <div class="figure-links">
-            if *has_lessons { <a href={row.lesson().fragment()}>{ phrase!("figure_2.lesson").text() }</a> }
-            if !row.topics.is_empty() { <a href={Source::Rule(row).fragment()}>{ phrase!("figure_2.cases").text() }</a> }
-            if let Some(run) = run {
-                { button("", phrase!("figure_2.without").text(), Msg::Stage(run), send) }
+            if *has_lessons {
+                <a href={row.lesson().fragment()} onclick={follow(Msg::Learn(LessonMsg::Open(row.lesson())))}>{ phrase!("figure_2.lesson").text() }</a>
             }
+            if !row.topics.is_empty() {
+                <a href={Source::Rule(row).fragment()} onclick={follow(wrap(PracticeMsg::StartRule(row.id)))}>{ phrase!("figure_2.cases").text() }</a>
+            }
+            if let Some(run) = run { <button onclick={follow(Msg::Stage(run))}>{ phrase!("figure_2.without").text() }</button> }
             if !row.topics.is_empty() { { skills::status(row.topics, mastery) } }
         </div>
     }

@@ -10,6 +10,7 @@ use yew::prelude::*;
 
 use crate::raft::rules::{RULES, Rule, RuleInfo, Rules as InForce};
 use crate::sim::statement::Statement;
+use crate::ui::base::paper_rules::{self, TAUGHT_RULES};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::search::worker::protected_invariant;
 use crate::ui::state::tools::find::search::{SearchMsg, SearchState};
@@ -23,10 +24,6 @@ const GROUPS: [(&str, Rule); 4] = [
     ("Membership", Rule::NewestConfiguration),
     ("Snapshots, reads, clients, transfer", Rule::CompactAppliedOnly),
 ];
-
-/// Easy rules to start with, each with the separator that comes after it in the sentence.
-const SUGGESTED_RULES: [(Rule, &str); 3] =
-    [(Rule::OneVoteATerm, ", "), (Rule::VoteForFreshLog, " or "), (Rule::CommitOwnTerm, ".")];
 
 #[derive(Properties)]
 pub struct Props {
@@ -46,25 +43,31 @@ impl PartialEq for Props {
 /// The Rules panel.
 #[component]
 pub fn Rules(props: &Props) -> Html {
-    let shown: Vec<&RuleInfo> =
-        RULES.iter().filter(|info| matches_filter(info, &props.searching.filter)).collect();
+    let shown: Vec<&RuleInfo> = paper_rules::list_all()
+        .map(Rule::info)
+        .filter(|info| matches_filter(info, &props.searching.filter))
+        .collect();
+    let (taught, others): (Vec<_>, Vec<_>) =
+        shown.iter().copied().partition(|info| TAUGHT_RULES.contains(&info.rule));
     html! {
         <div class="rules-tab">
             { filter_field(props, shown.len()) }
             <div class="panel rules">
                 { summary(props) }
-                { for GROUPS.iter().enumerate().map(|(index, (title, _))| group(props, index, title, &shown)) }
+                { section(props, "Start with these", &taught) }
+                { for GROUPS.iter().enumerate().map(|(index, (title, _))| group(props, index, title, &others)) }
             </div>
             { finder::view(&props.searching, &props.send) }
         </div>
     }
 }
 
-/// Returns whether every word of `filter` occurs in the rule's id, description or sources.
+/// Returns whether every word of `filter` occurs in the rule's id, names, description or sources.
 fn matches_filter(info: &RuleInfo, filter: &str) -> bool {
     let searchable = [
         info.id,
         &name_rule(info.rule),
+        &paper_rules::cite_name(info.rule).unwrap_or_default(),
         info.text,
         info.source,
         words::rule_citation(info.rule),
@@ -90,16 +93,11 @@ fn filter_field(props: &Props, shown: usize) -> Html {
     }
 }
 
-/// Lists the rules that are off, with a button to switch them on. If all are on, suggests some to try.
+/// Lists the rules that are off, with a button to switch them on.
 fn summary(props: &Props) -> Html {
     let broken: Vec<Rule> = props.rules.broken().collect();
     if broken.is_empty() {
-        return html! {
-            <p class="off">
-                { "All rules are on. Switch one off, or search for a run that shows why it is needed. Start with " }
-                { for SUGGESTED_RULES.iter().map(|(rule, then)| html! { <>{ rule_link(props, *rule) }{ *then }</> }) }
-            </p>
-        };
+        return html! { <p class="off">{ "All rules are on. Switch one off, or search for a run that shows why it is needed." }</p> };
     }
     let names = broken.iter().copied().map(name_rule).collect::<Vec<_>>().join(", ");
     let mend = props.send.reform(move |_: MouseEvent| Msg::Say(Statement::Mend(broken.clone())));
@@ -108,17 +106,15 @@ fn summary(props: &Props) -> Html {
     }
 }
 
-/// Renders a rule's name as a button that filters the list to it.
-fn rule_link(props: &Props, rule: Rule) -> Html {
-    let narrow = props.send.reform(move |_: MouseEvent| Msg::Search(SearchMsg::Filter(rule.id().into())));
-    html! { <button class="try" onclick={narrow}>{ name_rule(rule) }</button> }
-}
-
 fn group(props: &Props, index: usize, title: &'static str, shown: &[&'static RuleInfo]) -> Html {
     let first = GROUPS[index].1;
     let next = GROUPS.get(index + 1).map(|(_, rule)| *rule);
-    let belongs = |info: &&&RuleInfo| info.rule >= first && next.is_none_or(|next| info.rule < next);
-    let rows: Vec<Html> = shown.iter().filter(belongs).map(|info| rule_row(props, info)).collect();
+    let belongs = |info: &&RuleInfo| info.rule >= first && next.is_none_or(|next| info.rule < next);
+    section(props, title, &Vec::from_iter(shown.iter().copied().filter(belongs)))
+}
+
+fn section(props: &Props, title: &'static str, rules: &[&'static RuleInfo]) -> Html {
+    let rows: Vec<Html> = rules.iter().map(|info| rule_row(props, info)).collect();
     if rows.is_empty() {
         return html! { <div key={title}></div> };
     }
@@ -131,7 +127,7 @@ fn rule_row(props: &Props, info: &'static RuleInfo) -> Html {
         <li key={info.id} class={classes!((!props.rules.keep(info.rule)).then_some("broken"))}>
             { switch(props, info, id.clone()) }
             <div>
-                <label for={id}><b>{ name_rule(info.rule) }</b>{ sentence(info.text) }</label>
+                <label for={id}><b>{ paper_rules::name_in_list(info.rule) }</b>{ sentence(info.text) }</label>
                 <small>{ format!("{} · {} · ", source(info), describe_purpose(info)) }<code>{ info.id }</code></small>
                 <small>{ describe_known_bugs(info) }</small>
                 { search_button(props, info.rule) }
@@ -197,6 +193,8 @@ mod tests {
         };
         assert_eq!(found("").len(), RULES.len());
         assert_eq!(found("§5.4.2"), ["commit-own-term"]);
+        assert_eq!(found("election restriction"), ["vote-for-fresh-log"]);
+        assert_eq!(found("consistency check"), ["log-matching-check"]);
         assert_eq!(found("VOTE pysync"), ["persist-vote"]);
         assert!(found("etcd").contains(&"refusal-carries-term"));
         assert!(found("election safety").contains(&"one-vote-a-term"));

@@ -13,7 +13,7 @@ const WRITTEN: [&str; 5] = [
     // S2 forgets an entry that it has acknowledged.
     "0 disk-entries 0 3 1 | 1t 12v1 13v1 21V11 1w | 12a101 | 21A1011 2r 3t 32v2 23V21",
     // S1 acknowledges entry 1, and S2 counts a copy of entry 2.
-    "0 reply-reach 2 3 1 | 2t 21v1 12V11 2w 23a101 32A1011 21a101 2w | 12A1011 | 21a1 12A101 1t 13v2 31V21",
+    "0 reply-reach 2 3 1 | 2t 21v1 12V11 2w 23a101 32A1011 23a1 21a101 2w | 12A1011 | 32A101 1t 13v2 31V21",
 ];
 
 impl Bank {

@@ -3,6 +3,7 @@
 use super::dice::Dice;
 use super::topic::Skill;
 use crate::raft::observation::Checked;
+use crate::raft::options::BackUp;
 use crate::raft::rules::Rule;
 use crate::raft::server::Role;
 use crate::raft::{Effect, Index, Input, Message, Server, ServerId, Term, Time};
@@ -76,6 +77,9 @@ pub struct Decision {
     pub from: ServerId,
     pub message: Message,
     pub after: Knowledge,
+    /// The sender's nextIndex; `None` unless the server leads.
+    pub next_index_before: Option<Index>,
+    pub next_index_after: Option<Index>,
     /// The checks that the server made, in order.
     pub checks: Vec<Checked>,
     /// Whether the reply grants the vote or accepts the entries.
@@ -86,9 +90,11 @@ pub struct Decision {
 }
 
 impl Decision {
-    /// Hands a message to a copy of a server, which keeps all rules but `skipped`.
+    /// Hands a message to a copy of a server, which keeps all rules but `skipped`, and backs up by one entry as in
+    /// Figure 2.
     pub fn of(server: &Server, from: ServerId, message: &Message, skipped: Option<Rule>) -> Decision {
         let mut copy = server.clone();
+        copy.rules = copy.rules.with_back_up(BackUp::Entry);
         if let Some(rule) = skipped {
             copy.rules.break_rule(rule);
         }
@@ -107,11 +113,18 @@ impl Decision {
             from,
             message: message.clone(),
             after: Knowledge::of(&copy),
+            next_index_before: find_next_index(server, from),
+            next_index_after: find_next_index(&copy, from),
             checks,
             is_granted,
             restarts_timer: copy.election_deadline > Time(0),
             writes_to_disk: effects.iter().any(|it| matches!(it, Effect::Persist(_, write) if write.awaited)),
         }
+    }
+
+    /// Returns whether a refusal has lowered the sender's nextIndex. A late refusal doesn't.
+    pub fn backs_up(&self) -> bool {
+        self.next_index_after.is_some() && self.next_index_after < self.next_index_before
     }
 
     /// Returns the answer to a skill's question. Only the questions about keeping, committing and replies use `entry`.
@@ -128,4 +141,9 @@ impl Decision {
             }
         }
     }
+}
+
+fn find_next_index(server: &Server, follower: ServerId) -> Option<Index> {
+    let Role::Leader(leader) = &server.role else { return None };
+    Some(leader.progress.get(&follower)?.next_index)
 }

@@ -40,6 +40,13 @@ impl Record {
         }
     }
 
+    /// Counts a right yes or no whose value was wrong. The streak ends, but the answer shows no particular belief.
+    pub fn add_wrong_value(&mut self) {
+        self.answers = self.answers.saturating_add(1);
+        self.right_yes = 0;
+        self.right_no = 0;
+    }
+
     /// Returns the record with no recent mistake but the last, which is all that earlier releases stored.
     pub fn with_last_mistake_only(mut self) -> Record {
         let age = self.right_yes.saturating_add(self.right_no) as usize;
@@ -75,6 +82,9 @@ pub struct MixUp {
 }
 
 impl MixUp {
+    /// The number of wrong answers from which on a learner is said to hold the belief. One may be a slip.
+    const MIN_EVIDENCE: usize = 2;
+
     /// Returns a key that is equal for the wrong answers that come from the same belief.
     pub fn belief(self) -> (Topic, bool) {
         match (self.topic, self.answer) {
@@ -99,12 +109,20 @@ impl Mastery {
         self.0.get(&topic).copied().unwrap_or_default()
     }
 
-    pub fn knows(&self, topics: &[Topic]) -> bool {
-        topics.iter().all(|topic| self.of(*topic).is_known())
+    /// Returns the numbers of right answers that count towards knowing these topics, and that are needed.
+    pub fn count_right_answers(&self, topics: &[Topic]) -> (u32, u32) {
+        (topics.iter().map(|topic| self.of(*topic).level()).sum(), topics.len() as u32 * Record::STREAK)
     }
 
-    /// Returns the recent mix-ups in these topics, the most frequent first.
-    pub fn list_mix_ups(&self, topics: &[Topic]) -> Vec<MixUp> {
+    /// Returns the mix-ups in these topics that have shown more than once lately, the most frequent first.
+    pub fn diagnose(&self, topics: &[Topic]) -> Vec<MixUp> {
+        let mut mix_ups = self.list_mix_ups(topics);
+        mix_ups.retain(|it| it.count >= MixUp::MIN_EVIDENCE);
+        mix_ups
+    }
+
+    /// Returns the recent mix-ups in these topics, with single slips, the most frequent first.
+    pub(super) fn list_mix_ups(&self, topics: &[Topic]) -> Vec<MixUp> {
         let mut mistakes = Vec::new();
         for &topic in topics {
             for answer in [true, false] {
@@ -130,7 +148,7 @@ impl Mastery {
 
     /// Returns the skill of the most frequent mix-up, or else of the topic that was asked least; `None` if all are known.
     pub fn weakest_skill(&self) -> Option<Skill> {
-        let mixed_up = self.list_mix_ups(&Topic::ALL).first().map(|it| it.topic);
+        let mixed_up = self.diagnose(&Topic::ALL).first().map(|it| it.topic);
         let unknown = Topic::ALL.into_iter().filter(|topic| !self.of(*topic).is_known());
         mixed_up.or(unknown.min_by_key(|topic| self.of(*topic).answers)).map(Topic::skill)
     }

@@ -34,6 +34,55 @@ fn the_core_decides_every_case_as_figure_2_does() {
 }
 
 #[test]
+fn every_value_is_the_one_that_figure_2_gives() {
+    let mut asked = BTreeSet::new();
+    for (case, decision) in list_decided() {
+        let (after, _) = figure_2::receive(&decision.before, &decision.message);
+        let Some(question) = case.ask_value(decision) else {
+            let before = &decision.before;
+            assert_eq!((after.term, after.commit_index), (before.term, before.commit_index));
+            continue;
+        };
+        let expected = match (question.variable, &decision.message) {
+            (Variable::Term, _) => after.term.0,
+            (Variable::CommitIndex, _) => after.commit_index.0,
+            (Variable::MatchIndex, _) => after.match_index(SENDER).0,
+            (Variable::NextIndex, Message::AppendEntriesReply(it)) if it.success => it.match_index.0 + 1,
+            (Variable::NextIndex, _) => question.before - 1,
+        };
+        assert_eq!(question.after, expected, "case {}", case.number);
+        assert!(expected <= question.highest_choice, "case {}", case.number);
+        asked.insert(question.variable);
+    }
+    assert_eq!(asked.len(), 4);
+}
+
+#[test]
+fn most_refusals_ask_for_the_lowered_next_index() {
+    let refusals =
+        list_decided().filter(|(case, it)| case.topic == Topic::ReplyRefused && !case.right_answer(it));
+    let variables = Vec::from_iter(refusals.map(|(case, it)| case.ask_value(it).unwrap().variable));
+    let count = variables.iter().filter(|it| **it == Variable::NextIndex).count();
+    assert!(count * 4 >= variables.len() * 3, "{count} of {}", variables.len());
+}
+
+#[test]
+fn one_slip_is_no_diagnosis_and_a_wrong_value_ends_a_streak() {
+    let topics = [Topic::OwnTerm, Topic::CopyMajority];
+    let mut mastery = Mastery::default();
+    let mut answer = |answer, is_right| {
+        mastery.0.entry(Topic::OwnTerm).or_default().add(answer, is_right);
+        (mastery.diagnose(&topics).len(), mastery.count_right_answers(&topics))
+    };
+    assert_eq!(answer(true, false), (0, (0, 8)));
+    assert_eq!(answer(true, true), (0, (1, 8)));
+    assert_eq!(answer(true, false), (1, (0, 8)));
+    assert_eq!(answer(false, true), (1, (1, 8)));
+    mastery.0.entry(Topic::OwnTerm).or_default().add_wrong_value();
+    assert_eq!(mastery.count_right_answers(&topics), (0, 8));
+}
+
+#[test]
 fn twins_share_their_topic_and_have_opposite_answers() {
     for case in BANK.cases() {
         assert_eq!(BANK.get(case.twin_number()).unwrap().topic, case.topic);
@@ -258,7 +307,7 @@ fn the_most_frequent_recent_mix_up_leads() {
     let mut mastery = Mastery::default();
     let mut miss = |topic: Topic, answer, times| {
         (0..times).for_each(|_| mastery.0.entry(topic).or_default().add(answer, false));
-        (mastery.list_mix_ups(&Topic::ALL)[0], mastery.weakest_skill().unwrap())
+        (mastery.diagnose(&Topic::ALL)[0], mastery.weakest_skill().unwrap())
     };
     miss(Topic::Conflict, false, 5);
     miss(Topic::Tail, false, 6);

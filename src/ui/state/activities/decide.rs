@@ -81,15 +81,26 @@ impl Round {
         }
     }
 
-    /// Marks the answer to the open case, and returns the mark; `None` if no case waits for an answer.
+    /// Marks the yes or no, and returns the mark; `None` if no case waits for one.
     fn answer(&mut self, answer: bool) -> Option<Given> {
-        let is_right = self.shown.as_ref()?.right_answer() == answer;
+        let shown = self.shown.as_ref()?;
         let asked = self.state.cases.get_mut(self.state.position)?;
-        if asked.disclosure != Disclosure::Hidden {
+        if asked.disclosure != Disclosure::Hidden || asked.given.is_some() {
             return None;
         }
+        if shown.value.is_none() {
+            asked.disclosure = Disclosure::Revealed;
+        }
+        asked.given = Some(Given { answer, is_right: shown.right_answer() == answer, wrong_value: None });
+        asked.given
+    }
+
+    /// Marks the value, and returns the marks of both answers; `None` if no case waits for this number.
+    fn answer_value(&mut self, value: u64) -> Option<Given> {
+        let question = self.shown.as_ref()?.value.filter(|it| value <= it.highest_choice)?;
+        let asked = self.state.cases.get_mut(self.state.position).filter(|it| it.awaits_value())?;
         asked.disclosure = Disclosure::Revealed;
-        asked.given = Some(Given { answer, is_right });
+        asked.given.as_mut()?.wrong_value = (value != question.after).then_some(value);
         asked.given
     }
 
@@ -126,9 +137,11 @@ fn replay(case: &Case) -> Option<Replayed> {
     let run = case.replay()?;
     let close_up = CloseUp::of_flight(&record(case, &run)?, run.find(case.arrival)?.id)?;
     let marked = (case.entry.0 > 0).then_some(case.entry);
+    let decision = case.decide_in(&run)?;
     Some(Replayed {
         case: case.clone(),
-        decision: case.decide_in(&run)?,
+        value: case.ask_value(&decision),
+        decision,
         logs_before: AlignedLogs { marked, ..AlignedLogs::before(&close_up) },
         logs_after: AlignedLogs { marked, ..AlignedLogs::before_and_after(&close_up) },
     })

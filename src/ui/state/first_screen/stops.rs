@@ -92,6 +92,11 @@ pub(crate) fn of_notes(model: &Model) -> (Stops<Msg>, String) {
         if is_last {
             stops.next = stops.leave.clone();
         }
+    } else if model.is_run_of_figure_2() {
+        stops.title = translate(&model.runs.name);
+        if is_last {
+            stops.next = Control::new(phrase!("back.figure_2").text(), Msg::LeaveScenario);
+        }
     } else {
         add_own_run(&mut stops, model);
     }

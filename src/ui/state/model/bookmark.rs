@@ -32,6 +32,8 @@ pub(crate) struct Bookmark {
     /// Whether a dialog or a tool covered the picture.
     #[serde(skip)]
     pub is_covered: bool,
+    /// The marked row of the page *Figure 2*, or an empty text for no row; `None` unless that page was open.
+    pub figure_2: Option<String>,
     pub run_name: String,
     /// The run in the format of a saved run; `None` if the address alone opens the same run.
     pub run: Option<String>,

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::decide::{Case, Decision, Skill};
+use crate::decide::{Case, Decision, Skill, ValueQuestion};
 use crate::story::inside::logs::AlignedLogs;
 use crate::ui::state::model::figure_2::{ROWS, Row};
 use crate::ui::state::model::puzzles::Disclosure;
@@ -117,10 +117,27 @@ pub(crate) struct Asked {
     pub given: Option<Given>,
 }
 
+impl Asked {
+    /// Returns whether the yes or no is given, and the question for the value is open.
+    pub fn awaits_value(self) -> bool {
+        self.disclosure == Disclosure::Hidden && self.given.is_some()
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Given {
     pub answer: bool,
+    /// Whether the yes or no is right.
     pub is_right: bool,
+    /// The number that was chosen for the value; `None` unless it was wrong.
+    #[serde(default)]
+    pub wrong_value: Option<u64>,
+}
+
+impl Given {
+    pub fn has_mistake(self) -> bool {
+        !self.is_right || self.wrong_value.is_some()
+    }
 }
 
 /// A case, with what the core has done in its replay.
@@ -128,6 +145,8 @@ pub(crate) struct Given {
 pub(crate) struct Replayed {
     pub case: Case,
     pub decision: Decision,
+    /// `None` if the yes or no is all that is asked.
+    pub value: Option<ValueQuestion>,
     pub logs_before: AlignedLogs,
     pub logs_after: AlignedLogs,
 }
@@ -169,10 +188,14 @@ impl Round {
 pub enum PracticeMsg {
     /// Opens a new round for this learner, about one skill or about all.
     Start(Option<Skill>),
+    /// Opens a round about the row of Figure 2 that has this id.
+    StartRule(&'static str),
     /// Delivers the text of the bank, or the reason why it failed to load.
     Loaded(Result<String, String>),
     Retry,
     Answer(bool),
+    /// Answers the question for the value.
+    Value(u64),
     /// Plays the wrong answer to the open case.
     Watch,
     /// Switches between the open case and its twin.

@@ -112,6 +112,11 @@ pub(crate) fn find_id(marked: Option<u8>) -> Option<&'static str> {
     Some(ROWS.get(usize::from(marked?))?.id)
 }
 
+/// Returns the id of the marked row, or an empty text for no row; `None` if the shelf isn't this page.
+pub(crate) fn find_open_row(shelf: Option<Shelf>) -> Option<&'static str> {
+    if let Shelf::Figure2(marked) = shelf? { Some(find_id(marked).unwrap_or_default()) } else { None }
+}
+
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn fragment(marked: Option<u8>) -> String {
     find_id(marked).map_or_else(|| FRAGMENT.into(), |id| format!("{FRAGMENT}={id}"))

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use crate::raft::ServerId;
+use crate::raft::rules::Rule;
 use crate::sim::event::EventId;
 use crate::sim::packet::MessageId;
 use crate::story::inside::CloseUp;
@@ -13,6 +14,8 @@ pub(crate) struct Inside {
     /// The server that is looked into while none is selected, as in a lesson; `None` shows all servers then.
     pub server: Option<ServerId>,
     pub shown: Option<Rc<CloseUp>>,
+    /// The rule that the server breaks in `shown`; `None` except at the stop of a story that tells of this mistake.
+    pub mistake: Option<Rule>,
     /// The moment for which `shown` is right.
     pub valid_at: Option<Viewpoint>,
     /// Whether the server has handled heartbeats since the decision that is shown.

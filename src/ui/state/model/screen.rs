@@ -55,8 +55,6 @@ pub struct Screen {
     pub(crate) wants_paper_words: Option<bool>,
     /// Whether the visitor has switched them off in a lesson that chose them.
     pub(crate) overrules_lessons: bool,
-    /// Whether the run was opened from *Figure 2*, and so counts as practice.
-    pub(crate) is_from_figure_2: bool,
     /// Whether the screen is so small that a tool takes the room of the picture's controls, the logs and the data.
     pub(crate) is_small: bool,
     /// The site's languages; empty until the palette has been opened.
@@ -187,7 +185,6 @@ impl Screen {
             has_strip: false,
             wants_paper_words: None,
             overrules_lessons: false,
-            is_from_figure_2: false,
             is_small: false,
             languages: Vec::new(),
         }

@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 use crate::examples::scenarios::Scenario;
 use crate::ui::state::model::Model;
-use crate::ui::state::model::activity::{Activity, HistoryChange, HistoryEntry, PlaceId};
+use crate::ui::state::model::activity::{Activity, HistoryChange, HistoryEntry, PlaceId, Story};
 use crate::ui::state::model::bookmark::{Bookmark, Kind};
 use crate::ui::state::model::runs::TextHash;
 use crate::ui::state::model::screen::Dialog;
@@ -101,6 +101,11 @@ impl Visit {
     /// Returns the kind of place to which *Leave* returns; `None` if that place is forgotten, or the visit began here.
     pub fn way_back(&self) -> Option<&Kind> {
         self.find(self.here.came_from?).map(|left| &left.bookmark.kind)
+    }
+
+    /// Returns the row of *Figure 2* to which *Leave* returns; `None` unless the place was opened from that page.
+    pub fn figure_2_row(&self) -> Option<&str> {
+        self.find(self.here.came_from?)?.bookmark.figure_2.as_deref()
     }
 
     /// Returns the place to which Undo leads once the run has no steps left; `None` if it leads nowhere.
@@ -204,6 +209,11 @@ impl Model {
     /// Returns whether the run is a scenario or a situation as we wrote it. A "what if" is always on another branch.
     pub(crate) fn is_prepared(&self) -> bool {
         self.activity().is_built_in_story() && self.branches.open == 0
+    }
+
+    /// Returns whether the run shows what goes wrong without a rule of *Figure 2*.
+    pub(crate) fn is_run_of_figure_2(&self) -> bool {
+        self.activity() == Activity::Story(Story::Demo) && self.visit.figure_2_row().is_some()
     }
 
     /// Returns the open scenario, unless the visitor is in a "what if".

@@ -27,6 +27,7 @@ pub(crate) const MAX_EDITED_LINES: usize = 200;
 /// Returns whether the run is the visitor's own, and theirs to change.
 pub(crate) fn is_own(model: &Model) -> bool {
     model.activity().is_own()
+        && !model.is_run_of_figure_2()
         && !model.screen.embedded
         && model.locks.is_empty()
         && !model.player.recording().is_real()

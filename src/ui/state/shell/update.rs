@@ -201,7 +201,10 @@ fn apply_message(model: &mut Model, msg: Msg) {
         model.guide.idle_time = None;
         address::arrive(model, fragment, entry);
     }
-    let msg = if model.round.is_some() { decide::controls::translate_key(msg) } else { msg };
+    let msg = match &model.round {
+        Some(round) => decide::controls::translate_key(msg, round),
+        None => msg,
+    };
     if model.shows_puzzles() && puzzles::intercept(model, &msg) {
         return sync_views(model, None);
     }

@@ -7,10 +7,11 @@ use std::sync::LazyLock;
 use super::*;
 use crate::decide::{Bank, Case, Decision, HARMS, Knowledge, LEARNER, SENDER, Topic};
 use crate::long_runs::sized;
+use crate::raft::rules::Rule;
 use crate::ui::state::activities::decide::controls::tell_mistake;
 use crate::ui::state::activities::lesson::LoadState;
 use crate::ui::state::first_screen::stops;
-use crate::ui::state::model::decide::{Asked, PracticeMsg, Replayed, Round};
+use crate::ui::state::model::decide::{Asked, Given, PracticeMsg, Replayed, Round};
 use crate::ui::state::model::lesson::effects::LessonEffect;
 use crate::ui::state::model::lesson::link::Link;
 use crate::ui::state::model::press::{Focus, KeyPress};
@@ -48,6 +49,40 @@ pub(crate) fn show_each_kind_of_case() -> Vec<Rc<Replayed>> {
         round(&model).shown.clone().unwrap()
     };
     firsts.into_iter().flat_map(|case| [case.number, case.twin_number()]).map(show).collect()
+}
+
+pub(crate) fn show_case(number: u32) -> Rc<Replayed> {
+    round(&open(&format!("#case={number}"))).shown.clone().unwrap()
+}
+
+/// Answers a case wrongly, and goes to the stop of its story that tells of the mistake.
+pub(crate) fn open_at_mistake(number: u32) -> Model {
+    let mut model = open(&format!("#case={number}"));
+    let wrong = !round(&model).shown.as_ref().unwrap().right_answer();
+    answer(&mut model, wrong);
+    update(&mut model, Msg::Still(true));
+    practise(&mut model, PracticeMsg::Watch);
+    let position = notes::texts(&model).iter().position(|it| it.contains("is the mistake")).unwrap();
+    (0..position).for_each(|_| _ = update(&mut model, NEXT));
+    model
+}
+
+/// Gives a yes or no, and then the right value if one is asked for.
+fn answer(model: &mut Model, answer: bool) {
+    practise(model, PracticeMsg::Answer(answer));
+    if let Some(question) = round(model).shown.as_ref().unwrap().value {
+        practise(model, PracticeMsg::Value(question.after));
+    }
+}
+
+fn press_key(model: &mut Model, key: &str) {
+    let press = KeyPress { key: key.into(), shift: false, command: false, on: Focus::Page, letters: true };
+    update(model, Msg::Key { press, at: 0.0 });
+}
+
+fn tell(number: u32) -> Vec<String> {
+    let player = tell_mistake(BANK.get(number).unwrap(), &BANK).unwrap();
+    notes::in_run(&player).map(|(_, text)| text.to_string()).collect()
 }
 
 fn open_with(fragment: &str, progress: String) -> Model {
@@ -88,8 +123,8 @@ fn a_wrong_vote_is_played_until_a_write_is_lost_and_leads_back_to_its_case() {
     let mut model = open(&link_to_story());
     practise(&mut model, PracticeMsg::Watch);
     assert!(model.round.is_some(), "the story would give the answer away");
-    practise(&mut model, PracticeMsg::Answer(true));
-    practise(&mut model, PracticeMsg::Answer(false));
+    answer(&mut model, true);
+    answer(&mut model, false);
     assert_eq!(asked(&model).given.map(|it| (it.answer, it.is_right)), Some((true, false)));
 
     update(&mut model, Msg::Still(true));
@@ -120,7 +155,7 @@ fn every_mistake_is_told_from_its_case_to_its_harm() {
         let mut player =
             tell_mistake(case, &BANK).unwrap_or_else(|| panic!("case {} has no story", case.number));
         assert!(HARMS.iter().any(|harm| player.checked().witness.violated(*harm)), "case {}", case.number);
-        assert!((2..=12).contains(&notes::in_run(&player).count()), "case {}", case.number);
+        assert!((2..=20).contains(&notes::in_run(&player).count()), "case {}", case.number);
         assert_eq!(crate::story::audit::check_pictures(&player), Ok(()), "case {}", case.number);
         player.go_to(player.recording().first_note().unwrap());
         let cluster = &player.checked().cluster;
@@ -146,14 +181,16 @@ fn a_slip_that_does_no_damage_in_its_case_is_played_in_another_run() {
         (BANK.get(137).unwrap(), "S2 deletes entries that don't conflict"),
         (find(Topic::Tail, true), "keeps the entries after it"),
         (find(Topic::CandidateTerm, true), "S2 obeys a request from an older term"),
-        (find(Topic::DiskTerm, false), "S2 leaves its new term out"),
-        (find(Topic::DiskVote, false), "S2 leaves its vote out"),
+        (find(Topic::DiskTerm, false), "S2 doesn't wait until its new term is on disk"),
+        (find(Topic::DiskVote, false), "S2 doesn't wait until its vote is on disk"),
         (find(Topic::DiskEntries, false), "before the entry is on its disk"),
         (find(Topic::ReplyReach, true), "S2 counts a copy"),
     ] {
         let player = tell_mistake(case, &BANK).expect(mistake);
         let captions: Vec<String> = notes::in_run(&player).map(|(_, text)| text.to_string()).collect();
+        let is_related = case.topic == Topic::ReplyReach;
         assert!(captions[0].starts_with("This is another run"), "{captions:#?}");
+        assert_eq!(captions[0].contains("a related mistake"), is_related, "{captions:#?}");
         assert!(captions.concat().contains(mistake), "{captions:#?}");
         assert!(HARMS.iter().any(|harm| player.checked().witness.violated(*harm)), "{mistake}");
         assert_eq!(crate::story::audit::check_pictures(&player), Ok(()), "{mistake}");
@@ -161,7 +198,7 @@ fn a_slip_that_does_no_damage_in_its_case_is_played_in_another_run() {
     assert!(tell_mistake(find(Topic::TimerVote, true), &BANK).is_none());
 
     let mut model = open("#case=137");
-    practise(&mut model, PracticeMsg::Answer(false));
+    answer(&mut model, false);
     update(&mut model, NEXT);
     assert_eq!(address::derive(&model), "#case=137&watch");
 }
@@ -178,15 +215,76 @@ fn a_key_that_a_server_never_had_is_not_called_deleted() {
 
 #[test]
 fn a_story_names_the_wrong_step_and_no_correct_one_beside_it() {
-    let tell = |number| {
-        let player = tell_mistake(BANK.get(number).unwrap(), &BANK).unwrap();
-        let captions: Vec<String> = notes::in_run(&player).map(|(_, text)| text.to_string()).collect();
-        captions[1].clone()
-    };
-    let kept = tell(571);
+    let kept = &tell(571)[1];
     assert!(kept.contains("confirms an entry that it never stored") && !kept.contains("counts"), "{kept}");
-    let misplaced = tell(193);
+    let misplaced = &tell(193)[1];
     assert!(misplaced.starts_with("S2 gets entry 5 from S1, but puts it at index 3."), "{misplaced}");
+}
+
+#[test]
+fn the_story_of_the_term_shows_the_disk_and_says_why_the_stored_vote_does_not_help() {
+    let mut model = open_at_mistake(940);
+    let read_disk = |model: &Model| {
+        let disk = model.inside.shown.as_ref()?.after.disk.after_a_crash();
+        Some((disk.current_term.0, disk.voted_for))
+    };
+    assert_eq!((read_disk(&model), model.inside.mistake), (Some((0, Some(SENDER))), Some(Rule::PersistTerm)));
+    update(&mut model, NEXT);
+    assert_eq!(read_disk(&model), None);
+    update(&mut model, NEXT);
+    assert_eq!(
+        stops::of_notes(&model).1,
+        "S2 crashes and restarts. Its disk has the vote for S1, but still term 0."
+    );
+    assert_eq!((read_disk(&model), model.inside.mistake), (Some((0, Some(SENDER))), None));
+    update(&mut model, NEXT);
+    assert!(stops::of_notes(&model).1.contains("a new term clears the stored vote for S1"));
+    assert!(model.inside.shown.as_ref().unwrap().deciding_row().unwrap().adopts_term());
+    assert!(tell(940).concat().contains("S2 confirms SET x 2 to S3 without storing it"));
+}
+
+#[test]
+fn the_story_of_match_index_names_the_copy_that_does_not_exist() {
+    let captions = tell(649);
+    assert!(captions[1].starts_with("S2 sends entry 2 to S1. Here is the mistake"), "{captions:#?}");
+    assert_eq!(captions[2], "The network drops entry 2 on its way to S1.");
+    assert!(captions[3].ends_with("on S1 and S2. But the entry is missing on S1."), "{captions:#?}");
+}
+
+#[test]
+fn the_value_is_asked_before_the_verdict_and_a_guessed_no_alone_counts_for_nothing() {
+    let count = |model: &Model| model.learning.practice().mastery.of(Topic::ReplyReach).level();
+    for (digit, wrong_value, level) in [("6", Some(6), 0), ("5", None, 1)] {
+        let mut model = open("#case=649");
+        press_key(&mut model, digit);
+        assert_eq!(asked(&model).given, None);
+        for key in ["n", "y", "Enter", "9"] {
+            press_key(&mut model, key);
+            assert!(asked(&model).awaits_value() && count(&model) == 0, "{key}");
+        }
+        press_key(&mut model, digit);
+        assert_eq!(asked(&model).given, Some(Given { answer: false, is_right: true, wrong_value }));
+        assert_eq!((asked(&model).disclosure, count(&model)), (Disclosure::Revealed, level));
+        press_key(&mut model, "Enter");
+        assert_eq!(address::derive(&model), "#decide");
+    }
+}
+
+#[test]
+fn a_wrong_value_counts_against_the_rule_that_sets_it() {
+    let is_by_the_way =
+        |case: &&Case| case.topic == Topic::LastTerm && case.ask_value(&case.decide().unwrap()).is_some();
+    let number = BANK.cases().iter().find(is_by_the_way).unwrap().number;
+    let progress = "# Progress in the lessons of Raftarium\ndecided newer-term 2 1 1 none\n";
+    let mut model = open_with(&format!("#case={number}"), progress.into());
+    let right = show_case(number).right_answer();
+    practise(&mut model, PracticeMsg::Answer(right));
+    practise(&mut model, PracticeMsg::Value(0));
+    let mastery = &model.learning.practice().mastery;
+    assert_eq!(
+        [Topic::LastTerm, Topic::NewerTerm].map(|it| (mastery.of(it).answers, mastery.of(it).level())),
+        [(1, 1), (3, 0)]
+    );
 }
 
 #[test]
@@ -207,7 +305,7 @@ fn a_round_ends_after_ten_cases_and_the_next_has_others() {
     assert!(first.iter().all(|number| BANK.get(*number).unwrap().topic >= Topic::CopyMajority));
     for _ in 0..10 {
         let right = round(&model).shown.as_ref().unwrap().right_answer();
-        practise(&mut model, PracticeMsg::Answer(right));
+        answer(&mut model, right);
         update(&mut model, NEXT);
     }
     assert!(round(&model).is_over() && round(&model).state.cases.iter().all(|it| it.given.unwrap().is_right));
@@ -220,7 +318,7 @@ fn a_round_ends_after_ten_cases_and_the_next_has_others() {
 fn a_missed_case_opens_from_the_end_of_its_round_and_leads_back_there() {
     let mut model = open("#decide=7");
     for _ in 0..10 {
-        practise(&mut model, PracticeMsg::Answer(true));
+        answer(&mut model, true);
         practise(&mut model, PracticeMsg::Next);
     }
     let end = round(&model).state.clone();
@@ -270,8 +368,7 @@ fn the_twin_and_the_lesson_lead_back_to_the_answered_case() {
     let shown = |model: &Model| round(model).shown.as_ref().unwrap().case.number;
     practise(&mut model, PracticeMsg::SwitchTwin);
     assert_eq!(shown(&model), 1, "the twin would give the answer away");
-    let press = KeyPress { key: "n".into(), shift: false, command: false, on: Focus::Page, letters: true };
-    update(&mut model, Msg::Key { press, at: 0.0 });
+    answer(&mut model, false);
     practise(&mut model, PracticeMsg::SwitchTwin);
     assert_eq!(shown(&model), 2);
     update(&mut model, BACK);

@@ -9,7 +9,8 @@ use crate::lesson::json;
 use crate::raft::ServerId;
 use crate::recording::{Player, Recording};
 use crate::story::inside::{CloseUp, questions};
-use crate::ui::state::model::activity::Move;
+use crate::ui::state::first_screen::stops::{self, heading};
+use crate::ui::state::model::decide::PracticeMsg;
 use crate::ui::state::model::figure_2::{ROWS, Row, find_shelf};
 use crate::ui::state::model::layout::Narrator;
 use crate::ui::state::model::lesson::data;
@@ -68,6 +69,24 @@ fn a_rule_leads_to_its_own_cases() {
 }
 
 #[test]
+fn a_lesson_and_a_round_lead_back_to_the_row_that_opened_them() {
+    let lesson = Msg::Learn(LessonMsg::Open(ROWS[0].lesson()));
+    for start in ["", "#case=1"] {
+        for link in [lesson.clone(), Msg::Stage(StageMsg::Practice(PracticeMsg::StartRule("append-3")))] {
+            let mut model = open_at(start);
+            update(&mut model, Msg::Stage(StageMsg::OpenLibrary(find_shelf("append-3"))));
+            update(&mut model, link);
+            let leave = heading::of(&model).unwrap().stops.leave;
+            assert_eq!(leave.label, "Back to Figure 2");
+            update(&mut model, leave.msg.unwrap());
+            assert_eq!(address::derive(&model), "#figure-2=append-3");
+            update(&mut model, Msg::CloseDialog);
+            assert_eq!(address::derive(&model), start);
+        }
+    }
+}
+
+#[test]
 fn a_rule_leads_to_the_story_of_a_run_without_it() {
     let scripts = render_page().scripts;
     for rule in ROWS.iter().filter_map(|row| row.rule) {
@@ -80,7 +99,13 @@ fn a_rule_leads_to_the_story_of_a_run_without_it() {
         assert!(captions.contains(expected) && model.screen.sheet().is_none(), "{rule:?}: {captions}");
         assert_eq!(model.layout().narrator, Some(Narrator::Notes), "{rule:?}");
         assert!(model.has_paper_words(), "{rule:?}");
-        model.go(Move::Leave);
+        let last = notes::slide(&model).count;
+        update(&mut model, Msg::Stage(StageMsg::GoToStop(last)));
+        let way_back = stops::of_notes(&model).0.next;
+        assert_eq!(way_back.label, "Back to Figure 2", "{rule:?}");
+        update(&mut model, way_back.msg.unwrap());
+        assert_eq!(address::derive(&model), "#figure-2", "{rule:?}");
+        update(&mut model, Msg::CloseDialog);
         assert!(!model.has_paper_words(), "{rule:?}");
     }
 }

@@ -47,9 +47,13 @@ fn choosing_an_item_runs_it_and_closes_the_palette() {
 #[test]
 fn the_names_of_the_literature_find_scenarios_settings_and_rules() {
     let mut model = new_model();
-    for (typed, wanted) in
-        [("PreVote", "six-hour outage"), ("PreVote", "Break pre-vote"), ("ReadIndex", "set reads=index")]
-    {
+    for (typed, wanted) in [
+        ("PreVote", "six-hour outage"),
+        ("PreVote", "Break pre-vote"),
+        ("ReadIndex", "set reads=index"),
+        ("election restriction", "Break vote-for-fresh-log"),
+        ("previous terms", "breaks commit-own-term"),
+    ] {
         let found = open(&mut model, typed);
         assert!(found.iter().any(|name| name.contains(wanted)), "{typed}: {found:?}");
     }

@@ -12,22 +12,23 @@ use crate::words::language::{Phrase, name_rule, phrase};
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn open(model: &mut Model, rule: Rule, script: String) {
     let story = match describe_stall(rule) {
-        Some(cause) => write_stall(&script, cause),
+        Some(cause) => write_stall(&script, rule, cause),
         None => by_hand::record(&script).and_then(|run| write_story(&run, rule)),
     };
     let name = model.runs.unique_name(&phrase!("found.name", rule = name_rule(rule)).to_string());
     runs::change(model, RunsMsg::Opened { name, text: Ok(story.unwrap_or(script)) });
     if model.runs.trouble.is_none() {
-        model.screen.is_from_figure_2 = true;
         notes::open_at_first(model);
     }
 }
 
 /// Returns the story of a script that is stuck from its first `run` on.
-fn write_stall(script: &str, cause: Phrase) -> Option<String> {
+fn write_stall(script: &str, rule: Rule, cause: Phrase) -> Option<String> {
     let (setup, _) = script.split_once("\nrun ")?;
     let [cause, end] = [cause, phrase!("figure_2.stall.end")].map(|it| it.to_string().replace('"', "'"));
-    let captioned = format!("{setup}\nnote \"{cause}\"\nrun 1s\nnote \"{end}\"\n");
+    // Without backing up, each heartbeat begins another endless exchange, and their messages would pile up.
+    let span = if rule == Rule::BackUpNextIndex { "100ms" } else { "1s" };
+    let captioned = format!("{setup}\nnote \"{cause}\"\nrun {span}\nnote \"{end}\"\n");
     // As a recording it opens with its captions. A plain script would be stepped through line by line.
     let (recording, until) = Recording::of_text(&captioned).ok()?;
     Some(recording.to_script(until))

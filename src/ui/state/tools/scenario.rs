@@ -78,7 +78,7 @@ pub(crate) fn open_ending(model: &mut Model, id: &str) {
 
 /// Returns from a scenario or a situation to the place before. Of a demo, only the captions go.
 pub(crate) fn leave(model: &mut Model) {
-    if model.activity().is_built_in_story() {
+    if model.activity().is_built_in_story() || model.is_run_of_figure_2() {
         model.go(Move::Leave);
     } else {
         model.end_story();

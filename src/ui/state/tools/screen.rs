@@ -87,7 +87,7 @@ impl Model {
             learning.link.is_some() && !is_first_challenge && !learning.is_lesson_for_beginners();
         let is_practice = self.round.is_some()
             || self.activity().is_mistake()
-            || self.screen.is_from_figure_2
+            || self.is_run_of_figure_2()
             || matches!(self.screen.shelf(), Some(Shelf::Practice | Shelf::Figure2(_)));
         self.screen.wants_paper_words.unwrap_or(is_practice)
             || is_chosen_by_lesson && !self.screen.overrules_lessons

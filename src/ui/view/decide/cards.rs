@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use super::difference::Deciding;
-use crate::decide::{Knowledge, LEARNER, SENDER, Skill, Standing};
-use crate::raft::{Message, Term};
+use crate::decide::{Decision, Knowledge, LEARNER, SENDER, Skill, Standing};
+use crate::raft::{Index, Message, Term};
 use crate::story::inside::logs::LineKind;
 use crate::ui::base::term::hue;
 use crate::ui::state::model::decide::Replayed;
@@ -15,26 +15,28 @@ use crate::words::language::{Phrase, Slot, phrase};
 const VOTE_FIELDS: &[&str] = &["lastLogIndex", "lastLogTerm"];
 const BALLOT_FIELDS: &[&str] = &["voteGranted"];
 const ENTRIES_FIELDS: &[&str] = &["prevLogIndex", "prevLogTerm", "leaderCommit"];
-const RECEIPT_FIELDS: &[&str] = &["success", "matchIndex"];
-const REFUSAL_FIELDS: &[&str] = &["success"];
+const REPLY_FIELDS: &[&str] = &["success"];
 
 pub(super) fn view(shown: &Replayed, is_revealed: bool) -> Html {
     let Replayed { case, decision, .. } = shown;
     let (own, message) = (&decision.before, &decision.message);
     let logs = if is_revealed { &shown.logs_after } else { &shown.logs_before };
     let sent = logs.only(&[LineKind::Candidate, LineKind::Entries]);
-    let (title, fields) = describe_message(message, case.topic.skill());
+    let (title, fields) = describe_message(message);
     let fields = fields.iter().filter_map(|name| Some((*name, message.field(name)?.to_string())));
     let deciding =
         if is_revealed { Deciding::of(case.topic, case.entry, decision) } else { Deciding::default() };
-    let is_deciding_state = |name: &str| deciding.state && name != phrase!("decide.state.commit").text();
+    let is_deciding_state = |name: &str| {
+        deciding.state
+            && ![phrase!("decide.state.commit").text(), phrase!("decide.state.next").text()].contains(&name)
+    };
     let you = phrase!("decide.you", s = LEARNER, role = name_role(&own.standing));
     let servers = phrase!("count.servers", n = own.servers);
     html! {
         <div class="case-cards">
             <div class={classes!("case-card", "own", hue(own.term))}>
                 <p class="case-title"><b>{ you.to_string() }</b>{ " " }<span class="aside">{ servers.to_string() }</span>{ " " }{ term(own.term, deciding.terms) }</p>
-                { values(list_state(own, case.topic.skill()), &is_deciding_state) }
+                { values(list_state(decision, case.topic.skill()), &is_deciding_state) }
                 { aligned_logs::view_marking(&logs.only(&[LineKind::Before, LineKind::After]), &deciding.own) }
                 <p class="out-of-sight">{ phrase!("decide.spoken.log", terms = Slot::list(&own.log)).to_string() }</p>
                 if let Some(change) = describe_change(shown).filter(|_| is_revealed) { <p class="aside">{ change.to_string() }</p> }
@@ -44,7 +46,7 @@ pub(super) fn view(shown: &Replayed, is_revealed: bool) -> Html {
                 if !sent.lines.is_empty() { { aligned_logs::view_marking(&sent, &deciding.sent) } }
                 if let Some(terms) = list_new_terms(message) { <p class="out-of-sight">{ phrase!("decide.spoken.entries", terms = terms).to_string() }</p> }
                 { values(fields.collect(), &|name: &str| deciding.fields.contains(&name)) }
-                if let Some(request) = describe_request(message, case.topic.skill()) { <p class={classes!("aside", deciding.state.then_some("deciding"))}>{ request.to_string() }</p> }
+                if let Some(request) = describe_request(message) { <p class="aside case-request"><span class={deciding.state.then_some("deciding")}>{ request.to_string() }</span></p> }
             </div>
             <p class="aside case-number">{ phrase!("decide.case", n = case.number).to_string() }</p>
         </div>
@@ -82,7 +84,8 @@ fn name_vote(own: &Knowledge) -> String {
 }
 
 /// Returns the parts of a server's state that a skill's question can depend on, apart from its term and its log.
-fn list_state(own: &Knowledge, skill: Skill) -> Vec<(&'static str, String)> {
+fn list_state(decision: &Decision, skill: Skill) -> Vec<(&'static str, String)> {
+    let own = &decision.before;
     let commit = (phrase!("decide.state.commit").text(), own.commit_index.to_string());
     match (skill, &own.standing) {
         (Skill::Vote, _) => vec![(phrase!("decide.state.vote").text(), name_vote(own))],
@@ -96,7 +99,14 @@ fn list_state(own: &Knowledge, skill: Skill) -> Vec<(&'static str, String)> {
             )]
         }
         (Skill::Lead, Standing::Follower | Standing::Leader(_)) => Vec::new(),
-        (Skill::Commit | Skill::Reply, Standing::Leader(matched)) => {
+        (Skill::Reply, Standing::Leader(_)) => {
+            let of_sender = |index: Index| format!("{SENDER}:\u{a0}{index}");
+            let matched = (phrase!("decide.state.matched").text(), of_sender(own.match_index(SENDER)));
+            let next =
+                decision.next_index_before.map(|it| (phrase!("decide.state.next").text(), of_sender(it)));
+            [matched].into_iter().chain(next).collect()
+        }
+        (Skill::Commit, Standing::Leader(matched)) => {
             let each: Vec<String> = matched.iter().map(|(id, index)| format!("{id}:\u{a0}{index}")).collect();
             vec![commit, (phrase!("decide.state.matched").text(), each.join(", "))]
         }
@@ -118,8 +128,8 @@ fn describe_change(shown: &Replayed) -> Option<Phrase> {
 }
 
 /// Describes the request that a reply answers. In Figure 2 a reply has no index, so the leader must remember this.
-fn describe_request(message: &Message, skill: Skill) -> Option<Phrase> {
-    let (Message::AppendEntriesReply(reply), Skill::Reply) = (message, skill) else { return None };
+fn describe_request(message: &Message) -> Option<Phrase> {
+    let Message::AppendEntriesReply(reply) = message else { return None };
     let prev = reply.prev_log_index;
     if !reply.success {
         return Some(phrase!("decide.request.refused", prev = prev));
@@ -128,15 +138,12 @@ fn describe_request(message: &Message, skill: Skill) -> Option<Phrase> {
     Some(phrase!("decide.request", entries = entries, prev = prev))
 }
 
-fn describe_message(message: &Message, skill: Skill) -> (Phrase, &'static [&'static str]) {
+fn describe_message(message: &Message) -> (Phrase, &'static [&'static str]) {
     let s = SENDER;
     match message {
         Message::RequestVote(_) => (phrase!("decide.message.vote", s = s), VOTE_FIELDS),
         Message::RequestVoteReply(_) => (phrase!("decide.message.ballot", s = s), BALLOT_FIELDS),
-        Message::AppendEntriesReply(reply) => (
-            phrase!("decide.message.reply", s = s),
-            if reply.success && skill != Skill::Reply { RECEIPT_FIELDS } else { REFUSAL_FIELDS },
-        ),
+        Message::AppendEntriesReply(_) => (phrase!("decide.message.reply", s = s), REPLY_FIELDS),
         Message::AppendEntries(it) if it.entries.is_empty() => {
             (phrase!("decide.message.heartbeat", s = s), ENTRIES_FIELDS)
         }

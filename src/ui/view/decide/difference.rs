@@ -8,7 +8,7 @@ use crate::raft::{Index, Message};
 pub(super) struct Deciding {
     /// The terms of the server and of the message.
     pub terms: bool,
-    /// The server's vote, its counted votes or its matchIndex.
+    /// The server's vote, its counted votes or its matchIndex, and the request that a reply answers.
     pub state: bool,
     pub fields: &'static [&'static str],
     /// The entries of the server's log, and those of the message.
@@ -58,7 +58,7 @@ impl Deciding {
             Topic::CheckedPrefix => Deciding { own: vec![entry], sent: vec![end], ..none },
             Topic::ReplyRefused => Deciding { fields: &["success"], ..none },
             Topic::CopyMajority | Topic::ReplyRepeated | Topic::ReplyReach | Topic::ReplyLate => {
-                Deciding { state: true, fields: &["matchIndex"], ..none }
+                Deciding { state: true, ..none }
             }
         }
     }

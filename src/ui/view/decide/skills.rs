@@ -48,7 +48,12 @@ pub(crate) fn invitation(lesson: &str) -> Html {
 
 /// Draws each skill as a button that starts a round about it.
 pub(crate) fn list(mastery: &Mastery, send: &Callback<Msg>) -> Html {
-    html! { <ul class="skills">{ for Skill::ALL.map(|skill| row(skill, mastery, send)) }</ul> }
+    html! {
+        <>
+            <ul class="skills">{ for Skill::ALL.map(|skill| row(skill, mastery, send)) }</ul>
+            <p class="aside">{ phrase!("figure_2.knowing").text() }</p>
+        </>
+    }
 }
 
 fn row(skill: Skill, mastery: &Mastery, send: &Callback<Msg>) -> Html {
@@ -57,26 +62,25 @@ fn row(skill: Skill, mastery: &Mastery, send: &Callback<Msg>) -> Html {
     html! { <li><button {onclick}><b>{ name(skill).text() }</b>{ " " }{ status(&topics, mastery) }</button></li> }
 }
 
-/// Says how well the learner knows these topics.
+/// Says how many right answers the learner has and needs in these topics, and names a mix-up that has shown in them.
 pub(crate) fn status(topics: &[Topic], mastery: &Mastery) -> Html {
-    let known = topics.iter().filter(|topic| mastery.of(**topic).is_known()).count();
-    let (state, note) = match mastery.list_mix_ups(topics).first() {
+    let (right, needed) = mastery.count_right_answers(topics);
+    let count = phrase!("decide.count", n = right, all = needed);
+    let (state, note) = match mastery.diagnose(topics).first() {
         Some(it) => {
-            ("mix-up", phrase!("decide.had_mix_up", belief = words::quote_belief(it.topic, it.answer)))
+            let belief = words::quote_belief(it.topic, it.answer);
+            ("mix-up", phrase!("decide.count.mix_up", count = count, belief = belief))
         }
-        None if known == topics.len() => ("known", phrase!("decide.mastered")),
-        None if known > 0 => ("begun", phrase!("decide.known", n = known, all = topics.len())),
-        None if topics.iter().any(|topic| mastery.of(*topic).answers > 0) => {
-            ("begun", phrase!("decide.begun"))
-        }
-        None => ("new", phrase!("decide.not_begun")),
+        None if right == needed => ("known", phrase!("decide.count.known", count = count)),
+        None if topics.iter().any(|topic| mastery.of(*topic).answers > 0) => ("begun", count),
+        None => ("new", count),
     };
     html! { <small data-mastery={state}>{ note.to_string() }</small> }
 }
 
 /// Names the most frequent mix-ups, and offers the skill to practise next and the page *Figure 2*.
 pub(crate) fn advice(mastery: &Mastery, send: &Callback<Msg>) -> Html {
-    let mix_ups = mastery.list_mix_ups(&Topic::ALL);
+    let mix_ups = mastery.diagnose(&Topic::ALL);
     let weakest = mastery.weakest_skill().filter(|_| !mastery.0.is_empty());
     let draw = |it: &MixUp| {
         html! {

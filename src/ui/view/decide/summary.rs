@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::{heading, on_press, press, skills, words};
+use super::{heading, on_press, press, skills, value, words};
 use crate::decide::{Bank, Mastery};
 use crate::ui::state::model::decide::{Asked, PracticeMsg, Round};
 use crate::ui::state::model::msg::Msg;
@@ -14,7 +14,7 @@ pub(super) fn view(round: &Round, bank: &Bank, mastery: Option<&Mastery>, send: 
     let given = || cases.iter().filter_map(|asked| asked.given);
     let title = match given().count() {
         0 => phrase!("decide.over"),
-        all => phrase!("decide.score", n = given().filter(|it| it.is_right).count(), all = all),
+        all => phrase!("decide.score", n = given().filter(|it| !it.has_mistake()).count(), all = all),
     };
     let missed: Vec<Html> = cases
         .iter()
@@ -37,16 +37,22 @@ pub(super) fn view(round: &Round, bank: &Bank, mastery: Option<&Mastery>, send: 
     }
 }
 
-/// Draws the button that opens a case again; `None` unless its answer was wrong.
+/// Draws the button that opens a case again; `None` unless one of its answers was wrong.
 fn missed_case(position: usize, asked: Asked, bank: &Bank, send: &Callback<Msg>) -> Option<Html> {
-    let given = asked.given.filter(|given| !given.is_right)?;
+    let given = asked.given.filter(|given| given.has_mistake())?;
     let case = bank.get(asked.number)?;
-    let [question, ..] = words::ask(case);
+    let (question, remark) = if given.is_right {
+        let question = case.ask_value(&case.decide()?)?;
+        (value::ask(question), phrase!("decide.said", answer = given.wrong_value?))
+    } else {
+        let [question, ..] = words::ask(case);
+        (question, phrase!("decide.said", answer = words::name_answer(case, given.answer)))
+    };
     Some(html! {
         <li>
             <button data-missed={case.number.to_string()} onclick={on_press(PracticeMsg::Reopen(position), send)}>
                 <u>{ phrase!("decide.case", n = case.number).to_string() }</u>{ " " }{ question.to_string() }{ " " }
-                <small>{ words::quote_belief(case.topic, given.answer).to_string() }</small>
+                <small>{ remark.to_string() }</small>
             </button>
         </li>
     })

@@ -34,6 +34,12 @@ pub(super) fn ask(case: &Case) -> [Phrase; 3] {
     }
 }
 
+/// Returns the label of an answer's button.
+pub(super) fn name_answer(case: &Case, answer: bool) -> Phrase {
+    let [_, yes, no] = ask(case);
+    if answer { yes } else { no }
+}
+
 /// Returns a clause about what the learner does with this answer.
 pub(super) fn describe_answer(case: &Case, answer: bool) -> Phrase {
     let index = case.entry;
@@ -131,7 +137,7 @@ pub(super) fn compare_values(shown: &Replayed) -> String {
         Topic::DiskEntries if is_yes => vec![phrase!("decide.is.stored")],
         Topic::DiskEntries => vec![phrase!("decide.is.commit_only", index = decision.after.commit_index)],
         Topic::ReplyRefused | Topic::ReplyRepeated | Topic::ReplyReach | Topic::ReplyLate => {
-            Vec::from_iter(describe_reply(decision))
+            vec![describe_reply(decision)]
         }
     };
     join_sentences(sentences.iter().map(Phrase::to_string))
@@ -183,15 +189,17 @@ fn describe_vote(decision: &Decision) -> Phrase {
     }
 }
 
-fn describe_reply(decision: &Decision) -> Option<Phrase> {
-    let Message::AppendEntriesReply(reply) = &decision.message else { return None };
+/// Says what the reply to an AppendEntries shows about its sender's log.
+pub(super) fn describe_reply(decision: &Decision) -> Phrase {
     let known = decision.before.match_index(SENDER);
-    if !reply.success {
-        return Some(phrase!("decide.is.refused", index = known));
+    match &decision.message {
+        Message::AppendEntriesReply(reply) if reply.success => {
+            let prev = reply.prev_log_index;
+            let index = reply.match_index;
+            phrase!("decide.is.reach", prev = prev, n = index.0 - prev.0, index = index, known = known)
+        }
+        _ => phrase!("decide.is.refused", index = known),
     }
-    let prev = reply.prev_log_index;
-    let index = reply.match_index;
-    Some(phrase!("decide.is.reach", prev = prev, n = index.0 - prev.0, index = index, known = known))
 }
 
 fn describe_reach(message: &Message) -> Option<Phrase> {

@@ -3,6 +3,7 @@
 mod checks;
 mod memory;
 mod servers;
+mod mistake;
 mod traffic;
 
 use std::rc::Rc;
@@ -12,6 +13,7 @@ use yew::prelude::*;
 use super::fold;
 use crate::facts::SavedEntries;
 use crate::raft::Time;
+use crate::raft::rules::Rule;
 use crate::story;
 use crate::story::inside::memory::Memory;
 use crate::story::inside::{Cause, CloseUp};
@@ -65,7 +67,7 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     html! {
         <>
             <div class="close-up" data-inside={close_up.server.to_string()} data-announce={(!model.playback.playing).then_some("")}>
-                <Decision close_up={close_up.clone()} moment={Moment(model.frame.clone())} uncovered={flight.map(|_| 0).or(state.uncovered)} {is_earlier} is_quiet_since={state.is_quiet_since} send={send.clone()} />
+                <Decision close_up={close_up.clone()} moment={Moment(model.frame.clone())} uncovered={flight.map(|_| 0).or(state.uncovered)} mistake={state.mistake} {is_earlier} is_quiet_since={state.is_quiet_since} send={send.clone()} />
             </div>
             if let Some(flight) = flight.filter(|_| model.screen.section().is_none()) {
                 <div class="actions">{ listed_buttons(action_list::of_message(flight), &send.reform(Msg::Say)) }</div>
@@ -104,6 +106,8 @@ struct Props {
     moment: Moment,
     /// The number of answers to show; `None` shows all, and what follows from them.
     uncovered: Option<usize>,
+    /// The rule whose breach is to be marked.
+    mistake: Option<Rule>,
     /// Whether time has passed since the decision, so that the other views show a later moment.
     is_earlier: bool,
     is_quiet_since: bool,
@@ -114,13 +118,16 @@ impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         Rc::ptr_eq(&self.close_up, &other.close_up)
             && self.moment.cluster.committed().last_index() == other.moment.cluster.committed().last_index()
+            && self.mistake == other.mistake
             && (self.uncovered, self.is_earlier, self.is_quiet_since)
                 == (other.uncovered, other.is_earlier, other.is_quiet_since)
     }
 }
 
 #[component]
-fn Decision(Props { close_up, moment, uncovered, is_earlier, is_quiet_since, send }: &Props) -> Html {
+fn Decision(
+    Props { close_up, moment, uncovered, mistake, is_earlier, is_quiet_since, send }: &Props,
+) -> Html {
     use_effect_with(*uncovered, |_| scroll_into_view(checks::NEXT_CHECK_ID));
     let has_happened = uncovered.is_none();
     let before = &close_up.before;
@@ -139,12 +146,14 @@ fn Decision(Props { close_up, moment, uncovered, is_earlier, is_quiet_since, sen
             &send_on_click(wrap(InsideMsg::Step(Direction::Onward)), send),
             send,
         ),
+        None if let Some(rule) = *mistake => mistake::view(close_up, rule, send),
         None => checks::all(close_up, send),
     };
     html! {
         <>
+            if mistake.is_some() { <mistake::MistakeStyles /> }
             { traffic::input(close_up, send) }
-            <div class={classes!("server-box", hue(term))}>
+            <div class={classes!("server-box", hue(term))} data-mistake={mistake.map(Rule::id)}>
                 <h3>
                     { close_up.server.to_string() }{ " " }<span>{ memory::change(&translate(words::role(before)), &translate(role)) }</span>{ " " }
                     <small data-quiet="">{ remarks.into_iter().flatten().collect::<Vec<_>>().join(" · ") }</small>

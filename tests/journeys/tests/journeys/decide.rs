@@ -33,17 +33,36 @@ fn a_wrong_vote_by_keyboard_elects_two_leaders_and_is_remembered() {
         wait_for_selector(&page, "[data-marked=wrong]").await;
 
         page.eval::<()>("document.querySelector('.case-check a').click()", vec![]).await;
-        wait_for_selector(&page, "[data-figure-rule=vote-2]:focus [data-mastery=mix-up]").await;
+        wait_for_selector(&page, "[data-figure-rule=vote-2]:focus [data-mastery=begun]").await;
 
         page.navigate("about:blank").await;
         page.navigate(&format!("{here}#lessons")).await;
         page.click_button("Practice").await;
-        page.wait_for_text("Mix-up: “A server may change its vote”").await;
-        page.click_button("Practise next: Voting").await;
+        page.wait_for_text("0 of 16 right answers").await;
+        page.click_button("Play a round").await;
         page.wait_for_text("Do you vote for S1?").await;
 
         page.eval::<()>("location.hash = '#case=9999'", vec![]).await;
         page.wait_for_text("There is no case 9999").await;
+    });
+}
+
+#[test]
+fn a_refusal_asks_for_next_index_and_figure_2_leads_back_to_its_rule() {
+    journey("the value of a case", async |page: Page| {
+        page.eval::<()>("location.hash = '#figure-2'", vec![]).await;
+        wait_for_selector(&page, "[data-figure-rule=leaders-retry] a").await;
+        page.eval::<()>("document.querySelector('[href=\"#decide=leaders-retry\"]').click()", vec![]).await;
+        wait_for_selector(&page, "[data-choice=no]").await;
+        page.click_button("Back to Figure 2").await;
+        wait_for_selector(&page, "[data-figure-rule=leaders-retry][aria-current]").await;
+
+        page.eval::<()>("location.hash = '#case=662'", vec![]).await;
+        page.wait_until("document.activeElement.matches('[data-case=\"662\"] h2')").await;
+        page.press_key("n").await;
+        page.wait_until("document.activeElement.textContent === 'What is nextIndex[S1] afterwards?'").await;
+        page.press_key("2").await;
+        page.wait_for_text("In Raft, nextIndex[S1] becomes 3.").await;
     });
 }
 

@@ -1,7 +1,7 @@
 //! The words for what comes into a server, and for what goes out.
 
 use super::Cause;
-use crate::raft::message::{AppendEntries, Field, KINDS, Message};
+use crate::raft::message::{AppendEntries, AppendEntriesReply, Field, KINDS, Message};
 use crate::raft::server::Input;
 use crate::sim::packet::{Body, Packet};
 use crate::store::shown::{self, cut};
@@ -85,13 +85,26 @@ fn list_fields(message: &Message) -> Vec<String> {
     let names = KINDS.iter().filter(|(kind, _)| *kind == message.kind()).flat_map(|(_, names)| *names);
     let describe = |(&(name, _), value): (&(&str, _), Field)| match (name, &value) {
         (_, Field::Server(_))
-        | ("round" | "conflictTerm" | "conflictIndex" | "matchIndex", Field::Number(0))
+        | ("matchIndex", _)
+        | ("round" | "conflictTerm" | "conflictIndex", Field::Number(0))
         | ("transfer", Field::Bool(false)) => None,
+        ("prevLogIndex", _) if let Message::AppendEntriesReply(reply) = message => {
+            Some(describe_request(reply).to_string())
+        }
         (_, Field::Terms(terms)) if terms.is_empty() => Some(format!("{name} []")),
         (_, Field::Terms(_)) => Some(format!("{name} [{}]", phrase!("label.term", term = value.to_string()))),
         (_, Field::Number(_) | Field::Bool(_)) => Some(format!("{name} {value}")),
     };
     names.zip(message.fields()).filter_map(describe).collect()
+}
+
+/// Names the request that a reply answers. Our replies repeat its indexes, which a leader of Figure 2 has to remember.
+fn describe_request(reply: &AppendEntriesReply) -> Phrase {
+    let prev = reply.prev_log_index;
+    match reply.match_index.0.saturating_sub(prev.0) {
+        0 => phrase!("inside.field.answers", prev = prev),
+        n => phrase!("inside.field.answers.entries", prev = prev, entries = phrase!("count.entries", n = n)),
+    }
 }
 
 fn name(message: &Message) -> Phrase {

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use super::{read_bank, record, start};
-use crate::decide::{Bank, Case};
+use super::{open, read_bank, record, start};
+use crate::decide::{Bank, Case, MixUp, Skill};
 use crate::recording::Player;
 use crate::recording::link::locks::Lock;
 use crate::ui::base::direction::Direction;
@@ -11,7 +11,7 @@ use crate::ui::state::activities::lesson::{LoadState, progress_file, review};
 use crate::ui::state::activities::story::failure::case_story;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::{Activity, Move, Story};
-use crate::ui::state::model::decide::{PracticeMsg, Round, Source};
+use crate::ui::state::model::decide::{Given, PracticeMsg, Round, Source};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::press::{Focus, KeyPress};
@@ -19,24 +19,27 @@ use crate::ui::state::model::puzzles::Disclosure;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::time::notes;
 use crate::ui::state::time::seek::BEGINNING;
-use crate::words::language::phrase;
+use crate::words::language::{Phrase, phrase};
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn update(model: &mut Model, msg: PracticeMsg) {
     match (msg, model.round.as_mut().map(Rc::make_mut)) {
         (PracticeMsg::Start(skill), _) => start(model, Source::Own(skill)),
+        (PracticeMsg::StartRule(id), _) => open(model, Source::of_round(id)),
         (PracticeMsg::Loaded(text), _) => Rc::make_mut(&mut model.learning).bank = read_bank(text),
         (PracticeMsg::Retry, _) => Rc::make_mut(&mut model.learning).bank = LoadState::Not,
         (PracticeMsg::LoadMissed, _) => review::load_missed(model),
         (PracticeMsg::AskAgain(lesson, step), _) => review::open_missed(model, &lesson, &step),
         (_, None) => {}
         (PracticeMsg::Answer(answer), Some(round)) => {
-            // In the presenter view, the answers are the class's.
-            let given = round.answer(answer).filter(|_| !model.screen.present);
-            if let Some((given, shown)) = given.zip(round.shown.as_ref()) {
-                let mastery = &mut Rc::make_mut(&mut model.learning).practice_mut().mastery;
-                mastery.0.entry(shown.case.topic).or_default().add(given.answer, given.is_right);
-                progress_file::save(&mut model.errands, &model.learning);
+            // A right yes or no counts only together with its value.
+            if let Some(given) = round.answer(answer).filter(|it| !it.is_right || round.is_revealed()) {
+                add_to_progress(model, given, true);
+            }
+        }
+        (PracticeMsg::Value(value), Some(round)) => {
+            if let Some(given) = round.answer_value(value) {
+                add_to_progress(model, given, given.is_right);
             }
         }
         (PracticeMsg::SwitchTwin, Some(round)) => round.state.shows_twin ^= round.is_revealed(),
@@ -62,6 +65,23 @@ pub(crate) fn update(model: &mut Model, msg: PracticeMsg) {
         },
     }
     model.round.iter_mut().for_each(|round| Rc::make_mut(round).sync(&model.learning));
+}
+
+/// Adds the marks of the open case to the learner's progress. `counts_answer` is `false` if its yes or no is there already.
+fn add_to_progress(model: &mut Model, given: Given, counts_answer: bool) {
+    // In the presenter view, the answers are the class's.
+    let shown = model.round.as_ref().and_then(|round| round.shown.clone());
+    let Some(shown) = shown.filter(|_| !model.screen.present) else { return };
+    let mastery = &mut Rc::make_mut(&mut model.learning).practice_mut().mastery;
+    let topic = shown.case.topic;
+    let missed_topic = given.wrong_value.and(shown.value).map(|question| question.topic);
+    if counts_answer && missed_topic != Some(topic) {
+        mastery.0.entry(topic).or_default().add(given.answer, given.is_right);
+    }
+    if let Some(missed) = missed_topic.filter(|missed| counts_answer || *missed != topic) {
+        mastery.0.entry(missed).or_default().add_wrong_value();
+    }
+    progress_file::save(&mut model.errands, &model.learning);
 }
 
 /// Handles a clicker. Going on reveals the answer, then plays the mistake, and then asks the next case.
@@ -98,15 +118,29 @@ fn has_unseen_mistake(round: &Round, is_presenting: bool) -> bool {
     is_wanted && asked.disclosure == Disclosure::Revealed && shown.is_dangerous()
 }
 
-/// Returns what a key means in a round: Y and N answer, and the arrows act as a clicker.
+/// Returns what a key means in a round: Y, N and the digits answer, Enter goes on after a verdict, and the arrows act as
+/// a clicker.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn translate_key(msg: Msg) -> Msg {
+pub(crate) fn translate_key(msg: Msg, round: &Round) -> Msg {
+    let practise = |msg| Msg::Stage(StageMsg::Practice(msg));
     match &msg {
         Msg::Step(direction) => Msg::Page(*direction),
-        Msg::Key { press: KeyPress { key, letters: true, on: Focus::Page | Focus::Button, .. }, .. }
-            if matches!(key.as_str(), "y" | "n") =>
+        Msg::Key { press: KeyPress { key, on: Focus::Page, .. }, .. }
+            if key == "Enter" && round.is_revealed() =>
         {
-            Msg::Stage(StageMsg::Practice(PracticeMsg::Answer(key == "y")))
+            Msg::Page(Direction::Onward)
+        }
+        Msg::Key {
+            press: KeyPress { key, letters: true, command: false, on: Focus::Page | Focus::Button, .. },
+            ..
+        } => {
+            // With choices from 10 on, a 1 may only be the first digit.
+            let highest = round.shown.as_ref().and_then(|it| it.value).map_or(0, |it| it.highest_choice);
+            match key.parse::<u64>() {
+                Ok(digit) if digit != 1 || highest < 10 => practise(PracticeMsg::Value(digit)),
+                Err(_) if matches!(key.as_str(), "y" | "n") => practise(PracticeMsg::Answer(key == "y")),
+                Ok(_) | Err(_) => msg,
+            }
         }
         _ => msg,
     }
@@ -118,11 +152,28 @@ pub(crate) fn tell_mistake(case: &Case, bank: &Bank) -> Option<Player> {
     let (told, opening) = match case.sequel {
         Some(_) => (case.clone(), phrase!("decide.story.opening")),
         None => {
-            (bank.find_counterexample(case.rule_at_stake(&case.decide()?)?)?, phrase!("decide.story.other"))
+            let other = bank.find_counterexample(case.rule_at_stake(&case.decide()?)?)?;
+            let opening = introduce_other_run(case, &other)?;
+            (other, opening)
         }
     };
     let run = told.replay_mistake()?;
     case_story::write(record(&told, &run)?.recording(), run.harm()?, &opening)
+}
+
+/// Says whether another case's run shows the learner's own mistake, or only a related one.
+fn introduce_other_run(own: &Case, other: &Case) -> Option<Phrase> {
+    let find_belief = |case: &Case| {
+        Some(MixUp { topic: case.topic, answer: !case.right_answer(&case.decide()?), count: 1 }.belief())
+    };
+    // The core can't misread a reply. It can only count a copy when it sends the entry.
+    Some(if own.topic.skill() == Skill::Reply {
+        phrase!("decide.story.related.reply")
+    } else if find_belief(own)? == find_belief(other)? {
+        phrase!("decide.story.other")
+    } else {
+        phrase!("decide.story.related")
+    })
 }
 
 fn open_mistake(model: &mut Model, case: &Case) {

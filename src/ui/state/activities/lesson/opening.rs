@@ -33,7 +33,7 @@ pub(crate) fn return_to_list(model: &mut Model) {
         Some(_) | None => None,
     };
     leave(model);
-    if let Some(shelf) = shelf.filter(|_| model.round.is_none()) {
+    if let Some(shelf) = shelf.filter(|_| model.round.is_none() && model.screen.shelf().is_none()) {
         model.screen.open_library(shelf);
     }
 }

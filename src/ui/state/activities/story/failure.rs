@@ -6,16 +6,25 @@ pub(crate) mod case_story;
 mod found_run;
 mod harm;
 mod mistake_caption;
-mod mistakes;
+pub(crate) mod mistakes;
 mod network;
 mod overwrite;
+mod reasons;
 mod staging;
+mod steps;
 #[cfg(test)]
 mod tests;
 
+use std::rc::Rc;
+
 use crate::facts::lost_entries;
+use crate::raft::ServerId;
+use crate::raft::note::Note;
 use crate::raft::rules::Rule;
 use crate::recording::{Player, Recording};
+use crate::sim::event::EventDetail;
+use crate::story::inside::CloseUp;
+use crate::story::inside::decisions::find_actor;
 use crate::ui::state::model::inside::Inside;
 use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::screen::Screen;
@@ -45,8 +54,8 @@ fn loses_write(player: &Player) -> bool {
     lost_entries(&player.checked().cluster).iter().any(|entry| entry.request().is_some())
 }
 
-/// Opens the close-up at the caption about the mistake, and closes it at the story's other captions.
-/// Captions are counted from 1.
+/// Opens the close-up at the caption about the mistake, and where a forgetful disk then shows. Closes it at the story's
+/// other captions. Captions are counted from 1.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn on_arrival(
     playhead: &mut Playhead,
@@ -55,9 +64,30 @@ pub(crate) fn on_arrival(
     note_number: usize,
 ) {
     let Some((position, server)) = mistake_caption::find(playhead.player) else { return };
-    if position + 1 == note_number {
+    let rule = playhead.player.recording().ever_broken().broken().next();
+    let is_mistake = position + 1 == note_number;
+    let forgets = matches!(rule, Some(Rule::PersistTerm | Rule::PersistVote | Rule::PersistEntries));
+    if is_mistake || forgets && position < note_number && has_restarted_or_voted(playhead.player, server) {
         inside::open_at_last_input(playhead, screen, inside, server);
+        inside.mistake = rule.filter(|_| is_mistake);
+        if rule == Some(Rule::PersistTerm) && !is_mistake {
+            inside.shown.iter_mut().for_each(|shown| mark_new_term(Rc::make_mut(shown)));
+        }
     } else {
         screen.close_if_open(Tool::Inside);
     }
+}
+
+/// Marks the check that adopts a term, because that check clears the stored vote.
+fn mark_new_term(close_up: &mut CloseUp) {
+    for row in &mut close_up.rows {
+        row.decides = row.adopts_term();
+    }
+}
+
+/// Returns whether the latest event in which any server acted was this server's restart or vote.
+fn has_restarted_or_voted(player: &Player, server: ServerId) -> bool {
+    let Some(event) = player.events().iter().rfind(|event| find_actor(event).is_some()) else { return false };
+    event.news.contains(&EventDetail::Started { server })
+        || event.notes().any(|(id, note)| id == server && matches!(note, Note::VoteGranted { .. }))
 }

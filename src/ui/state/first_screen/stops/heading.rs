@@ -9,6 +9,7 @@ use crate::ui::state::model::lecture::LectureMsg;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::stops::{Control, Stop, Stops};
+use crate::ui::state::model::visit::Visit;
 use crate::words::language::{Phrase, phrase, scenario_text, translate};
 
 /// The open activity in the top bar.
@@ -42,7 +43,7 @@ fn describe(model: &Model, stops: Option<Stops<Msg>>, is_what_if: bool) -> Headi
     let mut stops =
         stops.unwrap_or_else(|| Stops { title: name_story(model), ..super::untitled(resume.clone()) });
     let changes_place = match &stops.leave.msg {
-        Some(Msg::LeaveScenario) => model.activity().is_built_in_story(),
+        Some(Msg::LeaveScenario) => model.activity().is_built_in_story() || model.is_run_of_figure_2(),
         msg => *msg == Some(Msg::Stage(StageMsg::LeaveCourse)),
     };
     let mut destination = stops.leave.label;
@@ -50,12 +51,12 @@ fn describe(model: &Model, stops: Option<Stops<Msg>>, is_what_if: bool) -> Headi
         let (label, name) = name_story_left(model.activity());
         // The list of a lesson's steps still leads out of the lesson.
         if changes_place {
-            stops.extras.push(Control { label: name_place(model.visit.way_back()).0.text(), ..stops.leave });
+            stops.extras.push(Control { label: name_way_back(&model.visit).0.text(), ..stops.leave });
         }
         stops.leave = Control::new(label.text(), resume);
         destination = name.text();
     } else if changes_place {
-        let (label, name) = name_place(model.visit.way_back());
+        let (label, name) = name_way_back(&model.visit);
         stops.leave.label = label.text();
         destination = name.text();
     } else if model.lecture.is_on() {
@@ -94,9 +95,10 @@ fn name_story_left(activity: Activity) -> (Phrase, Phrase) {
     }
 }
 
-/// Returns the long and the short label of the way back to a place. `None` stands for the visitor's own run.
-fn name_place(kind: Option<&Kind>) -> (Phrase, Phrase) {
-    match kind {
+/// Returns the long and the short label of the way back to the place before, or else to the visitor's own run.
+fn name_way_back(visit: &Visit) -> (Phrase, Phrase) {
+    match visit.way_back() {
+        _ if visit.figure_2_row().is_some() => (phrase!("back.figure_2"), phrase!("back.figure_2.short")),
         None | Some(Kind::FreePlay | Kind::Demo) => (phrase!("back.run"), phrase!("back.run.short")),
         Some(Kind::Scenario(_) | Kind::Situation(_) | Kind::Mistake(_)) => {
             (phrase!("back.scenario"), phrase!("back.scenario.short"))

@@ -176,6 +176,9 @@ fn return_to_entry(model: &mut Model, fragment: &str, entry: HistoryEntry) {
         if model.screen.is_small {
             close_covers_beyond(model, entry);
         }
+        if let Target::Figure2(id) = Route::parse(fragment).target {
+            model.screen.open_library(figure_2::find_shelf(&id));
+        }
         return;
     }
     // The page has forgotten the place, so its address opens afresh.

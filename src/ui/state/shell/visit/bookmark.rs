@@ -16,6 +16,7 @@ use crate::ui::state::first_screen::stage::log_editor;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::{Activity, Story};
 use crate::ui::state::model::bookmark::{Bookmark, Kind, ScriptBookmark, ViewBookmark};
+use crate::ui::state::model::figure_2;
 use crate::ui::state::model::layout::{Shelf, Tool};
 use crate::ui::state::model::panes::Pane;
 use crate::ui::state::model::runs::{TextHash, hash_text};
@@ -53,6 +54,7 @@ pub(super) fn write(model: &Model) -> Bookmark {
         lecture: model.lecture.cursor.clone(),
         is_presenting: model.screen.present,
         is_covered: address::count_covers(model) > 0,
+        figure_2: figure_2::find_open_row(model.screen.shelf()).map(String::from),
         run_name: model.runs.name.clone(),
         run: has_run.then(|| saved_run::write(model)),
         is_saved: autosave::needs_saving(model),

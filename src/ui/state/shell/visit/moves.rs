@@ -7,6 +7,7 @@ use crate::ui::state::activities::lesson::{loading, steps};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::{Activity, Move, PlaceId, Story};
 use crate::ui::state::model::bookmark::Kind;
+use crate::ui::state::model::figure_2;
 use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::stage::StageMsg;
@@ -97,7 +98,8 @@ fn open_fresh(model: &mut Model, activity: Activity) {
     // After several lessons or scenarios in a row, Leave returns to where the first one was opened.
     let is_sequel =
         !activity.is_own() && !before.is_own() && discriminant(&activity) == discriminant(&before);
-    let came_from = if is_sequel { came_from } else { Some(id) };
+    let is_from_figure_2 = figure_2::find_open_row(model.screen.shelf()).is_some();
+    let came_from = if is_sequel && !is_from_figure_2 { came_from } else { Some(id) };
     let mut fresh = Model::blank();
     // A lecture goes on in a case's mistake, in a puzzle's run, and on a presenter's detour to another of the same kind.
     let is_part_of_item =
@@ -112,10 +114,14 @@ fn open_fresh(model: &mut Model, activity: Activity) {
 
 fn leave(model: &mut Model) -> bool {
     let came_from = model.visit.here.came_from;
+    let figure = model.visit.figure_2_row().map(figure_2::find_shelf);
     if !came_from.is_some_and(|place| return_to(model, place)) {
         go_home(model);
     }
-    model.screen.close_library();
+    match figure {
+        Some(shelf) => model.screen.open_library(shelf),
+        None => model.screen.close_library(),
+    }
     true
 }
 

@@ -60,7 +60,7 @@ fn question(row: &Row, place: Option<Html>) -> Html {
     html! { <span>if let Some(place) = place { <cite>{ place }</cite>{ " " } }{ questions::question(row.check).text() }</span> }
 }
 
-fn answered(row: &Row, decides: bool, send: &Callback<Msg>) -> Html {
+pub(super) fn answered(row: &Row, decides: bool, send: &Callback<Msg>) -> Html {
     // In everyday words, only the check that decides names its rule.
     let place = questions::find_in_figure_2(row).filter(|_| decides || questions::rule(row).is_some());
     let link = place.map(|(id, place)| figure_2::link(id, &place, send));

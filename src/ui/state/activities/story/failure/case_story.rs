@@ -16,7 +16,7 @@ pub(crate) fn write(mistaken: &Recording, harm: Invariant, opening: &Phrase) -> 
     let record = |run: &FoundRun| {
         let mut captions = captions::write(run, rule)?;
         captions.retain(|caption| caption.played_steps > history + 1);
-        captions.insert(0, Caption { played_steps: history, text: opening.to_string() });
+        captions.insert(0, Caption::new(history, opening.to_string()));
         staging::record(run, &captions)
     };
     // The message and `mend` follow `break`. A write that is added before them would make it another case.

@@ -5,7 +5,7 @@ use crate::sim::statement::Party;
 use crate::words::language::{Phrase, phrase};
 
 /// Returns a clause about the mistake that `s` makes without a rule; `None` for a rule that can't be searched for.
-pub(super) fn describe_mistake(rule: Rule, s: Party) -> Option<Phrase> {
+pub(crate) fn describe_mistake(rule: Rule, s: Party) -> Option<Phrase> {
     Some(match rule {
         Rule::StepDown => phrase!("found.without.step_down", s = s),
         Rule::RefuseStaleTerm => phrase!("found.without.refuse_stale_term", s = s),

@@ -14,7 +14,7 @@ use crate::words::join_sentences;
 use crate::words::language::{Slot, phrase};
 
 /// Each step's event, and the state after it.
-type Played = [(Event, CheckedCluster)];
+pub(super) type Played = [(Event, CheckedCluster)];
 
 /// What the receiver of a dropped message misses.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -115,6 +115,6 @@ fn find_arrival(event: &Event) -> Option<&Packet> {
         .filter(|_| matches!(find_statement(event), Some(Statement::Deliver(_) | Statement::Duplicate(_))))
 }
 
-fn find_statement(event: &Event) -> Option<&Statement> {
+pub(super) fn find_statement(event: &Event) -> Option<&Statement> {
     if let Trigger::Act(statement) = &event.trigger { Some(statement) } else { None }
 }

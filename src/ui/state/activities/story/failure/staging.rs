@@ -28,7 +28,7 @@ fn record_with(latency: Micros, run: &FoundRun, captions: &[Caption]) -> Option<
     let mut setup = run.setup.clone();
     setup.settings.set(Setting::Latency(latency, latency)).ok()?;
     let mut player = Player::new(setup).ok()?;
-    add_notes(&mut player, captions, 0)?;
+    add_notes(&mut player, captions, 0, false)?;
     for (position, (at, statement)) in steps.into_iter().enumerate() {
         if position < run.steps.len() && player.checked().witness.violated(run.harm) {
             return None;
@@ -36,6 +36,7 @@ fn record_with(latency: Micros, run: &FoundRun, captions: &[Caption]) -> Option<
         if position > 0 {
             player.run_to(player.now() + Micros(latency.0 / 2));
             drop_unused(&mut player, &arrivals, at)?;
+            add_notes(&mut player, captions, position, true)?;
         }
         player.run_to(at);
         let network = &player.checked().cluster.network;
@@ -44,7 +45,7 @@ fn record_with(latency: Micros, run: &FoundRun, captions: &[Caption]) -> Option<
             player.act(statement).ok()?;
         }
         delay_early(&mut player, &arrivals)?;
-        add_notes(&mut player, captions, position + 1)?;
+        add_notes(&mut player, captions, position + 1, false)?;
     }
     let end = player.checked();
     let is_complete = run.aftermath.is_empty() || describe_overwrite(run, end).is_some();
@@ -119,8 +120,15 @@ fn list_flights(player: &Player) -> Vec<(MessageId, Time)> {
         .collect()
 }
 
-fn add_notes(player: &mut Player, captions: &[Caption], played_steps: usize) -> Option<()> {
-    for caption in captions.iter().filter(|caption| caption.played_steps == played_steps) {
+fn add_notes(
+    player: &mut Player,
+    captions: &[Caption],
+    played_steps: usize,
+    after_drops: bool,
+) -> Option<()> {
+    for caption in
+        captions.iter().filter(|it| it.played_steps == played_steps && it.is_about_drop == after_drops)
+    {
         player.act(Statement::Note(caption.text.clone())).ok()?;
     }
     Some(())

@@ -1,13 +1,14 @@
 //! Builds the palette's items from the table of actions and the current run.
 
 use crate::raft::ServerId;
-use crate::raft::rules::{RULES, Rule};
+use crate::raft::rules::Rule;
 use crate::script::help::TOPICS;
 use crate::script::settings::SETTINGS;
 use crate::script::statements::STATEMENTS;
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{Ends, Statement};
 use crate::store::USAGES;
+use crate::ui::base::paper_rules;
 use crate::ui::base::selection::Selection;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::editing::Edit;
@@ -47,7 +48,7 @@ pub fn all(model: &Model) -> Vec<Item> {
     items.extend(starting_points::all(model));
     items.extend(files::all());
     items.extend(runs(model));
-    items.extend(RULES.iter().flat_map(|info| rule_items(cluster, info.rule)));
+    items.extend(paper_rules::list_all().flat_map(|rule| rule_items(cluster, rule)));
     items.push(Item::new("Help", "Help on everything", "", Msg::Edit(Edit::Hear("help".into()))));
     items.extend(templates());
     items.extend(help());
@@ -185,7 +186,12 @@ fn runs(model: &Model) -> Vec<Item> {
 }
 
 fn rule_items(cluster: &Cluster, rule: Rule) -> Vec<Item> {
-    let (id, text) = (rule.id(), rule.info().text);
+    let id = rule.id();
+    let hint = match paper_rules::cite_name(rule) {
+        Some(name) => format!("{name} · {}", rule.info().text),
+        None => rule.info().text.into(),
+    };
+    let text = hint.as_str();
     let mut items = Vec::new();
     if rule.info().breaks.is_some() {
         items.push(match cluster.rules.keep(rule) {

@@ -1,0 +1,60 @@
+//! Our rules as a reader of the paper looks for them: by the paper's names, and with those that a course teaches first.
+
+use crate::raft::rules::{RULES, Rule};
+use crate::words::language::{name_rule, phrase};
+
+/// The rules with which a list of rules begins.
+pub(crate) const TAUGHT_RULES: [Rule; 6] = [
+    Rule::OneVoteATerm,
+    Rule::VoteForFreshLog,
+    Rule::LogMatchingCheck,
+    Rule::MajorityCommits,
+    Rule::CommitOwnTerm,
+    Rule::PersistVote,
+];
+
+/// Returns the rules that aren't among [`TAUGHT_RULES`], in reading order.
+pub(crate) fn list_others() -> impl Iterator<Item = Rule> {
+    RULES.iter().map(|info| info.rule).filter(|rule| !TAUGHT_RULES.contains(rule))
+}
+
+pub(crate) fn list_all() -> impl Iterator<Item = Rule> {
+    TAUGHT_RULES.into_iter().chain(list_others())
+}
+
+/// Returns the paper's name for a rule with its section, such as `Election restriction (§5.4.1)`; `None` if it has none.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn cite_name(rule: Rule) -> Option<String> {
+    let (name, section) = match rule {
+        Rule::RefuseStaleTerm => (phrase!("named.stale_term"), "5.1"),
+        Rule::OneVoteATerm => (phrase!("named.first_come"), "5.2"),
+        Rule::MajorityElects => (phrase!("named.majority"), "5.2"),
+        Rule::RandomTimeout => (phrase!("named.timeouts"), "5.2"),
+        Rule::LogMatchingCheck => (phrase!("named.consistency"), "5.3"),
+        Rule::MajorityCommits => (phrase!("named.commitment"), "5.3"),
+        Rule::LeaderAppendOnly => (phrase!("named.append_only"), "5.3"),
+        Rule::VoteForFreshLog => (phrase!("named.restriction"), "5.4.1"),
+        Rule::FreshByTerm | Rule::FreshByLength => (phrase!("named.up_to_date"), "5.4.1"),
+        Rule::CommitOwnTerm => (phrase!("named.previous_terms"), "5.4.2"),
+        Rule::JointMajorities => (phrase!("named.joint"), "6"),
+        Rule::CatchUpFirst | Rule::LearnersDoNotCount => (phrase!("named.non_voting"), "6"),
+        Rule::CompactAppliedOnly => (phrase!("named.compaction"), "7"),
+        Rule::NoOpFirst => (phrase!("named.no_op"), "8"),
+        Rule::SessionOnce => (phrase!("named.serial_numbers"), "8"),
+        Rule::ReadConfirmsLeadership => (phrase!("named.read_only"), "8"),
+        Rule::PersistTerm | Rule::PersistVote | Rule::PersistEntries => {
+            return Some(phrase!("named.persistent").to_string());
+        }
+        // The paper describes the other rules without a name, or doesn't have them.
+        _ => return None,
+    };
+    Some(format!("{name} (§{section})"))
+}
+
+/// Returns our name for a rule, after the paper's name if it has one.
+pub(crate) fn name_in_list(rule: Rule) -> String {
+    match cite_name(rule) {
+        Some(name) => format!("{name} · {}", name_rule(rule)),
+        None => name_rule(rule),
+    }
+}
