@@ -25,7 +25,11 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let playback = &model.playback;
     let has_run = layout.picture != Picture::Puzzle;
     let is_own_run = model.learning.link.is_none() && !model.is_prepared() && model.live.is_none();
-    let offers_caption = !playback.playing && is_own_run && has_run && layout.host == Host::Page && !model.is_run_of_figure_2();
+    let offers_caption = !playback.playing
+        && is_own_run
+        && has_run
+        && layout.host == Host::Page
+        && !model.is_run_of_figure_2();
     let shows_whole_run = !playback.playing || layout.picture == Picture::History || model.screen.has_strip;
     html! {
         <section class="time" aria-label={phrase!("stage.time").text()}>
