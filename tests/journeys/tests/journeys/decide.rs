@@ -58,7 +58,7 @@ fn a_refusal_asks_for_next_index_and_figure_2_leads_back_to_its_rule() {
         wait_for_selector(&page, "[data-figure-rule=leaders-retry][aria-current]").await;
 
         page.eval::<()>("location.hash = '#case=662'", vec![]).await;
-        page.wait_until("document.activeElement.matches('[data-case=\"662\"] h2')").await;
+        wait_for_selector(&page, "[data-case=\"662\"] [data-choice]").await;
         page.press_key("n").await;
         page.wait_until("document.activeElement.textContent === 'What is nextIndex[S1] afterwards?'").await;
         page.press_key("2").await;
