@@ -245,9 +245,6 @@ fn the_story_of_the_term_shows_the_disk_and_says_why_the_stored_vote_does_not_he
 
 #[test]
 fn the_story_of_match_index_names_the_copy_that_does_not_exist() {
-    let close_up = open_at_mistake(649).inside.shown.unwrap();
-    let reply = crate::story::inside::messages::of_cause(&close_up.cause);
-    assert_eq!(reply.fields, ["term 1", "success true", "answers prevLogIndex 0 + 1 entry"]);
     let captions = tell(649);
     assert!(captions[1].starts_with("S2 sends entry 2 to S1. Here is the mistake"), "{captions:#?}");
     assert_eq!(captions[2], "The network drops entry 2 on its way to S1.");

@@ -2,8 +2,8 @@
 
 mod checks;
 mod memory;
-mod servers;
 mod mistake;
+mod servers;
 mod traffic;
 
 use std::rc::Rc;

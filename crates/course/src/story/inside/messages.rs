@@ -167,3 +167,25 @@ fn describe_contents(message: &Message) -> Vec<Phrase> {
         | Message::ReadIndex(_) => Vec::new(),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::raft::{Index, Term};
+
+    #[test]
+    fn a_reply_has_the_fields_of_figure_2_and_names_its_request() {
+        let reply = AppendEntriesReply {
+            term: Term(3),
+            success: true,
+            prev_log_index: Index(4),
+            match_index: Index(6),
+            conflict_term: Term(0),
+            conflict_index: Index(0),
+            round: 0,
+            number: 0,
+        };
+        let fields = list_fields(&Message::AppendEntriesReply(reply));
+        assert_eq!(fields, ["term 3", "success true", "answers prevLogIndex 4 + 2 entries"]);
+    }
+}
