@@ -9,6 +9,10 @@ const FITS: &str = "const stage = document.querySelector('.decide');
     const fits = it => it.scrollHeight <= it.clientHeight + 1 && it.scrollWidth <= it.clientWidth + 1;
     return fits(stage) && fits(document.documentElement)";
 
+/// The font that is shown until ours has loaded is wider.
+const HAS_FONT: &str =
+    "[...document.fonts].some(it => it.family.includes('Inter') && it.status === 'loaded')";
+
 async fn wait_for_selector(page: &Page, selector: &str) {
     page.wait_until(&format!("document.querySelector('{selector}')")).await;
 }
@@ -73,6 +77,7 @@ fn cases_and_their_verdicts_fit_a_phone_in_every_language() {
         page.set_viewport(390, 664).await;
         for language in ["en", "es", "zh"] {
             page.navigate(&format!("{here}?lang={language}{SECOND_VOTE}")).await;
+            page.wait_until(HAS_FONT).await;
             for number in 1..=sized(12, 120) {
                 page.eval::<()>(&format!("location.hash = '#case={number}'"), vec![]).await;
                 wait_for_selector(&page, &format!("[data-case=\"{number}\"] [data-choice=yes]")).await;
