@@ -6,7 +6,9 @@ use std::path::{Path, PathBuf};
 
 use raftarium::cli::lesson::lists;
 use raftarium::cli::verify::challenges;
-use raftarium::lesson::check::{check, find_guessable_answers, find_redundant_statements, try_attempts};
+use raftarium::lesson::check::{
+    check, find_guessable_answers, find_redundant_statements, find_unclear_wording, try_attempts,
+};
 use raftarium::lesson::code::Code;
 use raftarium::lesson::course::{Course, Files};
 use raftarium::lesson::read::Part;
@@ -62,6 +64,28 @@ fn no_solution_has_a_redundant_statement() {
 fn no_habit_of_guessing_beats_chance_by_more_than_eight_points() {
     let warnings = find_guessable_answers(&Course::read(&files(), &lists()).0);
     assert!(warnings.is_empty(), "{}", format_faults(&warnings));
+}
+
+#[test]
+fn every_question_of_the_course_stands_without_its_prose() {
+    let warnings = find_unclear_wording(&Course::read(&files(), &lists()).0);
+    assert!(warnings.is_empty(), "{}", format_faults(&warnings));
+}
+
+#[test]
+fn a_question_that_leans_on_the_prose_and_a_reason_that_begins_with_yes_give_warnings() {
+    let warnings = |question: &str, why: &str| {
+        let (before, rest) = LESSON.split_once("```ask\n").unwrap();
+        let options = rest.split_once('\n').unwrap().1.replacen('\n', &format!("\n  why: {why}\n"), 1);
+        let files = [("a/lesson.md".to_owned(), format!("{before}```ask\n{question}\n{options}"))].into();
+        format_faults(&find_unclear_wording(&Course::read(&files, &lists()).0))
+    };
+    assert_eq!(warnings("S1 commits an entry. Who has the entry at that moment?", "No server objects."), "");
+    assert!(
+        warnings("At that very moment, who leads?", "S1 won.").contains("\"that very\" refers to the prose")
+    );
+    assert!(warnings("Then S1 crashes. Who leads?", "S2 won.").contains("\"then\" refers to the prose"));
+    assert!(warnings("Does S1 lead?", "Yes! S1 won.").contains("\"Yes\" may follow the opposite answer"));
 }
 
 #[test]

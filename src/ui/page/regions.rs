@@ -11,7 +11,7 @@ use crate::ui::state::activities::lesson;
 use crate::ui::state::activities::lesson::{AnswerState, LessonMsg, answers};
 use crate::ui::state::first_screen::guide::alarm::{self, Alarm};
 use crate::ui::state::first_screen::guide::second_line::ShownLine;
-use crate::ui::state::first_screen::stops::offer_comparison;
+use crate::ui::state::first_screen::stops::offer_figure_8;
 use crate::ui::state::first_screen::{guide, stage};
 use crate::ui::state::model::layout::{Host, Narrator, Picture, Tool};
 use crate::ui::state::model::lesson::requests;
@@ -98,7 +98,7 @@ impl App {
                     && (is_broken
                         || awaits_play
                         || !guide::shows_headline(model)
-                        || offer_comparison(model).is_some()),
+                        || !offer_figure_8(model).is_empty()),
             ),
             ("has-steps", !matches!(layout.narrator, None | Some(Narrator::Card | Narrator::Case))),
             ("awaits-play", awaits_play),

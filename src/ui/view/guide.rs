@@ -28,7 +28,15 @@ pub(crate) fn view(model: &Model, action_buttons: &Html, send: &Callback<Msg>) -
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn notes(model: &Model, send: &Callback<Msg>) -> Html {
     let (stops, sentence) = stops::of_notes(model);
-    narrate(stops, html! { <p class="note">{ keep_equations_whole(&sentence) }</p> }, send)
+    // A caption describes its own moment, so it fades while a scenario plays on to the next one.
+    let is_past = model.unmodified_scenario().is_some()
+        && model.playback.playing
+        && model.playback.reading_time_left <= 0.0;
+    narrate(
+        stops,
+        html! { <p class={classes!("note", is_past.then_some("is-past"))}>{ keep_equations_whole(&sentence) }</p> },
+        send,
+    )
 }
 
 /// Keeps a line from breaking inside `x = 4`.

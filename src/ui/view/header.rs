@@ -100,7 +100,7 @@ fn name() -> Html {
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn activity(
-    Heading { stops, destination, is_what_if, items }: Heading,
+    Heading { stops, destination, is_what_if, items, topics }: Heading,
     model: &Model,
     send: &Callback<Msg>,
 ) -> Html {
@@ -109,7 +109,7 @@ fn activity(
         .filter(|_| items.is_empty() || !model.screen.present)
         .map(|lines| Callback::from(move |close| lines.view(&close)));
     let opening = model.demo.is_list_requested.then_some(Msg::Stage(StageMsg::Demo(DemoMsg::Opened)));
-    html! { <><Place<Msg> {stops} {items} {destination} {detour} {own_list} {opening} send={send.clone()} />{ demo::keep_button(model, send) }</> }
+    html! { <><Place<Msg> {stops} {items} {topics} {destination} {detour} {own_list} {opening} send={send.clone()} />{ demo::keep_button(model, send) }</> }
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.

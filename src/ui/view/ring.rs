@@ -232,7 +232,7 @@ pub fn Ring(props: &Props) -> Html {
         if is_slow { label_changes(&props.frame.cluster, packets, !props.plain) } else { Vec::new() };
     let in_split = scene.clients.iter().filter(|_| !scenery.sides.is_empty());
     let answers: Vec<String> =
-        in_split.map(|mark| abbreviate_answer(&props.frame.cluster, mark.id)).collect();
+        in_split.map(|mark| abbreviate_answer(&props.frame.cluster, mark.id, wording)).collect();
     let picture = html! {
         <Picture scene={scene.clone()} plan={plan.clone()} now={props.now} still={props.still} blink={props.blink} selection={props.selection}
             lost={list_shown_losses(props, &tallies)} latest={event.map(|event| event.at)} pulse={event.and_then(pulse_target)} groups={(*groups).clone()}

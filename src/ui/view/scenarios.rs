@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
-use crate::examples::scenarios::{SCENARIOS, Scenario};
+use crate::examples::scenarios::{FIGURE_8_ENDINGS, SCENARIOS, Scenario};
 use crate::examples::{EXAMPLES, Example};
-use crate::ui::state::first_screen::stops::{describe_scenario, open_situation};
+use crate::ui::state::first_screen::stops::{describe_scenario, is_figure_8, open_situation};
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::tools::runs::RunsMsg;
 use crate::ui::view::button::send_on_click;
@@ -46,7 +46,7 @@ pub(crate) fn all(send: &Callback<Msg>) -> Html {
         <>
             { cards(send) }
             <h3>{ phrase!("new_run.start_from").text() }</h3>
-            <div class="scenario-cards">{ for EXAMPLES.iter().map(situation) }</div>
+            <div class="scenario-cards">{ for EXAMPLES.iter().filter(|example| !is_figure_8(example)).map(situation) }</div>
         </>
     }
 }
@@ -57,7 +57,10 @@ fn cards(send: &Callback<Msg>) -> Html {
         html! {
             <button class="scenario-card" onclick={send_on_click(Msg::Runs(RunsMsg::Scenario(scenario.id)), send)}>
                 <svg viewBox="0 0 92 66" aria-hidden="true"><path d={lines} />{ for discs.iter().map(disc) }</svg>
-                <span><b>{ scenario_text(scenario.title) }</b><small>{ describe_scenario(scenario) }</small></span>
+                <span>
+                    <b>{ scenario_text(scenario.title) }</b><small>{ describe_scenario(scenario) }</small>
+                    if FIGURE_8_ENDINGS.contains(scenario) { <small>{ phrase!("scenarios.endings").text() }</small> }
+                </span>
             </button>
         }
     };

@@ -11,7 +11,7 @@ use crate::ui::state::first_screen::guide::alarm::Alarm;
 use crate::ui::state::first_screen::guide::invitation::Invitation;
 use crate::ui::state::first_screen::guide::second_line::ShownLine;
 use crate::ui::state::first_screen::stage::{self, repair};
-use crate::ui::state::first_screen::stops::offer_comparison;
+use crate::ui::state::first_screen::stops::offer_figure_8;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::Activity;
 use crate::ui::state::model::layout::Narrator;
@@ -65,7 +65,7 @@ pub(crate) fn view(
                     if is_opening { <span class="purpose">{ phrase!("idea.title", title = phrase!("stage.purpose")).to_string() }</span> }
                 </button>
                 if text.is_empty() && model.layout().narrator == Some(Narrator::Notes) {
-                    { for offer_comparison(model).map(|it| draw_control("compare-offer", &it, send)) }
+                    <span class="compare-offers">{ for offer_figure_8(model).iter().map(|it| draw_control("compare-offer", it, send)) }</span>
                 }
             </p>
             <div class="next-steps">{ for offers }</div>

@@ -4,11 +4,14 @@
 mod attempts;
 mod guessing;
 mod redundancy;
+mod wording;
 
 pub use attempts::{Attempts, try_attempts};
 #[doc(hidden)] // internal
 pub use guessing::find_guessable_answers;
 pub use redundancy::find_redundant_statements;
+#[doc(hidden)] // internal
+pub use wording::find_unclear_wording;
 
 use super::course::Course;
 use super::means::parse_lines;

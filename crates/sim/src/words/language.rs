@@ -45,6 +45,7 @@ const RETIRED_PHRASES: &[&str] = &[
     "decide.begun",
     "decide.mastered",
     "decide.known",
+    "task.actions",
     "menu.clear",
     "ask.wrong",
     "decide.wrong",

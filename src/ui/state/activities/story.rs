@@ -228,8 +228,8 @@ pub(crate) fn is_under_way(model: &Model) -> bool {
     model.stretch.as_ref().is_some_and(|stretch| stretch.kind == StretchKind::Story)
 }
 
-/// Ends the way to a stop once playback has paused, and makes *Play* wait at captions: long enough to read them, or
-/// while presenting until the next press.
+/// Ends the way to a stop once playback has paused, and makes *Play* wait at captions. A scenario or a presentation
+/// waits until the next press. An embed or any other story waits long enough to read them.
 pub(crate) fn sync(model: &mut Model) {
     if is_under_way(model) && !model.playback.is_advancing() {
         model.stretch = None;
@@ -254,6 +254,8 @@ fn sync_captions(model: &mut Model) {
             model.activity().scenario().is_none() && notes::find(model, Direction::Onward).is_none();
         if model.screen.present || is_last {
             model.playback.pause(Pause::Chosen);
+        } else if model.activity().scenario().is_some() && !model.screen.embedded {
+            model.playback.pause(Pause::Waiting);
         }
     }
 }

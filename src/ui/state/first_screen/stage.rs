@@ -10,6 +10,7 @@ pub(crate) mod log_editor;
 pub(crate) mod menu;
 pub(crate) mod network;
 pub(crate) mod repair;
+pub(crate) mod timers;
 
 use std::rc::Rc;
 

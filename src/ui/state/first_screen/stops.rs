@@ -105,7 +105,11 @@ pub(crate) fn of_notes(model: &Model) -> (Stops<Msg>, String) {
         let label = if has_next { phrase!("playlist.next") } else { phrase!("dock.next") };
         stops.next = Control::new(label.text(), Msg::Page(Direction::Onward));
     }
-    let sentence = slide.text.unwrap_or_else(|| stops.summary.clone());
+    // A scenario's summary isn't true yet of the cluster at its beginning.
+    let sentence = slide.text.unwrap_or_else(|| match model.unmodified_scenario() {
+        Some(_) => phrase!("scenarios.preview", summary = &stops.summary).to_string(),
+        None => stops.summary.clone(),
+    });
     (stops, sentence)
 }
 
@@ -130,14 +134,17 @@ fn compare_figure_8() -> Control<Msg> {
     )
 }
 
-/// Returns the button under the last caption of Figure 8; `None` at any other stop.
+/// Returns the buttons under the captions of Figure 8: its other ending, and the comparison for the ending that the rule
+/// decides. Empty for any other run.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(crate) fn offer_comparison(model: &Model) -> Option<Control<Msg>> {
-    if *model.unmodified_scenario()? != FIGURE_8_ENDINGS[0] || model.screen.embedded {
-        return None;
+pub(crate) fn offer_figure_8(model: &Model) -> Vec<Control<Msg>> {
+    let shown = model.unmodified_scenario().filter(|_| !model.screen.embedded);
+    let [lost, kept] = figure_8_endings();
+    match FIGURE_8_ENDINGS.iter().position(|ending| shown == Some(ending)) {
+        Some(0) => vec![compare_figure_8(), kept],
+        Some(_) => vec![lost],
+        None => Vec::new(),
     }
-    let slide = notes::slide(model);
-    (slide.number == slide.count).then(compare_figure_8)
 }
 
 fn add_own_run(stops: &mut Stops<Msg>, model: &Model) {
@@ -184,9 +191,14 @@ fn add_situation(stops: &mut Stops<Msg>, example: &Example) {
     stops.title = translate(example.title);
     stops.summary = with_gap(&translate(example.text)) + phrase!("scenarios.interfere").text();
     stops.extras.push(Control::new(phrase!("scenarios.again").text(), open_situation(example)));
-    if example.title.ends_with(" 8") {
+    if is_figure_8(example) {
         stops.extras.extend(figure_8_endings());
     }
+}
+
+/// Returns whether a situation is a moment of the scenario of Figure 8. Only links and lectures lead to that situation.
+pub(crate) fn is_figure_8(example: &Example) -> bool {
+    example.title.ends_with(" 8")
 }
 
 /// Returns the message that opens a situation at its beginning.

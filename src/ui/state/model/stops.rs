@@ -23,7 +23,8 @@ pub(crate) struct Stops<M> {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Stop<M> {
     pub title: String,
-    /// A sign for how the learner did, and the same in words. Both are empty for a stop without a result.
+    /// A sign for how the learner did, and the same in words. Both are empty for a stop without a result. An item of a plan
+    /// has its start time here.
     pub result: (&'static str, &'static str),
     pub is_current: bool,
     pub open: M,

@@ -3,6 +3,7 @@
 use crate::ui::base::direction::Direction;
 use crate::ui::state::activities::lesson::{self, LessonMsg};
 use crate::ui::state::activities::{decide, puzzles, story};
+use crate::ui::state::first_screen::stage::timers;
 use crate::ui::state::first_screen::stops;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::inside::InsideMsg;
@@ -20,6 +21,9 @@ use crate::ui::state::tools::lecture::playing;
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn turn(model: &mut Model, direction: Direction) -> Option<Msg> {
     model.notice.take_if(|notice| playing::is_about_end(notice));
+    if direction == Direction::Onward && model.screen.present && timers::start_if_needed(model) {
+        return None;
+    }
     if model.comparison_shown().is_some() {
         turn_in_comparison(model, direction);
         return None;

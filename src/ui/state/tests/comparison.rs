@@ -5,7 +5,7 @@ use crate::examples::scenarios::SCENARIOS;
 use crate::recording::Player;
 use crate::recording::link::locks::Locks;
 use crate::sim::event::Trigger;
-use crate::ui::state::first_screen::stops::offer_comparison;
+use crate::ui::state::first_screen::stops::offer_figure_8;
 use crate::ui::state::model::compare_runs::WhatIfMsg;
 use crate::ui::state::model::panes::Pane;
 use crate::ui::state::model::stage::StageMsg;
@@ -152,10 +152,13 @@ fn a_damaged_bookmark_opens_what_it_can() {
 #[test]
 fn figure_8_loses_a_saved_write_only_without_the_rule() {
     let mut model = open_scenario("figure-8");
-    assert_eq!(offer_comparison(&model), None);
+    let labels = |model: &Model| Vec::from_iter(offer_figure_8(model).iter().map(|offer| offer.label));
+    assert_eq!(labels(&model), ["Compare with and without the rule", "Ending (e): kept"]);
+    assert_eq!(labels(&open_scenario("figure-8-e")), ["Ending (d): lost"]);
+    assert!(labels(&open_scenario("crash")).is_empty());
     let last = notes::slide(&model).count;
     notes::go_to_number(&mut model.playhead(), last);
-    let press = offer_comparison(&model).unwrap().msg.unwrap();
+    let press = offer_figure_8(&model).remove(0).msg.unwrap();
     update(&mut model, press);
     update(&mut model, Msg::Still(true));
     for _ in 0..=last {

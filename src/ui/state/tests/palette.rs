@@ -165,8 +165,8 @@ fn lessons_situations_sizes_presets_and_branches_are_found() {
     update(&mut model, Msg::Seek(end));
     command::run_command_line(&mut model, &format!("kill {leader}"));
     assert_eq!(open(&mut model, "compare with the branch").len(), 1);
-    run_first_match(&mut model, "situation figure 8");
-    assert_eq!(model.runs.name, "Figure 8");
+    run_first_match(&mut model, "situation figure 7");
+    assert_eq!(model.runs.name, "Figure 7");
     run_first_match(&mut model, "new run with 25 servers");
     assert_eq!(model.frame.cluster.machines.len(), 25);
 }

@@ -3,12 +3,12 @@
 use super::*;
 use crate::examples::scenarios::SCENARIOS;
 use crate::story::Action;
-use crate::ui::state::first_screen::stops::heading;
+use crate::ui::state::first_screen::stops::{heading, of_notes};
 use crate::ui::state::time::notes::slide;
 use crate::ui::state::tools::runs::{self, RunsMsg};
 use crate::ui::state::tools::sharing::ShareMsg;
 
-/// How long a step of a scenario may stand, with the time to read its note.
+/// How long a scenario may play from one caption to the next.
 const MAX_STEP_SECONDS: u32 = 15;
 
 fn open_fragment(fragment: &str) -> Model {
@@ -16,18 +16,17 @@ fn open_fragment(fragment: &str) -> Model {
 }
 
 #[test]
-fn every_scenario_plays_from_its_link_and_leaves_time_to_read_each_note() {
+fn every_scenario_opens_from_its_link_and_waits_at_each_caption() {
     for scenario in SCENARIOS {
         let mut model = open_fragment(&scenario.fragment());
-        assert!(model.now == Time(0) && model.playback.playing, "{}", scenario.id);
-        let mut seconds = vec![0; slide(&model).count + 1];
-        for _ in 0..100 {
-            watch(&mut model, 1);
-            seconds[slide(&model).number] += 1;
+        assert!(of_notes(&model).1.starts_with("Coming up: "), "{}", scenario.id);
+        for number in 0..=slide(&model).count {
+            if number > 0 {
+                update(&mut model, Msg::PlayOrPause);
+            }
+            watch(&mut model, MAX_STEP_SECONDS);
+            assert_eq!((slide(&model).number, model.playback.playing), (number, false), "{}", scenario.id);
         }
-        assert!(seconds[1..].iter().all(|shown| *shown >= 2), "{}: {seconds:?}", scenario.id);
-        let before_last = &seconds[..seconds.len() - 1];
-        assert!(before_last.iter().all(|shown| *shown <= MAX_STEP_SECONDS), "{}: {seconds:?}", scenario.id);
         assert!(!runs::needs_saving(&model));
         update(&mut model, Msg::Share(ShareMsg::Show));
         assert_eq!(model.sharing.fragment, scenario.fragment());

@@ -104,7 +104,11 @@ fn replace_by_plan(model: &mut Model) {
     model.lecture.ticked.clear();
     model.lecture.removals.clear();
     edit(model, LectureEdit::Remove(model.lecture.items.clone()));
-    edit(model, LectureEdit::Append(plan::list_items(minutes)));
+    let mut items = plan::list_items(minutes);
+    for (position, item) in items.iter_mut().enumerate() {
+        item.note = plan::cue(position).into();
+    }
+    edit(model, LectureEdit::Append(items));
 }
 
 /// Appends the received items, whose runs have been stored under these names, and takes over the lecture's wording.

@@ -21,7 +21,7 @@ const SHARED_FIGURE_8_NOTES: usize = 5;
 /// A longer unknown id is shortened in the notice.
 const MAX_SHOWN_ID_LENGTH: usize = 32;
 
-/// Opens a scenario at its beginning, playing. Returns `false`, with a notice, if it can't be opened.
+/// Opens a scenario at its beginning, where it waits unless it is embedded. Returns `false`, with a notice, if it can't be opened.
 pub(crate) fn open(model: &mut Model, id: &str) -> bool {
     let Some(scenario) = Scenario::find_by_id(id) else {
         let text = match id {
@@ -35,6 +35,9 @@ pub(crate) fn open(model: &mut Model, id: &str) -> bool {
         && open_story(model, Story::Scenario(scenario), scenario.script, scenario_text(scenario.title));
     if has_opened {
         model.playback.choose_slowdown(scenario.slowdown);
+        if !model.screen.embedded {
+            model.playback.pause(Pause::Waiting);
+        }
         model.guide.tried.scenarios.insert(id.into());
         sync_with_player(model);
     }

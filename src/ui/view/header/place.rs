@@ -17,6 +17,9 @@ pub(crate) struct Props<M: PartialEq> {
     /// The items of a lecture, of which the current one unfolds to `stops`; empty outside a lecture.
     #[prop_or_default]
     pub items: Vec<Stop<M>>,
+    /// The headings between the items, each with the position of the item under it.
+    #[prop_or_default]
+    pub topics: Vec<(usize, String)>,
     /// The way back in a word or two.
     pub destination: &'static str,
     /// What is shown instead of the stop's number, such as `what if`.
@@ -33,7 +36,7 @@ pub(crate) struct Props<M: PartialEq> {
 
 #[component]
 pub(crate) fn Place<M: Clone + PartialEq + 'static>(props: &Props<M>) -> Html {
-    let Props { stops, items, destination, detour, own_list, opening, send } = props;
+    let Props { stops, items, topics, destination, detour, own_list, opening, send } = props;
     let is_open = use_popover(".place");
     use_effect_with(*is_open, |is_open| {
         if *is_open {
@@ -72,7 +75,7 @@ pub(crate) fn Place<M: Clone + PartialEq + 'static>(props: &Props<M>) -> Html {
                     <div class="stop-list" role="group" aria-label={stops.title.clone()}>
                         <p><b>{ &stops.title }</b>{ " " }{ &stops.summary }</p>
                         if let Some(own_list) = own_list { { own_list.emit(close) } } else {
-                            { draw_list(items, &stops.list, &choose) }
+                            { draw_list(items, topics, &stops.list, &choose) }
                         }
                         <div class="row">{ for stops.extras.iter().chain([&stops.leave]).map(|extra| draw_control("btn", extra, &choose)) }</div>
                     </div>
@@ -96,13 +99,24 @@ pub(super) fn way_back<M: Clone + 'static>(
     }
 }
 
-fn draw_list<M: Clone + 'static>(items: &[Stop<M>], stops: &[Stop<M>], send: &Callback<M>) -> Html {
+fn draw_list<M: Clone + 'static>(
+    items: &[Stop<M>],
+    topics: &[(usize, String)],
+    stops: &[Stop<M>],
+    send: &Callback<M>,
+) -> Html {
     let inner = html! { <ol>{ for stops.iter().map(|stop| draw_stop(stop, None, send)) }</ol> };
     if items.is_empty() {
         return inner;
     }
     let unfold = |item: &Stop<M>| (item.is_current && !stops.is_empty()).then(|| inner.clone());
-    html! { <ol>{ for items.iter().map(|item| draw_stop(item, unfold(item), send)) }</ol> }
+    let mut rows = Vec::new();
+    for (position, item) in items.iter().enumerate() {
+        let above = topics.iter().filter(|(below, _)| *below == position);
+        rows.extend(above.map(|(_, topic)| html! { <li class="topic">{ topic }</li> }));
+        rows.push(draw_stop(item, unfold(item), send));
+    }
+    html! { <ol>{ for rows }</ol> }
 }
 
 /// Draws a stop, or an item with the list of its own stops.

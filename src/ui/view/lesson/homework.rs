@@ -10,6 +10,7 @@ use crate::ui::state::model::lesson::link::print_homework;
 use crate::ui::state::run::assignment::append_locks;
 use crate::ui::state::tools::sharing::describe_copy;
 use crate::words::language::{phrase, translate};
+use crate::words::with_gap;
 
 /// The locks that leave every challenge solvable. A challenge itself forbids the settings that it doesn't need.
 const LOCKS: [Lock; 2] = [Lock::Hints, Lock::Solutions];
@@ -36,6 +37,10 @@ pub(super) fn HomeworkForm(FormProps { challenges, is_open }: &FormProps) -> Htm
         <details class="homework-form" open={*is_open}>
             <summary class="btn">{ phrase!("homework.set").text() }</summary>
             <p>{ phrase!("homework.choose").text() }</p>
+            <p>
+                { with_gap(phrase!("homework.public").text()) }
+                <a href="lessons/teaching.html#challenges-of-your-own" target="_blank" rel="noopener">{ phrase!("homework.own").text() }</a>
+            </p>
             <ol>{ for challenges.iter().map(|listed| challenge_box(listed, &chosen)) }</ol>
             <p class="row">{ for lock_boxes }</p>
             if !chosen.is_empty() {

@@ -126,14 +126,15 @@ fn unmet_goals(task: &Task, at: &StepState) -> Html {
     }
 }
 
-/// Describes a challenge's limits and the actions used so far.
+/// Describes a challenge's limits and the actions used so far. Par waits until the goal is reached, because the
+/// number of actions can be the answer.
 fn describe_limits(challenge: &Challenge, actions: usize) -> String {
     let max = challenge.most.map(|max| phrase!("task.limit", n = max).to_string()).unwrap_or_default();
     let within = challenge
         .within
         .map(|span| phrase!("task.within", time = print_span(span)).to_string())
         .unwrap_or_default();
-    phrase!("task.actions", n = actions, par = challenge.par, limit = max, within = within).to_string()
+    phrase!("task.actions.so_far", n = actions, limit = max, within = within).to_string()
 }
 
 /// Draws the hint and solution buttons. Unavailable ones stay in place and keep the focus.

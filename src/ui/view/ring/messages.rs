@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 pub use crate::ui::view::ring::losses::{Losses, LossesProps};
 
-use crate::raft::{Micros, Time};
+use crate::raft::{Micros, ServerId, Time};
 use crate::sim::packet::MessageId;
 use crate::sim::statement::Party;
 use crate::store::Bytes;
@@ -18,7 +18,9 @@ use crate::ui::draw::geometry::flight::{Flight, sidestep};
 use crate::ui::draw::geometry::rect::Rect;
 use crate::ui::draw::geometry::resting::{MAX_RESTING, Room, Traveller};
 use crate::ui::draw::geometry::{Lane, MIN_TOUCH_SIZE, Plan, Point, Size, TIMER_RADIUS};
-use crate::ui::draw::glyph::message::{EntryLabel, Form, Shape, duplicate_outline, held_badge, hue_of};
+use crate::ui::draw::glyph::message::{
+    EntryLabel, Form, Shape, duplicate_outline, held_badge, hue_of, sent_before_crash, size_with_crash_note,
+};
 use crate::ui::draw::glyph::{css_translate, px, svg_translate_and_scale};
 use crate::ui::draw::motion::{AnimatedStyles, Animation, DisplayTime, children, use_motion};
 use crate::ui::state::model::time::lost::{self, MAX_DETAILED_MESSAGES};
@@ -36,6 +38,8 @@ const TAIL_LENGTH: f64 = 100.0;
 const CURVE_SEGMENTS: u32 = 16;
 /// With more messages in flight than this, refused votes are drawn faintly, so that the granted ones stand out.
 const MAX_BOLD_REFUSALS: usize = 20;
+/// In a picture that stands still, a message of a crashed server is drawn at least this far along its path.
+const MIN_ORPHAN_PROGRESS: f64 = 0.5;
 
 #[derive(Properties, PartialEq)]
 pub struct FlightsProps {
@@ -67,6 +71,9 @@ pub struct FlightsProps {
     /// The box of each message that is drawn in full, while the picture stands still; empty while it moves.
     #[prop_or_default]
     pub resting_places: Vec<Rect>,
+    /// The servers that are down. Nothing joins them to the messages that they sent before.
+    #[prop_or_default]
+    pub crashed: Vec<ServerId>,
 }
 
 impl FlightsProps {
@@ -81,9 +88,16 @@ impl FlightsProps {
         // The newest message is seated first, so that older messages on its link are ahead of it.
         let mut travellers = Vec::new();
         for (nth, (route, flight)) in traffic.routes.iter().zip(&traffic.flights).enumerate().rev() {
-            let center =
-                moved(route.lane.at(flight.progress(self.now)), sidestep(&traffic.flights, nth, self.now));
-            travellers.push(Traveller { lane: route.lane, rect: Rect { center, size: route.size } });
+            let min = if route.is_orphan { MIN_ORPHAN_PROGRESS } else { 0.0 };
+            let center = moved(
+                route.lane.at(flight.progress(self.now).max(min)),
+                sidestep(&traffic.flights, nth, self.now),
+            );
+            let size = match traffic.has_crash_note(nth) {
+                true => size_with_crash_note(route.size, self.plan.message_scale()),
+                false => route.size,
+            };
+            travellers.push(Traveller { lane: route.lane, rect: Rect { center, size } });
         }
         let mut places = room.seat(&travellers);
         places.reverse();
@@ -101,10 +115,18 @@ pub fn Flights(props: &FlightsProps) -> Html {
         true => Traffic::default(),
         false => Traffic::of(props, room.get_or_init(|| WordRoom::of(&props.plan))),
     };
-    let drawn: Html = traffic.routes.iter().map(|route| message_box(props, route)).collect();
+    let drawn: Html = traffic
+        .routes
+        .iter()
+        .enumerate()
+        .map(|(nth, route)| message_box(props, route, traffic.has_crash_note(nth)))
+        .collect();
     let lines: Html =
         traffic.routes.iter().filter(|route| route.has_tail).map(|route| tail(route, &props.plan)).collect();
-    let arrows = traffic.routes.iter().filter(|route| props.still && route.drag_position.is_none());
+    let arrows = traffic
+        .routes
+        .iter()
+        .filter(|route| props.still && route.drag_position.is_none() && !route.is_orphan);
     let arrows: Html = arrows.map(|route| arrow(route, &props.plan)).collect();
     let nodes = (bodies.clone(), tails.clone());
     use_motion(DisplayTime { now: props.now, ..DisplayTime::default() }, move || {
@@ -174,6 +196,8 @@ struct Route {
     /// Its position while it is dragged.
     drag_position: Option<Point>,
     has_tail: bool,
+    /// Whether its sender has crashed since.
+    is_orphan: bool,
     /// The point at the sender where a request's tail stays attached during the whole flight. `None` if the message
     /// only has a short tail that moves with it.
     root: Option<Point>,
@@ -204,7 +228,8 @@ impl Traffic {
                 is_held: mark.held,
                 size: (!form.is_quiet() && drag_position.is_none()).then_some(size),
             };
-            let has_tail = drag_position.is_none() && !props.still && !has_line;
+            let is_orphan = props.crashed.iter().any(|id| packet.from == (*id).into());
+            let has_tail = drag_position.is_none() && !props.still && !has_line && !is_orphan;
             Some((
                 Route {
                     mark: mark.clone(),
@@ -213,6 +238,7 @@ impl Traffic {
                     lane,
                     drag_position,
                     has_tail,
+                    is_orphan,
                     root: is_joined.then_some(root),
                 },
                 flight,
@@ -221,6 +247,11 @@ impl Traffic {
         let (routes, flights) =
             props.flights.iter().filter(|mark| !is_dot(props, mark)).filter_map(one).unzip();
         Traffic { routes, flights, resting_places: props.resting_places.clone(), rests_at: props.now }
+    }
+
+    /// Returns whether a message says that it was sent before a crash. One such note explains all these messages.
+    fn has_crash_note(&self, nth: usize) -> bool {
+        self.routes[nth].is_orphan && !self.routes[..nth].iter().any(|route| route.is_orphan)
     }
 
     /// Returns how far a message is from the point at `share` of its lane. A message that has rested beside that point
@@ -321,7 +352,11 @@ impl Route {
 
 /// Draws a message in its own movable box.
 #[inline(never)] // Keeps it out of the code that a first visit loads first.
-fn message_box(props: &FlightsProps, Route { mark, form, drag_position, .. }: &Route) -> Html {
+fn message_box(
+    props: &FlightsProps,
+    Route { mark, form, drag_position, .. }: &Route,
+    has_crash_note: bool,
+) -> Html {
     let packet = &mark.packet;
     let name = AttrValue::from(words::message_label(packet));
     // Voice control finds a button by the words that it shows.
@@ -348,6 +383,7 @@ fn message_box(props: &FlightsProps, Route { mark, form, drag_position, .. }: &R
                     <g class="form">{ form.draw() }</g>
                     { if packet.copy_of.is_some() { duplicate_outline() } else { Html::default() } }
                     { if mark.held { held_badge() } else { Html::default() } }
+                    { if has_crash_note { sent_before_crash() } else { Html::default() } }
                 </g>
             </svg>
         </div>
@@ -386,11 +422,10 @@ fn arrow(Route { mark, lane, .. }: &Route, plan: &Plan) -> Html {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::raft::ServerId;
     use crate::ui::state::tools::picture::cells::tests::cluster;
     use crate::ui::view::ring::scene::Scene;
 
-    fn forms(lines: &str, size: Size) -> Vec<Form> {
+    fn traffic(lines: &str, size: Size) -> Traffic {
         let scene = Scene::of(
             &cluster(&format!("set timers=off fsync=0ms\ntimeout S1\nsettle\n{lines}")),
             &Scene::default(),
@@ -402,6 +437,7 @@ mod tests {
             &[],
         ));
         let props = yew::props!(FlightsProps {
+            crashed: scene.crashed_ids(),
             flights: scene.flights,
             plan: plan.clone(),
             now: Time(0),
@@ -410,7 +446,21 @@ mod tests {
             selected: None::<MessageId>,
             carried: None::<DraggedMessage>,
         });
-        Traffic::of(&props, &WordRoom::of(&plan)).routes.into_iter().map(|route| route.form).collect()
+        Traffic::of(&props, &WordRoom::of(&plan))
+    }
+
+    fn forms(lines: &str, size: Size) -> Vec<Form> {
+        traffic(lines, size).routes.into_iter().map(|route| route.form).collect()
+    }
+
+    #[test]
+    fn messages_of_a_crashed_server_have_no_tail_and_the_first_says_why() {
+        let marks = |lines: &str| {
+            let traffic = traffic(lines, Size { width: 851.0, height: 385.0 });
+            [0, 1].map(|nth| (traffic.routes[nth].has_tail, traffic.has_crash_note(nth)))
+        };
+        assert_eq!(marks("beat S1\nkill S1"), [(false, true), (false, false)]);
+        assert_eq!(marks("beat S1\nkill S2"), [(true, false); 2]);
     }
 
     #[test]

@@ -185,6 +185,7 @@ fn arrange_messages(props: &Props) -> (FlightsProps, Option<Vec<Rect>>) {
         labels: props.labels.clone(),
         keys: Vec::new(),
         resting_places: Vec::new(),
+        crashed: scene.crashed_ids(),
     };
     // While the clock is off, a script plays without time passing, so its messages wait at their senders.
     let are_waiting = scene.timers.is_empty() && scene.flights.iter().all(|mark| mark.packet.sent_at == *now);

@@ -126,6 +126,11 @@ impl Scene {
         self.servers.iter().map(|mark| mark.id).collect()
     }
 
+    /// Returns the ids of the servers that are down.
+    pub(crate) fn crashed_ids(&self) -> Vec<ServerId> {
+        self.servers.iter().filter(|mark| mark.state == StateMark::Crashed).map(|mark| mark.id).collect()
+    }
+
     /// Returns the state of a message's receiver, or `None` if that is a client.
     pub fn receiver(&self, message: MessageId) -> Option<StateMark> {
         let flight = self.flights.iter().find(|flight| flight.packet.id == message)?;
@@ -257,8 +262,10 @@ fn client(cluster: &Cluster, client: &Client, wording: Wording) -> Option<Client
         s = client.believes
     )
     .to_string();
-    // In plain wording, the second line includes the command.
-    let (wants, told) = match wording.plain {
+    // In plain wording, one line tells it all, but it may leave the command out, as in "got 1". Beside an open question,
+    // that line would seem to be the answer.
+    let may_mislead = wording.quiz && call.end.is_some();
+    let (wants, told) = match wording.plain && !may_mislead {
         true => (String::new(), fit_words(&describe_call(call), MAX_MARK_LETTERS)),
         false => (fit_words(&shown::command(&call.operation.command), MAX_MARK_LETTERS), told),
     };
@@ -369,6 +376,16 @@ mod tests {
             Scene::of(&cluster, &Scene::default()).clients[0].told.clone()
         };
         assert_eq!([told("GET x @S2 local"), told("GET x")], ["S2 says nil", "nil"]);
+    }
+
+    #[test]
+    fn beside_an_open_question_an_earlier_answer_names_its_command() {
+        let lines = "set timers=off fsync=0ms\ntimeout S1\nsettle\nINCR n\nsettle";
+        let cluster = crate::ui::state::tools::picture::cells::tests::cluster(lines);
+        for plain in [false, true] {
+            let mark = &clients(&cluster, Wording { plain, quiz: true })[0];
+            assert_eq!([&mark.wants, &mark.told], ["INCR n", "1"]);
+        }
     }
 
     #[test]

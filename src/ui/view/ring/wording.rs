@@ -92,12 +92,14 @@ pub(crate) fn describe_call(call: &Call) -> String {
 }
 
 /// Returns a client's latest answer in at most three characters: `…` while it waits, `?` if it never learnt the outcome,
-/// `×` for a refusal, and `"…"` for a longer answer. Empty before its first request.
+/// `×` for a refusal, and `"…"` for a longer answer. Empty before its first request. While a lesson's question is open, an
+/// earlier answer is left out, because it would seem to answer the question.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn abbreviate_answer(cluster: &Cluster, id: ClientId) -> String {
+pub(super) fn abbreviate_answer(cluster: &Cluster, id: ClientId, wording: Wording) -> String {
     match cluster.clients.get(&id).and_then(|client| client.latest()).map(Reply::of) {
         None => String::new(),
         Some(Reply::Awaited) => "…".into(),
+        Some(_) if wording.quiz => String::new(),
         Some(Reply::Answered(response, _)) => Some(shown::response(response))
             .filter(|it| it.chars().count() <= 3)
             .unwrap_or_else(|| "\"…\"".into()),
@@ -130,10 +132,18 @@ mod tests {
         let split = "set timers=off fsync=0ms\ntimeout S1\nsettle\npartition S1 | S2 S3\ntimeout S2\nsettle";
         let answers = |lines: &str| {
             let cluster = cluster(&format!("{split}\nc1: SET x 1 @S1\nc2: SET x 2 @S2\nsettle\n{lines}"));
-            [1, 2, 3].map(|id| abbreviate_answer(&cluster, ClientId(id)))
+            [1, 2, 3].map(|id| abbreviate_answer(&cluster, ClientId(id), Wording::default()))
         };
         assert_eq!(answers(""), ["…", "OK", ""]);
         assert_eq!(answers("timeout c1"), ["?", "OK", ""]);
+    }
+
+    #[test]
+    fn an_open_question_hides_an_earlier_answer_but_not_the_wait() {
+        let cluster = cluster("set timers=off fsync=0ms\ntimeout S1\nsettle\nSET x 1\nsettle\nc2: SET x 2");
+        let answers =
+            |quiz| [1, 2].map(|id| abbreviate_answer(&cluster, ClientId(id), Wording { plain: true, quiz }));
+        assert_eq!([answers(false), answers(true)], [["OK", "…"], ["", "…"]]);
     }
 
     #[test]

@@ -54,9 +54,11 @@ fn hints_and_feedback_are_announced_in_order() {
         page.click_button("Skip this step").await;
         wait_for_announcement(&page, "What does it hear").await;
         page.click_button("Only silence").await;
-        let all =
-            wait_for_announcement(&page, "Yes! That's what happened. The answer: Only silence. The client")
-                .await;
+        let all = wait_for_announcement(
+            &page,
+            "Correct! That's what happened. The answer: Only silence. The client",
+        )
+        .await;
         assert!(!all.contains("Skip to the end") && !all.contains("Try it again"), "{all}");
     });
 }

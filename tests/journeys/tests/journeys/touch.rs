@@ -213,7 +213,7 @@ fn servers_are_picked_by_dragging_across_them() {
         })
         .await;
         page.click_button("Answer").await;
-        page.wait_for_text("Yes! That's what happened.").await;
+        page.wait_for_text("Correct! That's what happened.").await;
     });
 }
 

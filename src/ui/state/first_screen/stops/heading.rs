@@ -22,6 +22,8 @@ pub(crate) struct Heading {
     pub is_what_if: bool,
     /// The lecture's items; empty outside a lecture. `stops` then belongs to the current item.
     pub items: Vec<Stop<Msg>>,
+    /// The headings between the items, each with the position of the item under it.
+    pub topics: Vec<(usize, String)>,
 }
 
 /// Returns the heading; `None` in free play, where the top bar has the page's name.
@@ -68,7 +70,13 @@ fn describe(model: &Model, stops: Option<Stops<Msg>>, is_what_if: bool) -> Headi
         // A narrow bar has no room for this button.
         None => stops.extras.extend(lecture::offer_to_add(model)),
     }
-    Heading { stops, destination, is_what_if, items: lecture::list_items(model) }
+    Heading {
+        stops,
+        destination,
+        is_what_if,
+        items: lecture::list_items(model),
+        topics: lecture::list_topics(model),
+    }
 }
 
 fn name_story(model: &Model) -> String {

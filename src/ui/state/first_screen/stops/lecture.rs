@@ -1,15 +1,16 @@
 //! Puts the open activity's stops into the list of a lecture's items.
 
 use crate::ui::base::direction::Direction;
-use crate::ui::state::model::Model;
 use crate::ui::state::model::layout::Shelf;
 use crate::ui::state::model::lecture::LectureMsg;
+use crate::ui::state::model::lesson::LoadState;
 use crate::ui::state::model::lesson::data::Part;
 use crate::ui::state::model::lesson::place::AnswerState;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::puzzles::Disclosure;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::stops::{Control, Stop, Stops};
+use crate::ui::state::model::{Model, plan};
 use crate::ui::state::time::notes;
 use crate::ui::state::tools::lecture::items;
 use crate::words::language::{phrase, scenario_text};
@@ -32,9 +33,19 @@ pub(super) fn list_items(model: &Model) -> Vec<Stop<Msg>> {
     let mut list = Vec::new();
     for (position, item) in model.lecture.list().iter().enumerate() {
         let jump = LectureMsg::Jump(position, Direction::Onward);
-        list.push(stop(&items::describe(model, item), position == current, jump));
+        let time = if model.lecture.plan().is_some() { plan::start_time(position) } else { "" };
+        list.push(Stop {
+            result: (time, time),
+            ..stop(&items::describe(model, item), position == current, jump)
+        });
     }
     list
+}
+
+/// Lists the headings between the items of a plan; empty outside a plan.
+pub(super) fn list_topics(model: &Model) -> Vec<(usize, String)> {
+    let lessons = if let LoadState::Here(index) = &model.learning.index { &index.lessons[..] } else { &[] };
+    model.lecture.plan().map(|minutes| plan::list_topics(minutes, lessons)).unwrap_or_default()
 }
 
 /// Turns an activity's stops into those of the lecture's item at this position.

@@ -5,7 +5,9 @@ use crate::lesson::parcel;
 use crate::recording::link::Link as RunLink;
 use crate::ui::state::activities::lesson::preview::PreviewMsg;
 use crate::ui::state::first_screen::stage::way_on;
+use crate::ui::state::first_screen::stops::heading::{self, Heading};
 use crate::ui::state::model::keys::{Focus, KeyPress, message_for};
+use crate::ui::state::model::lecture::LectureMsg;
 use crate::ui::state::model::lecture::item::{Item, Subject};
 use crate::ui::state::model::plan;
 use crate::ui::state::shell::visit::address;
@@ -59,6 +61,16 @@ fn the_plans_are_those_of_the_manual() {
     };
     assert_eq!(stops(45), linked(manual.split("## 90 minutes").next().unwrap()));
     assert_eq!(stops(90), linked(manual));
+
+    let mut model = new_model();
+    send(&mut model, LectureMsg::CopyPlan(90).wrap());
+    let rows = manual.lines().filter(|line| line.contains("(../lessons/") && line.starts_with('|'));
+    let rows: Vec<&str> = rows.collect();
+    assert_eq!(model.lecture.items.len(), rows.len());
+    for (position, row) in rows.iter().enumerate() {
+        assert!(row.starts_with(&format!("| {} |", plan::start_time(position))), "{row}");
+        assert!(row.ends_with(&format!("| {} |", model.lecture.items[position].note)), "{row}");
+    }
 }
 
 #[test]
@@ -101,6 +113,48 @@ fn a_presenter_who_improvises_gets_the_field_and_the_timers() {
     assert_eq!(offered(&model), (false, None));
     enter_line(&mut model, "kill S1");
     assert_eq!(offered(&model), (true, Some("Start the timers")));
+}
+
+#[test]
+fn the_clicker_starts_the_timers_when_a_what_if_leaves_no_leader() {
+    let crash_and_press = |server: &str| {
+        let mut model = new_model();
+        model.playback.still = true;
+        send(&mut model, Msg::Linked(stops(45)[11].append_to("#plan=45")));
+        learn(&mut model, LessonMsg::Skip);
+        enter_line(&mut model, &format!("kill {server}"));
+        press_in_field(&mut model, "PageDown");
+        model
+    };
+    assert!(!crash_and_press("S5").frame.cluster.settings.timers);
+
+    let mut model = crash_and_press("S1");
+    assert!(model.frame.cluster.settings.timers && !model.playback.playing);
+    assert_eq!(
+        model.telling.told.text,
+        "The timers were off, so nobody could take over. They are running now."
+    );
+    let mut has_elected = false;
+    for _ in 0..60 {
+        if model.learning.at.away {
+            has_elected |= model.frame.cluster.leader().is_some();
+            press_in_field(&mut model, "PageDown");
+        }
+    }
+    assert!(has_elected && !model.learning.at.away);
+}
+
+#[test]
+fn a_plan_lists_its_topics_and_times() {
+    let mut model = new_model();
+    send(&mut model, Msg::Linked("#plan=90".into()));
+    let Heading { items, topics, .. } = heading::of(&model).unwrap();
+    let above =
+        |position| Vec::from_iter(topics.iter().filter(|it| it.0 == position).map(|it| it.1.as_str()));
+    assert_eq!((above(5), items[5].result.0), (vec!["Leader election"], "7:15"));
+    assert!(above(6).is_empty());
+    assert_eq!(above(21), ["In pairs"]);
+    assert_eq!(above(23)[0], "Questions, then a five-minute break");
 }
 
 #[test]

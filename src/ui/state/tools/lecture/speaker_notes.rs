@@ -2,7 +2,7 @@
 
 use super::items;
 use crate::ui::state::activities::lesson::presenter::SpeakerNotes;
-use crate::ui::state::model::Model;
+use crate::ui::state::model::{Model, plan};
 use crate::ui::state::time::notes;
 use crate::ui::state::tools::picture::escape_xml;
 use crate::words::language::phrase;
@@ -24,11 +24,9 @@ impl SpeakerNotes {
             None if notes::are_told(model) => notes::slide(model).text.unwrap_or_default(),
             None => of_step.cue,
         };
-        let paragraphs: Vec<_> = item
-            .note
-            .lines()
-            .map(|line| format!("<p>{}</p>", escape_xml(&line.replace('\t', " "))))
-            .collect();
+        let note = if model.lecture.plan().is_some() { plan::cue(position) } else { &item.note };
+        let paragraphs: Vec<_> =
+            note.lines().map(|line| format!("<p>{}</p>", escape_xml(&line.replace('\t', " ")))).collect();
         SpeakerNotes {
             lesson: name.to_string(),
             step: position as u64 + 1,

@@ -1,10 +1,11 @@
 //! Palette items that open something: scenarios, lessons, new clusters, presets and branches.
 
 use crate::examples::EXAMPLES;
-use crate::examples::scenarios::{FIGURE_8_ENDINGS, SCENARIOS};
+use crate::examples::scenarios::SCENARIOS;
 use crate::sim::statement::Statement;
 use crate::ui::state::activities::lesson::loading::LoadState;
 use crate::ui::state::activities::lesson::update::LessonMsg;
+use crate::ui::state::first_screen::stops::is_figure_8;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::decide::PracticeMsg;
 use crate::ui::state::model::layout::Shelf;
@@ -105,7 +106,7 @@ fn start_run_message(name: Option<&str>, script: String, play: bool) -> Msg {
 }
 
 fn scenarios() -> impl Iterator<Item = Item> {
-    SCENARIOS.iter().chain(&FIGURE_8_ENDINGS[1..]).map(|scenario| {
+    SCENARIOS.iter().map(|scenario| {
         let msg = Msg::Runs(RunsMsg::Scenario(scenario.id));
         let name = phrase!("palette.scenario", title = scenario_text(scenario.title).to_string());
         Item::new(
@@ -118,7 +119,7 @@ fn scenarios() -> impl Iterator<Item = Item> {
 }
 
 fn situations() -> impl Iterator<Item = Item> {
-    EXAMPLES.iter().map(|example| {
+    EXAMPLES.iter().filter(|example| !is_figure_8(example)).map(|example| {
         let msg = start_run_message(Some(example.title), example.script.into(), false);
         let name = phrase!("palette.situation", title = translate(example.title));
         Item::new("Runs", name.to_string(), translate(example.text), msg)

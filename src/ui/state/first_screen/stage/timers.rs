@@ -1,0 +1,45 @@
+//! Starts the timers in a presented "what if" that has no working leader. Without them, nobody would ever be elected.
+
+use super::comparison;
+use crate::recording::Player;
+use crate::sim::settings::Setting;
+use crate::sim::statement::Statement;
+use crate::story::Scene;
+use crate::ui::state::activities::story::find_way_back;
+use crate::ui::state::commands::statements::apply_from_ui;
+use crate::ui::state::model::Model;
+use crate::ui::state::model::compare_runs::WhatIfMsg;
+use crate::ui::state::model::time::playback::Pause;
+use crate::words::language::phrase;
+
+/// Starts the timers if the open "what if" needs them, says so, and waits for the next press. Returns whether it did.
+pub(crate) fn start_if_needed(model: &mut Model) -> bool {
+    let start = Statement::Set(vec![Setting::Timers(true)]);
+    if let Some(both) = model.comparison_shown() {
+        if both.what_if.is_none() || !both.players.iter().any(is_stuck) {
+            return false;
+        }
+        // The line about the "what if" names this statement.
+        comparison::update(model, WhatIfMsg::Submit(start.to_string()));
+        return model.comparison_shown().is_some_and(|both| both.refusal.is_empty());
+    }
+    if find_way_back(model).is_none() || !is_stuck(&model.player) {
+        return false;
+    }
+    apply_from_ui(model, start);
+    // A lock may have refused the statement, and must not trap the clicker.
+    let has_started = model.player.checked().cluster.settings.timers;
+    if has_started {
+        model.stretch = None;
+        model.playback.pause(Pause::Waiting);
+        model.telling.remark(model.now, phrase!("stops.timers_started").to_string());
+    }
+    has_started
+}
+
+/// Returns whether the timers are off, no leader works, and the run has no later action that might change that.
+fn is_stuck(player: &Player) -> bool {
+    let cluster = &player.checked().cluster;
+    let is_at_end = player.executed_statement_count() == player.recording().acts.len();
+    is_at_end && !cluster.settings.timers && Scene::of(cluster).working_leader().is_none()
+}
