@@ -20,8 +20,10 @@ fn every_scenario_opens_from_its_link_and_waits_at_each_caption() {
     for scenario in SCENARIOS {
         let mut model = open_fragment(&scenario.fragment());
         assert!(of_notes(&model).1.starts_with("Coming up: "), "{}", scenario.id);
-        for number in 0..=slide(&model).count {
-            if number > 0 {
+        watch(&mut model, 3);
+        assert_eq!(model.now, Time(0), "{}: its summary is being read", scenario.id);
+        for number in 1..=slide(&model).count {
+            if number > 1 {
                 update(&mut model, Msg::PlayOrPause);
             }
             watch(&mut model, MAX_STEP_SECONDS);

@@ -21,7 +21,7 @@ const SHARED_FIGURE_8_NOTES: usize = 5;
 /// A longer unknown id is shortened in the notice.
 const MAX_SHOWN_ID_LENGTH: usize = 32;
 
-/// Opens a scenario at its beginning, where it waits unless it is embedded. Returns `false`, with a notice, if it can't be opened.
+/// Opens a scenario at its beginning, playing once there has been time to read its summary. Returns `false`, with a notice, if it can't be opened.
 pub(crate) fn open(model: &mut Model, id: &str) -> bool {
     let Some(scenario) = Scenario::find_by_id(id) else {
         let text = match id {
@@ -36,7 +36,7 @@ pub(crate) fn open(model: &mut Model, id: &str) -> bool {
     if has_opened {
         model.playback.choose_slowdown(scenario.slowdown);
         if !model.screen.embedded {
-            model.playback.pause(Pause::Waiting);
+            model.playback.leave_time_to_read(scenario.text.len() + scenario.what_to_watch.len());
         }
         model.guide.tried.scenarios.insert(id.into());
         sync_with_player(model);

@@ -277,9 +277,15 @@ impl Playback {
             && let Some(Trigger::Act(statement)) = player.events().last().map(|event| &event.trigger)
             && let Statement::Note(text) = &**statement
         {
-            self.reading_time_left = READING_TIME * text.len().max(1) as f64;
+            self.leave_time_to_read(text.len());
             self.has_reached_note = true;
         }
+    }
+
+    /// Makes a story wait until a text of this length has been read.
+    pub(crate) fn leave_time_to_read(&mut self, length: usize) {
+        self.is_scenario = true;
+        self.reading_time_left = READING_TIME * length.max(1) as f64;
     }
 
     fn advance_stepwise(&mut self, player: &mut Player, wall: f64) {
