@@ -28,6 +28,7 @@ use crate::ui::state::model::stops::{Control, Stop, Stops};
 use crate::ui::state::model::stretch::is_note;
 use crate::ui::state::run::demo;
 use crate::ui::state::time::notes;
+use crate::ui::state::tools::scenario::is_figure_8;
 use crate::words::language::{phrase, scenario_text, translate};
 use crate::words::with_gap;
 
@@ -194,11 +195,6 @@ fn add_situation(stops: &mut Stops<Msg>, example: &Example) {
     if is_figure_8(example) {
         stops.extras.extend(figure_8_endings());
     }
-}
-
-/// Returns whether a situation is a moment of the scenario of Figure 8. Only links and lectures lead to that situation.
-pub(crate) fn is_figure_8(example: &Example) -> bool {
-    example.title.ends_with(" 8")
 }
 
 /// Returns the message that opens a situation at its beginning.

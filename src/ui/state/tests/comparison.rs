@@ -229,6 +229,20 @@ fn play_what_if(model: &mut Model) -> Model {
 }
 
 #[test]
+fn a_presented_what_if_without_a_leader_starts_the_timers_of_both_runs() {
+    let mut model = open_script("cluster 3\nset timers=off\ntimeout S1\nrun 100ms\nnote \"a\"");
+    model.screen.present = true;
+    compare(&mut model, "prevote=on");
+    update(&mut model, Msg::Still(true));
+    update(&mut model, NEXT);
+    assert_eq!(list_leaders(&model), [Some(ServerId(1)); 2]);
+    submit(&mut model, "kill S1");
+    update(&mut model, NEXT);
+    assert!(shown(&model).describe_what_if().unwrap().contains("`set timers=on`"));
+    assert!(list_leaders(&play_what_if(&mut model)).iter().all(Option::is_some));
+}
+
+#[test]
 fn a_what_if_plays_in_both_runs_and_returns_to_its_stop() {
     let mut model = compare_different_leaders();
     let recording = model.player.recording().clone();

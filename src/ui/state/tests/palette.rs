@@ -165,6 +165,12 @@ fn lessons_situations_sizes_presets_and_branches_are_found() {
     update(&mut model, Msg::Seek(end));
     command::run_command_line(&mut model, &format!("kill {leader}"));
     assert_eq!(open(&mut model, "compare with the branch").len(), 1);
+    let figure_8 = open(&mut model, "figure 8");
+    assert_eq!(
+        figure_8.iter().filter(|name| name.ends_with("Figure 8)") || *name == "Situation: Figure 8").count(),
+        1,
+        "{figure_8:?}"
+    );
     run_first_match(&mut model, "situation figure 7");
     assert_eq!(model.runs.name, "Figure 7");
     run_first_match(&mut model, "new run with 25 servers");

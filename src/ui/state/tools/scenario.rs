@@ -61,6 +61,11 @@ pub(crate) fn situation_id(example: &Example) -> String {
     words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join("-").to_ascii_lowercase()
 }
 
+/// Returns whether a situation is a moment of the scenario of Figure 8. Only links and lectures lead to that situation.
+pub(crate) fn is_figure_8(example: &Example) -> bool {
+    example.title.ends_with(" 8")
+}
+
 fn open_story(model: &mut Model, story: Story, script: &str, name: &str) -> bool {
     if !model.go(Move::Open(Activity::Story(story))) {
         return false;

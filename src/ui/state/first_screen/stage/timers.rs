@@ -31,6 +31,8 @@ pub(crate) fn start_if_needed(model: &mut Model) -> bool {
     let has_started = model.player.checked().cluster.settings.timers;
     if has_started {
         model.stretch = None;
+        // A pause that counts as chosen would show its own hint in place of the remark.
+        model.playback.forget_choice();
         model.playback.pause(Pause::Waiting);
         model.telling.remark(model.now, phrase!("stops.timers_started").to_string());
     }

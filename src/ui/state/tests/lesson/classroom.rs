@@ -4,6 +4,7 @@ use super::*;
 use crate::lesson::parcel;
 use crate::recording::link::Link as RunLink;
 use crate::ui::state::activities::lesson::preview::PreviewMsg;
+use crate::ui::state::first_screen::guide::awaits_play;
 use crate::ui::state::first_screen::stage::way_on;
 use crate::ui::state::first_screen::stops::heading::{self, Heading};
 use crate::ui::state::model::keys::{Focus, KeyPress, message_for};
@@ -129,7 +130,7 @@ fn the_clicker_starts_the_timers_when_a_what_if_leaves_no_leader() {
     assert!(!crash_and_press("S5").frame.cluster.settings.timers);
 
     let mut model = crash_and_press("S1");
-    assert!(model.frame.cluster.settings.timers && !model.playback.playing);
+    assert!(model.frame.cluster.settings.timers && !model.playback.playing && !awaits_play(&model));
     assert_eq!(
         model.telling.told.text,
         "The timers were off, so nobody could take over. They are running now."

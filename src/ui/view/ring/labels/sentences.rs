@@ -11,7 +11,7 @@ use crate::story::tallies::{Ballot, Count, Delivery, Outlook, Subject};
 use crate::ui::draw::geometry::text::break_in_two;
 use crate::ui::draw::glyph::label::Line;
 use crate::ui::draw::glyph::link::LinkMark;
-use crate::ui::draw::glyph::server::{RoleMark, ServerMark};
+use crate::ui::draw::glyph::server::{RoleMark, ServerMark, StateMark};
 use crate::words::language::{Phrase, phrase};
 
 /// The maximum number of refused votes that a server's label explains. Further refusals are only drawn on their links.
@@ -190,7 +190,10 @@ fn name_entry(count: &Count, is_plain: bool) -> Option<String> {
 /// beside the sender because the paper's names are too long to fit on a flying message. In a small ring, the everyday
 /// words are too long as well.
 pub(super) fn sending(facts: &Facts, mark: &ServerMark) -> Vec<Vec<Line>> {
-    let packets = facts.scene.flights.iter().filter(|_| !facts.is_real_time).map(|flight| &flight.packet);
+    if facts.is_real_time || mark.state == StateMark::Crashed {
+        return Vec::new();
+    }
+    let packets = facts.scene.flights.iter().map(|flight| &flight.packet);
     let describe = |body: &Body| {
         let Body::Server(message) = body else { return None };
         let (rank, everyday) = match message {

@@ -310,3 +310,19 @@ fn every_sent_answer_in_a_current_election_has_a_ballot() {
     });
     assert!(refusals > 0);
 }
+
+#[test]
+fn a_crashed_server_is_not_said_to_send() {
+    let says_sends = |ending: &str| {
+        let script = format!("cluster 3\nset timers=off fsync=0ms\ntimeout S1\n{ending}");
+        let (recording, end) = crate::recording::Recording::of_text(&script).unwrap();
+        let mut player = Player::open(recording).unwrap();
+        player.run_to(end);
+        let labels = lay_out(&player, STAGES[0], false).1;
+        labels
+            .iter()
+            .flat_map(|label| &label.lines)
+            .any(|line| matches!(line, Line::Faint(words) if words.contains("RequestVote")))
+    };
+    assert_eq!([says_sends(""), says_sends("kill S1")], [true, false]);
+}

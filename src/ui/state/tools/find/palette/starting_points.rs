@@ -5,7 +5,6 @@ use crate::examples::scenarios::SCENARIOS;
 use crate::sim::statement::Statement;
 use crate::ui::state::activities::lesson::loading::LoadState;
 use crate::ui::state::activities::lesson::update::LessonMsg;
-use crate::ui::state::first_screen::stops::is_figure_8;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::decide::PracticeMsg;
 use crate::ui::state::model::layout::Shelf;
@@ -20,6 +19,7 @@ use crate::ui::state::run::compare_runs::CompareMsg;
 use crate::ui::state::run::plan::{CLUSTER_SIZES, Plan};
 use crate::ui::state::run::presets::PRESETS;
 use crate::ui::state::tools::find::palette::items::Item;
+use crate::ui::state::tools::scenario::is_figure_8;
 use crate::words::language::{Phrase, phrase, scenario_text, translate};
 
 /// The literature's names for what a lesson, a scenario or a setting is about, where its own words don't have them. They are the same in
