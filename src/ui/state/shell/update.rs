@@ -125,9 +125,10 @@ fn change(model: &mut Model, msg: Msg) -> bool {
         model.is_blank = false;
         return true;
     }
-    let may_change_item = model.lecture.is_on() && matches!(msg, Msg::Page(_));
+    // A presenter's press may also start the timers, or open another item.
+    let is_clicker = (model.lecture.is_on() || model.screen.present) && matches!(msg, Msg::Page(_));
     if model.comparison_shown().is_some()
-        && !may_change_item
+        && !is_clicker
         && compare_runs::intercept(&mut model.beside, &model.playback, &msg)
     {
         return true;

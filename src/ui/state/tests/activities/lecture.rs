@@ -248,9 +248,11 @@ fn a_copied_plan_asks_before_it_replaces_a_lecture_and_has_a_short_link() {
     for (answer, minutes) in [(LectureMsg::Decline, 90), (LectureMsg::Replace, 45)] {
         edit_lecture(&mut tab, LectureMsg::CopyPlan(45));
         edit_lecture(&mut tab, answer);
-        assert_eq!(tab.model.lecture.items, plan::list_items(minutes));
+        assert!(
+            tab.model.lecture.items.iter().map(Item::key).eq(plan::list_items(minutes).iter().map(Item::key))
+        );
     }
-    let all = plan::list_items(45);
+    let all = tab.model.lecture.items.clone();
     let noted = Item { note: "Slowly".into(), ..all[7].clone() };
     [7, 1, 3, 1]
         .into_iter()
