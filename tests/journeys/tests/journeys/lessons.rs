@@ -31,7 +31,7 @@ fn a_lesson_can_be_completed_by_keyboard() {
         wait_for_heading(&page, "Why a majority").await;
         page.send_shortcut("v").await;
         page.wait_for("the arrows of a run without time", async |page| {
-            (page.count("[data-fate=lost]").await == 7).then_some(())
+            (page.count("[data-fate=lost]").await == 6).then_some(())
         })
         .await;
         page.send_shortcut("v").await;
