@@ -65,7 +65,7 @@ impl State {
     fn apply(&mut self, words: &str, numbers: &[u64], own: ServerId) -> Option<bool> {
         let last = self.last_index();
         Some(match (words, numbers) {
-            ("adopt term #", &[term]) => std::mem::replace(&mut self.term, term) < term,
+            ("adopt the newer term #", &[term]) => std::mem::replace(&mut self.term, term) < term,
             ("step down", []) => std::mem::replace(&mut self.role, "follower") != "follower",
             ("ask for trial votes", []) => std::mem::replace(&mut self.role, "pre-candidate") != "leader",
             ("start an election in term #", &[term]) => self.stand(term),

@@ -206,20 +206,19 @@ impl Stores<'_> {
                 |store: &Store| writes.iter().filter(|(index, _)| index.0 > store.applied()).count() as u64;
             unapplied(store).max(first.revision().saturating_sub(store.revision()) + unapplied(first))
         };
-        let mut behind: BTreeMap<ServerId, u64> =
+        let behind: BTreeMap<ServerId, u64> =
             self.all.iter().map(|(id, store)| (*id, lag(store))).filter(|(_, lag)| *lag > 0).collect();
         if behind.is_empty() {
             return (Agreement::Agree, self.agreement(cluster, down));
         }
-        // Beside a log that has the writes, "behind" would seem to contradict the picture. Servers that lack a write are
-        // further behind than those that only have to apply it, so the verdict is about them if there are any.
+        // Beside logs that have the writes, "behind" would seem to contradict the picture. But a server that lacks a write
+        // has nothing to apply.
         let saved = SavedEntries::of(cluster);
         let lacks_write = |id: &ServerId| {
             let own = log_of(&cluster.machines[id]);
             writes.first().is_none_or(|(latest, _)| !saved.is_saved_in(own, *latest))
         };
         let is_only_unapplied = !behind.keys().any(lacks_write);
-        behind.retain(|id, _| is_only_unapplied || lacks_write(id));
         let most = behind.values().copied().max().unwrap_or_default();
         let (n, who) = (behind.len(), Slot::list(behind.keys()));
         let who = if n <= 2 { who } else { phrase!("count.servers", n = n).into() };
@@ -244,7 +243,8 @@ impl Stores<'_> {
             }
             ([(only, _)], _) if up > 1 => phrase!("data.alone.member", s = *only),
             ([(only, store)], _) if store.key_count() == 0 => phrase!("data.alone.empty", s = *only),
-            ([(only, _)], _) => phrase!("data.alone", s = *only),
+            ([(only, _)], true) => phrase!("data.alone.copy", s = *only),
+            ([(only, _)], false) => phrase!("data.alone", s = *only),
             ([_, _], true) => phrase!("data.agree.both"),
             (_, true) => phrase!("data.agree", count = count),
             (_, false) if up > self.all.len() => phrase!("data.agree.members", count = count),

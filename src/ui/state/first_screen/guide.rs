@@ -7,14 +7,14 @@ pub(crate) mod short_answer;
 
 use std::rc::Rc;
 
-use crate::raft::ServerId;
+use crate::raft::{ServerId, Time};
 use crate::recording::Player;
 use crate::recording::link::locks::Lock;
 use crate::sim::event::Trigger;
 use crate::sim::statement::{Setup, Statement};
 use crate::story::card::Card;
 use crate::story::last_action::{LastAction, MAX_STATEMENTS};
-use crate::story::{self, Narration, Offer, Scene, Step, Suggestion};
+use crate::story::{self, Narration, Offer, Scene, Step, Suggestion, harm};
 use crate::ui::state::activities::live;
 use crate::ui::state::commands::statements::apply_from_ui;
 use crate::ui::state::commands::{can_manage, keep_watching};
@@ -224,9 +224,14 @@ pub(crate) fn sync(guide: &mut Guide, playback: &mut Playback, player: &Player, 
 /// Returns the sentence that describes the whole cluster.
 pub(crate) fn write_headline(model: &Model, narration: &Narration) -> String {
     let cluster = &model.frame.cluster;
+    let alarm = Alarm::of(model);
     if model.learning.is_asking() {
         phrase!("story.question").to_string()
-    } else if cluster.rules.are_modified() && !Alarm::of(model).reports_loss(model) {
+    } else if model.learning.link.is_some() && alarm != Alarm::None && !alarm.reports_loss(model) {
+        // A lesson may hide the red line.
+        let harm = harm::list_sentences(cluster, &model.frame.violations, model.player.events(), Time(0));
+        harm.into_iter().next().unwrap_or_default()
+    } else if cluster.rules.are_modified() && !alarm.reports_loss(model) {
         story::describe_modified(cluster)
     } else {
         narration.headline.clone()

@@ -178,7 +178,7 @@ fn only_servers_that_have_a_write_are_said_to_have_it_to_apply() {
     let mut page = Page::new();
     page.enter("cut S1 -> S5; SET a 1; run until S1 holds a=1");
     let verdict = |page: &Page| Data::of(&page.model.frame.cluster, false, &Sight::default()).verdict;
-    assert_eq!(verdict(&page), "S5 is one write behind");
+    assert_eq!(verdict(&page), "4 servers are one write behind");
     page.enter("heal; run 300ms; SET a 2; run until S1 holds a=2");
     assert_eq!(verdict(&page), "4 servers have one write to apply");
 }

@@ -117,16 +117,13 @@ fn is_verdict_true(facts: &Facts, data: &Data, stores: &BTreeMap<ServerId, &Stor
         let mut unapplied = facts.record.committed_writes.iter().filter(|it| it.0 > stores[id].applied());
         unapplied.any(|it| log(facts.cluster, *id).term(*it) != Some(facts.record.committed_terms[it]))
     };
-    // The verdict counts the servers that lack a write, or else those that only have to apply one.
     let is_lacking = stores.keys().any(lacks_write);
-    let is_counted = |id: &&ServerId| if is_lacking { lacks_write(id) } else { lag(stores[*id]) > 0 };
-    let behind: Vec<&ServerId> = stores.keys().filter(is_counted).collect();
-    let counted = stores.iter().map(|(id, store)| if behind.contains(&id) { lag(store) } else { 0 });
+    let behind: Vec<&ServerId> = stores.iter().filter(|(_, store)| lag(store) > 0).map(|(id, _)| id).collect();
     let are_equal =
         stores.values().zip(stores.values().skip(1)).all(|(one, other)| one.records().eq(other.records()));
     let has_snapshot = facts.cluster.machines.keys().any(|id| log(facts.cluster, *id).prefix.index.0 > 0);
     let is_named = |id: &&ServerId| data.verdict.contains(&id.to_string());
-    match (data.agreement, counted.max()) {
+    match (data.agreement, stores.values().map(|store| lag(store)).max()) {
         // A snapshot keeps no trace of a write that changed nothing, so we can't count how many writes a store is behind.
         (agreement, _) if has_snapshot => agreement == Agreement::Behind || are_equal,
         (Agreement::Behind, None) => true,
