@@ -119,7 +119,7 @@ fn the_headline_keeps_similar_keys_apart() {
     let client = cluster.clients.values().next().unwrap();
     let labels: Vec<String> =
         client.closed.iter().map(|call| Trace::of(cluster, client.id, call).label()).collect();
-    assert_eq!(labels, ["SET … (#2)", "SET … (#3)"]);
+    assert_eq!(labels, ["…/config/blue/database/primary/host = 1 (#2)", "…/config/pink/database/primary/host = 1 (#3)"]);
 }
 
 #[test]
@@ -133,7 +133,7 @@ fn an_ambiguous_line_is_refused_only_when_it_is_typed() {
 }
 
 #[test]
-fn pasted_commands_are_whole_in_the_log_or_left_out() {
+fn the_log_leaves_out_only_whole_parts_of_a_path() {
     use crate::story::log::{Face, Label, LogCell, LogTable, Room};
     let (mut model, _) = with_a_leader();
     edit(
@@ -152,9 +152,11 @@ fn pasted_commands_are_whole_in_the_log_or_left_out() {
         table.groups[0].rows[0].cells.iter().filter_map(words).collect::<Vec<_>>()
     };
     for letters in 30..110 {
-        let has_whole_key =
-            |label: &String| label.starts_with("/app/") && label.contains("/db/primary/host ");
-        assert!(labels(letters).iter().all(has_whole_key), "{letters}");
+        let has_whole_parts = |label: &String| {
+            let path = label.trim_start_matches('…').split(' ').next().unwrap();
+            ["blue", "pink"].iter().any(|name| format!("/app/{name}/db/primary/host").ends_with(path)) && path.starts_with('/')
+        };
+        assert!(labels(letters).iter().all(has_whole_parts), "{letters}");
     }
     assert_eq!(labels(110)[0], r#"/app/blue/db/primary/host = {"a":1}"#);
 }

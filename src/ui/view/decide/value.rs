@@ -115,7 +115,7 @@ mod tests {
         for (number, change, reason, row) in [
             (649, "matchIndex[S1] becomes 5", "4 + 1 = 5", "leaders-send"),
             (641, "matchIndex[S1] stays 4", "2 + 1 = 3", "leaders-send"),
-            (662, "nextIndex[S1] becomes 3", "from 4", "leaders-retry"),
+            (662, "nextIndex[S1] becomes 3", "before entry 4", "leaders-retry"),
             (86, "commitIndex stays 0", "No later entry", "leaders-commit"),
             (940, "currentTerm becomes 5", "is 5, and yours was 3", "all-term"),
         ] {

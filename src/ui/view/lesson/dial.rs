@@ -3,6 +3,7 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use crate::ui::state::model::console::ConsoleState;
 use crate::ui::state::model::lesson::data::{Dial, Task};
 use crate::ui::state::model::lesson::place::{SolutionState, StepState};
 use crate::ui::state::model::msg::Msg;
@@ -47,12 +48,17 @@ pub(super) fn Slider(Props { dial, preset, send }: &Props) -> Html {
     }
 }
 
-/// Returns the slider's position at the task's start or in its played solution; `None` once the learner has acted.
-pub(super) fn preset_position(dial: &Dial, task: &Task, at: &StepState) -> Option<usize> {
+/// Returns the slider's position at the task's start, in its played solution, or for the value that was set last, which
+/// may have been typed; `None` if the learner has set none of the slider's values.
+pub(super) fn preset_position(dial: &Dial, task: &Task, at: &StepState, console: &ConsoleState) -> Option<usize> {
     if at.solution == SolutionState::Played {
         return dial.values.iter().position(|value| task.solution.contains(&dial.line(value)));
     }
-    (at.actions == 0).then_some(0)
+    if at.actions == 0 {
+        return Some(0);
+    }
+    let mut lines = console.lines.iter().rev().filter(|line| !line.undone).map(ToString::to_string);
+    lines.find_map(|line| dial.values.iter().position(|value| line == dial.line(value)))
 }
 
 fn position_of(event: &Event) -> usize {

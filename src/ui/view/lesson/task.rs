@@ -39,7 +39,7 @@ pub(super) fn view(task: &Task, props: &Props, action_buttons: &Html) -> Html {
             if needs_write { { action_buttons.clone() } }
             <TaskControls controls={at.outlook.controls.clone()} send={send.clone()}>{ run_buttons(task, props) }</TaskControls>
             if let Some(dial) = &task.dial {
-                <Slider dial={dial.clone()} preset={preset_position(dial, task, at)} send={send.clone()} />
+                <Slider dial={dial.clone()} preset={preset_position(dial, task, at, &props.talk)} send={send.clone()} />
             } else if !needs_write {
                 { action_buttons.clone() }
             }

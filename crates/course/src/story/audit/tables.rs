@@ -118,7 +118,8 @@ fn is_verdict_true(facts: &Facts, data: &Data, stores: &BTreeMap<ServerId, &Stor
         unapplied.any(|it| log(facts.cluster, *id).term(*it) != Some(facts.record.committed_terms[it]))
     };
     let is_lacking = stores.keys().any(lacks_write);
-    let behind: Vec<&ServerId> = stores.iter().filter(|(_, store)| lag(store) > 0).map(|(id, _)| id).collect();
+    let behind: Vec<&ServerId> =
+        stores.iter().filter(|(_, store)| lag(store) > 0).map(|(id, _)| id).collect();
     let are_equal =
         stores.values().zip(stores.values().skip(1)).all(|(one, other)| one.records().eq(other.records()));
     let has_snapshot = facts.cluster.machines.keys().any(|id| log(facts.cluster, *id).prefix.index.0 > 0);

@@ -89,7 +89,8 @@ fn list_fields(message: &Message) -> Vec<String> {
         | ("round" | "conflictTerm" | "conflictIndex", Field::Number(0))
         | ("transfer", Field::Bool(false)) => None,
         ("prevLogIndex", _) if let Message::AppendEntriesReply(reply) = message => {
-            Some(describe_request(reply).to_string())
+            // A refusal of the request's term repeats no index.
+            (reply.success || reply.prev_log_index.0 > 0).then(|| describe_request(reply).to_string())
         }
         (_, Field::Terms(terms)) if terms.is_empty() => Some(format!("{name} []")),
         (_, Field::Terms(_)) => Some(format!("{name} [{}]", phrase!("label.term", term = value.to_string()))),

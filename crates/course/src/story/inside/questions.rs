@@ -256,6 +256,7 @@ pub fn values(made: &Checked) -> Option<Phrase> {
         (PreviousMatches | LogMatchesSnapshot | NoConflict, &[index, theirs, .., own]) => {
             phrase!("inside.is.entry", index = index, theirs = theirs, own = own)
         }
+        (MayReadInTerm | MayChangeInTerm, &[0, _, own]) => phrase!("inside.is.no_commit", own = own),
         (EntryIsOfOwnTerm | MayReadInTerm | MayChangeInTerm, &[index, term, own]) => {
             phrase!("inside.is.own_term", index = index, term = term, own = own)
         }
