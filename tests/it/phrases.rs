@@ -10,7 +10,7 @@ use regex::Regex;
 
 use crate::sources::{list_folder, source_folder_of};
 
-const ENGLISH: &str = include_str!("../../crates/sim/src/words/languages/english.txt");
+const ENGLISH: &str = include_str!("../../crates/sim/src/words/languages/english-later.txt");
 
 /// The modules that draw the stage, its bars and the lessons, or choose their words, each with its submodules.
 const STAGE: &str = "story ui/base ui/draw/glyph ui/page/regions ui/state/model/announcements ui/state/model/caption ui/state/first_screen/guide

@@ -394,7 +394,7 @@ impl Language {
     /// Runs and links store a note as English text, so that is what a phrase is found by.
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn translate_scenario<'a>(&'a self, english: &'a str) -> &'a str {
-        let name = STAGE_ENGLISH.find_name(SCENARIO_PREFIX, english).unwrap_or_else(|| caption_name(english));
+        let name = LATER_ENGLISH.find_name(SCENARIO_PREFIX, english).unwrap_or_else(|| caption_name(english));
         match self.parts(&name) {
             Some([Part::Text(text)]) => text,
             _ => english,

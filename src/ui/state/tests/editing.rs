@@ -119,7 +119,10 @@ fn the_headline_keeps_similar_keys_apart() {
     let client = cluster.clients.values().next().unwrap();
     let labels: Vec<String> =
         client.closed.iter().map(|call| Trace::of(cluster, client.id, call).label()).collect();
-    assert_eq!(labels, ["…/config/blue/database/primary/host = 1 (#2)", "…/config/pink/database/primary/host = 1 (#3)"]);
+    assert_eq!(
+        labels,
+        ["…/config/blue/database/primary/host = 1 (#2)", "…/config/pink/database/primary/host = 1 (#3)"]
+    );
 }
 
 #[test]
@@ -154,7 +157,8 @@ fn the_log_leaves_out_only_whole_parts_of_a_path() {
     for letters in 30..110 {
         let has_whole_parts = |label: &String| {
             let path = label.trim_start_matches('…').split(' ').next().unwrap();
-            ["blue", "pink"].iter().any(|name| format!("/app/{name}/db/primary/host").ends_with(path)) && path.starts_with('/')
+            ["blue", "pink"].iter().any(|name| format!("/app/{name}/db/primary/host").ends_with(path))
+                && path.starts_with('/')
         };
         assert!(labels(letters).iter().all(has_whole_parts), "{letters}");
     }

@@ -50,7 +50,12 @@ pub(super) fn Slider(Props { dial, preset, send }: &Props) -> Html {
 
 /// Returns the slider's position at the task's start, in its played solution, or for the value that was set last, which
 /// may have been typed; `None` if the learner has set none of the slider's values.
-pub(super) fn preset_position(dial: &Dial, task: &Task, at: &StepState, console: &ConsoleState) -> Option<usize> {
+pub(super) fn preset_position(
+    dial: &Dial,
+    task: &Task,
+    at: &StepState,
+    console: &ConsoleState,
+) -> Option<usize> {
     if at.solution == SolutionState::Played {
         return dial.values.iter().position(|value| task.solution.contains(&dial.line(value)));
     }

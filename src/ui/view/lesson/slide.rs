@@ -66,7 +66,7 @@ fn question(asked: &Ask, Props { learning, send, .. }: &Props) -> Html {
 }
 
 /// Draws the goal, with the controls for an attempt.
-fn goal(task: &Task, Props { learning, send, .. }: &Props, action_buttons: &Html) -> Html {
+fn goal(task: &Task, Props { learning, talk, send, .. }: &Props, action_buttons: &Html) -> Html {
     let at = &learning.at;
     html! {
         <>
@@ -74,7 +74,7 @@ fn goal(task: &Task, Props { learning, send, .. }: &Props, action_buttons: &Html
             if at.reached.is_some() {
                 <p class="outcome">{ phrase!("slide.reached").text() }</p>
             } else if let Some(dial) = &task.dial {
-                <Slider dial={dial.clone()} preset={preset_position(dial, task, at)} send={send.clone()} />
+                <Slider dial={dial.clone()} preset={preset_position(dial, task, at, talk)} send={send.clone()} />
             } else {
                 { action_buttons.clone() }
             }

@@ -113,10 +113,8 @@ async fn check_practice(page: &Page, screen: &Screen) -> Vec<String> {
     violations.extend(violations_in(page, ".decide", &format!("{}, a verdict", screen.name)).await);
     page.run_palette_command("lessons and challenges").await;
     page.click_button("Practice").await;
-    page.wait_until(
-        "document.querySelector('.practice [data-mastery=mix-up], [data-mode=present] .practice')",
-    )
-    .await;
+    page.wait_until("document.querySelector('.practice [data-mastery], [data-mode=present] .practice')")
+        .await;
     violations.extend(violations_in(page, DIALOG_SELECTOR, &format!("{}, Practice", screen.name)).await);
     violations
 }

@@ -42,8 +42,18 @@ mod tests {
     /// The phrases of the stage in which "save" doesn't mean "commit".
     const NOT_ABOUT_COMMITS: [&str; 1] = ["top.unsaved"];
     /// The name prefixes of those phrases in `english-later.txt` that are shown on the stage.
-    const STAGE_PREFIXES: [&str; 9] =
-        ["legend.", "story.", "card.", "cause.", "follows.", "helps.", "defeat.", "is.", "result."];
+    const STAGE_PREFIXES: [&str; 10] = [
+        "legend.",
+        "story.",
+        "card.",
+        "cause.",
+        "follows.",
+        "helps.",
+        "defeat.",
+        "is.",
+        "result.",
+        "scenario.",
+    ];
 
     fn twin(language: &Language, name: &str) -> Option<Vec<Part>> {
         language.twin_of(name).cloned()
