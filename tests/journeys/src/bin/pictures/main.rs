@@ -58,6 +58,7 @@ fn main() {
         open_fresh_page(&page, &LECTURE_SCREEN).await;
         let _: Value = page.eval("location.hash = '#case=34'", vec![]).await;
         page.click_button("Grant").await;
+        page.click_button("8").await;
         page.wait_for_text("The longest log wins").await;
         save_screenshot(&page, "practice").await;
 
