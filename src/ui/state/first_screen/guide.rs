@@ -257,7 +257,7 @@ pub(crate) fn shows_headline(model: &Model) -> bool {
     let at = &model.learning.at;
     let is_untouched =
         model.learning.is_staged() && model.learning.task().is_some() && at.shown && at.actions == 0;
-    // With a rule off, the headline can say little, so a run that plays is told by its events.
+    // With a rule off, the headline can say little, so it describes the events while the run plays.
     let is_expert = (model.learning.link.is_some() && !is_untouched)
         || model.frame.cluster.rules.are_modified() && model.playback.playing;
     let is_latest = model.playback.playing || shown.event == model.frame.event.as_ref().map(|event| event.id);

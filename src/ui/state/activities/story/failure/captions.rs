@@ -137,7 +137,7 @@ fn describe_restart(played: &Played, includes_crash: bool) -> Option<String> {
     Some(join_sentences([restart].into_iter().chain(loss).map(|it| it.to_string())))
 }
 
-/// What takes several steps, but is told as one event.
+/// Several steps that share one caption.
 #[derive(Clone, Copy, PartialEq)]
 enum Goal {
     Victory(ServerId, Term),
