@@ -8,6 +8,8 @@
 //! event.
 
 pub mod language;
+#[doc(hidden)] // internal
+pub mod rule_order;
 
 mod act;
 mod caption;

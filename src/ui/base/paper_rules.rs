@@ -1,26 +1,7 @@
-//! Our rules as a reader of the paper looks for them: by the paper's names, and with those that a course teaches first.
+//! Our rules as a reader of the paper looks for them: by the paper's names.
 
-use crate::raft::rules::{RULES, Rule};
+use crate::raft::rules::Rule;
 use crate::words::language::{name_rule, phrase};
-
-/// The rules with which a list of rules begins.
-pub(crate) const TAUGHT_RULES: [Rule; 6] = [
-    Rule::OneVoteATerm,
-    Rule::VoteForFreshLog,
-    Rule::LogMatchingCheck,
-    Rule::MajorityCommits,
-    Rule::CommitOwnTerm,
-    Rule::PersistVote,
-];
-
-/// Returns the rules that aren't among [`TAUGHT_RULES`], in reading order.
-pub(crate) fn list_others() -> impl Iterator<Item = Rule> {
-    RULES.iter().map(|info| info.rule).filter(|rule| !TAUGHT_RULES.contains(rule))
-}
-
-pub(crate) fn list_all() -> impl Iterator<Item = Rule> {
-    TAUGHT_RULES.into_iter().chain(list_others())
-}
 
 /// Returns the paper's name for a rule with its section, such as `Election restriction (§5.4.1)`; `None` if it has none.
 #[inline(never)] // Keeps it out of the code that a first visit loads.

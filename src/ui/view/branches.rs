@@ -6,11 +6,12 @@ use yew::prelude::*;
 use crate::raft::rules::{Rule, Rules};
 use crate::sim::statement::Statement;
 use crate::ui::base::clock;
-use crate::ui::base::paper_rules::{self, TAUGHT_RULES};
+use crate::ui::base::paper_rules;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::run::branches::{Branch, BranchMsg, Branches};
 use crate::ui::state::run::compare_runs::CompareMsg;
 use crate::words::language::phrase;
+use crate::words::rule_order::{self, TAUGHT_RULES};
 
 /// Renders the dialog's content.
 pub fn view(branches: &Branches, send: &Callback<Msg>) -> Html {
@@ -96,7 +97,7 @@ fn rule_list(rules: Rules, send: &Callback<Msg>) -> Html {
             <option selected=true disabled=true>{ prompt }</option>
             <optgroup label={phrase!("compare.choose.taught").text()}>{ for TAUGHT_RULES.map(option) }</optgroup>
             <optgroup label={phrase!("compare.choose.others").text()}>
-                { for paper_rules::list_others().filter(|rule| rule.info().breaks.is_some()).map(option) }
+                { for rule_order::list_others().filter(|rule| rule.info().breaks.is_some()).map(option) }
             </optgroup>
         </select>
     }

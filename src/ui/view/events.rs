@@ -12,7 +12,6 @@ use crate::sim::event::EventId;
 use crate::ui::base::clock;
 use crate::ui::base::ids::NOTE_FIELD_ID;
 use crate::ui::base::moment::Moment;
-use crate::ui::base::paper_rules;
 use crate::ui::draw::icons;
 use crate::ui::state::model::event_list::filter::Filter;
 use crate::ui::state::model::event_list::kind::Kind;
@@ -23,6 +22,7 @@ use crate::ui::state::tools::find::event_list::{
 use crate::ui::view::typed_text::TypedText;
 use crate::words::Weight;
 use crate::words::language::phrase;
+use crate::words::rule_order;
 
 #[derive(Properties)]
 pub struct Props {
@@ -175,7 +175,7 @@ fn filters(props: &Props) -> Html {
         })
     };
     let kinds = Kind::ALL.map(|(_, name)| name.to_string());
-    let rules = paper_rules::list_all().map(|rule| rule.id().to_string()).collect::<Vec<_>>();
+    let rules = rule_order::list_all().map(|rule| rule.id().to_string()).collect::<Vec<_>>();
     let kind = filter
         .kind
         .and_then(|kind| Kind::ALL.iter().find(|(other, _)| *other == kind))

@@ -10,12 +10,13 @@ use yew::prelude::*;
 
 use crate::raft::rules::{RULES, Rule, RuleInfo, Rules as InForce};
 use crate::sim::statement::Statement;
-use crate::ui::base::paper_rules::{self, TAUGHT_RULES};
+use crate::ui::base::paper_rules;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::search::worker::protected_invariant;
 use crate::ui::state::tools::find::search::{SearchMsg, SearchState};
 use crate::words;
 use crate::words::language::name_rule;
+use crate::words::rule_order::{self, TAUGHT_RULES};
 
 /// The title and first rule of each group.
 const GROUPS: [(&str, Rule); 4] = [
@@ -43,7 +44,7 @@ impl PartialEq for Props {
 /// The Rules panel.
 #[component]
 pub fn Rules(props: &Props) -> Html {
-    let shown: Vec<&RuleInfo> = paper_rules::list_all()
+    let shown: Vec<&RuleInfo> = rule_order::list_all()
         .map(Rule::info)
         .filter(|info| matches_filter(info, &props.searching.filter))
         .collect();

@@ -15,6 +15,7 @@ use crate::raft::rules::RULES;
 use crate::sim::packet::all_kinds;
 use crate::store::{USAGES, Usage};
 use crate::words::language::{TableText, phrase};
+use crate::words::rule_order;
 
 /// Help topics other than statements and commands.
 pub const TOPICS: [&str; 6] = ["conditions", "fields", "messages", "settings", "rules", "invariants"];
@@ -122,7 +123,8 @@ pub fn list(topic: &str) -> Option<Vec<(String, String)>> {
             })
             .collect(),
         "rules" => {
-            RULES.iter().map(|info| (info.id.into(), format!("{} ({})", info.text, info.source))).collect()
+            let rules = rule_order::list_all().map(|rule| rule.info());
+            rules.map(|info| (info.id.into(), format!("{} ({})", info.text, info.source))).collect()
         }
         "invariants" => Invariant::ALL.iter().map(|all| (all.id().into(), all.text().into())).collect(),
         _ => return None,
@@ -157,6 +159,13 @@ pub(super) fn skip_words(line: &str, words: usize) -> Option<&str> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_list_of_rules_begins_with_those_of_a_course_and_has_every_rule() {
+        let rules = list("rules").unwrap();
+        assert_eq!([&rules[0].0, &rules[1].0], ["one-vote-a-term", "vote-for-fresh-log"]);
+        assert_eq!(rules.len(), RULES.len());
+    }
 
     #[test]
     fn there_is_help_on_every_statement_command_and_topic() {

@@ -14,10 +14,10 @@ use super::{Candidate, command};
 use crate::check::invariants::Invariant;
 use crate::raft::Micros;
 use crate::raft::message::FieldKind;
-use crate::raft::rules::RULES;
 use crate::sim::packet::all_kinds;
 use crate::sim::statement::ClientId;
 use crate::store::Contents;
+use crate::words::rule_order;
 
 /// The source of candidates for one cluster.
 pub struct CandidateSource<'a> {
@@ -99,7 +99,7 @@ impl CandidateSource<'_> {
             ArgumentKind::NewClient => vec![Candidate::of(self.new_client().to_string())],
             ArgumentKind::Arrow => to_candidates(&["->", "-"]),
             ArgumentKind::At => self.servers("@"),
-            ArgumentKind::Rule => RULES.iter().map(|info| Candidate::of(info.id)).collect(),
+            ArgumentKind::Rule => rule_order::list_all().map(|rule| Candidate::of(rule.id())).collect(),
             ArgumentKind::Setting => pairs(typed, settings(false)),
             ArgumentKind::LinkSetting => pairs(typed, settings(true)),
             ArgumentKind::Given => pairs(typed, self.given_fields()),
@@ -177,7 +177,7 @@ impl CandidateSource<'_> {
             let names = info.names(&self.known.names);
             names.into_iter().map(|name| Pair { name, values: info.offers(&self.known.names), sample: "1" })
         });
-        let rules = RULES.iter().map(|info| Candidate::of(info.id));
+        let rules = rule_order::list_all().map(|rule| Candidate::of(rule.id()));
         let words = to_candidates(&CONDITION_KEYWORDS)
             .into_iter()
             .chain(to_candidates(&ONE_WORD_CONDITIONS))

@@ -26,6 +26,7 @@ use crate::ui::state::time::places;
 use crate::ui::state::tools::find::palette::{PaletteMsg, files, glossary, links, starting_points};
 use crate::ui::state::tools::screen::{Preferences, Theme};
 use crate::words::language::{Phrase, phrase, translate};
+use crate::words::rule_order;
 
 pub use crate::ui::state::model::palette::items::Item;
 
@@ -48,7 +49,7 @@ pub fn all(model: &Model) -> Vec<Item> {
     items.extend(starting_points::all(model));
     items.extend(files::all());
     items.extend(runs(model));
-    items.extend(paper_rules::list_all().flat_map(|rule| rule_items(cluster, rule)));
+    items.extend(rule_order::list_all().flat_map(|rule| rule_items(cluster, rule)));
     items.push(Item::new("Help", "Help on everything", "", Msg::Edit(Edit::Hear("help".into()))));
     items.extend(templates());
     items.extend(help());
