@@ -232,10 +232,9 @@ fn the_story_of_the_term_shows_the_disk_and_says_why_the_stored_vote_does_not_he
     update(&mut model, NEXT);
     assert_eq!(read_disk(&model), None);
     update(&mut model, NEXT);
-    assert_eq!(
-        stops::of_notes(&model).1,
-        "S2 crashes and restarts. Its disk has the vote for S1, but still term 0."
-    );
+    assert_eq!(stops::of_notes(&model).1, "S2 crashes.");
+    update(&mut model, NEXT);
+    assert_eq!(stops::of_notes(&model).1, "S2 restarts. Its disk has the vote for S1, but still term 0.");
     assert_eq!((read_disk(&model), model.inside.mistake), (Some((0, Some(SENDER))), None));
     update(&mut model, NEXT);
     assert!(stops::of_notes(&model).1.contains("a new term clears the stored vote for S1"));

@@ -42,16 +42,12 @@ pub(super) fn write(run: &FoundRun, rule: Rule) -> Option<Vec<Caption>> {
         let so_far = &played[..=step];
         let is_last = step + 1 == played.len();
         // The steps towards a goal go without saying if it is reached directly after them.
-        let mut has_merged = false;
         if let Some(reached) = find_reached_goal(&played[step].0).filter(|_| !is_last && step != decisive) {
-            while captions.pop_if(|(_, goal)| *goal == Some(reached)).is_some() {
-                has_merged = true;
-            }
+            while captions.pop_if(|(_, goal)| *goal == Some(reached)).is_some() {}
         }
         let delay = describe_delay(&played, step);
         let goal = find_served_goal(so_far).filter(|_| delay.is_none());
-        let event =
-            describe_restart(so_far, has_merged).unwrap_or_else(|| describe_step(so_far, step == decisive));
+        let event = describe_restart(so_far).unwrap_or_else(|| describe_step(so_far, step == decisive));
         let text = join_sentences(delay.into_iter().chain([event]));
         if step == decisive {
             captions.push((write_mistake(rule, &played, step, text)?, None));
@@ -122,18 +118,14 @@ fn write_mistake(rule: Rule, played: &Played, step: usize, text: String) -> Opti
 }
 
 /// Describes a restart with what it has lost; `None` if the last step is no restart.
-fn describe_restart(played: &Played, includes_crash: bool) -> Option<String> {
+fn describe_restart(played: &Played) -> Option<String> {
     let ((event, after), earlier) = played.split_last()?;
     let &Statement::Start(s) = find_statement(event)? else { return None };
     let crashed = earlier.iter().rev().find_map(|(_, it)| running_server(&it.cluster, s));
     let loss = crashed
         .zip(running_server(&after.cluster, s))
         .and_then(|(old, new)| describe_loss_in_crash(old, new));
-    let restart = if includes_crash {
-        phrase!("found.crashes.restarts", s = s)
-    } else {
-        phrase!("found.restarts", s = s)
-    };
+    let restart = phrase!("found.restarts", s = s);
     Some(join_sentences([restart].into_iter().chain(loss).map(|it| it.to_string())))
 }
 
@@ -144,7 +136,6 @@ enum Goal {
     Commit(ServerId, Index),
     /// A leader adds the write of this client.
     Entry(Party),
-    Restart(ServerId),
 }
 
 /// Returns the goal that the last of the played steps works towards.
@@ -152,7 +143,6 @@ fn find_served_goal(played: &Played) -> Option<Goal> {
     let ((event, _), earlier) = played.split_last()?;
     let goal = match find_statement(event) {
         Some(Statement::Ask { client, .. }) => Some(Goal::Entry((*client).into())),
-        Some(Statement::Kill(server)) => Some(Goal::Restart(*server)),
         Some(_) | None => event.notes().find_map(|(server, note)| match *note {
             Note::ElectionStarted { term, .. } => Some(Goal::Victory(server, term)),
             // A second vote in one term never goes without saying.
@@ -169,9 +159,6 @@ fn find_served_goal(played: &Played) -> Option<Goal> {
 }
 
 fn find_reached_goal(event: &Event) -> Option<Goal> {
-    if let Some(Statement::Start(server)) = find_statement(event) {
-        return Some(Goal::Restart(*server));
-    }
     event.notes().find_map(|(server, note)| match *note {
         Note::Elected { term } => Some(Goal::Victory(server, term)),
         Note::Committed { index, by: CommittedBy::Majority } => Some(Goal::Commit(server, index)),

@@ -83,13 +83,14 @@ fn the_mistake_is_the_vote_that_a_crash_erases_and_not_the_first_or_the_last_vot
     );
     let story = write_story(found.recording(), Rule::PersistVote).unwrap();
     assert_eq!(
-        list_captions(&play(&story))[1..9],
+        list_captions(&play(&story))[1..10],
         [
             "The timer of S1 runs out, so it asks for votes in term 1.",
             "The network drops the news of term 1 on its way to S2.",
             "S3 votes for S1 in term 1. Here is the mistake: S3 doesn't wait until its vote is on disk, so a crash can erase the vote.",
             "S1 becomes leader of term 1, with the votes of S1 and S3.",
-            "S3 crashes and restarts. Its disk has term 1, but not the vote for S1.",
+            "S3 crashes.",
+            "S3 restarts. Its disk has term 1, but not the vote for S1.",
             "The timer of S2 runs out, so it asks for votes in term 1.",
             "S3 votes for S2 in term 1 too, because it no longer knows of its vote for S1.",
             "Two leaders! S1 and S2 have both become leader of term 1. They can put different writes at the same place in the log.",
