@@ -1,5 +1,6 @@
 //! Sends Chrome DevTools Protocol commands through chromedriver.
 
+use fantoccini::error::CmdError;
 use fantoccini::wd::WebDriverCompatibleCommand;
 use serde_json::{Value, json};
 
@@ -9,13 +10,17 @@ use crate::page::Page;
 impl Page {
     /// Runs a DevTools command and returns its result.
     pub async fn devtools(&self, command: &str, parameters: Value) -> Value {
+        self.try_devtools(command, parameters).await.unwrap_or_else(|error| panic!("{command}: {error}"))
+    }
+
+    /// Runs a DevTools command that the browser may refuse.
+    pub async fn try_devtools(&self, command: &str, parameters: Value) -> Result<Value, CmdError> {
         assert!(
             Browser::from_environment() == Browser::Chromium,
             "only Chromium knows {command}: add this journey to NOT_IN_FIREFOX in xtask/src/journeys.rs"
         );
         let asked = DevTools(json!({ "cmd": command, "params": parameters }));
-        let answer = self.client().issue_cmd(asked).await;
-        answer.unwrap_or_else(|error| panic!("{command}: {error}"))
+        self.client().issue_cmd(asked).await
     }
 
     /// Opens a URL with empty caches under Lighthouse's slow 4G profile: 1.6 Mbit/s down, 0.75 up, a 150 ms

@@ -145,11 +145,11 @@ async fn count_screen_updates(page: &Page) -> usize {
     page.devtools("Tracing.start", of_what).await;
     tokio::time::sleep(MEASURING_TIME).await;
     page.devtools("Tracing.end", json!({})).await;
-    tokio::time::sleep(MEASURING_TIME / 4).await;
     let mut record = String::new();
     loop {
-        // WebDriver doesn't pass on the event with the stream's handle, but the first is always 1.
-        let part = page.devtools("IO.read", json!({ "handle": "1" })).await;
+        // WebDriver doesn't pass on the event that announces the stream and its handle, but the first handle is always 1.
+        let read = async |page: Page| page.try_devtools("IO.read", json!({ "handle": "1" })).await.ok();
+        let part = page.wait_for("the trace", read).await;
         record += part["data"].as_str().unwrap_or_default();
         if part["eof"] == true {
             return record.matches(r#""Display::DrawAndSwap""#).count();
