@@ -159,14 +159,18 @@ impl Layout {
         let scale = self.plan.scale;
         let centre = wall::centre(floor);
         // Messages fly through the middle of the ring.
-        let middle = wall::centre(&self.floors.concat());
+        let corners = self.floors.concat();
+        let middle = wall::centre(&corners);
         let (links, counts) = (self.links(), self.find_places_for_counts());
         let cost = |rect: Rect| {
+            // A verdict that is nearer to another side's server reads as that side's.
+            let stray = distance_to_nearest(rect, floor) - distance_to_nearest(rect, &corners);
             let on_links = floor_overlap(rect, floor, scale);
             let is_bad = self.is_behind_wall(rect, centre) || self.is_taken(rect) || crosses(rect, &links);
             f64::from(u8::from(is_bad)) * COLLISION_COST
                 + 30.0 * self.overlap_depth(rect)
                 + 15.0 * on_links
+                + 15.0 * stray
                 + 5.0 * rect.circle_overlap(middle, self.plan.size.height / 4.0)
                 + measure_crowding(rect, &counts)
                 + rect.center.distance(centre)
@@ -288,4 +292,8 @@ fn shrinking(size: Size, scale: Scale) -> impl Iterator<Item = Size> {
         .into_iter()
         .filter(move |factor| *factor == 1.0 || scale.font * factor >= MIN_FONT - 0.1);
     factors.map(move |factor| Size { width: size.width * factor, height: size.height * factor })
+}
+
+fn distance_to_nearest(rect: Rect, points: &[Point]) -> f64 {
+    points.iter().map(|at| rect.nearest(*at).distance(*at)).fold(f64::INFINITY, f64::min)
 }

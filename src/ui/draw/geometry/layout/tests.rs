@@ -339,3 +339,18 @@ fn on_a_phone_a_client_stands_nearer_to_the_server_that_it_asks_than_to_its_neig
         assert!(verdict_boxes.iter().all(|sign| sign.size.width > 0.0), "S{asked}");
     }
 }
+
+#[test]
+fn in_a_narrow_ring_a_verdict_is_nearest_to_a_server_of_its_own_side() {
+    for size in [(390.0, 470.0), (420.0, 500.0), (460.0, 480.0), (600.0, 380.0)] {
+        let Layout { plan, verdict_boxes, .. } = split_layout(size, "aabbb");
+        for (side, sign) in [1..=2, 3..=5].into_iter().zip(verdict_boxes) {
+            let distance = |id: &u16| {
+                let at = plan.servers[&ServerId(*id)].at;
+                sign.nearest(at).distance(at)
+            };
+            let nearest = (1..=5).min_by(|one, other| distance(one).total_cmp(&distance(other))).unwrap();
+            assert!(side.contains(&nearest), "S{nearest} in {size:?}");
+        }
+    }
+}
