@@ -158,7 +158,7 @@ struct Run {
 pub struct Pointers {
     /// The server's commitIndex; `None` if it is down.
     pub commit: Option<Index>,
-    /// The leader's nextIndex and matchIndex for the server; `None` for the leader itself, or if there is none.
+    /// The nextIndex and matchIndex that the server's leader has for it; `None` for a leader, or if there is none.
     pub next: Option<Index>,
     pub matched: Option<Index>,
 }
@@ -502,7 +502,10 @@ impl<'a> Builder<'a> {
         let server = |id: ServerId| {
             Some(&self.cluster.machines[&id].host.as_ref()?.server).filter(|_| self.room.has_paper_words)
         };
-        let progress = self.leader.filter(|leader| *leader != id).and_then(server).and_then(|leader| {
+        // While two servers lead, a row has the numbers of the leader that the row's server knows.
+        let known = server(id).and_then(|own| server(own.leader()?));
+        let leader = known.filter(|it| it.is_leader()).or_else(|| server(self.leader?));
+        let progress = leader.filter(|leader| leader.id != id).and_then(|leader| {
             let Role::Leader(leader) = &leader.role else { return None };
             leader.progress.get(&id)
         });

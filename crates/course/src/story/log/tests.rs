@@ -188,3 +188,10 @@ fn an_entry_that_replaced_a_lost_one_does_not_differ_from_the_leaders_snapshot()
     assert_eq!(table.lost.iter().flatten().count(), 1);
     assert_eq!(Vec::from_iter(table.rows().map(|row| row.conflict)), [None; 3]);
 }
+
+#[test]
+fn an_old_leader_has_no_match_index_of_the_leader_behind_the_wall() {
+    let table = lay_out("partition S1 | S2 S3\ntimeout S2\nsettle", room(LAPTOP, true));
+    let matched = table.rows().map(|row| row.pointers.matched.map(|index| index.0));
+    assert_eq!(Vec::from_iter(matched), [None, None, Some(2)]);
+}
