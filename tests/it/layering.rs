@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use regex::Regex;
 
+use crate::listing::list_folder;
 use crate::sources::{source_folder_of, source_folders};
 
 /// The top-level modules, and the other modules that each may use.
@@ -126,10 +127,9 @@ fn the_audits_work_out_what_is_true_without_the_module_facts() {
 
 #[test]
 fn every_module_has_a_layer() {
-    let entries = source_folders().into_iter().flat_map(|folder| fs::read_dir(folder).unwrap());
-    let names =
-        entries.map(|entry| entry.unwrap().path().file_stem().unwrap().to_string_lossy().into_owned());
-    let found: BTreeSet<String> = names.filter(|name| !name.starts_with('.')).collect();
+    let entries = source_folders().into_iter().flat_map(list_folder);
+    let found: BTreeSet<String> =
+        entries.map(|path| path.file_stem().unwrap().to_string_lossy().into_owned()).collect();
     let listed = MODULES.iter().map(|(module, _)| *module).chain(WITH_IO).chain(WITHOUT_LAYER);
     assert_eq!(found, listed.map(String::from).collect());
 }
@@ -460,14 +460,11 @@ fn test_modules(text: &str) -> Vec<String> {
     named.map(str::to_owned).collect()
 }
 
-fn collect(folder: &Path, paths: &mut Vec<PathBuf>) {
-    for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
-        let path = entry.path();
-        if path.is_dir() {
-            collect(&path, paths);
-        } else if path.extension().is_some_and(|ending| ending == "rs") {
-            paths.push(path);
-        }
+fn collect(path: &Path, paths: &mut Vec<PathBuf>) {
+    if path.is_dir() {
+        list_folder(path).for_each(|inner| collect(&inner, paths));
+    } else if path.extension().is_some_and(|ending| ending == "rs") {
+        paths.push(path.to_owned());
     }
 }
 

@@ -10,6 +10,8 @@ use raftarium::examples::scenarios::SCENARIOS;
 use raftarium::lesson::markdown::slug;
 
 use crate::command_line::text;
+use crate::listing::list_folder;
+use crate::program::program;
 
 /// All that `lesson build` writes, by name.
 pub(crate) static FILES: LazyLock<BTreeMap<String, String>> =
@@ -39,7 +41,7 @@ fn write_own_course() -> tempfile::TempDir {
 }
 
 fn run_build(lessons: &Path, out: &Path, site: &str, sources: &str) -> Output {
-    let mut build = Command::new(env!("CARGO_BIN_EXE_raftarium"));
+    let mut build = Command::new(program());
     build.args(["lesson", "build"]).args([lessons, out]);
     build.env("RAFTARIUM_SITE", site).env("RAFTARIUM_SOURCES", sources).output().unwrap()
 }
@@ -55,8 +57,9 @@ fn build_pages(lessons: &Path, site: &str, sources: &str) -> BTreeMap<String, St
 fn read_folder(folder: &Path) -> BTreeMap<String, String> {
     let (mut files, mut names) = (BTreeMap::new(), vec![String::new()]);
     while let Some(name) = names.pop() {
-        if let Ok(entries) = fs::read_dir(folder.join(&name)) {
-            let inside = entries.map(|entry| format!("{name}/{}", entry.unwrap().file_name().display()));
+        if folder.join(&name).is_dir() {
+            let inside = list_folder(folder.join(&name))
+                .map(|path| format!("{name}/{}", path.file_name().unwrap().display()));
             names.extend(inside.map(|path| path.trim_start_matches('/').to_owned()));
         } else {
             files.insert(name.clone(), fs::read_to_string(folder.join(name)).unwrap());
@@ -86,8 +89,8 @@ fn app_link_targets(files: &BTreeMap<String, String>) -> BTreeSet<String> {
     known.extend(challenges.map(|is| format!("../#challenge={}", is["id"].as_str().unwrap())));
     known.extend(SCENARIOS.iter().map(|scenario| format!("../#scenario={}", scenario.id)));
     assert!(read("index.html").contains("rel=\"copy-dir\" href=\"docs/pictures\""));
-    let pictures = fs::read_dir(root().join("docs/pictures")).unwrap();
-    known.extend(pictures.map(|picture| format!("../pictures/{}", picture.unwrap().file_name().display())));
+    let pictures = list_folder(root().join("docs/pictures"));
+    known.extend(pictures.map(|picture| format!("../pictures/{}", picture.file_name().unwrap().display())));
     known
 }
 
@@ -171,8 +174,8 @@ fn the_documents_outside_the_manual_have_no_dead_links() {
 #[test]
 fn the_index_of_the_manual_leads_to_every_document() {
     let index = read("docs/README.md");
-    for entry in fs::read_dir(root().join("docs")).unwrap() {
-        let name = entry.unwrap().file_name().into_string().unwrap();
+    for path in list_folder(root().join("docs")) {
+        let name = path.file_name().unwrap().to_string_lossy();
         if name.ends_with(".md") && name != "README.md" {
             assert!(index.contains(&format!("]({name})")), "{name}");
         }

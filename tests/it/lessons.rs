@@ -15,8 +15,8 @@ use raftarium::lesson::read::Part;
 use raftarium::lesson::{Fault, Passage, Stage};
 
 use crate::command_line::{raftarium, text};
+use crate::listing::list_folder;
 use crate::long_runs::{is_long_run, sized};
-use crate::sources::list_folder;
 
 fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons")

@@ -18,12 +18,15 @@ mod layering;
 mod lesson_pages;
 mod lessons;
 mod linearize;
+#[path = "../common/listing.rs"]
+mod listing;
 #[path = "../common/long_runs.rs"]
 mod long_runs;
 mod observation;
 mod palette;
 mod pasted_commands;
 mod phrases;
+mod portability;
 #[path = "../common/program.rs"]
 mod program;
 mod puzzles;

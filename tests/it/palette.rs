@@ -9,7 +9,7 @@ mod perception;
 
 use perception::{Rgb, Vision, contrast, difference};
 
-use crate::sources::list_folder;
+use crate::listing::list_folder;
 
 /// Minimum CIEDE2000 difference between the colours of neighbouring terms.
 const MIN_TERM_DIFFERENCE: f64 = 20.0;

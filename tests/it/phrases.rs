@@ -8,7 +8,8 @@ use raftarium::examples::EXAMPLES;
 use raftarium::examples::scenarios::{FIGURE_8_ENDINGS, SCENARIOS};
 use regex::Regex;
 
-use crate::sources::{list_folder, source_folder_of};
+use crate::listing::list_folder;
+use crate::sources::source_folder_of;
 
 const ENGLISH: &str = include_str!("../../crates/sim/src/words/languages/english-later.txt");
 
@@ -26,6 +27,9 @@ const STAGE: &str = "story ui/base ui/draw/glyph ui/page/regions ui/state/model/
 const NOT_TEXTS: &str = r"^(Arrow\w+|Enter|Escape|Delete|Backspace|Vote|VoteReply|traffic held|link-button swap|(AppendEntries|RequestVote)( \{number\})?|Raftarium|help|remove leader)$|^[A-Z]{3,} |^(add|cut|heal|kill|link|pause|remove|resume|set|start|timeout|transfer) ([{\[]|$)|^(btn|pale dashed|(counts|candidate) pre|onward p|seen [cw]|stored conf|(primary|quiet) wraps|<p|dot |[.(]|body,)|[a-z]\(";
 
 fn files(path: &Path) -> Vec<PathBuf> {
+    if !path.is_dir() {
+        return vec![path.with_extension("rs")];
+    }
     let inside = list_folder(path).map(|it| it.with_extension(""));
     let mut all: Vec<PathBuf> = inside.flat_map(|it| files(&it)).chain([path.with_extension("rs")]).collect();
     all.sort();

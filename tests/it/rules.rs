@@ -12,7 +12,7 @@ use raftarium::script::run::{Observer, Report};
 use raftarium::script::{Script, run};
 use raftarium::sim::event::Event;
 
-use crate::sources::list_folder;
+use crate::listing::list_folder;
 use crate::stories::scripts;
 
 fn switchable_rules() -> impl Iterator<Item = (&'static RuleInfo, &'static str)> {

@@ -1,14 +1,8 @@
 //! Finds the source files of our crates, for tests that read them.
 
-use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Returns the paths in a folder, without hidden files such as the Finder's `.DS_Store` or an editor's swap file. Returns
-/// nothing if `folder` is no folder.
-pub(crate) fn list_folder(folder: impl AsRef<Path>) -> impl Iterator<Item = PathBuf> {
-    let entries = fs::read_dir(folder).into_iter().flatten().map(Result::unwrap);
-    entries.filter(|entry| !entry.file_name().to_string_lossy().starts_with('.')).map(|entry| entry.path())
-}
+use crate::listing::list_folder;
 
 /// Returns the folder `src` of each crate.
 pub(crate) fn source_folders() -> Vec<PathBuf> {
@@ -21,15 +15,6 @@ pub(crate) fn source_folders() -> Vec<PathBuf> {
 pub(crate) fn source_folder_of(module: &str) -> PathBuf {
     let found = source_folders().into_iter().find(|folder| folder.join(format!("{module}.rs")).is_file());
     found.unwrap_or_else(|| panic!("no crate has the module {module}"))
-}
-
-#[test]
-fn hidden_files_are_not_listed() {
-    let folder = tempfile::tempdir().unwrap();
-    for name in [".DS_Store", "._a.rs", "a.rs"] {
-        fs::write(folder.path().join(name), [0xff]).unwrap();
-    }
-    assert_eq!(Vec::from_iter(list_folder(folder.path())), [folder.path().join("a.rs")]);
 }
 
 #[test]

@@ -15,7 +15,7 @@ use raftarium::recording::link::{Link, MARK};
 use raftarium::recording::{CORE, Player, Recording};
 use raftarium::words::language::Language;
 
-use crate::sources::list_folder;
+use crate::listing::list_folder;
 
 /// The prefix of files that the app saves.
 const SAVED_FILE_PREFIX: &str = "# A run of Raftarium, left at ";

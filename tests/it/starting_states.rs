@@ -10,6 +10,8 @@ use raftarium::sim::cluster::Cluster;
 use raftarium::sim::statement::Setup;
 use raftarium_analysis::puzzle::find_earliest_term;
 
+use crate::listing::list_folder;
+
 /// Returns the set-ups with `given` lines in a script or a lesson.
 fn read_setups(text: &str) -> Vec<Setup> {
     let mut setups = vec![Setup::default()];
@@ -46,8 +48,7 @@ fn every_prepared_start_can_happen() {
     let mut texts: Vec<String> = EXAMPLES.iter().map(|example| example.script.into()).collect();
     texts.extend(SCENARIOS.iter().chain(FIGURE_8_ENDINGS).map(|scenario| scenario.script.into()));
     let lessons = Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons");
-    for entry in fs::read_dir(&lessons).unwrap().chain(fs::read_dir(lessons.join("challenges")).unwrap()) {
-        let path = entry.unwrap().path();
+    for path in list_folder(&lessons).chain(list_folder(lessons.join("challenges"))) {
         texts.extend(fs::read_to_string(if path.is_dir() { path.join("lesson.md") } else { path }));
     }
     let setups: Vec<Setup> = texts.iter().flat_map(|text| read_setups(text)).collect();

@@ -10,8 +10,8 @@ use raftarium::script::{Script, parse_line, run};
 use raftarium::story::audit;
 use raftarium_course::diagram::audit::check_labels;
 
+use crate::listing::list_folder;
 use crate::long_runs::{is_long_run, sized};
-use crate::sources::list_folder;
 
 /// All scripts, those in folders too, in order.
 pub fn scripts() -> Vec<(String, String)> {
@@ -19,7 +19,6 @@ pub fn scripts() -> Vec<(String, String)> {
     let mut folders = vec![root.clone()];
     let mut files: Vec<PathBuf> = Vec::new();
     while let Some(folder) = folders.pop() {
-        assert!(folder.is_dir(), "{} is missing", folder.display());
         for path in list_folder(&folder) {
             if path.is_dir() { folders.push(path) } else { files.push(path) }
         }

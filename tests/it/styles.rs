@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use crate::sources::list_folder;
+use crate::listing::list_folder;
 
 /// When anything is added below an element with `:has`, Chromium restyles all that ends any such selector. If that names
 /// no class, tag or attribute, it is the whole page, which doubles a frame's cost.

@@ -10,7 +10,8 @@ use raftarium::script::session::{LineResult, Session};
 use raftarium::words::language::{Language, english_phrases};
 use regex::Regex;
 
-use crate::sources::{list_folder, source_folders};
+use crate::listing::list_folder;
+use crate::sources::source_folders;
 
 /// Lines that end in an error on a cluster that S1 leads, and the `message.…` phrases that make it up.
 const ERRORS: &[(&str, &str)] = &[

@@ -4,6 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use crate::command_line::{raftarium, text};
+use crate::listing::list_temporary_folder;
 
 const NETWORK: &str = include_str!("../tap/labrpc/labrpc.go");
 
@@ -104,7 +105,7 @@ fn the_tap_adds_one_file_and_six_lines_and_can_be_undone() {
     for network in [NETWORK.to_owned(), NETWORK.replace('\n', "\r\n")] {
         let folder = tempfile::tempdir().unwrap();
         let (folder, file) = (folder.path(), folder.path().join("labrpc.go"));
-        let state = || (fs::read_to_string(&file).unwrap(), fs::read_dir(folder).unwrap().count());
+        let state = || (fs::read_to_string(&file).unwrap(), list_temporary_folder(folder).len());
         fs::write(&file, &network).unwrap();
         assert_eq!(run(&["tap"], folder).1, Some(0));
         let tapped = state();
@@ -189,6 +190,6 @@ fn the_tap_changes_nothing_that_it_does_not_recognise() {
             "{printed}"
         );
         assert_eq!(fs::read_to_string(folder.path().join("labrpc.go")).unwrap(), network);
-        assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 1);
+        assert_eq!(list_temporary_folder(folder.path()).len(), 1);
     }
 }

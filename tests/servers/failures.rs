@@ -12,6 +12,7 @@ use raftarium::live::journal::{JournalEvent, Record, Segment};
 use raftarium::raft::Micros;
 
 use crate::harness::{TestEnv, assert_contains, with_env};
+use crate::listing::list_folder;
 use crate::program::program;
 use crate::timing::{assume, eventually};
 
@@ -191,6 +192,6 @@ fn a_replay_that_differs_is_noticed_while_nobody_watches() {
 }
 
 fn newest_segment(env: &TestEnv, n: u16) -> PathBuf {
-    let entries = |folder| fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
-    entries(entries(env.path(&format!("data/s{n}"))).find(|path| path.is_dir()).unwrap()).max().unwrap()
+    let journal = list_folder(env.path(&format!("data/s{n}"))).find(|path| path.is_dir());
+    list_folder(journal.unwrap()).max().unwrap()
 }

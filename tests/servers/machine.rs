@@ -4,13 +4,14 @@ use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::fs::{self, File, Permissions};
 use std::os::unix::fs::PermissionsExt;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::SystemTime;
 
 use nix::sys::signal::Signal;
 
 use crate::harness::{Process, TestEnv, assert_contains, is_under_nohup, with_env};
+use crate::listing::list_temporary_folder;
 use crate::program::program;
 
 /// Starts a cluster without `--dir`, after a command for the shell. Its temporary folder is in `tmp`.
@@ -28,10 +29,10 @@ fn a_closed_terminal_leaves_nothing_behind() {
             return eprintln!("skipped, because the tests run under nohup");
         }
         let cluster = cluster(env, "true");
-        assert_eq!(fs::read_dir(env.path("tmp")).unwrap().count(), 1);
+        assert_eq!(list_temporary_folder(env.path("tmp")).len(), 1);
         cluster.signal(Signal::SIGHUP);
         cluster.ends_with(0);
-        assert_eq!(fs::read_dir(env.path("tmp")).unwrap().count(), 0);
+        assert_eq!(list_temporary_folder(env.path("tmp")).len(), 0);
         assert!(env.try_get(1, "/status").unwrap_err().is_unreachable());
     });
 }
@@ -52,8 +53,8 @@ fn under_nohup_a_cluster_outlives_its_terminal() {
 fn no_thread_of_a_background_server_is_stopped_for_writing_to_the_terminal() {
     with_env(|env| {
         let _cluster = cluster(env, "true");
-        for thread in fs::read_dir(format!("/proc/{}/task", env.status(1).pid)).unwrap() {
-            let Ok(status) = fs::read_to_string(thread.unwrap().path().join("status")) else { continue };
+        for thread in crate::listing::list_folder(format!("/proc/{}/task", env.status(1).pid)) {
+            let Ok(status) = fs::read_to_string(thread.join("status")) else { continue };
             let blocked = status.lines().find_map(|line| line.strip_prefix("SigBlk:")).unwrap();
             assert_eq!(
                 u128::from_str_radix(blocked.trim(), 16).unwrap() >> (Signal::SIGTTOU as u32 - 1) & 1,
@@ -65,11 +66,11 @@ fn no_thread_of_a_background_server_is_stopped_for_writing_to_the_terminal() {
 
 /// Returns the time and the contents of each file in a folder.
 fn files(folder: &Path) -> BTreeMap<OsString, (SystemTime, Vec<u8>)> {
-    let describe = |entry: fs::DirEntry| {
-        let time = entry.metadata().unwrap().modified().unwrap();
-        (entry.file_name(), (time, fs::read(entry.path()).unwrap_or_default()))
+    let describe = |path: PathBuf| {
+        let time = path.metadata().unwrap().modified().unwrap();
+        (path.file_name().unwrap().to_owned(), (time, fs::read(&path).unwrap_or_default()))
     };
-    fs::read_dir(folder).unwrap().map(Result::unwrap).map(describe).collect()
+    list_temporary_folder(folder).into_iter().map(describe).collect()
 }
 
 #[test]

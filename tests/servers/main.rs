@@ -7,6 +7,8 @@ mod cluster;
 mod failures;
 mod harness;
 mod kill;
+#[path = "../common/listing.rs"]
+mod listing;
 #[path = "../common/long_runs.rs"]
 mod long_runs;
 mod machine;

@@ -18,6 +18,9 @@ mod histories;
 mod installed;
 mod job;
 mod journeys;
+#[path = "../../tests/common/listing.rs"]
+#[cfg(test)]
+mod listing;
 mod long_runs;
 mod npm;
 mod page;

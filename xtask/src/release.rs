@@ -167,6 +167,7 @@ fn copy_file(from: &Path, to: &Path) -> Outcome {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::listing::list_folder;
 
     #[test]
     fn a_tag_must_name_the_version() {
@@ -178,11 +179,7 @@ mod tests {
     /// GitHub disables all triggers of a scheduled workflow in a quiet repository.
     #[test]
     fn no_check_of_a_change_shares_its_workflow_with_a_schedule() {
-        for file in fs::read_dir(root().join(".github/workflows")).unwrap() {
-            let path = file.unwrap().path();
-            if path.extension().is_none_or(|end| end != "yml") {
-                continue;
-            }
+        for path in list_folder(root().join(".github/workflows")) {
             let workflow = fs::read_to_string(&path).unwrap();
             let has = |trigger| workflow.contains(&format!("\n  {trigger}:"));
             let checks_changes = has("pull_request") || has("push") || has("workflow_call");

@@ -22,6 +22,7 @@ mod views;
 use std::fs;
 use std::path::Path;
 
+use crate::listing::list_folder;
 use crate::raft::{Micros, ServerId, Time};
 use crate::story::{self, Action};
 use crate::ui::base::direction::Direction;
@@ -151,8 +152,7 @@ fn replay(transcript: &str) -> String {
 #[test]
 fn every_view_says_what_the_transcripts_have() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/transcripts");
-    let mut paths: Vec<_> = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
-    paths.retain(|path| !path.file_name().unwrap().to_string_lossy().starts_with('.'));
+    let paths: Vec<_> = list_folder(folder).collect();
     assert!(!paths.is_empty());
     let mut differences = Vec::new();
     for path in paths {

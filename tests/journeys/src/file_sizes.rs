@@ -8,6 +8,7 @@ use std::sync::Mutex;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 
+use crate::listing::list_folder;
 use crate::site::folder;
 
 /// One file of the page.
@@ -40,14 +41,8 @@ impl File {
 
 /// Returns the page's files except the lessons, sorted by name.
 pub fn files() -> Vec<File> {
-    let entries = ["", "fonts"].map(|below| std::fs::read_dir(folder().join(below)).into_iter().flatten());
-    let mut files: Vec<File> = entries
-        .into_iter()
-        .flatten()
-        .filter_map(|entry| Some(entry.ok()?.path()))
-        .filter(|path| path.is_file())
-        .map(|path| read(&path))
-        .collect();
+    let paths = list_folder(folder()).chain(list_folder(folder().join("fonts")));
+    let mut files: Vec<File> = paths.filter(|path| path.is_file()).map(|path| read(&path)).collect();
     files.sort_by(|a, b| a.name.cmp(&b.name));
     files
 }

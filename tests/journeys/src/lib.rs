@@ -11,6 +11,8 @@ mod devtools;
 mod driver;
 mod file_sizes;
 mod input;
+#[path = "../../common/listing.rs"]
+mod listing;
 mod page;
 mod screen;
 mod shared;

@@ -1,5 +1,8 @@
 //! Checks that English has exactly the phrases that the code uses, and that translations work.
 
+#[path = "../../../../../tests/common/listing.rs"]
+mod listing;
+
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -9,7 +12,7 @@ use super::*;
 
 /// Returns the source code in a folder, without the files of tests.
 fn sources(folder: &Path) -> Vec<String> {
-    let paths = fs::read_dir(folder).unwrap().map(|file| file.unwrap().path());
+    let paths = listing::list_folder(folder);
     let read = |path: PathBuf| match path.extension() {
         None if path.is_dir() => sources(&path),
         Some(end) if end == "rs" => vec![fs::read_to_string(path).unwrap()],

@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::check::Invariant;
+use crate::listing::list_folder;
 use crate::raft::ServerId;
 use crate::raft::rules::RULES;
 use crate::sim::statement::{Setup, Statement};
@@ -228,8 +229,8 @@ fn only_a_message_that_is_held_back_is_called_delayed() {
 
 /// Returns English and each translation of the course.
 fn read_languages() -> Vec<Language> {
-    let folders = std::fs::read_dir(format!("{}/lessons/languages", env!("CARGO_MANIFEST_DIR"))).unwrap();
-    let folders = folders.map(|entry| entry.unwrap().path()).filter(|path| path.is_dir());
+    let folders =
+        list_folder(concat!(env!("CARGO_MANIFEST_DIR"), "/lessons/languages")).filter(|path| path.is_dir());
     let files = folders.map(|folder| std::fs::read_to_string(folder.join("phrases.txt")));
     let translations = files.map(|text| Language::translation(&text.unwrap()).unwrap());
     translations.chain([Language::english().clone()]).collect()
