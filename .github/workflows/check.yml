@@ -3,6 +3,8 @@
 name: check
 
 on:
+  push:
+    branches: [main]
   pull_request:
   workflow_call:
     inputs:

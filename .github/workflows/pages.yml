@@ -1,5 +1,5 @@
-# Deploys main to the site once its native tests have passed. The checks in browsers run beside that, so that a browser's
-# update can't block the site.
+# Deploys main to the site if its lessons are correct and the page builds. It runs no test and calls no other workflow:
+# the tests describe our own lessons, README and workflows, which a fork may change or delete.
 name: pages
 
 on:
@@ -11,9 +11,6 @@ permissions:
   contents: read
 
 jobs:
-  check:
-    uses: ./.github/workflows/check.yml
-
   build:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
@@ -43,8 +40,10 @@ jobs:
           key: pages-${{ hashFiles('Cargo.lock', 'Trunk.toml', 'rust-toolchain.toml') }}
           restore-keys: pages-
       - run: rustup toolchain install
-      - run: cargo xtask test
-      - run: cargo xtask release site
+      - name: Check the lessons
+        run: cargo xtask lessons --check
+      - name: Build the site
+        run: cargo xtask release site
         env:
           RAFTARIUM_SITE: ${{ steps.site.outputs.base_url }}
           RAFTARIUM_SOURCES: ${{ github.server_url }}/${{ github.repository }}/blob/${{ github.ref_name }}

@@ -56,6 +56,7 @@ cargo xtask wasm                                    the WebAssembly tests, in Ch
 cargo xtask firefox                                 all journeys that work in Firefox
 cargo xtask screens [--update]                      compare screenshots with tests/screens, or update them
 cargo xtask lessons                                 render the lessons into dist/
+cargo xtask lessons --check                         play the lessons, and report each error with its file and line
 cargo xtask pictures                                update the pictures in the README
 cargo xtask package                                 pack the command line with the page, for `cargo install`
 cargo xtask npm                                     pack the library for JavaScript into target/npm/
@@ -120,6 +121,7 @@ fn run_task(words: &[&str]) -> Outcome {
         ["screens"] => journeys::compare_screenshots(false),
         ["screens", "--update"] => journeys::compare_screenshots(true),
         ["lessons"] => page::render_lessons(),
+        ["lessons", "--check"] => page::check_lessons(),
         ["pictures"] => journeys::take_readme_pictures(),
         ["package"] => installed::package().map(drop),
         ["npm"] => npm::pack().map(drop),

@@ -97,6 +97,14 @@ pub fn render_lessons() -> Outcome {
     render_lessons_into(&page, env::var("TRUNK_PROFILE").is_ok_and(|profile| profile == "debug"))
 }
 
+/// Plays all lessons. It uses the small renderer, because the command line doesn't compile without our own challenges.
+pub(crate) fn check_lessons() -> Outcome {
+    let checked = run(build_tool("lessons")?.args(["--check", "lessons"]));
+    checked.map_err(|why| {
+        format!("{why}. Correct the errors above; docs/lessons.md describes the format of lessons")
+    })
+}
+
 fn render_lessons_into(page: &Path, working: bool) -> Outcome {
     let rendered = root().join(RENDERED_FOLDER);
     let stamp = root().join(RENDERED_STAMP);

@@ -187,17 +187,28 @@ mod tests {
         }
     }
 
+    fn read_workflow(name: &str) -> String {
+        fs::read_to_string(root().join(format!(".github/workflows/{name}.yml"))).unwrap()
+    }
+
     #[test]
-    fn the_workflows_that_publish_only_call_xtask() {
-        for (name, calls) in [("release", 3), ("pages", 2)] {
-            let workflow = fs::read_to_string(root().join(format!(".github/workflows/{name}.yml"))).unwrap();
-            let lines = workflow.lines().filter_map(|line| Some(line.split_once("run: ")?.1));
-            let lines: Vec<&str> = lines.filter(|line| *line != "rustup toolchain install").collect();
-            assert_eq!(
-                (lines.len(), lines.iter().find(|line| !line.starts_with("cargo xtask "))),
-                (calls, None)
-            );
-            assert_eq!(workflow.contains(&format!("path: {FOLDER}")), name == "release");
+    fn the_workflow_of_a_release_only_calls_xtask() {
+        let workflow = read_workflow("release");
+        let lines = workflow.lines().filter_map(|line| Some(line.split_once("run: ")?.1));
+        let lines: Vec<&str> = lines.filter(|line| *line != "rustup toolchain install").collect();
+        assert_eq!((lines.len(), lines.iter().find(|line| !line.starts_with("cargo xtask "))), (3, None));
+        assert!(workflow.contains(&format!("path: {FOLDER}")));
+    }
+
+    /// Further steps are allowed, because `docs/publishing.md` suggests one.
+    #[test]
+    fn the_site_waits_for_its_lessons_and_for_no_test_or_other_workflow() {
+        let workflow = read_workflow("pages");
+        let (_, after_check) = workflow.split_once("run: cargo xtask lessons --check\n").unwrap();
+        assert!(after_check.contains("run: cargo xtask release site\n"));
+        for blocker in ["xtask test", "cargo test", ".ci/run", ".github/workflows/", "workflow_run"] {
+            assert!(!workflow.contains(blocker), "{blocker}");
         }
+        assert!(read_workflow("check").contains("\n  push:\n    branches: [main]\n"));
     }
 }
