@@ -10,6 +10,17 @@ use crate::lesson::sources::sources;
 use crate::lesson::target::Target;
 use crate::lesson::{Fault, Passage};
 
+/// How the fault of a word or misconception that no lesson uses begins.
+const UNUSED_ENTRY: &str = "nothing links to it";
+
+impl Fault {
+    /// Returns whether the fault only says that no lesson uses a word or a misconception. Such a course still works.
+    #[doc(hidden)] // internal
+    pub fn is_unused_entry(&self) -> bool {
+        self.message.starts_with(UNUSED_ENTRY)
+    }
+}
+
 impl Course {
     /// Returns the title of a link's target, or `None` if it is external or doesn't exist.
     pub fn title_of(&self, target: &str) -> Option<&str> {
@@ -118,7 +129,7 @@ impl LinkChecker<'_> {
         for entry in entries {
             let link = format!("{kind}:{}", entry.id);
             if !self.used.contains(&link) {
-                let message = format!("nothing links to it: expected {link} somewhere in the lessons");
+                let message = format!("{UNUSED_ENTRY}: expected {link} somewhere in the lessons");
                 self.faults.push(entry.title.fault(message));
             }
         }
