@@ -2,6 +2,9 @@
 //
 // A version is index.html, the files that it names and the lessons, in one cache. A page opens from the newest complete
 // version and stays with it. Meanwhile a newer one is downloaded, and the page is notified when it is ready.
+//
+// The plain pages have no script that could offer a reload. So they come from the host, with all their files, and from the
+// newest version only if the host doesn't answer.
 
 const here = new URL('./', self.location.href);
 // Cache names contain the page's path, so that copies on one origin stay apart. Release 0.1.0 had no path in them. Its caches
@@ -14,10 +17,13 @@ const PIN = `${here}.client/`;
 
 // The files that are kept only once they are used: translations, and the judge of message logs.
 const ON_DEMAND = /^(lessons\/languages\/[^/]+\/|message[-_]log[._])/;
+// The start of a path in the lessons' folder that belongs to a language, with the language's code.
+const LANGUAGE_FOLDER = /^languages\/([^/ ]+)\//;
 // The cases of "Be a server" are kept once a page has used them. Each new version fetches them again.
 const CASES = new URL('cases.txt', here).href;
 const MAX_ATTEMPTS = 3;
 const MAX_REQUEST_MILLIS = 20000;
+const MAX_PLAIN_PAGE_MILLIS = 3000;
 
 let update;
 const renew = () =>
@@ -30,7 +36,9 @@ addEventListener('activate', (event) => event.waitUntil(clients.claim()));
 
 addEventListener('fetch', (event) => {
   const { request } = event;
-  if (request.method === 'GET' && request.url.startsWith(here.href)) event.respondWith(answer(event));
+  if (request.method !== 'GET' || !request.url.startsWith(here.href)) return;
+  const opensPlainPage = request.mode === 'navigate' && isPlainPage(request.url);
+  event.respondWith(opensPlainPage ? openPlainPage(event) : answer(event));
 });
 
 // A page sends the name of its script to ask for updates, and after it the code of its translation if it has one. If it
@@ -70,18 +78,45 @@ async function reportDownload(port, own) {
   if (host && !own?.endsWith(host.id)) port.postMessage('downloading');
 }
 
+async function openPlainPage(event) {
+  const { request, resultingClientId } = event;
+  event.waitUntil(
+    renew().catch(() => {
+      /* Offline: keep the cached version. */
+    }),
+  );
+  const fetched = fetch(request, { cache: 'no-cache' });
+  const tooLate = new Promise((done) => setTimeout(done, MAX_PLAIN_PAGE_MILLIS));
+  const response = await Promise.race([fetched, tooLate]).catch(() => undefined);
+  if (response?.ok) return response;
+  const wanted = request.url === texts.href ? new URL('index.html', texts) : request.url;
+  return (await readCopy(wanted, resultingClientId)) ?? fetched;
+}
+
 async function answer({ request, clientId, resultingClientId }) {
   const navigates = request.mode === 'navigate';
-  const wanted = navigates && isPage(request.url) ? here : request.url;
   const own = !navigates && (await pinned(clientId));
-  for (const version of own ? [own] : [...(await versions()), ...(await versions(OLD))]) {
-    const hit = (await find(version, wanted)) ?? (await find(version, wanted, true));
-    if (!hit) continue;
-    if (resultingClientId && version.startsWith(PREFIX)) await pin(version, resultingClientId);
-    // Copy the response: its own URL would replace a worker's, which needs its query.
-    return new Response(hit.body, { status: hit.status, headers: hit.headers });
-  }
+  // A plain page without a pin came from the host.
+  if (!navigates && !own && isPlainPage((await clients.get(clientId))?.url))
+    return fetch(request, { cache: 'no-cache' });
+  const hit = await readCopy(navigates && isPage(request.url) ? here : request.url, resultingClientId, own);
+  if (hit) return hit;
   return own && ON_DEMAND.test(request.url.slice(here.href.length)) ? addToVersion(own, request.url) : fetch(request);
+}
+
+// Returns a file of the version `own`, or without that of the newest version that has the file. If the file opens a page
+// or a worker, `client` is tied to that version.
+async function readCopy(url, client, own) {
+  for (const version of own ? [own] : [...(await versions()), ...(await versions(OLD))]) {
+    const hit = (await find(version, url)) ?? (await find(version, url, true));
+    if (!hit) continue;
+    if (client && version.startsWith(PREFIX)) await pin(version, client);
+    // Copy the response: its own URL would replace a worker's, which needs its query.
+    const copy = new Response(hit.body, { status: hit.status, headers: hit.headers });
+    // Otherwise a browser may keep the file in memory, and give it to a page of another version without asking here.
+    copy.headers.set('Cache-Control', 'no-cache');
+    return copy;
+  }
 }
 
 // Fetches a file for a page, and keeps it. If the host has another version by now, the answer is 409, and a reload opens that.
@@ -96,6 +131,7 @@ async function addToVersion(version, url) {
 }
 
 const isPage = (url) => ['', 'index.html'].includes(new URL(url).pathname.slice(here.pathname.length));
+const isPlainPage = (url) => url?.startsWith(texts.href);
 const find = (cacheName, url, ignoreSearch) => caches.match(url, { cacheName, ignoreSearch });
 const names = async (prefix) =>
   (await caches.keys())
@@ -149,6 +185,7 @@ async function download() {
     // The plain lesson pages use the icon without a hash in its name.
     await store(cache, [...files, ...['favicon.svg', 'language.js'].map((name) => new URL(name, here).href)]);
     await store(cache, listed(list));
+    for (const code of await languagesToKeep(previous)) await store(cache, listed(list, code));
     if (previous && (await find(previous, CASES))) await store(cache, [CASES]);
     await cache.put(new URL('files.txt', texts), new Response(list));
     const sheets = files.filter((file) => new URL(file).pathname.endsWith('.css'));
@@ -177,12 +214,20 @@ async function download() {
   );
 }
 
-// Returns the addresses of a language's files in the list of lessons; without a code, of the files of no translation.
+// Returns the addresses of a language's files in the list of lessons; without a code, of the files of no language.
 const listed = (list, code) =>
   list
     .split('\n')
-    .filter((line) => line && line.match(/^languages\/([^/ ]+)\//)?.[1] === code)
+    .filter((line) => line && line.match(LANGUAGE_FOLDER)?.[1] === code)
     .map((line) => new URL(line.split(' ')[0], texts).href);
+
+// Returns the codes of the languages that a new version needs: English, whose folder has Figure 2, and those of the previous
+// version. A plain page may have started the update, and then no page asks for its translation.
+async function languagesToKeep(previous) {
+  const kept = previous ? await (await caches.open(previous)).keys() : [];
+  const codes = kept.map(({ url }) => url.slice(texts.href.length).match(LANGUAGE_FOLDER)?.[1]);
+  return new Set(['en', ...codes.filter(Boolean)]);
+}
 
 // Adds a translation to a version. Only those who read it download it.
 async function keepLanguage(version, code) {

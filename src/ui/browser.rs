@@ -440,7 +440,11 @@ pub fn now() -> f64 {
 
 /// Makes the browser ask for confirmation before the page is closed.
 pub fn ask_before_leaving() -> EventListener {
-    on_window("beforeunload", |event| event.prevent_default())
+    on_window("beforeunload", |event| {
+        event.prevent_default();
+        // Chrome before 119 asks only if this is set. Setting it can't fail.
+        let _ = Reflect::set(event, &"returnValue".into(), &JsValue::TRUE);
+    })
 }
 
 /// Highlights exactly the elements that match these selectors.

@@ -127,6 +127,7 @@ fn dead_links(
         }
         let target = resolve(name, link);
         let (file, part) = target.split_once('#').unwrap_or((&target, ""));
+        let file = file.split_once('?').map_or(file, |(file, _version)| file);
         let is_there = || {
             files
                 .get(file)
@@ -257,6 +258,14 @@ fn the_manifest_lists_every_file_outside_the_folder_of_the_manual() {
     let others =
         FILES.keys().map(String::as_str).filter(|name| *name != "files.txt" && !name.starts_with("manual/"));
     assert_eq!(listed.into_iter().collect::<BTreeSet<_>>(), others.collect());
+}
+
+#[test]
+fn every_page_names_the_version_of_its_stylesheet() {
+    let listed = FILES["files.txt"].lines().find_map(|line| line.strip_prefix("lessons.css ")).unwrap();
+    for (name, page) in FILES.iter().filter(|(name, _)| name.ends_with(".html")) {
+        assert!(page.contains(&format!("lessons.css?{listed}\"")), "{name}");
+    }
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! The HTML template of a plain page, and helpers for the parts that aren't Markdown.
 
+use crate::lesson::code::checksum;
 use crate::lesson::target::Target;
 
 const FONTS_CSS: &str = include_str!("../../../styles/fonts.css");
@@ -39,6 +40,8 @@ pub fn page(file: &str, title: &str, description: &str, body: &str) -> String {
         format!(" <a href=\"{up}{to}\"{here}>{word}</a>")
     };
     let links: String = NAVIGATION_LINKS.iter().map(render_link).collect();
+    // With another address for each version, no cache gives a new page the old stylesheet.
+    let style_version = checksum(&[stylesheet().as_bytes()]);
     format!(
         "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n\
          <meta http-equiv=\"Content-Security-Policy\" content=\"{CONTENT_SECURITY_POLICY}\">\n\
@@ -50,7 +53,7 @@ pub fn page(file: &str, title: &str, description: &str, body: &str) -> String {
          <meta property=\"og:title\" content=\"{title}\">\n\
          <meta property=\"og:description\" content=\"{description}\">\n\
          <link rel=\"icon\" href=\"{up}../favicon.svg\" type=\"image/svg+xml\">\n\
-         <link rel=\"stylesheet\" href=\"{up}lessons.css\">\n</head>\n<body>\n\
+         <link rel=\"stylesheet\" href=\"{up}lessons.css?{style_version:08x}\">\n</head>\n<body>\n\
          <nav class=\"above\" aria-label=\"Raftarium\"><a class=\"brand\" href=\"{up}../\">Raftarium</a>{links}</nav>\n\
          <main>\n{body}</main>\n</body>\n</html>\n"
     )

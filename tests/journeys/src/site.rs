@@ -145,6 +145,9 @@ fn handle_request(mut stream: TcpStream, state: &State) -> io::Result<()> {
         }
         // Simulate a lesson file that changed without being renamed.
         Some("glossary.json" | "files.txt") => body.push(b'\n'),
+        // Mark the plain pages and their stylesheet, so that a journey can tell the versions apart.
+        Some("teaching.html" | "cli.html") => body.extend(b"<p id=later></p>"),
+        Some("lessons.css") => body.extend(b":root { --later: yes }"),
         _ => {}
     }
     let replaced = |from, to| String::from_utf8_lossy(&body).replace(from, to).into_bytes();

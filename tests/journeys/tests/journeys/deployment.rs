@@ -171,6 +171,74 @@ fn a_kept_page_never_takes_the_translation_of_another_version() {
     });
 }
 
+#[test]
+fn the_offline_copy_has_figure_2() {
+    journey_with_site("Figure 2, offline", async |page: Page, site| {
+        wait_until_kept(&page).await;
+        site.go_offline();
+        page.navigate(&format!("{}?1#figure-2", site.address)).await;
+        wait_for_selector(&page, ".figure-sections li").await;
+    });
+}
+
+/// Opens a plain page. Returns whether its text is of the new version, and whether its stylesheet is.
+async fn read_plain_page(page: &Page, site: &Site, file: &str) -> [bool; 2] {
+    page.navigate(&format!("{}lessons/{file}", site.address)).await;
+    let script = "const style = getComputedStyle(document.body);
+        if (!style.getPropertyValue('--ink')) throw new Error('no stylesheet');
+        return [!!document.getElementById('later'), !!style.getPropertyValue('--later')]";
+    page.eval(script, vec![]).await
+}
+
+#[test]
+fn a_reader_of_the_plain_pages_gets_the_new_version_whole_and_keeps_the_translation() {
+    const KEPT_IN_SPANISH: &str = "const done = arguments[0];
+        caches.keys().then(async names => {
+            const has = (cacheName, url) => caches.match(new URL(url, window.site), { cacheName });
+            const isWhole = async name => await has(name, './') && await has(name, 'lessons/languages/es/index.json');
+            done((await Promise.all(names.map(isWhole))).filter(Boolean).length);
+        })";
+    journey_with_site("plain pages", async |page: Page, site| {
+        let wait_for_copies = async |count: usize| {
+            page.eval::<()>("window.site = arguments[0]", vec![json!(site.address)]).await;
+            page.wait_for("the copies in Spanish", async |page| {
+                (page.eval_async::<usize>(KEPT_IN_SPANISH, vec![]).await == count).then_some(())
+            })
+            .await
+        };
+        wait_until_kept(&page).await;
+        page.navigate(&format!("{}?lang=es", site.address)).await;
+        wait_for_copies(1).await;
+        site.go_offline();
+        assert_eq!(read_plain_page(&page, &site, "teaching.html").await, [false, false]);
+
+        site.resume_with_new_version();
+        for file in ["manual/cli.html", "teaching.html"] {
+            assert_eq!(read_plain_page(&page, &site, file).await, [true, true], "{file}");
+        }
+        wait_for_copies(2).await;
+        site.go_offline();
+        assert_eq!(read_plain_page(&page, &site, "teaching.html?offline").await, [true, true]);
+    });
+}
+
+#[test]
+fn unsaved_work_asks_before_closing_as_chrome_111_needs_it() {
+    const FILL_STORAGE: &str =
+        "Storage.prototype.setItem = () => { throw new DOMException('full', 'QuotaExceededError') }";
+    const ASKS: &str = "(() => {
+        const event = document.createEvent('BeforeUnloadEvent');
+        event.initEvent('beforeunload', false, true);
+        dispatchEvent(event);
+        return event.defaultPrevented && event.returnValue !== '';
+    })()";
+    journey("unsaved work", async |page: Page| {
+        page.eval::<()>(FILL_STORAGE, vec![]).await;
+        page.run_command("SET mine 1").await;
+        page.wait_until(ASKS).await;
+    });
+}
+
 /// Waits until a JavaScript expression is true, also across a reload.
 async fn wait_across_reloads(page: &Page, condition: &str) {
     let script = format!("return Boolean({condition})");
