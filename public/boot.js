@@ -214,6 +214,7 @@ if (typeof WebAssembly === 'undefined') {
     await all?.();
     page.dataset.whole = '';
     dispatchEvent(new Event('whole'));
+    load(at('print.js'), undefined, 2).catch(console.warn);
   } catch (error) {
     console.error(error);
     fail('no-start');

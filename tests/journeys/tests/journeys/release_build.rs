@@ -19,8 +19,9 @@ fn a_first_visit_downloads_at_most_the_budgeted_bytes() {
         assert!(others.is_empty(), "another host is asked: {others:?}");
         let is_next = |name: &str| name.starts_with("whole-") || name.ends_with("_more.wasm");
         // These load after the first screen is complete.
-        let is_late =
-            |name: &str| [".woff2", "_rest.wasm", "addresses.js"].iter().any(|end| name.ends_with(end));
+        let is_late = |name: &str| {
+            [".woff2", "_rest.wasm", "addresses.js", "print.js"].iter().any(|end| name.ends_with(end))
+        };
         let first = |name: &str| !is_late(name) && fetched.contains(&format!("{here}{name}"));
         let files = files();
         let seen: Vec<&File> =
