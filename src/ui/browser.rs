@@ -48,6 +48,7 @@ use crate::ui::state::model::layout::Tool;
 use crate::ui::state::model::lesson::effects::LessonEffect;
 use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::panes::{Pane, Panes};
+use crate::ui::state::model::screen::TextSize;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::storage::StorageMsg;
 use crate::ui::state::model::{Model, StartupInput};
@@ -62,6 +63,7 @@ const THEME_KEY: &str = "theme";
 const LETTER_SHORTCUTS_KEY: &str = "letters";
 const INPUT_HISTORY_KEY: &str = "history";
 const WORDS_KEY: &str = "words";
+const TEXT_SIZE_KEY: &str = "text-size";
 const PANES_KEY: &str = "panes";
 const DARK_THEME_QUERY: &str = "(prefers-color-scheme: dark)";
 const REDUCED_MOTION_QUERY: &str = "(prefers-reduced-motion: reduce)";
@@ -114,6 +116,11 @@ pub(crate) fn wants_paper_words() -> Option<bool> {
         None if !embed::is_requested(&query) => load_setting(WORDS_KEY).map(|words| words == "paper"),
         requested => requested,
     }
+}
+
+/// Returns the saved size of the presenter view's text.
+pub(crate) fn load_text_size() -> TextSize {
+    TextSize::named(&load_setting(TEXT_SIZE_KEY).unwrap_or_default())
 }
 
 /// Saves the choice of words. An address that names other words would undo it at a reload, so they are taken out.
@@ -188,6 +195,7 @@ pub fn run(effect: SideEffect, model: &Model, send: &Callback<Msg>) {
         SideEffect::KeepLook => {
             save_setting(THEME_KEY, model.screen.look.theme.name());
             save_setting(LETTER_SHORTCUTS_KEY, letter_shortcuts_value(&model.screen));
+            save_setting(TEXT_SIZE_KEY, model.screen.text_size.name());
             save_words(&model.screen);
         }
         SideEffect::CopyAddress { fragment, frame } => copy_page_url(&fragment, frame, send),
@@ -268,13 +276,14 @@ fn letter_shortcuts_value(screen: &Screen) -> &'static str {
     if screen.look.letters { "on" } else { OFF }
 }
 
-/// Writes the theme, mode and shortcut setting to the root element, where CSS and the key handler read them.
+/// Writes the theme, mode, text size and shortcut setting to the root element, where CSS and the key handler read them.
 pub fn apply_preferences(screen: &Screen) {
     let mode = if screen.present { "present" } else { "desk" };
     if let Some(root) = document().document_element() {
         for (name, value) in [
             ("data-theme", screen.look.theme.name()),
             ("data-mode", mode),
+            ("data-text-size", screen.text_size.name()),
             ("data-letters", letter_shortcuts_value(screen)),
         ] {
             // This fails only for invalid attribute names.
@@ -339,6 +348,7 @@ pub fn listen(send: &Callback<Msg>, on_close: Callback<()>) -> Vec<EventListener
     let pressed = move |event: &Event| {
         let event: &KeyboardEvent = event.unchecked_ref();
         let Some(press) = read_key(event) else { return };
+        let press = presentation::name_clicker_key(press, event);
         let shortcut = presentation::message_for(&press, event).or_else(|| keys::message_for(&press));
         // What Escape closes depends on the focus. A key that is held down must not close one thing after another.
         let is_escape = matches!(shortcut, Some(Msg::Escape)) && !event.repeat();

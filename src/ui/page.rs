@@ -161,6 +161,7 @@ impl Component for App {
         let mut model = Model::start(input, Some(address::choose_first_place()), memory.as_ref());
         browser::earlier_visits::load(&mut model);
         model.screen.wants_paper_words = browser::wants_paper_words();
+        model.screen.text_size = browser::load_text_size();
         select_paper_words(model.screen.wants_paper_words == Some(true));
         if let Some(server) = browser::requested_close_up() {
             inside::open(&mut model, server);

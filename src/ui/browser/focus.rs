@@ -11,7 +11,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, FocusOptions, HtmlElement};
 
 use crate::ui::base::ids::{COMMAND_LINE_ID, NOTE_FIELD_ID};
-use crate::ui::browser::document;
+use crate::ui::browser::{document, presentation};
 
 /// CSS selector for focusable elements.
 const FOCUSABLE: &str = "button:not(:disabled), a[href], input:not(:disabled), select:not(:disabled), \
@@ -100,6 +100,10 @@ impl FocusTracker {
             let return_to = state.return_to.take();
             let is_pointing = state.is_pointing;
             drop(state);
+            // A clicker has left this text behind. A successor would show the class a focus ring.
+            if focused.element.matches("h2, .guide-text") == Ok(true) && presentation::is_on() {
+                return;
+            }
             let next = focused.successor().or_else(|| return_to.and_then(Focused::itself_or_successor));
             let last = || page.get_element_by_id(FALLBACK_ID)?.dyn_into::<HtmlElement>().ok();
             next.or_else(last).inspect(|next| move_focus(next, is_pointing));

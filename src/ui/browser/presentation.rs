@@ -13,6 +13,14 @@ use crate::ui::state::shell::visit::reload::{self, TabMemory};
 /// The key of this tab's fragment and bookmark, each on a line.
 const BOOKMARK_KEY: &str = "stop";
 
+/// Returns the key as the shortcuts name it, where it may be a clicker's blank key.
+pub(super) fn name_clicker_key(press: KeyPress, event: &KeyboardEvent) -> KeyPress {
+    if !exists("[data-mode=present], button.blank, dialog[open].comparison") {
+        return press;
+    }
+    keys::name_blank_key(press, &event.code(), exists(":is(textarea, [type=text]):focus"))
+}
+
 /// Returns what a key does in the presenter view or in a comparison; `None` if it does the same as elsewhere.
 pub(super) fn message_for(press: &KeyPress, event: &KeyboardEvent) -> Option<Msg> {
     if exists("dialog[open].comparison") {
@@ -42,6 +50,11 @@ fn message_in_comparison(press: &KeyPress, event: &KeyboardEvent) -> Option<Msg>
     keys::message_in_comparison(&KeyPress { on, ..press.clone() }).filter(|_| !is_typing)
 }
 
+/// Returns whether the page is in the presenter view.
+pub(super) fn is_on() -> bool {
+    exists("[data-mode=present]")
+}
+
 fn exists(selector: &str) -> bool {
     matches!(document().query_selector(selector), Ok(Some(_)))
 }
@@ -49,8 +62,7 @@ fn exists(selector: &str) -> bool {
 /// Returns whether the key was pressed in a field with text.
 fn has_text(event: &KeyboardEvent) -> bool {
     let text = event.target().and_then(|field| Reflect::get(&field, &"value".into()).ok()?.as_string());
-    // In a field, a clicker's blank-screen key types a b. That must not take the arrows away from the clicker.
-    text.is_some_and(|text| !text.trim_matches('b').is_empty())
+    text.is_some_and(|text| keys::is_typed_text(&text))
 }
 
 /// Remembers the open place and the way back as the page closes.

@@ -132,7 +132,7 @@ fn dialog_content(open: Dialog, props: &DialogsProps) -> Html {
     let (title, body) = match open {
         Dialog::Keys | Dialog::Palette => return dialogs::search(open, &props.palette, send),
         Dialog::Menu | Dialog::Look | Dialog::About => {
-            (phrase!("top.menu"), main_menu::view(open, props.look, !props.hides_log_editor, send))
+            (phrase!("top.menu"), main_menu::view(open, props.look, None, !props.hides_log_editor, send))
         }
         Dialog::Scenarios => (phrase!("top.scenarios"), scenarios::all(send)),
         Dialog::Health => (

@@ -98,7 +98,13 @@ fn content(sheet: Sheet, dialog: Dialog, model: &Model, send: &Callback<Msg>) ->
         Sheet::Library(shelf) => (phrase!("library.title"), library::view(shelf, model, send)),
         Sheet::Menu => (
             phrase!("top.menu"),
-            main_menu::view(dialog, model.screen.look, network::is_offered(model), send),
+            main_menu::view(
+                dialog,
+                model.screen.look,
+                model.screen.present.then_some(model.screen.text_size),
+                network::is_offered(model),
+                send,
+            ),
         ),
         Sheet::Comparison => {
             return html! { <>{ header::over_comparison(model, send) }{ compare_runs::view(model.beside.as_deref(), send) }</> };

@@ -9,6 +9,7 @@ use crate::ui::state::model::event_list::EventListMsg;
 use crate::ui::state::model::layout::{Shelf, Tool};
 use crate::ui::state::model::msg::{Msg, UserAction};
 use crate::ui::state::model::panes::Pane;
+use crate::ui::state::model::screen::TextSize;
 use crate::ui::state::model::sharing::ShareMsg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::tools::screen::{Dialog, Preferences};
@@ -49,12 +50,20 @@ impl Entry {
     }
 }
 
-/// Draws the menu. If `dialog` names the preferences or *About*, that part is unfolded.
-pub(crate) fn view(dialog: Dialog, look: Preferences, can_edit_logs: bool, send: &Callback<Msg>) -> Html {
+/// Draws the menu. If `dialog` names the preferences or *About*, that part is unfolded. `text_size` is `None` outside
+/// the presenter view.
+pub(crate) fn view(
+    dialog: Dialog,
+    look: Preferences,
+    text_size: Option<TextSize>,
+    can_edit_logs: bool,
+    send: &Callback<Msg>,
+) -> Html {
     // The menu itself takes the focus, or else Enter would press *Start over*.
     html! {
         <div class="main-menu" tabindex="-1" autofocus={dialog == Dialog::Menu}>
             { verbs(send) }
+            if let Some(size) = text_size { { preferences::draw_text_sizes(size, send) } }
             <div class="places">{ for list_places().map(|(icon, entry)| entry.view(Some(icon), send)) }</div>
             <details class="more-tools">
                 <summary>{ phrase!("main_menu.more").text() }</summary>

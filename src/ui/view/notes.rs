@@ -13,7 +13,7 @@ use crate::ui::browser::notes::{CLOSED_MESSAGE, Channel, MARK};
 use crate::ui::browser::{load_letter_shortcuts, read_key};
 use crate::ui::state::activities::lesson::notes_keys;
 use crate::ui::state::activities::lesson::presenter::{PresenterMsg, SpeakerNotes};
-use crate::ui::state::model::keys::KeyPress;
+use crate::ui::state::model::keys::{KeyPress, name_blank_key};
 use crate::words::language::phrase;
 use crate::words::with_gap;
 
@@ -176,6 +176,7 @@ fn format_clock(seconds: u64) -> String {
 fn pass_on_key(event: &KeyboardEvent, channel: &Channel) {
     // A key that is held down must not close one thing after another.
     let press = read_key(event).filter(|press| !(event.repeat() && press.key == "Escape"));
+    let press = press.map(|press| name_blank_key(press, &event.code(), false));
     let press = press.map(|press| KeyPress { letters: load_letter_shortcuts(), ..press });
     if let Some(word) = press.as_ref().and_then(notes_keys::word_for_key) {
         event.prevent_default();

@@ -1,8 +1,10 @@
-//! The user's preferences: the theme and single-letter shortcuts.
+//! The user's preferences: the theme, single-letter shortcuts, and the size of the presenter view's text.
 
 use yew::prelude::*;
 
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::screen::TextSize;
+use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::tools::screen::{Preferences, Theme};
 use crate::words::language::phrase;
 
@@ -32,5 +34,23 @@ fn theme_option(look: Preferences, theme: Theme, name: &'static str, send: &Call
         <label key={name}>
             <input type="radio" name="theme" checked={look.theme == theme} onchange={choose} />{ name }
         </label>
+    }
+}
+
+/// Draws the choice of the presenter view's text size.
+pub(super) fn draw_text_sizes(chosen: TextSize, send: &Callback<Msg>) -> Html {
+    let option = |size: TextSize, name: &'static str| {
+        let choose = send.reform(move |_: Event| Msg::Stage(StageMsg::SetTextSize(size)));
+        html! { <label><input type="radio" name="text-size" checked={size == chosen} onchange={choose} />{ name }</label> }
+    };
+    html! {
+        <div class="look-choices">
+            <fieldset>
+                <legend>{ phrase!("look.text_size").text() }</legend>
+                { option(TextSize::Normal, phrase!("look.text_normal").text()) }
+                { option(TextSize::Large, phrase!("look.text_large").text()) }
+                { option(TextSize::Largest, phrase!("look.text_largest").text()) }
+            </fieldset>
+        </div>
     }
 }

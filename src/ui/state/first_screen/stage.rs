@@ -162,6 +162,9 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
         StageMsg::SwitchProse => Rc::make_mut(&mut model.learning).at.is_prose_switched ^= true,
         StageMsg::SetHomework => screen::open_homework_form(model),
         StageMsg::Blank => model.is_blank ^= true,
+        StageMsg::SetTextSize(size) => screen::set_text_size(model, size),
+        StageMsg::EnlargeText => screen::set_text_size(model, model.screen.text_size.larger()),
+        StageMsg::ShrinkText => screen::set_text_size(model, model.screen.text_size.smaller()),
         StageMsg::OpeningScreen => guide::start_over(model, None, NewPace::Usual),
         // `update` handles these messages.
         StageMsg::Arrive(..) | StageMsg::Storage(_) => {}

@@ -224,12 +224,39 @@ pub(crate) fn message_while_presenting(press: &KeyPress, has_text: bool) -> Opti
         "ArrowLeft" | "PageUp" => Direction::Back,
         "ArrowDown" if is_free => Direction::Onward,
         "ArrowUp" if is_free => Direction::Back,
-        "b" | "B" | "o" | "O" if press.on == Focus::Text => return None,
+        "b" | "B" | "o" | "O" | "+" | "=" | "-" if press.on == Focus::Text => return None,
+        "+" | "=" => return press.letters.then_some(Msg::Stage(StageMsg::EnlargeText)),
+        "-" => return press.letters.then_some(Msg::Stage(StageMsg::ShrinkText)),
         "o" | "O" => return press.letters.then_some(Msg::Stage(StageMsg::SwitchProse)),
         "b" | "B" | "." => return press.letters.then_some(Msg::Stage(StageMsg::Blank)),
         _ => return None,
     };
     Some(if press.shift { Msg::Step(direction) } else { Msg::Page(direction) })
+}
+
+/// Names a clicker's blank keys as an American keyboard does; other keys stay as they are.
+///
+/// A clicker sends the position of B or of the full stop, which `code` names, and the layout may put any character there:
+/// a French one has a colon in the full stop's place. In a field, a letter from a to z may begin a command, and so stays.
+pub(crate) fn name_blank_key(press: KeyPress, code: &str, is_in_field: bool) -> KeyPress {
+    let american = match code {
+        "KeyB" => "b",
+        "Period" => ".",
+        _ => return press,
+    };
+    let is_text =
+        is_in_field && is_character(&press.key) && press.key.starts_with(|it: char| it.is_ascii_alphabetic());
+    if press.shift || press.command || is_text {
+        return press;
+    }
+    KeyPress { key: american.into(), ..press }
+}
+
+/// Returns whether a field holds more than a clicker's key B may have typed, which is one letter, once or repeatedly: a b,
+/// or the letter of another alphabet. Such a letter must not take the arrows away from the clicker.
+pub(crate) fn is_typed_text(text: &str) -> bool {
+    let stray = text.chars().next().filter(|first| !first.is_ascii()).unwrap_or('b');
+    text.chars().any(|letter| letter != stray)
 }
 
 /// Returns what a key does in a comparison, which has the presenter view's keys although it is a dialog. `press.on` is the

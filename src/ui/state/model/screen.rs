@@ -55,6 +55,8 @@ pub struct Screen {
     pub(crate) wants_paper_words: Option<bool>,
     /// Whether the visitor has switched them off in a lesson that chose them.
     pub(crate) overrules_lessons: bool,
+    /// The size of the text while presenting. It is saved between visits.
+    pub(crate) text_size: TextSize,
     /// Whether the screen is so small that a tool takes the room of the picture's controls, the logs and the data.
     pub(crate) is_small: bool,
     /// The site's languages; empty until the palette has been opened.
@@ -95,6 +97,16 @@ pub enum Theme {
     System,
     Light,
     Dark,
+}
+
+/// The size of the text in the presenter view, where the browser's zoom has little effect.
+#[doc(hidden)] // internal
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum TextSize {
+    #[default]
+    Normal,
+    Large,
+    Largest,
 }
 
 /// The tabs of the left rail.
@@ -185,6 +197,7 @@ impl Screen {
             has_strip: false,
             wants_paper_words: None,
             overrules_lessons: false,
+            text_size: TextSize::Normal,
             is_small: false,
             languages: Vec::new(),
         }
@@ -200,6 +213,7 @@ impl Screen {
         self.has_strip = other.has_strip;
         self.wants_paper_words = other.wants_paper_words;
         self.overrules_lessons = other.overrules_lessons;
+        self.text_size = other.text_size;
         self.is_small = other.is_small;
         self.languages.clone_from(&other.languages);
     }
@@ -320,6 +334,30 @@ impl Theme {
     /// Parses a theme's name. Unknown names give the system's theme.
     pub fn named(name: &str) -> Theme {
         [Theme::Light, Theme::Dark].into_iter().find(|theme| theme.name() == name).unwrap_or_default()
+    }
+}
+
+impl TextSize {
+    /// Returns the name used in the DOM and in storage.
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            TextSize::Normal => "normal",
+            TextSize::Large => "large",
+            TextSize::Largest => "largest",
+        }
+    }
+
+    /// Parses a size's name. Unknown names give the normal size.
+    pub(crate) fn named(name: &str) -> TextSize {
+        [TextSize::Large, TextSize::Largest].into_iter().find(|size| size.name() == name).unwrap_or_default()
+    }
+
+    pub(crate) fn larger(self) -> TextSize {
+        if self == TextSize::Normal { TextSize::Large } else { TextSize::Largest }
+    }
+
+    pub(crate) fn smaller(self) -> TextSize {
+        if self == TextSize::Largest { TextSize::Large } else { TextSize::Normal }
     }
 }
 

@@ -16,7 +16,7 @@ use crate::ui::state::model::inside::InsideMsg;
 use crate::ui::state::model::layout::{Section, Shelf, Tool};
 use crate::ui::state::model::lecture::LectureMsg;
 use crate::ui::state::model::log_editor::{LogEditor, LogEditorMsg};
-use crate::ui::state::model::screen::LanguageChoice;
+use crate::ui::state::model::screen::{LanguageChoice, TextSize};
 use crate::ui::state::model::storage::StorageMsg;
 
 /// What the stage remembers besides the run. The console keeps the commands that have run.
@@ -207,6 +207,13 @@ pub enum StageMsg {
     /// Blanks the presenter view, or shows it again.
     #[doc(hidden)] // internal
     Blank,
+    /// Chooses the size of the presenter view's text.
+    #[doc(hidden)] // internal
+    SetTextSize(TextSize),
+    #[doc(hidden)] // internal
+    EnlargeText,
+    #[doc(hidden)] // internal
+    ShrinkText,
     /// Starts over with the playing cluster of a first visit.
     #[doc(hidden)] // internal
     OpeningScreen,

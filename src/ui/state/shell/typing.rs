@@ -20,8 +20,11 @@ pub(crate) fn press(model: &mut Model, press: &KeyPress, now: f64, run_shortcut:
     let key = &press.key;
     model.live.iter_mut().for_each(|live| live.outbox.waited = 0.0);
     let has_clicker = model.screen.present || model.is_blank;
-    let presented = keys::message_while_presenting(press, false).filter(|_| has_clicker);
-    match (model.last_key.take(), presented.or_else(|| keys::message_for(press))) {
+    // While the History is shown, + and - zoom the History, and don't change the size of the text.
+    let shortcut = keys::message_for(press);
+    let zooms = model.shows_history() && matches!(shortcut, Some(Msg::Zoom { .. }));
+    let presented = keys::message_while_presenting(press, false).filter(|_| has_clicker && !zooms);
+    match (model.last_key.take(), presented.or(shortcut)) {
         (Some(LastKey::Typed { at }), _) if now - at <= MAX_PAUSE => type_text(model, key, now),
         (Some(LastKey::Shortcut { letter, at, before }), _)
             if now - at <= MAX_PAUSE && is_command_prefix(model, &format!("{letter}{key}")) =>

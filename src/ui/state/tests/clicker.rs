@@ -2,7 +2,11 @@
 
 use super::*;
 use crate::ui::state::activities::lesson::notes_keys::{message_for_word, word_for_key};
-use crate::ui::state::model::keys::{Focus, KeyPress, message_in_comparison, message_while_presenting};
+use crate::ui::state::model::keys::{
+    Focus, KeyPress, is_typed_text, message_in_comparison, message_while_presenting, name_blank_key,
+};
+use crate::ui::state::model::panes::Pane;
+use crate::ui::state::model::screen::TextSize;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::run::compare_runs::CompareMsg;
 use crate::ui::state::tools::console::editing::Edit;
@@ -68,4 +72,56 @@ fn while_presenting_enter_releases_the_field_unless_it_keeps_a_mistake() {
         update(&mut model, Msg::Stage(StageMsg::Submit));
         assert_eq!(model.errands.contains(&SideEffect::LeaveLine), releases, "{line}");
     }
+}
+
+#[test]
+fn the_blank_keys_work_under_every_layout() {
+    // French, Turkish, Dvorak and Bépo. On Dvorak's keys, X would crash a server and V would open the History.
+    for (name, code) in
+        [(":", "Period"), ("ç", "Period"), ("v", "Period"), ("x", "KeyB"), ("k", "KeyB"), ("Dead", "Period")]
+    {
+        let mut model = new_model();
+        update(&mut model, Msg::Present);
+        let press = name_blank_key(key(name, Focus::Page), code, false);
+        update(&mut model, Msg::Key { press, at: 0.0 });
+        assert!(model.is_blank, "{name}");
+    }
+}
+
+#[test]
+fn a_blank_key_keeps_its_character_with_a_modifier_and_as_a_letter_in_a_field() {
+    let with_shift = KeyPress { shift: true, ..key("/", Focus::Page) };
+    let with_ctrl = KeyPress { command: true, ..key("v", Focus::Page) };
+    for (press, is_in_field) in [(with_shift, false), (with_ctrl, false), (key("h", Focus::Text), true)] {
+        assert_eq!(name_blank_key(press.clone(), "Period", is_in_field), press);
+    }
+    assert_eq!(name_blank_key(key(":", Focus::Text), "Period", true).key, ".");
+    assert_eq!(
+        ["", "bb", "ии", "s", "break", "из"].map(is_typed_text),
+        [false, false, false, true, true, true]
+    );
+}
+
+#[test]
+fn plus_and_minus_size_the_presented_text_unless_they_zoom_the_history() {
+    let mut model = new_model();
+    let size_after = |model: &mut Model, name| {
+        update(model, Msg::Key { press: key(name, Focus::Page), at: 0.0 });
+        model.screen.text_size
+    };
+    update(&mut model, Msg::Present);
+    let sizes = ["-", "+", "=", "+", "-"].map(|name| size_after(&mut model, name));
+    assert_eq!(
+        sizes,
+        [TextSize::Normal, TextSize::Large, TextSize::Largest, TextSize::Largest, TextSize::Large]
+    );
+
+    update(&mut model, Msg::Runs(RunsMsg::Scenario("crash")));
+    assert_eq!(model.screen.text_size, TextSize::Large, "the next item keeps the size");
+    update(&mut model, Msg::Toggle(Pane::History));
+    assert_eq!(size_after(&mut model, "+"), TextSize::Large);
+
+    let from_notes = word_for_key(&key("-", Focus::Page)).and_then(message_for_word).unwrap();
+    update(&mut model, from_notes);
+    assert_eq!(model.screen.text_size, TextSize::Normal);
 }

@@ -15,6 +15,7 @@ use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::press::Focus;
 use crate::ui::state::model::puzzles::Mode;
 use crate::ui::state::model::runs::Runs;
+use crate::ui::state::model::screen::TextSize;
 use crate::ui::state::model::stage::{Stage, StageMsg};
 use crate::ui::state::model::time::playback::Pause;
 use crate::ui::state::run::autosave;
@@ -214,6 +215,14 @@ pub(crate) fn toggle_paper_words(model: &mut Model) {
         (Some(wants), !wants && model.learning.link.is_some());
     screen.dialog = None;
     model.errands.push(SideEffect::KeepLook);
+}
+
+/// Applies and saves the size of the presenter view's text. Does nothing in other views, where the change wouldn't show.
+pub(crate) fn set_text_size(model: &mut Model, size: TextSize) {
+    if model.screen.present {
+        model.screen.text_size = size;
+        model.errands.extend([SideEffect::Paint, SideEffect::KeepLook]);
+    }
 }
 
 /// Makes a light page dark, and a dark one light.

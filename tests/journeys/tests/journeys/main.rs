@@ -35,6 +35,7 @@ mod pictures;
 mod puzzles;
 mod release_build;
 mod ring;
+mod room;
 mod screen_reader;
 mod screens;
 mod stage;

@@ -8,9 +8,11 @@ use crate::ui::state::model::presenter::PresenterMsg;
 use crate::ui::state::model::stage::StageMsg;
 
 /// The words for the keys that have no [`PresenterMsg`].
-const WORDS: [(Msg, &str); 5] = [
+const WORDS: [(Msg, &str); 7] = [
     (Msg::Stage(StageMsg::SwitchProse), "prose"),
     (Msg::Stage(StageMsg::Blank), "blank"),
+    (Msg::Stage(StageMsg::EnlargeText), "larger text"),
+    (Msg::Stage(StageMsg::ShrinkText), "smaller text"),
     (Msg::Step(Direction::Onward), "next event"),
     (Msg::Step(Direction::Back), "previous event"),
     (Msg::Escape, "escape"),
