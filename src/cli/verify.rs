@@ -42,7 +42,10 @@ pub fn verify(arguments: &Verify) -> ExitCode {
     let mut codes = Vec::new();
     for argument in &arguments.codes {
         match codes_in(argument) {
-            Ok(found) => codes.extend(found),
+            Ok(class) => {
+                is_decided &= class.unclear.is_empty();
+                codes.extend(class.submissions);
+            }
             Err(why) => {
                 eprintln!("{}: {why}", escaped(argument));
                 return ExitCode::from(2);
@@ -88,20 +91,29 @@ fn report_identical(codes: &[Submission]) {
 }
 
 /// Returns the codes in an argument, or in the file that it names. Input without a code is treated as one invalid code,
-/// so that it is reported. Skipped rows are named on the standard error.
-fn codes_in(argument: &str) -> Result<Vec<Submission>, String> {
+/// so that it is reported. Skipped and unclear lines are named on the standard error.
+fn codes_in(argument: &str) -> Result<Class, String> {
     let path = Path::new(argument);
     let is_file = path.is_file();
     let text = match argument == "-" || is_file {
         true => file::read_table(path, MAX_BYTES)?,
         false => argument.to_owned(),
     };
-    let Class { submissions: codes, skipped } = read_class(&text);
+    let mut class = read_class(&text);
     let source = if is_file { format!(" of {}", escaped(argument)) } else { String::new() };
-    for (line, row) in skipped {
-        eprintln!("note: skipped line {line}{source} as a title or heading: {}", escaped(&row));
+    for (line, row) in &class.skipped {
+        eprintln!("note: skipped line {line}{source}, which has no code: {}", escaped(row));
     }
-    Ok(if codes.is_empty() { vec![Submission { label: String::new(), code: text }] } else { codes })
+    for (line, row) in &class.unclear {
+        eprintln!(
+            "note: quotes leave it unclear which row line {line}{source} is in, so nobody is credited: {}",
+            escaped(row)
+        );
+    }
+    if class.submissions.is_empty() {
+        class.submissions.push(Submission { label: String::new(), code: text });
+    }
+    Ok(class)
 }
 
 fn load_course(folder: Option<&Path>) -> Result<Course, String> {

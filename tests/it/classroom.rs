@@ -84,7 +84,7 @@ fn identical_codes_are_pointed_out_and_still_confirmed() {
     assert!(output.status.success());
     let output = raftarium(&["verify", "-"], format!("name,code\nAnn,{CODE}\nAnn,{CODE}\nBo,\nCy,\n"));
     assert_eq!(
-        output.stderr, b"note: skipped line 1 as a title or heading: name,code\n",
+        output.stderr, b"note: skipped line 1, which has no code: name,code\n",
         "neither a repeated row nor a missing code counts"
     );
 }
@@ -97,4 +97,13 @@ fn students_above_the_first_code_are_refused_under_their_whole_names() {
     let labels: Vec<_> = text.lines().filter_map(|line| line.rsplit_once('[')?.1.strip_suffix(']')).collect();
     assert_eq!(labels, [&long, "Di Absent", "Bo"]);
     assert_eq!(output.status.code(), Some(1));
+}
+
+#[test]
+fn a_code_whose_row_is_unclear_is_credited_to_nobody() {
+    let output = raftarium(&["verify", "-"], format!("Ann\t\"Raft is\t{CODE}\nBo\tit is 5\"\t{CODE}\n"));
+    let text = String::from_utf8(output.stdout).unwrap();
+    assert_eq!(text.lines().map(|line| line.ends_with(']')).collect::<Vec<_>>(), [true, false], "{text}");
+    assert!(String::from_utf8(output.stderr).unwrap().contains("unclear which row line 2 is in"));
+    assert_eq!(output.status.code(), Some(3));
 }

@@ -1,9 +1,13 @@
 //! Finds result codes in pasted text: a mail, a chat, a spreadsheet or a list of a whole class.
 //!
 //! Codes are found word by word, so none is lost however the text is laid out. Then `table` says which row each belongs to.
+//! Any line with text that is left over is listed as skipped, so no student is lost if a table isn't recognised.
 
 mod heading;
 mod labels;
+mod quotes;
+#[cfg(test)]
+mod random_tables;
 mod rows;
 mod table;
 #[cfg(test)]
@@ -13,6 +17,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 use super::code::{Code, MAX_CODE_BYTES};
+use table::{DELIMITERS, Tables};
 
 /// Minimum number of characters after the dot in a code.
 const MIN_PAYLOAD_CHARS: usize = 12;
@@ -28,7 +33,8 @@ const MAX_LABEL_CHARS: usize = 300;
 /// A code in a pasted text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Submission {
-    /// Usually the student's name. Outside a table, the other words on the code's line, or else the closest line of words above it.
+    /// Usually the student's name. Outside a table, the other words on the code's line, or else, if that line has no
+    /// cells, the closest line of words above it. Empty if quotes leave it unclear which row the code is in.
     pub label: String,
     /// The code, which may be damaged; empty for a table's row that has none.
     pub code: String,
@@ -47,8 +53,10 @@ impl Submission {
 #[derive(Debug, Default)]
 pub struct Class {
     pub submissions: Vec<Submission>,
-    /// The rows that were skipped as titles or headings, each with the number of its line, from 1.
+    /// The lines with text that belong to no submission, each with its number, from 1.
     pub skipped: Vec<(usize, String)>,
+    /// The lines whose codes have no label because quotes leave their row unclear, numbered in the same way.
+    pub unclear: Vec<(usize, String)>,
 }
 
 /// The codes that begin on one line.
@@ -72,43 +80,64 @@ pub fn submissions(text: &str) -> Vec<Submission> {
     read_class(text).submissions
 }
 
-/// Returns a text's [`submissions`], and the rows that were skipped.
+/// Returns a text's [`submissions`], and the lines that were skipped or are unclear.
 #[doc(hidden)] // internal
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub fn read_class(text: &str) -> Class {
     let text = clean(text);
     let lines: Vec<&str> = text.lines().collect();
-    let tables = table::Tables::read(&lines);
+    let tables = Tables::read(&lines);
     let mut student_at = vec![None; lines.len()];
-    for student in tables.students.iter().filter(|student| student.names_codes) {
+    for student in tables.students.iter().filter(|student| student.has_cells) {
         student_at[student.lines.clone()].fill(Some(student));
     }
+    let quote = |line: usize| (line + 1, shorten(lines[line].replace('\t', " ").trim(), line));
     let mut is_reported = vec![false; lines.len()];
     let mut found = Vec::new();
+    let mut unclear = Vec::new();
     for line in find_codes(&text) {
-        let (label, label_line) = match student_at[line.lines.start] {
-            Some(student) => (shorten(&student.label, student.lines.start), student.lines.start),
-            None => (line.label, line.label_line),
+        let start = line.lines.start;
+        let (label, label_lines) = match student_at[start] {
+            _ if tables.unclear.contains(&start) => {
+                unclear.push(quote(start));
+                (String::new(), 0..0)
+            }
+            Some(student) => (shorten(&student.label, student.lines.start), student.lines.clone()),
+            None if line.label_line < start && tables.exported.contains(&line.label_line) => {
+                (String::new(), 0..0)
+            }
+            None => (line.label, line.label_line..line.label_line + 1),
         };
-        is_reported[label_line] = true;
-        is_reported[line.lines.clone()].fill(true);
-        for code in line.codes {
-            found.push((line.lines.start, Submission { label: label.clone(), code }));
+        is_reported[label_lines].fill(true);
+        is_reported[line.lines].fill(true);
+        found.extend(line.codes.into_iter().map(|code| (start, Submission { label: label.clone(), code })));
+    }
+    for student in &tables.students {
+        let is_reported = &mut is_reported[student.lines.clone()];
+        if !is_reported.contains(&true) {
+            is_reported.fill(true);
+            let label = shorten(&student.label, student.lines.start);
+            found.push((student.lines.start, Submission { label, code: String::new() }));
         }
     }
-    let is_left = |row: &Range<usize>| !is_reported[row.clone()].contains(&true);
-    for student in tables.students.iter().filter(|student| is_left(&student.lines)) {
-        let label = shorten(&student.label, student.lines.start);
-        found.push((student.lines.start, Submission { label, code: String::new() }));
-    }
     found.sort_by_key(|(line, _)| *line);
-    let quote = |row: Range<usize>| {
-        (row.start + 1, shorten(&lines[row.clone()].join(" ").replace('\t', " "), row.start))
-    };
+    let skipped = (0..lines.len()).filter(|line| !is_reported[*line] && has_text(lines[*line]));
     Class {
         submissions: found.into_iter().map(|(_, submission)| submission).collect(),
-        skipped: tables.skipped.into_iter().filter(is_left).map(quote).collect(),
+        skipped: skipped.map(quote).collect(),
+        unclear,
     }
+}
+
+/// Returns whether a line has more than empty cells, a table's rule or a mail's quotation marks.
+fn has_text(line: &str) -> bool {
+    line.contains(|c: char| !c.is_whitespace() && !DELIMITERS.contains(&c) && !"\"-=+>".contains(c))
+}
+
+/// Returns whether a line of nothing but codes is a table's row, unlike `CODE` or `CODE, CODE`.
+fn has_cells(line: &str) -> bool {
+    let without_lists = line.trim_matches([' ', '"']).replace(", ", " ").replace("; ", " ");
+    without_lists.contains(DELIMITERS) || line.trim_start_matches([' ', '"']).starts_with(DELIMITERS)
 }
 
 fn clean(text: &str) -> String {
@@ -119,21 +148,26 @@ fn clean(text: &str) -> String {
 
 /// Returns the lines that have codes, with the labels that they have in a mail or a plain list.
 fn find_codes(text: &str) -> Vec<CodeLine> {
-    let lines = text.lines().enumerate();
-    let words: Vec<Word> =
-        lines.flat_map(|(line, text)| split_words(text).map(move |word| (line, word))).collect();
+    let lines: Vec<&str> = text.lines().collect();
+    let words: Vec<Word> = lines
+        .iter()
+        .enumerate()
+        .flat_map(|(line, text)| split_words(text).map(move |word| (line, word)))
+        .collect();
     let mut rest = &words[..];
     let mut found = Vec::new();
     let mut above: Option<(usize, String)> = None;
     while let Some(&(line, _)) = rest.first() {
         let (label, codes) = take_row(&mut rest);
         let label = shorten(&label, line);
+        let (last_line, _) = words[words.len() - rest.len() - 1];
         if !label.is_empty() {
             above = codes.is_empty().then(|| (line, label.clone()));
+        } else if lines[line..=last_line].iter().any(|line| has_cells(line)) {
+            above = None;
         }
         if !codes.is_empty() {
             let (label_line, label) = above.clone().unwrap_or((line, label));
-            let (last_line, _) = words[words.len() - rest.len() - 1];
             found.push(CodeLine { lines: line..last_line + 1, codes, label, label_line });
         }
     }

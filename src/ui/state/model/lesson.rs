@@ -137,8 +137,10 @@ impl Review {
 pub(crate) struct Results {
     pub text: String,
     pub submissions: Vec<Submission>,
-    /// The titles and headings, each with the number of its line.
+    /// The lines that got no verdict, each with its number.
     pub skipped: Vec<(usize, String)>,
+    /// The lines whose codes have no name because of unpaired quotes, each with its number.
+    pub unclear: Vec<(usize, String)>,
     /// The verdicts so far, in the order of `submissions`.
     pub verdicts: Vec<Rc<Result<Confirmed, VerifyError>>>,
 }

@@ -78,24 +78,24 @@ fn Table(props: &TableProps) -> Html {
     html! {
         <>
             <p role="status">{ summary }</p>
-            if !is_busy { { identical_codes(&props.results) } }
+            if !is_busy { { list_lines(phrase!("codes.unclear").text(), &props.results.unclear) }{ identical_codes(&props.results) } }
             if !verdicts.is_empty() {
                 <table>
                     <thead><tr>{ for [phrase!("codes.name").text(), phrase!("codes.verdict").text(), phrase!("lesson.challenge").text(), phrase!("codes.actions").text(), phrase!("codes.par").text()].map(heading) }</tr></thead>
                     <tbody>{ for rows }</tbody>
                 </table>
             }
-            if !is_busy { { skipped_rows(&props.results.skipped) } }
+            if !is_busy { { list_lines(phrase!("codes.skipped").text(), &props.results.skipped) } }
         </>
     }
 }
 
-/// Draws the rows that got no verdict, so that the lecturer can see whether a student is among them.
-fn skipped_rows(rows: &[(usize, String)]) -> Html {
+/// Draws lines of the pasted text that the lecturer should look at, under the reason.
+fn list_lines(reason: &'static str, rows: &[(usize, String)]) -> Html {
     let item = |(line, row): &(usize, String)| html! { <li>{ phrase!("codes.line", n = *line).to_string() }{ " " }{ row }</li> };
     html! {
         if !rows.is_empty() {
-            <p>{ phrase!("codes.skipped").text() }</p>
+            <p>{ reason }</p>
             <ul class="skipped-rows">{ for rows.iter().map(item) }</ul>
         }
     }

@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use super::heading::Heading;
+use super::quotes::{Shape, has_stray_quote, has_unpaired_quote};
 use super::{is_code, is_damaged_code, split_words};
 
 /// The first words of a mail's subject, greeting and farewell.
@@ -20,17 +21,27 @@ pub(super) struct Row {
     pub has_code: bool,
     /// What its cells would mean as a heading; `None` if it can't be one.
     pub heading: Option<Heading>,
+    /// Whether quotes leave it unclear if this is a row, or a part of the row above.
+    pub is_unclear: bool,
 }
 
 impl Row {
     fn new(lines: Range<usize>, cells: Vec<String>, delimiter: u8) -> Row {
+        // A sentence would have a space before its code.
+        let has_bare_code = cells.iter().skip(1).any(|cell| cell.split(' ').next().is_some_and(has_code));
         let may_be_prose = match delimiter {
-            b',' | b';' => cells.iter().any(|cell| cell.starts_with(' ')),
+            b',' | b';' => !has_bare_code && cells.iter().any(|cell| cell.starts_with(' ')),
             _ => delimiter == b':',
         };
         let has_code = cells.iter().any(|cell| has_code(cell));
         let heading = if has_code { None } else { Heading::read(&cells) };
-        Row { lines, cells, may_be_prose, has_code, heading }
+        Row { lines, cells, may_be_prose, has_code, heading, is_unclear: false }
+    }
+
+    /// Reads one line without regard to quotes.
+    fn of_line(position: usize, line: &str, delimiter: u8) -> Row {
+        let cells = line.split(char::from(delimiter)).map(String::from).collect();
+        Row::new(position..position + 1, cells, delimiter)
     }
 
     pub fn has_cells(&self) -> bool {
@@ -88,7 +99,7 @@ pub(super) fn read(lines: &[&str], range: Range<usize>, delimiter: char) -> Vec<
     for line in &lines[range.clone()] {
         if narrow != delimiter {
             text += &line.replace(delimiter, &format!("{narrow} "));
-        } else if line.matches('"').count() % 2 == 1 {
+        } else if has_unpaired_quote(line) {
             // In CSV, a quote after a space is a letter. People who type a table mean it as a quote.
             text += &line.replace(&format!("{narrow} \""), &format!("{narrow}\""));
         } else {
@@ -97,45 +108,55 @@ pub(super) fn read(lines: &[&str], range: Range<usize>, delimiter: char) -> Vec<
         // The reader would skip an empty line, and so miscount the lines.
         text += if line.is_empty() { " \n" } else { "\n" };
     }
-    let mut rows = parse(&text, range.start, narrow as u8, true);
+    let mut rows = parse(&text, range.start, narrow as u8);
     rows.retain(|row| row.has_cells() || !row.cells[0].trim().is_empty());
     rows
 }
 
-fn parse(text: &str, mut line: usize, delimiter: u8, has_quoting: bool) -> Vec<Row> {
-    let mut reader = csv::ReaderBuilder::new()
-        .has_headers(false)
-        .flexible(true)
-        .delimiter(delimiter)
-        .quoting(has_quoting)
-        .from_reader(text.as_bytes());
-    let mut rows = Vec::new();
+fn parse(text: &str, first_line: usize, delimiter: u8) -> Vec<Row> {
+    let shape = Shape::of(text, delimiter.into());
+    let mut rows: Vec<Row> = Vec::new();
+    let mut rest = text;
+    // The latest line with a quote that is never closed, as long as further lines may belong to its row.
+    let mut opened = None;
+    let mut reader = open_reader(rest, delimiter);
     let mut record = csv::StringRecord::new();
     let mut start = 0;
     // Reading can't fail: the text is UTF-8 in memory, and rows may have any length.
     while let Ok(true) = reader.read_record(&mut record) {
-        let source = &text[start..reader.position().byte() as usize];
-        let end = line + source.lines().count();
+        let source = &rest[start..reader.position().byte() as usize];
+        let position = rows.last().map_or(first_line, |row| row.lines.end);
+        let line = source.lines().next().unwrap_or_default();
+        // A line that opens a cell of its own isn't inside another cell.
+        opened = opened.filter(|_| !record.iter().any(|cell| cell.contains('\n')));
+        let may_continue = opened.is_some_and(|opened| shape.may_continue(opened, line));
+        opened = opened.filter(|_| !shape.is_whole_row(line));
+        let first = rows.len();
         if has_stray_quote(&record, source) {
-            rows.extend(parse(source, line, delimiter, false));
+            // The quote that seemed to close the cell may open another, so read again from the next line.
+            rows.push(Row::of_line(position, line, delimiter));
+            opened = Some(line);
+            rest = &rest[start + line.len() + 1..];
+            reader = open_reader(rest, delimiter);
+        } else if shape.may_be_several_rows(&record, source) {
+            for (offset, line) in source.lines().enumerate() {
+                rows.push(Row { is_unclear: offset > 0, ..Row::of_line(position + offset, line, delimiter) });
+            }
         } else {
-            rows.push(Row::new(line..end, record.iter().map(String::from).collect(), delimiter));
+            let cells = record.iter().map(String::from).collect();
+            rows.push(Row::new(position..position + source.lines().count(), cells, delimiter));
         }
-        start += source.len();
-        line = end;
+        let row = &mut rows[first];
+        row.is_unclear = row.has_code && (may_continue || shape.closes_unopened_cell(line));
+        start = reader.position().byte() as usize;
     }
     rows
 }
 
-/// Returns whether a cell of several lines isn't properly quoted. Its opening quote has then swallowed other students' rows.
-fn has_stray_quote(record: &csv::StringRecord, mut source: &str) -> bool {
-    for cell in record.iter().filter(|cell| cell.contains('\n')) {
-        // Spaces may follow the closing quote.
-        let opened = format!("\"{}", cell.trim_end_matches(' ').replace('"', "\"\""));
-        match source.split_once(&opened) {
-            Some((_, rest)) if rest.trim_start_matches(' ').starts_with('"') => source = rest,
-            Some(_) | None => return true,
-        }
-    }
-    false
+fn open_reader(text: &str, delimiter: u8) -> csv::Reader<&[u8]> {
+    csv::ReaderBuilder::new()
+        .has_headers(false)
+        .flexible(true)
+        .delimiter(delimiter)
+        .from_reader(text.as_bytes())
 }

@@ -1,8 +1,9 @@
-//! Accounts for every row of a class's table: a row has codes, is refused for having none, or is named as skipped.
+//! Finds the students' rows in a class's table, so that a row without a code can be refused.
 //!
 //! The other lines of a mail must not be refused. So a paragraph counts as a table only if it has a heading, or if codes
 //! fill one of its cells.
 
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 use super::heading::{Column, Heading};
@@ -10,22 +11,24 @@ use super::labels;
 use super::rows::{self, Row};
 
 /// If several delimiters fit equally well, the last of them is taken.
-const DELIMITERS: [char; 8] = ['：', '；', '，', ':', '|', ',', ';', '\t'];
+pub(super) const DELIMITERS: [char; 8] = ['：', '；', '，', ':', '|', ',', ';', '\t'];
 
 /// The rows of all tables in a text. Lines are counted from 0.
 #[derive(Default)]
 pub(super) struct Tables {
     pub students: Vec<Student>,
-    /// The lines of each heading and title, and of other text around a table.
-    pub skipped: Vec<Range<usize>>,
+    /// The lines whose codes get no name, because quotes leave their row unclear.
+    pub unclear: BTreeSet<usize>,
+    /// The lines of a spreadsheet's rows and headings. Unlike `Ann:` in a typed list, they name no code on a later line.
+    pub exported: BTreeSet<usize>,
 }
 
 /// A row that may be a student's.
 pub(super) struct Student {
     pub lines: Range<usize>,
     pub label: String,
-    /// Whether the row's codes get its label. A code without a name beside it may belong to the line above.
-    pub names_codes: bool,
+    /// Whether the row has cells. Its codes then get its label, even an empty one.
+    pub has_cells: bool,
 }
 
 impl Tables {
@@ -46,6 +49,8 @@ impl Tables {
         let Some((delimiter, rows)) = best else { return };
         delimiters.retain(|other| *other != delimiter);
 
+        self.mark_lines(&rows);
+
         let layout = Layout::of(&rows);
         let mut heading = None;
         let mut students = Vec::new();
@@ -56,24 +61,30 @@ impl Tables {
                 self.add(lines, range, delimiters.clone());
                 continue;
             }
-            for (position, row) in paragraph.iter().enumerate().filter(|(_, row)| row.has_text()) {
+            for (position, row) in
+                paragraph.iter().enumerate().filter(|(_, row)| row.has_text() && !row.is_unclear)
+            {
                 if layout.is_heading(row) {
                     heading = row.heading.as_ref();
-                    self.skipped.push(row.lines.clone());
                 } else if body.contains(&position) && !layout.is_title(row) {
                     students.push((row, heading));
-                } else if !layout.is_list || !body.is_empty() {
-                    self.skipped.push(row.lines.clone());
                 }
             }
         }
         self.add_students(&students);
     }
 
+    fn mark_lines(&mut self, rows: &[Row]) {
+        let is_exported = |row: &&Row| row.has_cells() && !row.may_be_prose;
+        if rows.iter().filter(is_exported).any(|row| row.has_code || row.is_certain_heading()) {
+            self.exported.extend(rows.iter().filter(is_exported).flat_map(|row| row.lines.clone()));
+        }
+        self.unclear.extend(rows.iter().filter(|row| row.is_unclear).flat_map(|row| row.lines.clone()));
+    }
+
     fn add_students(&mut self, rows: &[(&Row, Option<&Heading>)]) {
-        for ((row, heading), label) in rows.iter().zip(labels::choose(rows)) {
-            let names_codes = row.has_cells() && (heading.is_some() || !label.is_empty());
-            self.students.push(Student { lines: row.lines.clone(), label, names_codes });
+        for ((row, _), label) in rows.iter().zip(labels::choose(rows)) {
+            self.students.push(Student { lines: row.lines.clone(), label, has_cells: row.has_cells() });
         }
     }
 }

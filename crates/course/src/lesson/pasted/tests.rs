@@ -91,7 +91,68 @@ fn every_skipped_row_is_named() {
     assert_eq!(skipped(text), ["1 Homework 2,", "3 Name,Code", "5 Code,Name", "8 Regards,", "9 Cy"]);
     let mail = "From: Ann\nDate: Monday\n\nGood morning,\n\nfirst: #\nsecond: #\n\nPS: it was fun";
     assert_eq!(report(mail), ["first", "second"]);
-    assert!(skipped(mail).is_empty());
+    assert_eq!(skipped(mail), ["1 From: Ann", "2 Date: Monday", "4 Good morning,", "9 PS: it was fun"]);
+    assert!(skipped("Ann\n#\n\n---\n> Bo #").is_empty());
+}
+
+#[test]
+fn a_student_outside_any_recognised_table_is_named_as_skipped() {
+    for (text, line) in [
+        ("Name, Code\n\nAnn, #\n\nBob, none\n\nCy, #", "5 Bob, none"),
+        ("Name, Code\nAnn, #\n\nCy, #\nBob", "5 Bob"),
+        ("Ann; #\nCy; #\n\nBob; absent", "4 Bob; absent"),
+        ("Teilnehmer\tAbgabe\nAnn\tMein Code: #\nBob\t\nCy\tCode #", "3 Bob"),
+        ("Ann #\nBob\nCy #", "2 Bob"),
+    ] {
+        assert!(skipped(text).contains(&line.into()), "{text}: {:?}", skipped(text));
+    }
+}
+
+#[test]
+fn a_row_with_cells_borrows_no_name() {
+    for delimiter in ["\t", ",", ";", ", ", " | ", ": ", "，"] {
+        let with = |text: &str| text.replace('~', delimiter);
+        assert_eq!(report(&with("Ann~#\nCy~#\nBob~\n~#")), ["Ann", "Cy", "Bob!", ""], "{delimiter}");
+        for text in ["Bob~\n~#", "~Bob\n#~", "Bob\n~#"].map(with) {
+            assert_eq!((report(&text), skipped(&text).len()), (vec![String::new()], 1), "{text}");
+        }
+    }
+    assert_eq!(report("Name,Code\n#\nBob,\n#"), ["", "Bob!", ""]);
+    assert_eq!(report("Bob\n\t#\n#"), ["", ""]);
+    assert_eq!(report("Ann, #\nCy, #\nBob,\n#"), ["Ann", "Cy", "Bob"], "a mail has wrapped the line");
+}
+
+fn list_unclear(text: &str) -> Vec<usize> {
+    read_class(&text.replace('#', CODE)).unclear.iter().map(|(line, _)| *line).collect()
+}
+
+#[test]
+fn an_unpaired_quote_moves_no_code_to_another_name() {
+    for (rows, labels, unclear) in [
+        ("Ann~\"Raft is~#\nBo~no~#\nCy~\"a\nb\"~#", &["Ann", "Bo", "Cy"][..], &[][..]),
+        ("Ann~\"Raft is~#\nBo~it is 5\"~#\nCy~no~#", &["Ann", "", "Cy"], &[3]),
+        ("Ann~\"Raft is~\nBo~it is 5\"~#", &["Ann!", ""], &[3]),
+        ("Ann~\"a\nb~#\nBo~no~#", &["Ann!", "", "Bo"], &[3]),
+        ("Ann~a\nb\"~#\nBo~no~#", &["Ann!", "", "Bo"], &[3]),
+    ] {
+        for delimiter in ["\t", ",", ";", ", "] {
+            let text = format!("Name~Answer~Code\n{rows}").replace('~', delimiter);
+            assert_eq!(report(&text), labels, "{text}");
+            assert_eq!(list_unclear(&text), unclear, "{text}");
+        }
+    }
+    assert_eq!(skipped("Ann,#,\"oops\nBo,,\nCy,,5\""), ["2 Bo,,", "3 Cy,,5\""]);
+}
+
+#[test]
+fn commas_in_a_properly_quoted_cell_leave_nothing_unclear() {
+    for answer in ["Well, a\nb, c", "S1,S2,S3\nwin", "It is\nS1,S2", "Hello,\nit is lost, I think"] {
+        assert_eq!(report(&format!("Name,Answer,Code\nAnn,\"{answer}\",#")), ["Ann"], "{answer}");
+    }
+    assert_eq!(
+        report("Name,Code\nAnn,\"#,\n#,\n#\"\nBo,\"first, #\nsecond, #\""),
+        ["Ann", "Ann", "Ann", "Bo", "Bo"]
+    );
 }
 
 #[test]
@@ -104,7 +165,7 @@ fn each_code_in_a_cell_gets_the_name_of_its_row() {
         }
     }
     assert_eq!(report("Ann,\"#\n#\"\nBo,"), ["Ann", "Ann", "Bo!"]);
-    assert_eq!(report("Ann\n#,#\nBo\n\t#\nCy"), ["Ann", "Ann", "Bo"]);
+    assert_eq!(report("Ann\n#, #\nBo\n  #\nCy"), ["Ann", "Ann", "Bo"]);
 }
 
 #[test]

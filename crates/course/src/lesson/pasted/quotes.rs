@@ -1,0 +1,126 @@
+//! Decides whether quotes join several lines into one row.
+//!
+//! In CSV, a quote at the start of a cell opens it, and the next quote closes it, however many lines later. A student's
+//! unpaired quote would thus swallow other students' rows. So lines are judged by the shape of the table's other rows.
+
+use csv::StringRecord;
+
+use super::heading::Heading;
+use super::rows::has_code;
+
+/// The form of a table's rows, as its heading and its rows with codes show it.
+pub(super) struct Shape {
+    delimiter: char,
+    /// Whether a space may follow a delimiter. If not, a comma before a space is a sentence's punctuation.
+    is_spaced: bool,
+    /// The number of cells in a whole row; `None` if no line shows it.
+    width: Option<usize>,
+    has_heading: bool,
+}
+
+impl Shape {
+    pub fn of(text: &str, delimiter: char) -> Shape {
+        let is_spaced = !matches!(delimiter, ',' | ';');
+        let mut shape = Shape { delimiter, is_spaced, width: None, has_heading: false };
+        for line in text.lines().filter(|line| line.contains(delimiter) && !has_unpaired_quote(line)) {
+            let mut cells = split_outside_quotes(line, delimiter);
+            shape.has_heading = Heading::read(&cells).is_some_and(|heading| heading.is_certain);
+            if shape.has_heading || has_code(line) {
+                shape.is_spaced |= cells.len() > 1 && cells[1..].iter().all(|cell| cell.starts_with(' '));
+                cells.retain(|cell| shape.is_spaced || !cell.starts_with(' '));
+                shape.width = shape.width.max(Some(cells.len()));
+            }
+            if shape.has_heading {
+                break;
+            }
+        }
+        shape
+    }
+
+    /// Splits a line into cells, without regard to quotes.
+    fn split<'a>(&self, line: &'a str) -> Vec<&'a str> {
+        let mut cells = Vec::new();
+        let mut start = 0;
+        for (at, _) in line.match_indices(self.delimiter) {
+            if self.is_spaced || !line[at + 1..].starts_with(' ') {
+                cells.push(&line[start..at]);
+                start = at + 1;
+            }
+        }
+        cells.push(&line[start..]);
+        cells
+    }
+
+    /// Returns whether a line has all the cells of a row, so that it can't be the rest of another row.
+    pub fn is_whole_row(&self, line: &str) -> bool {
+        self.width.is_some_and(|width| self.split(line).len() >= width)
+    }
+
+    /// Returns whether a line may be the rest of the row `opened`, whose quote is never closed.
+    pub fn may_continue(&self, opened: &str, line: &str) -> bool {
+        // Without a heading, the width may have been taken from this very line.
+        let is_short = self.split(line).len() <= self.split(opened).len();
+        !self.is_whole_row(line) || !self.has_heading && !has_code(opened) && is_short
+    }
+
+    /// Returns whether a line begins with the end of a cell whose opening quote is missing.
+    pub fn closes_unopened_cell(&self, line: &str) -> bool {
+        has_unpaired_quote(line)
+            && self.split(line)[0].trim_end().ends_with('"')
+            && !(self.has_heading && self.is_whole_row(line))
+    }
+
+    /// Returns whether a properly quoted record could as well be several rows, of which two have an unpaired quote.
+    pub fn may_be_several_rows(&self, record: &StringRecord, source: &str) -> bool {
+        let width = self.width.unwrap_or(usize::MAX).min(record.len());
+        let is_whole = |line: &str| self.split(line).len() >= width;
+        let mut lines = source.lines();
+        lines.next().is_some_and(is_whole) && lines.any(|line| is_whole(line) && self.is_like_row(line))
+            || record.iter().any(|cell| cell.contains('\n') && self.has_rows_inside(cell))
+    }
+
+    fn has_rows_inside(&self, cell: &str) -> bool {
+        // An answer may be indented with tabs, but hardly has one after a word.
+        if self.delimiter == '\t' && cell.lines().any(|line| line.trim_start().contains('\t')) {
+            return true;
+        }
+        // Answers have commas too. So look for the end of a row, which is a code or the empty cell for one.
+        let ends_row =
+            |line: &str| line.ends_with(self.delimiter) || self.split(line).len() > 1 && has_code(line);
+        cell.lines().skip_while(|line| !ends_row(line)).skip(1).any(|line| self.is_like_row(line))
+            || cell.lines().skip(1).any(|line| self.is_like_row(line) && has_code(line))
+    }
+
+    /// Returns whether a line has cells, and one of them could be a name.
+    fn is_like_row(&self, line: &str) -> bool {
+        let cells = self.split(line);
+        cells.len() > 1 && cells.iter().any(|cell| cell.contains(char::is_alphanumeric) && !has_code(cell))
+    }
+}
+
+pub(super) fn has_unpaired_quote(line: &str) -> bool {
+    line.matches('"').count() % 2 == 1
+}
+
+/// Splits a line whose quotes are paired.
+fn split_outside_quotes(line: &str, delimiter: char) -> Vec<String> {
+    let mut is_quoted = false;
+    let ends_cell = |letter: char| {
+        is_quoted ^= letter == '"';
+        letter == delimiter && !is_quoted
+    };
+    line.split(ends_cell).map(String::from).collect()
+}
+
+/// Returns whether a cell of several lines isn't properly quoted. Its opening quote has then swallowed other students' rows.
+pub(super) fn has_stray_quote(record: &StringRecord, mut source: &str) -> bool {
+    for cell in record.iter().filter(|cell| cell.contains('\n')) {
+        // Spaces may follow the closing quote.
+        let opened = format!("\"{}", cell.trim_end_matches(' ').replace('"', "\"\""));
+        match source.split_once(&opened) {
+            Some((_, rest)) if rest.trim_start_matches(' ').starts_with('"') => source = rest,
+            Some(_) | None => return true,
+        }
+    }
+    false
+}
