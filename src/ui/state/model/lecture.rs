@@ -37,14 +37,33 @@ pub(crate) struct Lecture {
     pub entering: Option<Direction>,
     /// The lecture that came in a link or a file, until the visitor keeps or declines it.
     pub received: Option<Parcel>,
+    /// Whether `received` takes the place of `items` once its runs are stored, rather than joining them.
+    pub is_replacing: bool,
     /// The minutes of the plan that replaces `items` if the visitor agrees.
     pub replacement: Option<u8>,
     /// The items that are ticked in the editor.
     pub ticked: Vec<Item>,
-    /// The items that each removal took, with their positions. The latest removal is the last.
-    pub removals: Vec<Vec<(usize, Item)>>,
+    /// What *Undo* can take back. The latest removal is the last.
+    pub removals: Vec<Removal>,
     /// The outcome of the latest attempt to share or keep a lecture.
     pub status: String,
+}
+
+/// A removal of items, or the replacement of the whole list.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Removal {
+    /// The removed items, with their positions.
+    pub removed: Vec<(usize, Item)>,
+    /// The items that took their place; empty unless the list was replaced.
+    pub added: Vec<Item>,
+    /// Whether the visitor had chosen the paper's words before; `None` unless the replacement brought a wording.
+    pub had_paper_words: Option<bool>,
+}
+
+impl Removal {
+    pub fn items_mut(&mut self) -> impl Iterator<Item = &mut Item> {
+        self.removed.iter_mut().map(|(_, item)| item).chain(&mut self.added)
+    }
 }
 
 /// The current item. It is named rather than counted, because the list may change meanwhile.
@@ -104,7 +123,7 @@ pub enum LectureMsg {
     UndoRemoval,
     /// Makes the plan with these minutes the visitor's lecture, or asks first if they have one.
     CopyPlan(u8),
-    /// Agrees that the plan replaces the visitor's lecture.
+    /// Agrees that the plan, or else the received lecture, replaces the visitor's lecture.
     Replace,
     /// Presents the visitor's lecture from this position.
     Present(usize),

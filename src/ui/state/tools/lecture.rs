@@ -10,7 +10,7 @@ use std::mem::take;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::model::layout::Shelf;
 use crate::ui::state::model::lecture::item::{Item, LectureEdit};
-use crate::ui::state::model::lecture::{LectureMsg, Parcel};
+use crate::ui::state::model::lecture::{LectureMsg, Parcel, Removal};
 use crate::ui::state::model::msg::SideEffect;
 use crate::ui::state::model::storage::Request;
 use crate::ui::state::model::{Model, plan};
@@ -44,11 +44,7 @@ pub(crate) fn update(model: &mut Model, msg: LectureMsg) {
             let ticked = take(&mut lecture.ticked);
             remove(model, |item| item.find_in(&ticked).is_none());
         }
-        LectureMsg::UndoRemoval => {
-            let mut removed = lecture.removals.pop().unwrap_or_default();
-            removed.retain(|(_, item)| item.run_name().is_none_or(|name| model.runs.has(name)));
-            edit(model, LectureEdit::Restore(removed));
-        }
+        LectureMsg::UndoRemoval => undo_removal(model),
         LectureMsg::CopyPlan(minutes) => {
             lecture.replacement = Some(minutes);
             if lecture.items.is_empty() {
@@ -56,17 +52,20 @@ pub(crate) fn update(model: &mut Model, msg: LectureMsg) {
             }
             screen::open_library(model, Shelf::Runs);
         }
-        LectureMsg::Replace => replace_by_plan(model),
+        LectureMsg::Replace if lecture.replacement.is_some() => replace_by_plan(model),
+        LectureMsg::Replace => {
+            lecture.is_replacing = true;
+            store_received_runs(model, false);
+        }
         LectureMsg::Present(position) => playing::present(model, position),
         LectureMsg::Jump(position, direction) => playing::jump(model, position, direction),
         LectureMsg::GoToComparedStop(number) => playing::go_to_compared_stop(model, number),
         LectureMsg::Finish => playing::finish(model),
         LectureMsg::Keep { presents } => {
-            if let Some(Parcel { runs, .. }) = lecture.received.clone() {
-                model.request_storage(Request::KeepLecture { runs, presents });
-            }
+            lecture.is_replacing = false;
+            store_received_runs(model, presents);
         }
-        LectureMsg::Kept { names, presents } => append_received(model, &names, presents),
+        LectureMsg::Kept { names, presents } => keep_received(model, &names, presents),
         LectureMsg::Decline => {
             lecture.received = None;
             lecture.replacement = None;
@@ -95,33 +94,72 @@ fn remove(model: &mut Model, is_unwanted: impl Fn(&Item) -> bool) {
     let removed: Vec<(usize, Item)> = listed.filter(|(_, item)| is_unwanted(item)).collect();
     if !removed.is_empty() {
         edit(model, LectureEdit::Remove(removed.iter().map(|(_, item)| item.clone()).collect()));
-        model.lecture.removals.push(removed);
+        model.lecture.removals.push(Removal { removed, ..Removal::default() });
+    }
+}
+
+/// Replaces the whole list, and remembers it for *Undo* together with the earlier wording.
+fn replace(model: &mut Model, items: Vec<Item>, had_paper_words: Option<bool>) {
+    let old = model.lecture.items.clone();
+    model.lecture.ticked.clear();
+    edit(model, LectureEdit::Remove(old.clone()));
+    edit(model, LectureEdit::Append(items.clone()));
+    if !old.is_empty() {
+        let removed = old.into_iter().enumerate().collect();
+        model.lecture.removals.push(Removal { removed, added: items, had_paper_words });
+    }
+}
+
+fn undo_removal(model: &mut Model) {
+    let Some(Removal { mut removed, added, had_paper_words }) = model.lecture.removals.pop() else { return };
+    removed.retain(|(_, item)| item.run_name().is_none_or(|name| model.runs.has(name)));
+    edit(model, LectureEdit::Remove(added));
+    edit(model, LectureEdit::Restore(removed));
+    set_wording(model, had_paper_words);
+}
+
+/// Chooses the paper's words or everyday words. With `None`, the wording stays.
+fn set_wording(model: &mut Model, has_paper_words: Option<bool>) {
+    if has_paper_words.is_some() {
+        model.screen.wants_paper_words = has_paper_words;
+        model.errands.push(SideEffect::KeepLook);
     }
 }
 
 fn replace_by_plan(model: &mut Model) {
     let Some(minutes) = model.lecture.replacement.take() else { return };
-    model.lecture.ticked.clear();
-    model.lecture.removals.clear();
-    edit(model, LectureEdit::Remove(model.lecture.items.clone()));
     let mut items = plan::list_items(minutes);
     for (position, item) in items.iter_mut().enumerate() {
         item.note = plan::cue(position).into();
     }
-    edit(model, LectureEdit::Append(items));
+    replace(model, items, None);
 }
 
-/// Appends the received items, whose runs have been stored under these names, and takes over the lecture's wording.
-fn append_received(model: &mut Model, names: &[String], presents: bool) {
+fn store_received_runs(model: &mut Model, presents: bool) {
+    if let Some(Parcel { runs, .. }) = model.lecture.received.clone() {
+        model.request_storage(Request::KeepLecture { runs, presents });
+    }
+}
+
+/// Lists the received items, whose runs have been stored under these names, and takes over the lecture's wording.
+fn keep_received(model: &mut Model, names: &[String], presents: bool) {
     let Some(Parcel { mut items, runs, has_paper_words }) = model.lecture.received.take() else { return };
     let new_names = runs.iter().map(|run| &run.name).zip(names).collect();
     items.iter_mut().for_each(|item| item.rename_run(&new_names));
-    if has_paper_words.is_some() {
-        model.screen.wants_paper_words = has_paper_words;
-        model.errands.push(SideEffect::KeepLook);
-    }
-    model.lecture.status = phrase!("playlist.kept", n = items.len()).to_string();
-    edit(model, LectureEdit::Append(items.clone()));
+    let had_paper_words = has_paper_words.map(|_| model.screen.wants_paper_words == Some(true));
+    set_wording(model, has_paper_words);
+    let outcome = if model.lecture.is_replacing {
+        replace(model, items.clone(), had_paper_words);
+        phrase!("playlist.replaced", n = model.lecture.items.len())
+    } else {
+        let count_before = model.lecture.items.len();
+        edit(model, LectureEdit::Append(items.clone()));
+        match model.lecture.items.len().saturating_sub(count_before) {
+            0 => phrase!("playlist.kept.none"),
+            added => phrase!("playlist.kept", n = added),
+        }
+    };
+    model.lecture.status = outcome.to_string();
     if presents && let Some(first) = items.first().and_then(|item| item.find_in(&model.lecture.items)) {
         playing::present(model, first);
     }

@@ -139,7 +139,7 @@ fn rename(runs: &mut Runs, branches: &mut Branches, lecture: &mut Lecture, name:
     let old = std::mem::replace(&mut runs.name, name);
     branches.renamed(&old, &runs.name);
     LectureEdit::RenameRun(old.clone(), runs.name.clone()).apply(&mut lecture.items);
-    let removed = lecture.removals.iter_mut().flatten().map(|(_, item)| item);
+    let removed = lecture.removals.iter_mut().flat_map(|removal| removal.items_mut());
     for item in removed.chain(lecture.cursor.as_mut().map(|cursor| &mut cursor.item)) {
         item.rename_run(&[(&old, &runs.name)].into());
     }

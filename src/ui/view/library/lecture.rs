@@ -32,6 +32,9 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
         }
     };
     let ticked = lecture.ticked.iter().filter(|item| item.find_in(&lecture.items).is_some()).count();
+    // Undoing a replacement is offered above the list, which may be long.
+    let undoes_replacement = lecture.removals.last().map(|removal| !removal.added.is_empty());
+    let undo = |label: Phrase| button("btn", label.text(), LectureMsg::UndoRemoval.wrap(), send);
     html! {
         <section class="runs playlist">
             <h3>{ phrase!("playlist.title").text() }</h3>
@@ -44,11 +47,12 @@ pub(super) fn view(model: &Model, send: &Callback<Msg>) -> Html {
                 </div>
             }
             <p role="status">if lecture.received.is_none() { { &lecture.status } }</p>
+            if undoes_replacement == Some(true) { <div class="row">{ undo(phrase!("lecture.replace.undo")) }</div> }
             <ol>{ for (0..lecture.items.len()).map(|position| row(model, position, send)) }</ol>
             <div class="row">{ offer_runs(model, send) }</div>
             <div class="row">
                 if ticked > 0 { { button("btn", &phrase!("lecture.keep_ticked", n = ticked).to_string(), LectureMsg::RemoveUnticked.wrap(), send) } }
-                if !lecture.removals.is_empty() { { button("btn", phrase!("branches.undo").text(), LectureMsg::UndoRemoval.wrap(), send) } }
+                if undoes_replacement == Some(false) { { undo(phrase!("branches.undo")) } }
                 if notes::exist(model) && model.learning.link.is_none() { { button("btn", phrase!("captions.rehearse").text(), Msg::Stage(StageMsg::GoToStop(1)), send) } }
             </div>
         </section>
@@ -98,9 +102,11 @@ pub(super) fn offer(model: &Model, send: &Callback<Msg>) -> Html {
         <section class="runs playlist received">
             <h3>{ phrase!("playlist.received", n = parcel.items.len()).to_string() }</h3>
             <p>{ phrase!("playlist.received.help").text() }</p>
+            if !lecture.items.is_empty() { <p>{ phrase!("playlist.received.revised").text() }</p> }
             <div class="row">
                 <button class="btn primary" onclick={keep(true)}>{ phrase!("playlist.keep_and_present").text() }</button>
                 <button class="btn" onclick={keep(false)}>{ phrase!("playlist.keep").text() }</button>
+                if !lecture.items.is_empty() { { button("btn", phrase!("playlist.replace").text(), LectureMsg::Replace.wrap(), send) } }
                 { decline }
             </div>
             <p role="status">{ &lecture.status }</p>

@@ -14,7 +14,7 @@ use crate::ui::state::model::lecture::item::Item;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::plan;
 use crate::ui::state::model::runs::RunsMsg;
-use crate::ui::state::run::storage::SavedWork;
+use crate::ui::state::run::storage::{SavedWork, Storage};
 use crate::ui::state::tests::decide::link_to_story;
 use crate::ui::state::tools::lecture::{items, link};
 
@@ -228,6 +228,56 @@ fn notes_wording_and_unknown_items_travel_on_and_overwrite_nothing() {
     assert_eq!(second.model.lecture.items[1].note, "Ask <b>first</b>\n¿Quién?\nMine");
     assert_eq!(second.model.lecture.items[2..], sent[1..]);
     assert_eq!(second.model.screen.wants_paper_words, Some(true));
+}
+
+#[test]
+fn a_revised_lecture_replaces_the_old_one_until_that_is_undone() {
+    let scenario = Item::of_address("#scenario=crash");
+    let mut author = Tab::open("");
+    type_line(&mut author, "kill S2");
+    edit_lecture(&mut author, LectureMsg::AddOpenRun);
+    edit_lecture(&mut author, LectureMsg::Add(Item { note: "Wrong".into(), ..scenario.clone() }));
+    let mut hall = Tab::open("");
+    for outcome in ["2 items have joined", "already had all"] {
+        hall.click_link(&make_link(&author));
+        edit_lecture(&mut hall, LectureMsg::Keep { presents: false });
+        assert!(hall.model.lecture.status.contains(outcome), "{}", hall.model.lecture.status);
+    }
+    let old = hall.model.lecture.items.clone();
+
+    let corrected = Item { note: "Right".into(), ..scenario };
+    edit_lecture(&mut author, LectureMsg::Annotate(corrected.clone()));
+    edit_lecture(&mut author, LectureMsg::Move(corrected.clone(), Back));
+    type_line(&mut author, "kill S3");
+    author.model.screen.wants_paper_words = Some(true);
+    hall.click_link(&make_link(&author));
+    edit_lecture(&mut hall, LectureMsg::Replace);
+    assert_eq!(hall.model.lecture.items, [corrected, Item::of_run("Run 1 2")]);
+    assert_eq!(hall.storage.get("playlist").unwrap().lines().count(), 2);
+    assert_eq!(hall.model.screen.wants_paper_words, Some(true));
+
+    hall.send(Msg::Runs(RunsMsg::Open("Run 1 2".into())));
+    hall.send(Msg::Runs(RunsMsg::Name("Revised".into())));
+    edit_lecture(&mut hall, LectureMsg::UndoRemoval);
+    assert_eq!(hall.model.screen.wants_paper_words, Some(false));
+    hall.reload();
+    assert_eq!(hall.model.lecture.items, old);
+
+    hall.click_link(&make_link(&author));
+    edit_lecture(&mut hall, LectureMsg::Keep { presents: false });
+    assert_eq!(hall.model.lecture.status, "1 item has joined your lecture.");
+}
+
+#[test]
+fn the_replacement_by_a_plan_can_be_undone() {
+    let mut tab = present_specimen();
+    edit_lecture(&mut tab, LectureMsg::Finish);
+    let before = tab.storage.get("playlist");
+    edit_lecture(&mut tab, LectureMsg::CopyPlan(45));
+    edit_lecture(&mut tab, LectureMsg::Replace);
+    assert_ne!(tab.storage.get("playlist"), before);
+    edit_lecture(&mut tab, LectureMsg::UndoRemoval);
+    assert_eq!(tab.storage.get("playlist"), before);
 }
 
 #[test]
