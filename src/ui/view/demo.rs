@@ -63,7 +63,13 @@ impl DemoLines {
         }
         if let Some(Stop { title, open, .. }) = &self.ending {
             let onclick = self.go(open.clone(), close);
-            items.push(html! { <li key="ending" class="is-caption"><button class="line" {onclick}><span>{ title }</span></button></li> });
+            let label = phrase!("runs.delete.named", name = title).to_string();
+            items.push(html! {
+                <li key="ending" class="is-caption">
+                    <button class="line" {onclick}><span>{ title }</span></button>
+                    <button class="btn plain" aria-label={label} onclick={send_on_click(wrap(DemoMsg::DeleteEnding), &self.send)}>{ phrase!("runs.delete").text() }</button>
+                </li>
+            });
         }
         let first = Draft { is_caption: true, ..Draft::default() };
         let (can_undo, can_redo) = self.can_undo_and_redo;
@@ -173,7 +179,12 @@ fn LineField(FieldProps { draft, text, send }: &FieldProps) -> Html {
     let field = node.clone();
     let refocus = move |_| _ = field.cast::<HtmlInputElement>().map(|field| field.focus());
     let kind = |is_caption: bool, label: Phrase| {
-        let msg = wrap(DemoMsg::Write(Some(Draft { is_caption, mistake: String::new(), ..draft.clone() })));
+        let msg = wrap(DemoMsg::Write(Some(Draft {
+            is_caption,
+            is_kind_chosen: true,
+            mistake: String::new(),
+            ..draft.clone()
+        })));
         html! { <button class="btn" type="button" aria-pressed={(draft.is_caption == is_caption).to_string()} onclick={send_on_click(msg, send)}>{ label.text() }</button> }
     };
     let hint = if draft.is_caption { phrase!("captions.field") } else { phrase!("demo.action.field") };

@@ -6,7 +6,7 @@ use crate::sim::statement::Statement;
 use crate::story;
 use crate::ui::base::clock;
 use crate::ui::state::model::Model;
-use crate::ui::state::model::demo::{DemoMsg, Draft, Mark};
+use crate::ui::state::model::demo::{Backdrop, DemoMsg, Draft, Mark, hash_last_line};
 use crate::ui::state::model::lesson::requests::names_client;
 use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::notice::Notice;
@@ -19,6 +19,7 @@ use crate::ui::state::run::demo::{
 };
 use crate::ui::state::time::notes;
 use crate::ui::state::tools::console::{command, mistakes};
+use crate::words::join_sentences;
 use crate::words::language::{phrase, translate};
 
 /// The longest time that one `run` may insert, in seconds.
@@ -82,17 +83,28 @@ fn find_earlier_leader(model: &Model, position: usize) -> Option<ServerId> {
 }
 
 fn describe_mark(mark: &Mark) -> String {
+    match mark {
+        Mark::Impossible(why) => phrase!("demo.mark.impossible", why = translate(why)).to_string(),
+        Mark::Changed { before, now, .. } => describe_change(before, now),
+    }
+}
+
+/// Says whether the leader, the term or both have changed. Otherwise only the logs have.
+fn describe_change(before: &Backdrop, now: &Backdrop) -> String {
     let name = |leader: Option<ServerId>| {
         leader.map_or(phrase!("demo.mark.nobody").to_string(), |id| id.to_string())
     };
-    let sentence = match mark {
-        Mark::Impossible(why) => phrase!("demo.mark.impossible", why = translate(why)),
-        Mark::Changed { before, now, .. } if before.leader != now.leader => {
-            phrase!("demo.mark.leader", before = name(before.leader), now = name(now.leader))
-        }
-        Mark::Changed { .. } => phrase!("demo.mark.logs"),
-    };
-    sentence.to_string()
+    let mut sentences = Vec::new();
+    if before.leader != now.leader {
+        sentences.push(phrase!("demo.mark.leader", before = name(before.leader), now = name(now.leader)));
+    }
+    if let Some((before, now)) = before.find_changed_term(now) {
+        sentences.push(phrase!("demo.mark.term", before = before, now = now));
+    }
+    if sentences.is_empty() {
+        sentences.push(phrase!("demo.mark.logs"));
+    }
+    join_sentences(sentences)
 }
 
 #[inline(never)] // Keeps it out of the code that a first visit loads.
@@ -112,19 +124,19 @@ pub(crate) fn update(model: &mut Model, msg: DemoMsg) {
         DemoMsg::Opened => model.demo.is_list_requested = false,
         DemoMsg::KeepWinner(position) => keep_winner(model, position),
         DemoMsg::Write(draft) => model.demo.draft = draft,
-        DemoMsg::Submit(text) => {
-            let Some(draft) = model.demo.draft.take() else { return };
-            if let Err(mistake) =
-                edit(model, draft.position, &|before, latest| write_line(before, &draft, text.trim(), latest))
-            {
-                model.demo.draft = Some(Draft { mistake, ..draft });
-            }
-        }
+        DemoMsg::Submit(text) => submit(model, text.trim()),
         DemoMsg::Delete(position) => {
             model.demo.draft = None;
             if let Err(text) = edit(model, position, &|before, _| Ok(delete_line(before, position))) {
                 model.notice = Some(Notice { text, offer: None });
             }
+        }
+        DemoMsg::DeleteEnding => {
+            branches::push_step(model);
+            omit_ending(model);
+            let last_caption = notes::in_run(&model.player).count();
+            notes::go_to_number(&mut model.playhead(), last_caption);
+            branches::record_playhead(model);
         }
         DemoMsg::Confirm(position) => {
             if let Some(Mark::Changed { caption, now, .. }) = model.demo.marks.remove(&position) {
@@ -144,6 +156,32 @@ pub(crate) fn update(model: &mut Model, msg: DemoMsg) {
             model.notice = Some(announce_kept(&model.runs.name));
         }
     }
+}
+
+fn submit(model: &mut Model, text: &str) {
+    let Some(draft) = model.demo.draft.take() else { return };
+    let action = Draft { is_caption: false, ..draft.clone() };
+    if draft.is_caption && !draft.replaces && !draft.is_kind_chosen && can_insert(model, &action, text) {
+        model.demo.draft = Some(Draft { mistake: phrase!("demo.is_command").to_string(), ..action });
+    } else if let Err(mistake) =
+        edit(model, draft.position, &|before, latest| write_line(before, &draft, text, latest))
+    {
+        model.demo.draft = Some(Draft { mistake, ..draft });
+    }
+}
+
+/// Returns whether a text is valid at the draft's place, and adds a line or a wait. A script's comment adds neither.
+fn can_insert(model: &Model, draft: &Draft, text: &str) -> bool {
+    let Some(before) = Take::of_recording(model.player.recording()) else { return false };
+    write_line(&before, draft, text, model.latest)
+        .is_ok_and(|(lines, added)| lines.len() > before.lines.len() || added > Micros(0))
+}
+
+/// Lets the demo end at its last caption.
+fn omit_ending(model: &mut Model) {
+    model.demo.no_ending_after = hash_last_line(model.player.recording());
+    model.guide.ending = None;
+    autosave::schedule_save(model);
 }
 
 fn keep_winner(model: &mut Model, position: usize) {
@@ -178,6 +216,10 @@ fn edit(
         Take::of_lines(&model.player.recording().setup, &lines).filter(|_| lines.len() <= MAX_EDITED_LINES);
     let take = take.ok_or_else(describe_limits)?;
     let is_from_link = can_keep(model);
+    let had_ending = model.guide.ending.is_some();
+    let last_statement = |take: &Take| take.lines.last().map(|line| line.statement.clone());
+    let ends_with_new_action = last_statement(&take) != last_statement(&before)
+        && !matches!(last_statement(&take), Some(Statement::Note(_)));
     branches::push_step(model);
     remember_backdrops(&mut model.demo, &before);
     let caption = take.captions.range(..=position).next_back().or(take.captions.first_key_value());
@@ -187,6 +229,10 @@ fn edit(
         model.latest + added,
         caption.map(|(position, _)| *position).or(lines.len().checked_sub(1)),
     );
+    // An edit adds no stop that the author didn't ask for, unless only that stop would play the new action.
+    if model.guide.ending.is_some() && !had_ending && !ends_with_new_action {
+        omit_ending(model);
+    }
     if take.captions.is_empty() {
         // Without captions there is no list, and so no button for Undo.
         let text = phrase!("demo.no_captions").to_string();

@@ -148,4 +148,5 @@ pub(crate) struct UndoStep {
     pub console: Rc<ConsoleState>,
     pub run_name: String,
     pub text_hash: Option<TextHash>,
+    pub no_ending_after: Option<TextHash>,
 }

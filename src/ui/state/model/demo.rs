@@ -2,10 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use crate::raft::ServerId;
+use crate::raft::{ServerId, Term};
+use crate::recording::Recording;
+use crate::ui::state::model::runs::{TextHash, hash_text};
 
 /// What the comment with a marked caption begins with, in a saved run.
 pub(crate) const MARK_COMMENT: &str = "# Caption to check: ";
+/// What the comment with [`Demo::no_ending_after`] begins with.
+const NO_ENDING_COMMENT: &str = "# No stop after: ";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Demo {
@@ -19,6 +23,14 @@ pub(crate) struct Demo {
     pub marks: BTreeMap<usize, Mark>,
     /// The player's edition to which `marks` belongs; `None` if they must be found again.
     pub marks_edition: Option<u32>,
+    /// A hash of the last line, if the author wants no stop that shows how the run ends. That stop comes back when the
+    /// demo is extended, because the clicker would otherwise never play the new lines.
+    pub no_ending_after: Option<TextHash>,
+}
+
+/// Returns the hash of a run's last line; `None` if it has no lines.
+pub(crate) fn hash_last_line(run: &Recording) -> Option<TextHash> {
+    run.acts.last().map(|act| hash_text(&act.statement.to_string()))
 }
 
 /// A hash of a caption's text, and the number of earlier captions with the same text. It stays the same when other lines
@@ -29,8 +41,21 @@ pub(crate) type CaptionId = (u64, usize);
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Backdrop {
     pub leader: Option<ServerId>,
+    /// The leader's term, or without a leader the highest term; `None` in a mark that an earlier release saved.
+    pub term: Option<Term>,
     /// A hash of the terms and commands in all logs.
     pub logs: u64,
+}
+
+impl Backdrop {
+    /// Returns this term and the term of `now`; `None` unless they are known to differ.
+    pub fn find_changed_term(&self, now: &Backdrop) -> Option<(Term, Term)> {
+        self.term.zip(now.term).filter(|(before, now)| before != now)
+    }
+
+    pub fn differs_from(&self, now: &Backdrop) -> bool {
+        self.leader != now.leader || self.logs != now.logs || self.find_changed_term(now).is_some()
+    }
 }
 
 /// The reason why a line needs its author's attention.
@@ -49,6 +74,8 @@ pub struct Draft {
     /// The position that the line will have in the recording.
     pub(crate) position: usize,
     pub(crate) is_caption: bool,
+    /// Whether the author has pressed *Action* or *Caption*. Until then, a caption that is a command is offered as an action.
+    pub(crate) is_kind_chosen: bool,
     /// Whether it takes the place of the line at `position`.
     pub(crate) replaces: bool,
     /// Why the text that was last submitted was refused; empty before that.
@@ -65,6 +92,8 @@ pub enum DemoMsg {
     /// Puts the field's text into the demo.
     Submit(String),
     Delete(usize),
+    /// Deletes the stop that shows how the run ends.
+    DeleteEnding,
     /// Takes a caption's mark away, because the caption still fits.
     Confirm(usize),
     /// Goes to the moment after a line.
@@ -80,22 +109,28 @@ pub enum DemoMsg {
 }
 
 impl Demo {
-    /// Returns comments for a saved run, from which [`Demo::read`] restores the captions' marks.
+    /// Returns comments for a saved run, from which [`Demo::read`] restores the captions' marks and a deleted ending.
     pub fn write(&self) -> String {
         let mut comments = String::new();
         for mark in self.marks.values() {
             if let Mark::Changed { caption: (text, nth), before, .. } = mark {
                 let leader = before.leader.map_or(0, |id| id.0);
-                comments += &format!("{MARK_COMMENT}{text} {nth} {leader} {}\n", before.logs);
+                let term = before.term.map(|term| format!(" {}", term.0)).unwrap_or_default();
+                comments += &format!("{MARK_COMMENT}{text} {nth} {leader} {}{term}\n", before.logs);
             }
+        }
+        if let Some(line) = self.no_ending_after {
+            comments += &format!("{NO_ENDING_COMMENT}{line}\n");
         }
         comments
     }
 
-    /// Reads the marks in a saved run. Ignores damaged comments.
+    /// Reads those comments in a saved run. Ignores damaged ones.
     pub fn read(saved_run: &str) -> Demo {
         let comments = saved_run.lines().filter_map(|line| line.strip_prefix(MARK_COMMENT));
-        Demo { backdrops: comments.filter_map(read_backdrop).collect(), ..Demo::default() }
+        let no_ending_after =
+            saved_run.lines().find_map(|line| line.strip_prefix(NO_ENDING_COMMENT)?.parse().ok());
+        Demo { backdrops: comments.filter_map(read_backdrop).collect(), no_ending_after, ..Demo::default() }
     }
 }
 
@@ -103,5 +138,7 @@ fn read_backdrop(comment: &str) -> Option<(CaptionId, Backdrop)> {
     let mut words = comment.split(' ');
     let caption = (words.next()?.parse().ok()?, words.next()?.parse().ok()?);
     let leader = Some(ServerId(words.next()?.parse().ok()?)).filter(|id| id.0 != 0);
-    Some((caption, Backdrop { leader, logs: words.next()?.parse().ok()? }))
+    let logs = words.next()?.parse().ok()?;
+    let term = words.next().and_then(|word| word.parse().ok()).map(Term);
+    Some((caption, Backdrop { leader, term, logs }))
 }

@@ -54,7 +54,7 @@ fn find_marks(demo: &Demo, take: &Take) -> BTreeMap<usize, Mark> {
     let mut marks: BTreeMap<_, _> =
         take.refusals.iter().map(|(at, why)| (*at, Mark::Impossible(why.clone()))).collect();
     for (position, (caption, now)) in &take.captions {
-        if let Some(before) = demo.backdrops.get(caption).filter(|before| *before != now) {
+        if let Some(before) = demo.backdrops.get(caption).filter(|before| before.differs_from(now)) {
             marks.insert(*position, Mark::Changed { caption: *caption, before: *before, now: *now });
         }
     }

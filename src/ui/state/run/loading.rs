@@ -23,6 +23,7 @@ const MAX_ECHOED_STATEMENTS: usize = 30;
 pub(crate) fn open_saved_run(model: &mut Model, kept: SavedRun, text: &str) -> Result<(), String> {
     open_recording(model, kept, Origin::of_script(text).unwrap_or_else(Origin::current))?;
     model.demo = Demo::read(text);
+    model.guide.ending_edition = None;
     // The run may be saved before the next message, and only the marks that were found are saved.
     update_marks(&mut model.demo, &model.player);
     Ok(())

@@ -195,6 +195,7 @@ impl Model {
         self.inside.valid_at = None;
         self.inside.shown = None;
         self.branches.begin();
+        self.demo.no_ending_after = None;
         self.stepping = None;
         (self.beside, self.notice, self.goal, self.is_large) = (None, None, None, false);
         self.frame = self.player.frame();

@@ -124,6 +124,68 @@ fn a_caption_over_other_logs_or_another_leader_is_marked_until_it_is_confirmed()
 }
 
 #[test]
+fn a_mark_says_that_the_term_has_changed_though_the_leader_has_not() {
+    let mut model =
+        record(&["set timers=off", "note \"one\"", "timeout S2", "run 100ms", "note \"S2 wins term 1\""]);
+    let timeout = list(&model).len() - 2;
+    assert_eq!(write(&mut model, action_at(timeout), "timeout S3; run 100ms"), "");
+    assert_eq!(mark(&model, timeout + 2), "The term here is now 2, and was 1 before.");
+    assert_eq!(mark(&open(saved_run::write(&model)), timeout + 2), mark(&model, timeout + 2));
+
+    send(&mut model, DemoMsg::Confirm(timeout + 2));
+    send(&mut model, DemoMsg::Delete(timeout + 1));
+    let both = "Before: S2. Now: S3. The term here is now 1, and was 2 before.";
+    assert!(mark(&model, timeout + 1).ends_with(both), "{}", mark(&model, timeout + 1));
+}
+
+#[test]
+fn a_caption_that_is_a_command_is_offered_as_an_action() {
+    let mut model = record(&SCRIPT);
+    let before = list(&model);
+    send(&mut model, DemoMsg::Write(Some(caption_at(2))));
+    send(&mut model, DemoMsg::Submit("kill S5".into()));
+    assert!(model.demo.draft.as_ref().is_some_and(|draft| draft.mistake.contains("is a command")));
+    assert_eq!(list(&model), before);
+    send(&mut model, DemoMsg::Submit("kill S5".into()));
+    assert!(!editor::list_rows(&model)[2].is_caption && list(&model)[2] == "kill S5");
+
+    let chosen = Draft { is_kind_chosen: true, ..caption_at(1) };
+    for (draft, text) in
+        [(chosen, "SET y 2"), (caption_at(1), "# 1 of 3"), (caption_at(1), "Kill the leader now")]
+    {
+        assert_eq!(write(&mut model, draft, text), "", "{text}");
+        assert!(editor::list_rows(&model)[1].is_caption && list(&model)[1] == text);
+    }
+}
+
+fn has_ending(model: &Model) -> bool {
+    notes::texts(model).last().is_some_and(|text| text == "This is how the run ends.")
+}
+
+#[test]
+fn the_stop_at_the_runs_end_can_be_deleted() {
+    let mut model = record(&["run 400ms", "note \"one\"", "kill leader", "note \"two\""]);
+    assert!(has_ending(&model));
+    send(&mut model, DemoMsg::DeleteEnding);
+    assert!(!has_ending(&model) && !has_ending(&open(saved_run::write(&model))));
+    update(&mut model, Msg::Fork(BranchMsg::Undo));
+    assert!(has_ending(&model));
+    update(&mut model, Msg::Fork(BranchMsg::Redo));
+    write(&mut model, Draft { replaces: true, ..caption_at(2) }, "The leader is down");
+    assert!(!has_ending(&model));
+    write(&mut model, action_at(3), "kill S5");
+    assert!(has_ending(&model), "only that stop plays the new action");
+}
+
+#[test]
+fn an_edit_in_the_middle_adds_no_stop_at_the_end() {
+    let mut model = record(&["run 400ms", "note \"one\"", "run 100ms", "note \"two\""]);
+    assert!(!has_ending(&model));
+    assert_eq!(write(&mut model, action_at(1), "kill leader"), "");
+    assert!(!has_ending(&model) && !has_ending(&open(saved_run::write(&model))));
+}
+
+#[test]
 fn a_captioned_what_if_joins_the_demo_and_the_later_lines_follow_it() {
     let mut model = record(&SCRIPT);
     let (before, length) = (list(&model), model.latest);

@@ -9,6 +9,7 @@ use crate::story::turning::stops::{self, Position, moment_of};
 use crate::ui::base::direction::Direction;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::{Activity, Move, Story};
+use crate::ui::state::model::demo::hash_last_line;
 use crate::ui::state::model::guide::Guide;
 use crate::ui::state::time::playhead::Playhead;
 use crate::ui::state::time::seek;
@@ -43,8 +44,8 @@ pub(crate) fn exist(model: &Model) -> bool {
     in_run(&model.player).next().is_some()
 }
 
-/// Finds the run's ending again if the run has changed. Our own stories, embeds, and runs that show a broken rule, end at
-/// their last caption.
+/// Finds the run's ending again if the run has changed. Our own stories, embeds, runs that show a broken rule, and demos
+/// whose ending was deleted, end at their last caption.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn update_ending(model: &mut Model) {
     let edition = Some(model.player.edition());
@@ -58,6 +59,7 @@ pub(crate) fn update_ending(model: &mut Model) {
         || model.screen.embedded
         || model.learning.is_staged()
         || run.is_real()
+        || model.demo.no_ending_after == hash_last_line(run)
         // Replaying such a run would block the page.
         || model.player.timeline().until() < model.latest
         || ends_with_note && run.ever_broken().are_modified();

@@ -27,6 +27,7 @@ impl UndoStep {
             console: model.talk.clone(),
             run_name: model.runs.name.clone(),
             text_hash: model.runs.seen.get(),
+            no_ending_after: model.demo.no_ending_after,
         }
     }
 }
@@ -123,6 +124,8 @@ fn restore(model: &mut Model, state: UndoStep) {
         (model.stepping, model.beside) = (None, None);
     }
     (model.branches.all, model.branches.open) = (state.branches.clone(), state.open);
+    model.demo.no_ending_after = state.no_ending_after;
+    model.guide.ending_edition = None;
     load_state(model, &state);
 }
 

@@ -145,5 +145,8 @@ fn find_backdrop(cluster: &Cluster) -> Backdrop {
             logs = fnv::extend(logs, format!("{id} {index} {} {content}\n", entry.term).as_bytes());
         }
     }
-    Backdrop { leader: cluster.leader(), logs }
+    let leader = cluster.leader();
+    let machines = cluster.machines.iter().filter(|(id, _)| leader.is_none_or(|leader| leader == **id));
+    let term = machines.filter_map(|(_, machine)| Some(machine.host.as_ref()?.server.current_term)).max();
+    Backdrop { leader, term, logs }
 }
