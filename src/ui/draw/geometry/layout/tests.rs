@@ -342,8 +342,19 @@ fn on_a_phone_a_client_stands_nearer_to_the_server_that_it_asks_than_to_its_neig
 
 #[test]
 fn in_a_narrow_ring_a_verdict_is_nearest_to_a_server_of_its_own_side() {
-    for size in [(390.0, 470.0), (420.0, 500.0), (460.0, 480.0), (600.0, 380.0)] {
-        let Layout { plan, verdict_boxes, .. } = split_layout(size, "aabbb");
+    for size in [Size { width: 370.0, height: 490.0 }, Size { width: 385.0, height: 510.0 }] {
+        let servers: Vec<ServerId> = (1..=5).map(ServerId).collect();
+        let input = LayoutInput {
+            size,
+            client_cards: true,
+            groups: vec![servers[..2].to_vec(), servers[2..].to_vec()],
+            servers,
+            clients: vec![ClientId(1), ClientId(2)],
+            client_groups: vec![0, 1],
+            ..LayoutInput::default()
+        };
+        let Layout { plan, verdict_boxes, .. } =
+            Layout::for_calls(&input, &[Some(ServerId(1)), Some(ServerId(3))]);
         for (side, sign) in [1..=2, 3..=5].into_iter().zip(verdict_boxes) {
             let distance = |id: &u16| {
                 let at = plan.servers[&ServerId(*id)].at;
