@@ -8,6 +8,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::compare_runs::WhatIfMsg;
 use crate::ui::state::model::keys::{self, Focus, KeyPress};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::run::storage::load_runs;
 use crate::ui::state::shell::visit::reload::{self, TabMemory};
 
 /// The key of this tab's fragment and bookmark, each on a line.
@@ -88,5 +89,10 @@ fn read_tab_memory(stored: &str) -> Option<TabMemory> {
     let entry = address::current_entry();
     let has_same_address = fragment == current_fragment();
     // A marked entry means that the visitor has come back from another site, which is like a reload.
-    (is_reload || entry.is_some()).then(|| TabMemory { text: text.into(), has_same_address, entry })
+    (is_reload || entry.is_some()).then(|| TabMemory {
+        text: text.into(),
+        has_same_address,
+        entry,
+        runs: load_runs(&storage::Local),
+    })
 }

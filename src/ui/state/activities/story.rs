@@ -95,6 +95,10 @@ pub(crate) fn resume(model: &mut Model) {
     }
     open_story(model);
     model.notice = None;
+    // Without captions, the stop is the moment at which the branch was left.
+    if !notes::exist(model) {
+        return model.end_story();
+    }
     notes::show_as_story(model);
     go_to_stop(model, notes::slide(model).number);
 }

@@ -85,7 +85,7 @@ pub(crate) fn are_allowed(model: &Model, statements: &[Statement]) -> bool {
 
 /// Applies a statement to the simulated run, and brings the other features up to date.
 pub(crate) fn simulate(model: &mut Model, statement: Statement) {
-    let was_told = notes::are_told(model);
+    let was_told = notes::are_told(model) || notes::is_item_without_captions(model);
     let is_own_caption = matches!(statement, Statement::Note(_)) && demo::is_own(model);
     let captioned_what_if = is_own_caption.then(|| notes::find_story(model)).flatten();
     let RunChange { before, fork } = match apply::simulate(model, &statement) {

@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::puzzle::{Guess, Run};
-use crate::raft::ServerId;
+use crate::raft::{ServerId, Time};
 use crate::story::turning::stops::Position;
 use crate::ui::state::model::activity::PlaceId;
 use crate::ui::state::model::compare_runs::ComparisonBookmark;
@@ -35,12 +35,14 @@ pub(crate) struct Bookmark {
     /// The marked row of the page *Figure 2*, or an empty text for no row; `None` unless that page was open.
     pub figure_2: Option<String>,
     pub run_name: String,
-    /// The run in the format of a saved run; `None` if the address alone opens the same run.
+    /// The run in the format of a saved run; `None` if it is among the saved runs, or if the address alone opens it.
     pub run: Option<String>,
-    /// Whether the run is among the saved runs.
+    /// Whether the run is the saved run called `run_name`.
     pub is_saved: bool,
-    /// The run's `Runs::seen`. It is set only when the tab stores the bookmark.
+    /// The version of the saved run that the place last showed.
     pub seen: Option<TextHash>,
+    /// Where the place was in that version; `None` for where the run's story was last left.
+    pub playhead: Option<PlayheadBookmark>,
     /// Whether the run's only statement is the write that the page has made by itself.
     pub has_only_auto_write: bool,
     /// The commands that wait for their turn.
@@ -75,6 +77,15 @@ pub(crate) enum Kind {
     Decide,
     /// The mistake in the case with this number.
     Mistake(u32),
+}
+
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub(crate) struct PlayheadBookmark {
+    pub branch: u32,
+    pub at: Time,
+    /// The number of events at that time that had happened; `None` for all.
+    pub after: Option<u32>,
+    pub latest: Time,
 }
 
 /// How the run was shown and played.
@@ -122,6 +133,11 @@ pub(crate) struct PuzzleBookmark {
 }
 
 impl Bookmark {
+    /// Returns whether the bookmark has or names a run.
+    pub fn has_run(&self) -> bool {
+        self.is_saved || self.run.is_some()
+    }
+
     pub fn has_saved_run(&self, name: &str) -> bool {
         self.is_saved && self.run_name == name
     }

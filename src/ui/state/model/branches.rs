@@ -16,6 +16,10 @@ pub struct Branches {
     pub open: u32,
     pub(crate) undo_stack: Vec<UndoStep>,
     pub(crate) redo_stack: Vec<UndoStep>,
+    /// The comments of the saved run that this release doesn't know. They are written back unchanged.
+    pub(crate) unknown_comments: String,
+    /// Whether Undo has taken back the whole "what if" in a lesson's step.
+    pub(crate) is_step_again: bool,
 }
 
 impl Branches {
@@ -51,6 +55,8 @@ pub struct Branch {
     pub(crate) origin: Origin,
     /// The branch's console.
     pub(crate) console: Rc<ConsoleState>,
+    /// Whether the branch began as a "what if". Until it gets a caption, its parent is what a presentation plays.
+    pub(crate) is_what_if: bool,
 }
 
 /// A user action on branches or the undo stack.
@@ -121,13 +127,13 @@ impl Branch {
         latest: Time,
     ) -> Branch {
         let (run, origin) = (Rc::new(run), Origin::current());
-        Branch { id, name, left, run, now, latest, origin, console: Rc::default() }
+        Branch { id, name, left, run, now, latest, origin, console: Rc::default(), is_what_if: false }
     }
 }
 
 pub(crate) fn branch(state: &UndoStep, id: u32, name: String, left: Option<(u32, Time)>) -> Branch {
     let UndoStep { run, now, latest, origin, console: talk, .. } = state.clone();
-    Branch { id, name, left, run, now, latest, origin, console: talk }
+    Branch { id, name, left, run, now, latest, origin, console: talk, is_what_if: false }
 }
 
 /// Maximum number of undo steps.
@@ -149,4 +155,6 @@ pub(crate) struct UndoStep {
     pub run_name: String,
     pub text_hash: Option<TextHash>,
     pub no_ending_after: Option<TextHash>,
+    /// Whether the run was a lesson's, without a "what if".
+    pub is_step: bool,
 }

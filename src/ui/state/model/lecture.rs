@@ -184,6 +184,20 @@ impl Lecture {
         self.cursor.as_ref()?.item.find_in(&self.list())
     }
 
+    /// Takes the list that the storage has. If the current item's run has another name there, the cursor goes with it. If
+    /// the item was removed, the lecture ends.
+    pub fn replace_items(&mut self, items: Vec<Item>) {
+        let position = self.position();
+        let before = std::mem::replace(&mut self.items, items);
+        if self.position().is_none() {
+            let successor = position.and_then(|position| self.items.get(position));
+            let renamed =
+                successor.filter(|item| item.run_name().is_some() && item.find_in(&before).is_none());
+            self.cursor =
+                self.cursor.take().zip(renamed).map(|(cursor, item)| Cursor { item: item.clone(), ..cursor });
+        }
+    }
+
     /// Hands a press over to the lecture. Returns `false` outside a lecture, where the activity decides what comes next.
     pub fn pass_on(&mut self, direction: Direction) -> bool {
         self.passed_press = self.is_on().then_some(direction);

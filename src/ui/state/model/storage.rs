@@ -1,31 +1,36 @@
 //! What a tab still has to write to the browser's storage, and what the storage reports.
 
-use std::cell::Cell;
 use std::collections::BTreeMap;
-use std::rc::Rc;
+
+use serde::{Deserialize, Serialize};
 
 use crate::ui::state::model::lecture::NamedRun;
 use crate::ui::state::model::lecture::item::{Item, LectureEdit};
 use crate::ui::state::model::runs::{SavedRunInfo, TextHash};
 
-/// The work that isn't in the storage yet. All places of a visit share it, so no move can drop it.
+/// A tab's side of the storage, above all the work that isn't stored yet. All places of a visit share it, so no move can drop it.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Pending {
     /// What the page carries out after its next render. These aren't side effects, because `SideEffect` can't grow.
     pub requests: Vec<Request>,
     /// The name and the `Runs::seen` of each run whose `SideEffect::KeepText` is still to come.
-    pub closing: Vec<(String, Rc<Cell<Option<TextHash>>>)>,
+    pub closing: Vec<(String, Option<TextHash>)>,
+    /// The text of each saved run, as the tab last listed or closed it. A place that was left finds its run here.
+    /// Nothing is ever stored from here.
+    pub texts: BTreeMap<String, String>,
     /// The runs that the storage has refused, by name.
     pub runs: BTreeMap<String, UnsavedRun>,
-    /// The changes to the lecture that the storage has refused, oldest first.
+    /// The changes to the lecture that aren't stored yet, oldest first. Every list of the lecture includes them.
     pub edits: Vec<LectureEdit>,
+    /// Whether the storage has refused `edits`.
+    pub has_refused_edits: bool,
     /// The progress that the storage has refused; `None` if it is saved.
     pub progress: Option<String>,
     /// Whether `progress` has a result code that the storage lacks.
     pub has_code: bool,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct UnsavedRun {
     pub text: String,
     /// The content hash of the stored run that `text` may replace; `None` if the run was never stored.
@@ -34,11 +39,13 @@ pub(crate) struct UnsavedRun {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Request {
-    /// Reads the storage again, and retries what it has refused.
+    /// Reads the storage again, and stores what is pending.
     Refresh,
-    /// Compares the runs that a reload has restored with the stored ones.
-    Resume,
-    EditLecture(LectureEdit),
+    /// Deletes a run, unless another tab has replaced the version `seen`.
+    Withdraw {
+        name: String,
+        seen: TextHash,
+    },
     /// Stores the runs of a received lecture. With `presents`, it is then presented.
     KeepLecture {
         runs: Vec<NamedRun>,

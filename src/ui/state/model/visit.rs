@@ -7,14 +7,13 @@
 //! `shell/visit/address.rs` derives the address and the browser's history from the place. `shell/visit/bookmark.rs` describes a
 //! place in a few values, and `shell/visit/reload.rs` keeps those over a reload.
 
-use std::cell::Cell;
 use std::rc::Rc;
 
 use crate::examples::scenarios::Scenario;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::{Activity, HistoryChange, HistoryEntry, PlaceId, Story};
 use crate::ui::state::model::bookmark::{Bookmark, Kind};
-use crate::ui::state::model::runs::TextHash;
+use crate::ui::state::model::lecture::item::Subject;
 use crate::ui::state::model::screen::Dialog;
 
 /// The visitor's way through the page. Only this file and `shell/visit/` may use the fields.
@@ -44,15 +43,13 @@ pub(crate) struct Place {
     pub closed_dialog: Option<Dialog>,
 }
 
-/// A place that was left.
+/// A place that was left. It only names a saved run, so on return it shows whatever has become of that run.
 #[derive(Clone)]
 pub(crate) struct Snapshot {
     pub bookmark: Rc<Bookmark>,
     /// The model as it was left. It is `None` after a reload, and for a run that is too long to keep in memory. The
-    /// place is then opened again from its bookmark.
+    /// place is then opened again from its bookmark, as it is if its saved run has changed meanwhile.
     pub model: Option<Rc<Model>>,
-    /// The run's `Runs::seen`, which the browser layer updates when it has saved the run.
-    pub seen: Rc<Cell<Option<TextHash>>>,
 }
 
 /// What the browser's history has, as far as the page knows.
@@ -131,18 +128,6 @@ impl Visit {
         self.undone = None;
     }
 
-    /// Makes the open place continue the one that was left with this saved run, whose copy of the run may be stale.
-    pub fn take_over(&mut self, run_name: &str) {
-        let Some(position) = self.left.iter().position(|left| left.bookmark.has_saved_run(run_name)) else {
-            return;
-        };
-        let Snapshot { bookmark, .. } = self.left.remove(position);
-        self.here.id = bookmark.id;
-        if self.here.came_from == Some(bookmark.id) {
-            self.here.came_from = bookmark.came_from;
-        }
-    }
-
     /// Makes *Leave* return to where the lecture began, and lets the open place replace that of the `previous` item.
     pub fn continue_lecture(&mut self, previous: Option<PlaceId>) {
         for _ in 0..self.left.len() {
@@ -157,12 +142,6 @@ impl Visit {
         }
     }
 
-    /// Returns the name, the text and the `Runs::seen` of each saved run that was left.
-    pub fn list_saved_runs(&self) -> impl Iterator<Item = (&str, &str, &Cell<Option<TextHash>>)> {
-        let saved = self.left.iter().filter(|left| left.bookmark.is_saved);
-        saved.filter_map(|left| Some((&*left.bookmark.run_name, left.bookmark.run.as_deref()?, &*left.seen)))
-    }
-
     /// Returns whether the visitor's open run has taken the place of this saved run. Going from link to link doesn't count.
     pub fn has_replaced(&self, run_name: &str) -> bool {
         self.undo_target().and_then(|id| self.find(id)).is_some_and(|left| {
@@ -171,16 +150,16 @@ impl Visit {
         })
     }
 
-    /// Takes a deleted run out of the places that were left. Back then finds a fresh cluster, or the unchanged story.
-    pub fn forget_run(&mut self, run_name: &str) {
-        for left in self.left.iter_mut().filter(|left| left.bookmark.has_saved_run(run_name)) {
-            let Bookmark { id, came_from, .. } = *left.bookmark;
-            let mut bookmark = Bookmark { id, came_from, ..Bookmark::default() };
-            if !left.bookmark.kind.is_own() {
-                bookmark.kind = left.bookmark.kind.clone();
-                bookmark.address.clone_from(&left.bookmark.address);
+    /// Lets the places that name a saved run use its new name.
+    pub fn rename_run(&mut self, old: &str, new: &str) {
+        for left in self.left.iter_mut().filter(|left| left.bookmark.has_saved_run(old)) {
+            let bookmark = Rc::make_mut(&mut left.bookmark);
+            bookmark.run_name = new.into();
+            if let Some(cursor) =
+                bookmark.lecture.as_mut().filter(|cursor| cursor.item.run_name() == Some(old))
+            {
+                cursor.item.subject = Subject::Run(new.into());
             }
-            *left = Snapshot { bookmark: Rc::new(bookmark), model: None, seen: Rc::default() };
         }
     }
 

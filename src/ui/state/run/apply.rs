@@ -10,7 +10,7 @@ use crate::ui::state::model::console::line::LineContent;
 use crate::ui::state::model::last_statement::{LastStatement, last_event_id};
 use crate::ui::state::run::autosave;
 use crate::ui::state::run::{branches, notes};
-use crate::ui::state::time::notes::are_told;
+use crate::ui::state::time::notes::{are_told, find_story_to_keep, is_item_without_captions};
 use crate::ui::state::time::playhead::Playhead;
 
 /// What a statement changed in the run.
@@ -47,11 +47,13 @@ pub(crate) fn simulate(model: &mut Model, statement: &Statement) -> Result<RunCh
     let is_note = matches!(statement, Statement::Note(_));
     let has_script = model.stepping.is_some();
     // A story stays as it was prepared, even at its end, unless the visitor is recording it.
-    let leaves_story = are_told(model) && !model.guide.extends_demo;
+    let leaves_story = are_told(model) && !model.guide.extends_demo
+        || model.screen.present && is_item_without_captions(model);
     let forks = !is_note
         && ((was_real || leaves_story) && !has_script
             || model.now < model.latest
             || has_simultaneous_statement_ahead(model));
+    let story = forks.then(|| find_story_to_keep(model)).flatten();
     branches::push_step(model);
     let before = last_event_id(&model.player);
     let done = match statement {
@@ -65,6 +67,9 @@ pub(crate) fn simulate(model: &mut Model, statement: &Statement) -> Result<RunCh
         return Err(why.to_string());
     }
     let fork = forks.then(|| Fork { name: branches::fork(model, statement), was_real });
+    if let Some(story) = story {
+        model.branches.mark_what_if(story);
+    }
     if forks {
         model.latest = model.now;
     }

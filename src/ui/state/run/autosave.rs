@@ -19,9 +19,25 @@ const REAL_LINE_BYTES: usize = 45;
 
 /// Schedules a save after a change. A running script is saved only when it stops.
 pub fn schedule_save(model: &mut Model) {
-    if !model.runs_script() && !model.errands.contains(&SideEffect::KeepRun) && needs_saving(model) {
+    if is_without_what_if(model) {
+        withdraw_what_if(model);
+    } else if !model.runs_script() && !model.errands.contains(&SideEffect::KeepRun) && needs_saving(model) {
         model.errands.push(SideEffect::KeepRun);
     }
+}
+
+/// Deletes the saved run of a story or a step whose only "what if" has been undone or deleted.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn withdraw_what_if(model: &mut Model) {
+    model.errands.retain(|effect| *effect != SideEffect::KeepRun);
+    if let Some(seen) = model.runs.seen.take() {
+        model.request_storage(Request::Withdraw { name: model.runs.name.clone(), seen });
+    }
+}
+
+/// Returns whether the run is a built-in story with no other branch, or a step whose "what if" has been undone.
+fn is_without_what_if(model: &Model) -> bool {
+    model.branches.all.len() <= 1 && (model.is_prepared() || model.branches.is_step_again)
 }
 
 /// Returns whether the run has changes worth saving. A lesson's run is not saved until the user takes it
@@ -33,7 +49,9 @@ pub fn needs_saving(model: &Model) -> bool {
 
 fn is_touched(model: &Model) -> bool {
     // A run that was saved once is saved again when its last statement is taken back.
-    (has_changes(model) || model.runs.seen.get().is_some()) && !model.is_prepared() && is_storable(model)
+    (has_changes(model) || model.runs.seen.get().is_some())
+        && !is_without_what_if(model)
+        && is_storable(model)
 }
 
 /// Returns whether the run differs from that of the opening screen.
@@ -90,7 +108,9 @@ pub(crate) fn save_closed_run(model: &mut Model, text: &str) {
         runs.seen.set(None);
     }
     let name = runs.name.clone();
-    pending.borrow_mut().closing.push((name.clone(), runs.seen.clone()));
+    let mut pending = pending.borrow_mut();
+    pending.closing.push((name.clone(), runs.seen.get()));
+    pending.texts.insert(name.clone(), text.into());
     // The browser reports the new list only later, and the next run must not take this name meanwhile.
     runs.kept.retain(|kept| kept.name != name);
     runs.kept.push(SavedRunInfo {
@@ -143,7 +163,7 @@ impl Model {
     pub(crate) fn has_unsaved_work(&self) -> bool {
         let pending = self.pending.borrow();
         let has_code = pending.has_code && !self.screen.embedded;
-        self.runs.trouble.is_some() || !pending.runs.is_empty() || !pending.edits.is_empty() || has_code
+        self.runs.trouble.is_some() || !pending.runs.is_empty() || pending.has_refused_edits || has_code
     }
 
     /// Returns the name of the most important thing that isn't saved, given that [`Model::has_unsaved_work`] holds.
@@ -153,7 +173,7 @@ impl Model {
         match pending.runs.keys().next() {
             _ if self.runs.trouble.is_some() => self.runs.name.clone(),
             Some(name) => name.clone(),
-            None if pending.edits.is_empty() => phrase!("course.progress").to_string(),
+            None if !pending.has_refused_edits => phrase!("course.progress").to_string(),
             None => phrase!("playlist.title").to_string(),
         }
     }

@@ -10,10 +10,11 @@ use crate::ui::state::model::demo::MARK_COMMENT;
 use crate::ui::state::model::runs::{TextHash, hash_text};
 use crate::ui::state::model::time::playback::SPEEDS;
 use crate::ui::state::run::branches::Branches;
-use crate::words;
 
 /// What the first line begins with.
 const HEADER_PREFIX: &str = "# A run of Raftarium, left at ";
+/// What the comment about switched-off rules begins with. It is English in every language, because it is read again.
+const MODIFIED_PREFIX: &str = "# Modified Raft";
 
 /// A parsed run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -71,17 +72,29 @@ fn serialize_with_origin(
     speed: usize,
 ) -> String {
     let script = recording.to_script(end);
+    let unknown = &branches.unknown_comments;
     let branches = branches::write(branches);
     let count = recording.acts.len();
-    let modified =
-        words::modified(recording.ever_broken()).map_or_else(String::new, |mark| format!("# {mark}\n"));
+    let modified = write_broken_rules(recording);
     let origin = origin.comment();
-    format!("{HEADER_PREFIX}{now}, speed {speed}, {count} statements\n{origin}{modified}{branches}{script}")
+    format!(
+        "{HEADER_PREFIX}{now}, speed {speed}, {count} statements\n{origin}{modified}{unknown}{branches}{script}"
+    )
+}
+
+/// Returns the comment that names the rules that were ever switched off; empty if there are none.
+fn write_broken_rules(recording: &Recording) -> String {
+    let rules = recording.ever_broken();
+    if !rules.are_modified() {
+        return String::new();
+    }
+    let ids: Vec<&str> = rules.broken().map(|rule| rule.id()).collect();
+    format!("{MODIFIED_PREFIX} without {}\n", ids.join(", "))
 }
 
 /// Returns whether a saved run's header says that a rule was switched off.
 pub fn is_modified(text: &str) -> bool {
-    text.lines().take_while(|line| line.starts_with('#')).any(|line| line.starts_with("# Modified Raft"))
+    text.lines().take_while(|line| line.starts_with('#')).any(|line| line.starts_with(MODIFIED_PREFIX))
 }
 
 /// Returns whether a text's first line says that the page has saved it.
@@ -89,14 +102,12 @@ pub(crate) fn has_header(text: &str) -> bool {
     text.starts_with(HEADER_PREFIX)
 }
 
-/// Hashes what a visitor has made of a saved run: its set-up, statements and branches. Playing and seeking don't count.
+/// Hashes what a visitor has made of a saved run: its set-up, statements and branches. Playing, seeking and opening
+/// another branch don't count. Nor do comments, one of which earlier releases wrote in the page's language.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn hash_content(text: &str) -> TextHash {
-    let is_derived = |line: &str| {
-        let is_comment = [HEADER_PREFIX, "# Core ", MARK_COMMENT].iter().any(|start| line.starts_with(start));
-        is_comment || has_header(text) && read_end(line).is_some()
-    };
-    hash_text(&text.split_inclusive('\n').filter(|line| !is_derived(line)).collect::<String>())
+    let is_derived = |line: &str| line.starts_with('#') || has_header(text) && read_end(line).is_some();
+    hash_text(&branches::list_content(text, |line| !is_derived(line)))
 }
 
 /// Returns the end time in a saved run's last line; `None` if that line is something else.
@@ -108,7 +119,7 @@ pub(crate) fn read_end(text: &str) -> Option<u64> {
 ///
 /// # Errors
 ///
-/// If the text is not a script, is a script but not a recording, or is truncated.
+/// If the text is not a script, is a script but not a recording, is truncated, or has a branch that can't be read.
 pub fn read(text: &str) -> Result<SavedRun, LoadError> {
     let mark = text.lines().next().and_then(|line| line.strip_prefix(HEADER_PREFIX));
     let is_cut = if mark.is_some() { !text.ends_with('\n') } else { Recording::is_cut_short(text) };
@@ -123,7 +134,7 @@ pub fn read(text: &str) -> Result<SavedRun, LoadError> {
     })?;
     let Some((now, stop, count)) = mark.and_then(parse_header) else {
         let now = Moment::end_of(end);
-        let branches = branches::read(text, &recording, now, end);
+        let branches = read_comments(text, &recording, now, end)?;
         return Ok(SavedRun { recording, end, now, branches, stop: None });
     };
     // A complete file ends with the run's end time, not with a statement.
@@ -132,11 +143,30 @@ pub fn read(text: &str) -> Result<SavedRun, LoadError> {
     match complete {
         true => {
             let now = now.within(end);
-            let branches = branches::read(text, &recording, now, end);
+            let branches = read_comments(text, &recording, now, end)?;
             Ok(SavedRun { recording, end, now, branches, stop: Some(stop) })
         }
         false => Err(LoadError::CutShort),
     }
+}
+
+/// Reads the branches, and keeps the unknown comments of a run that the page has saved. Such a run is refused if one of
+/// its branches can't be read, because the next save would drop that branch.
+fn read_comments(text: &str, open: &Recording, now: Moment, end: Time) -> Result<Branches, LoadError> {
+    let mut branches = branches::read(text, open, now, end);
+    if !has_header(text) {
+        return Ok(branches);
+    }
+    if let Some(header) = branches::find_skipped(text, &branches) {
+        return Err(LoadError::Newer(header.trim_start_matches("# ").into()));
+    }
+    let known = [HEADER_PREFIX, "# Core ", MODIFIED_PREFIX, MARK_COMMENT];
+    for line in text.lines().filter(|line| line.starts_with('#')) {
+        if !branches::is_about_branch(line) && !known.iter().any(|start| line.starts_with(start)) {
+            branches.unknown_comments.extend([line, "\n"]);
+        }
+    }
+    Ok(branches)
 }
 
 /// Parses a header such as `1862007 us after 3 events, speed 2, 12 statements`.

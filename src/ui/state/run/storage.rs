@@ -5,7 +5,7 @@
 //! | `run.NAME` | A [saved run](super::saved_run) |
 //! | `playlist` | The lecture, with one [`Item`] on each line |
 //! | `progress` | The text of a progress file |
-//! | `open` | The name of the run that was saved last, with which a new tab starts |
+//! | `open` | The name of the own run that was saved last, with which a new tab starts |
 //!
 //! These rules keep a tab from destroying anything:
 //!
@@ -25,7 +25,7 @@ use crate::ui::state::model::lecture::item::{Item, LectureEdit};
 use crate::ui::state::model::lesson::progress::Progress;
 use crate::ui::state::model::runs::{SavedRunInfo, TextHash, free_name, hash_text};
 use crate::ui::state::model::storage::{Backup, Pending, UnsavedRun};
-use crate::ui::state::run::saved_run::{self, hash_content};
+use crate::ui::state::run::saved_run::{self, branches, hash_content};
 
 const RUN_PREFIX: &str = "run.";
 const LECTURE_KEY: &str = "playlist";
@@ -50,12 +50,21 @@ pub(crate) trait Storage {
 
 /// Lists the stored runs.
 pub(crate) fn list_runs(storage: &dyn Storage) -> Vec<SavedRunInfo> {
-    describe_runs(storage.list(RUN_PREFIX))
+    describe_runs(&load_runs(storage))
 }
 
-fn describe_runs(runs: BTreeMap<String, String>) -> Vec<SavedRunInfo> {
-    runs.into_iter()
-        .map(|(name, text)| SavedRunInfo { name, size: text.len(), modified: saved_run::is_modified(&text) })
+/// Returns the text of each stored run, by its name.
+pub(crate) fn load_runs(storage: &dyn Storage) -> BTreeMap<String, String> {
+    storage.list(RUN_PREFIX)
+}
+
+fn describe_runs(runs: &BTreeMap<String, String>) -> Vec<SavedRunInfo> {
+    runs.iter()
+        .map(|(name, text)| SavedRunInfo {
+            name: name.clone(),
+            size: text.len(),
+            modified: saved_run::is_modified(text),
+        })
         .collect()
 }
 
@@ -84,11 +93,6 @@ pub(crate) fn is_seen(seen: Option<TextHash>, text: &str) -> bool {
     seen.is_some_and(|seen| seen == hash_content(text) || seen == hash_text(text))
 }
 
-/// Returns a run's `Runs::seen` for after a reload, when the pending runs are gone and must be saved again.
-pub(crate) fn seen_after_reload(pending: &Pending, name: &str, seen: Option<TextHash>) -> Option<TextHash> {
-    pending.runs.get(name).filter(|run| is_seen(seen, &run.text)).map_or(seen, |run| run.replaces)
-}
-
 /// The visitor's work as one tab sees it: what is stored, overlaid with what the tab couldn't store.
 pub(crate) struct SavedWork<'a> {
     pub storage: &'a dyn Storage,
@@ -102,7 +106,7 @@ impl SavedWork<'_> {
     }
 
     fn load_all_runs(&self) -> BTreeMap<String, String> {
-        let mut runs = self.storage.list(RUN_PREFIX);
+        let mut runs = load_runs(self.storage);
         for (name, run) in &self.pending.borrow().runs {
             runs.insert(name.clone(), run.text.clone());
         }
@@ -134,11 +138,12 @@ impl SavedWork<'_> {
         }
     }
 
-    /// Saves where an otherwise unchanged run was left, unless another tab has played it further.
+    /// Saves where an otherwise unchanged run was left, unless another tab has played the same branch further.
     fn save_playhead(&self, name: &str, text: &str, known: &str) {
+        let is_other_branch = branches::find_open(text) != branches::find_open(known);
         if let Some(run) = self.pending.borrow_mut().runs.get_mut(name) {
             run.text = text.into();
-        } else if saved_run::read_end(text) >= saved_run::read_end(known) {
+        } else if is_other_branch || saved_run::read_end(text) >= saved_run::read_end(known) {
             // If this fails, the run merely opens at an earlier moment.
             self.storage.set(&run_key(name), text);
         }
@@ -180,7 +185,19 @@ impl SavedWork<'_> {
     fn delete_run(&self, name: &str) {
         self.pending.borrow_mut().runs.remove(name);
         self.storage.remove(&run_key(name));
+        // A "what if" may take the name, and must not open by itself then.
+        if self.storage.get(OPEN_RUN_KEY).as_deref() == Some(name) {
+            self.storage.set(OPEN_RUN_KEY, "");
+        }
         self.edit_lecture(LectureEdit::RemoveRun(name.into()));
+    }
+
+    fn withdraw_run(&self, name: &str, seen: TextHash) {
+        let unsaved = self.pending.borrow_mut().runs.remove(name);
+        let seen = unsaved.map_or(Some(seen), |run| run.replaces);
+        if load_run(self.storage, name).is_none_or(|stored| is_seen(seen, &stored)) {
+            self.delete_run(name);
+        }
     }
 
     /// Remembers the run with which the next visit starts; empty for a fresh cluster. A failure is harmless.
@@ -231,8 +248,11 @@ impl SavedWork<'_> {
         let stored = self.storage.get(LECTURE_KEY).unwrap_or_default();
         let lines: Vec<String> = self.load_lecture().into_iter().map(String::from).collect();
         let text = lines.join("\n");
-        if text == stored || self.storage.set(LECTURE_KEY, &text) {
-            self.pending.borrow_mut().edits.clear();
+        let is_stored = text == stored || self.storage.set(LECTURE_KEY, &text);
+        let mut pending = self.pending.borrow_mut();
+        pending.has_refused_edits = !is_stored;
+        if is_stored {
+            pending.edits.clear();
         }
         if lines.len() > stored.lines().count() {
             self.storage.ask_to_persist();

@@ -70,6 +70,9 @@ impl Model {
             input.panes.iter().find_map(Pane::tool).into_iter().for_each(|tool| model.screen.open_tool(tool));
             let kept = std::mem::take(&mut model.runs.kept);
             runs::resume(&mut model, kept, input.left_open);
+            if !input.returns && !model.branches.all.is_empty() {
+                runs::opening::leave_abandoned_what_if(&mut model);
+            }
             if !input.fragment.is_empty() {
                 address::open_first(&mut model, &input.fragment, input.returns);
             }
@@ -79,7 +82,7 @@ impl Model {
             }
         }
         if !model.screen.embedded && (memory.is_some() || !model.runs.kept.is_empty()) {
-            model.request_storage(if memory.is_some() { Request::Resume } else { Request::Refresh });
+            model.request_storage(Request::Refresh);
         }
         history::sync(&mut model, None);
         inside::sync(&mut model, None);

@@ -4,5 +4,6 @@ pub(crate) mod address;
 mod bookmark;
 mod first_bookmark;
 mod moves;
+mod named_run;
 pub(crate) mod reload;
 mod visitor;

@@ -5,6 +5,7 @@ mod lecture;
 mod memory_storage;
 mod next;
 mod pairs;
+mod rehearsal;
 mod saving;
 mod tab;
 mod two_tabs;

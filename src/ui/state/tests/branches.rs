@@ -217,7 +217,7 @@ fn branches_are_kept_with_the_run() {
     update(&mut again, Msg::Latest);
     assert!(is_down(&again, leader));
     let altered = text.replace("# Branch 0, left at ", "# Branch 0, lost at ");
-    assert_eq!(saved_run::read(&altered).unwrap().branches.all.len(), 1);
+    assert!(matches!(saved_run::read(&altered), Err(saved_run::LoadError::Newer(_))));
     fork(&mut model, BranchMsg::Open(0));
     assert_eq!(saved_run::read(&saved_run::write(&model)).unwrap().branches.open, 0);
 }

@@ -154,13 +154,30 @@ pub(crate) fn are_told(model: &Model) -> bool {
     is_story(model) && find_story(model).is_none()
 }
 
+/// Returns whether the open branch is what the lecture's current item plays, and has only automatic stops.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn is_item_without_captions(model: &Model) -> bool {
+    let run_name = model.lecture.cursor.as_ref().and_then(|cursor| cursor.item.run_name());
+    run_name == Some(model.runs.name.as_str()) && !exist(model) && find_story(model).is_none()
+}
+
+/// Returns the branch of which a new branch would be a "what if"; `None` if the new branch would be the run from now on.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn find_story_to_keep(model: &Model) -> Option<u32> {
+    match find_story(model) {
+        Some((story, _)) => Some(story),
+        None => (exist(model) || is_item_without_captions(model)).then_some(model.branches.open),
+    }
+}
+
 /// Returns the story's branch and the time at which the visitor left it; `None` unless they are in a "what if".
 pub(crate) fn find_what_if(model: &Model) -> Option<(u32, Time)> {
     is_story(model).then(|| find_story(model)).flatten()
 }
 
 /// Returns the branch that has the run's story, and the time at which the open branch left that story; `None` if the
-/// open branch is the story. A branch without a caption of its own is a "what if", and its parent has the story.
+/// open branch is the story. A branch without a caption of its own is a "what if", and its parent has the story. If
+/// that parent has no captions either, the branch must have begun as a "what if".
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn find_story(model: &Model) -> Option<(u32, Time)> {
     fn notes(run: &Recording) -> Vec<&Timed> {
@@ -171,9 +188,10 @@ pub(crate) fn find_story(model: &Model) -> Option<(u32, Time)> {
     let mut story = None;
     for _ in model.branches.all.iter() {
         let Some((id, at)) = branch.left else { break };
+        let is_what_if = branch.is_what_if;
         branch = model.branches.get(id)?;
         let inherited = notes(&branch.run);
-        if inherited.is_empty() || !inherited.starts_with(&own) {
+        if inherited.is_empty() && !is_what_if || !inherited.starts_with(&own) {
             break;
         }
         own = inherited;

@@ -74,10 +74,11 @@ pub(crate) fn update(model: &mut Model, msg: LectureMsg) {
     }
 }
 
-/// Changes the list that is shown, and asks for the same change to the stored one.
+/// Changes the list that is shown, and the one that the storage reports from now on.
 fn edit(model: &mut Model, edit: LectureEdit) {
     edit.apply(&mut model.lecture.items);
-    model.request_storage(Request::EditLecture(edit));
+    model.pending.borrow_mut().edits.push(edit);
+    model.request_storage(Request::Refresh);
 }
 
 fn add(model: &mut Model, item: Item) {

@@ -53,6 +53,7 @@ pub fn change(model: &mut Model, change: RunsMsg) {
             let old = rename(&mut model.runs, &mut model.branches, &mut model.lecture, name.trim())
                 .filter(|_| needs_saving(model));
             if let Some(old) = old {
+                model.visit.rename_run(&old, &model.runs.name);
                 model.errands.retain(|effect| *effect != SideEffect::KeepRun);
                 model.errands.push(SideEffect::RenameRun(old));
             }
@@ -148,7 +149,7 @@ fn rename(runs: &mut Runs, branches: &mut Branches, lecture: &mut Lecture, name:
 
 fn delete(model: &mut Model, name: String) {
     LectureEdit::RemoveRun(name.clone()).apply(&mut model.lecture.items);
-    drop_copies(model, &name);
+    close_without_saving(model, &name);
     model.runs.said = format!("{name} is deleted.");
     let had_no_room = model.runs.trouble.is_some();
     model.errands.push(SideEffect::ForgetRun(name));
@@ -161,13 +162,13 @@ fn delete(model: &mut Model, name: String) {
 /// Closes the open run without the changes that couldn't be saved. A version that was stored earlier stays.
 fn discard_changes(model: &mut Model) {
     let name = model.runs.name.clone();
-    drop_copies(model, &name);
+    close_without_saving(model, &name);
     model.pending.borrow_mut().runs.remove(&name);
     model.request_storage(Request::Refresh);
 }
 
-/// Closes a run if it is open, and removes it from what Back and Undo return to.
-fn drop_copies(model: &mut Model, name: &str) {
+/// Closes a run if it is open, and removes it from what Back and Undo return to until the storage lists it again.
+fn close_without_saving(model: &mut Model, name: &str) {
     if name == model.runs.name {
         let dialog = model.screen.dialog;
         model.runs.trouble = None;
@@ -178,7 +179,7 @@ fn drop_copies(model: &mut Model, name: &str) {
         model.pending.borrow_mut().closing.retain(|(closed, _)| *closed != name);
         model.screen.dialog = dialog;
     }
-    model.visit.forget_run(name);
+    model.pending.borrow_mut().texts.remove(name);
     model.branches.undo_stack.retain(|step| step.run_name != name);
     model.branches.redo_stack.retain(|step| step.run_name != name);
 }

@@ -33,6 +33,18 @@ impl Branches {
         }
         id
     }
+
+    /// Makes the open branch, which is new, a "what if" of the branch `story`.
+    pub(crate) fn mark_what_if(&mut self, story: u32) {
+        let position = |id: u32| self.all.iter().position(|branch| branch.id == id);
+        let Some((parent, at)) = self.get(self.open).and_then(|branch| branch.left) else { return };
+        // A "what if" can begin before the story left its own parent, and must still lead back to the story.
+        let parent = if position(parent) < position(story) { story } else { parent };
+        if let Some(branch) = self.get_mut(self.open) {
+            branch.left = Some((parent, at));
+            branch.is_what_if = true;
+        }
+    }
 }
 
 /// Returns a recording's statements without its notes, which do not affect the run.
@@ -60,7 +72,10 @@ pub(crate) fn remove_branch(all: &mut Vec<Branch>, id: u32) {
     let replacement = replacement.id;
     for branch in all.iter_mut() {
         match fork_time(branch) {
-            _ if branch.id == replacement => branch.left = removed.left,
+            _ if branch.id == replacement => {
+                branch.left = removed.left;
+                branch.is_what_if = removed.is_what_if;
+            }
             Some(at) => branch.left = Some((replacement, at)),
             None => {}
         }

@@ -28,14 +28,17 @@ impl UndoStep {
             run_name: model.runs.name.clone(),
             text_hash: model.runs.seen.get(),
             no_ending_after: model.demo.no_ending_after,
+            is_step: model.learning.is_staged() || model.branches.is_step_again,
         }
     }
 }
 
 /// Discards the latest undo step, because its action failed.
 pub fn discard_step(model: &mut Model) {
-    if !model.hurries {
-        model.branches.undo_stack.pop();
+    if !model.hurries
+        && let Some(step) = model.branches.undo_stack.pop()
+    {
+        model.branches.is_step_again = step.is_step && model.learning.at.away;
     }
 }
 
@@ -50,9 +53,11 @@ pub fn record_playhead(model: &mut Model) {
 /// Pushes an undo step. Call this before an action that can be undone.
 pub fn push_step(model: &mut Model) {
     if model.hurries {
+        model.branches.is_step_again = false;
         return;
     }
     let state = UndoStep::of(model);
+    model.branches.is_step_again = false;
     model.visit.forget_redo();
     let branches = &mut model.branches;
     branches.redo_stack.clear();
@@ -118,7 +123,9 @@ fn inverse_step(state: &UndoStep, now: UndoStep) -> UndoStep {
 }
 
 fn restore(model: &mut Model, state: UndoStep) {
-    if state.run_name != model.runs.name {
+    model.branches.is_step_again = state.is_step && model.learning.at.away;
+    // A step's "what if" keeps its name, by which it is deleted now, and saved again after Redo.
+    if state.run_name != model.runs.name && !model.branches.is_step_again {
         model.runs.name.clone_from(&state.run_name);
         model.runs.seen.set(state.text_hash);
         (model.stepping, model.beside) = (None, None);

@@ -2,10 +2,10 @@
 
 use std::cell::Cell;
 use std::mem::take;
-use std::rc::Rc;
 
 use super::{SavedWork, Storage, backup, describe_runs, is_seen};
 use crate::ui::state::model::Model;
+use crate::ui::state::model::activity::Activity;
 use crate::ui::state::model::lecture::{LectureMsg, NamedRun};
 use crate::ui::state::model::lesson::effects::LessonEffect;
 use crate::ui::state::model::msg::{Msg, SideEffect};
@@ -45,8 +45,9 @@ pub(crate) fn run_requests(storage: &dyn Storage, model: &Model) -> Vec<Msg> {
     for request in requests {
         match request {
             Request::Refresh => access.report_if_outdated(),
-            Request::Resume => access.resume(),
-            Request::EditLecture(edit) => access.work.edit_lecture(edit),
+            // Redo may have brought the run back meanwhile.
+            Request::Withdraw { name, .. } if name == access.name && autosave::needs_saving(model) => {}
+            Request::Withdraw { name, seen } => access.work.withdraw_run(&name, seen),
             Request::KeepLecture { runs, presents } => access.keep_lecture(&runs, presents),
             Request::SaveBackup => access.save_backup(),
             Request::MergeBackup(backup) => {
@@ -95,15 +96,23 @@ impl<'a> Access<'a> {
     fn save_open_run(&mut self) {
         self.name = self.work.save_run(&self.name, &saved_run::write(self.model), &self.model.runs.seen);
         if super::load_run(self.work.storage, &self.name).is_some() {
-            self.work.set_open(&self.name);
+            self.set_open();
         }
         self.report_if_outdated();
+    }
+
+    /// Lets the next visit begin with the open run, unless that run is a "what if" in a lesson or a built-in story.
+    fn set_open(&self) {
+        let activity = self.model.activity();
+        if activity != Activity::Course && !activity.is_built_in_story() {
+            self.work.set_open(&self.name);
+        }
     }
 
     fn rename_open_run(&mut self, old: &str) {
         let text = saved_run::write(self.model);
         self.name = self.work.rename_run(old, &self.name, &text, &self.model.runs.seen);
-        self.work.set_open(&self.name);
+        self.set_open();
     }
 
     fn save_closed_run(&mut self, name: &str, text: &str) {
@@ -111,27 +120,9 @@ impl<'a> Access<'a> {
         let seen = match position {
             Some(position) => self.work.pending.borrow_mut().closing.remove(position).1,
             // A program that makes this side effect by itself means to replace the run.
-            None => Rc::new(Cell::new(self.work.load_run(name).as_deref().map(saved_run::hash_content))),
+            None => self.work.load_run(name).as_deref().map(saved_run::hash_content),
         };
-        self.report(StorageMsg::Closed(self.work.save_run(name, text, &seen)));
-    }
-
-    /// Saves what was still unsaved at a reload, and opens the newer version of the run if another tab has made one.
-    fn resume(&mut self) {
-        let model = self.model;
-        for (name, text, seen) in model.visit.list_saved_runs() {
-            if !is_seen(seen.get(), text) {
-                self.work.save_run(name, text, seen);
-            }
-        }
-        if !autosave::needs_saving(model) {
-            return;
-        }
-        self.save_open_run();
-        let has_newer = !self.is_open_version(&self.name) && self.work.load_run(&self.name).is_some();
-        if has_newer && model.activity().is_own() && model.locks.is_empty() {
-            self.replies.push(self.fetch_run(&self.name));
-        }
+        self.report(StorageMsg::Closed(self.work.save_run(name, text, &Cell::new(seen))));
     }
 
     fn keep_lecture(&mut self, runs: &[NamedRun], presents: bool) {
@@ -160,11 +151,15 @@ impl<'a> Access<'a> {
         let mut lecture = self.work.load_lecture();
         lecture.retain(|item| item.run_name().is_none_or(|name| runs.contains_key(name)));
         let listed = StorageMsg::Listed {
-            runs: describe_runs(runs),
+            runs: describe_runs(&runs),
             lecture,
             progress: self.work.load_progress().write(),
             is_available: self.work.storage.is_available(),
         };
+        // An embed stores no runs, so its places need the texts that it has closed.
+        if !self.model.screen.embedded {
+            self.work.pending.borrow_mut().texts = runs;
+        }
         let moved = (self.name != self.model.runs.name).then_some(Msg::Runs(RunsMsg::Moved(self.name)));
         moved.into_iter().chain([Msg::Stage(StageMsg::Storage(listed))]).chain(self.replies).collect()
     }

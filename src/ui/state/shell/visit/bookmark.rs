@@ -6,7 +6,7 @@ use std::rc::Rc;
 use crate::examples::EXAMPLES;
 use crate::examples::scenarios::Scenario;
 use crate::raft::Time;
-use crate::recording::{Player, Recording};
+use crate::recording::{Moment, Player, Recording};
 use crate::story::turning::stops::moment_of;
 use crate::ui::state::activities::lesson::LessonMsg;
 use crate::ui::state::activities::live::tracking;
@@ -15,7 +15,7 @@ use crate::ui::state::commands::queue;
 use crate::ui::state::first_screen::stage::log_editor;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::{Activity, Story};
-use crate::ui::state::model::bookmark::{Bookmark, Kind, ScriptBookmark, ViewBookmark};
+use crate::ui::state::model::bookmark::{Bookmark, Kind, PlayheadBookmark, ScriptBookmark, ViewBookmark};
 use crate::ui::state::model::figure_2;
 use crate::ui::state::model::layout::{Shelf, Tool};
 use crate::ui::state::model::panes::Pane;
@@ -23,13 +23,17 @@ use crate::ui::state::model::runs::{TextHash, hash_text};
 use crate::ui::state::model::time::playback::Pause;
 use crate::ui::state::model::visit::{Place, Visit};
 use crate::ui::state::run::autosave;
+use crate::ui::state::run::branches::{self, BranchMsg};
+use crate::ui::state::run::notes::open_story;
 use crate::ui::state::run::{compare_runs, loading, saved_run};
-use crate::ui::state::shell::visit::address;
+use crate::ui::state::shell::visit::{address, named_run};
 use crate::ui::state::time::notes;
+use crate::ui::state::time::seek::sync_with_player;
 use crate::ui::state::tools::console::script_runner::{Cases, ScriptRunner};
 use crate::ui::state::tools::history;
 use crate::ui::state::tools::sharing;
 
+/// Describes the open place. The bookmark still has the text of a saved run, for [`named_run::take_text`].
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn write(model: &Model) -> Bookmark {
     let here = &model.visit.here;
@@ -44,6 +48,7 @@ pub(super) fn write(model: &Model) -> Bookmark {
     };
     let is_in_real_past =
         here.activity == Activity::Live && model.player.recording().is_real() && !model.tracks_real_time();
+    let Moment { at, after } = model.moment();
     Bookmark {
         id: here.id,
         came_from: here.came_from,
@@ -57,8 +62,9 @@ pub(super) fn write(model: &Model) -> Bookmark {
         figure_2: figure_2::find_open_row(model.screen.shelf()).map(String::from),
         run_name: model.runs.name.clone(),
         run: has_run.then(|| saved_run::write(model)),
-        is_saved: autosave::needs_saving(model),
-        seen: None,
+        is_saved: has_run && autosave::needs_saving(model),
+        seen: model.runs.seen.get(),
+        playhead: Some(PlayheadBookmark { branch: model.branches.open, at, after, latest: model.latest }),
         has_only_auto_write: model.guide.has_only_auto_write,
         waiting: queue::write_waiting(&model.stage),
         script: model.stepping.as_deref().map(write_script),
@@ -143,9 +149,8 @@ fn write_view(model: &Model) -> ViewBookmark {
 /// Opens a bookmark in a blank model. A lesson or the past of real servers has to load first, and [`finish`] then does
 /// the rest.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
-pub(super) fn open(model: &mut Model, bookmark: &Rc<Bookmark>, seen: Option<TextHash>) {
-    let is_opened_by_address =
-        matches!(bookmark.kind, Kind::Course | Kind::Puzzles) || bookmark.run.is_none();
+pub(super) fn open(model: &mut Model, bookmark: &Rc<Bookmark>) {
+    let is_opened_by_address = matches!(bookmark.kind, Kind::Course | Kind::Puzzles) || !bookmark.has_run();
     let activity = match is_opened_by_address {
         true => open_address(model, bookmark),
         false => find_activity(&bookmark.kind),
@@ -154,9 +159,9 @@ pub(super) fn open(model: &mut Model, bookmark: &Rc<Bookmark>, seen: Option<Text
     let Bookmark { id, came_from, .. } = **bookmark;
     model.visit.here = Place { id, activity, came_from, link: bookmark.link.clone(), ..Place::default() };
     if activity == Activity::Course {
-        model.visit.here.pending = Some(Rc::new(Bookmark { seen, ..(**bookmark).clone() }));
+        model.visit.here.pending = Some(bookmark.clone());
     } else if !is_opened_by_address {
-        open_run(model, bookmark, seen);
+        open_run(model, bookmark);
         restore_screen(model, bookmark);
     } else if activity == Activity::Live {
         bookmark.view.iter().for_each(|view| restore_tools(model, view));
@@ -183,19 +188,22 @@ fn open_address(model: &mut Model, bookmark: &Bookmark) -> Activity {
     here.activity
 }
 
-fn open_run(model: &mut Model, bookmark: &Bookmark, seen: Option<TextHash>) {
-    let Some(text) = &bookmark.run else { return };
-    if !saved_run::read(text).is_ok_and(|run| loading::open_saved_run(model, run, text).is_ok()) {
+fn open_run(model: &mut Model, bookmark: &Bookmark) {
+    let Some(text) = named_run::find_text(model, bookmark) else { return };
+    if !saved_run::read(&text).is_ok_and(|run| loading::open_saved_run(model, run, &text).is_ok()) {
         // The stored text is damaged, so the fresh cluster stays.
         model.visit.here.activity = Activity::FreePlay;
         model.runs.name = model.runs.new_name();
         return;
     }
+    model.runs.name.clone_from(&bookmark.run_name);
+    model.runs.seen.set(bookmark.seen);
+    if bookmark.is_saved {
+        restore_playhead(model, bookmark);
+    }
     if notes::are_told(model) {
         notes::show_as_story(model);
     }
-    model.runs.name.clone_from(&bookmark.run_name);
-    model.runs.seen.set(seen);
     model.guide.has_only_auto_write = bookmark.has_only_auto_write;
     queue::restore_waiting(&mut model.stage, &bookmark.waiting);
     model.stepping = bookmark.script.clone().map(|script| {
@@ -207,6 +215,22 @@ fn open_run(model: &mut Model, bookmark: &Bookmark, seen: Option<TextHash>) {
     });
 }
 
+/// Goes to the place's own branch and moment, because another place or tab may have saved the run elsewhere.
+fn restore_playhead(model: &mut Model, bookmark: &Bookmark) {
+    if let Some(PlayheadBookmark { branch, at, after, latest }) = bookmark.playhead {
+        branches::change(model, BranchMsg::Open(branch));
+        let now = Moment { at, after };
+        let latest = latest.max(model.latest);
+        if (now, latest) != (model.moment(), model.latest) {
+            model.playhead().restore(now, latest);
+            sync_with_player(model);
+        }
+    } else {
+        open_story(model);
+    }
+    model.branches.clear_undo_stack();
+}
+
 /// Returns to the stop of a bookmark once its lesson, or the recording of the real servers, has loaded.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn finish(model: &mut Model) {
@@ -215,19 +239,18 @@ pub(super) fn finish(model: &mut Model) {
     }
     let is_loaded = model.learning.is_staged() && lesson::steps::pending_file(&model.learning).is_none();
     let Some(bookmark) = model.visit.here.pending.take_if(|_| is_loaded) else { return };
+    let bookmark = named_run::catch_up(model, bookmark);
     let fragment = model.learning.link.as_ref().map(|link| link.fragment());
     let Some(step) = bookmark.step.as_ref().filter(|step| Some(&step.fragment) == fragment.as_ref()) else {
         return;
     };
     lesson::bookmark::restore(model, step);
-    match &bookmark.run {
-        Some(_) if step.is_away => {
-            open_run(model, &bookmark, bookmark.seen);
-            // The storage may have refused this "what if" before the reload.
-            autosave::schedule_save(model);
-        }
-        Some(text) => lesson::bookmark::restore_attempt(model, text),
-        None => {}
+    if step.is_away && bookmark.is_saved {
+        open_run(model, &bookmark);
+        // The storage may have refused this "what if" before the reload.
+        autosave::schedule_save(model);
+    } else if let Some(text) = named_run::find_text(model, &bookmark) {
+        lesson::bookmark::restore_attempt(model, &text);
     }
     if let Some((shows, end)) = step.effect.filter(|_| model.goal.is_none()) {
         lesson::consequence::resume(&mut model.playhead(), shows, end);

@@ -1,5 +1,6 @@
 //! Changes the activity: sets the open place aside, and opens a fresh place or one that was left.
 
+use std::cell::Cell;
 use std::mem::discriminant;
 use std::rc::Rc;
 
@@ -13,8 +14,8 @@ use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::storage::StorageMsg;
 use crate::ui::state::model::visit::{Place, Snapshot, Visit};
-use crate::ui::state::run::{autosave, saved_run, storage};
-use crate::ui::state::shell::visit::{bookmark, visitor};
+use crate::ui::state::run::autosave;
+use crate::ui::state::shell::visit::{bookmark, named_run, visitor};
 use crate::words::language::phrase;
 
 /// The number of places that are remembered. An older one opens afresh from its address, and its run stays saved.
@@ -30,9 +31,6 @@ impl Model {
     #[inline(never)] // Keeps it out of the code that a first visit loads.
     pub(crate) fn go(&mut self, to: Move) -> bool {
         let here = self.visit.here.id;
-        if self.lecture.is_on() && self.activity().is_own() {
-            update_copies(self);
-        }
         match to {
             Move::Open(activity) => open(self, activity),
             Move::Leave => leave(self),
@@ -61,18 +59,6 @@ impl Model {
     pub(crate) fn end_story(&mut self) {
         if matches!(self.activity(), Activity::Story(_)) {
             self.go(Move::Become(Activity::FreePlay));
-        }
-    }
-}
-
-/// Passes the changes to a lecture's run on to the other places that have this run, such as the one where it was recorded.
-fn update_copies(model: &mut Model) {
-    let text = saved_run::write(model);
-    for left in &mut model.visit.left {
-        if left.bookmark.has_saved_run(&model.runs.name) && !storage::is_seen(left.seen.get(), &text) {
-            Rc::make_mut(&mut left.bookmark).run = Some(text.clone());
-            left.model = None;
-            left.seen = model.runs.seen.clone();
         }
     }
 }
@@ -109,7 +95,8 @@ fn open_fresh(model: &mut Model, activity: Activity) {
     fresh.runs.name = model.runs.new_name();
     model.visit.latest_id.0 += 1;
     fresh.visit.here = Place { id: model.visit.latest_id, activity, came_from, ..Place::default() };
-    exchange(model, fresh);
+    let left = take_snapshot(model);
+    exchange(model, left, fresh);
 }
 
 fn leave(model: &mut Model) -> bool {
@@ -137,12 +124,17 @@ fn return_to(model: &mut Model, place: PlaceId) -> bool {
         return false;
     };
     let snapshot = model.visit.left.remove(position);
+    // The open place comes first, because it may have changed the run that the other place names.
+    let left = take_snapshot(model);
+    let bookmark = named_run::catch_up(model, snapshot.bookmark.clone());
+    let is_unchanged = Rc::ptr_eq(&bookmark, &snapshot.bookmark);
     // A lecture starts the presenter view by itself, so the presenter view comes and goes with the lecture.
-    let crosses_lecture = model.lecture.is_on() != snapshot.bookmark.is_in_lecture;
-    let is_presenting = if crosses_lecture { snapshot.bookmark.is_presenting } else { model.screen.present };
-    match snapshot.model {
-        Some(left) => {
-            exchange(model, Rc::unwrap_or_clone(left));
+    let crosses_lecture = model.lecture.is_on() != bookmark.is_in_lecture;
+    let is_presenting = if crosses_lecture { bookmark.is_presenting } else { model.screen.present };
+    match snapshot.model.filter(|kept| is_unchanged && kept.runs.name == bookmark.run_name) {
+        Some(kept) => {
+            exchange(model, left, Rc::unwrap_or_clone(kept));
+            model.runs.seen = Rc::new(Cell::new(bookmark.seen));
             // The file that the lesson was waiting for may have arrived meanwhile, and was then ignored.
             if let Some(file) =
                 steps::pending_file(&model.learning).filter(|_| model.learning.trouble.is_none())
@@ -151,8 +143,8 @@ fn return_to(model: &mut Model, place: PlaceId) -> bool {
             }
         }
         None => {
-            exchange(model, Model::blank());
-            bookmark::open(model, &snapshot.bookmark, snapshot.seen.get());
+            exchange(model, left, Model::blank());
+            bookmark::open(model, &bookmark);
         }
     }
     model.screen.present = is_presenting;
@@ -161,9 +153,8 @@ fn return_to(model: &mut Model, place: PlaceId) -> bool {
     true
 }
 
-/// Makes `next` the model, and remembers the place that was open.
-fn exchange(model: &mut Model, mut next: Model) {
-    let snapshot = take_snapshot(model);
+/// Makes `next` the model, and remembers the snapshot of the place that was open.
+fn exchange(model: &mut Model, snapshot: Snapshot, mut next: Model) {
     let memory_limit = model.player.bound();
     visitor::carry_over(model, &mut next);
     *model = next;
@@ -177,25 +168,15 @@ fn exchange(model: &mut Model, mut next: Model) {
 
 fn take_snapshot(model: &mut Model) -> Snapshot {
     end_moment(model);
-    let bookmark = bookmark::write(model);
-    if let Some(text) = bookmark.run.as_ref().filter(|_| bookmark.is_saved) {
-        // A lesson that is still loading hasn't opened its run again, so that run can't have changed.
-        if model.visit.here.pending.is_none() {
-            autosave::save_closed_run(model, text);
-        }
+    let mut bookmark = bookmark::write(model);
+    if let Some(text) = named_run::take_text(&mut bookmark) {
+        autosave::save_closed_run(model, &text);
     }
     // A save that is still to come would save the next run.
     model.errands.retain(|effect| *effect != SideEffect::KeepRun);
-    if model.visit.here.pending.is_some() {
-        model.runs.seen.set(bookmark.seen);
-    }
-    let rejoins = bookmark.kind == Kind::Live && bookmark.run.is_none();
+    let rejoins = bookmark.kind == Kind::Live && !bookmark.has_run();
     let is_kept = model.player.timeline().last().0 <= MAX_EVENTS_IN_SNAPSHOT && !rejoins;
-    Snapshot {
-        bookmark: Rc::new(bookmark),
-        model: is_kept.then(|| copy(model)),
-        seen: model.runs.seen.clone(),
-    }
+    Snapshot { bookmark: Rc::new(bookmark), model: is_kept.then(|| copy(model)) }
 }
 
 /// Ends what lasts only for a moment, and so shouldn't come back with the place.

@@ -1,6 +1,6 @@
 //! Keeps the open place and the way back over a reload, as JSON in the tab's storage.
 
-use std::cell::Cell;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
@@ -8,14 +8,17 @@ use serde::{Deserialize, Serialize};
 use crate::recording::link::locks::Locks;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::HistoryEntry;
-use crate::ui::state::model::bookmark::{Bookmark, Kind};
+use crate::ui::state::model::bookmark::{Bookmark, Kind, PlayheadBookmark};
+use crate::ui::state::model::storage::UnsavedRun;
 use crate::ui::state::model::visit::Snapshot;
-use crate::ui::state::run::storage;
+use crate::ui::state::run::{saved_run, storage};
 use crate::ui::state::shell::visit::moves::MAX_LEFT_PLACES;
-use crate::ui::state::shell::visit::{bookmark, first_bookmark};
+use crate::ui::state::shell::visit::{bookmark, first_bookmark, named_run};
 
 /// Version 1 had no number, and is read by `first_bookmark.rs`.
-const VERSION: u32 = 2;
+const VERSION: u32 = 3;
+/// The version in which each place had a copy of its saved run.
+const VERSION_WITH_COPIES: u32 = 2;
 /// The size of all runs together. Browsers give a tab about five million characters.
 const MAX_STORED_BYTES: usize = 1 << 20;
 
@@ -25,6 +28,9 @@ struct StoredVisit {
     locks: String,
     /// The places, oldest first. The last one was open, unless it was too large to store.
     places: Vec<Bookmark>,
+    /// The runs that the storage has refused, each with its name.
+    #[serde(default)]
+    unsaved: Vec<(String, UnsavedRun)>,
 }
 
 /// What a tab remembers from before the page was loaded.
@@ -36,29 +42,40 @@ pub(crate) struct TabMemory {
     pub has_same_address: bool,
     /// The current entry of the browser's history; `None` if the page has never marked that entry.
     pub entry: Option<HistoryEntry>,
+    /// The text of each stored run, by the name that a bookmark has.
+    pub runs: BTreeMap<String, String>,
 }
 
 /// Returns the text to store as the page closes; `None` if the visitor has only watched the opening screen.
+/// The caller must first save the open run.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn write(model: &Model) -> Option<String> {
     if model.screen.embedded || model.guide.idle_time.is_some() && model.visit.left.is_empty() {
         return None;
     }
-    let here = Bookmark { seen: model.runs.seen.get(), ..bookmark::write(model) };
-    let left =
-        model.visit.left.iter().map(|left| Bookmark { seen: left.seen.get(), ..(*left.bookmark).clone() });
-    let mut places = Vec::new();
     let mut room = MAX_STORED_BYTES;
-    for mut place in left.chain([here]).rev() {
-        place.seen = storage::seen_after_reload(&model.pending.borrow(), &place.run_name, place.seen);
+    let mut unsaved = Vec::new();
+    for (name, run) in &model.pending.borrow().runs {
+        if let Some(rest) = room.checked_sub(run.text.len()) {
+            room = rest;
+            unsaved.push((name.clone(), run.clone()));
+        }
+    }
+    let left = model.visit.left.iter().map(|left| (*left.bookmark).clone());
+    let mut places = Vec::new();
+    for mut place in left.chain([bookmark::write(model)]).rev() {
+        named_run::take_text(&mut place);
         // After a reload, the page must connect to the real servers again.
-        place.run.take_if(|_| place.kind == Kind::Live);
+        if place.kind == Kind::Live {
+            place.run = None;
+            place.is_saved = false;
+        }
         if let Some(rest) = room.checked_sub(measure(&place)) {
             room = rest;
             places.insert(0, place);
         }
     }
-    serde_json::to_string(&StoredVisit { version: VERSION, locks: model.locks.print(), places }).ok()
+    serde_json::to_string(&StoredVisit { version: VERSION, locks: model.locks.print(), places, unsaved }).ok()
 }
 
 /// Returns the size of the texts that can be long.
@@ -75,26 +92,69 @@ fn measure(place: &Bookmark) -> usize {
 /// place, and the caller must then open the address.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn restore(model: &mut Model, memory: &TabMemory) -> bool {
-    let stored = serde_json::from_str::<StoredVisit>(&memory.text).ok().filter(|it| it.version == VERSION);
-    let Some((StoredVisit { locks, mut places, .. }, entry)) = stored.zip(memory.entry) else { return false };
+    let stored = serde_json::from_str::<StoredVisit>(&memory.text).ok();
+    let stored = stored.filter(|it| matches!(it.version, VERSION | VERSION_WITH_COPIES));
+    let Some((StoredVisit { locks, mut places, unsaved, .. }, entry)) = stored.zip(memory.entry) else {
+        return false;
+    };
     let Some(position) = places.iter().position(|place| place.id == entry.place) else { return false };
     if position + 1 == places.len() && !memory.has_same_address {
         return false;
     }
-    let here = Rc::new(places.remove(position));
+    restore_runs(model, &memory.runs, unsaved, &mut places);
+    let here = named_run::catch_up(model, Rc::new(places.remove(position)));
     model.locks = Locks::read(&locks);
-    bookmark::open(model, &here, here.seen);
+    bookmark::open(model, &here);
     model.screen.present = here.is_presenting;
     let visit = &mut model.visit;
     for place in places.into_iter().rev().take(MAX_LEFT_PLACES) {
-        let seen = Rc::new(Cell::new(place.seen));
         visit.latest_id = visit.latest_id.max(place.id);
-        visit.left.insert(0, Snapshot { bookmark: Rc::new(place), model: None, seen });
+        visit.left.insert(0, Snapshot { bookmark: Rc::new(place), model: None });
     }
     visit.latest_id = visit.latest_id.max(here.id);
     visit.bar.entry = entry;
     visit.bar.is_unmarked = false;
     true
+}
+
+/// Gives the tab the runs that its places name. The copies that an earlier version kept in the places become such runs.
+fn restore_runs(
+    model: &Model,
+    stored: &BTreeMap<String, String>,
+    unsaved: Vec<(String, UnsavedRun)>,
+    places: &mut [Bookmark],
+) {
+    let mut pending = model.pending.borrow_mut();
+    pending.texts = stored.clone();
+    for (name, run) in unsaved {
+        pending.texts.insert(name.clone(), run.text.clone());
+        pending.runs.insert(name, run);
+    }
+    let mut names = BTreeSet::new();
+    for place in places.iter_mut().rev() {
+        let seen = place.seen;
+        let Some(text) = named_run::take_text(place) else { continue };
+        place.playhead = read_playhead(&text);
+        // Of several copies, the latest counts. It replaces no stored run, because it may be stale even so.
+        if names.insert(place.run_name.clone()) {
+            if !storage::is_seen(seen, &text) {
+                pending
+                    .runs
+                    .insert(place.run_name.clone(), UnsavedRun { text: text.clone(), replaces: None });
+            }
+            pending.texts.insert(place.run_name.clone(), text);
+        }
+    }
+}
+
+fn read_playhead(text: &str) -> Option<PlayheadBookmark> {
+    let run = saved_run::read(text).ok()?;
+    Some(PlayheadBookmark {
+        branch: run.branches.open,
+        at: run.now.at,
+        after: run.now.after,
+        latest: run.end,
+    })
 }
 
 /// Applies the bookmark of an earlier release, after the page has opened its address.

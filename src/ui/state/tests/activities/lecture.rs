@@ -34,12 +34,12 @@ fn present_specimen() -> Tab {
     tab
 }
 
-fn make_link(tab: &Tab) -> String {
+pub(super) fn make_link(tab: &Tab) -> String {
     let work = SavedWork { storage: &*tab.storage, pending: &tab.model.pending };
     link::encode(&work, &tab.model.lecture.items, tab.model.screen.wants_paper_words).unwrap()
 }
 
-fn press_until(tab: &mut Tab, direction: Direction, is_done: impl Fn(&Tab) -> bool) {
+pub(super) fn press_until(tab: &mut Tab, direction: Direction, is_done: impl Fn(&Tab) -> bool) {
     for _ in 0..MAX_PRESSES_IN_ITEM {
         tab.send(Msg::Page(direction));
         if is_done(tab) {
@@ -195,20 +195,6 @@ fn two_compared_branches_are_an_item_whichever_branch_is_open() {
         edit_lecture(&mut other, LectureMsg::Present(0));
         assert!(notice(&other).contains("nothing to compare"), "{address}");
     }
-}
-
-#[test]
-fn a_run_that_was_changed_in_the_lecture_is_up_to_date_where_the_lecture_began() {
-    let mut tab = Tab::open("");
-    type_line(&mut tab, "kill S2");
-    edit_lecture(&mut tab, LectureMsg::AddOpenRun);
-    edit_lecture(&mut tab, LectureMsg::Present(0));
-    tab.send(Msg::Latest);
-    type_line(&mut tab, "kill S3");
-    let changed = tab.model.player.recording().clone();
-    edit_lecture(&mut tab, LectureMsg::Finish);
-    assert!(*tab.model.player.recording() == changed && !tab.model.lecture.is_on());
-    assert_eq!((tab.model.runs.name.as_str(), tab.storage.runs().len()), ("Run 1", 1));
 }
 
 #[test]

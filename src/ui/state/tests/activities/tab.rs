@@ -10,7 +10,7 @@ use crate::ui::state::model::lesson::effects::LessonEffect;
 use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::{Model, StartupInput};
-use crate::ui::state::run::storage::{effects, list_runs, load_last_open, load_progress};
+use crate::ui::state::run::storage::{effects, list_runs, load_last_open, load_progress, load_runs};
 use crate::ui::state::shell::update::apply;
 use crate::ui::state::shell::visit::reload::{self, TabMemory};
 use crate::ui::state::tests::decide;
@@ -62,7 +62,7 @@ impl Tab {
         Tab::open_with("", self.storage.clone())
     }
 
-    fn open_with(fragment: &str, storage: Rc<MemoryStorage>) -> Tab {
+    pub fn open_with(fragment: &str, storage: Rc<MemoryStorage>) -> Tab {
         let mut tab = Tab {
             model: Model::blank(),
             storage,
@@ -102,7 +102,8 @@ impl Tab {
         }
         let entry = self.history[self.position].1;
         let text = reload::write(&self.model).map(change);
-        self.load(text.map(|text| TabMemory { text, has_same_address: true, entry }));
+        let runs = load_runs(&*self.storage);
+        self.load(text.map(|text| TabMemory { text, has_same_address: true, entry, runs }));
     }
 
     pub fn address(&self) -> &str {

@@ -1,16 +1,21 @@
 //! Random visits of two tabs that share a storage. Each typed line has a unique tag, by which the checks find it again.
 
+mod lectures;
+
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::saving::{edit_lecture, notice, solve, tell, type_line};
+use super::saving::{edit_lecture, solve, tell, type_line};
 use super::*;
 use crate::long_runs::sized;
 use crate::recording::Recording;
+use crate::ui::state::model::branches::BranchMsg;
 use crate::ui::state::model::lecture::LectureMsg;
 use crate::ui::state::model::lecture::item::Item;
 use crate::ui::state::model::lesson::progress::Progress;
 use crate::ui::state::model::storage::StorageMsg;
+use crate::ui::state::run::autosave::is_about_unsaved_run;
 use crate::ui::state::run::storage::Storage;
+use lectures::LectureAct;
 
 /// Pieces of text that mean something in one of our formats.
 const PIECES: &[&str] = &[
@@ -54,6 +59,17 @@ enum Act {
     Forward,
     Reload,
     LeaveRoom(usize),
+    /// Types a line, and undoes it.
+    TakeBack(String),
+    BreakRule,
+    Lecture(LectureAct),
+}
+
+impl Act {
+    /// Returns whether the act may change the open run.
+    fn is_change(&self) -> bool {
+        matches!(self, Act::Type(_) | Act::Rename(_) | Act::TakeBack(_) | Act::BreakRule)
+    }
 }
 
 /// Runs by name, each as the tags in it.
@@ -63,6 +79,11 @@ fn find_tags(text: &str) -> BTreeSet<String> {
     text.split("tag").skip(1).filter_map(|rest| Some(rest.split_once('_')?.0.to_owned())).collect()
 }
 
+/// Returns the tags in the open branch.
+fn find_played_tags(model: &Model) -> BTreeSet<String> {
+    find_tags(&statements(model).concat())
+}
+
 /// What the storage and the tabs hold at one moment.
 struct Holdings {
     stored: Tagged,
@@ -70,6 +91,8 @@ struct Holdings {
     playlist: Vec<String>,
     has_unsaved_edits: bool,
     progress: String,
+    /// The run with which the next visit begins.
+    last_open: Option<String>,
 }
 
 impl Holdings {
@@ -85,6 +108,7 @@ impl Holdings {
             playlist: storage.get("playlist").unwrap_or_default().lines().map(String::from).collect(),
             has_unsaved_edits: tabs.iter().any(|tab| !tab.model.pending.borrow().edits.is_empty()),
             progress: storage.get("progress").unwrap_or_default(),
+            last_open: storage.get("open"),
         }
     }
 
@@ -98,9 +122,18 @@ struct RandomVisit {
     tabs: [Tab; 2],
     /// Every recording that a tab has shown.
     shown: Vec<Recording>,
+    /// The tags of the lines that were typed as a "what if" in a lecture, and have no caption.
+    asked: BTreeSet<String>,
+    /// The number of acts so far, which is the latest tag.
+    steps: usize,
 }
 
 impl RandomVisit {
+    fn new(seed: u64, first: Tab) -> RandomVisit {
+        let tabs = [first.open_beside(), first];
+        RandomVisit { rng: Pcg32::new(seed, 0), tabs, shown: Vec::new(), asked: BTreeSet::new(), steps: 0 }
+    }
+
     fn below(&mut self, limit: usize) -> usize {
         self.rng.next_u32() as usize % limit
     }
@@ -116,17 +149,25 @@ impl RandomVisit {
         text
     }
 
-    fn choose(&mut self, tab: usize, step: usize) -> Act {
+    fn make_caption(&mut self) -> String {
+        let text = self.make_text();
+        Statement::Note(format!("tag{}_{text}", self.steps)).to_string()
+    }
+
+    fn make_action(&mut self) -> String {
+        self.make_caption().replacen("note", "SET x", 1)
+    }
+
+    fn choose(&mut self, tab: usize) -> Act {
         let nth = self.below(self.tabs[tab].model.runs.kept.len().max(1));
         let run = self.tabs[tab].model.runs.kept.get(nth).map(|run| run.name.clone());
-        let caption = Statement::Note(format!("tag{step}_{}", self.make_text())).to_string();
-        match (self.below(24), run) {
+        match (self.below(26), run) {
             (0, _) => Act::Rename(self.make_text()),
             (1 | 2, Some(name)) => Act::Delete(name),
             (3 | 4, Some(name)) => Act::Open(name),
             (5 | 6, Some(name)) => Act::List(name),
             (7, Some(name)) => Act::Unlist(name),
-            (8, _) => Act::Solve(format!("challenge-{step}")),
+            (8, _) => Act::Solve(format!("challenge-{}", self.steps)),
             (9, _) => Act::Link(["#scenario=crash", QUESTION][self.below(2)]),
             (10 | 11, _) => Act::StartOver,
             (12, _) => Act::Play,
@@ -134,30 +175,38 @@ impl RandomVisit {
             (15, _) => Act::Forward,
             (16 | 17, _) => Act::Reload,
             (18, _) => Act::LeaveRoom([0, 200, 1 << 20][self.below(3)]),
-            (19 | 20, _) => Act::Type(caption),
-            _ => Act::Type(caption.replacen("note", "SET x", 1)),
+            (19 | 20, _) => Act::Type(self.make_caption()),
+            (21, _) => Act::TakeBack(self.make_action()),
+            (22, _) => Act::BreakRule,
+            _ => Act::Type(self.make_action()),
         }
     }
 
-    fn take_step(&mut self, step: usize) {
-        let nth = self.below(2);
-        let act = self.choose(nth, step);
+    fn take_step(&mut self, nth: usize, act: Act) {
+        // A puzzle has no command field.
+        if act.is_change() && self.tabs[nth].model.shows_puzzles() {
+            return;
+        }
+        self.steps += 1;
         println!("tab {nth} in {:?}: {act:?}", self.tabs[nth].model.runs.name);
         let before = Holdings::of(&self.tabs);
         let tab = &mut self.tabs[nth];
         let open_before = tab.model.runs.name.clone();
         let tags_before = find_tags(&saved_run::write(&tab.model));
         let had_trouble = tab.model.runs.trouble.is_some();
+        let is_asking = lectures::is_asking(&tab.model);
         perform(tab, act.clone());
         self.shown.push(tab.model.player.recording().clone());
         let after = Holdings::of(&self.tabs);
         check_nothing_is_overwritten(&before, &after, &act, &open_before);
         check_nothing_comes_back(&before, &after, &act);
         check_unsaved_work(&before, &after, &act, nth, &self.tabs[nth]);
+        self.check_what_if(nth, &act, is_asking, (&before, &after));
         // The name doesn't tell: a run can change its name, and two runs can have the same.
         let has_left = !tags_before.is_subset(&find_tags(&saved_run::write(&self.tabs[nth].model)));
         if had_trouble && has_left && after.unsaved[nth].get(&open_before) == Some(&tags_before) {
-            assert!(notice(&self.tabs[nth]).contains("couldn't store"), "an unsaved run is left silently");
+            let notice = self.tabs[nth].model.notice.as_ref();
+            assert!(notice.is_some_and(is_about_unsaved_run), "an unsaved run is left silently");
         }
         // A tab in the background may hear of a change only late.
         if self.below(3) > 0 {
@@ -169,10 +218,17 @@ impl RandomVisit {
         let mut reader = self.tabs[0].clone().open_beside();
         reader.storage.quota.set(None);
         for (name, text) in reader.storage.runs() {
+            let rules = saved_run::read(&text).unwrap().recording.ever_broken();
+            assert_eq!(saved_run::is_modified(&text), rules.are_modified(), "{text}");
             reader.send(Msg::Runs(RunsMsg::Open(name.clone())));
             assert_eq!(reader.model.runs.said, format!("{name} is open."), "{text}");
             assert!(self.shown.contains(reader.model.player.recording()), "{text}");
             assert_eq!(find_tags(&saved_run::write(&reader.model)), find_tags(&text), "a branch is lost");
+            assert_eq!(
+                saved_run::hash_content(&reader.storage.runs()[&name]),
+                saved_run::hash_content(&text),
+                "opening changes {text}"
+            );
         }
     }
 }
@@ -193,6 +249,14 @@ fn perform(tab: &mut Tab, act: Act) {
         Act::Forward => tab.go_forward(),
         Act::Reload => tab.reload(),
         Act::LeaveRoom(bytes) => tab.storage.leave_room(bytes),
+        Act::TakeBack(line) => {
+            type_line(tab, &line);
+            if find_tags(&line).is_subset(&find_played_tags(&tab.model)) {
+                tab.send(Msg::Fork(BranchMsg::Undo));
+            }
+        }
+        Act::BreakRule => type_line(tab, "break session-once"),
+        Act::Lecture(act) => lectures::perform(tab, act),
     }
 }
 
@@ -203,7 +267,7 @@ fn check_nothing_is_overwritten(before: &Holdings, after: &Holdings, act: &Act, 
             after.stored.iter().any(|(now, it)| (now == name || is_renamed(name)) && it.is_superset(tags));
         assert!(is_kept || matches!(act, Act::Delete(it) if it == name), "{name:?} has lost {tags:?}");
     }
-    if !before.has_unsaved_edits {
+    if !before.has_unsaved_edits && !matches!(act, Act::Lecture(LectureAct::Receive)) {
         let mut others = before.playlist.clone();
         others.retain(|name| {
             !is_renamed(name)
@@ -217,7 +281,7 @@ fn check_nothing_is_overwritten(before: &Holdings, after: &Holdings, act: &Act, 
 }
 
 fn check_nothing_comes_back(before: &Holdings, after: &Holdings, act: &Act) {
-    if !matches!(act, Act::Type(_) | Act::Rename(_)) {
+    if !act.is_change() {
         for tags in after.all_runs() {
             assert!(before.all_runs().any(|it| it == tags), "{tags:?} has come back");
         }
@@ -225,7 +289,11 @@ fn check_nothing_comes_back(before: &Holdings, after: &Holdings, act: &Act) {
     if let Act::Delete(name) = act {
         assert!(!after.stored.contains_key(name));
     }
-    if !matches!(act, Act::List(_) | Act::Rename(_)) && !before.has_unsaved_edits {
+    let adds_items = matches!(
+        act,
+        Act::List(_) | Act::Rename(_) | Act::Lecture(LectureAct::List(_) | LectureAct::Receive)
+    );
+    if !adds_items && !before.has_unsaved_edits {
         assert!(after.playlist.iter().all(|name| before.playlist.contains(name)));
     }
 }
@@ -269,10 +337,11 @@ fn two_tabs_lose_nothing_and_bring_nothing_back() {
         println!("seed {seed}");
         let first = Tab::open("");
         first.storage.is_blocked.set(seed % 8 == 7);
-        let tabs = [first.open_beside(), first];
-        let mut visit = RandomVisit { rng: Pcg32::new(seed, 0), tabs, shown: Vec::new() };
+        let mut visit = RandomVisit::new(seed, first);
         for step in 1..=60 {
-            visit.take_step(step);
+            let nth = visit.below(2);
+            let act = visit.choose(nth);
+            visit.take_step(nth, act);
             if step % 20 == 0 {
                 visit.check_saved_runs_open();
             }

@@ -39,8 +39,16 @@ pub(super) fn reload(name: &str) -> Model {
         ..StartupInput::default()
     };
     let entry = tab["state"]["entry"].as_str().map(|text| serde_json::from_str(text).unwrap());
-    let memory =
-        in_tab("stop").map(|(_, text)| TabMemory { text: text.into(), has_same_address: true, entry });
+    let items = tab["localStorage"].as_object().into_iter().flatten();
+    let runs = items.filter_map(|(key, text)| {
+        Some((key.strip_prefix("raftarium:/:run.")?.into(), text.as_str()?.into()))
+    });
+    let memory = in_tab("stop").map(|(_, text)| TabMemory {
+        text: text.into(),
+        has_same_address: true,
+        entry,
+        runs: runs.collect(),
+    });
     let mut model = Model::start(input, Some(PlaceId::default()), memory.as_ref());
     serve_requested_files(&mut model);
     model

@@ -178,7 +178,8 @@ fn move_to_shown(model: &mut Model) {
         None => model.screen.present && shown.run_name().is_some(),
     };
     if has_moved && shown.find_in(&lecture.list()).is_some() {
-        lecture.cursor = Some(Cursor::new(lecture.plan(), shown));
+        let recorded_until = shown.run_name().map(|_| model.latest);
+        lecture.cursor = Some(Cursor { recorded_until, ..Cursor::new(lecture.plan(), shown) });
     }
 }
 

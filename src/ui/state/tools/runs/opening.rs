@@ -42,6 +42,16 @@ pub fn resume(model: &mut Model, kept: Vec<SavedRunInfo>, left: Option<(String, 
     }
 }
 
+/// Leaves the "what if" in which the last visit has ended, for the run's story.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn leave_abandoned_what_if(model: &mut Model) {
+    if notes::find_story(model).is_some() {
+        open_story(model);
+        model.branches.clear_undo_stack();
+        notes::open_at_first(model);
+    }
+}
+
 /// Starts a new run from a script, such as an example's. Without a name, the script comes from the form for a new run.
 pub(crate) fn start_from_script(model: &mut Model, name: Option<String>, script: &str, play: bool) {
     let has_opened = match EXAMPLES.iter().find(|example| example.script == script) {
@@ -124,9 +134,6 @@ fn open_text(
     model.runs.seen.set(is_saved.then(|| saved_run::hash_content(text)));
     if is_saved {
         model.runs.name = name.into();
-        if arrival.is_none() {
-            model.visit.take_over(name);
-        }
     } else {
         model.runs.name =
             model.runs.unique_name(name.strip_suffix(".raft").filter(|it| !it.is_empty()).unwrap_or(name));

@@ -24,12 +24,8 @@ pub(crate) fn update(model: &mut Model, msg: StorageMsg) -> Option<Msg> {
         StorageMsg::Changed => model.request_storage(Request::Refresh),
         StorageMsg::Listed { runs, lecture, progress, is_available } => {
             model.runs.kept = runs;
-            model.lecture.items = lecture;
+            model.lecture.replace_items(lecture);
             model.lecture.is_requested = true;
-            // The current item may have been removed.
-            if model.lecture.position().is_none() {
-                model.lecture.cursor = None;
-            }
             playing::sync(model);
             adopt_progress(&mut model.learning, &progress);
             autosave::give_up_taken_name(model);
