@@ -283,7 +283,8 @@ fn dot(line: &DataLine, data: &Data, id: ServerId, class: Option<&'static str>) 
 fn count(line: &DataLine, data: &Data) -> Html {
     let (n, all) = (line.holders.len(), data.groups.concat().len());
     let text = match n {
-        0 => "0".into(),
+        // "Held by 0" would read as a lost value.
+        0 => phrase!("data.held_by.none").to_string(),
         _ if n == all => phrase!("data.held_by.all", n = n).to_string(),
         1..=MAX_NAMED_HOLDERS => line.holders.iter().map(ServerId::to_string).collect::<Vec<_>>().join(", "),
         _ => phrase!("data.held_by.some", n = n, all = all).to_string(),
