@@ -81,8 +81,11 @@ fn divide(bytes: &[u8], linked: &LinkerInfo, ran: &str) -> Outcome<Vec<Vec<u8>>>
         }
     }
     let last = ran.lines().count();
-    let homes: Vec<usize> =
+    let mut homes: Vec<usize> =
         (0..whole.bodies.len()).map(|body| homes.get(&body).copied().unwrap_or(last)).collect();
+    // Yew's scheduler yields with `setTimeout`. Its queues are B-trees, which a slow device fills and rebalances in
+    // ways that no profile is sure to see.
+    whole.keep_callees_with(&whole.find_users_of_import("_setTimeout_")?, &mut homes)?;
     let plan = whole.plan(last + 1, &whole.keep_small_with_callers(&homes)?)?;
     let own: Vec<&[u32]> = plan.parts.iter().map(|part| &part.defined[..]).collect();
     let data = data::divide(&whole, &own, linked)?;

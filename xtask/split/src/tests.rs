@@ -70,6 +70,17 @@ fn module_with_data(bodies: &[&[I]], bytes: &[u8]) -> Vec<u8> {
 }
 
 #[test]
+fn a_function_keeps_all_that_it_can_call_except_what_never_returns() {
+    let leaf = [I::LocalGet(0), I::End];
+    let caller = [I::LocalGet(0), I::Call(1), I::Call(3), I::Unreachable, I::End];
+    let recursive = [I::LocalGet(0), I::Call(2), I::Call(1), I::End];
+    let bytes = module_of(&[&caller, &recursive, &leaf, &leaf, &leaf]);
+    let mut homes = [0, 2, 1, 2, 2];
+    SourceModule::read(&bytes).unwrap().keep_callees_with(&[0], &mut homes).unwrap();
+    assert_eq!(homes, [0, 0, 0, 2, 2]);
+}
+
+#[test]
 fn small_functions_stay_with_their_callers() {
     let (small, large) =
         ([I::LocalGet(0), I::End], [vec![I::Nop; 100], vec![I::LocalGet(0), I::End]].concat());

@@ -204,6 +204,54 @@ impl<'a> SourceModule<'a> {
         Ok(adjusted)
     }
 
+    /// Moves all that these functions can call directly into their part, except what never returns, such as a panic.
+    pub fn keep_callees_with(&self, callers: &[u32], homes: &mut [usize]) -> Outcome {
+        let body = |function: u32| (function - self.imported) as usize;
+        for &caller in callers {
+            let home = homes[body(caller)];
+            let mut reached = BTreeSet::from([caller]);
+            let mut unread = vec![caller];
+            while let Some(function) = unread.pop() {
+                homes[body(function)] = homes[body(function)].min(home);
+                for called in self.list_returning_callees(function)? {
+                    if called >= self.imported && reached.insert(called) {
+                        unread.push(called);
+                    }
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn list_returning_callees(&self, function: u32) -> Outcome<Vec<u32>> {
+        let reader = self.body(function).get_operators_reader()?;
+        let operators: Vec<Operator> = reader.into_iter().collect::<Result<_, _>>()?;
+        let callees = operators.windows(2).filter_map(|pair| match pair {
+            [_, Operator::Unreachable] => None,
+            [Operator::Call { function_index }, _] => Some(*function_index),
+            _ => None,
+        });
+        Ok(callees.collect())
+    }
+
+    /// Returns the functions that use an import whose name contains this text: directly, or through wasm-bindgen's wrapper.
+    pub fn find_users_of_import(&self, name: &str) -> Outcome<Vec<u32>> {
+        let named = (0..).zip(&self.imports).filter(|(_, import)| import.contains(name));
+        let imports: Vec<u32> = named.map(|(function, _)| function).collect();
+        let wrappers = self.find_callers(&imports)?;
+        Ok([self.find_callers(&wrappers)?, wrappers].concat())
+    }
+
+    fn find_callers(&self, functions: &[u32]) -> Outcome<Vec<u32>> {
+        let mut callers = Vec::new();
+        for function in self.imported..self.functions.len() as u32 {
+            if self.callees(function)?.iter().any(|called| functions.contains(called)) {
+                callers.push(function);
+            }
+        }
+        Ok(callers)
+    }
+
     fn sort_by_similarity(&self, functions: &[u32]) -> Vec<u32> {
         let bodies: Vec<&[u8]> = functions.iter().map(|&function| self.body(function).as_bytes()).collect();
         order::order_by_similarity(&bodies).into_iter().map(|slot| functions[slot]).collect()
