@@ -6,7 +6,7 @@ use raftarium::check::CheckedCluster;
 use raftarium::raft::Time;
 use raftarium::recording::{Bound, Player};
 use raftarium::sim::event::EventId;
-use raftarium_course::diagram::{Level, Sheet, Style};
+use raftarium_narration::diagram::{Level, Sheet, Style};
 
 use crate::rows::{Row, rows};
 use crate::work::Work;
