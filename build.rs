@@ -1,4 +1,4 @@
-//! Says which version is compiled, and gives the command line the page that `raftarium open` shows.
+//! Gives the command line the page that `raftarium open` shows.
 //!
 //! Where the page comes from depends on how the command line is compiled:
 //!
@@ -7,9 +7,6 @@
 //! | a packed crate | is in the crate's `dist/`, and becomes part of the program |
 //! | a git URL (`cargo install --git`) | is made here, and becomes part of the program |
 //! | a checkout | stays in `dist/`, where `cargo xtask build` and `cargo xtask serve` put it |
-//!
-//! In a checkout the version names the commit only if `RAFTARIUM_RELEASE` is set, as `cargo xtask build --release` does.
-//! Otherwise every commit would recompile the library.
 
 use std::env;
 use std::fs;
@@ -21,45 +18,11 @@ const WASM: &str = "wasm32-unknown-unknown";
 fn main() {
     println!("cargo::rerun-if-changed=build.rs");
     let sources = PathBuf::from(env::var_os("CARGO_MANIFEST_DIR").expect("cargo names the package's folder"));
-    let version = env::var("CARGO_PKG_VERSION").expect("cargo names the package's version");
-    let (version, date) = match commit(&sources) {
-        Some((commit, date)) => (format!("{version} ({commit})"), date),
-        None => (format!("{version} (development)"), String::new()),
-    };
-    println!("cargo::rustc-env=RAFTARIUM_VERSION={version}");
-    println!("cargo::rustc-env=RAFTARIUM_DATE={date}");
     if env::var_os("CARGO_FEATURE_CLI").is_some() {
         let out = PathBuf::from(env::var_os("OUT_DIR").expect("cargo names a folder to write to"));
         let page = page(&sources, &out).unwrap_or_else(|why| format!("Page::Missing({why:?})"));
         fs::write(out.join("page.rs"), page).expect("cargo's folder can be written to");
     }
-}
-
-/// Returns the first digits of the commit and its date, which is empty in a packed crate. `None` in a development build.
-fn commit(sources: &Path) -> Option<(String, String)> {
-    let short = |commit: &str| commit.get(..9).map(str::to_owned);
-    if let Ok(packed) = fs::read_to_string(sources.join(".cargo_vcs_info.json")) {
-        return Some((short(packed.split("\"sha1\": \"").nth(1)?)?, String::new()));
-    }
-    if !sources.join(".git").exists() {
-        return None; // A repository further up isn't ours.
-    }
-    println!("cargo::rerun-if-env-changed=RAFTARIUM_RELEASE");
-    if env::var_os("RAFTARIUM_RELEASE").is_none() && !is_installed_from_git(sources) {
-        return None;
-    }
-    let git = |arguments: &[&str]| {
-        let output = Command::new("git").arg("-C").arg(sources).args(arguments).output().ok()?;
-        output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
-    };
-    // Grows with each commit and each change of branch.
-    let log = sources.join(git(&["rev-parse", "--git-path", "logs/HEAD"])?);
-    if log.is_file() {
-        println!("cargo::rerun-if-changed={}", log.display());
-    }
-    let text = git(&["log", "-1", "--format=%H %cs"])?;
-    let (commit, date) = text.split_once(' ')?;
-    Some((short(commit)?, date.to_owned()))
 }
 
 /// Returns whether cargo has checked the sources out itself, which it marks with a file.

@@ -319,7 +319,7 @@ mod tests {
             trees.map(str::to_owned).collect::<Vec<_>>()
         };
         let without_app = below_the_top("--features=default");
-        assert_eq!(without_app.len(), 7);
+        assert_eq!(without_app.len(), 8);
         assert_eq!(without_app, below_the_top("--features=app"));
 
         // A macro's dependency is also compiled again if the program itself begins to use it.
