@@ -55,7 +55,7 @@ const MODULES: &[(&str, &[&str])] = &[
 ];
 
 /// The modules that use a browser, JavaScript, a socket, a file or a terminal. None of [`MODULES`] may use them.
-const WITH_IO: [&str; 4] = ["ui", "cli", "service", "binding"];
+const WITH_IO: [&str; 3] = ["ui", "cli", "binding"];
 
 /// The files at the top of a crate that belong to no layer.
 const WITHOUT_LAYER: [&str; 3] = ["lib", "bin", "old_names"];
@@ -127,7 +127,7 @@ fn the_audits_work_out_what_is_true_without_the_module_facts() {
 
 #[test]
 fn every_module_has_a_layer() {
-    let entries = source_folders().into_iter().flat_map(list_folder);
+    let entries = source_folders().into_iter().filter(|it| !it.ends_with("server/src")).flat_map(list_folder);
     let found: BTreeSet<String> =
         entries.map(|path| path.file_stem().unwrap().to_string_lossy().into_owned()).collect();
     let listed = MODULES.iter().map(|(module, _)| *module).chain(WITH_IO).chain(WITHOUT_LAYER);

@@ -8,7 +8,7 @@
 //! A node wraps the same `Host` that the simulator uses, and keeps three rules:
 //!
 //! 1. **Order.** Every input is written to the journal before any of its effects reaches a disk, another server or a
-//!    client. One place ensures this: `src/service/event_loop.rs`.
+//!    client. One place ensures this: `crates/server/src/event_loop.rs`.
 //! 2. **Time.** Each event of a server has a unique timestamp. When a server receives a frame (a message from another
 //!    server) with a later timestamp, it advances its own clock. So sorting all journals by time puts causes before
 //!    their effects.
@@ -28,7 +28,7 @@
 //! - The servers' addresses, and the faults that a user causes on purpose, spread by gossip. They can't go through the
 //!   log, because the servers also need them while there is no leader.
 //! - For facts that Raft's messages don't carry, such as the log formats that a server can read, a server asks the
-//!   other servers for their status (`src/service/peers.rs`).
+//!   other servers for their status (`crates/server/src/peers.rs`).
 
 pub mod codec;
 pub mod faults;

@@ -6,8 +6,8 @@ use redis_protocol::resp2::types::{OwnedFrame as Frame2, Resp2Frame};
 use redis_protocol::resp3::types::{OwnedFrame as Frame3, Resp3Frame};
 use redis_protocol::{resp2, resp3};
 
-use crate::service::listener::MAX_REQUEST_BYTES;
-use crate::service::pipeline::MAX_SKIPPED_BYTES;
+use crate::listener::MAX_REQUEST_BYTES;
+use crate::pipeline::MAX_SKIPPED_BYTES;
 use crate::store::Bytes;
 
 #[derive(Clone, Copy)]

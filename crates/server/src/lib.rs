@@ -1,6 +1,16 @@
 //! Real servers: the sockets, files and processes around a [`Node`](crate::live::node::Node).
 //!
-//! Read [`server`] first, then `event_loop`. `docs/servers.md` is the manual.
+//! Read [`server`] first, then `event_loop`. `docs/servers.md` is the manual. The tests of whole servers run
+//! `raftarium serve`, so they are in `crates/cli/tests/servers`.
+
+// A plain `cargo build` selects all our crates, also when it compiles the page. So this crate is empty in WebAssembly.
+#![cfg(not(target_arch = "wasm32"))]
+#![forbid(unsafe_code)]
+
+use raftarium_node::live;
+use raftarium_raft::raft;
+use raftarium_sim::{host, script, sim, store};
+use raftarium_version as version;
 
 pub mod server;
 
@@ -34,7 +44,8 @@ pub mod backup;
 pub mod client;
 mod processes;
 pub mod supervisor;
-pub(crate) mod terminal;
+#[doc(hidden)] // internal
+pub mod terminal;
 
 pub use viewer::PageFiles;
 

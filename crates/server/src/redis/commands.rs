@@ -4,9 +4,9 @@
 
 use super::listing::Listing;
 use super::protocol::Reply;
-use crate::service::store_errors;
 use crate::store::multi::MAX_COMMANDS;
 use crate::store::{Bytes, Command, Limits, Response, text};
+use crate::store_errors;
 
 /// The names of all commands, those that the connection answers included.
 const KNOWN: &str = "APPEND AUTH CLIENT CONFIG DBSIZE DECR DECRBY DEL DISCARD ECHO EXEC EXISTS EXPIRE GET GETDEL GETSET HDEL \

@@ -25,7 +25,7 @@ pub(super) fn closed() -> Result<impl Future<Output = ()>, String> {
 }
 
 /// Keeps `stty tostop` from stopping this process when it writes from the background. Call it before other threads run.
-pub(crate) fn allow_background_output() {
+pub fn allow_background_output() {
     #[cfg(unix)]
     let _ = nix::sys::signal::SigSet::from(nix::sys::signal::SIGTTOU).thread_block();
 }
