@@ -127,7 +127,10 @@ fn the_audits_work_out_what_is_true_without_the_module_facts() {
 
 #[test]
 fn every_module_has_a_layer() {
-    let entries = source_folders().into_iter().filter(|it| !it.ends_with("server/src")).flat_map(list_folder);
+    let entries = source_folders()
+        .into_iter()
+        .filter(|it| !it.ends_with("server/src") && !it.ends_with("renderer/src"))
+        .flat_map(list_folder);
     let found: BTreeSet<String> =
         entries.map(|path| path.file_stem().unwrap().to_string_lossy().into_owned()).collect();
     let listed = MODULES.iter().map(|(module, _)| *module).chain(WITH_IO).chain(WITHOUT_LAYER);

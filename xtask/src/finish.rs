@@ -4,7 +4,7 @@
 //! The last two need a browser. Without one, the module stays in one part, and the page begins with an outline.
 
 #[allow(dead_code, reason = "the renderer of the manual uses the rest")]
-#[path = "../../src/cli/lesson/hosting.rs"]
+#[path = "../../crates/renderer/src/hosting.rs"]
 mod hosting;
 
 use std::fs;

@@ -28,12 +28,11 @@ const RENDERED_FOLDER: &str = "target/lessons";
 const RENDERED_STAMP: &str = "target/lessons.stamp";
 
 /// The folders and files whose changes make a development build render the lessons again.
-const LESSON_SOURCES: [&str; 9] = [
+const LESSON_SOURCES: [&str; 8] = [
     "lessons",
     "docs",
     "crates/course/src/lesson",
-    "src/cli/lesson",
-    "xtask/lessons",
+    "crates/renderer",
     "crates/sim/src/words/languages",
     "styles/fonts.css",
     "styles/plain.css",
@@ -228,7 +227,7 @@ fn add_wasm_opt_argument(page: &mut Command) -> Outcome<&mut Command> {
 /// the same features and are compiled once.
 fn compile_tool(name: &str) -> Command {
     let mut build = cargo(&["build", "--locked", "--quiet", "--profile", TOOLS_PROFILE, "--bin", name]);
-    build.args(["--package", "page", "--package", "raftarium-lessons"]);
+    build.args(["--package", "page", "--package", "raftarium-renderer"]);
     build
 }
 
@@ -260,7 +259,7 @@ mod tests {
 
     #[test]
     fn the_stylesheets_of_the_plain_lessons_are_among_their_sources() {
-        let code = fs::read_to_string(root().join("src/cli/lesson/page.rs")).unwrap();
+        let code = fs::read_to_string(root().join("crates/renderer/src/page.rs")).unwrap();
         let included = code.split('"').filter_map(|text| text.strip_prefix("../../../"));
         let listed = LESSON_SOURCES.into_iter().filter(|source| source.starts_with("styles/"));
         assert_eq!(BTreeSet::from_iter(included), BTreeSet::from_iter(listed));

@@ -10,7 +10,7 @@ use crate::lesson::course::{Course, Files};
 use crate::lesson::json;
 
 /// Writes files below `out`, and creates their folders.
-pub(crate) fn write_files(out: &Path, files: Vec<(String, Vec<u8>)>) -> Result<(), String> {
+pub fn write_files(out: &Path, files: Vec<(String, Vec<u8>)>) -> Result<(), String> {
     for (name, content) in files {
         let path = out.join(name);
         let written =
@@ -22,7 +22,7 @@ pub(crate) fn write_files(out: &Path, files: Vec<(String, Vec<u8>)>) -> Result<(
 
 /// Renders all output files, keyed by name: the app's data, the plain pages, the fallback glossary and misconceptions
 /// for lesson authors, the translations, and a manifest.
-pub(crate) fn render(course: &Course, texts: &Files) -> Files {
+pub fn render(course: &Course, texts: &Files) -> Files {
     let own =
         |(path, text)| (String::from(path), texts.get(path).cloned().unwrap_or_else(|| String::from(text)));
     let lent = fallback::LISTS.into_iter().map(own);

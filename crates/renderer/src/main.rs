@@ -6,31 +6,9 @@
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use cli::lesson::{fallback, folder, languages, render};
-use lesson::Fault;
-use lesson::course::{Course, Files};
-use raftarium_course::{diagram, lesson};
-use raftarium_raft::raft;
-use raftarium_sim::{recording, script, sim, words};
-
-#[allow(dead_code)] // The command line uses the rest.
-#[path = "../../../src/cli"]
-mod cli {
-    mod file;
-
-    pub(crate) mod lesson {
-        mod diagrams;
-        pub(crate) mod fallback;
-        pub(crate) mod folder;
-        mod hosting;
-        pub(crate) mod languages;
-        mod manual;
-        mod notes;
-        mod page;
-        pub(crate) mod render;
-        mod sheets;
-    }
-}
+use raftarium_course::lesson::course::{Course, Files};
+use raftarium_course::lesson::{self, Fault};
+use raftarium_renderer::{fallback, folder, languages, render};
 
 fn main() -> ExitCode {
     let arguments: Vec<PathBuf> = std::env::args_os().skip(1).map(PathBuf::from).collect();

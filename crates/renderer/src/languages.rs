@@ -23,7 +23,7 @@ pub(super) const FOLDER: &str = "languages";
 const PHRASES: &str = "phrases";
 
 /// One language of a course.
-pub(crate) struct Translation {
+pub struct Translation {
     code: String,
     /// The texts that can be shown, by file name and key.
     texts: BTreeMap<(String, String), String>,
@@ -36,7 +36,7 @@ pub(crate) struct Translation {
 }
 
 /// Reads every language among a course's files.
-pub(crate) fn read(course: &Course, files: &Files) -> Vec<Translation> {
+pub fn read(course: &Course, files: &Files) -> Vec<Translation> {
     let code_of =
         |path: &'_ String| Some(path.strip_prefix(FOLDER)?.strip_prefix('/')?.split_once('/')?.0.to_owned());
     let codes: BTreeSet<String> = files.keys().filter_map(code_of).collect();
@@ -62,7 +62,7 @@ pub(super) fn render(course: &Course, files: &Files) -> Vec<(String, String)> {
 ///
 /// # Errors
 /// If the code or a name is unknown, or a file has a line that can't be read.
-pub(super) fn prepare(course: &Course, files: &Files, code: &str, names: &[String]) -> Result<Files, String> {
+pub fn prepare(course: &Course, files: &Files, code: &str, names: &[String]) -> Result<Files, String> {
     if !is_code(code) {
         return Err(code_error(code));
     }

@@ -7,7 +7,7 @@ const PREVIEW_PICTURE: &str = "pictures/projector.png";
 
 /// The public addresses that a build knows. None ends in a slash, or has a character that HTML must escape.
 #[derive(Default)]
-pub(crate) struct Hosting {
+pub struct Hosting {
     /// The address of the app, or `None` if it is unknown.
     site: Option<String>,
     /// The address below which the repository's files can be read, or `None` if it is unknown.
@@ -16,7 +16,7 @@ pub(crate) struct Hosting {
 
 impl Hosting {
     /// Reads `RAFTARIUM_SITE` and `RAFTARIUM_SOURCES`. Fails if one of them holds anything but a folder's address.
-    pub(crate) fn from_environment() -> Result<Hosting, String> {
+    pub fn from_environment() -> Result<Hosting, String> {
         Ok(Hosting { site: read_address("RAFTARIUM_SITE")?, sources: read_address("RAFTARIUM_SOURCES")? })
     }
 
@@ -29,7 +29,7 @@ impl Hosting {
     /// the page gets no picture if the site's address is unknown.
     ///
     /// There is no `og:url`: it would stand for the shared link, but lack the run in that link's fragment.
-    pub(crate) fn set_preview_picture(&self, html: &str) -> String {
+    pub fn set_preview_picture(&self, html: &str) -> String {
         const TAG_START: &str = "<meta property=\"og:image\"";
         let html: String =
             html.split_inclusive('\n').filter(|line| !line.trim_start().starts_with(TAG_START)).collect();

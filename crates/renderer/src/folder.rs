@@ -4,10 +4,10 @@ use std::fs;
 use std::path::Path;
 
 use super::languages::FOLDER;
-use crate::cli::file;
 use crate::lesson::course::Files;
 use crate::lesson::parcel;
 use crate::script::error::escaped;
+use crate::text_file;
 
 /// The maximum size of one file.
 const MAX_FILE_BYTES: usize = 1 << 20;
@@ -25,7 +25,7 @@ pub fn read(folder: &Path) -> Result<Files, String> {
 }
 
 /// Like [`read`], with the translations.
-pub(crate) fn read_with_languages(folder: &Path) -> Result<Files, String> {
+pub fn read_with_languages(folder: &Path) -> Result<Files, String> {
     let (mut files, languages) = (read(folder)?, folder.join(FOLDER));
     if languages.is_dir() {
         collect_files(&languages, &format!("{FOLDER}/"), MAX_DEPTH, &["txt"], &mut files)?;
@@ -49,7 +49,7 @@ fn collect_files(
         if path.is_dir() && depth > 0 {
             collect_files(&path, &format!("{name}/"), depth - 1, ends, files)?;
         } else if path.extension().is_some_and(|end| ends.iter().any(|known| end == *known)) {
-            let text = file::read_text(&path, MAX_FILE_BYTES)
+            let text = text_file::read_text(&path, MAX_FILE_BYTES)
                 .map_err(|why| format!("{}: {why}", escaped(&path.display().to_string())))?;
             files.insert(name, text);
         }
@@ -59,10 +59,10 @@ fn collect_files(
 
 /// Reads a folder of lessons, the folder of one lesson, or one lesson's text, as a course. Returns `None` if the path
 /// is none of these kinds.
-pub(in crate::cli) fn read_lessons(path: &Path) -> Option<Result<Files, String>> {
+pub fn read_lessons(path: &Path) -> Option<Result<Files, String>> {
     let name = path.canonicalize().ok()?.file_name()?.to_string_lossy().into_owned();
     if !path.is_dir() {
-        let text = name.ends_with(".md").then(|| file::read_text(path, MAX_FILE_BYTES).ok())??;
+        let text = name.ends_with(".md").then(|| text_file::read_text(path, MAX_FILE_BYTES).ok())??;
         let files = parcel::of_text(&name, &text)?;
         // The scripts of a `lesson.md` are beside it.
         let is_in_folder = name == "lesson.md" && text.contains(".raft");

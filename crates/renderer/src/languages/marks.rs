@@ -2,8 +2,8 @@
 
 use serde_json::Value;
 
-use crate::cli::lesson::page::escape_html;
 use crate::lesson::data::ALL_CHALLENGES;
+use crate::page::escape_html;
 
 use crate::lesson::sources::translate_sources;
 use crate::words::language::{Language, phrase};

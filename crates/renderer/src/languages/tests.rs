@@ -18,7 +18,7 @@ fn files(lesson: &str, german: &str, phrases: &str) -> (Course, Files) {
     let files =
         [("a/lesson.md", lesson), ("languages/de/a.txt", german), ("languages/de/phrases.txt", phrases)];
     let files: Files = files.into_iter().map(|(path, text)| (path.into(), text.into())).collect();
-    (Course::read(&files, &crate::cli::lesson::lists()).0, files)
+    (Course::read(&files, &crate::fallback::lists()).0, files)
 }
 
 fn rendered(lesson: &str, german: &str, phrases: &str, name: &str) -> String {
