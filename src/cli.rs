@@ -29,9 +29,15 @@ use std::process::ExitCode;
 
 use clap::{Args, Parser, Subcommand};
 
+#[doc(hidden)] // internal
+pub use open::Page;
+
 /// Raftarium: see and understand Raft.
 #[derive(Debug, Parser)]
-#[command(version = crate::version::VERSION, about, arg_required_else_help = true)]
+#[command(name = "raftarium", version = crate::version::VERSION, arg_required_else_help = true)]
+#[command(
+    about = "See and understand Raft: a real core and key-value store on a simulated network, live in the browser"
+)]
 pub struct Arguments {
     #[command(subcommand)]
     command: Command,
@@ -175,6 +181,13 @@ pub struct Repl {
 
 /// Parses the arguments and runs the subcommand.
 pub fn main() -> ExitCode {
+    run_with_page(include!(concat!(env!("OUT_DIR"), "/page.rs")))
+}
+
+/// Parses the arguments and runs the subcommand, which may serve this page.
+#[doc(hidden)] // internal
+pub fn run_with_page(page: Page) -> ExitCode {
+    open::PAGE.get_or_init(|| page);
     match Arguments::parse().command {
         Command::Open(arguments) => open::open(&arguments),
         #[cfg(feature = "servers")]

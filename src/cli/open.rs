@@ -22,9 +22,9 @@ use crate::script::error::escaped;
 use crate::script::file::MAX_SCRIPT_BYTES;
 use site::Content;
 
-/// Where the page comes from: `build.rs` decides.
-#[allow(dead_code, reason = "each build has one of these")]
-enum Page {
+/// Where the page comes from. For the program `raftarium`, the top crate's `build.rs` decides.
+#[derive(Clone, Copy)]
+pub enum Page {
     /// The page is part of this program.
     Carried {
         /// The path and content of each file.
@@ -38,7 +38,8 @@ enum Page {
     Missing(&'static str),
 }
 
-const PAGE: Page = include!(concat!(env!("OUT_DIR"), "/page.rs"));
+/// The page that the program has passed to [`run_with_page`](super::run_with_page).
+pub(super) static PAGE: OnceLock<Page> = OnceLock::new();
 
 /// The query that makes the page ask for a folder of lessons, and the file that it asks for.
 const FOLDER_QUERY: &str = "?folder";
@@ -120,7 +121,7 @@ fn describe_folder(folder: &Path) -> String {
 /// Returns the path and content of each of the page's files but the lessons, or says why there is no page.
 pub(super) fn app_files() -> Result<Vec<(String, Vec<u8>)>, String> {
     check_own_page()?;
-    match PAGE {
+    match own_page() {
         Page::Carried { files, .. } => {
             Ok(files.iter().map(|(name, content)| ((*name).into(), content.to_vec())).collect())
         }
@@ -145,9 +146,13 @@ fn read_app(folder: &Path, prefix: &str) -> io::Result<Vec<(String, Vec<u8>)>> {
     Ok(files)
 }
 
+fn own_page() -> Page {
+    PAGE.get().copied().unwrap_or(Page::Missing("it wasn't given one"))
+}
+
 /// Checks that this program has a page.
 pub(super) fn check_own_page() -> Result<(), String> {
-    check_page(&PAGE)
+    check_page(&own_page())
 }
 
 /// Returns the response for one of the page's files, or says why there is no page.
@@ -216,7 +221,7 @@ fn listen(requested: Option<u16>) -> Result<TcpListener, String> {
 
 /// Returns the content of one of the page's files.
 fn find_file(path: &str) -> Option<Content> {
-    match PAGE {
+    match own_page() {
         Page::Carried { files, lessons } => match path.strip_prefix("lessons/") {
             Some(name) => rendered_lessons(lessons).get(name).map(|text| Cow::Borrowed(text.as_bytes())),
             None => files.iter().find(|(name, _)| *name == path).map(|(_, content)| Cow::Borrowed(*content)),

@@ -8,7 +8,8 @@ use std::sync::LazyLock;
 use std::time::Duration;
 use std::{fs, io, process, thread};
 
-const BUILT_PROGRAM: &str = env!("CARGO_BIN_EXE_raftarium");
+/// A test can only run a program of its own package, which has the package's name.
+const BUILT_PROGRAM: &str = env!(concat!("CARGO_BIN_EXE_", env!("CARGO_PKG_NAME")));
 const MAX_ATTEMPTS: usize = 100;
 
 /// Returns the path of the command line. On a file system without hard links, that is cargo's own path.
@@ -30,8 +31,11 @@ pub(crate) fn program() -> &'static str {
 
 /// Links the program into a folder of this test program, and replaces an earlier link atomically.
 fn link_program() -> io::Result<String> {
-    let folder =
-        Path::new(env!("CARGO_TARGET_TMPDIR")).join(concat!("program-of-", env!("CARGO_CRATE_NAME")));
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(concat!(
+        env!("CARGO_PKG_NAME"),
+        "-of-",
+        env!("CARGO_CRATE_NAME")
+    ));
     fs::create_dir_all(&folder)?;
     let draft = folder.join(process::id().to_string());
     let link = folder.join("raftarium").with_extension(std::env::consts::EXE_EXTENSION);

@@ -2,7 +2,7 @@
 
 use raftarium::recording::link::Link;
 
-use crate::command_line::raftarium;
+use crate::invocation::raftarium;
 
 fn print_link(arguments: &[&str], input: &str) -> String {
     let output = raftarium(&[&["link"], arguments].concat(), input);

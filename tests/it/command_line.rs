@@ -1,8 +1,9 @@
 //! Runs the `raftarium` binary and checks its output and exit status.
 
-use std::io::Write;
 use std::path::PathBuf;
-use std::process::{Command, Output, Stdio};
+use std::process::Output;
+
+use crate::invocation::{raftarium, text};
 
 /// A script in a temporary file, which is deleted on drop.
 struct Script(PathBuf);
@@ -19,23 +20,6 @@ impl Drop for Script {
     fn drop(&mut self) {
         let _ = std::fs::remove_file(&self.0);
     }
-}
-
-pub(crate) fn raftarium(arguments: &[&str], input: impl AsRef<[u8]>) -> Output {
-    let mut child = Command::new(crate::program::program())
-        .args(arguments)
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped())
-        .stderr(Stdio::piped())
-        .spawn()
-        .unwrap();
-    // The write fails if the program exits without reading its input.
-    let _ = child.stdin.take().unwrap().write_all(input.as_ref());
-    child.wait_with_output().unwrap()
-}
-
-pub(crate) fn text(bytes: &[u8]) -> String {
-    String::from_utf8(bytes.to_vec()).unwrap()
 }
 
 /// Runs one script, and checks the last line and the status.

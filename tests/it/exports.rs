@@ -1,6 +1,6 @@
 //! End-to-end tests of `raftarium export` and `raftarium link`.
 
-use crate::command_line::{raftarium, text};
+use crate::invocation::{raftarium, text};
 use raftarium::recording::CORE;
 use raftarium::recording::link::Link;
 

@@ -1,6 +1,6 @@
 //! Tests `raftarium fuzz`: correct Raft passes, and faults are found and can be replayed.
 
-use crate::command_line::{raftarium, text};
+use crate::invocation::{raftarium, text};
 use crate::long_runs::{is_long_run, sized};
 
 /// Runs `raftarium fuzz`, and returns its report and exit status.

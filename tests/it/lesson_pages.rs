@@ -9,7 +9,7 @@ use std::sync::LazyLock;
 use raftarium::examples::scenarios::SCENARIOS;
 use raftarium::lesson::markdown::slug;
 
-use crate::command_line::text;
+use crate::invocation::text;
 use crate::listing::list_folder;
 use crate::program::program;
 

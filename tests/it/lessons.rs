@@ -14,7 +14,7 @@ use raftarium::lesson::course::{Course, Files};
 use raftarium::lesson::read::Part;
 use raftarium::lesson::{Fault, Passage, Stage};
 
-use crate::command_line::{raftarium, text};
+use crate::invocation::{raftarium, text};
 use crate::listing::list_folder;
 use crate::long_runs::{is_long_run, sized};
 

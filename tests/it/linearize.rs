@@ -1,6 +1,6 @@
 //! End-to-end tests of `raftarium linearize`.
 
-use crate::command_line::{raftarium, text};
+use crate::invocation::{raftarium, text};
 
 /// Judges a history, and returns standard output, standard error and the exit status.
 fn run_linearize(history: &str) -> (String, String, Option<i32>) {

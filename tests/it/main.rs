@@ -14,6 +14,8 @@ mod concurrent_clients;
 mod embedding;
 mod exports;
 mod fuzz;
+#[path = "../common/invocation.rs"]
+mod invocation;
 mod layering;
 mod lesson_pages;
 mod lessons;

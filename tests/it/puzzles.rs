@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::command_line::{raftarium, text};
+use crate::invocation::{raftarium, text};
 
 fn logs(arguments: &[&str], input: &str) -> String {
     let output = raftarium(&[&["logs"], arguments].concat(), input);

@@ -136,7 +136,7 @@ fn the_example_scripts_pass() {
 #[test]
 fn the_first_example_prints_what_the_text_says() {
     let text = read("docs/script.md");
-    let output = crate::command_line::raftarium(&["run", "-"], &code_blocks(&text, "raft")[0].1);
+    let output = crate::invocation::raftarium(&["run", "-"], &code_blocks(&text, "raft")[0].1);
     let printed = String::from_utf8(output.stdout).unwrap();
     assert!(text.contains(&format!("It prints `{}`", printed.trim())), "{printed}");
 }

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
-use crate::command_line::{raftarium, text};
+use crate::invocation::{raftarium, text};
 use raftarium::lesson::parcel;
 use raftarium::raft::Time;
 use raftarium::recording::link::{Link, MARK};

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use crate::command_line::{raftarium, text};
+use crate::invocation::{raftarium, text};
 use crate::listing::list_temporary_folder;
 
 const NETWORK: &str = include_str!("../tap/labrpc/labrpc.go");
