@@ -30,7 +30,7 @@ fn is_installed_from_git(sources: &Path) -> bool {
     sources.join(".cargo-ok").is_file()
 }
 
-/// The page as an expression of the type `Page` in `src/cli/open.rs`, or why there is none.
+/// The page as an expression of the type `Page` in `crates/cli/src/cli/open.rs`, or why there is none.
 fn page(sources: &Path, out: &Path) -> Result<String, String> {
     let dist = sources.join("dist");
     let is_checkout = sources.join(".git").exists();

@@ -58,7 +58,7 @@ const MODULES: &[(&str, &[&str])] = &[
 const WITH_IO: [&str; 3] = ["ui", "cli", "binding"];
 
 /// The files at the top of a crate that belong to no layer.
-const WITHOUT_LAYER: [&str; 3] = ["lib", "bin", "old_names"];
+const WITHOUT_LAYER: [&str; 4] = ["lib", "main", "bin", "old_names"];
 
 /// The layers of the user interface, and which of them each may use.
 const UI_LAYERS: &[(&str, &[&str])] = &[

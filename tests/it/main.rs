@@ -1,4 +1,4 @@
-//! Integration tests of the library and the command line.
+//! Integration tests of the library.
 //!
 //! The most important ones are the commented scripts under `tests/scripts/`, which run just as they do with
 //! `raftarium run`.
@@ -8,18 +8,11 @@
 mod agreement;
 mod bad_input;
 mod challenges;
-mod classroom;
-mod command_line;
 mod concurrent_clients;
 mod embedding;
-mod exports;
-mod fuzz;
 #[path = "../common/invocation.rs"]
 mod invocation;
 mod layering;
-mod lesson_pages;
-mod lessons;
-mod linearize;
 #[path = "../common/listing.rs"]
 mod listing;
 #[path = "../common/long_runs.rs"]
@@ -31,7 +24,6 @@ mod phrases;
 mod portability;
 #[path = "../common/program.rs"]
 mod program;
-mod puzzles;
 mod recording;
 mod reference;
 mod replica;
@@ -44,4 +36,3 @@ mod stories;
 mod styles;
 mod translated_errors;
 mod watchers;
-mod your_own_raft;

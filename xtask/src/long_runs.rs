@@ -78,14 +78,15 @@ fn run_tests(tests: BTreeMap<Suite, BTreeSet<String>>, property_cases: &str) -> 
 
 impl Suite {
     /// The folders and files with native tests. The first match gives a file's suite.
-    const SOURCES: [(&str, Suite); 7] = [
+    const SOURCES: [(&str, Suite); 8] = [
         ("crates/analysis", Suite::Analysis),
+        ("crates/cli/tests/it", Suite::Integration("it")),
+        ("crates/cli/tests/servers", Suite::Integration("servers")),
         ("crates", Suite::Unit),
         ("src", Suite::Unit),
         ("tests/bytes.rs", Suite::Integration("bytes")),
         ("tests/driver", Suite::Integration("driver")),
         ("tests/it", Suite::Integration("it")),
-        ("tests/servers", Suite::Integration("servers")),
     ];
 
     fn command(self) -> Command {

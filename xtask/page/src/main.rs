@@ -12,7 +12,7 @@ mod programs;
 mod rebuild;
 mod serve;
 mod settings;
-#[path = "../../../src/cli/open/site.rs"]
+#[path = "../../../crates/cli/src/cli/open/site.rs"]
 mod site;
 
 use std::path::{Path, PathBuf};

@@ -7,9 +7,9 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::PathBuf;
 use std::process::Command;
 
-use raftarium::live::codec;
-use raftarium::live::journal::{JournalEvent, Record, Segment};
-use raftarium::raft::Micros;
+use raftarium_node::live::codec;
+use raftarium_node::live::journal::{JournalEvent, Record, Segment};
+use raftarium_raft::raft::Micros;
 
 use crate::harness::{TestEnv, assert_contains, with_env};
 use crate::listing::list_folder;

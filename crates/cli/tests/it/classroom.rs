@@ -1,6 +1,6 @@
 //! Checks the commands with which a lecturer hands out runs and lessons.
 
-use raftarium::recording::link::Link;
+use raftarium_sim::recording::link::Link;
 
 use crate::invocation::raftarium;
 

@@ -7,15 +7,15 @@ mod cluster;
 mod failures;
 mod harness;
 mod kill;
-#[path = "../common/listing.rs"]
+#[path = "../../../../tests/common/listing.rs"]
 mod listing;
-#[path = "../common/long_runs.rs"]
+#[path = "../../../../tests/common/long_runs.rs"]
 mod long_runs;
 mod machine;
 mod names;
 mod operations;
 mod pipelines;
-#[path = "../common/program.rs"]
+#[path = "../../../../tests/common/program.rs"]
 mod program;
 mod protocols;
 mod refusals;

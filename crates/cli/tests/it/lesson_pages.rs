@@ -6,8 +6,8 @@ use std::path::Path;
 use std::process::{Command, Output};
 use std::sync::LazyLock;
 
-use raftarium::examples::scenarios::SCENARIOS;
-use raftarium::lesson::markdown::slug;
+use raftarium_course::lesson::markdown::slug;
+use raftarium_sim::examples::scenarios::SCENARIOS;
 
 use crate::invocation::text;
 use crate::listing::list_folder;
@@ -24,7 +24,7 @@ static HOSTED_FILES: LazyLock<BTreeMap<String, String>> =
     LazyLock::new(|| build_pages(write_own_course().path(), "https://example.org/raft/", SOURCES));
 
 fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
+    Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../.."))
 }
 
 fn read(path: &str) -> String {

@@ -4,22 +4,22 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use raftarium::cli::lesson::lists;
-use raftarium::cli::verify::challenges;
-use raftarium::lesson::check::{
+use raftarium_cli::cli::lesson::lists;
+use raftarium_cli::cli::verify::challenges;
+use raftarium_course::lesson::check::{
     check, find_guessable_answers, find_redundant_statements, find_unclear_wording, try_attempts,
 };
-use raftarium::lesson::code::Code;
-use raftarium::lesson::course::{Course, Files};
-use raftarium::lesson::read::Part;
-use raftarium::lesson::{Fault, Passage, Stage};
+use raftarium_course::lesson::code::Code;
+use raftarium_course::lesson::course::{Course, Files};
+use raftarium_course::lesson::read::Part;
+use raftarium_course::lesson::{Fault, Passage, Stage};
 
 use crate::invocation::{raftarium, text};
 use crate::listing::list_folder;
 use crate::long_runs::{is_long_run, sized};
 
 fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons")
 }
 
 fn files() -> Files {
@@ -359,7 +359,7 @@ fn step_ids_and_lesson_order_can_be_set_explicitly() {
 #[test]
 fn at_least_twenty_questions_can_be_answered_by_pointing_or_typing() {
     let (course, _) = Course::read(&files(), &lists());
-    let files = raftarium::lesson::json::files(&course);
+    let files = raftarium_course::lesson::json::files(&course);
     let count = |by: &str| -> usize {
         files.iter().map(|(_, text)| text.matches(&format!("\"by\":\"{by}\"")).count()).sum()
     };
@@ -393,7 +393,7 @@ fn the_example_in_the_tutorial_is_a_lesson() {
     );
     assert!(faults.is_empty(), "{}", format_faults(&faults));
     let first = course.lessons.iter().find(|lesson| lesson.id == "first").unwrap();
-    assert_eq!(raftarium::lesson::check::lesson(first), []);
+    assert_eq!(raftarium_course::lesson::check::lesson(first), []);
 }
 
 #[test]
@@ -415,6 +415,6 @@ fn the_command_line_checks_and_builds() {
 
 #[test]
 fn html_in_a_draft_stays_text() {
-    let html = raftarium::lesson::markdown::html("a <b>c", &str::to_owned);
+    let html = raftarium_course::lesson::markdown::html("a <b>c", &str::to_owned);
     assert_eq!(html, "<p>a &lt;b&gt;c</p>\n");
 }

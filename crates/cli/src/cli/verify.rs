@@ -128,7 +128,7 @@ macro_rules! built_in {
     ($($name:literal),* $(,)?) => {
         /// Returns the file name and text of each built-in challenge, including earlier editions.
         pub fn challenges() -> impl Iterator<Item = (&'static str, &'static str)> {
-            [$(($name, include_str!(concat!("../../lessons/challenges/", $name, ".md")))),*].into_iter()
+            [$(($name, include_str!(concat!("../../../../lessons/challenges/", $name, ".md")))),*].into_iter()
         }
     };
 }

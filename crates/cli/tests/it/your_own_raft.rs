@@ -6,7 +6,7 @@ use std::path::Path;
 use crate::invocation::{raftarium, text};
 use crate::listing::list_temporary_folder;
 
-const NETWORK: &str = include_str!("../tap/labrpc/labrpc.go");
+const NETWORK: &str = include_str!("../../../../tests/tap/labrpc/labrpc.go");
 
 const ELECTION: &str = r#"{"at":0,"seq":1,"event":"run","format":1,"name":"Test"}
 {"at":10,"seq":2,"event":"send","id":1,"from":"0","to":"1","rpc":"RequestVote","body":{"Term":1,"LastIndex":-1,"LastTerm":-1}}
@@ -128,13 +128,13 @@ fn the_tap_adds_one_file_and_six_lines_and_can_be_undone() {
 
 #[test]
 fn the_tap_marks_the_testers_that_it_recognises_and_restores_them() {
-    let config = include_str!("../tap/raft/config.go");
+    let config = include_str!("../../../../tests/tap/raft/config.go");
     for (config, added) in [(config.to_owned(), 4), (config.replace("make_config", "other"), 0)] {
         let files = [
             ("labrpc/labrpc.go", NETWORK),
             ("raft/config.go", &config),
-            ("raft1/server.go", include_str!("../tap/raft1/server.go")),
-            ("raft1/test.go", &include_str!("../tap/raft1/test.go").replace('\n', "\r\n")),
+            ("raft1/server.go", include_str!("../../../../tests/tap/raft1/server.go")),
+            ("raft1/test.go", &include_str!("../../../../tests/tap/raft1/test.go").replace('\n', "\r\n")),
         ];
         let root = tempfile::tempdir().unwrap();
         let (root, network) = (root.path(), root.path().join("labrpc"));

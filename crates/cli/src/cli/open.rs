@@ -304,7 +304,7 @@ mod tests {
 
     #[test]
     fn lessons_are_rendered_from_their_texts() {
-        let texts = [("01-a/lesson.md", include_str!("../../lessons/glossary.md"))];
+        let texts = [("01-a/lesson.md", include_str!("../../../../lessons/glossary.md"))];
         let files = rendered_lessons(&texts);
         assert!(files.contains_key("index.json") && files.contains_key("01-a.html"), "{:?}", files.keys());
         assert!(lists().keys().all(|list| files.contains_key(list) || list == "figure-2.md"));

@@ -1,8 +1,8 @@
 //! End-to-end tests of `raftarium export` and `raftarium link`.
 
 use crate::invocation::{raftarium, text};
-use raftarium::recording::CORE;
-use raftarium::recording::link::Link;
+use raftarium_sim::recording::CORE;
+use raftarium_sim::recording::link::Link;
 
 const RUN: &str = "cluster 3\nseed 4\nat 300001us/0 c1: SET x 1\nat 600001us/0 kill S1\nat 2000001us\n";
 

@@ -9,7 +9,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::{fs, thread};
 
 use nix::sys::signal::Signal;
-use raftarium::raft::ServerId;
+use raftarium_raft::raft::ServerId;
 
 use crate::harness::{Process, assert_contains, with_env};
 use crate::timing::eventually;

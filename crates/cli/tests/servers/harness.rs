@@ -10,9 +10,9 @@ use std::sync::atomic::{AtomicU16, Ordering};
 use nix::sys::resource::{Resource, getrlimit, setrlimit};
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
-use raftarium::raft::ServerId;
-use raftarium::service::client::{Client, HttpError};
-use raftarium::service::status::Status;
+use raftarium_raft::raft::ServerId;
+use raftarium_server::client::{Client, HttpError};
+use raftarium_server::status::Status;
 use tempfile::{NamedTempFile, TempDir};
 
 use crate::program::program;
@@ -194,7 +194,7 @@ impl TestEnv {
 
     /// Unpacks an archive of `tests/specimens/real` into the folder.
     pub fn unpack(&self, name: &str) {
-        let specimens = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/specimens/real");
+        let specimens = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/specimens/real");
         self.spawn(Command::new("tar").arg("xzf").arg(specimens.join(name))).ends_with(0);
     }
 

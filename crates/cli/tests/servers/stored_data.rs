@@ -5,7 +5,7 @@ use std::io::{BufRead, BufReader, Write};
 use std::net::TcpStream;
 use std::time::Duration;
 
-use raftarium::store::duration;
+use raftarium_sim::store::duration;
 
 use crate::harness::{SAME_LEADER, TestEnv, assert_contains, with_env};
 use crate::long_runs::{is_long_run, sized};

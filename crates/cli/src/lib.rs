@@ -1,0 +1,18 @@
+//! The `raftarium` command line: see [`cli`], which has one module for each command.
+//!
+//! The program that people install is in the top crate, which gives it the page.
+
+// A plain `cargo build` selects all our crates, also when it compiles the page. So this crate is empty in WebAssembly.
+#![cfg(not(target_arch = "wasm32"))]
+#![forbid(unsafe_code)]
+
+use raftarium_analysis::{compare, export, foreign, fuzz, histories, puzzle, search};
+use raftarium_course::lesson;
+use raftarium_narration::{diagram, why};
+use raftarium_raft::raft;
+#[cfg(feature = "servers")]
+use raftarium_server as service;
+use raftarium_sim::{check, figures, recording, script, sim, store, words, world};
+use raftarium_version as version;
+
+pub mod cli;

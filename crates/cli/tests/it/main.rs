@@ -1,0 +1,21 @@
+//! Integration tests of the command line.
+
+#![cfg(not(target_arch = "wasm32"))]
+
+mod classroom;
+mod command_line;
+mod exports;
+mod fuzz;
+#[path = "../../../../tests/common/invocation.rs"]
+mod invocation;
+mod lesson_pages;
+mod lessons;
+mod linearize;
+#[path = "../../../../tests/common/listing.rs"]
+mod listing;
+#[path = "../../../../tests/common/long_runs.rs"]
+mod long_runs;
+#[path = "../../../../tests/common/program.rs"]
+mod program;
+mod puzzles;
+mod your_own_raft;
