@@ -93,8 +93,8 @@ impl Suite {
         match self {
             Suite::Unit => cargo(&["unit"]),
             Suite::Integration(name) => optimised_cargo(&["test", "--test", name]),
-            // Without `-praftarium`, cargo would choose other features and compile the simulator again.
-            Suite::Analysis => optimised_cargo(&["test", "--lib", "-praftarium", "-praftarium-analysis"]),
+            // Without the command line, cargo would choose other features and compile the simulator again.
+            Suite::Analysis => optimised_cargo(&["test", "--lib", "-praftarium-cli", "-praftarium-analysis"]),
         }
     }
 }

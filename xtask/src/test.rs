@@ -88,7 +88,7 @@ fn run_sections(sections: &mut Sections, tiers: &Tiers) -> Outcome {
 }
 
 fn test_natively(sections: &mut Sections) -> Outcome {
-    let compile = cargo(&["test", "--locked", "--bins", "--examples", "--test", "*", "--no-run"]);
+    let compile = cargo(&["test", "--locked", "--examples", "--test", "*", "--no-run"]);
     if !sections.run("Compiling the library and its integration tests", vec![compile]) {
         sections.leave_out("all native tests, because they don't compile");
         return Ok(());
@@ -99,7 +99,7 @@ fn test_natively(sections: &mut Sections) -> Outcome {
         .start("Real servers and the kill tests", vec![cargo(&["test", "--locked", "--test", "servers"])]);
     sections.run("xtask", vec![cargo(&["test", "--locked", "--package", "xtask"])]);
     sections.run(
-        "Unit tests: core, store, simulator, script, the interface's logic",
+        "Unit tests: the page's logic, and all other crates",
         vec![cargo(&["unit", "--locked", "--no-fail-fast"])],
     );
     sections.finish(others);
@@ -109,20 +109,19 @@ fn test_natively(sections: &mut Sections) -> Outcome {
 
 /// Creates the commands for the integration tests without real servers, the example and the doctests.
 fn integration_commands() -> Outcome<Vec<Command>> {
-    let mut tests = cargo(&["test", "--locked", "--no-fail-fast", "--bins", "--examples"]);
-    tests.args(other_integration_tests()?.iter().flat_map(|name| ["--test", name]));
+    let mut tests = cargo(&["test", "--locked", "--no-fail-fast", "--examples"]);
+    tests.args(list_integration_tests()?.iter().flat_map(|name| ["--test", name]));
     tests.args(["--test", "examples"]); // of the core's crate
     Ok(vec![tests, cargo(&["test", "--locked", "--no-fail-fast", "--doc"])])
 }
 
-/// Returns the names of the test programs in `tests/`, as cargo finds them, except `servers`.
-fn other_integration_tests() -> Outcome<Vec<String>> {
+/// Returns the names of the test programs in `tests/`, as cargo finds them. The name `it` also selects the command line's.
+fn list_integration_tests() -> Outcome<Vec<String>> {
     let entries = fs::read_dir(root().join("tests")).map_err(|error| format!("tests: {error}"))?;
     let paths = entries.flatten().map(|entry| entry.path());
     let programs = paths
         .filter(|path| path.extension().is_some_and(|end| end == "rs") || path.join("main.rs").is_file());
-    let names = programs.filter_map(|path| Some(path.file_stem()?.to_string_lossy().into_owned()));
-    Ok(names.filter(|name| name != "servers").collect())
+    Ok(programs.filter_map(|path| Some(path.file_stem()?.to_string_lossy().into_owned())).collect())
 }
 
 fn test_in_browsers(sections: &mut Sections, browser: &Browser, tiers: &Tiers) -> Outcome {
@@ -302,31 +301,41 @@ mod tests {
         output_of(tree.args(arguments)).unwrap()
     }
 
-    /// If a dev-dependency added a feature to a dependency, the library would be compiled twice after each edit.
+    /// Returns the dependencies of each crate that does no I/O, as `cargo run` compiles them.
+    fn list_deterministic_trees() -> Vec<String> {
+        let all = list_packages(&["--edges=normal,build"]);
+        let crates = ["raft", "store", "sim", "analysis", "narration", "course", "node"];
+        let find = |name| all.split("\n\n").find(|tree| tree.starts_with(&format!("raftarium-{name} ")));
+        crates.map(|name| find(name).unwrap().to_owned()).into()
+    }
+
+    /// If the page's dependencies added a feature to one of theirs, they would be compiled twice after each edit.
     #[test]
-    fn tests_and_the_command_line_share_their_dependencies() {
-        let (for_program, for_tests) =
-            (list_packages(&["--edges=normal"]), list_packages(&["--edges=normal,dev"]));
-        let is_shared = |line: &&str| for_tests.lines().any(|other| other.trim() == line.trim());
+    fn tests_and_the_command_line_share_the_deterministic_crates() {
+        let for_program = list_deterministic_trees().join("\n");
+        let for_tests = list_packages(&["--edges=normal,build,dev"]);
+        let is_shared = |line: &&str| for_tests.lines().any(|other| other == *line);
         assert_eq!(for_program.lines().find(|line| !is_shared(line)), None);
+
+        // A macro's dependency is also compiled again if the program itself begins to use it.
+        let before = list_packages(&["--edges=normal,no-proc-macro"]);
+        let after = list_packages(&["--edges=normal,no-proc-macro", "--features=app"]);
+        let mut added = after.lines().map(str::trim).filter(|line| !before.contains(line));
+        assert_eq!(added.find(|line| for_program.contains(line)), None);
     }
 
     #[test]
-    fn the_feature_app_changes_nothing_below_the_top_crate() {
-        let below_the_top = |features: &str| {
-            let all = list_packages(&["--edges=normal,build", features]);
-            let trees = all.split("\n\n").filter(|tree| tree.starts_with("raftarium-"));
-            trees.map(str::to_owned).collect::<Vec<_>>()
-        };
-        let without_app = below_the_top("--features=default");
-        assert_eq!(without_app.len(), 8);
-        assert_eq!(without_app, below_the_top("--features=app"));
+    fn a_program_with_the_default_features_gets_no_page() {
+        let has_yew = |edges| list_packages(&["--package=raftarium", edges]).contains("\nyew ");
+        assert!(!has_yew("--edges=normal") && has_yew("--edges=normal,dev"));
+    }
 
-        // A macro's dependency is also compiled again if the program itself begins to use it.
-        let linked = |features| list_packages(&["--edges=normal,no-proc-macro", features]);
-        let (before, after, below) =
-            (linked("--features=default"), linked("--features=app"), without_app.concat());
-        let added = after.lines().map(str::trim).filter(|line| !before.contains(line));
-        assert_eq!({ added }.find(|line| below.contains(line)), None);
+    /// Trunk can't select a package, so cargo selects the command line and real servers too.
+    #[test]
+    fn the_crates_with_sockets_add_nothing_to_the_page() {
+        let page =
+            ["--target=wasm32-unknown-unknown", "--no-default-features", "--features=app", "--edges=normal"];
+        let packages = list_packages(&page);
+        assert!(packages.contains("\nyew ") && !packages.contains("\naxum "), "{packages}");
     }
 }
