@@ -10,6 +10,7 @@
 //!
 //! A `sheet` does all this for the part of a player's run that is in sight, and `export` for a file.
 
+#[cfg(not(without_audits))]
 #[doc(hidden)]
 pub mod audit;
 mod captions;

@@ -13,6 +13,7 @@
 mod action;
 #[doc(hidden)] // internal
 pub mod answers;
+#[cfg(not(without_audits))]
 #[doc(hidden)]
 pub mod audit;
 #[doc(hidden)] // internal
