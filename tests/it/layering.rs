@@ -7,58 +7,43 @@ use std::path::{Path, PathBuf};
 use regex::Regex;
 
 use crate::listing::list_folder;
-use crate::sources::{source_folder_of, source_folders};
+use crate::sources::source_folder_of;
 
-/// The top-level modules, and the other modules that each may use.
+/// The crates that must behave the same everywhere.
+const DETERMINISTIC_CRATES: [&str; 7] = ["raft", "store", "sim", "analysis", "narration", "course", "node"];
+
+/// The top-level modules of [`DETERMINISTIC_CRATES`], and the other modules of the same crate that each may use.
 const MODULES: &[(&str, &[&str])] = &[
     ("raft", &[]),
     ("replica", &["raft"]),
     ("store", &[]),
-    ("host", &["raft", "store"]),
-    ("sim", &["host", "raft", "store"]),
-    ("check", &["sim", "host", "raft", "store"]),
-    ("facts", &["sim", "host", "raft", "store"]),
-    ("words", &["facts", "check", "sim", "host", "raft", "store"]),
-    ("why", &["facts", "words", "check", "sim", "host", "raft", "store"]),
+    ("host", &[]),
+    ("sim", &["host"]),
+    ("check", &["sim", "host"]),
+    ("facts", &["sim", "host"]),
+    ("words", &["facts", "check", "sim", "host"]),
     ("examples", &[]),
-    ("figures", &["words", "sim", "host", "raft", "store"]),
-    ("script", &["words", "check", "sim", "host", "raft", "store"]),
-    ("world", &["sim", "host", "raft", "store"]),
-    ("search", &["world", "recording", "script", "words", "check", "sim", "host", "raft", "store"]),
-    ("fuzz", &["world", "recording", "script", "words", "check", "sim", "host", "raft", "store"]),
-    ("compare", &["recording", "script", "words", "check", "sim", "host", "raft", "store"]),
-    ("export", &["recording", "script", "words", "check", "sim", "host", "raft", "store"]),
+    ("figures", &["words", "sim", "host"]),
+    ("script", &["words", "check", "sim", "host"]),
+    ("recording", &["script", "figures", "words", "check", "sim", "host"]),
+    ("world", &["sim", "host"]),
+    ("search", &[]),
+    ("fuzz", &[]),
+    ("compare", &[]),
+    ("export", &[]),
     ("foreign", &[]),
-    ("puzzle", &["script", "words"]),
-    ("decide", &["script", "check", "sim", "raft"]),
-    ("histories", &["export", "script", "check", "store"]),
-    (
-        "lesson",
-        &[
-            "facts",
-            "story",
-            "examples",
-            "recording",
-            "script",
-            "words",
-            "check",
-            "sim",
-            "host",
-            "raft",
-            "store",
-        ],
-    ),
-    ("diagram", &["facts", "story", "recording", "script", "words", "check", "sim", "host", "raft", "store"]),
-    ("live", &["recording", "script", "words", "sim", "host", "raft", "store"]),
-    ("story", &["facts", "why", "examples", "recording", "words", "check", "sim", "host", "raft", "store"]),
-    ("recording", &["script", "figures", "words", "check", "sim", "host", "raft", "store"]),
+    ("puzzle", &[]),
+    ("decide", &[]),
+    ("histories", &["export"]),
+    ("why", &[]),
+    ("story", &["why"]),
+    ("diagram", &["story"]),
+    ("lesson", &[]),
+    ("live", &[]),
 ];
 
-/// The modules that use a browser, JavaScript, a socket, a file or a terminal. None of [`MODULES`] may use them.
-const WITH_IO: [&str; 3] = ["ui", "cli", "binding"];
-
-/// The files at the top of a crate that belong to no layer.
-const WITHOUT_LAYER: [&str; 4] = ["lib", "main", "bin", "old_names"];
+/// The files at the top of those crates that belong to no layer. `binding` is the library's interface to JavaScript.
+const WITHOUT_LAYER: [&str; 3] = ["lib", "old_names", "binding"];
 
 /// The layers of the user interface, and which of them each may use.
 const UI_LAYERS: &[(&str, &[&str])] = &[
@@ -103,14 +88,24 @@ const BANNED: &[&str] = &[
 ];
 
 #[test]
-fn layers_point_one_way() {
+fn layers_within_a_crate_point_one_way() {
     for (module, may_use) in MODULES {
+        let source = source_folder_of(module);
         for (file, text) in files_of(module) {
             for named in modules_named(&file, &text) {
-                let is_allowed = named == *module || may_use.contains(&named.as_str());
+                let is_in_same_crate = source.join(format!("{named}.rs")).is_file();
+                let is_allowed = !is_in_same_crate || named == *module || may_use.contains(&named.as_str());
                 assert!(is_allowed, "{}: {module} may not name {named}", file.display());
             }
         }
+    }
+}
+
+/// A mistake of our own Raft would otherwise count as correct in other people's.
+#[test]
+fn the_judge_of_other_rafts_uses_none_of_our_modules() {
+    for (file, text) in files_of("foreign") {
+        assert!(modules_named(&file, &text).iter().all(|named| named == "foreign"), "{}", file.display());
     }
 }
 
@@ -127,13 +122,11 @@ fn the_audits_work_out_what_is_true_without_the_module_facts() {
 
 #[test]
 fn every_module_has_a_layer() {
-    let entries = source_folders()
-        .into_iter()
-        .filter(|it| !it.ends_with("server/src") && !it.ends_with("renderer/src"))
-        .flat_map(list_folder);
+    let crates = Path::new(env!("CARGO_MANIFEST_DIR")).join("crates");
+    let entries = DETERMINISTIC_CRATES.iter().flat_map(|name| list_folder(crates.join(name).join("src")));
     let found: BTreeSet<String> =
         entries.map(|path| path.file_stem().unwrap().to_string_lossy().into_owned()).collect();
-    let listed = MODULES.iter().map(|(module, _)| *module).chain(WITH_IO).chain(WITHOUT_LAYER);
+    let listed = MODULES.iter().map(|(module, _)| *module).chain(WITHOUT_LAYER);
     assert_eq!(found, listed.map(String::from).collect());
 }
 
@@ -191,7 +184,7 @@ fn folders_of_the_state_use_only_earlier_ones() {
 
 #[test]
 fn import_cycles_are_small() {
-    for top in MODULES.iter().map(|(module, _)| *module).chain(WITH_IO) {
+    for top in MODULES.iter().map(|(module, _)| *module).chain(["ui", "binding"]) {
         let mut imports = imports_in(top);
         // The page only re-exports items of `legacy` at their earlier paths, and uses none.
         for (_, used) in imports.iter_mut().filter(|(module, _)| !module.starts_with("ui::legacy")) {
@@ -294,7 +287,7 @@ fn the_library_uses_no_clock_browser_or_environment() {
             // A reader of JSON must accept a fraction, which it cuts off at once.
             let text = text.replace("visit_f64<E>(self, number: f64)", "");
             for banned in BANNED {
-                assert!(!text.contains(banned), "{}: {banned} is only allowed in ui and cli", file.display());
+                assert!(!text.contains(banned), "{}: {banned} would make runs differ", file.display());
             }
         }
     }
