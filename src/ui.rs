@@ -1,4 +1,4 @@
-//! The user interface: the only part of the library that knows a browser.
+//! The page. It is compiled with the feature `app`, and for unit tests.
 //!
 //! | module | what is in it | may use |
 //! |---|---|---|

@@ -2,7 +2,7 @@
 //!
 //! What always holds:
 //!
-//! - There is no clock and no I/O. The crate `raftarium` brings the sockets, the disk and the time.
+//! - There is no clock and no I/O. The crate `raftarium-server` brings the sockets, the disk and the time.
 //! - A node runs the same host as the simulator, so its journal replays there, event for event.
 //! - Journals and frames of an earlier release can be read.
 
