@@ -4,6 +4,14 @@
 //! - An error points to a position within the input.
 //! - Accepted input round-trips: a script keeps its meaning, and a binary encoding keeps its exact bytes.
 //! - An unknown version is rejected with an error that names the known one.
+//!
+//! With a nightly compiler and `cargo install cargo-fuzz`:
+//!
+//! ```text
+//! cargo +nightly fuzz run message                             # also: snapshot, command
+//! mkdir -p fuzz/corpus/script
+//! cargo +nightly fuzz run script fuzz/corpus/script tests/scripts tests/scripts/rules -- -malloc_limit_mb=64
+//! ```
 
 use std::fmt::Debug;
 

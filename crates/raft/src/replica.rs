@@ -24,6 +24,22 @@
 //!    two nodes with one id, or one from an older copy of its records. Lock the storage, as with `File::try_lock`.
 //! 8. **Log** each [`Event::Notice`]. After one that [is fatal](Notice::is_fatal), end the node and keep its records.
 //!
+//! # The names in the JavaScript package
+//!
+//! | JavaScript | Rust |
+//! |---|---|
+//! | `new Raft(options)`, `serviceStarted` | `Replica::start(id, settings, records, seed, now)` |
+//! | `send`, `receive` | `Event::Send`, `receive`; `Packet::to_bytes` and `from_bytes` |
+//! | the agent | `Event::Write`, then `written` or `write_failed`; `Record::to_bytes` and `from_bytes` |
+//! | the state machine | `Event::Apply`, `Event::Restore`; `Event::SnapshotDue`, then `snapshot` |
+//! | `propose`, `read`, `addNode`, `removeNode` | `propose`, `read`, `add_node`, `remove_node`. Each request has a *ticket*, a number that comes back in the event with its outcome |
+//! | `status`, `transferLeadership`, `recover` | `status`, `transfer_leadership`, `Replica::recover` |
+//! | `leaderChanged`; `log`, and errors that stop a node | `Event::Status`; `Event::Notice`, and `Notice::is_fatal` |
+//! | `join`, `maxCommandBytes` | `Settings::join`, `max_command_bytes` |
+//! | a signal | `cancel` |
+//! | `replicateData`, `ackNode`, `serviceCrashed` | `propose_here`, `greet`, `step_down` |
+//! | `RaftError` | `StartError`, `FormatError`, `ReceiveError`, `Refusal` |
+//!
 //! # Reading the source
 //!
 //! A replica wraps the protocol's `Server`. Calls such as `propose` and `receive` return no events. Start with `poll`

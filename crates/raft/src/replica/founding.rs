@@ -7,6 +7,9 @@
 //!
 //! The lower 48 bits of an identity are the hash of the listed founders, or else random. A single founder adds 16 random
 //! bits above them, because it would found the same cluster again whenever it starts empty.
+//!
+//! When nodes of two such clusters meet, a node is free to move to the other cluster if it has no commands and has
+//! never shared a cluster with another voter. If both are free, the node with the greater id moves.
 
 use super::content::Header;
 use super::disks::Disk;

@@ -9,6 +9,15 @@
 //!
 //! A mark is written as the disk number of a node that doesn't exist. So earlier releases store it and pass it on, in
 //! records and snapshots too.
+//!
+//! When a node hears from a node of another history, it gives up its own history in either of these cases:
+//!
+//! - The other history has more voters. Or it has the same number of voters, and only the other history has commands.
+//! - The node's own history can no longer form a majority, because too many of its voters now belong to the other
+//!   history. For example, the node's history has the voters `a`, `b` and `c`, but `b` and `c` are in the other
+//!   history. This applies only if the other history has at least as many voters.
+//!
+//! A history with commands never gives way to a history without commands.
 
 use serde::{Deserialize, Serialize};
 

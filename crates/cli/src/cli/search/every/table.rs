@@ -1,4 +1,14 @@
 //! `raftarium search --every --table`: runs an exhaustive search with each rule switched off in turn.
+//!
+//! Within the default limits, it finds no run for these:
+//!
+//! | rules | why |
+//! |---|---|
+//! | `persist-term`, `persist-vote`, `persist-entries` | a write takes no time, so a crash loses nothing |
+//! | `new-disk-new-server` | no disk is lost |
+//! | `lease-within-timeout`, `transfer-ends-lease`, `log-time` | time stands still |
+//! | `session-once`, `unknown-is-not-failed` | no client retries |
+//! | the other rules | the shortest run that is known is longer, or needs a second change, a second write or another late message |
 
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, Ordering};
