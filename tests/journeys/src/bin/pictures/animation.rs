@@ -4,7 +4,8 @@ use png::{BitDepth, BlendOp, ColorType, Compression, DisposeOp, Encoder, Transfo
 
 /// How long a frame is shown, in hundredths of a second.
 const FRAME_DELAY: u16 = 12;
-const LAST_FRAME_DELAY: u16 = 200;
+/// The same for the first and the last frame.
+const STILL_FRAME_DELAY: u16 = 100;
 
 /// RGBA frames of equal size.
 #[derive(Default)]
@@ -34,15 +35,14 @@ impl Animation {
         encoder.set_depth(BitDepth::Eight);
         encoder.set_compression(Compression::High);
         encoder.set_animated(self.frames.len() as u32, 0).expect("there are frames");
-        encoder.set_frame_delay(FRAME_DELAY, 100).expect("it is animated");
         encoder.set_dispose_op(DisposeOp::None).expect("it is animated");
         encoder.set_blend_op(BlendOp::Over).expect("it is animated");
         let mut writer = encoder.write_header().expect("memory can be written");
         for (number, frame) in self.frames.iter().enumerate() {
             let before = number.checked_sub(1).map(|before| &self.frames[before]);
-            if number + 1 == self.frames.len() {
-                writer.set_frame_delay(LAST_FRAME_DELAY, 100).expect("it is animated");
-            }
+            let is_still = number == 0 || number + 1 == self.frames.len();
+            let delay = if is_still { STILL_FRAME_DELAY } else { FRAME_DELAY };
+            writer.set_frame_delay(delay, 100).expect("it is animated");
             writer.write_image_data(&changed_pixels(frame, before)).expect("memory can be written");
         }
         writer.finish().expect("memory can be written");

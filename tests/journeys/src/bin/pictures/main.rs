@@ -11,9 +11,10 @@ use base64::engine::general_purpose::STANDARD;
 use journeys::{Page, SCREENS, Screen, long_journey, sample_run_path};
 use serde_json::{Value, json};
 
-/// The start, end and frame interval of each scene, in milliseconds of the run.
-const SCENES: [(u32, u32, u32); 5] =
-    [(151, 214, 3), (239, 312, 3), (320, 480, 20), (481, 572, 4), (580, 650, 5)];
+/// The start, end and frame interval of each scene, in milliseconds of the run. The first is a still picture of the end,
+/// because some viewers show only the first frame, and the run begins with empty logs.
+const SCENES: [(u32, u32, u32); 6] =
+    [(650, 650, 1), (151, 214, 3), (239, 312, 3), (320, 480, 20), (481, 572, 4), (580, 650, 5)];
 
 /// The screen for the animation: large enough for the whole layout, and scaled down afterwards.
 const ANIMATION_SCREEN: Screen =
