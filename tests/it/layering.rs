@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use regex::Regex;
 
 use crate::listing::list_folder;
-use crate::sources::source_folder_of;
+use crate::sources::{source_folder_of, source_folders};
 
 /// The crates that must behave the same everywhere.
 const DETERMINISTIC_CRATES: [&str; 7] = ["raft", "store", "sim", "analysis", "narration", "course", "node"];
@@ -184,8 +184,8 @@ fn folders_of_the_state_use_only_earlier_ones() {
 
 #[test]
 fn import_cycles_are_small() {
-    for top in MODULES.iter().map(|(module, _)| *module).chain(["ui", "binding"]) {
-        let mut imports = imports_in(top);
+    for source in source_folders() {
+        let mut imports = imports_in(&source);
         // The page only re-exports items of `legacy` at their earlier paths, and uses none.
         for (_, used) in imports.iter_mut().filter(|(module, _)| !module.starts_with("ui::legacy")) {
             used.retain(|it| !it.starts_with("ui::legacy"));
@@ -339,10 +339,12 @@ fn modules_named(file: &Path, code: &str) -> BTreeSet<String> {
 /// For each module that has a file, the others that it names.
 type Imports = BTreeMap<String, BTreeSet<String>>;
 
-/// Returns the imports among the files of a top-level module.
-fn imports_in(top: &str) -> Imports {
+/// Returns the imports among the files in a crate's folder `src`.
+fn imports_in(source: &Path) -> Imports {
+    let mut paths = Vec::new();
+    collect(source, &mut paths);
     let files: BTreeMap<String, String> =
-        files_of(top).into_iter().map(|(file, code)| (module_of(&file), code)).collect();
+        read_code(source, paths).into_iter().map(|(file, code)| (module_of(&file), code)).collect();
     let file_of = |path: &String| {
         let mut outwards = std::iter::successors(Some(path.as_str()), |path| parent(path));
         outwards.find(|module| files.contains_key(*module)).map(String::from)
@@ -436,6 +438,11 @@ fn files_of(module: &str) -> Vec<(PathBuf, String)> {
     let source = source_folder_of(module);
     let mut paths = vec![source.join(format!("{module}.rs"))];
     collect(&source.join(module), &mut paths);
+    read_code(&source, paths)
+}
+
+/// Returns these files of the folder `source`, without comments and tests.
+fn read_code(source: &Path, paths: Vec<PathBuf>) -> Vec<(PathBuf, String)> {
     let texts: Vec<(PathBuf, String)> = paths
         .into_iter()
         .filter_map(|path| fs::read_to_string(&path).ok().map(|text| (path, text)))
@@ -444,7 +451,7 @@ fn files_of(module: &str) -> Vec<(PathBuf, String)> {
     let is_test = |path: &Path| {
         let named =
             |part: &Path| part.file_stem().is_some_and(|stem| tests.iter().any(|test| stem == test.as_str()));
-        path.strip_prefix(&source).is_ok_and(|path| path.iter().any(|part| named(Path::new(part))))
+        path.strip_prefix(source).is_ok_and(|path| path.iter().any(|part| named(Path::new(part))))
     };
     texts.into_iter().filter(|(path, _)| !is_test(path)).map(|(path, text)| (path, code_of(&text))).collect()
 }
