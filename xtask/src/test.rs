@@ -336,6 +336,6 @@ mod tests {
         let page =
             ["--target=wasm32-unknown-unknown", "--no-default-features", "--features=app", "--edges=normal"];
         let packages = list_packages(&page);
-        assert!(packages.contains("\nyew ") && !packages.contains("\naxum "), "{packages}");
+        assert!(packages.contains("\nyew ") && !packages.contains("\naxum "));
     }
 }
