@@ -23,7 +23,8 @@ pub(crate) fn start_if_needed(model: &mut Model) -> bool {
         comparison::update(model, WhatIfMsg::Submit(start.to_string()));
         return model.comparison_shown().is_some_and(|both| both.refusal.is_empty());
     }
-    if find_way_back(model).is_none() || !is_stuck(&model.player) {
+    // After Undo, a step is as its lesson left it, and starting the timers would begin another "what if".
+    if find_way_back(model).is_none() || model.branches.is_step_again || !is_stuck(&model.player) {
         return false;
     }
     apply_from_ui(model, start);

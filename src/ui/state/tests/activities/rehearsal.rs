@@ -151,6 +151,23 @@ fn a_what_if_in_a_scenario_or_a_step_greets_no_visit_and_is_stored_until_it_is_u
 }
 
 #[test]
+fn the_clicker_starts_the_timers_of_a_step_only_until_its_what_if_is_undone() {
+    for is_undone in [false, true] {
+        let mut tab = Tab::open("");
+        tab.click_link(QUESTION);
+        tab.send(Msg::Present);
+        type_line(&mut tab, "SET x 1");
+        if is_undone {
+            tab.send(Msg::Fork(BranchMsg::Undo));
+        }
+        tab.send(Msg::Still(true));
+        tab.send(Msg::Page(Direction::Onward));
+        assert_eq!(tab.model.player.checked().cluster.settings.timers, !is_undone);
+        assert_eq!(stored_names(&tab).is_empty(), is_undone);
+    }
+}
+
+#[test]
 fn a_what_if_is_renamed_and_deleted_from_its_scenario() {
     let mut tab = Tab::open("#scenario=crash");
     type_line(&mut tab, "kill S3");
