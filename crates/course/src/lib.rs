@@ -10,7 +10,9 @@
 #![forbid(unsafe_code)]
 
 use raftarium_raft::raft;
-use raftarium_sim::{check, examples, facts, recording, script, sim, store, words};
+#[cfg(feature = "texts")]
+use raftarium_sim::examples;
+use raftarium_sim::{check, facts, recording, script, sim, store, words};
 
 pub mod lesson;
 
