@@ -132,6 +132,8 @@ function holdApp() {
   const hold = (event) => {
     if (event.target.closest?.('#first-picture, .told-instead')) return;
     event.stopImmediatePropagation();
+    // As in the app, a clicked button doesn't keep the focus, or Space would press it again.
+    if (event.type === 'mousedown' && event.detail && event.target.closest?.('button')) event.preventDefault();
     const isTyped = event.type === 'keydown' && event.target.localName === 'textarea';
     if (isTyped && event.key === 'Enter') event.preventDefault();
     const isRepeated = REPEATED_EVENTS.includes(event.type) && (!isTyped || event.key === 'Enter');

@@ -87,6 +87,7 @@ fn while_the_last_part_is_missing_the_page_says_so_and_keeps_a_press() {
         let site = visit_with(&page, "_rest.wasm", Mishap::KeepsFailing, "").await;
         page.wait_for_text("Waiting for the network").await;
         page.click_button("Scenarios").await;
+        assert_eq!(page.count("button:focus").await, 0, "Space would press the button again");
         site.end_mishap();
         page.wait_for_text("Two leaders, one truth").await;
         wait_for_selector(&page, "#waiting[hidden]").await;
