@@ -18,7 +18,7 @@ impl Cluster {
         let Some(machine) = self.machines.get(&id) else { return Ok(()) };
         let Some(host) = &machine.host else { return Ok(()) };
         if host.server.is_leader() {
-            return refuse(format!("{id} leads: a leader has no election timer"));
+            return refuse(format!("{id} leads and has no election timer"));
         }
         if host.server.relies_on_timer(machine.clock.local_time(self.now)) {
             return refuse(format!(
