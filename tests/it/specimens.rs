@@ -128,6 +128,7 @@ fn an_old_translation_opens_with_all_its_phrases() {
         "phrases-56727aad.txt",
         "phrases-f4a55bbd.txt",
         "phrases-f4dc7ca0.txt",
+        "phrases-ea424b4c.txt",
     ] {
         let phrases = fs::read_to_string(folder().join(file)).expect("a specimen");
         let language = Language::translation(&phrases).unwrap_or_else(|why| panic!("{file}: {why}"));

@@ -8,7 +8,7 @@ use crate::command::{cargo, executable_name, root, run};
 use crate::{Outcome, npm, sources};
 
 /// The commits whose programs must keep working, oldest first. CONTRIBUTING.md states the promise.
-const RELEASES: [&str; 8] = [
+const RELEASES: [&str; 9] = [
     "567b522948d2405c8bcac2afd0afd87d4ac91ed8",
     "8ce973d1d81ac1f26096b7efbc73c2343cd3aec6",
     "85a0f56616a4255085e1bed309e2d0a39489bf84",
@@ -17,7 +17,12 @@ const RELEASES: [&str; 8] = [
     "56727aadf22cd5b6768f6902e8e7913b064f5874",
     "f4a55bbddd163092b89135335473099a783fcdb8",
     "f4dc7ca008626e169d4fdd43037319abccc3cf12",
+    "ea424b4c42550258e6c5d728aac9b4a6a33f5d05",
 ];
+
+/// The folders of a release's integration tests, each with a prefix that keeps their names apart. The top crate has all
+/// dependencies that the command line's tests need.
+const TEST_FOLDERS: [(&str, &str); 2] = [("tests", ""), ("crates/cli/tests", "cli-")];
 
 /// The code that a release's test programs share.
 const SHARED_CODE: [&str; 2] = ["tests/common", "fuzz/src"];
@@ -41,12 +46,17 @@ pub(crate) fn check_tests() -> Outcome {
     for commit in commits {
         let old = extract(commit)?;
         list_paths.arg(old.join("src"));
-        for (name, file) in find_tests(&old).map_err(|error| format!("{}: {error}", old.display()))? {
-            // A test that hasn't changed since an earlier release needs no second check.
-            let own_code = [format!("tests/{name}"), format!("tests/{name}.rs")];
-            let code = [&own_code[0], &own_code[1], SHARED_CODE[0], SHARED_CODE[1]];
-            if known_sources.insert(sources::list_hashes(commit, &code)?) {
-                tests += &declare_test(&format!("{}-{name}", &commit[..8]), &format!("../{commit}/{file}"));
+        for (folder, prefix) in TEST_FOLDERS.into_iter().filter(|(folder, _)| old.join(folder).is_dir()) {
+            let found =
+                find_tests(&old.join(folder)).map_err(|error| format!("{}: {error}", old.display()))?;
+            for (name, file) in found {
+                // A test that hasn't changed since an earlier release needs no second check.
+                let own_code = [format!("{folder}/{name}"), format!("{folder}/{name}.rs")];
+                let code = [&own_code[0], &own_code[1], SHARED_CODE[0], SHARED_CODE[1]];
+                if known_sources.insert(sources::list_hashes(commit, &code)?) {
+                    let name = format!("{}-{prefix}{name}", &commit[..8]);
+                    tests += &declare_test(&name, &format!("../{commit}/{folder}/{file}"));
+                }
             }
         }
     }
@@ -59,16 +69,16 @@ pub(crate) fn check_tests() -> Outcome {
     run(check.args(["--target-dir", "../checked"]).current_dir(&copy))
 }
 
-/// Returns the name and the main file of each integration test, by cargo's rules.
-fn find_tests(sources: &Path) -> io::Result<Vec<(String, String)>> {
+/// Returns the name and the main file of each integration test in a folder, by cargo's rules.
+fn find_tests(folder: &Path) -> io::Result<Vec<(String, String)>> {
     let mut tests = Vec::new();
-    for entry in fs::read_dir(sources.join("tests"))? {
+    for entry in fs::read_dir(folder)? {
         let entry = entry?.file_name().to_string_lossy().into_owned();
         let (name, file) = match entry.strip_suffix(".rs") {
-            Some(name) => (name, format!("tests/{entry}")),
-            None => (entry.as_str(), format!("tests/{entry}/main.rs")),
+            Some(name) => (name, entry.clone()),
+            None => (entry.as_str(), format!("{entry}/main.rs")),
         };
-        if sources.join(&file).is_file() {
+        if folder.join(&file).is_file() {
             tests.push((name.to_owned(), file));
         }
     }

@@ -2,6 +2,7 @@
 
 mod demos_and_rounds;
 mod lecture_and_backup;
+mod named_runs;
 mod tabs;
 
 use std::fs;
