@@ -6,7 +6,6 @@ pub mod direction;
 pub(crate) mod history_offset;
 pub mod ids;
 pub(crate) mod label;
-pub(crate) mod long_keys;
 pub mod moment;
 pub(crate) mod paper_rules;
 pub mod selection;

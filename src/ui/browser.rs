@@ -3,7 +3,7 @@
 pub(crate) mod address;
 #[doc(hidden)] // internal
 pub mod addresses;
-mod announcer;
+pub(crate) mod announcer;
 pub(crate) mod article;
 pub(crate) mod canvas;
 pub(crate) mod clipboard;
@@ -65,6 +65,7 @@ const INPUT_HISTORY_KEY: &str = "history";
 const WORDS_KEY: &str = "words";
 const TEXT_SIZE_KEY: &str = "text-size";
 const PANES_KEY: &str = "panes";
+const COMMANDS_KEY: &str = "commands";
 const DARK_THEME_QUERY: &str = "(prefers-color-scheme: dark)";
 const REDUCED_MOTION_QUERY: &str = "(prefers-reduced-motion: reduce)";
 
@@ -116,6 +117,11 @@ pub(crate) fn wants_paper_words() -> Option<bool> {
         None if !embed::is_requested(&query) => load_setting(WORDS_KEY).map(|words| words == "paper"),
         requested => requested,
     }
+}
+
+/// Returns whether the visitor has ever closed *Commands*.
+pub(crate) fn has_closed_commands() -> bool {
+    load_setting(COMMANDS_KEY).is_some()
 }
 
 /// Returns the saved size of the presenter view's text.
@@ -211,7 +217,12 @@ pub fn run(effect: SideEffect, model: &Model, send: &Callback<Msg>) {
         | SideEffect::Learn(LessonEffect::Keep(_)) => {
             send_all(effects::run_effect(&Local, model, &effect), send)
         }
-        SideEffect::KeepPanes => save_setting(PANES_KEY, &model.screen.panes_to_save().write()),
+        SideEffect::KeepPanes => {
+            save_setting(PANES_KEY, &model.screen.panes_to_save().write());
+            if model.screen.has_closed_commands {
+                save_setting(COMMANDS_KEY, "closed");
+            }
+        }
         // An embed shares the browser's history with the article around it.
         SideEffect::PushAddress(fragment) if model.screen.embedded => {
             lessons::run(LessonEffect::Address(fragment), send)

@@ -46,6 +46,7 @@ use crate::ui::page::regions::Story;
 use crate::ui::state::activities::lesson::presenter;
 use crate::ui::state::activities::live::banner::Banner;
 use crate::ui::state::activities::story;
+use crate::ui::state::first_screen::stage::transcript;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::live::{LiveMsg, Tracking};
 use crate::ui::state::model::msg::{Msg, SideEffect, UserAction};
@@ -162,6 +163,7 @@ impl Component for App {
         browser::earlier_visits::load(&mut model);
         model.screen.wants_paper_words = browser::wants_paper_words();
         model.screen.text_size = browser::load_text_size();
+        model.screen.has_closed_commands = browser::has_closed_commands();
         select_paper_words(model.screen.wants_paper_words == Some(true));
         if let Some(server) = browser::requested_close_up() {
             inside::open(&mut model, server);
@@ -201,6 +203,7 @@ impl Component for App {
             _listeners: listeners,
             send,
         };
+        transcript::sync(&mut app.model, false);
         app.draw_outer_regions(false);
         // Start the clock in the page's first frame rather than its second.
         app.request_frame(ctx);
@@ -244,6 +247,7 @@ impl Component for App {
             }
             AppMsg::Send(msg) => {
                 self.model.screen.is_small = address::is_screen_small();
+                self.model.screen.fits_three_columns = address::fits_three_columns();
                 let passed = self.frames.catch_up();
                 changed = passed.is_some_and(|wall| apply(&mut self.model, Msg::Tick(wall)));
                 msg
@@ -257,8 +261,13 @@ impl Component for App {
             || self.model.learning.lesson.is_some()
             || self.model.learning.sheet.is_some()
         {
+            let had_paper_words = has_paper_words();
             self.model.select_words();
+            if had_paper_words != has_paper_words() {
+                transcript::sync(&mut self.model, false);
+            }
         }
+        self.model.transcript.unspoken.drain(..).for_each(browser::announcer::add_answer);
         let is_moving = passes
             && self.model.needs_frames()
             && self.frames.clock.is_none()

@@ -122,7 +122,7 @@ async fn a_command_is_typed_and_answered() {
     page.type_in("run 200ms").await;
     let answers: Vec<String> =
         page.all(".output .answer b").iter().filter_map(|line| line.text_content()).collect();
-    assert_eq!(answers, ["OK", "\"1\""]);
+    assert_eq!(answers, ["OK.", "1"]);
     assert_eq!(page.all("[data-entry$=':2'][data-status=applied]").len(), 5, "it is applied everywhere");
     page.unmount();
 }

@@ -2,13 +2,18 @@
 //!
 //! Those elements aren't live regions themselves, because the paragraphs, links and buttons of a live region are
 //! announced separately and in no fixed order. Their text goes into one hidden region instead.
+//!
+//! The answers to commands come from the model, so that each is announced once, even if two read the same.
+
+use std::cell::RefCell;
 
 use gloo_timers::callback::Interval;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 
 use crate::ui::browser::document;
-use crate::ui::state::model::announcements::Announcements;
+use crate::ui::state::model::announcements::{Announcements, to_sentence};
+use crate::words::join_sentences;
 
 /// CSS selector for the lines to announce. A `.row` holds only buttons.
 const LINE_SELECTOR: &str = "[data-announce] :is(h2, h3, p, li, tr, pre):not(.row, li *, [role=option], [data-quiet], [data-quiet] *)";
@@ -16,6 +21,17 @@ const LINE_SELECTOR: &str = "[data-announce] :is(h2, h3, p, li, tr, pre):not(.ro
 const POLL_INTERVAL_MS: u32 = 450;
 /// The number of checks after which the region is emptied, so that the page doesn't contain its text twice.
 const MAX_POLLS_BEFORE_CLEARING: u32 = 4;
+
+thread_local! {
+    /// The sentences of the answers that the next check announces, before anything else.
+    static ANSWERS: RefCell<Vec<String>> = const { RefCell::new(Vec::new()) };
+}
+
+/// Announces the answer to a command.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn add_answer(text: String) {
+    ANSWERS.with_borrow_mut(|answers| answers.extend(text.replace('`', "").lines().filter_map(to_sentence)));
+}
 
 /// Adds the live region and keeps it up to date while the page is open. `None` if the page has no body.
 pub(super) fn start() -> Option<()> {
@@ -27,9 +43,10 @@ pub(super) fn start() -> Option<()> {
     let (mut announcements, mut age) = (Announcements::default(), 0);
     let check = move || {
         let text = visible_lines().map(|lines| {
-            let verdict = document().query_selector(".agreement").ok().flatten();
+            let verdict = document().query_selector(".frame:not(.awaits-answer) .agreement").ok().flatten();
             let verdict = verdict.and_then(|it| announcements.update_verdict(it.text_content()?));
-            format!("{} {}", announcements.update(lines), verdict.unwrap_or_default()).trim().to_owned()
+            let sentences = ANSWERS.take().into_iter().chain([announcements.update(lines)]).chain(verdict);
+            join_sentences(sentences.filter(|sentence| !sentence.is_empty()))
         });
         let text = text.unwrap_or_default();
         age = if text.is_empty() { age + 1 } else { 0 };

@@ -83,6 +83,7 @@ impl OutlineIcon {
     pub const SLIDERS: OutlineIcon = OutlineIcon("M4 8h16M4 16h16M9 5v6M15 13v6");
     pub const PLUS: OutlineIcon = OutlineIcon("M12 5v14M5 12h14");
     pub const EQUAL: OutlineIcon = OutlineIcon("M3 12a9 9 0 1 0 18 0a9 9 0 1 0-18 0M8 10h8M8 14h8");
+    pub(crate) const REWIND: OutlineIcon = OutlineIcon("M4 5v5h5M4.3 10a8 8 0 1 1 1.2 6.6M12 8v4.5l3 1.5");
     pub const CHEVRON: OutlineIcon = OutlineIcon("M6 15l6-6 6 6");
     pub const MENU: OutlineIcon = OutlineIcon("M4 7h16M4 12h16M4 17h16");
     pub const SEARCH: OutlineIcon =

@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::sim::statement::ClientId;
 use crate::story::Reason;
 use crate::ui::base::moment::Moment;
+use crate::ui::draw::auto_scroll::use_auto_scroll;
 use crate::ui::draw::icons;
 use crate::ui::state::model::console::ConsoleState;
 use crate::ui::state::model::msg::Msg;
@@ -44,7 +45,20 @@ pub fn Inspector(props: &inspector::Props) -> Html {
 /// Draws the transcript above a command line.
 #[component]
 pub fn Console(console::Props { talk, send }: &console::Props) -> Html {
-    html! { <><console::Transcript talk={talk.clone()} send={send.clone()} />{ command_line(talk, send) }</> }
+    let scroll = use_auto_scroll((talk.gone, talk.lines.clone()));
+    let lines = (talk.gone..).zip(&talk.lines);
+    let lines =
+        lines.map(|(number, it)| console::transcript_line(number, it, number + 1 == talk.total_lines()));
+    html! {
+        <>
+            <div class="console">
+                { console::toolbar(talk, send) }
+                <div class="output" tabindex="0" ref={scroll.node} onscroll={scroll.onscroll}><div role="log">{ for lines }</div></div>
+                <p class="usage" id="usage">{ line::usage(talk) }</p>
+            </div>
+            { command_line(talk, send) }
+        </>
+    }
 }
 
 fn command_line(talk: &ConsoleState, send: &Callback<Msg>) -> Html {

@@ -47,6 +47,11 @@ impl App {
         Moment(self.model.frame.clone())
     }
 
+    /// Returns whether a screen reader is about to hear an answer. It hears nothing about the way there.
+    fn awaits_answer(&self) -> bool {
+        self.model.playback.playing && self.model.transcript.awaits_answer()
+    }
+
     /// Returns the classes that `styles/frame.css` reads, and those that only paint. `:has()` would restyle the page for
     /// every new element.
     pub(super) fn layout_classes(&self) -> Classes {
@@ -80,6 +85,7 @@ impl App {
             ("has-history", layout.picture == Picture::History),
             ("prefers-logs", layout.picture == Picture::Logs),
             ("has-tool", layout.tool.is_some()),
+            ("has-tool-column", layout.has_tool_column()),
             ("has-inside", layout.tool == Some(Tool::Inside)),
             ("has-commands", layout.tool == Some(Tool::Commands)),
             ("has-events", layout.tool == Some(Tool::Events)),
@@ -101,6 +107,7 @@ impl App {
                         || !offer_figure_8(model).is_empty()),
             ),
             ("has-steps", !matches!(layout.narrator, None | Some(Narrator::Card | Narrator::Case))),
+            ("awaits-answer", self.awaits_answer()),
             ("awaits-play", awaits_play),
             ("has-notice", model.notice.is_some()),
             ("is-modified", is_modified(cluster)),
@@ -185,7 +192,9 @@ impl App {
 
     fn headline_and_picture(&self) -> Html {
         let (model, send, story) = (&self.model, &self.send, &self.outer_regions.story);
-        let quiet = model.learning.is_asking() || model.playback.is_scenario && model.playback.playing;
+        let quiet = model.learning.is_asking()
+            || self.awaits_answer()
+            || model.playback.is_scenario && model.playback.playing;
         let suggestion =
             guide::suggestion(model).map(|leader| (leader, action_buttons::suggestion(leader, send)));
         let play = FreePlay {
@@ -264,10 +273,14 @@ impl App {
     pub(super) fn command_and_data(&self) -> Html {
         let layout = self.model.layout();
         let has_commands = layout.tool == Some(Tool::Commands);
+        let has_data = match layout.tool {
+            None => layout.picture != Picture::History,
+            Some(tool) => has_commands || layout.has_tool_column() && tool != Tool::Data,
+        };
         html! {
             if layout.picture != Picture::Puzzle {
                 if has_commands || layout.host != Host::Embedded { { field::view(&self.model, &self.send) } }
-                if has_commands || layout.tool.is_none() && layout.picture != Picture::History { { data::view(&self.model, &self.send) } }
+                if has_data { { data::view(&self.model, &self.send) } }
             }
         }
     }

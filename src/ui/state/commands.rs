@@ -10,7 +10,7 @@ use crate::raft::{ServerId, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::{ReadMode, Statement};
 use crate::story;
-use crate::ui::state::commands::statements::{apply_from_ui, apply_statement};
+use crate::ui::state::commands::statements::{apply_and_echo, apply_statement};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
 use crate::ui::state::model::stage::Stage;
@@ -33,7 +33,10 @@ pub(crate) enum Manner {
 pub(crate) fn submit(model: &mut Model, statement: Statement, manner: Manner) {
     match manner {
         Manner::Managed if can_manage(model) => send_or_queue(model, statement),
-        Manner::Managed | Manner::Exact => apply_from_ui(model, statement),
+        Manner::Managed | Manner::Exact => {
+            let typed = model.stage.spellings.take(&statement);
+            apply_and_echo(model, statement, typed);
+        }
         Manner::Scripted => apply_statement(model, statement),
     }
 }
@@ -64,6 +67,7 @@ fn send_or_queue(model: &mut Model, statement: Statement) {
 
 /// Runs a managed statement whose turn has come.
 fn send(model: &mut Model, mut statement: Statement) {
+    let typed = model.stage.spellings.take(&statement);
     let cluster = &model.player.checked().cluster;
     address_request(&mut statement, &model.stage, cluster);
     let mut leaving = None;
@@ -71,7 +75,7 @@ fn send(model: &mut Model, mut statement: Statement) {
         *server = cluster.leader().filter(|_| *server == ServerId::LEADER).unwrap_or(*server);
         leaving = Some(*server);
     }
-    apply_from_ui(model, statement);
+    apply_and_echo(model, statement, typed);
     if model.heard.refused.is_none() {
         model.stage.leaving.extend(leaving);
         model.stage.branches_after = None;

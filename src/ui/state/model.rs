@@ -44,11 +44,13 @@ pub mod screen;
 pub mod script_runner;
 pub mod search;
 pub mod sharing;
+pub(crate) mod spellings;
 pub mod stage;
 pub(crate) mod stops;
 pub(crate) mod storage;
 pub mod stretch;
 pub(crate) mod time;
+pub(crate) mod transcript;
 pub(crate) mod visit;
 
 use std::cell::RefCell;
@@ -95,6 +97,7 @@ use crate::ui::state::model::time::throttled_frame::ThrottledFrame;
 use crate::ui::state::model::time::vertical::VerticalHistory;
 use crate::ui::state::model::time::viewport::Viewport;
 use crate::ui::state::model::time::window::Window;
+use crate::ui::state::model::transcript::Transcript;
 use crate::ui::state::model::visit::Visit;
 
 /// The state of the whole interface.
@@ -189,6 +192,7 @@ pub struct Model {
     /// Whether a clicker's key has blanked the presenter view.
     pub(crate) is_blank: bool,
     pub(crate) stage: Stage,
+    pub(crate) transcript: Transcript,
     pub(crate) inside: Inside,
     pub(crate) article: Article,
     /// The log puzzles; `None` unless they are open.

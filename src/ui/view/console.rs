@@ -2,6 +2,7 @@
 //!
 //! Every click that changes the cluster prints its statement here, so anything clicked can also be typed.
 
+pub(crate) mod item;
 pub mod line;
 
 use std::rc::Rc;
@@ -10,16 +11,26 @@ use yew::prelude::*;
 
 use crate::store::shown;
 use crate::ui::base::clock;
-use crate::ui::draw::auto_scroll::use_auto_scroll;
+use crate::ui::draw::auto_scroll::{scroll_into_view, use_auto_scroll};
+use crate::ui::state::first_screen::stage::network;
+use crate::ui::state::model::Model;
 use crate::ui::state::model::console::ConsoleState;
 use crate::ui::state::model::console::line::{ErrorSpan, Line, LineContent};
 use crate::ui::state::model::msg::Msg;
+use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::model::transcript::{Item, ItemKey};
 use crate::ui::state::tools::console::editing::Edit;
 use crate::ui::view::button::button;
+use crate::ui::view::console::item::{ItemView, Place};
+use crate::ui::view::stage::move_focus_with_arrows;
 use crate::words::language::{phrase, translate};
 
 #[doc(hidden)]
 pub use crate::ui::legacy::wrappers::Console;
+
+/// The number of older commands whose new answers are pointed out, and of the characters that name each.
+const MAX_NEWS: usize = 3;
+const MAX_NEWS_LETTERS: usize = 40;
 
 #[derive(Properties)]
 pub struct Props {
@@ -34,36 +45,90 @@ impl PartialEq for Props {
     }
 }
 
-#[component]
-pub(crate) fn Transcript(props: &Props) -> Html {
-    let Props { talk, send } = props;
-    let follow = use_auto_scroll((talk.gone, talk.lines.clone()));
-    let return_to_end = follow.return_to_end;
-    use_effect_with(last_entered_line(talk), move |_| return_to_end.emit(()));
-    let draw_line = |(index, line): (usize, &Line)| {
-        transcript_line(talk.gone + index, line, index + 1 == talk.lines.len())
+/// Draws the transcript, and under it the usage of the command that is being typed.
+pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
+    let transcript = &model.transcript;
+    let talk = &model.talk;
+    let draw_news = |line: &usize| {
+        let command = shown::cut(&transcript.find_answer(*line)?.command, MAX_NEWS_LETTERS);
+        let id = item::element_id(ItemKey::Line(*line));
+        Some(
+            html! { <button class="offer" onclick={move |_| scroll_into_view(&id)}>{ "↑ " }{ command }</button> },
+        )
     };
     html! {
         <div class="console">
-            { toolbar(talk, send) }
-            <div class="output" role="group" aria-label={phrase!("rail.commands").text()} tabindex="0" ref={follow.node} onscroll={follow.onscroll}>
-                if talk.lines.is_empty() { { welcome(send) } }
-                <div role="log">{ for talk.lines.iter().enumerate().map(draw_line) }</div>
-            </div>
-
-            <p class="usage" id="usage">{ line::usage(talk) }</p>
-            </div>
+            <Items items={transcript.items.clone()} news={transcript.news.clone()} entered={model.stage.submissions} send={send.clone()} />
+            if !transcript.news.is_empty() {
+                <p class="console-news">{ phrase!("console.news.show").text() }{ for transcript.news.iter().rev().take(MAX_NEWS).rev().filter_map(draw_news) }</p>
+            }
+            <p class="usage" id="usage">if !talk.input.trim().is_empty() || talk.offers.of_history { { line::usage(talk) } }</p>
+        </div>
     }
 }
 
-/// Returns the number of the latest line that the user entered, or `None` if the transcript has none.
-fn last_entered_line(talk: &ConsoleState) -> Option<usize> {
-    let is_entered = |line: &Line| matches!(line.words, LineContent::Typed { .. } | LineContent::Asked(_));
-    talk.lines.iter().rposition(is_entered).map(|index| talk.gone + index)
+#[derive(Properties)]
+struct ItemsProps {
+    items: Rc<Vec<Rc<Item>>>,
+    news: Vec<usize>,
+    /// A number that changes whenever the visitor enters a line.
+    entered: usize,
+    send: Callback<Msg>,
+}
+
+impl PartialEq for ItemsProps {
+    fn eq(&self, other: &ItemsProps) -> bool {
+        Rc::ptr_eq(&self.items, &other.items) && self.news == other.news && self.entered == other.entered
+    }
+}
+
+/// Draws the items. They stay at their end, unless the reader has scrolled up and has entered no line since.
+#[component]
+fn Items(ItemsProps { items, news, entered, send }: &ItemsProps) -> Html {
+    let scroll = use_auto_scroll(items.clone());
+    let return_to_end = scroll.return_to_end;
+    use_effect_with(*entered, move |_| return_to_end.emit(()));
+    let tab_stop = items.iter().rposition(|item| item.moment.is_some());
+    let newest = items
+        .iter()
+        .rposition(|item| item.answer().is_some_and(|it| it.server.is_some() || it.offer.is_some()));
+    let draw_item = |(nth, item): (usize, &Rc<Item>)| {
+        let place = Place {
+            is_last: nth + 1 == items.len(),
+            is_newest_answer: Some(nth) == newest,
+            is_tab_stop: Some(nth) == tab_stop,
+            is_news: matches!(item.key, ItemKey::Line(line) if news.contains(&line)),
+        };
+        html! { <ItemView key={item::element_id(item.key)} item={item.clone()} {place} send={send.clone()} /> }
+    };
+    html! {
+        <div class="output" role="group" aria-label={phrase!("rail.commands").text()} tabindex="0" ref={scroll.node} onscroll={scroll.onscroll}>
+            if items.is_empty() { { welcome(send) } }
+            // The announcer reads the answers, also while this tool is closed.
+            <div role="log" aria-live="off" onkeydown={move_focus_with_arrows(".output .go-back")}>{ for items.iter().enumerate().map(draw_item) }</div>
+        </div>
+    }
+}
+
+/// Draws the menu in the tool's head, with what is rarely needed.
+pub(crate) fn options(model: &Model, send: &Callback<Msg>) -> Html {
+    let onchange = send.reform(|_| Msg::Stage(StageMsg::SwitchExactness));
+    html! {
+        <details class="console-options">
+            <summary>{ phrase!("console.options").text() }</summary>
+            <div>
+                { toolbar(&model.talk, send) }
+                if network::is_offered(model) {
+                    <label class="exactly"><input type="checkbox" checked={model.screen.runs_lines_exactly} {onchange} />{ phrase!("tool.exactly").text() }</label>
+                }
+                <p class="for-keyboards">{ phrase!("line.tab_completes").text() }</p>
+            </div>
+        </details>
+    }
 }
 
 /// Renders the console's toolbar.
-fn toolbar(talk: &ConsoleState, send: &Callback<Msg>) -> Html {
+pub(crate) fn toolbar(talk: &ConsoleState, send: &Callback<Msg>) -> Html {
     let tool = |word: &'static str, title: &'static str, edit: Edit, disabled: bool| {
         let press = send.reform(move |_: MouseEvent| Msg::Edit(edit.clone()));
         html! { <button {title} {disabled} onclick={press}>{ word }</button> }
@@ -89,7 +154,8 @@ fn welcome(send: &Callback<Msg>) -> Html {
     html! { <div class="welcome" data-beginning=""><b>{ phrase!("console.welcome").text() }</b><ul>{ for examples.into_iter().map(example) }</ul></div> }
 }
 
-fn transcript_line(number: usize, line: &Line, is_last: bool) -> Html {
+/// Draws one of the console's lines as it is.
+pub(crate) fn transcript_line(number: usize, line: &Line, is_last: bool) -> Html {
     let undone = line.undone.then_some("undone");
     let later = line.later.then_some("later");
     match &line.words {
@@ -109,13 +175,7 @@ fn transcript_line(number: usize, line: &Line, is_last: bool) -> Html {
             <p key={number} class={classes!("error", undone)} data-later={later}>{ sentence(text) }</p>
         },
         LineContent::Help(text) => {
-            // Help is long, so screen readers only announce that it has appeared.
-            html! {
-                <key={number}>
-                    <p class="out-of-sight">{ phrase!("console.help.shown").text() }</p>
-                    <div class="help" aria-live="off" data-beginning={is_last.then_some("")}>{ for text.lines().enumerate().map(help_line) }</div>
-                </>
-            }
+            html! { <div key={number} class="help" aria-live="off" data-beginning={is_last.then_some("")}>{ for text.lines().enumerate().map(help_line) }</div> }
         }
         LineContent::Remark(text) => {
             html! { <p key={number} class={classes!("remark", undone)} data-later={later}>{ sentence(text) }</p> }

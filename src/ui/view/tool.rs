@@ -22,7 +22,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::button::{button, icon_button, send_on_click, tabs};
 use crate::ui::view::clients::Clients;
-use crate::ui::view::console::{Transcript, sentence};
+use crate::ui::view::console::{self, sentence};
 use crate::ui::view::figures::Figures;
 use crate::ui::view::rules::Rules;
 use crate::ui::view::stage::{data, field};
@@ -57,6 +57,7 @@ pub(crate) fn view(tool: Tool, model: &Model, explanations: &[String], send: &Ca
             if !model.shows_puzzles() {
                 <Head {tool} picture={model.layout().picture} can_edit_logs={network::is_offered(model)} send={send.clone()} />
             }
+            if tool == Tool::Commands && !model.locks.has(Lock::Console) { { console::options(model, send) } }
             <><div key={tool.id()} class="tool-body" tabindex="0" role="group" aria-label={name(tool)}>{ content(tool, model, explanations, send) }</div></>
         </section>
     }
@@ -123,15 +124,7 @@ fn commands(model: &Model, send: &Callback<Msg>) -> Html {
     if let Some(help) = &model.stage.help {
         return field::help(help, model, send);
     }
-    let onchange = send.reform(|_| Msg::Stage(StageMsg::SwitchExactness));
-    html! {
-        <>
-            <Transcript talk={model.talk.clone()} send={send.clone()} />
-            if network::is_offered(model) {
-                <label class="exactly"><input type="checkbox" checked={model.screen.runs_lines_exactly} {onchange} />{ phrase!("tool.exactly").text() }</label>
-            }
-        </>
-    }
+    console::view(model, send)
 }
 
 /// Draws the answer to *Why?*, and under it the cluster's health.

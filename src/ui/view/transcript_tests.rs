@@ -27,6 +27,7 @@ use crate::raft::{Micros, ServerId, Time};
 use crate::story::{self, Action};
 use crate::ui::base::direction::Direction;
 use crate::ui::base::selection::Selection;
+use crate::ui::state::first_screen::stage::transcript;
 use crate::ui::state::model::editing::Edit;
 use crate::ui::state::model::inside::InsideMsg;
 use crate::ui::state::model::msg::Msg;
@@ -133,6 +134,7 @@ fn run_step(model: &mut Model, step: &str) -> Option<String> {
         ("roles", _) => return Some(views::roles_in_paper_words(model)),
         _ => assert!(run_command_line(model, step), "{step}: {:?}", model.talk.latest_error()),
     }
+    transcript::sync(model, false);
     None
 }
 

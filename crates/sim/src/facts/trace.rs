@@ -106,6 +106,11 @@ impl<'a> Trace<'a> {
         }
     }
 
+    /// Returns the servers that have the write in their log, each with its index there.
+    pub fn copies(&self) -> &[(ServerId, Index)] {
+        &self.copies
+    }
+
     /// Returns whether the store has answered with an error, so that the write changed no data. An expired session is
     /// no such error, because an earlier copy of the request may have taken effect.
     pub fn has_failed(&self) -> bool {

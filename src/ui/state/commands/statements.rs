@@ -14,6 +14,7 @@ use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::{Activity, Move, Story};
 use crate::ui::state::model::branches::BranchMsg;
 use crate::ui::state::model::console::answer::RequestStatus;
+use crate::ui::state::model::console::issued::CommandDetails;
 use crate::ui::state::model::console::line::LineContent;
 use crate::ui::state::model::last_statement::{LastStatement, last_event_id};
 use crate::ui::state::model::msg::{Msg, UserAction};
@@ -48,6 +49,11 @@ pub(crate) fn perform(model: &mut Model, action: UserAction) {
 /// Applies a statement from a button or gesture, and echoes it in the console. A server that it brings into a split joins
 /// one side.
 pub(crate) fn apply_from_ui(model: &mut Model, statement: Statement) {
+    apply_and_echo(model, statement, None);
+}
+
+/// Like [`apply_from_ui`]. `typed` is the text that the statement was typed as, or `None` for a press.
+pub(crate) fn apply_and_echo(model: &mut Model, statement: Statement, typed: Option<String>) {
     let text = statement.to_string();
     let line = model.talk.total_lines();
     model.heard = LastStatement { asker: model.heard.asker, ..LastStatement::since(&model.player) };
@@ -56,7 +62,8 @@ pub(crate) fn apply_from_ui(model: &mut Model, statement: Statement) {
     let may_be_split = cluster.network.any_cut() && commands::can_manage(model);
     let newcomers = may_be_split.then(|| Newcomers::of(cluster, &statement)).flatten();
     apply_statement(model, statement.clone());
-    Rc::make_mut(&mut model.talk).record_command(line, Some(statement));
+    let details = CommandDetails { typed, ..CommandDetails::default() };
+    Rc::make_mut(&mut model.talk).record_with_details(line, Some(statement), details);
     if let Some(newcomers) = newcomers.filter(|_| model.heard.refused.is_none()) {
         newcomers.place(model);
     }

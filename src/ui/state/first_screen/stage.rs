@@ -10,7 +10,9 @@ pub(crate) mod log_editor;
 pub(crate) mod menu;
 pub(crate) mod network;
 pub(crate) mod repair;
+pub(crate) mod skip;
 pub(crate) mod timers;
+pub(crate) mod transcript;
 
 use std::rc::Rc;
 
@@ -32,7 +34,7 @@ use crate::ui::state::first_screen::demo_editor as editor;
 use crate::ui::state::first_screen::guide;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::Move;
-use crate::ui::state::model::layout::Tool;
+use crate::ui::state::model::layout::{Narrator, Section, Tool};
 use crate::ui::state::model::lesson::requests::names_client;
 use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::notice::Notice;
@@ -111,21 +113,31 @@ fn needs_timers(cluster: &Cluster) -> bool {
 /// Handles an action on the stage.
 pub(crate) fn update(model: &mut Model, msg: StageMsg) {
     match msg {
+        StageMsg::SkipToAnswers => skip::to_answers(model),
+        StageMsg::Submit if model.talk.input.trim().is_empty() && skip::is_offered(model) => {
+            skip::to_answers(model)
+        }
         StageMsg::Submit => {
+            if !model.talk.input.trim().is_empty() {
+                make_room_for_answer(model);
+            }
             submit(model);
-            // A clicker's keys would otherwise type into the field. A mistake stays there to be corrected.
-            let releases_field = model.screen.present && model.talk.input.is_empty();
+            // A clicker's keys would otherwise type into the field, and a field that lies over the ring would hide what the
+            // command does. A mistake stays there to be corrected.
+            let covers_ring = model.screen.is_small && model.screen.tool() != Some(Tool::Commands);
+            let releases_field = (model.screen.present || covers_ring) && model.talk.input.is_empty();
             model.errands.extend(releases_field.then_some(SideEffect::LeaveLine));
         }
         StageMsg::Run(lines) => run_button(model, &lines),
         StageMsg::AddServer => {
             if let Some(server) = next_server(model) {
-                run_line(model, &format!("add {server}"));
+                run_pressed_line(model, &format!("add {server}"));
             }
         }
         StageMsg::Cancel(statement) => {
             let unrecorded = queue::describe_unrecorded(&model.stage);
             model.notice.take_if(|notice| Some(&notice.text) == unrecorded.as_ref());
+            model.stage.spellings.take(&statement);
             queue::cancel(&mut model.stage, &statement);
         }
         StageMsg::RunRest => pasting::run_rest(model, run_line),
@@ -233,13 +245,19 @@ fn run_button(model: &mut Model, lines: &str) {
             Ok(Some(Line::Act(statement))) if model.learning.link.is_some() => {
                 commands::submit(model, statement, Manner::Exact)
             }
-            _ => _ = run_line(model, line),
+            _ => _ = run_pressed_line(model, line),
         }
     }
 }
 
 /// Closes the help and clears the command field's mistake, if `msg` dismisses them.
 pub(crate) fn before_message(stage: &mut Stage, screen: &Screen, msg: &Msg) {
+    if matches!(
+        msg,
+        Msg::Edit(Edit::Hear(_) | Edit::Paste(_)) | Msg::Stage(StageMsg::Submit | StageMsg::Run(_))
+    ) {
+        stage.submissions += 1;
+    }
     if matches!(msg, Msg::Edit(_) | Msg::Escape | Msg::Act(_) | Msg::Key { .. }) {
         stage.mistake = None;
     }
@@ -257,6 +275,7 @@ fn prints_transcript(screen: &Screen) -> bool {
 
 /// Runs several lines as if they were typed one after the other.
 pub(crate) fn paste(model: &mut Model, text: String) {
+    make_room_for_answer(model);
     if prints_transcript(&model.screen) {
         return editing::edit(model, Edit::Paste(text));
     }
@@ -269,7 +288,18 @@ pub(crate) fn try_line(model: &mut Model, line: &str) {
     if model.stage.queue.is_empty() {
         command::run_command_line(model, line);
     } else {
-        run_line(model, line);
+        run_pressed_line(model, line);
+    }
+}
+
+/// Opens *Commands* where it gets a column of its own. On a phone, puts the transcript away, because it covers the ring.
+fn make_room_for_answer(model: &mut Model) {
+    let is_free_play = model.layout().narrator == Some(Narrator::Card);
+    let screen = &mut model.screen;
+    let opens =
+        is_free_play && screen.fits_three_columns && screen.tool().is_none() && !screen.has_closed_commands;
+    if opens || screen.section() == Some(Section::Transcript) {
+        screen.open_tool(Tool::Commands);
     }
 }
 
@@ -285,7 +315,10 @@ fn submit(model: &mut Model) {
     let console = Rc::make_mut(&mut model.talk);
     let line = console.take_input();
     console.add_to_history(&line);
+    // A semicolon may separate several commands, and each of them gets a line of its own.
+    model.stage.submitted = (!line.contains(';')).then(|| line.clone());
     pasting::run(model, &line, run_line);
+    model.stage.submitted = None;
     let is_name = std::mem::take(&mut model.stage.asks_name) && line.starts_with(NAME_COMMAND);
     if let Some(quoted) =
         model.stage.mistake.clone().filter(|_| is_name).and_then(|it| it.alternative.or(it.offer))
@@ -299,11 +332,21 @@ fn submit(model: &mut Model) {
     model.errands.extend([SideEffect::FillLine, SideEffect::KeepHistory]);
 }
 
-/// Runs a line that was typed, pasted or pressed. Returns whether it succeeded or waits for its turn.
+/// Runs a line that was typed or pasted. Returns whether it succeeded or waits for its turn.
 fn run_line(model: &mut Model, text: &str) -> bool {
+    let submitted = model.stage.submitted.clone();
+    run_any_line(model, text, Some(command::without_slash(submitted.as_deref().unwrap_or(text))))
+}
+
+/// Like [`run_line`], for the line of a button.
+fn run_pressed_line(model: &mut Model, text: &str) -> bool {
+    run_any_line(model, text, None)
+}
+
+fn run_any_line(model: &mut Model, text: &str, typed: Option<&str>) -> bool {
     (model.stage.help, model.stage.mistake) = (None, None);
     let text = command::without_slash(text);
-    let succeeded = page_commands::run(model, text).unwrap_or_else(|| run_script_line(model, text));
+    let succeeded = page_commands::run(model, text).unwrap_or_else(|| run_script_line(model, text, typed));
     // The next line of a paste must find the queue as it would after a message of its own.
     if succeeded {
         commands::release_due(model);
@@ -311,7 +354,7 @@ fn run_line(model: &mut Model, text: &str) -> bool {
     succeeded
 }
 
-fn run_script_line(model: &mut Model, text: &str) -> bool {
+fn run_script_line(model: &mut Model, text: &str, typed: Option<&str>) -> bool {
     let cluster = &model.frame.cluster;
     let lines = match command::parse(cluster, text) {
         Ok(lines) => lines,
@@ -336,6 +379,9 @@ fn run_script_line(model: &mut Model, text: &str) -> bool {
         return false;
     }
     let mut succeeded = true;
+    if let ([statement], Some(typed)) = (&statements[..], typed) {
+        model.stage.spellings.add(statement.clone(), typed);
+    }
     for statement in statements {
         let manner = if names_client(text, &statement) { Manner::Exact } else { Manner::Managed };
         commands::submit(model, statement, manner);

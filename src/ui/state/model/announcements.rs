@@ -43,7 +43,7 @@ impl Announcements {
 }
 
 /// Removes ticks and crosses, and adds a full stop so that the voice pauses. `None` if nothing is left.
-pub(super) fn to_sentence(line: &str) -> Option<String> {
+pub(crate) fn to_sentence(line: &str) -> Option<String> {
     let words: Vec<&str> = line.split_whitespace().filter(|word| !["✓", "✕"].contains(word)).collect();
     let last = words.last()?.chars().last()?;
     let stop = if !last.is_alphanumeric() {

@@ -19,7 +19,7 @@ use crate::ui::state::model::console::issued::CommandRecord;
 use crate::ui::state::model::console::suggestions::Suggestions;
 
 /// Maximum length of the transcript. Older lines are dropped.
-const MAX_LINES: usize = 300;
+pub(crate) const MAX_LINES: usize = 300;
 const MAX_HISTORY_LINES: usize = 200;
 
 /// The console's state.
@@ -39,10 +39,10 @@ pub struct ConsoleState {
     pub history: Vec<String>,
     /// The latest event at the playhead.
     event: EventId,
-    /// The open run's commands that have an answer under the field, in the order of their lines.
+    /// The open run's commands that have an answer, in the order of their lines.
     commands: Vec<Rc<CommandRecord>>,
     /// The number of the first line that belongs to the open run.
-    first_line_of_run: usize,
+    pub(crate) first_line_of_run: usize,
     /// Index of the history line shown in the input, or `None` for new text.
     history_index: Option<usize>,
     /// The input as it was before the user started browsing the history.

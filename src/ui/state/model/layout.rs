@@ -13,6 +13,13 @@ pub(crate) struct Layout {
     pub sheet: Option<Sheet>,
 }
 
+impl Layout {
+    /// Returns whether the tool gets a column of its own, if the window has room for three. *Inside* needs more width.
+    pub fn has_tool_column(self) -> bool {
+        self.narrator == Some(Narrator::Card) && self.tool.is_some_and(|tool| tool != Tool::Inside)
+    }
+}
+
 /// Where the frame is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Host {

@@ -17,6 +17,7 @@ use crate::ui::state::model::layout::{Section, Shelf, Tool};
 use crate::ui::state::model::lecture::LectureMsg;
 use crate::ui::state::model::log_editor::{LogEditor, LogEditorMsg};
 use crate::ui::state::model::screen::{LanguageChoice, TextSize};
+use crate::ui::state::model::spellings::Spellings;
 use crate::ui::state::model::storage::StorageMsg;
 
 /// What the stage remembers besides the run. The console keeps the commands that have run.
@@ -36,6 +37,11 @@ pub(crate) struct Stage {
     pub asks_name: bool,
     /// Why the line in the field wasn't run; `None` once it is edited.
     pub mistake: Option<Mistake>,
+    /// The line that is being submitted, before a prompt or `redis-cli` is dropped from it; `None` at any other time.
+    pub submitted: Option<String>,
+    /// How often the visitor has entered a line.
+    pub submissions: usize,
+    pub spellings: Spellings,
     /// The open help, if there is one.
     pub help: Option<Help>,
     /// The leader that was chosen while there are two; `None` for the one that can save.
@@ -110,6 +116,9 @@ pub enum StageMsg {
     Submit,
     /// Runs the commands of a button, one on each line.
     Run(String),
+    /// Lets time pass until the visitor's requests have their answers.
+    #[doc(hidden)] // internal
+    SkipToAnswers,
     /// Shows the red line again after it has shrunk to a mark.
     ReopenAlarm,
     /// Adds the next server.

@@ -1,5 +1,6 @@
 //! Replaces the run with a recording from storage, a file or a link.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::recording::{Origin, Player};
@@ -7,7 +8,9 @@ use crate::sim::event::{Event, EventId, Trigger};
 use crate::sim::statement::Statement;
 use crate::ui::base::clock;
 use crate::ui::state::model::Model;
+use crate::ui::state::model::console::issued::CommandDetails;
 use crate::ui::state::model::console::line::{self, LineContent};
+use crate::ui::state::model::console::{ConsoleState, MAX_LINES};
 use crate::ui::state::model::demo::Demo;
 use crate::ui::state::model::notice::Notice;
 use crate::ui::state::model::time::playback::Pause;
@@ -16,8 +19,8 @@ use crate::ui::state::run::saved_run::SavedRun;
 use crate::ui::state::time::seek::sync_with_player;
 use crate::words::language::{phrase, translate};
 
-/// Number of a run's last statements that are shown in the console when it opens.
-const MAX_ECHOED_STATEMENTS: usize = 30;
+/// Number of a run's last statements that are shown in the console when it opens. Two lines are left for remarks.
+const MAX_ECHOED_STATEMENTS: usize = MAX_LINES - 2;
 
 /// Opens a run that was parsed from `text`, which says what version made it.
 pub(crate) fn open_saved_run(model: &mut Model, kept: SavedRun, text: &str) -> Result<(), String> {
@@ -41,25 +44,10 @@ pub(crate) fn open_recording(model: &mut Model, kept: SavedRun, origin: Origin) 
     sync_with_player(model);
     model.stage.reopened_at = Some(kept.end);
     model.branches = kept.branches;
-    let acts = &model.player.recording().acts;
-    let talk = Rc::make_mut(&mut model.talk);
-    let known = model.player.kept_events();
-    let by_hand = acts.iter().filter(|act| !matches!(act.statement, Statement::Real(_)));
-    let echoed: Vec<_> = by_hand.rev().take(MAX_ECHOED_STATEMENTS).collect();
-    for act in echoed.into_iter().rev() {
-        let said = |event: &&Event| matches!(&event.trigger, Trigger::Act(said) if **said == act.statement);
-        let since = &known[known.partition_point(|event| event.at < act.at)..];
-        talk.append(act.at, LineContent::Clicked(act.statement.to_string()));
-        let event = since.iter().take_while(|event| event.at == act.at).find(said).map(|event| event.id);
-        // If the event is no longer in memory, the line's time is precise enough, but its answer can't be found.
-        talk.link_to_event(event.unwrap_or(EventId(0)));
-        if event.is_some() {
-            talk.record_command(talk.total_lines() - 1, Some(act.statement.clone()));
-        }
-    }
+    echo_statements(Rc::make_mut(&mut model.talk), &model.player);
     // The statements after the playhead are marked as still to come.
     line::sync(&mut model.talk, &model.frame, model.now);
-    let talk = phrase!("open.continues", n = acts.len()).to_string();
+    let talk = phrase!("open.continues", n = model.player.recording().acts.len()).to_string();
     Rc::make_mut(&mut model.talk).append(model.now, LineContent::Remark(talk));
     if let Some((at, statement, why)) = &model.player.timeline().refused
         && !model.player.is_foreign()
@@ -76,4 +64,32 @@ pub(crate) fn open_recording(model: &mut Model, kept: SavedRun, origin: Origin) 
         Rc::make_mut(&mut model.talk).append(model.now, LineContent::Refused(text));
     }
     Ok(())
+}
+
+/// Lists a run's last statements in the console, so that their answers can be looked up in the run.
+fn echo_statements(talk: &mut ConsoleState, player: &Player) {
+    let known = player.kept_events();
+    let acts = player.recording().acts.iter().filter(|act| !matches!(act.statement, Statement::Real(_)));
+    let acts: Vec<_> = acts.collect();
+    let mut requests = BTreeMap::new();
+    let mut previous = EventId(0);
+    for (position, act) in acts.iter().enumerate() {
+        let mut details = CommandDetails { is_reopened: true, ..CommandDetails::default() };
+        if let Statement::Ask { client, .. } = act.statement {
+            let count = requests.entry(client).or_insert(0);
+            *count += 1;
+            details.sequence = Some(*count);
+        }
+        if position + MAX_ECHOED_STATEMENTS < acts.len() {
+            continue;
+        }
+        let is_own = |event: &&Event| matches!(&event.trigger, Trigger::Act(it) if **it == act.statement);
+        let since = &known[known.partition_point(|event| event.at < act.at || event.id <= previous)..];
+        let event = since.iter().take_while(|event| event.at == act.at).find(is_own).map(|event| event.id);
+        previous = event.unwrap_or(previous);
+        talk.append(act.at, LineContent::Clicked(act.statement.to_string()));
+        // If the event is no longer in memory, the line's time is precise enough.
+        talk.link_to_event(event.unwrap_or(EventId(0)));
+        talk.record_with_details(talk.total_lines() - 1, Some(act.statement.clone()), details);
+    }
 }

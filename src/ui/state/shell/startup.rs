@@ -152,6 +152,7 @@ impl Model {
             live: None,
             stopwatch: || 0.0,
             last_key: None,
+            transcript: Default::default(),
             now: player.now(),
             latest: player.now(),
             reading: ThrottledFrame::new(frame.clone()),

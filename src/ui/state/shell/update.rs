@@ -18,7 +18,7 @@ use crate::ui::state::commands::statements::{self, apply_from_ui, perform};
 use crate::ui::state::first_screen::{guide, stage};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::inside::InsideMsg;
-use crate::ui::state::model::layout::Sheet;
+use crate::ui::state::model::layout::{Sheet, Tool};
 use crate::ui::state::model::live::LiveMsg;
 use crate::ui::state::model::msg::{Msg, SideEffect};
 use crate::ui::state::model::notice::Notice;
@@ -58,7 +58,12 @@ pub(crate) fn apply(model: &mut Model, msg: Msg) -> bool {
     let effects = model.errands.len();
     let countdown = countdown_step(model);
     let may_change_address = !is_passive(&msg) || model.guide.waiting_press.is_some();
+    let had_commands = model.screen.tool() == Some(Tool::Commands);
     let mut needs_full_render = change(model, msg);
+    // On a small screen, a field that kept the focus would lie over the ring.
+    if had_commands && model.screen.tool().is_none() && model.screen.is_small {
+        model.errands.push(SideEffect::LeaveLine);
+    }
     if may_change_address || model.visit.has_moved() {
         address::sync(model);
     }
@@ -321,6 +326,7 @@ fn dispatch(model: &mut Model, msg: Msg) {
         Msg::SelectNext(kind) => select_next(model, kind),
         Msg::Grasp(held) => model.playback.held = held,
         Msg::Edit(editing::Edit::Paste(text)) => stage::paste(model, text),
+        Msg::Edit(editing::Edit::Copy) => editing::copy(model, &model.transcript.to_text()),
         Msg::Edit(edit) => editing::edit(model, edit),
         Msg::GoToCommand => screen::go_to_command(&mut model.errands, &model.screen, &model.learning),
         Msg::Palette(change) => apply_palette_input(model, change),
@@ -438,6 +444,7 @@ fn sync_views(model: &mut Model, wall: Option<f64>) {
     inside::sync(model, wall);
     if Rc::ptr_eq(&model.reading.frame, &model.frame) {
         event_list::sync(model);
+        stage::transcript::sync(model, wall.is_some());
     }
 }
 

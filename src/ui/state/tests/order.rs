@@ -135,7 +135,8 @@ fn a_request_at_an_old_leader_holds_up_no_later_one() {
         lines.iter().for_each(|line| enter(&mut model, line));
         let replies = super::stage::replies(&model);
         assert!(replies[0].starts_with(later) && !replies[0].contains("Waits"), "{replies:?}");
-        assert_eq!(replies[1], format!("{stuck} → No answer yet."));
+        let mut answers = model.transcript.items.iter().filter_map(|item| item.answer());
+        assert!(answers.any(|it| it.command == stuck && it.is_stuck));
     }
 }
 

@@ -4,7 +4,7 @@ use super::*;
 use crate::facts::seated_servers;
 use crate::story::Action;
 use crate::ui::state::commands::queue;
-use crate::ui::state::first_screen::stage::{answers, menu, network};
+use crate::ui::state::first_screen::stage::{answers, menu, network, transcript};
 use crate::ui::state::model::panes::Pane;
 use crate::ui::state::model::stage::{Help, StageMsg};
 use crate::ui::state::tools::console::editing::Edit;
@@ -30,7 +30,7 @@ pub(super) fn replies(model: &Model) -> Vec<String> {
         let parts = [answer.command, "→".into(), answer.result, answer.detail, offer];
         parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ")
     };
-    answers::latest(model).into_iter().map(print).collect()
+    answers::under_field(model).into_iter().map(|(answer, _)| print(answer)).collect()
 }
 
 /// Plays until an answer reads like this, and returns the seconds on screen.
@@ -46,7 +46,8 @@ fn await_reply(model: &mut Model, expected: &str) -> f64 {
 }
 
 pub(super) fn press_offer(model: &mut Model, label: &str) {
-    let offers = answers::latest(model).into_iter().filter_map(|answer| answer.offer);
+    transcript::sync(model, false);
+    let offers = model.transcript.items.iter().rev().filter_map(|item| item.answer()?.offer.clone());
     let (_, msg) = { offers }.find(|(text, _)| text == label).expect(label);
     update(model, Msg::Stage(msg));
 }
@@ -70,7 +71,7 @@ fn each_type_is_written_and_offers_its_read() {
     let mut model = settled();
     for (write, answer, read, value) in [
         ("SET name Ada", "OK.", "GET name", "Ada"),
-        ("HSET pet kind:cat age:3", "2 new fields.", "HGETALL pet", "\"age\" \"3\" \"kind\" \"cat\""),
+        ("HSET pet kind:cat age:3", "2 new fields.", "HGETALL pet", "age: 3\nkind: cat"),
         ("SSET likes chess", "1 new member.", "SMEMBERS likes", "\"chess\""),
     ] {
         enter(&mut model, write);
@@ -183,7 +184,7 @@ fn presses_on_the_seat_wait_in_line_and_a_removed_server_is_switched_off() {
 fn a_removed_leader_is_switched_off_too() {
     let mut model = settled();
     enter(&mut model, "remove leader");
-    await_reply(&mut model, "remove S1 → Removed. Switched off.");
+    await_reply(&mut model, "remove leader → Removed. Switched off.");
     let seats = |model: &Model| Vec::from_iter(seated_servers(&model.frame.cluster).map(|id| id.0));
     assert_eq!(seats(&model), [2, 3, 4, 5]);
     press_menu(&mut model, 1, "Switch on");
@@ -203,11 +204,9 @@ fn a_removed_leader_is_switched_off_too() {
 #[test]
 fn an_old_failure_gives_its_row_to_newer_answers() {
     let mut model = settled();
-    ["SET order/1 paid", "kill leader", "run 2s", "GET a", "run 100ms"]
-        .iter()
-        .for_each(|line| enter(&mut model, line));
+    ["SET order/1 paid", "kill leader", "run 2s"].iter().for_each(|line| enter(&mut model, line));
     assert_eq!(replies(&model)[1], "SET order/1 paid → Not saved. It never will be. [Send again]");
-    ["GET b", "run 100ms"].iter().for_each(|line| enter(&mut model, line));
+    ["GET a", "GET b", "run 100ms"].iter().for_each(|line| enter(&mut model, line));
     assert_eq!(replies(&model), ["GET b → No such key.", "GET a → No such key."]);
     enter(&mut model, "start S1");
     assert_eq!(replies(&model)[1], "GET b → No such key.", "it doesn't come back");

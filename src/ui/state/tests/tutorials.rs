@@ -33,7 +33,8 @@ fn opening_lines_are_answered_or_skipped() {
     ];
     paste(&mut model, &[&lines[0], &lines[1], "$ etcdctl member list", "8e9e05c5, started, default"]);
     assert_eq!(list_requests(&mut model), ["SET town Oslo"]);
-    assert_eq!(console_lines(&model).iter().filter(|line| line.contains("Skipped:")).count(), 3);
+    assert_eq!(console_lines(&model).iter().filter(|line| line.contains("Skipped:")).count(), 2);
+    assert!(console_lines(&model).iter().any(|line| line.starts_with("S1 leader, term 1")));
     enter(&mut model, "ECHO \"hello there\"");
     assert_eq!(replies(&model)[0], "ECHO \"hello there\" → hello there (answered by the page)");
 }

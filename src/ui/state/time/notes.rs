@@ -124,9 +124,9 @@ pub(crate) fn open_at_first(model: &mut Model) {
     }
 }
 
-/// Lets the guide show the run's captions, and clears the answers under the field, which would give later ones away.
+/// Lets the guide show the run's captions.
 pub(crate) fn show_as_story(model: &mut Model) {
-    Rc::make_mut(&mut model.talk).clear();
+    Rc::make_mut(&mut model.talk).mark_as_reopened();
     model.screen.make_room_for_text();
     tell(model);
     update_ending(model);

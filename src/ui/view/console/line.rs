@@ -87,6 +87,10 @@ pub(crate) fn use_input(props: &Props, name: String, placeholder: String, has_us
         Callback::from(move |event: KeyboardEvent| {
             if let Some(edit) = edit_for_key(&event, offered) {
                 event.prevent_default();
+                // A key that is held down would submit its line, and then skip to the answer.
+                if edit == Edit::Enter && event.repeat() {
+                    return;
+                }
                 // Clear the field now, because a fast typist may continue before the next render.
                 if edit == Edit::Enter && submits {
                     event.target_unchecked_into::<HtmlTextAreaElement>().set_value("");

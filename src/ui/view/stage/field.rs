@@ -6,15 +6,13 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use crate::facts::{is_long_key, list_long_keys};
 use crate::raft::ServerId;
 use crate::sim::statement::ClientId;
-use crate::store::{Bytes, shown};
 use crate::ui::base::ids::COMMAND_LINE_ID;
-use crate::ui::base::long_keys::split_at_key;
 use crate::ui::browser::document;
 use crate::ui::state::commands::queue;
 use crate::ui::state::first_screen::stage::answers::{self, Answer};
+use crate::ui::state::first_screen::stage::skip;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::console::ConsoleState;
 use crate::ui::state::model::console::line::LineContent;
@@ -23,10 +21,10 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::{Help, Mistake, StageMsg};
 use crate::ui::state::tools::console::editing::Edit;
 use crate::ui::view::button::{button, send_on_click};
-use crate::ui::view::console::{help_line, line, sentence};
+use crate::ui::view::console::{help_line, item, line, sentence};
 use crate::ui::view::stage::{command_button, move_focus_with_arrows, tab_index};
-use crate::words::language::{phrase, translate};
-use crate::words::{count_letters, gap_after, with_gap};
+use crate::words::count_letters;
+use crate::words::language::phrase;
 
 /// The examples above the field: the label, and the command with the part to select in brackets.
 const EXAMPLES: [(&str, &str); 4] = [
@@ -36,9 +34,8 @@ const EXAMPLES: [(&str, &str); 4] = [
     ("SSET", "SSET likes [chess maths]"),
 ];
 
-/// An answer with more characters than this may not fit, and offers the console.
-const MAX_ANSWER_LETTERS: usize = 50;
-const MAX_OFFER_LETTERS: usize = 18;
+/// A command and its answer may not fit if they have more characters than this.
+const MAX_ANSWER_LETTERS: usize = 40;
 
 /// Draws the field with its examples and answers.
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
@@ -54,11 +51,7 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
     let keep_focus = |event: MouseEvent| event.prevent_default();
     let below = match &model.stage.mistake {
         Some(it) => mistake(it, send),
-        None => {
-            let answers = answers::latest(model);
-            let keys = list_keys_to_compare(&answers, model);
-            answers.iter().enumerate().map(|(nth, it)| answer(it, nth == 0, &keys, send)).collect()
-        }
+        None => draw_answers(model, send),
     };
     html! {
         <div class="command">
@@ -69,8 +62,8 @@ pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
                 { for EXAMPLES.iter().enumerate().map(example) }
                 <button tabindex="-1" onclick={send_on_click(Msg::Stage(StageMsg::Run("help".into())), send)}>{ "help" }</button>
             </div>
-            <Field talk={model.talk.clone()} {targets} {has_tool} {client} send={send.clone()} />
-            <div class="replies" data-announce="">{ below }</div>
+            <Field talk={model.talk.clone()} {targets} {has_tool} can_skip={skip::is_offered(model)} {client} send={send.clone()} />
+            <div class="replies" data-announce={model.stage.mistake.is_some().then_some("")}>{ below }</div>
             if has_tool && !needs_transcript(model) { { transcript_switch(shows_transcript(model), send) } }
         </div>
     }
@@ -82,11 +75,11 @@ pub(crate) fn shows_transcript(model: &Model) -> bool {
         && (model.screen.section() == Some(Section::Transcript) || needs_transcript(model))
 }
 
-/// Returns whether the latest answer is only in the tool: it is help, or the field works as a terminal.
+/// Returns whether the latest answer is only in the tool, because it is help.
 fn needs_transcript(model: &Model) -> bool {
     let ends_with_help =
         model.talk.lines.last().is_some_and(|line| matches!(line.words, LineContent::Help(_)));
-    model.stage.help.is_some() || ends_with_help || model.screen.runs_lines_exactly
+    model.stage.help.is_some() || ends_with_help
 }
 
 /// Draws the button with which a phone shows or hides the transcript.
@@ -108,6 +101,8 @@ struct Props {
     targets: Option<(ServerId, ServerId)>,
     /// Whether the tool *Commands* is open.
     has_tool: bool,
+    /// Whether there is an answer to skip to.
+    can_skip: bool,
     /// The client through which a lesson's task sends commands; `None` outside tasks.
     client: Option<ClientId>,
     send: Callback<Msg>,
@@ -117,13 +112,13 @@ impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         (&self.talk.input, &self.talk.offers, self.targets)
             == (&other.talk.input, &other.talk.offers, other.targets)
-            && (self.has_tool, self.client) == (other.has_tool, other.client)
+            && (self.has_tool, self.can_skip, self.client) == (other.has_tool, other.can_skip, other.client)
     }
 }
 
 /// Draws the field. Completions appear after Tab, and while *Commands* is open.
 #[component]
-fn Field(Props { talk, targets, has_tool, client, send }: &Props) -> Html {
+fn Field(Props { talk, targets, has_tool, can_skip, client, send }: &Props) -> Html {
     let chosen = talk.offers.chosen;
     let is_listing = chosen.is_some() || talk.offers.of_history || *has_tool && talk.offers.are_open();
     let edit = send.reform(move |msg| match msg {
@@ -146,9 +141,22 @@ fn Field(Props { talk, targets, has_tool, client, send }: &Props) -> Html {
             { target.unwrap_or_default() }
             if !talk.input.trim().is_empty() {
                 { button("btn", &phrase!("field.send").to_string(), Msg::Stage(StageMsg::Submit), send) }
+            } else if *can_skip {
+                { skip_button(send) }
             }
             { line::suggestion_list(if is_listing { talk } else { &no_list }, send) }
         </div>
+    }
+}
+
+/// Draws the button that skips to the answers. A press leaves the focus where it is, because the button then goes.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn skip_button(send: &Callback<Msg>) -> Html {
+    html! {
+        <button class="btn skip-wait" title={phrase!("console.skip.hint").text()} onmousedown={|event: MouseEvent| event.prevent_default()}
+            onclick={send_on_click(Msg::Stage(StageMsg::SkipToAnswers), send)}>
+            { phrase!("console.skip").text() }
+        </button>
     }
 }
 
@@ -171,56 +179,43 @@ fn example(label: &str, command: &str, tabindex: &'static str, send: &Callback<M
     html! { <button {tabindex} {title} onclick={fill}>{ label }</button> }
 }
 
-/// Returns the keys from which the answers' keys must differ: each other's, or else those of the latest calls.
-fn list_keys_to_compare(answers: &[Answer], model: &Model) -> Vec<Bytes> {
-    match answers {
-        [one, other] if one.key != other.key && is_long_key(&one.key) && is_long_key(&other.key) => {
-            vec![one.key.clone(), other.key.clone()]
-        }
-        _ => list_long_keys(&model.frame.cluster),
-    }
+/// Draws the newest answers, oldest first. Where only one fits, that is the news, or else the newest.
+fn draw_answers(model: &Model, send: &Callback<Msg>) -> Html {
+    let answers = answers::under_field(model);
+    let main = answers.iter().position(|(_, is_news)| *is_news).unwrap_or(0);
+    let rows = answers.iter().enumerate().rev();
+    rows.map(|(nth, (answer, is_news))| draw_answer(answer, nth == main, *is_news, send)).collect()
 }
 
-/// Draws an answer, whose key stays different from `keys`.
-fn answer(
-    Answer { command, key, result, detail, took, is_pending, is_explained, offer, .. }: &Answer,
-    is_newest: bool,
-    keys: &[Bytes],
-    send: &Callback<Msg>,
-) -> Html {
-    // Only the newest answer offers to read its value back.
-    let offer = offer.as_ref().filter(|(label, msg)| is_newest || *msg != StageMsg::Run(label.clone()));
-    let is_long = count_letters(result) + count_letters(&translate(detail)) > MAX_ANSWER_LETTERS;
+/// Draws an answer in one line. If that may be too short, a button leads to the transcript.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn draw_answer(answer: &Answer, is_main: bool, is_news: bool, send: &Callback<Msg>) -> Html {
+    let text = answer.to_line();
+    let offer = answer
+        .offer
+        .as_ref()
+        .filter(|_| answer.has_failed || answer.is_pending)
+        .map_or("", |(label, _)| label);
+    let letters = count_letters(&answer.command)
+        + count_letters(&text)
+        + count_letters(&answer.time_left)
+        + count_letters(offer);
+    let is_explained = answer.is_explained && is_main;
     html! {
-        <p class={(*is_explained && is_newest).then_some("explained")} data-quiet={(*is_pending || !is_newest).then_some("")}>
-            <code title={command.clone()}>{ draw_command(command, key, keys) }</code>
-            <span title={with_gap(result) + &translate(detail)}>
-                if !(result.is_empty() && detail.is_empty()) { <i aria-hidden="true">{ "→ " }</i> }
-                <b>{ result }</b>{ gap_after(result) }{ sentence(detail) }
+        <p class={classes!(if is_main { "main" } else { "older" }, is_explained.then_some("explained"))}>
+            <code title={answer.command.clone()}>if is_news { <em>{ phrase!("console.news").text() }{ " " }</em> }{ &answer.command }</code>
+            <span title={text.clone()}>
+                if !text.is_empty() { <i aria-hidden="true">{ "→ " }</i> }
+                <b>{ answer.result.replace('\n', ", ") }</b>{ item::draw_detail(answer) }
             </span>
-            if !took.is_empty() { <small class="took" title={phrase!("result.took").text()} data-quiet="">{ took }</small> }
-            if let Some((label, msg)) = offer {
-                { button("offer", &name_offer(label, msg), Msg::Stage(msg.clone()), send) }
-            } else if is_long {
-                { button("link-button", &phrase!("field.more").to_string(), Msg::Stage(StageMsg::OpenSection(Section::Transcript)), send) }
+            if let Some(server) = answer.server { <small>{ server.to_string() }</small> }
+            if !answer.took.is_empty() { <small class="took" title={phrase!("result.took").text()}>{ &answer.took }</small> }
+            if letters > MAX_ANSWER_LETTERS && !is_explained {
+                { button("link-button", phrase!("field.more").text(), Msg::Stage(StageMsg::OpenSection(Section::Transcript)), send) }
             }
+            { item::draw_offer(answer, is_main && letters <= MAX_ANSWER_LETTERS, send) }
         </p>
     }
-}
-
-/// Draws a command, in two parts if its key is long. The browser shortens each part by itself.
-fn draw_command(command: &str, key: &[u8], keys: &[Bytes]) -> Html {
-    match is_long_key(key).then(|| split_at_key(command, key, keys)) {
-        Some((start, end)) if !end.is_empty() => html! { <><i>{ start }</i><i>{ end }</i></> },
-        Some((whole, _)) => html! { <>{ whole }</> },
-        None => html! { <>{ command }</> },
-    }
-}
-
-/// Returns the words on an answer's button. A button that reads a value back leaves out a long key.
-fn name_offer(label: &str, msg: &StageMsg) -> String {
-    let is_command = matches!(msg, StageMsg::Run(line) if line == label);
-    if is_command { shown::abridge_to(&shown::line(label), MAX_OFFER_LETTERS) } else { label.into() }
 }
 
 fn mistake(Mistake { offer, alternative, reason, rest }: &Mistake, send: &Callback<Msg>) -> Html {

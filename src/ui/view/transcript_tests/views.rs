@@ -106,9 +106,9 @@ fn field(model: &Model) -> Vec<String> {
     let print = |answer: answers::Answer| {
         let took = if answer.took.is_empty() { answer.took } else { format!("({})", answer.took) };
         let offer = answer.offer.map_or_else(String::new, |(label, _)| format!("[{label}]"));
-        join([answer.command, "→".into(), answer.result, answer.detail, took, offer], " ")
+        join([answer.command, "→".into(), answer.result.replace('\n', ", "), answer.detail, took, offer], " ")
     };
-    answers::latest(model).into_iter().map(print).collect()
+    answers::under_field(model).into_iter().map(|(answer, _)| print(answer)).collect()
 }
 
 fn ring(model: &Model) -> Vec<String> {

@@ -18,7 +18,7 @@ fn a_cluster_survives_faults_and_membership_changes() {
 
 async fn a_value_is_written_and_read_back(page: &Page) {
     page.run_command_expecting("SET x 1", "OK").await;
-    page.run_command_expecting("GET x", "\"1\"").await;
+    page.run_command_expecting("GET x", "\n1\n").await;
 }
 
 async fn a_new_leader_is_elected_after_a_crash(page: &Page, old: &Server) -> Server {

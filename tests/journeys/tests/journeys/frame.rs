@@ -86,6 +86,21 @@ fn nothing_is_clipped_covered_or_out_of_sight_in_any_mode_or_window() {
 }
 
 #[test]
+fn three_columns_hold_three_to_nine_servers_in_every_language() {
+    long_journey("three columns", async |page: Page| {
+        let address = page.address().await;
+        let mut faults = Vec::new();
+        for language in ["en", "es", "zh"] {
+            for size in &[(1280, 600), (1366, 650)][..sized(1, 2)] {
+                let address = format!("{address}?lang={language}");
+                faults.extend(tour(&page, &address, &window(*size, false), &[("columns", 9)]).await);
+            }
+        }
+        assert!(faults.is_empty(), "{} faults:\n{}", faults.len(), faults.join("\n"));
+    });
+}
+
+#[test]
 fn nothing_is_clipped_or_covered_on_random_visits() {
     long_journey("random visits", async |page: Page| {
         let address = page.address().await;

@@ -35,7 +35,7 @@ fn markup_and_special_names_are_text() {
             page.run_command_expecting(&format!("SET {key} {key}"), "OK").await;
         }
         page.run_command_expecting(&format!("SET \"{MARKUP}\" \"{MARKUP}\""), "OK").await;
-        page.run_command_expecting("GET __proto__", "\"__proto__\"").await;
+        page.run_command_expecting("GET __proto__", "__proto__").await;
         assert!(page.text().await.contains("<img"), "it is shown as what it is");
         wait_until_running(&page).await;
     });

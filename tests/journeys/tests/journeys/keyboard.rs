@@ -149,7 +149,7 @@ async fn a_command_is_completed_and_answered(page: &Page) {
     page.press_key("Enter").await;
     page.type_text("run 1s").await;
     page.press_key("Enter").await;
-    page.wait_for("the answer", async |page| page.console_text().await.contains("\"hello\"").then_some(()))
+    page.wait_for("the answer", async |page| page.console_text().await.contains("\nhello\n").then_some(()))
         .await;
     page.press_key("ArrowUp").await;
     page.press_key("ArrowUp").await;

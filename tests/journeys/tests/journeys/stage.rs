@@ -33,11 +33,14 @@ fn a_name_is_stored_and_read_back() {
         page.click_button("SET name \"Sam Lee\"").await;
         wait_for_data(&page, "name = Sam Lee").await;
         page.wait_for_text("OK. Saved.").await;
-        page.eval::<()>("document.querySelector('.replies .offer').click()", vec![]).await;
-        page.wait_for_text("→ Sam Lee").await;
+        page.eval::<()>("document.querySelector('.output .offer').click()", vec![]).await;
+        page.wait_until(
+            "document.querySelector('.exchange:last-child .answer b')?.textContent === 'Sam Lee'",
+        )
+        .await;
         wait_for_data(&page, "All five agree").await;
         assert_eq!(page.count(".data .dot:not(.lacking)").await, 5);
-        assert_eq!(page.count(".tool").await, 0, "no pane has opened");
+        assert_eq!(page.count("[data-tool=commands]").await, 1);
     });
 }
 

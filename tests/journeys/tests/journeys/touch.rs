@@ -73,6 +73,9 @@ fn a_tablet_keeps_its_field_when_a_keyboard_lowers_the_window_and_no_field_makes
         page.emulate_screen(&Screen { size: (800, 800), ..PHONE_WINDOW }, THEMES[0]).await;
         page.type_text("SET y 2").await;
         page.press_key("Enter").await;
+        // The field gives up the focus, so the keyboard closes.
+        page.wait_until("document.activeElement.id !== 'command'").await;
+        page.emulate_screen(&Screen { size: (800, 1200), ..PHONE_WINDOW }, THEMES[0]).await;
         page.wait_for_text("OK. Saved.").await;
 
         page.open_tool("Events").await;

@@ -1,13 +1,10 @@
-//! The answers under the stage's field: what became of the latest commands, as of the playhead.
+//! Puts what became of a command into words, as of the playhead.
 
-use crate::facts::{self, ChangeGoal, ChangeObstacle, ChangeState, LogTimeLag, WatchProgress};
-use crate::raft::Time;
+use crate::facts::{self, ChangeGoal, ChangeObstacle, ChangeState, LogTimeLag, Reply, Trace, WatchProgress};
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
-use crate::sim::event::EventId;
 use crate::sim::statement::{ClientId, Operation, Party, ReadMode, Statement};
-use crate::sim::watch::WatchEvent;
-use crate::store::{Bytes, Command, Kind, shown};
+use crate::store::{Command, Kind, Response, shown};
 use crate::story::Scene;
 use crate::story::answers::{self, AnswerState};
 use crate::story::sides::is_gone;
@@ -16,102 +13,56 @@ use crate::ui::state::first_screen::stage::mistakes;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::console::answer::{describe_watch, list_changes};
 use crate::ui::state::model::console::issued::IssuedCommand;
-use crate::ui::state::model::console::line::{self, LineContent};
+use crate::ui::state::model::console::line::{Line, LineContent};
 use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::time::notes;
 use crate::why;
 use crate::words;
-use crate::words::language::{Phrase, phrase};
+use crate::words::language::{Phrase, phrase, translate};
 
-/// The number of answers that are shown.
+pub(crate) use crate::ui::state::model::transcript::Answer;
+
+/// The number of answers under the field.
 const MAX_ANSWERS: usize = 2;
-/// The number of requests among which one that hangs or has failed is looked for, and of commands that are read for them.
 const MAX_RECENT_COMMANDS: usize = 4;
-const MAX_READ_COMMANDS: usize = 24;
 /// The number of a client's latest calls among which a request is looked for.
 const MAX_SEARCHED_CALLS: usize = 256;
 /// The write that moves the log's time. *Why?* suggests the same one where any write would do.
 const ANY_WRITE: &str = "INCR writes";
 
-/// A command and what became of it.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Answer {
-    pub command: String,
-    /// The key of a request; empty for any other command.
-    pub key: Bytes,
-    /// The outcome in a few words, such as `OK.`; empty while the outcome is open.
-    pub result: String,
-    /// What follows the result, such as `Saved.`
-    pub detail: String,
-    /// How long the command took, such as `52 ms`; empty unless it has succeeded and time has passed.
-    pub took: String,
-    /// Whether the outcome is still open.
-    pub is_pending: bool,
-    /// When the command failed; `None` if it hasn't.
-    pub failed_at: Option<Time>,
-    /// When a request or a change was given; `None` for any other command.
-    pub asked_at: Option<Time>,
-    /// Whether the detail is an explanation that needs the room of all answers.
-    pub is_explained: bool,
-    /// Whether the command is a write whose outcome was still unknown when the next command was given.
-    pub was_interrupted: bool,
-    /// The latest revision that an active watch has heard of; `None` for any other command.
-    pub watched_revision: Option<u64>,
-    /// The label and the action of a button for the next step.
-    pub offer: Option<(String, StageMsg)>,
-}
-
-/// Returns the latest answers, newest first, beginning with the commands that still wait in the queue. A recent command
-/// that is pending, has failed or was interrupted is moved up to second place, so that it stays in sight. A failure
-/// loses that place when enough requests have followed it. Without such a command, the place goes to the watch with the
-/// latest change.
+/// Returns the answers to the newest commands, newest first, beginning with those that still wait in the queue.
 pub(crate) fn latest(model: &Model) -> Vec<Answer> {
-    let waiting = model.stage.queue.iter().rev().map(|statement| waiting(&model.frame.cluster, statement));
-    let commands = model.talk.issued_commands();
-    let run = (0..commands.len()).rev().filter(|nth| !is_automatic(&commands[*nth], &commands[..*nth]));
-    let run = run.map(|nth| answer(&model.frame.cluster, &commands[nth], commands.get(nth + 1)));
-    // Crashes and cuts don't push a write out of sight: they are how it gets lost.
-    let mut requests = 0;
-    let is_recent = |answer: &Answer| {
-        requests += usize::from(answer.is_pending || answer.offer.is_some());
-        requests <= MAX_RECENT_COMMANDS
-    };
-    let mut answers: Vec<Answer> = waiting.chain(run).take(MAX_READ_COMMANDS).take_while(is_recent).collect();
-    let was_sent_again =
-        |nth: usize| answers[..nth].iter().any(|newer| newer.command == answers[nth].command);
-    let is_latest_request =
-        |nth: usize| answers[..nth].iter().all(|newer| !newer.is_pending && newer.offer.is_none());
-    let is_news = |nth: usize, failed_at: Time| {
-        let later = answers[..nth].iter().filter(|newer| newer.asked_at >= Some(failed_at));
-        later.count() < MAX_ANSWERS && !was_sent_again(nth)
-    };
-    let needs_attention = |&nth: &usize| match answers[nth] {
-        Answer { failed_at: Some(at), .. } => is_news(nth, at),
-        Answer { is_pending, was_interrupted, .. } => is_pending || was_interrupted && is_latest_request(nth),
-    };
-    if let Some(nth) = (1..answers.len()).find(needs_attention) {
-        answers.swap(1, nth);
-    } else if let Some(watch) = find_latest_watch(&model.frame.cluster, &commands)
-        && !answers.iter().take(MAX_ANSWERS).any(|answer| answer.command == watch.command)
-    {
-        answers.insert(answers.len().min(1), watch);
+    let mut answers = Vec::new();
+    for statement in model.stage.queue.iter().rev().take(MAX_ANSWERS) {
+        answers.push(of_waiting(model, statement));
     }
-    answers.truncate(if answers.first().is_some_and(|newest| newest.is_explained) { 1 } else { MAX_ANSWERS });
+    let commands = model.talk.issued_commands();
+    for (nth, command) in commands.iter().enumerate().rev() {
+        // A story's captions say what its own commands do.
+        if answers.len() == MAX_ANSWERS || command.details.is_reopened && notes::are_told(model) {
+            break;
+        }
+        if !is_automatic(command, &commands[..nth]) {
+            answers.push(of_command(&model.frame.cluster, command));
+        }
+    }
     answers
 }
 
-/// Returns the answer of the active watch that has the latest change; `None` if no watch is active.
-fn find_latest_watch(cluster: &Cluster, commands: &[IssuedCommand]) -> Option<Answer> {
-    let is_watch = |command: &&IssuedCommand| {
-        let Some(Statement::Ask { operation, .. }) = command.statement else { return false };
-        matches!(operation.command, Command::Watch { .. })
-    };
-    let watches = commands.iter().filter(is_watch).map(|command| answer(cluster, command, None));
-    watches.filter(|watch| watch.watched_revision.is_some()).max_by_key(|watch| watch.watched_revision)
+/// Returns the answers under the field, newest first, each with whether it is news. That is an older command whose answer
+/// has changed since the newest command; it takes the second place.
+pub(crate) fn under_field(model: &Model) -> Vec<(Answer, bool)> {
+    let mut answers = latest(model).into_iter().map(|answer| (answer, false));
+    let Some(newest) = answers.next() else { return Vec::new() };
+    let news = model.transcript.news.last().and_then(|line| model.transcript.find_answer(*line));
+    let older = news.map(|answer| (answer.clone(), true)).or(answers.next());
+    let older = older.filter(|_| !newest.0.is_explained);
+    [newest].into_iter().chain(older).collect()
 }
 
 /// Returns whether the page has issued a command by itself: a client's timeout, or the `kill` that the answer to `remove`
 /// covers. A reopened run doesn't say who issued its statements, so this goes by the statements alone.
-fn is_automatic(command: &IssuedCommand, earlier: &[IssuedCommand]) -> bool {
+pub(super) fn is_automatic(command: &IssuedCommand, earlier: &[IssuedCommand]) -> bool {
     if !matches!(command.line.words, LineContent::Clicked(_)) {
         return false;
     }
@@ -126,7 +77,10 @@ fn is_automatic(command: &IssuedCommand, earlier: &[IssuedCommand]) -> bool {
     earlier.iter().rev().take(MAX_RECENT_COMMANDS).find_map(was_removed) == Some(true)
 }
 
-fn waiting(cluster: &Cluster, statement: &Statement) -> Answer {
+/// Describes a command that waits in the queue.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn of_waiting(model: &Model, statement: &Statement) -> Answer {
+    let cluster = &model.frame.cluster;
     let scene = Scene::of(cluster);
     let detail = match (scene.working_leader(), scene.leader) {
         (Some(_), _) => phrase!("result.waits.turn"),
@@ -136,61 +90,67 @@ fn waiting(cluster: &Cluster, statement: &Statement) -> Answer {
         (None, Some(_)) => phrase!("result.waits.able_leader"),
         (None, None) => phrase!("result.waits.leader"),
     };
+    let typed = model.stage.spellings.get(statement);
     Answer {
-        command: without_client(statement),
-        key: key_of(statement),
-        detail: detail.to_string(),
-        is_pending: true,
-        asked_at: Some(Time(u64::MAX)),
+        command: typed.map_or_else(|| print_statement(statement), shown::line),
+        is_typed: typed.is_some(),
+        is_stuck: scene.working_leader().is_none(),
         offer: Some((phrase!("result.cancel").to_string(), StageMsg::Cancel(statement.clone()))),
-        ..Answer::default()
+        ..pending(detail)
     }
 }
 
-fn without_client(statement: &Statement) -> String {
+/// Prints a statement as it could have been typed, without the client and the server that the page chooses.
+fn print_statement(statement: &Statement) -> String {
     match statement {
         Statement::Ask { operation, .. } => command_line(operation).replacen(
             &operation.command.to_string(),
             &shown::command(&operation.command),
             1,
         ),
-        other => other.to_string(),
+        other => shown::line(&other.to_string()),
     }
 }
 
-fn key_of(statement: &Statement) -> Bytes {
-    if let Statement::Ask { operation, .. } = statement {
-        operation.command.key().to_vec()
-    } else {
-        Vec::new()
+/// Describes a command that was run or refused. It has no outcome if it comes after the playhead, or was undone.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(super) fn of_command(cluster: &Cluster, command: &IssuedCommand) -> Answer {
+    let has_run = !command.is_later() && !command.is_undone();
+    let mut answer = if has_run { describe_outcome(cluster, command) } else { Answer::default() };
+    let typed = command.details.typed.as_deref().or(find_typed_text(command.line));
+    answer.is_typed = typed.is_some();
+    answer.command =
+        typed.map(shown::line).or_else(|| command.statement.map(print_statement)).unwrap_or_default();
+    if let LineContent::Typed { text, fault: Some(fault) } = &command.line.words {
+        answer.command = text.clone();
+        answer.fault = Some(*fault);
     }
+    answer
 }
 
-/// Returns the answer to a command. `next` is the command after it, or `None` for the latest.
-fn answer(cluster: &Cluster, command: &IssuedCommand, next: Option<&IssuedCommand>) -> Answer {
-    let IssuedCommand { line, replies, statement, .. } = *command;
+fn describe_outcome(cluster: &Cluster, command: &IssuedCommand) -> Answer {
+    let IssuedCommand { replies, statement, is_newest, .. } = *command;
     let outcome = real_outcome(cluster, command)
-        .or_else(|| replies.iter().find_map(|line| request_or_refusal(cluster, line)))
-        .or_else(|| reopened_request(cluster, statement?, line.event))
-        .or_else(|| change(cluster, statement?, line.event))
-        .or_else(|| lasting_loss(cluster).filter(|_| matches!(statement, Some(Statement::Heal(None)))))
-        .or_else(|| replies.iter().find_map(remark).filter(|_| statement.is_none()));
-    let was_interrupted = statement.zip(next).is_some_and(|(statement, next)| {
-        let write = find_call(cluster, statement, line.event)
-            .filter(|(_, call)| !call.operation.command.reads_only());
-        write.is_some_and(|(_, call)| {
-            call.is_unknown() || call.end.as_ref().is_none_or(|end| end.event > next.line.event)
+        .or_else(|| replies.iter().find_map(refusal))
+        .or_else(|| request(cluster, command))
+        .or_else(|| change(cluster, command))
+        .or_else(|| {
+            statement
+                .filter(|it| **it == Statement::Heal(None) && is_newest)
+                .and_then(|_| lasting_loss(cluster))
         })
-    });
+        .or_else(|| replies.first().and_then(remark).filter(|_| statement.is_none()));
     Answer {
-        command: statement.map_or_else(|| shown::line(text_of(line)), without_client),
-        key: statement.map(key_of).unwrap_or_default(),
-        was_interrupted,
-        asked_at: statement
-            .filter(|it| matches!(it, Statement::Ask { .. }) || queue::is_change(it))
-            .map(|_| line.at),
+        table: command.details.table.clone(),
         ..outcome.unwrap_or_else(|| result(phrase!("result.done")))
     }
+}
+
+/// Returns the number of the refusal or the remark that is a command's answer; `None` if its answer is neither.
+pub(super) fn find_answer_line(command: &IssuedCommand) -> Option<usize> {
+    let refusal = command.replies.iter().position(|line| refusal(line).is_some());
+    let has_remark = command.statement.is_none() && command.replies.first().and_then(remark).is_some();
+    refusal.or(has_remark.then_some(0)).map(|nth| command.first_reply + nth)
 }
 
 /// Returns the answer to `heal` if the network is still set to lose messages, with a button that stops the loss; `None`
@@ -204,15 +164,16 @@ fn lasting_loss(cluster: &Cluster) -> Option<Answer> {
     })
 }
 
-/// Returns a command as it was entered; empty for any other line.
-fn text_of(line: &line::Line) -> &str {
+/// Returns the text of a typed line; `None` for any other line.
+pub(super) fn find_typed_text(line: &Line) -> Option<&str> {
     match &line.words {
-        LineContent::Typed { text, .. } | LineContent::Clicked(text) | LineContent::Asked(text) => text,
-        LineContent::Answer { .. }
+        LineContent::Typed { text, .. } | LineContent::Asked(text) => Some(text),
+        LineContent::Clicked(_)
+        | LineContent::Answer { .. }
         | LineContent::Refused(_)
         | LineContent::Error(_)
         | LineContent::Help(_)
-        | LineContent::Remark(_) => "",
+        | LineContent::Remark(_) => None,
     }
 }
 
@@ -224,9 +185,14 @@ fn pending(phrase: Phrase) -> Answer {
     Answer { detail: phrase.to_string(), is_pending: true, ..Answer::default() }
 }
 
-fn remark(line: &line::Line) -> Option<Answer> {
+fn refusal(line: &Line) -> Option<Answer> {
+    let (LineContent::Refused(why) | LineContent::Error(why)) = &line.words else { return None };
+    Some(Answer { detail: translate(why), has_failed: true, ..result(phrase!("result.refused")) })
+}
+
+fn remark(line: &Line) -> Option<Answer> {
     let LineContent::Remark(text) = &line.words else { return None };
-    Some(Answer { detail: text.clone(), ..Answer::default() })
+    Some(Answer { detail: translate(text), ..Answer::default() })
 }
 
 /// Returns what real servers answered to a request; `None` for other commands, and in a simulation.
@@ -236,33 +202,65 @@ fn real_outcome(cluster: &Cluster, command: &IssuedCommand) -> Option<Answer> {
         .then(|| command.real_reply.map_or_else(|| pending(phrase!("result.none")), answered))
 }
 
-/// Describes a request of a run that was opened from a file, whose transcript has no answers.
-fn reopened_request(cluster: &Cluster, statement: &Statement, event: EventId) -> Option<Answer> {
-    let describe = |(client, call)| of_call(cluster, client, call);
-    matches!(statement, Statement::Ask { .. }).then(|| {
-        find_call(cluster, statement, event).map_or_else(|| pending(phrase!("result.waits.turn")), describe)
-    })
+/// Describes a request; `None` for any other command.
+fn request(cluster: &Cluster, command: &IssuedCommand) -> Option<Answer> {
+    let known = command
+        .replies
+        .iter()
+        .find_map(|line| if let LineContent::Answer { whose, .. } = line.words { whose } else { None });
+    let (client, call) = match (known, command.statement) {
+        (Some((client, sequence)), _) => {
+            (client, cluster.clients.get(&client).and_then(|it| it.call(sequence)))
+        }
+        (None, Some(Statement::Ask { client, operation })) => {
+            (*client, find_reopened_call(cluster, *client, operation, command))
+        }
+        (None, _) => return None,
+    };
+    Some(call.map_or_else(|| pending(phrase!("result.none")), |call| of_call(cluster, client, call)))
 }
 
-/// Finds the call for a `request` that was made in `event`. The call begins later if its client was busy then.
-fn find_call<'a>(cluster: &'a Cluster, request: &Statement, event: EventId) -> Option<(ClientId, &'a Call)> {
-    let Statement::Ask { client: id, operation } = request else { return None };
-    let client = cluster.clients.get(id)?;
+/// Finds the call for a request of a run that was opened; `None` while its client is busy with an earlier request.
+fn find_reopened_call<'a>(
+    cluster: &'a Cluster,
+    client: ClientId,
+    operation: &Operation,
+    command: &IssuedCommand,
+) -> Option<&'a Call> {
+    let client = cluster.clients.get(&client)?;
+    let is_since = |call: &&Call| call.invoked_in >= command.line.event && call.invoked_at >= command.line.at;
+    let counted = client.call(command.details.sequence?)?;
+    if is_since(&counted) && counted.operation.command == operation.command {
+        return Some(counted);
+    }
+    // An automatic load uses sequence numbers too.
     let calls = client.open.iter().chain(client.closed.iter().rev().map(|call| &**call));
-    let since = calls.take(MAX_SEARCHED_CALLS).take_while(|call| call.invoked_in >= event);
-    Some((*id, since.filter(|call| call.operation.command == operation.command).last()?))
+    calls
+        .take(MAX_SEARCHED_CALLS)
+        .take_while(is_since)
+        .filter(|call| call.operation.command == operation.command)
+        .last()
 }
 
-fn request_or_refusal(cluster: &Cluster, line: &line::Line) -> Option<Answer> {
-    match &line.words {
-        LineContent::Answer { whose: Some((client, sequence)), .. } => {
-            let call = cluster.clients.get(client).and_then(|client| client.call(*sequence));
-            Some(call.map_or_else(|| pending(phrase!("result.none")), |call| of_call(cluster, *client, call)))
-        }
-        LineContent::Refused(why) | LineContent::Error(why) => {
-            Some(Answer { detail: why.clone(), ..result(phrase!("result.refused")) })
-        }
-        _ => None,
+/// Says what keeps a request from being answered; `None` if nothing obvious does.
+pub(super) fn describe_obstacle(cluster: &Cluster, client: ClientId, call: &Call) -> Option<Phrase> {
+    let id = call.asked;
+    let network = &cluster.network;
+    let Some(server) = cluster.machines.get(&id).and_then(|machine| Some(&machine.host.as_ref()?.server))
+    else {
+        return Some(phrase!("result.why.off", s = id));
+    };
+    if cluster.machines[&id].paused {
+        Some(phrase!("result.why.paused", s = id))
+    } else if network.is_cut(client.into(), id.into()) || network.is_cut(id.into(), client.into()) {
+        Some(phrase!("console.stuck.cut", s = id))
+    } else if server.is_leader()
+        && call.operation.how == ReadMode::AsSet
+        && !facts::reaches_majority(cluster, id)
+    {
+        Some(phrase!("console.stuck.majority", s = id))
+    } else {
+        None
     }
 }
 
@@ -274,27 +272,53 @@ fn command_line(operation: &Operation) -> String {
     }
 }
 
-/// Renders the answer to a command that ended at the time `end`. If the command has failed, `retry` gives the label and the
-/// line of the button that repeats it.
-fn render(answer: answers::Answer, end: Time, retry: &dyn Fn() -> (Phrase, String)) -> Answer {
+/// Renders an answer. If its command has failed, `retry` gives the label and the line of the button that repeats it.
+fn render(answer: answers::Answer, retry: &dyn Fn() -> (Phrase, String)) -> Answer {
     let text = |phrase: Option<Phrase>| phrase.map_or_else(String::new, |phrase| phrase.to_string());
     let has_failed = answer.state == AnswerState::Failed;
     Answer {
         result: text(answer.result),
-        detail: text(answer.detail),
+        detail: translate(&text(answer.detail)),
         took: answer.took.filter(|time| time.0 > 0).map_or_else(String::new, words::span),
         is_pending: answer.state == AnswerState::Pending,
-        failed_at: has_failed.then_some(end),
+        has_failed,
         offer: has_failed.then(retry).map(|(label, line)| (label.to_string(), StageMsg::Run(line))),
         ..Answer::default()
     }
 }
 
-/// Describes a request. A write that has succeeded offers to read its value back.
+/// Describes a request, with its server and its entry.
 fn of_call(cluster: &Cluster, client: ClientId, call: &Call) -> Answer {
-    if let Some(watch) = WatchProgress::of(cluster, client, call) {
-        return of_watch(&watch);
+    let mut answer = match WatchProgress::of(cluster, client, call) {
+        Some(watch) => of_watch(&watch),
+        None => of_read_or_write(cluster, client, call),
+    };
+    answer.call = Some((client, call.sequence));
+    answer.server = Some(call.asked);
+    if !call.operation.command.reads_only() {
+        let write = Trace::of(cluster, client, call);
+        answer.entry = write.committed_at.or(write.copies().first().map(|(_, index)| *index));
+        // A lost write leaves the logs later. Without Raft's guarantees, a saved write can leave them too.
+        answer.can_change |= answer.has_failed && answer.entry.is_some() || cluster.committed().is_suspect();
     }
+    if answer.is_pending {
+        answer.obstacle =
+            describe_obstacle(cluster, client, call).map(|it| it.to_string()).unwrap_or_default();
+        answer.is_stuck = !answer.obstacle.is_empty() || call.end.is_some() || call.attempts > 2;
+    }
+    if let (Command::HGetAll { .. }, Reply::Answered(Response::List(items), _)) =
+        (&call.operation.command, Reply::of(call))
+        && !items.is_empty()
+    {
+        let fields =
+            items.chunks_exact(2).map(|it| format!("{}: {}", shown::whole(&it[0]), shown::whole(&it[1])));
+        answer.result = fields.collect::<Vec<_>>().join("\n");
+    }
+    answer
+}
+
+/// Describes the outcome of a request. A write that has succeeded offers to read its value back.
+fn of_read_or_write(cluster: &Cluster, client: ClientId, call: &Call) -> Answer {
     let command = &call.operation.command;
     let answer = answers::Answer::of_call(cluster, client, call);
     let written = match command {
@@ -305,8 +329,7 @@ fn of_call(cluster: &Cluster, client: ClientId, call: &Call) -> Answer {
         _ => None,
     };
     let is_answered = answer.took.is_some();
-    let end = call.end.as_ref().map_or(cluster.now, |end| end.at);
-    let mut answer = render(answer, end, &|| (phrase!("result.again"), command_line(&call.operation)));
+    let mut answer = render(answer, &|| (phrase!("result.again"), command_line(&call.operation)));
     if is_answered && LogTimeLag::of(cluster, call).is_some() {
         let lines = format!("{ANY_WRITE}\n{}", command_line(&call.operation));
         answer.offer = Some((phrase!("result.write_and_read").to_string(), StageMsg::Run(lines)));
@@ -318,26 +341,29 @@ fn of_call(cluster: &Cluster, client: ClientId, call: &Call) -> Answer {
     answer
 }
 
-/// Describes a watch. The newest change comes first, because the end of a long answer is cut off.
+/// Describes a watch. The newest change comes first, because the end of a long answer is folded.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 fn of_watch(watch: &WatchProgress) -> Answer {
-    let revision = watch.events.last().map_or(watch.from, |event| match &**event {
-        WatchEvent::Change(change) => change.revision,
-        WatchEvent::Missed { upto } => *upto,
-    });
-    let mut parts = list_changes(watch).into_iter().rev().chain([describe_watch(watch)]);
-    Answer {
-        result: parts.next().unwrap_or_default(),
-        detail: parts.map(|part| format!("· {part}")).collect::<Vec<_>>().join(" "),
-        watched_revision: watch.is_active.then_some(revision),
-        ..Answer::default()
-    }
+    let lines: Vec<String> = list_changes(watch).into_iter().rev().chain([describe_watch(watch)]).collect();
+    Answer { result: lines.join("\n"), can_change: watch.is_active, ..Answer::default() }
 }
 
-/// Describes a change of members or of the leader that was asked for in `event`; `None` for other statements.
-fn change(cluster: &Cluster, statement: &Statement, event: EventId) -> Option<Answer> {
+/// Returns the last known answer to a change that the cluster no longer remembers. It is empty in a reopened run.
+fn recall_change(command: &IssuedCommand) -> Answer {
+    let result = command.replies.iter().find_map(|line| {
+        if let LineContent::Answer { said, .. } = &line.words { Some(said.answer.clone()) } else { None }
+    });
+    Answer { result: result.unwrap_or_default(), ..Answer::default() }
+}
+
+/// Describes a change of members or of the leader; `None` for other commands.
+fn change(cluster: &Cluster, command: &IssuedCommand) -> Option<Answer> {
+    let statement = command.statement?;
+    let event = command.line.event;
     if let Statement::Kill(server) = statement {
-        return facts::is_removed(cluster, *server).then(|| result(phrase!("result.off")));
+        let was_removed = facts::is_removed(cluster, *server)
+            && facts::latest_removal(cluster, *server).is_none_or(|removal| removal.event < event);
+        return was_removed.then(|| result(phrase!("result.off")));
     }
     let goal = ChangeGoal::of(statement)?;
     let request = match cluster.is_replay() {
@@ -345,14 +371,23 @@ fn change(cluster: &Cluster, statement: &Statement, event: EventId) -> Option<An
         // The journals of real servers show the request some events later.
         true => facts::recent_changes(cluster).filter(|it| it.event >= event && it.goal == goal).last(),
     };
-    let Some(request) = request else { return Some(pending(phrase!("result.none"))) };
-    let mut answer = render(answers::Answer::of_change(cluster, request), request.updated_at, &|| {
+    let Some(request) = request else {
+        return Some(if cluster.is_replay() {
+            pending(phrase!("result.none"))
+        } else {
+            recall_change(command)
+        });
+    };
+    let mut answer = render(answers::Answer::of_change(cluster, request), &|| {
         (phrase!("result.retry"), goal.statement().to_string())
     });
+    answer.server = Some(request.leader);
+    // The latest change may still get another button, or have its server switched off.
+    answer.can_change = facts::recent_changes(cluster).next().is_some_and(|it| it.event == request.event);
     if let Some(obstacle) = ChangeObstacle::of(cluster, request)
         && let Some(remedy) = obstacle.remedy(cluster)
     {
-        let retry = answer.failed_at.map(|_| goal.statement().to_string()).unwrap_or_default();
+        let retry = if answer.has_failed { goal.statement().to_string() } else { String::new() };
         let label = answers::name_remedy(obstacle).to_string();
         answer.offer = Some((label, StageMsg::Run(format!("{remedy}\n{retry}"))));
     }

@@ -1,4 +1,5 @@
-//! The status of a client's request as the console shows it: `OK index 3 · 3 of 5 · 38 ms`.
+//! The status of a client's request in the protocol's terms: `OK index 3 · 3 of 5 · 38 ms`. Programs read it from the
+//! console's lines, and the list of clients shows it. `model::transcript::Answer` has the words of the field and of *Commands*.
 
 use crate::facts::{self, Location, Replication, Reply, Trace, WatchProgress, WriteState};
 use crate::raft::{ServerId, Time};

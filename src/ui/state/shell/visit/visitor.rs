@@ -63,6 +63,7 @@ pub(super) fn carry_over(from: &mut Model, to: &mut Model) {
         is_large: _,
         is_blank: _,
         stage: _,
+        transcript: _,
         demo: _,
         inside: _,
         puzzles: _,

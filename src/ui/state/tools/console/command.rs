@@ -1,6 +1,7 @@
 //! Runs a line from the console: a statement, a seek, a new setup, an expectation or `help`.
 
 pub mod page_commands;
+mod status;
 
 use std::rc::Rc;
 

@@ -50,13 +50,16 @@ pub fn edit(model: &mut Model, edit: Edit) {
             command::run_command_line(model, &text);
             go_to_console(&mut model.screen, &mut model.errands, &model.learning);
         }
-        Edit::Copy => {
-            console.copied = true;
-            let mark = words::modified(model.frame.cluster.rules).map(|mark| format!("# {mark}\n"));
-            model.errands.push(SideEffect::Copy(mark.unwrap_or_default() + &model.talk.text()));
-        }
+        Edit::Copy => copy(model, &model.talk.text()),
         Edit::Clear => console.clear(),
     }
+}
+
+/// Copies a transcript to the clipboard, under a line that names the rules that are off.
+pub(crate) fn copy(model: &mut Model, text: &str) {
+    Rc::make_mut(&mut model.talk).copied = true;
+    let mark = words::modified(model.frame.cluster.rules).map(|mark| format!("# {mark}\n"));
+    model.errands.push(SideEffect::Copy(mark.unwrap_or_default() + text));
 }
 
 /// Recomputes the suggestions for the current input.

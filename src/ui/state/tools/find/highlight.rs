@@ -3,6 +3,7 @@
 //! Views identify items by `data-` attributes. This module returns CSS selectors for the related items, and
 //! the page puts them into one style rule, so hovering does not re-render the views.
 
+use crate::facts::Trace;
 use crate::raft::log::Payload;
 use crate::raft::note::Note;
 use crate::raft::{Index, ServerId};
@@ -56,10 +57,22 @@ fn selectors_for(model: &Model, selection: Selection) -> Vec<String> {
             None => vec![],
         },
         Selection::Event(id) => match why::find(model.player.kept_events(), id) {
-            Some(found) => related_selectors(found),
+            Some(found) => {
+                [related_selectors(found), write_selectors(model, id).unwrap_or_default()].concat()
+            }
             None => vec![],
         },
     }
+}
+
+/// Returns selectors for the copies of the write that was sent in an event; `None` if the transcript has no such write.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn write_selectors(model: &Model, event: EventId) -> Option<Vec<String>> {
+    let cluster = &model.frame.cluster;
+    let mut items = model.transcript.items.iter().filter(|item| item.event == Some(event));
+    let (client, sequence) = items.find_map(|item| item.answer().filter(|it| it.entry.is_some())?.call)?;
+    let write = Trace::of(cluster, client, cluster.clients.get(&client)?.call(sequence)?);
+    Some(write.copies().iter().map(|(server, index)| cell_selector(*server, *index)).collect())
 }
 
 /// Returns the latest events that stored, committed or applied an entry. Returns nothing during playback,

@@ -12,6 +12,7 @@ use serde_json::{Value, json};
 #[derive(Clone, Copy)]
 pub struct Row {
     /// The title. If it ends in `History`, the measurement is made with the History shown instead of the ring.
+    /// If it ends in `transcript`, *Commands* is open.
     pub title: &'static str,
     /// The position of the speed slider.
     pub speed: usize,
@@ -83,7 +84,8 @@ pub fn measure_paused() {
 
 /// Returns the tool that `RAFTARIUM_TOOL` names, or else the costliest tool for a loaded cluster; `None` for no tool.
 fn choose_tool(row: &Row) -> Option<String> {
-    std::env::var("RAFTARIUM_TOOL").ok().or_else(|| (!row.setup.is_empty()).then(|| COSTLIEST_TOOL.into()))
+    let tool = if row.title.ends_with("transcript") { "Commands" } else { COSTLIEST_TOOL };
+    std::env::var("RAFTARIUM_TOOL").ok().or_else(|| (!row.setup.is_empty()).then(|| tool.into()))
 }
 
 async fn prepare(page: &Page, row: &Row) {

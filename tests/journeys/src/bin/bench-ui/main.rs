@@ -41,19 +41,29 @@ fn with_long_logs(title: &'static str, terms: usize, entries: usize) -> &'static
     Box::leak(Box::new(Row { title, speed: DEFAULT_SPEED, setup: setup.leak() }))
 }
 
+/// Returns a case in which 150 writes fill the transcript. `last_line` may clear it again, so that only the transcript differs.
+fn with_transcript(title: &'static str, last_line: &'static str) -> &'static Row {
+    let mut setup = vec!["pause", "cluster 5"];
+    setup.extend(["INCR visits"; 150]);
+    setup.extend(["run 10s", last_line, "load c2 rate=50/s", "play"]);
+    Box::leak(Box::new(Row { title, speed: DEFAULT_SPEED, setup: setup.leak() }))
+}
+
 fn main() {
     let (others, words): (Vec<String>, Vec<String>) =
         std::env::args().skip(1).partition(|argument| argument.contains("://"));
     let wanted = |title: &str| words.iter().all(|word| title.contains(word.as_str()));
     println!("Milliseconds on the CPU and counts are per frame; `÷4` is a CPU throttled four times.");
     println!("{}", frames::HEADING);
-    let long_logs = [
+    let long_runs = [
         with_long_logs("5 servers, logs of 100 entries", 1, 100),
         with_long_logs("5 servers, logs of 10,000 entries and 100 terms", 100, 100),
+        with_transcript("5 servers, load, an empty transcript", "clear"),
+        with_transcript("5 servers, load, a full transcript", "pause"),
     ];
     for throttle in [1, 4] {
         let rows =
-            ROWS.iter().chain(long_logs).filter(|row| wanted(&format!("| {} | ÷{throttle} |", row.title)));
+            ROWS.iter().chain(long_runs).filter(|row| wanted(&format!("| {} | ÷{throttle} |", row.title)));
         rows.for_each(|row| frames::measure(row, throttle));
         others.iter().for_each(|address| frames::measure_other_page(address.clone(), throttle));
     }

@@ -27,12 +27,13 @@ const FIXED_CONTROLS = '.guide-controls > button, .dock button, .play, .open-men
 const places = new Map();
 
 // Beside the ring, the controls are on the same pixels in every state of a narration, and of free play. Only the
-// close-up makes the ring's column narrower.
+// close-up and a tool's own column make the ring's column narrower.
 function* movedControls() {
   if (mayScroll || find('.has-history, .tells-puzzle, .has-inside')) return;
   const narrator = find('.frame').className.match(/tells-\w+/);
   for (const control of shown(FIXED_CONTROLS, document)) {
-    const key = `${narrator} ${control.matches('.dock *') ? control.textContent : control.className.replace(/ primary| plain/, '')}`;
+    const columns = control.matches('.has-tool-column .seat') && innerWidth >= 1280 ? 3 : 2;
+    const key = `${narrator} ${columns} ${control.matches('.dock *') ? control.textContent : control.className.replace(/ primary| plain/, '')}`;
     const { x, y, width } = boxOf(control);
     if (!places.has(key)) places.set(key, [x, y, width]);
     if ([x, y, width].some((value, at) => Math.abs(value - places.get(key)[at]) > 1))
@@ -86,6 +87,18 @@ const parts = {
     await look('messages that wait');
     await enter('settle', 'partition S1 | S2 S3', 'SET x 1', 'timeout S2', 'settle');
     await look('lost messages');
+  },
+  async columns() {
+    for (const servers of [3, 5, 7, 9]) {
+      await enter(`cluster ${servers}`, 'timeout S1', 'run 60ms', 'HSET db/main host:pg-1.internal port:5432');
+      await enter('HGETALL db/main', '', 'status');
+      await look(`${servers} servers beside Commands`);
+      await press('.stage > .acts > div > .act');
+      await enter('SET flags/checkout rollback @S1', 'run 400ms', `kill S${servers}`, '');
+      await look(`${servers} servers, split`);
+    }
+    await enter('SET name Ada Lovelace');
+    await look('a mistake under the transcript');
   },
   async tools() {
     for (const state of ['in free play', 'in a scenario']) {

@@ -27,6 +27,8 @@ for (const it of texts) {
     if (it.element.closest('.guide-text, .not-normal, .place, .pace, .brief-data')) it.box = null; // these scroll, or end in an ellipsis because a press shows the rest
     const sheet = it.element.closest('.sheet tbody')?.closest('.sheet'); // further lines are reached by scrolling
     if (it.box && sheet && it.box.bottom > sheet.getBoundingClientRect().bottom) it.box = null;
+    const output = it.element.closest('.output')?.getBoundingClientRect(); // and so are earlier commands
+    if (it.box && output && it.box.top < output.top) it.box = null;
     const isBelowTitle = it.element.matches('.log thead th:first-child *') && !document.querySelector('.log header').offsetHeight;
     if (isBelowTitle) it.box = null;
     for (let outer = it.element; it.box && outer; outer = outer.parentElement) {

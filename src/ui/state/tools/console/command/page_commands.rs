@@ -16,13 +16,17 @@ use crate::ui::state::run::branches::{self, BranchMsg};
 use crate::ui::state::run::rewiring;
 use crate::ui::state::time::places::{self, Destination};
 use crate::ui::state::time::playhead::Playhead;
-use crate::ui::state::tools::console::command::print_line;
+use crate::ui::state::tools::console::command::{print_line, status};
 use crate::ui::state::tools::find::explain::{self, ExplainMsg};
 use crate::ui::state::tools::find::highlight;
 use crate::ui::state::tools::screen::{self, Dialog};
 
 /// Runs a page command and returns whether it succeeded, or `None` if the line is not a page command.
 pub(crate) fn run(model: &mut Model, text: &str) -> Option<bool> {
+    if status::is_question(text) {
+        status::answer(model, text);
+        return Some(true);
+    }
     let succeeded = execute(model, text)?;
     // The line is looked for only now, because `undo` replaces the transcript.
     let console = Rc::make_mut(&mut model.talk);
@@ -70,7 +74,7 @@ pub(crate) fn check(text: &str) -> Option<Result<(), &'static str>> {
         ("why", _) | ("clear" | "undo" | "redo" | "play" | "pause" | "stop" | "?" | "exit" | "quit", "") => {
             Some(Ok(()))
         }
-        _ => None,
+        _ => status::is_question(text).then_some(Ok(())),
     }
 }
 
@@ -142,6 +146,7 @@ pub fn usage(line: &str) -> Option<&'static str> {
         "undo" => Some("undo"),
         "redo" => Some("redo"),
         "play" => Some("play"),
+        "status" => Some("status"),
         "why" => Some("why [S1 | c1 | m17]"),
         "go" => Some("go PLACE · 1.862 s, event 12, term 3, index 4, start, end, next, previous election"),
         _ => None,
@@ -151,7 +156,7 @@ pub fn usage(line: &str) -> Option<&'static str> {
 /// Returns the words of page commands that can come after `before`.
 pub fn completions(before: &str, cluster: &Cluster) -> Vec<String> {
     let words = match before.split_whitespace().collect::<Vec<_>>()[..] {
-        [] => vec!["clear", "go", "isolate", "play", "redo", "undo", "why"],
+        [] => vec!["clear", "go", "isolate", "play", "redo", "status", "undo", "why"],
         ["go"] => vec!["start", "end", "next", "previous", "event", "term", "index"],
         ["go", "next" | "previous"] => {
             Category::ALL.into_iter().map(Category::name).chain(["event", "turn"]).collect()
@@ -168,7 +173,7 @@ pub fn completions(before: &str, cluster: &Cluster) -> Vec<String> {
 
 /// Returns whether a help topic is about the page rather than the script language. `KEYS` in capitals is the store's.
 pub(crate) fn is_page_topic(topic: &str) -> bool {
-    let own = ["page", "keys", "clear", "go", "isolate", "play", "redo", "undo", "why"];
+    let own = ["page", "keys", "clear", "go", "isolate", "play", "redo", "status", "undo", "why"];
     topic != "KEYS" && own.iter().any(|own| topic.eq_ignore_ascii_case(own))
 }
 
@@ -177,6 +182,7 @@ pub(crate) const PAGE_HELP: &str = "On this page
   clear  Empties the console; the run stays as it is.
   go PLACE  Goes there: `go 1.862 s`, `go event 12`, `go term 3`, `go index 4`, `go next`, `go previous election`.
   why  Says why it came to what the caption tells; `why S1` why a server is as it is.
+  status  Lists each member's role, term and indexes, as `member list` and `endpoint status` do.
   isolate S1  Cuts a server off from all others, which is a partition.
   undo, redo  Take back what was done last, and do it again.
   play, pause  Let time run, or stand.

@@ -26,7 +26,8 @@ impl Plan {
     pub fn of(model: &Model, text: &str, Paste { lines, problems, .. }: Paste) -> Plan {
         let mut plan = Plan { lines: Vec::new(), problems: Vec::new() };
         for line in lines {
-            let note = greetings::answer(&line.text).map(|answer| answer.to_string());
+            let note =
+                greetings::answer(&line.text).filter(|_| is_greeting(&line)).map(|answer| answer.to_string());
             match check_syntax(&model.frame.cluster, &line) {
                 Err(problem) if note.is_none() => plan.problems.push(problem),
                 Ok(()) | Err(_) => {
@@ -111,7 +112,7 @@ impl Plan {
 }
 
 pub(super) fn is_greeting(line: &PastedLine) -> bool {
-    greetings::answer(&line.text).is_some()
+    greetings::answer(&line.text).is_some() && page_commands::check(&line.text).is_none()
 }
 
 fn check_syntax(cluster: &Cluster, PastedLine { number, text }: &PastedLine) -> Result<(), Problem> {
