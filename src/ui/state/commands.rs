@@ -3,8 +3,10 @@
 //! A managed command may have to wait in the stage's queue. Whatever lets time pass must therefore call [`release_due`].
 
 mod newcomers;
+mod order;
 pub(crate) mod queue;
 pub(crate) mod statements;
+pub(crate) mod waiting;
 
 use crate::raft::{ServerId, Time};
 use crate::sim::cluster::Cluster;
@@ -14,8 +16,12 @@ use crate::ui::state::commands::statements::{apply_and_echo, apply_statement};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::last_statement::{LastStatement, MAX_STATEMENT_EVENTS};
 use crate::ui::state::model::stage::Stage;
+use crate::ui::state::time::notes;
 use crate::ui::state::time::playhead::Playhead;
 use crate::ui::state::time::seek::sync_with_player;
+
+/// The number of commands at the end of the queue that can be undone one by one after a jump in time.
+const UNBATCHED_COMMANDS: usize = 100;
 
 /// How a statement is run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,6 +40,8 @@ pub(crate) fn submit(model: &mut Model, statement: Statement, manner: Manner) {
     match manner {
         Manner::Managed if can_manage(model) => send_or_queue(model, statement),
         Manner::Managed | Manner::Exact => {
+            let cluster = &model.player.checked().cluster;
+            order::record_request(&mut model.stage, cluster, &statement, Manner::Exact);
             let typed = model.stage.spellings.take(&statement);
             apply_and_echo(model, statement, typed);
         }
@@ -60,8 +68,15 @@ fn send_or_queue(model: &mut Model, statement: Statement) {
     let asker = model.heard.asker.filter(|_| queue::is_change(&statement));
     model.heard = LastStatement { asker, ..LastStatement::since(&model.player) };
     model.stage.branches_after = (!is_present(model)).then(|| model.player.time_and_event_count());
-    if !(queue::is_change(&statement) && model.stage.queue.contains(&statement)) {
-        model.stage.queue.push(statement);
+    model.stage.queue.push(statement);
+}
+
+/// Runs a waiting statement before its turn. Of several equal ones it takes the oldest.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn send_now(model: &mut Model, statement: &Statement) {
+    if let Some(nth) = model.stage.queue.iter().position(|waiting| waiting == statement) {
+        let statement = model.stage.queue.remove(nth);
+        send(model, statement);
     }
 }
 
@@ -70,6 +85,7 @@ fn send(model: &mut Model, mut statement: Statement) {
     let typed = model.stage.spellings.take(&statement);
     let cluster = &model.player.checked().cluster;
     address_request(&mut statement, &model.stage, cluster);
+    order::record_request(&mut model.stage, cluster, &statement, Manner::Managed);
     let mut leaving = None;
     if let Statement::Remove { server, .. } = &mut statement {
         *server = cluster.leader().filter(|_| *server == ServerId::LEADER).unwrap_or(*server);
@@ -113,6 +129,22 @@ pub(crate) fn release_due(model: &mut Model) -> bool {
     has_run
 }
 
+/// Like [`release_due`], for a caller that syncs the model with the player afterwards.
+///
+/// A frame shares the servers' data, so the next write has to copy all keys. With a frame for each write, a long paste
+/// would take quadratic time. So all but its last commands run as one batch, as the lines of a long script do.
+pub(crate) fn release_during_jump(model: &mut Model) {
+    // A command that begins a branch needs its own undo step.
+    let is_batched = model.stage.queue.len() > UNBATCHED_COMMANDS
+        && is_present(model)
+        && !notes::are_told(model)
+        && !notes::is_item_without_captions(model);
+    let hurried = model.hurries;
+    model.hurries |= is_batched;
+    release_due(model);
+    model.hurries = hurried;
+}
+
 /// Returns whether waiting commands may run at the playhead. In the past they would start a new branch, which the user
 /// wants only if they entered a command there, or if the run is a prepared scenario or situation.
 fn may_release(model: &Model) -> bool {
@@ -133,11 +165,24 @@ pub(crate) fn release_until(model: &mut Model, end: Time) {
         return;
     }
     for _ in 0..MAX_STATEMENT_EVENTS {
-        if model.stage.is_idle() || model.player.next_at().is_none_or(|at| at > end) {
+        if model.stage.is_idle() || !advance_towards(model, end) {
             break;
         }
-        model.player.step();
-        release_due(model);
+        release_during_jump(model);
+    }
+}
+
+/// Plays the next event, or goes to an earlier time at which a wait ends without an event. Returns false if neither comes
+/// by `end`.
+fn advance_towards(model: &mut Model, end: Time) -> bool {
+    let event = model.player.next_at().filter(|at| *at <= end);
+    let limit = order::find_next_limit(&model.stage, &model.player.checked().cluster);
+    match limit.filter(|limit| *limit < event.unwrap_or(end)) {
+        Some(limit) => {
+            model.player.run_to(limit);
+            true
+        }
+        None => event.is_some() && model.player.step(),
     }
 }
 

@@ -85,7 +85,7 @@ use crate::ui::state::model::puzzles::Puzzles;
 use crate::ui::state::model::reads::Comparison;
 use crate::ui::state::model::runs::{Runs, SavedRunInfo};
 use crate::ui::state::model::screen::{Preferences, Screen};
-use crate::ui::state::model::script_runner::ScriptRunner;
+use crate::ui::state::model::script_runner::{ScriptProgress, ScriptRunner};
 use crate::ui::state::model::search::SearchState;
 use crate::ui::state::model::sharing::Sharing;
 use crate::ui::state::model::stage::Stage;
@@ -166,6 +166,7 @@ pub struct Model {
     pub stretch: Option<Stretch>,
     /// The open script file.
     pub stepping: Option<Rc<ScriptRunner>>,
+    pub(crate) script: Rc<ScriptProgress>,
     /// Whether a script is running a batch. The views are refreshed after its last line.
     pub hurries: bool,
     pub notice: Option<Notice>,

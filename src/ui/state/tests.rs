@@ -36,6 +36,7 @@ mod routes;
 pub(crate) mod runs;
 mod scenarios;
 pub(crate) mod script_runner;
+mod scripts;
 pub(crate) mod searching;
 mod sitting;
 pub(crate) mod specimens;

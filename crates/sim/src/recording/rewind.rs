@@ -175,7 +175,8 @@ impl Player {
     pub fn act(&mut self, statement: Statement) -> Result<(), Refused> {
         let statement = self.checked.cluster.resolve_leader(&statement)?.into_owned();
         if !matches!(statement, Statement::Settle(_)) {
-            self.checked.clone().act(&statement)?;
+            // Only the cluster can refuse. A copy of the checker would cost as much as there are keys.
+            self.checked.cluster.clone().act(&statement)?;
         }
         // The real servers never executed this statement, so the rest of the run is simulated.
         if self.checked.cluster.is_replay() && !matches!(statement, Statement::Real(_)) {

@@ -24,6 +24,8 @@ pub enum Cause {
     Unknown { what: Vocabulary, meant: Option<&'static str> },
     /// The first word is another name for a statement, whose arguments don't fit.
     Synonym,
+    /// The word at fault is an option of Redis that the store lacks. `usage` is the form that the store takes.
+    MissingOption { usage: &'static str },
     /// Anything else, which only the message describes.
     Other,
 }

@@ -10,6 +10,7 @@ mod lenient;
 pub(super) mod load;
 pub(super) mod membership;
 pub(super) mod message;
+pub(super) mod options;
 mod redis;
 pub(super) mod setup;
 pub(super) mod time;

@@ -5,6 +5,7 @@
 //! page's command line uses it. Scripts go straight to the parser, because their meaning must never change.
 
 mod ambiguity;
+pub mod context;
 pub mod greetings;
 mod programs;
 mod readings;
@@ -49,6 +50,8 @@ pub struct Paste {
 pub struct PastedLine {
     /// The line of the text on which it begins, from 1.
     pub number: usize,
+    /// A number that orders the commands of one line.
+    pub part: usize,
     pub text: String,
 }
 
@@ -57,6 +60,10 @@ pub struct PastedLine {
 pub struct Problem {
     /// The line at fault, from 1.
     pub number: usize,
+    /// A number that orders the commands of one line, as in [`PastedLine`].
+    pub part: usize,
+    /// The line of the `MULTI` whose transaction has the problem; `None` outside a transaction.
+    pub transaction_start: Option<usize>,
     pub reason: String,
     /// The lines that may have been meant, the likelier first. There are at most two.
     pub offers: Vec<String>,
@@ -101,7 +108,7 @@ pub fn read_all(text: &str) -> Paste {
     let mut lines = ambiguity::split_at_semicolons(lines, &mut problems);
     lines.retain_mut(|line| {
         if let Err(problem) = ambiguity::check(&line.text, false) {
-            problems.push(problem.in_line(line.number));
+            problems.push(Problem { part: line.part, ..problem.in_line(line.number) });
             return false;
         }
         if line.text.contains('\n')
@@ -142,7 +149,7 @@ fn find_commands(text: &str) -> Paste {
             Ok(commands) => {
                 for text in commands {
                     context = transcript::Context::after(&text, has_prompt, has_program);
-                    paste.lines.extend((!text.is_empty()).then_some(PastedLine { number, text }));
+                    paste.lines.extend((!text.is_empty()).then_some(PastedLine { number, part: 0, text }));
                 }
             }
             Err(problem) => {
@@ -167,7 +174,7 @@ fn read_row(row: &str, rest: &mut &[&str]) -> Result<Vec<String>, Problem> {
         false => vec![join_continued(line, has_prompt, rest)?],
     };
     if has_program || transcript::has_redis_prompt(row) {
-        commands.iter().try_for_each(|text| ambiguity::check(text, true))?;
+        commands.iter().try_for_each(|text| ambiguity::check_unless_deletion(text, true))?;
     }
     Ok(commands)
 }
@@ -278,19 +285,21 @@ fn join_transactions(lines: Vec<PastedLine>, problems: &mut Vec<Problem>) -> Vec
             problems.push(Problem::new(phrase!("paste.watch")).in_line(watch.number));
         }
         let (head, rest) = split_at_column(&first.text, end_of(multi));
-        let mut last_number = first.number;
-        let mut later = lines.by_ref().inspect(|line| last_number = line.number);
+        let start = (first.number, first.part);
+        let mut end = start;
+        let mut later = lines.by_ref().inspect(|line| end = (line.number, line.part));
         let body = read_transaction(PastedLine { text: rest.into(), ..first }, &mut later);
         let mut is_whole = true;
-        for problem in problems.iter_mut().filter(|it| (first.number..=last_number).contains(&it.number)) {
+        for problem in problems.iter_mut().filter(|it| (start..=end).contains(&(it.number, it.part))) {
             // A `DEL` in the place of this line wouldn't bring the transaction back.
             problem.deleted_prefix = None;
+            problem.transaction_start = Some(first.number);
             is_whole = false;
         }
         match body {
             Ok(Some(body)) if is_whole => joined.push(PastedLine { text: format!("{head} {body}"), ..first }),
             Ok(_) => {}
-            Err(problem) => problems.push(problem),
+            Err(problem) => problems.push(Problem { transaction_start: Some(first.number), ..problem }),
         }
     }
     joined
@@ -301,10 +310,10 @@ fn read_transaction(
     first: PastedLine,
     rest: &mut impl Iterator<Item = PastedLine>,
 ) -> Result<Option<String>, Problem> {
-    let unfinished = Problem::without_end(phrase!("paste.multi")).in_line(first.number);
+    let unfinished = Problem::new(phrase!("paste.multi")).in_line(first.number);
     let mut commands = Vec::new();
     let mut first_error = None;
-    for PastedLine { number, text } in [first].into_iter().chain(rest) {
+    for PastedLine { number, text, .. } in [first].into_iter().chain(rest) {
         if first_word(&text).eq_ignore_ascii_case("discard") {
             return Ok(None);
         }

@@ -203,12 +203,10 @@ impl Runner<'_> {
     }
 
     fn report_result(&mut self, index: usize, result: LineResult) {
-        match result {
-            LineResult::Done => {}
-            LineResult::Held => self.report.passed += 1,
-            LineResult::Refused(_) if self.refusal_is_expected(index) => {}
-            LineResult::Refused(why) => self.fail(index, format!("refused: {why}")),
-            LineResult::Failed(found) => self.fail(index, found),
+        self.report.passed += usize::from(result == LineResult::Held);
+        let text = &self.lines[index].text;
+        if let Some(message) = self.session.find_failure(text, result, self.refusal_is_expected(index)) {
+            self.fail(index, message);
         }
     }
 

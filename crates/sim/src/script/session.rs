@@ -2,6 +2,7 @@
 //!
 //! The cluster is built when the first line needs it. The caller sees each event through a callback.
 
+mod parts;
 mod time;
 
 use super::condition::{Scene, StatementEffects};
@@ -13,6 +14,9 @@ use crate::raft::{Micros, Time};
 use crate::sim::event::Event;
 use crate::sim::real::RealEvent;
 use crate::sim::statement::{ClientId, Given, Party, Refused, Setup, Statement};
+
+#[doc(hidden)] // internal
+pub use parts::LineProgress;
 
 /// A run in progress.
 #[derive(Clone, Debug, Default)]
@@ -105,12 +109,28 @@ impl Session {
 
     /// Runs a line like [`run_line`](Session::run_line), and appends its statement to `acts` if it caused an event.
     pub fn record(&mut self, line: &Line, acts: &mut Vec<Timed>, observer: &mut EventCallback) -> LineResult {
-        match line {
-            Line::Expect(condition) => return self.expect(condition),
-            Line::At { time, nth, line: Some(inner) } => return self.at(*time, *nth, inner, acts, observer),
-            _ => self.deeds = StatementEffects::default(),
+        self.start_line(line);
+        self.finish_line(line, acts, observer)
+    }
+
+    /// Forgets the effects of the previous statement, unless the line asks about them.
+    fn start_line(&mut self, line: &Line) {
+        if !matches!(line, Line::Expect(_)) {
+            self.deeds = StatementEffects::default();
         }
-        let result = self.execute(line, acts, observer);
+    }
+
+    fn finish_line(
+        &mut self,
+        line: &Line,
+        acts: &mut Vec<Timed>,
+        observer: &mut EventCallback,
+    ) -> LineResult {
+        let result = match line {
+            Line::Expect(condition) => self.expect(condition),
+            Line::At { time, nth, line: Some(inner) } => self.at(*time, *nth, inner, acts, observer),
+            _ => self.execute(line, acts, observer),
+        };
         if let LineResult::Refused(why) = &result {
             self.deeds.refused = Some(why.clone());
         }
@@ -175,6 +195,21 @@ impl Session {
     pub fn refuse(&mut self, why: String) -> LineResult {
         self.deeds = StatementEffects { refused: Some(why.clone()), ..StatementEffects::default() };
         LineResult::Refused(why)
+    }
+
+    /// Returns why a script fails at the line `text`, which has just had this result; `None` if it doesn't fail.
+    #[doc(hidden)] // internal
+    pub fn find_failure(&self, text: &str, result: LineResult, is_refusal_expected: bool) -> Option<String> {
+        match result {
+            LineResult::Done | LineResult::Held => None,
+            LineResult::Refused(_) if is_refusal_expected => None,
+            LineResult::Refused(why) => {
+                let meant = self.watched.as_ref().and_then(|it| super::spell_restart(&it.cluster, text));
+                let advice = meant.map(|line| format!("; did you mean `{line}`?")).unwrap_or_default();
+                Some(format!("refused: {why}{advice}"))
+            }
+            LineResult::Failed(found) => Some(found),
+        }
     }
 
     /// Lets time pass until a condition holds, as part of the latest statement.

@@ -1,9 +1,14 @@
 //! Synonyms for statements and commands, and hints for valid lines that probably mean something else.
 
-use super::parse::{ask, parse_line};
+use super::line::Line;
+use super::parse::{ask, parse_line, parse_lines};
 use super::settings::SettingInfo;
 use super::statements::StatementInfo;
 use super::text::{self, Word};
+use super::values;
+use crate::raft::ServerId;
+use crate::sim::cluster::Cluster;
+use crate::sim::statement::Statement;
 use crate::store::Usage;
 use crate::store::text::quoted;
 
@@ -31,7 +36,7 @@ const SYNONYMS: &[(&str, &[&str])] = &[
     ("run", &["wait", "sleep", "advance", "play"]),
     ("step", &["next"]),
     ("expect", &["assert", "check"]),
-    ("note", &["comment", "remark", "say"]),
+    ("note", &["caption", "comment", "remark", "say"]),
     ("break", &["disable"]),
     ("mend", &["enable"]),
     ("cluster", &["servers", "new"]),
@@ -83,6 +88,15 @@ fn canonical_name(word: &Word) -> Option<&'static str> {
 /// Returns the corrected line for a synonym, or the usage if its arguments do not fit.
 pub(super) fn translate(word: &Word, rest: &[Word]) -> Option<String> {
     let (name, _) = SYNONYMS.iter().find(|(_, others)| others.iter().any(|other| word.is(other)))?;
+    // The usage alone invites `partition S3`, which separates all servers from each other.
+    if let [server] = rest
+        && word.is("isolate")
+        && let Ok(id) = values::server(server)
+    {
+        let others: Vec<String> =
+            (1..=3).map(ServerId).filter(|it| *it != id).map(|it| it.to_string()).collect();
+        return Some(format!("partition {} | {} …", server.name(), others.join(" ")));
+    }
     let words: Vec<String> = rest.iter().map(Word::name).collect();
     let same = format!("{name} {}", words.join(" "));
     if !TAKE_DIFFERENT_ARGUMENTS.contains(name) && !rest.is_empty() && parse_line(&same).is_ok() {
@@ -91,6 +105,26 @@ pub(super) fn translate(word: &Word, rest: &[Word]) -> Option<String> {
     let command = || Usage::of(name.as_bytes()).map(|usage| usage.usage);
     let statement = StatementInfo::named(name).filter(|info| info.name == *name).map(|info| info.usage);
     statement.or_else(command).map(String::from)
+}
+
+/// Returns the line that does what a `restart` of a running server means; `None` for any other line. The word itself
+/// stands for `start`, which such a server refuses.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub fn spell_restart(cluster: &Cluster, line: &str) -> Option<String> {
+    text::words(line).ok()?.iter().find(|word| word.is("restart") || word.is("reboot"))?;
+    let mut statements = Vec::new();
+    let mut has_running_server = false;
+    for line in parse_lines(line).ok()? {
+        let line = if let Line::At { line: Some(inner), .. } = line { *inner } else { line };
+        let Line::Act(Statement::Start(id)) = line else { return None };
+        let id = if id == ServerId::LEADER { cluster.leader()? } else { id };
+        if cluster.machines.get(&id)?.host.is_some() {
+            has_running_server = true;
+            statements.push(Statement::Kill(id).to_string());
+        }
+        statements.push(Statement::Start(id).to_string());
+    }
+    has_running_server.then(|| statements.join("; "))
 }
 
 /// Returns a hint if a valid line probably means something else: `set latency 60ms` writes a key.
@@ -139,7 +173,7 @@ mod tests {
             assert_eq!(parse_line(line).unwrap_err().message, expected, "{line}")
         };
         check("Restart", "unknown statement Restart; that is `start S1`");
-        check("isolate S3", "unknown statement isolate; that is `partition S1 S2 | S3 …`");
+        check("isolate S3", "unknown statement isolate; that is `partition S3 | S1 S2 …`");
         for (name, others) in SYNONYMS {
             for other in *others {
                 let word = &text::words(other).unwrap()[0];

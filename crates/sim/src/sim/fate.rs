@@ -140,7 +140,8 @@ impl Cluster {
     }
 
     /// Returns the messages that are in flight, or wait at a paused or blocked server.
-    pub(crate) fn packets_under_way(&self) -> impl Iterator<Item = &Packet> {
+    #[doc(hidden)] // internal
+    pub fn packets_under_way(&self) -> impl Iterator<Item = &Packet> {
         let flying = self.network.in_flight.values().map(|flight| &flight.packet);
         let queued = self.machines.values().flat_map(|machine| &machine.inbox).filter_map(InboxItem::packet);
         flying.chain(queued).map(|packet| &**packet)

@@ -140,6 +140,10 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
             model.stage.spellings.take(&statement);
             queue::cancel(&mut model.stage, &statement);
         }
+        StageMsg::SendNow(statement) => {
+            commands::send_now(model, &statement);
+            guide::resume(&mut playhead!(model), &mut model.screen);
+        }
         StageMsg::RunRest => pasting::run_rest(model, run_line),
         StageMsg::ClearAway(_) => model.selection = None,
         StageMsg::AskName => {
@@ -356,7 +360,7 @@ fn run_any_line(model: &mut Model, text: &str, typed: Option<&str>) -> bool {
 
 fn run_script_line(model: &mut Model, text: &str, typed: Option<&str>) -> bool {
     let cluster = &model.frame.cluster;
-    let lines = match command::parse(cluster, text) {
+    let lines = match pasting::parse_after_queue(model, text) {
         Ok(lines) => lines,
         Err(error) => {
             model.stage.mistake = Some(mistakes::of_syntax(cluster, text, &error));
@@ -366,6 +370,11 @@ fn run_script_line(model: &mut Model, text: &str, typed: Option<&str>) -> bool {
     if let [Line::Help(topic)] = &lines[..] {
         open_help(&mut model.stage, &mut model.screen, topic.as_deref());
         return model.stage.mistake.is_none();
+    }
+    if let Some(mistake) = mistakes::of_restart(cluster, text) {
+        model.heard.refused = Some(mistake.reason.clone());
+        model.stage.mistake = Some(mistake);
+        return false;
     }
     let is_exact = model.screen.runs_lines_exactly || model.learning.link.is_some();
     let Some(statements) = list_managed_statements(lines).filter(|_| !is_exact) else {

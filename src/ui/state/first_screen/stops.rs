@@ -100,6 +100,11 @@ pub(crate) fn of_notes(model: &Model) -> (Stops<Msg>, String) {
         }
     } else {
         add_own_run(&mut stops, model);
+        if model.script.find_script_of(model.player.recording()).is_some() {
+            stops
+                .extras
+                .push(Control::new(phrase!("script.step_through").text(), Msg::Lines(ScriptMsg::Again)));
+        }
     }
     if is_last && let Some(position) = item {
         let has_next = position + 1 < model.lecture.list().len();

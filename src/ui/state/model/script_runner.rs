@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use crate::recording::{Moment, Recording};
+use crate::script::{Line, Session};
 use crate::sim::statement::Setup;
 
 /// An open script and its progress.
@@ -9,7 +11,7 @@ use crate::sim::statement::Setup;
 pub struct ScriptRunner {
     /// The cluster that the script starts with.
     pub setup: Setup,
-    /// The lines to run, each with its line number in the file.
+    /// The statements to run, each with its line number in the file.
     pub lines: Rc<[(usize, String)]>,
     /// Number of lines run so far.
     pub said: usize,
@@ -19,6 +21,45 @@ pub struct ScriptRunner {
     pub failed: Option<(usize, String)>,
     /// If the file has several runs, all of them and the index of this one.
     pub cases: Option<(Rc<Cases>, usize)>,
+}
+
+/// What the lines of the open script have done so far.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct ScriptProgress {
+    /// The lines that this is about. If the open script has others, as after a reload, the other fields are out of date.
+    pub lines: Option<Rc<[(usize, String)]>>,
+    pub session: Session,
+    /// Where the latest line has ended; `None` if the next line runs at the playhead.
+    pub position: Option<ScriptPosition>,
+    /// The rest of the latest line, if that takes several frames.
+    pub unfinished: Option<Box<Line>>,
+    /// Whether the script runs only until that line has ended.
+    pub stops_after_line: bool,
+    /// The number of lines that the transcript has already.
+    pub printed: usize,
+    /// The number of each line that has failed, and why.
+    pub failures: Vec<(usize, String)>,
+    /// Whether the run opens as a story after the last line, if it has captions.
+    pub opens_story: bool,
+    /// The script behind the open story, and what it has recorded; `None` if the story isn't from a script.
+    pub behind_story: Option<(Rc<ScriptRunner>, Recording)>,
+}
+
+/// A position in the recording, which holds until the visitor changes the recording.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ScriptPosition {
+    /// The player's edition.
+    pub edition: u32,
+    pub moment: Moment,
+    /// The number of recorded statements before it.
+    pub statements: usize,
+}
+
+impl ScriptProgress {
+    /// Returns the script behind the open story; `None` if there is none, or if the story was edited.
+    pub fn find_script_of(&self, story: &Recording) -> Option<&Rc<ScriptRunner>> {
+        self.behind_story.as_ref().filter(|(_, recorded)| recorded == story).map(|(script, _)| script)
+    }
 }
 
 /// The runs of a file that holds several.

@@ -1,11 +1,13 @@
 //! The state of the stage's command field and of the commands that wait for their turn.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::raft::rules::Rule;
 use crate::raft::{ServerId, Time};
 use crate::sim::cluster::Cluster;
-use crate::sim::statement::Statement;
+use crate::sim::statement::{ClientId, Statement};
+use crate::store::shown;
 use crate::story::turning::stops::Position;
 use crate::ui::base::direction::Direction;
 use crate::ui::state::model::activity::HistoryEntry;
@@ -19,6 +21,7 @@ use crate::ui::state::model::log_editor::{LogEditor, LogEditorMsg};
 use crate::ui::state::model::screen::{LanguageChoice, TextSize};
 use crate::ui::state::model::spellings::Spellings;
 use crate::ui::state::model::storage::StorageMsg;
+use crate::words::language::phrase;
 
 /// What the stage remembers besides the run. The console keeps the commands that have run.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -28,6 +31,8 @@ pub(crate) struct Stage {
     /// Where in the past the latest waiting command was entered; `None` if it was entered in the present. From there on,
     /// a command that is due starts a new branch.
     pub branches_after: Option<Position>,
+    /// When each request that names its client was entered, by client and sequence number.
+    pub named_requests: BTreeMap<(ClientId, u64), Time>,
     /// The servers to switch off once their removal is saved.
     pub leaving: Vec<ServerId>,
     /// The end of a run that was opened from storage or a link; `None` once it plays on from there. A recording doesn't
@@ -56,6 +61,12 @@ impl Stage {
         self.queue.is_empty() && self.leaving.is_empty() && self.reopened_at.is_none()
     }
 
+    /// Says that the waiting commands are dropped; `None` if none waits.
+    pub fn describe_dropping(&self) -> Option<String> {
+        let first = shown::line(&self.queue.first()?.to_string());
+        Some(phrase!("result.dropped", n = self.queue.len(), command = first).to_string())
+    }
+
     /// Returns the servers that wait to be added, in order.
     pub fn waiting_servers(&self) -> impl Iterator<Item = ServerId> {
         self.queue.iter().filter_map(|statement| match statement {
@@ -80,7 +91,15 @@ pub(crate) struct Mistake {
     pub alternative: Option<String>,
     pub reason: String,
     /// The label of a button and the lines that it runs in place of a refused paste; `None` if there is no such offer.
-    pub rest: Option<(String, Rc<[PlannedLine]>)>,
+    pub rest: Option<(String, Rc<RunnableLines>)>,
+}
+
+/// What can be run of a refused paste.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct RunnableLines {
+    pub lines: Vec<PlannedLine>,
+    /// The number of the first line that stays in the field; `None` if none does.
+    pub kept_from: Option<usize>,
 }
 
 /// A line of a paste that has passed its checks.
@@ -88,6 +107,8 @@ pub(crate) struct Mistake {
 pub(crate) struct PlannedLine {
     /// The line of the text on which it begins, from 1.
     pub number: usize,
+    /// A number that orders the commands of one line.
+    pub part: usize,
     pub text: String,
     /// The page's own answer to a line that isn't run; `None` for a line that is.
     pub note: Option<String>,
@@ -125,6 +146,9 @@ pub enum StageMsg {
     AddServer,
     /// Takes a command out of the queue.
     Cancel(Statement),
+    /// Runs a waiting command without waiting any longer.
+    #[doc(hidden)] // internal
+    SendNow(Statement),
     /// Runs the lines that are offered in place of a refused paste.
     #[doc(hidden)] // internal
     RunRest,

@@ -111,6 +111,8 @@ pub(crate) struct Answer {
     pub is_explained: bool,
     /// The label and the action of a button for the next step.
     pub offer: Option<(String, StageMsg)>,
+    /// The action of the button *Send now*; `None` unless the command is a request that waits.
+    pub send_now: Option<StageMsg>,
 }
 
 impl Answer {

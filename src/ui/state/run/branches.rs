@@ -16,6 +16,7 @@ use crate::ui::base::clock;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::compare_runs::OtherRun;
 use crate::ui::state::model::console::line::LineContent;
+use crate::ui::state::model::notice::Notice;
 use crate::ui::state::run::autosave;
 use crate::ui::state::run::branches::undo::{load_state, redo, undo};
 use crate::ui::state::run::notes;
@@ -37,7 +38,9 @@ pub fn change(model: &mut Model, fork: BranchMsg) {
     }
     // A waiting command was meant for the version of the run that was left.
     if left.is_some_and(|left| !notes::are_only_difference(&left, model.player.recording())) {
+        model.notice = model.stage.describe_dropping().map(|text| Notice { text, offer: None });
         model.stage.queue.clear();
+        model.stage.spellings = Default::default();
     }
 }
 

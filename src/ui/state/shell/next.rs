@@ -68,7 +68,7 @@ fn turn_in_activity(model: &mut Model, narrator: Option<Narrator>, direction: Di
         (true, Direction::Back) => lesson::update(model, LessonMsg::Back),
         // Nothing comes after the present of real servers.
         (false, Direction::Onward) if model.is_live() => {}
-        (false, Direction::Onward) if has_line && model.now >= model.latest => {
+        (false, Direction::Onward) if has_line => {
             script_runner::update(model, ScriptMsg::Next);
         }
         (false, _) => story::go(model, direction),

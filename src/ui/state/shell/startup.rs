@@ -129,6 +129,7 @@ impl Model {
             drafts: None,
             stretch: None,
             stepping: None,
+            script: Rc::default(),
             hurries: false,
             notice: None,
             goal: None,
@@ -201,6 +202,7 @@ impl Model {
         self.branches.begin();
         self.demo.no_ending_after = None;
         self.stepping = None;
+        self.script = Rc::default();
         (self.beside, self.notice, self.goal, self.is_large) = (None, None, None, false);
         self.frame = self.player.frame();
         self.playback.restart(&self.player);

@@ -12,7 +12,7 @@ fn long_script(asks: usize) -> String {
     format!("cluster 5\n{}", (0..asks).map(ask).collect::<String>())
 }
 
-fn opened(text: &str) -> Model {
+pub(super) fn opened(text: &str) -> Model {
     let mut model = new_model();
     update(&mut model, Msg::Runs(RunsMsg::Opened { name: "long".into(), text: Ok(text.into()) }));
     model
@@ -23,7 +23,7 @@ fn progress(model: &Model) -> (usize, bool) {
 }
 
 /// Runs frames until the script ends, and returns their number.
-fn run_to_end(model: &mut Model) -> usize {
+pub(super) fn run_to_end(model: &mut Model) -> usize {
     let frame = |model: &mut Model| is_running(model) && update(model, Msg::Tick(16_000.0));
     (0..1_000).take_while(|_| frame(model)).count()
 }

@@ -171,7 +171,7 @@ fn presses_on_the_seat_wait_in_line_and_a_removed_server_is_switched_off() {
     assert_eq!(statements(&model), ["add S6"]);
     assert_eq!(
         replies(&model),
-        ["remove S3", "add S7"].map(|it| format!("{it} → Waits for its turn. [Cancel]"))
+        ["remove S3", "add S7"].map(|it| format!("{it} → Waits for the change before it. [Cancel]"))
     );
     await_reply(&mut model, "remove S3 → Removed. Switched off.");
     assert_eq!(replies(&model)[1], "add S7 → Joined, with a vote.");

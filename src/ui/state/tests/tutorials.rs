@@ -60,6 +60,72 @@ fn a_line_that_deletes_many_keys_offers_the_del_of_those_keys() {
 }
 
 #[test]
+fn the_commands_of_one_line_keep_their_order() {
+    for line in [
+        "SET a 1; FLUSHALL; SET b 2",
+        "redis-cli SET a 1; redis-cli FLUSHALL; time redis-cli SET b 2",
+        "etcdctl put a 1; etcdctl del --prefix a; etcdctl put b 2",
+    ] {
+        let mut model = paused_cluster(3, true);
+        enter(&mut model, line);
+        assert_eq!(run_rest(&mut model), "Run it with DEL");
+        enter(&mut model, "kill S3; GET b");
+        assert_eq!(list_requests(&mut model), ["SET a 1", "DEL a", "SET b 2", "GET b"], "{line}");
+    }
+}
+
+#[test]
+fn the_lines_that_depend_on_a_wrong_one_stay_for_editing() {
+    for kept in [
+        "MULTI // begin\nSET a 2\nDISCARD\nGET a",
+        "BEGIN\nSET a 2\nDISCARD",
+        "MULTI\nSET a 2",
+        "MULTI\nSET a 2\nDISCARD // no\nMULTI\nSET b 2\nEXEC\nGET a",
+        "MULTI\nSELECT 1\nEXEC\nSET a 2",
+        "SELECT 1\nFLUSHDB\nSELECT 0",
+        "redis-cli -p 1 select 1\nredis-cli SET a 2",
+        "WATCH a\nSET a 5\nMULTI\nSET a 2\nEXEC",
+        "WATCH a b\nMULTI\nSET a 2\nEXEC",
+        "WACH a\nMULTI\nSET a 2\nEXEC",
+        "WATCH a\nMULTI // begin\nSET a 2\nEXEC",
+    ] {
+        let mut model = paused_cluster(3, true);
+        paste(&mut model, &["", "SET a 1", kept]);
+        let (label, _) = model.stage.mistake.clone().and_then(|it| it.rest).expect(kept);
+        update(&mut model, Msg::Stage(StageMsg::RunRest));
+        assert_eq!((&*label, &*model.talk.input), ("Run the lines before line 3", kept));
+        assert_eq!(list_requests(&mut model), ["SET a 1"], "{kept}");
+    }
+}
+
+#[test]
+fn what_the_store_lacks_is_named_and_never_offered_as_a_value() {
+    let mut model = paused_cluster(3, true);
+    for (line, reason) in [
+        ("SET door bob NX GET", "no option `GET`"),
+        ("redis-cli set k v keepttl", "no option `keepttl`"),
+        ("SET k v NX IFEQ w", "no option `IFEQ`"),
+        ("EXPIRE k 10 NX", "no option `NX`"),
+        ("SET k two words NX", "found words"),
+        ("etcdctl txn -i", "no `txn`"),
+        ("SELECT 1", "one database"),
+    ] {
+        enter(&mut model, line);
+        let mistake = model.stage.mistake.clone().expect(line);
+        assert!(mistake.offer.is_none() && mistake.reason.contains(reason), "{mistake:?}");
+    }
+}
+
+#[test]
+fn restarting_a_running_server_offers_both_steps() {
+    let mut model = paused_cluster(3, true);
+    enter(&mut model, "restart leader");
+    let offer = model.stage.mistake.clone().unwrap().offer.unwrap();
+    update(&mut model, Msg::Stage(StageMsg::Run(offer)));
+    assert_eq!(statements(&model)[1..], ["kill S1", "start S1"]);
+}
+
+#[test]
 fn all_unknown_lines_are_named_and_the_rest_is_offered() {
     let mut model = paused_cluster(3, true);
     paste(&mut model, &["SET a 1", "HINCRBY h f 1", "GET a => \"1\"", "redis-cli LLEN q", "redis-cli GET a"]);

@@ -4,8 +4,9 @@ use percent_encoding::percent_decode_str;
 
 use crate::raft::Time;
 use crate::recording::Recording;
+use crate::script::Script;
+use crate::script::file::ScriptErrors;
 use crate::script::run::{NoObserver, Report, run_case_within};
-use crate::script::{Error, Script};
 use crate::ui::state::model::parameters::skip_entity;
 use crate::words::language::{phrase, translate};
 
@@ -13,6 +14,8 @@ pub(super) const PREFIX: &str = "#script=";
 /// The script is run before anything is shown, so its length and its work are limited.
 const MAX_SCRIPT_BYTES: usize = 64 << 10;
 const MAX_EVENTS: u64 = 100_000;
+/// The number of wrong lines that are named, as on the command line.
+const MAX_NAMED_LINES: usize = 20;
 /// Unless the link says otherwise, a script is slowed down so that it takes about this many real microseconds.
 const PLAYING_TIME: u64 = 15_000_000;
 /// The beginnings of the parameters that may follow a script: our own, and those that trackers add.
@@ -24,7 +27,7 @@ pub(crate) struct ScriptLink {
     pub end: Time,
     /// The slow-motion factor that it asks for.
     pub slowdown: u64,
-    /// The first statement that was refused or expectation that failed; `None` if all went well.
+    /// The statements that were refused and the expectations that failed; `None` if all went well.
     pub warning: Option<String>,
 }
 
@@ -80,7 +83,7 @@ pub(super) fn record(text: &str, slowdown: Option<u64>) -> Result<ScriptLink, St
     if text.len() > MAX_SCRIPT_BYTES {
         return Err(phrase!("link.script.long", n = MAX_SCRIPT_BYTES >> 10).to_string());
     }
-    let script = Script::parse(text).map_err(|all| describe(&all.errors[0].0))?;
+    let script = Script::parse(text).map_err(|all| describe_errors(&all))?;
     let case = script.cases.last().ok_or_else(|| phrase!("link.script.none").text())?;
     let mut report = Report::default();
     let (session, acts) =
@@ -90,12 +93,28 @@ pub(super) fn record(text: &str, slowdown: Option<u64>) -> Result<ScriptLink, St
     let (recording, end) = Recording::of_session(&session, &acts)
         .map_err(|why| phrase!("link.script.refused", why = translate(&why.to_string())).to_string())?;
     let slowdown = slowdown.unwrap_or_else(|| (PLAYING_TIME / end.0.max(1)).clamp(10, 100));
-    let warning = report.failures.first().map(|failure| describe(&failure.error));
+    let failures = Vec::from_iter(report.failures.into_iter().map(|it| (it.error.line, it.error.message)));
+    let warning = describe_wrong_lines(&failures);
     Ok(ScriptLink { recording, end, slowdown, warning })
 }
 
-fn describe(error: &Error) -> String {
-    // Without the line beside it, the parser's example would look like a quotation.
-    let message = translate(&error.message).replace(": `", &format!("{} `", phrase!("link.script.example")));
-    phrase!("link.script.line", n = error.line, why = message).to_string()
+/// Names all lines of a script that can't be read.
+pub(crate) fn describe_errors(all: &ScriptErrors) -> String {
+    let lines = Vec::from_iter(all.errors.iter().map(|(error, _)| (error.line, error.message.clone())));
+    describe_wrong_lines(&lines).unwrap_or_default()
+}
+
+/// Lists the numbers of a script's lines with what is wrong there, one on each line; `None` if there are none.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn describe_wrong_lines(lines: &[(usize, String)]) -> Option<String> {
+    let mut rows = Vec::new();
+    for (number, message) in lines.iter().take(MAX_NAMED_LINES) {
+        // Without the line beside it, the parser's example would look like a quotation.
+        let message = translate(message).replace(": `", &format!("{} `", phrase!("link.script.example")));
+        rows.push(phrase!("link.script.line", n = *number, why = message.replace("?.", "?")).to_string());
+    }
+    if lines.len() > MAX_NAMED_LINES {
+        rows.push(phrase!("link.script.more", n = lines.len() - MAX_NAMED_LINES).to_string());
+    }
+    (!rows.is_empty()).then(|| rows.join("\n"))
 }

@@ -147,7 +147,12 @@ pub(crate) fn draw_offer(answer: &Answer, is_newest: bool, send: &Callback<Msg>)
         StageMsg::Run(line) if line == label => shown::abridge_to(&shown::line(label), MAX_OFFER_LETTERS),
         _ => label.clone(),
     };
-    button("offer", &label, Msg::Stage(msg.clone()), send)
+    html! {
+        <>
+            if let Some(msg) = &answer.send_now { { button("offer", phrase!("result.send_now").text(), Msg::Stage(msg.clone()), send) } }
+            { button("offer", &label, Msg::Stage(msg.clone()), send) }
+        </>
+    }
 }
 
 /// Names an answer's entry, its server and its duration, as far as it has them.

@@ -199,6 +199,7 @@ fn draw_answer(answer: &Answer, is_main: bool, is_news: bool, send: &Callback<Ms
     let letters = count_letters(&answer.command)
         + count_letters(&text)
         + count_letters(&answer.time_left)
+        + answer.send_now.as_ref().map_or(0, |_| count_letters(phrase!("result.send_now").text()))
         + count_letters(offer);
     let is_explained = answer.is_explained && is_main;
     html! {

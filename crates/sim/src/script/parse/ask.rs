@@ -1,6 +1,6 @@
 //! Parses store commands with their client, target server and read mode.
 
-use super::redis;
+use super::{options, redis};
 use crate::script::cursor::Cursor;
 use crate::script::error::Span;
 use crate::script::line::Line;
@@ -106,10 +106,11 @@ fn require_read_only(words: &Cursor, word: &Word, operation: &Operation) -> Resu
 
 /// Parses a command in our syntax or in that of Redis.
 pub fn command(words: &[Word], end: Span, limits: Limits) -> Result<Command, LineError> {
-    parse_native_command(words, end, limits).or_else(|error| match redis::translate(words) {
+    let parsed = parse_native_command(words, end, limits).or_else(|error| match redis::translate(words) {
         None => Err(error),
         Some(ours) => parse_native_command(&ours?, end, limits),
-    })
+    });
+    parsed.map_err(|error| options::find_missing(words).unwrap_or(error))
 }
 
 /// Calls the store's parser, and maps its error to a position.

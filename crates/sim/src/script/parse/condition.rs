@@ -6,7 +6,7 @@ use crate::raft::{Micros, ServerId};
 use crate::script::cursor::Cursor;
 use crate::script::fields;
 use crate::script::line::{Claim, ClaimSubject, Condition, ExpectedFate, ExpectedWatchEvent, Item, Reply};
-use crate::script::line_error::{LineError, Vocabulary};
+use crate::script::line_error::{Cause, LineError, Vocabulary};
 use crate::script::suggest;
 use crate::script::text::{self, Word};
 use crate::script::values;
@@ -63,6 +63,14 @@ fn one_word_claim(word: &Word) -> Option<Claim> {
 }
 
 fn unknown_condition(word: &Word) -> LineError {
+    if ["committed", "commit", "saved"].iter().any(|it| word.is(it)) {
+        let meant = "reply OK";
+        let error = word.error(format!("unknown condition {}; did you mean {meant}?", word.name()));
+        return LineError {
+            cause: Cause::Unknown { what: Vocabulary::Condition, meant: Some(meant) },
+            ..error
+        };
+    }
     let known =
         ["S1", "leader", "all", "reply", "sent", "fired", "refused", "safe", "violated", "linearizable"];
     suggest::unknown(word, Vocabulary::Condition, "unknown condition", &known)

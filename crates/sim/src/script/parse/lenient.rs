@@ -112,7 +112,11 @@ fn strip_hand_over<'a>(first: &Word, rest: &'a [Word]) -> Option<&'a [Word]> {
 pub fn split_statements(words: &[Word]) -> Vec<Vec<Word>> {
     let stretches = crate::script::text::split_at_semicolons(words);
     if stretches.len() > 1 {
-        return stretches.into_iter().filter(|stretch| !stretch.is_empty()).collect();
+        let stretches = stretches.into_iter().filter(|stretch| !stretch.is_empty());
+        return stretches.flat_map(|it| split_wait_for_new_leader(&it).unwrap_or_else(|| vec![it])).collect();
+    }
+    if let Some(waits) = split_wait_for_new_leader(words) {
+        return waits;
     }
     let Some((first, rest)) = words.split_first() else { return Vec::new() };
     if first.is("at")
@@ -132,6 +136,28 @@ pub fn split_statements(words: &[Word]) -> Vec<Vec<Word>> {
         true => servers.into_iter().map(|server| vec![Word::typed(name, first.span), server]).collect(),
         false => Vec::new(),
     }
+}
+
+/// Splits `run until new leader` into `run until not leader` and `run until leader`; `None` for any other statement. A
+/// leader that is cut off stops counting as soon as another server has a higher term.
+fn split_wait_for_new_leader(words: &[Word]) -> Option<Vec<Vec<Word>>> {
+    let words: Vec<&Word> = words.iter().filter(|word| !word.is("a") && !word.is("the")).collect();
+    let [run, until, new, leader, ref limit @ ..] = words[..] else { return None };
+    let is_new = ["new", "next", "another"].iter().any(|it| new.is(it));
+    let is_run = run.is("run") || synonyms::statement_for(run) == Some("run");
+    if !(is_run
+        && until.is("until")
+        && is_new
+        && leader.is("leader")
+        && limit.first().is_none_or(|it| it.is("within")))
+    {
+        return None;
+    }
+    let for_leader: Vec<Word> =
+        [run, until, leader].iter().chain(limit).map(|word| (*word).clone()).collect();
+    let mut for_no_leader = for_leader.clone();
+    for_no_leader.insert(2, Word::typed("not", new.span));
+    Some(vec![for_no_leader, for_leader])
 }
 
 /// Replaces `==` and `≥` by our signs, and drops a final full stop. If `commas`, also drops the commas that end words.

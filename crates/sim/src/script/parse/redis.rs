@@ -2,6 +2,7 @@
 //!
 //! This only happens after our own syntax has failed. For an unsupported command, the error names the closest one.
 
+use super::options::is_option_of_set;
 use crate::script::error::Span;
 use crate::script::line_error::LineError;
 use crate::script::measures;
@@ -126,11 +127,6 @@ fn translate_special(first: &Word, rest: &[Word]) -> Option<Result<Vec<Word>, Li
         ("set", [_, _, option]) if option.is("get") => {
             return translate_special(&typed("getset"), &rest[..2]);
         }
-        ("set", [_, _, option, ..]) if ["keepttl", "exat", "pxat"].iter().any(|name| option.is(name)) => {
-            return Some(Err(
-                option.error(format!("the store has no {}; use `SET key value TTL 10s`", option.name()))
-            ));
-        }
         ("set", [key, value, options @ ..]) if !options.is_empty() => return set(first, key, value, options),
         ("setnx", [key, value]) => vec![typed("CAS"), key.clone(), typed("nil"), value.clone()],
         ("setex" | "psetex", [key, time, value]) => {
@@ -185,7 +181,7 @@ fn set(first: &Word, key: &Word, value: &Word, options: &[Word]) -> Option<Resul
                 rest = &more[end..];
             }
             None if only.is_none() && (option.is("nx") || option.is("xx")) => only = Some(option),
-            None if time.is_none() && only.is_none() => {
+            None if !options.iter().filter_map(Word::unquoted_text).any(|it| is_option_of_set(&it)) => {
                 let words = std::iter::once(value).chain(options).map(Word::value);
                 let whole = text::quoted(&words.collect::<Vec<_>>().join(&b' '));
                 return Some(Err(option.error(format!(

@@ -3,10 +3,12 @@
 //! Quotes always settle the question, so every value can still be written.
 
 use super::{
-    PastedLine, Problem, end_of, is_store_command, readings, remarks, request_words, shorten, source,
-    split_at_column,
+    PastedLine, Problem, end_of, first_word, greetings, is_store_command, readings, remarks, request_words,
+    shorten, source, split_at_column,
 };
-use crate::script::text::Word;
+use crate::script::text::{self, Word};
+use crate::script::{Line, parse_lines};
+use crate::sim::statement::Statement;
 use crate::store::Bytes;
 use crate::store::text::{quoted, word};
 use crate::words::language::phrase;
@@ -20,8 +22,8 @@ pub(super) fn split_at_semicolons(lines: Vec<PastedLine>, problems: &mut Vec<Pro
     let has_semicolon = |line: &PastedLine| request_words(&line.text).last().is_some_and(ends_command);
     let is_style = lines.len() > 1 && lines.iter().all(has_semicolon);
     let (mut split, mut is_in_transaction) = (Vec::new(), false);
-    'lines: for PastedLine { number, text } in lines {
-        let words = request_words(&text);
+    'lines: for PastedLine { number, text, .. } in lines {
+        let words = find_words_to_split(&text);
         let has_word = |name: &str| words.iter().any(|word| word.split(b';')[0].is(name));
         is_in_transaction |= words.first().is_some_and(|word| word.split(b';')[0].is("multi"));
         // The parser splits a transaction that is on one line.
@@ -37,14 +39,29 @@ pub(super) fn split_at_semicolons(lines: Vec<PastedLine>, problems: &mut Vec<Pro
                     .push(Problem::new(phrase!("paste.semicolon")).offering(command.into()).in_line(number));
                 continue 'lines;
             }
-            split.push(PastedLine { number, text: command.into() });
+            split.push(PastedLine { number, part: split.len(), text: command.into() });
             start = column + 1;
         }
         is_in_transaction &= !has_word("exec") && !has_word("discard");
-        split.push(PastedLine { number, text: split_at_column(&text, start).1.trim().into() });
+        split.push(PastedLine {
+            number,
+            part: split.len(),
+            text: split_at_column(&text, start).1.trim().into(),
+        });
     }
     split.retain(|line| !line.text.is_empty() && !line.text.starts_with('#'));
     split
+}
+
+/// Returns the words of a line that has a store command, even after another statement. Empty for any other line.
+fn find_words_to_split(line: &str) -> Vec<Word> {
+    let words = request_words(line);
+    if !words.is_empty() || !line.contains(';') {
+        return words;
+    }
+    let statements = parse_lines(line).unwrap_or_default();
+    let has_request = statements.iter().any(|it| matches!(it, Line::Act(Statement::Ask { .. })));
+    text::words(line).ok().filter(|_| has_request && statements.len() > 1).unwrap_or_default()
 }
 
 fn ends_command(word: &Word) -> bool {
@@ -64,6 +81,9 @@ fn find_separator(word: &Word, is_last: bool) -> Option<usize> {
 /// `redis-cli`.
 #[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(super) fn check(line: &str, is_for_redis: bool) -> Result<(), Problem> {
+    if first_word(line).eq_ignore_ascii_case("select") && greetings::answer(line).is_none() {
+        return Err(Problem::new(phrase!("paste.select")));
+    }
     let words = request_words(line);
     let Some((name, arguments)) = words.split_first() else { return Ok(()) };
     remarks::check(line, &words)?;
@@ -91,6 +111,12 @@ pub(super) fn check(line: &str, is_for_redis: bool) -> Result<(), Problem> {
     }
     remarks::check_comment(line)?;
     readings::check(line, is_for_redis)
+}
+
+/// Like [`check`], but lets `FLUSHDB` and its like pass. They are refused once their line is split, so that the line's
+/// other commands are kept.
+pub(super) fn check_unless_deletion(line: &str, is_for_redis: bool) -> Result<(), Problem> {
+    check(line, is_for_redis).or_else(|it| if it.deleted_prefix.is_some() { Ok(()) } else { Err(it) })
 }
 
 /// Returns the prefix of the keys that `FLUSHDB`, `FLUSHALL` or `del --prefix` deletes; `None` for any other command.

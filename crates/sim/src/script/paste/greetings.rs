@@ -2,7 +2,7 @@
 //!
 //! They are no commands of the store, and change nothing, so the page can answer or skip them.
 
-use super::shorten;
+use super::{programs, shorten};
 use crate::script::text::{self, Word};
 use crate::words::language::{Phrase, phrase};
 
@@ -38,9 +38,10 @@ const ABOUT_PROGRAM: [&str; 12] = [
 pub fn answer(line: &str) -> Option<Phrase> {
     let words = text::words(line).ok()?;
     let reply = |text: String| phrase!("paste.greeting", answer = text);
-    // After a semicolon, another command may follow. etcdctl's `auth enable` changes something.
-    let may_do_more =
-        line.contains(';') || words.get(1).is_some_and(|it| it.is("enable") || it.is("disable"));
+    // Another command may follow a semicolon or a program's name. etcdctl's `auth enable` changes something.
+    let may_do_more = line.contains(';')
+        || line.split_whitespace().any(programs::is_call)
+        || words.get(1).is_some_and(|it| it.is("enable") || it.is("disable"));
     Some(match &words[..] {
         [name] if name.is("ping") => reply("PONG".into()),
         [name, text] if name.is("ping") || name.is("echo") => {
@@ -48,6 +49,13 @@ pub fn answer(line: &str) -> Option<Phrase> {
         }
         [name, database] if name.is("select") && database.is("0") => phrase!("paste.skipped.select"),
         [name] if name.is("dbsize") => phrase!("paste.skipped.size"),
+        // These take no argument. A shell's `time` runs the command after it.
+        [name, next, ..]
+            if ["time", "role", "version"].iter().any(|it| name.is(it))
+                && !next.starts_with_unquoted(b'-') =>
+        {
+            return None;
+        }
         _ if may_do_more => return None,
         _ if ABOUT_SERVERS.iter().any(|start| begins_with(&words, start)) => phrase!("paste.skipped.servers"),
         _ if ABOUT_PROGRAM.iter().any(|start| begins_with(&words, start)) => phrase!("paste.skipped.program"),

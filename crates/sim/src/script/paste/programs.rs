@@ -3,6 +3,7 @@
 use super::shell::{self, ShellWord};
 use super::{Problem, ambiguity, first_word, greetings, is_store_command, remarks, shorten};
 use crate::script::text;
+use crate::words::join_sentences;
 use crate::words::language::phrase;
 
 const ETCDCTL: &str = "etcdctl";
@@ -34,7 +35,8 @@ pub(super) fn is_call(line: &str) -> bool {
 /// Returns the program that a line calls, and its arguments; `None` if it calls none.
 pub(super) fn split_call(line: &str) -> Option<(&'static str, &str)> {
     let first = first_word(line);
-    let is_launcher = ["sudo", "env", "docker", "kubectl"].contains(&first) || first.starts_with("ETCDCTL_");
+    let is_launcher =
+        ["sudo", "time", "env", "docker", "kubectl"].contains(&first) || first.starts_with("ETCDCTL_");
     let mut rest = line.trim_start();
     loop {
         let word = first_word(rest);
@@ -90,6 +92,8 @@ fn read_arguments(program: &str, arguments: &str) -> Result<String, Problem> {
             () if is_option && name == "--version" && kept.is_empty() => kept.push("version".into()),
             () if is_option && IGNORED_FLAGS.contains(&name) => {}
             () if is_option && (kept.is_empty() || !name.starts_with("--")) => {
+                // Leaving the option out is no help if the command is missing too.
+                check_command(program, &kept.join(" "))?;
                 return Err(Problem::new(phrase!("paste.option.program", word = shorten(name))));
             }
             () if word.has_typographic_quote() => {
@@ -137,13 +141,19 @@ fn check_command(program: &str, command: &str) -> Result<(), Problem> {
     let Some(name) = words.first().filter(|_| greetings::answer(command).is_none()) else { return Ok(()) };
     if program != ETCDCTL {
         let unknown = || Problem::new(phrase!("mistake.unknown", word = shorten(first_word(command))));
-        return is_store_command(name).then_some(()).ok_or_else(unknown);
+        return (is_store_command(name) || name.is("select")).then_some(()).ok_or_else(unknown);
     }
-    ambiguity::check(command, false)?;
+    if ambiguity::check(command, false).is_err() {
+        return ambiguity::check_unless_deletion(command, false);
+    }
     let is_one_of = |names: &[&str]| names.iter().any(|it| name.is(it));
     match is_one_of(&["get", "del", "rm", "watch"]) {
         true if words.len() > 2 => Err(Problem::new(phrase!("paste.range"))),
-        false if !is_one_of(&["put", "set"]) => Err(Problem::new(phrase!("paste.etcdctl"))),
+        false if !is_one_of(&["put", "set"]) => {
+            let missing = phrase!("paste.etcdctl.missing", word = shorten(first_word(command)));
+            let reason = join_sentences([missing.to_string(), phrase!("paste.etcdctl").to_string()]);
+            Err(Problem { reason, ..Problem::default() })
+        }
         true | false => Ok(()),
     }
 }

@@ -2,7 +2,6 @@
 
 use super::{EventCallback, LineResult, Session, Timed};
 use crate::raft::{Micros, Time};
-use crate::script::condition::StatementEffects;
 use crate::script::line::{Condition, Line};
 use crate::words::format_time;
 
@@ -20,7 +19,7 @@ impl Session {
     }
 
     /// Plays the next event. Returns false if there is none.
-    fn step_once(&mut self, observer: &mut EventCallback) -> Result<bool, String> {
+    pub(super) fn step_once(&mut self, observer: &mut EventCallback) -> Result<bool, String> {
         self.check_budget()?;
         let cluster = &self.checked().cluster;
         if cluster.events_now() > MAX_EVENTS_AT_ONCE {
@@ -110,18 +109,10 @@ impl Session {
         acts: &mut Vec<Timed>,
         observer: &mut EventCallback,
     ) -> LineResult {
-        self.deeds = StatementEffects::default();
-        let result = match self.advance_to(time, nth, observer) {
-            LineResult::Done => match inner {
-                Line::Expect(condition) => return self.expect(condition),
-                line => self.execute(line, acts, observer),
-            },
+        match self.advance_to(time, nth, observer) {
+            LineResult::Done => self.finish_line(inner, acts, observer),
             early => early,
-        };
-        if let LineResult::Refused(why) = &result {
-            self.deeds.refused = Some(why.clone());
         }
-        result
     }
 }
 

@@ -8,7 +8,7 @@ use crate::store::{Command, Kind, Response, shown};
 use crate::story::Scene;
 use crate::story::answers::{self, AnswerState};
 use crate::story::sides::is_gone;
-use crate::ui::state::commands::queue;
+use crate::ui::state::commands::waiting;
 use crate::ui::state::first_screen::stage::mistakes;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::console::answer::{describe_watch, list_changes};
@@ -82,20 +82,14 @@ pub(super) fn is_automatic(command: &IssuedCommand, earlier: &[IssuedCommand]) -
 pub(super) fn of_waiting(model: &Model, statement: &Statement) -> Answer {
     let cluster = &model.frame.cluster;
     let scene = Scene::of(cluster);
-    let detail = match (scene.working_leader(), scene.leader) {
-        (Some(_), _) => phrase!("result.waits.turn"),
-        (None, _) if queue::is_change(statement) && scene.majority_side.is_none() => {
-            phrase!("result.waits.majority")
-        }
-        (None, Some(_)) => phrase!("result.waits.able_leader"),
-        (None, None) => phrase!("result.waits.leader"),
-    };
+    let detail = waiting::describe(&model.stage, cluster, statement);
     let typed = model.stage.spellings.get(statement);
     Answer {
         command: typed.map_or_else(|| print_statement(statement), shown::line),
         is_typed: typed.is_some(),
         is_stuck: scene.working_leader().is_none(),
         offer: Some((phrase!("result.cancel").to_string(), StageMsg::Cancel(statement.clone()))),
+        send_now: matches!(statement, Statement::Ask { .. }).then(|| StageMsg::SendNow(statement.clone())),
         ..pending(detail)
     }
 }

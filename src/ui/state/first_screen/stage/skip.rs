@@ -45,7 +45,7 @@ pub(super) fn to_answers(model: &mut Model) {
             break;
         }
         model.player.step();
-        commands::release_due(model);
+        commands::release_during_jump(model);
     }
     model.telling.allow_replacement();
     sync_with_player(model);

@@ -55,6 +55,7 @@ pub(super) fn carry_over(from: &mut Model, to: &mut Model) {
         sharing: _,
         stretch: _,
         stepping: _,
+        script: _,
         hurries: _,
         notice: _,
         goal: _,

@@ -131,6 +131,11 @@ pub(crate) fn parse(cluster: &Cluster, text: &str) -> Result<Vec<Line>, LineErro
     Ok(lines)
 }
 
+/// Returns whether a line begins with `expect refused`, in any spelling.
+pub(super) fn expects_refusal(text: &str) -> bool {
+    parse_lines_with_cause(text).is_ok_and(|lines| lines.first().is_some_and(Line::expects_refusal))
+}
+
 fn execute(model: &mut Model, line: Line) {
     lesson::consequence::finish_delivery(&mut model.playhead());
     if !matches!(line, Line::Expect(_) | Line::Help(_)) {
@@ -185,7 +190,7 @@ fn step(model: &mut Model, events: u64) {
     model.playhead().pause_to_look();
     let mut left = events.min(MAX_STATEMENT_EVENTS);
     while left > 0 && model.player.step() {
-        commands::release_due(model);
+        commands::release_during_jump(model);
         left -= 1;
     }
     sync_with_player(model);
@@ -197,7 +202,7 @@ fn run_until(model: &mut Model, condition: &Condition, within: Micros) {
     let mut found = model.heard.check(&model.player, condition);
     while found.is_err() && left > 0 && model.player.next_at().is_some_and(|at| at <= end) {
         model.player.step();
-        commands::release_due(model);
+        commands::release_during_jump(model);
         left -= 1;
         found = model.heard.check(&model.player, condition);
     }
@@ -267,10 +272,12 @@ fn start_new_run(model: &mut Model, setup: Setup) -> bool {
         && autosave::has_own_statements(model)
         && autosave::needs_saving(model);
     let earlier_run = is_worth_keeping.then(|| saved_run::write(model));
+    let dropped = model.stage.describe_dropping();
     if let Err(refused) = branches::replace_run(model, |model| model.begin(setup)) {
         print_line(model, LineContent::Refused(refused.to_string()));
         return false;
     }
+    dropped.into_iter().for_each(|text| print_line(model, LineContent::Remark(text)));
     if let Some(text) = &earlier_run {
         autosave::save_closed_run(model, text);
         model.notice = (!model.screen.embedded).then(|| autosave::announce_set_aside(&model.runs.name));

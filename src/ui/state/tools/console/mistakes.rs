@@ -24,6 +24,7 @@ pub(crate) fn of_syntax(cluster: &Cluster, line: &str, error: &LineError) -> Mis
     let (first, rest) = line.trim().split_once(' ').unwrap_or((line.trim(), ""));
     let is_setting = rest.split_once('=').is_some_and(|(name, _)| SettingInfo::named(name.trim()).is_some());
     let corrections = match first.to_lowercase().as_str() {
+        _ if matches!(error.cause, Cause::MissingOption { .. }) => [None, None, None],
         // A wrong value of a setting is no write.
         "set" if is_setting && first != "SET" => [None, None, None],
         "set" => [misspelt(line, error), assignment(rest), unquoted(rest)],
@@ -66,6 +67,9 @@ fn describe(line: &str, error: &LineError) -> String {
         Cause::Unknown { what: Vocabulary::Other, meant: None } | Cause::Synonym | Cause::Other => {
             return error.message.clone();
         }
+        Cause::MissingOption { usage } => {
+            return phrase!("mistake.option", word = word, usage = usage).to_string();
+        }
         Cause::Unknown { what, .. } => what,
     };
     let phrase = match what {
@@ -98,6 +102,11 @@ pub(crate) fn of_type(cluster: &Cluster, statement: &Statement) -> Option<Mistak
         Kind::Set => phrase!("mistake.is_set", key = key),
     };
     (right != *command).then(|| Mistake::new(Some(right.to_string()), reason.to_string()))
+}
+
+/// Explains a `restart` of a running server; `None` for any other line.
+pub(crate) fn of_restart(cluster: &Cluster, line: &str) -> Option<Mistake> {
+    Some(Mistake::new(Some(script::spell_restart(cluster, line)?), phrase!("mistake.restart").to_string()))
 }
 
 /// Returns the command that reads a whole value of this type.
@@ -148,16 +157,19 @@ fn setting(line: &str) -> Option<Correction> {
 fn assignment(line: &str) -> Option<Correction> {
     let (key, value) = line.split_once('=').map(|(key, value)| (key.trim(), value.trim()))?;
     let reason = if value.contains(' ') { phrase!("mistake.both") } else { phrase!("mistake.assignment") };
-    (!key.contains(' ') && !value.is_empty()).then(|| (write(key, value), reason.to_string()))
+    (!key.contains(' ') && !value.is_empty() && !has_option(value))
+        .then(|| (write(key, value), reason.to_string()))
 }
 
-/// Corrects the arguments of `SET name Sam Lee`. A time to live or a server among them is meant as such.
+/// Corrects the arguments of `SET name Sam Lee`.
 fn unquoted(arguments: &str) -> Option<Correction> {
     let (key, value) = arguments.trim().split_once(' ')?;
-    let is_option =
-        |word: &str| word.starts_with('@') || ["TTL", "EX", "PX"].contains(&&*word.to_uppercase());
-    let is_text = !value.split(' ').skip(1).any(is_option);
-    is_text.then(|| (write(key, value.trim()), phrase!("mistake.quotes").to_string()))
+    (!has_option(value)).then(|| (write(key, value.trim()), phrase!("mistake.quotes").to_string()))
+}
+
+/// Returns whether an option or a server follows the first word of a value. It is then meant as such.
+fn has_option(value: &str) -> bool {
+    value.split_whitespace().skip(1).any(|word| word.starts_with('@') || script::is_option_of_set(word))
 }
 
 fn write(key: &str, value: &str) -> String {

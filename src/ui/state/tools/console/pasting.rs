@@ -5,15 +5,16 @@ mod plan;
 use std::rc::Rc;
 
 use crate::script::Line;
+use crate::script::line_error::LineError;
 use crate::script::parse::parse_lines_with_cause;
 use crate::script::paste::{self, MAX_PROBLEMS, Problem};
-use crate::sim::cluster::Cluster;
 use crate::store::text::cut;
+use crate::ui::state::commands::queue;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::console::line::LineContent;
 use crate::ui::state::model::msg::SideEffect;
 use crate::ui::state::model::stage::{Mistake, PlannedLine};
-use crate::ui::state::tools::console::command::{self, page_commands, print_line};
+use crate::ui::state::tools::console::command::{self, expects_refusal, page_commands, print_line};
 use crate::ui::state::tools::console::mistakes;
 use crate::ui::state::tools::console::pasting::plan::Plan;
 use crate::words::join_sentences;
@@ -49,19 +50,48 @@ pub(crate) fn run(model: &mut Model, text: &str, run_line: LineRunner) {
 
 /// Runs the lines that the stage's mistake offers in place of the text on the command line.
 pub(crate) fn run_rest(model: &mut Model, run_line: LineRunner) {
-    if let Some((_, lines)) = model.stage.mistake.take().and_then(|mistake| mistake.rest) {
-        let text = Rc::make_mut(&mut model.talk).take_input();
-        model.errands.extend([SideEffect::FillLine, SideEffect::KeepHistory]);
-        run_lines(model, &text, &lines, 0, run_line);
+    let Some((_, rest)) = model.stage.mistake.take().and_then(|mistake| mistake.rest) else { return };
+    // The text isn't trimmed, because empty lines at its start count in the lines' numbers.
+    let text = model.talk.input.clone();
+    Rc::make_mut(&mut model.talk).take_input();
+    model.errands.extend([SideEffect::FillLine, SideEffect::KeepHistory]);
+    run_lines(model, &text, &rest.lines, 0, run_line);
+    // After a refusal, the whole text is back on the command line. After a failed `expect`, a part of it is.
+    if let Some(first) = rest.kept_from.filter(|_| model.talk.input != text) {
+        let kept = Vec::from_iter(model.talk.input.lines().chain(text.lines().skip(first - 1))).join("\n");
+        let remark = || Mistake::new(None, phrase!("paste.kept", n = first).to_string());
+        let mistake = model.stage.mistake.take().unwrap_or_else(remark);
+        keep(model, kept, mistake);
     }
 }
 
 /// Returns the mistake of a line that names an unknown server or client. Which ones exist depends on the lines before
 /// it, and on the commands that were waiting, so this is checked just before the line runs.
-fn find_unknown_name(cluster: &Cluster, text: &str) -> Option<Mistake> {
+fn find_unknown_name(model: &Model, text: &str) -> Option<Mistake> {
+    let cluster = &model.player.checked().cluster;
     let text = command::without_slash(text);
-    let error = command::parse(cluster, text).err().filter(|_| page_commands::check(text).is_none())?;
+    let error = parse_after_queue(model, text).err().filter(|_| page_commands::check(text).is_none())?;
     Some(mistakes::of_syntax(cluster, text, &error))
+}
+
+/// Like [`command::parse`], but a change of members may also name the servers that the changes before it will add.
+pub(crate) fn parse_after_queue(model: &Model, text: &str) -> Result<Vec<Line>, LineError> {
+    let cluster = &model.player.checked().cluster;
+    command::parse(cluster, text).or_else(|error| {
+        let lines = parse_lines_with_cause(text)?;
+        let mut names = command::known_names(cluster);
+        for change in model.stage.queue.iter().filter(|it| queue::is_change(it)) {
+            names.learn(&Line::Act(change.clone()));
+        }
+        for line in &lines {
+            if !matches!(line, Line::Act(statement) if queue::is_change(statement)) {
+                return Err(error);
+            }
+            names.check(line, text)?;
+            names.learn(line);
+        }
+        Ok(lines)
+    })
 }
 
 impl From<Problem> for Mistake {
@@ -84,7 +114,7 @@ fn refuse(model: &mut Model, text: &str, problem: Problem) {
 /// Refuses a text because of all its wrong lines, and offers what can be run of it.
 fn refuse_plan(model: &mut Model, text: &str, plan: Plan) {
     let reason = describe_problems(text, &plan.problems);
-    keep(model, text.into(), Mistake { rest: plan.into_offer(), ..Mistake::new(None, reason) });
+    keep(model, text.into(), Mistake { rest: plan.into_offer(text), ..Mistake::new(None, reason) });
 }
 
 /// Names the wrong lines of a text, and says what is wrong with the first, and with each that a `DEL` could replace.
@@ -132,9 +162,8 @@ fn run_lines(model: &mut Model, text: &str, lines: &[PlannedLine], answers: usiz
             print_note(model, &line.text, note);
             continue;
         }
-        let is_expected =
-            lines.get(index + 1).is_some_and(|next| next.text.eq_ignore_ascii_case("expect refused"));
-        let unknown_name = find_unknown_name(&model.player.checked().cluster, &line.text);
+        let is_expected = lines.get(index + 1).is_some_and(|next| expects_refusal(&next.text));
+        let unknown_name = find_unknown_name(model, &line.text);
         if unknown_name.is_none()
             && (run_line(model, &line.text) || is_expected && model.heard.refused.is_some())
         {

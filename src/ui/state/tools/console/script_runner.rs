@@ -3,20 +3,25 @@
 //! A long script runs in batches, one per frame, so that the page stays responsive and can show progress. The
 //! view is refreshed after each batch, and batched lines are undone as one step.
 
+mod line;
+
 use std::rc::Rc;
 
-use crate::recording::{Player, Recording};
-use crate::script::Script;
+use crate::script::file::{Case, Source};
+use crate::script::run::{NoObserver, Report, run_case};
+use crate::script::{Line, Script, Session};
 use crate::ui::state::model::Model;
-use crate::ui::state::model::console::ConsoleState;
+use crate::ui::state::model::branches::BranchMsg;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::notice::Notice;
+use crate::ui::state::model::script_runner::{ScriptPosition, ScriptProgress};
 use crate::ui::state::model::search::with_separators;
 use crate::ui::state::model::time::playback::Pause;
 use crate::ui::state::run::autosave;
 use crate::ui::state::run::branches;
-use crate::ui::state::time::seek::sync_with_player;
-use crate::ui::state::tools::console::command;
+use crate::ui::state::time::notes;
+use crate::ui::state::time::seek::{BEGINNING, sync_with_player};
+use crate::ui::state::tools::script_link::describe_wrong_lines;
 
 pub use crate::ui::state::model::script_runner::{Cases, ScriptMsg, ScriptRunner};
 
@@ -33,54 +38,113 @@ const UNBATCHED_LINES: usize = 100;
 
 /// Applies a user action to the open script.
 pub fn update(model: &mut Model, lines: ScriptMsg) {
+    if lines == ScriptMsg::Again && model.stepping.is_none() {
+        model.stepping = model.script.find_script_of(model.player.recording()).cloned();
+    }
     let Some(stepping) = model.stepping.clone() else { return };
     match lines {
         ScriptMsg::Close => {
             stop(model);
             model.stepping = None;
+            model.script = Rc::default();
         }
         ScriptMsg::Stop => stop(model),
-        ScriptMsg::Again => {
-            let again = |model: &mut Model| {
-                Rc::make_mut(&mut model.talk).undo_all();
-                model.begin(stepping.setup.clone())
-            };
-            if branches::replace_run(model, again).is_err() {
-                return;
-            }
-            model.playback.pause(Pause::Waiting);
-            model.stepping =
-                Some(Rc::new(ScriptRunner { said: 0, failed: None, goes: false, ..(*stepping).clone() }));
-        }
+        ScriptMsg::Again => rewind(model, &stepping),
         ScriptMsg::Case(place) => {
             let Some((cases, _)) = &stepping.cases else { return };
             // This cannot fail, because the whole file was parsed when it was opened.
             let Ok(case) = read_case(&cases.text, place) else { return };
-            let _ = branches::replace_run(model, |model| open_case(model, case));
+            // The lecture's item keeps the case with which it was added.
+            let is_in_lecture =
+                model.lecture.items.iter().any(|item| item.run_name() == Some(&model.runs.name));
+            if !is_in_lecture || autosave::branch_off(model, &(place + 1).to_string()) {
+                let _ = branches::replace_run(model, |model| open_case(model, case));
+            }
         }
         ScriptMsg::Next if model.goal.is_some() => {} // Wait until the current seek has finished.
-        ScriptMsg::Next => drop(run_next_line(model)),
+        ScriptMsg::Next => {
+            line::run_next(model);
+            if model.script.unfinished.is_some() {
+                start(model, true);
+            }
+        }
         ScriptMsg::Rest => run_remaining(model),
     }
 }
 
-/// Reads the case number `case_index` of a script, and checks its set-up.
+/// Goes back before the script's first line. The run stays whole, and the lines then only move the playhead through it.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn rewind(model: &mut Model, script: &ScriptRunner) {
+    stop(model);
+    model.end_story();
+    // The script was recorded in the first branch, and the visitor's changes have begun the others.
+    if let Some(first) = model.branches.all.first().map(|branch| branch.id) {
+        branches::change(model, BranchMsg::Open(first));
+    }
+    model.playback.pause(Pause::Waiting);
+    model.playhead().seek_towards(BEGINNING);
+    sync_with_player(model);
+    let is_in_set_up = |number: usize| script.lines.first().is_none_or(|(first, _)| number < *first);
+    let failed = script.failed.clone().filter(|(number, _)| is_in_set_up(*number));
+    model.script = Rc::new(ScriptProgress {
+        lines: Some(script.lines.clone()),
+        position: Some(ScriptPosition { edition: model.player.edition(), moment: BEGINNING, statements: 0 }),
+        printed: model.script.printed,
+        failures: Vec::from_iter(failed.clone()),
+        ..ScriptProgress::default()
+    });
+    model.stepping = Some(Rc::new(ScriptRunner { said: 0, goes: false, failed, ..script.clone() }));
+}
+
+/// Reads the case number `case_index` of a script, and runs its set-up.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
 pub(crate) fn read_case(text: &str, case_index: usize) -> Result<ScriptRunner, String> {
     let script = Script::parse(text).map_err(|_| "it is no script".to_string())?;
     let lines = script.cases.get(case_index).map_or(&[][..], |case| &case.lines);
-    let mut beginning = Recording::default();
-    let sources = lines.iter().map(|at| &script.lines[*at]);
-    let begins = |recording: &mut Recording, case_index: usize| {
-        script.lines[lines[case_index]].line.as_ref().is_ok_and(|line| recording.apply_setup_line(line))
-    };
-    let first =
-        (0..lines.len()).find(|case_index| !begins(&mut beginning, *case_index)).unwrap_or(lines.len());
-    Player::new(beginning.setup.clone()).map_err(|refused| refused.to_string())?;
-    let said: Vec<(usize, String)> =
-        sources.skip(first).map(|source| (source.number, source.text.clone())).collect();
+    let (set_up, rest) = lines.split_at(count_set_up_lines(&script, lines));
+    let mut report = Report::default();
+    let (session, _) =
+        run_case(&script, &Case { name: None, lines: set_up.into() }, &mut report, &mut NoObserver);
+    let failed = report.failures.into_iter().next().map(|it| (it.error.line, it.error.message));
+    let statements =
+        rest.iter().map(|at| (script.lines[*at].number, spell_statement(&script.lines, *at))).collect();
     let names: Vec<String> = script.cases.iter().filter_map(|case| case.name.clone()).collect();
     let cases = (names.len() > 1).then(|| (Rc::new(Cases { names, text: text.into() }), case_index));
-    Ok(ScriptRunner { cases, ..ScriptRunner::of(beginning.setup, said) })
+    Ok(ScriptRunner { cases, failed, ..ScriptRunner::of(session.setup, statements) })
+}
+
+/// Returns the number of a case's lines that set it up, including an `expect refused` about the last of them.
+fn count_set_up_lines(script: &Script, lines: &[usize]) -> usize {
+    let fresh = Session::default();
+    let begins_run = |line: &Line| fresh.needs_cluster(line);
+    let count = lines.iter().take_while(|at| !script.lines[**at].line.as_ref().is_ok_and(begins_run)).count();
+    count + lines[count..].iter().take_while(|at| script.lines[**at].expects_refusal()).count()
+}
+
+/// Returns the text of one statement: its line, unless the line has other statements too.
+fn spell_statement(sources: &[Source], at: usize) -> String {
+    let Source { number, text, line } = &sources[at];
+    let is_in_line = |other: usize| sources.get(other).is_some_and(|it| it.number == *number);
+    match line {
+        Ok(line) if is_in_line(at + 1) || at.checked_sub(1).is_some_and(is_in_line) => line.to_string(),
+        Ok(_) | Err(_) => text.clone(),
+    }
+}
+
+/// Opens the run as a story once the script has ended, if it has captions.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn open_story_at_end(model: &mut Model) {
+    let has_ended = model.stepping.as_ref().is_some_and(|script| script.next().is_none() && !script.goes);
+    let has_story = has_ended && notes::exist(model);
+    let progress = Rc::make_mut(&mut model.script);
+    progress.opens_story = !has_ended;
+    if has_story {
+        progress.behind_story =
+            model.stepping.take().map(|script| (script, model.player.recording().clone()));
+        progress.printed = 0;
+        notes::open_at_first(model);
+        model.notice = describe_wrong_lines(&model.script.failures).map(|text| Notice { text, offer: None });
+    }
 }
 
 /// Replaces the run with the script's cluster, and runs the script line by line.
@@ -89,7 +153,7 @@ pub(crate) fn open_case(model: &mut Model, script: ScriptRunner) -> Result<(), S
     Rc::make_mut(&mut model.talk).clear();
     model.playback.pause(Pause::Waiting);
     // A script that only sets the cluster up has no lines to step through.
-    if !script.lines.is_empty() || script.cases.is_some() {
+    if !script.lines.is_empty() || script.cases.is_some() || script.failed.is_some() {
         open_and_run(model, script);
     }
     Ok(())
@@ -108,11 +172,16 @@ pub fn open_and_run(model: &mut Model, stepping: ScriptRunner) {
 
 /// Runs the remaining lines, starting with the next one at once.
 fn run_remaining(model: &mut Model) {
-    let Some(stepping) = &mut model.stepping else { return };
-    Rc::make_mut(stepping).goes = true;
+    start(model, false);
     // Run the first line outside the batch, so that it creates the undo step.
-    run_next_line(model);
+    line::run_next(model);
     run_batch(model);
+}
+
+/// Lets the script go on in the next frames.
+fn start(model: &mut Model, stops_after_line: bool) {
+    model.stepping.iter_mut().for_each(|stepping| Rc::make_mut(stepping).goes = true);
+    Rc::make_mut(&mut model.script).stops_after_line = stops_after_line;
 }
 
 /// Returns whether a script is running.
@@ -128,51 +197,31 @@ pub fn stop(model: &mut Model) {
     }
 }
 
-/// Runs one frame's batch of lines. Stops early after a line that starts a long seek.
+/// Runs one frame's batch of lines.
 #[inline(never)]
 pub fn run_batch(model: &mut Model) {
     let first = last_event_id(model);
     let mut lines = 0;
     while lines < MAX_LINES_PER_FRAME
-        && last_event_id(model) - first < MAX_EVENTS_PER_FRAME
+        && last_event_id(model).saturating_sub(first) < MAX_EVENTS_PER_FRAME
         && is_running(model)
         && model.goal.is_none()
     {
         let left = model.stepping.as_ref().map_or(0, |stepping| stepping.lines.len() - stepping.said);
         model.hurries = left > UNBATCHED_LINES;
-        if !run_next_line(model) {
+        if !line::run_next(model) || model.script.stops_after_line && model.script.unfinished.is_none() {
             stop(model);
         }
         lines += 1;
     }
     model.hurries = false;
     sync_with_player(model);
+    if model.script.opens_story {
+        open_story_at_end(model);
+    }
 }
 
 /// Returns the id of the latest event.
 fn last_event_id(model: &Model) -> u64 {
     model.player.events().last().map_or(0, |event| event.id.0)
-}
-
-/// Runs the next line. Returns false if there is none.
-fn run_next_line(model: &mut Model) -> bool {
-    let Some(stepping) = model.stepping.as_mut().map(Rc::make_mut) else { return false };
-    let Some((number, line)) = stepping.lines.clone().get(stepping.said).cloned() else { return false };
-    stepping.said += 1;
-    model.playback.pause(Pause::Waiting);
-    let succeeded = command::run_command_line(model, &line);
-    let next = model.stepping.as_ref().and_then(|script| script.next()).map(|(_, next)| next.trim());
-    let is_expected = model.heard.refused.is_some() && next == Some("expect refused");
-    if !succeeded && !is_expected {
-        record_failure(&mut model.stepping, &model.talk, number);
-    }
-    true
-}
-
-/// Records the first failing line, so that the script bar can show it.
-fn record_failure(stepping: &mut Option<Rc<ScriptRunner>>, talk: &ConsoleState, number: usize) {
-    let why = talk.latest_error().unwrap_or_default().to_string();
-    if let Some(script) = stepping.as_mut().filter(|script| script.failed.is_none()) {
-        Rc::make_mut(script).failed = Some((number, why));
-    }
 }

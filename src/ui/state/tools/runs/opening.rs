@@ -2,6 +2,7 @@
 
 use crate::examples::EXAMPLES;
 use crate::recording::{Player, ReadError};
+use crate::script::{self, Script};
 use crate::ui::state::activities::lesson::progress_file;
 use crate::ui::state::model::Model;
 use crate::ui::state::model::console::line::LineContent;
@@ -18,8 +19,8 @@ use crate::ui::state::tools::console::script_runner::{self, ScriptRunner};
 use crate::ui::state::tools::lecture::playing;
 use crate::ui::state::tools::runs::file_kind::FileKind;
 use crate::ui::state::tools::runs::{NewPace, RunsMsg, SavedRunInfo, open_free_play};
-use crate::ui::state::tools::{scenario, sharing};
-use crate::words::language::phrase;
+use crate::ui::state::tools::{scenario, script_link, sharing};
+use crate::words::language::{phrase, translate};
 use crate::words::with_gap;
 
 /// Reopens the run from the last visit, if there is one.
@@ -73,6 +74,9 @@ pub(crate) fn start_from_script(model: &mut Model, name: Option<String>, script:
 /// Opens a script as a new run. Returns `false` if the open run can't be left.
 fn open_script(model: &mut Model, name: Option<String>, script: &str) -> Result<bool, String> {
     let script = script_runner::read_case(script, 0)?;
+    if let Some((_, why)) = script.failed {
+        return Err(why);
+    }
     if !open_free_play(model, if name.is_none() { NewPace::AsBefore } else { NewPace::Usual }) {
         return Ok(false);
     }
@@ -109,8 +113,11 @@ pub(crate) fn on_text_loaded(model: &mut Model, name: &str, text: Result<String,
         if let Some(arrival) = arrival.filter(|arrival| !arrival.is_start) {
             model.lecture.cursor = Some(arrival.cursor);
         }
+        let (why, wrong_lines) = why.split_at(why.find('\n').unwrap_or(why.len()));
         let why = why.trim_end_matches(['.', '?']);
-        model.runs.said = format!("{name} cannot be opened: {why}. Your run is unchanged.");
+        let summary = format!("{name} cannot be opened: {why}. Your run is unchanged.");
+        // The view can translate the summary only if nothing follows it.
+        model.runs.said = if wrong_lines.is_empty() { summary } else { translate(&summary) + wrong_lines };
         let text = model.runs.said.clone();
         model.notice = Some(Notice { text: text.clone(), offer: None });
         model.playhead().print(LineContent::Refused(text));
@@ -142,6 +149,8 @@ fn open_text(
     if model.stepping.is_none() {
         open_story(model);
         notes::open_at_first(model);
+    } else {
+        script_runner::open_story_at_end(model);
     }
     arrival.into_iter().for_each(|arrival| playing::arrive(model, arrival, previous));
     schedule_save(model);
@@ -174,12 +183,26 @@ fn read(text: &str) -> Result<Content, String> {
         Err(LoadError::CutShort) => Err(phrase!("open.cut_short").text().into()),
         Err(LoadError::NoText) => Err(phrase!("open.no_text").text().into()),
         Err(LoadError::Newer(why)) => Err(phrase!("open.newer", why = why.to_string()).to_string()),
-        Err(LoadError::Unread(ReadError::NoScript(why))) => {
-            Err(phrase!("open.unknown", why = why.to_string()).to_string())
-        }
+        Err(LoadError::Unread(ReadError::NoScript(why))) => Err(describe_unreadable(text, why)),
         Err(LoadError::Unread(ReadError::OnlyScript(_))) => {
             Ok(Content::Script(Box::new(script_runner::read_case(text, 0)?)))
         }
+    }
+}
+
+/// Says why a text is no valid script, and names all its wrong lines.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn describe_unreadable(text: &str, first_error: String) -> String {
+    let has_statement = text.lines().any(|line| script::parse_lines(line).is_ok_and(|it| !it.is_empty()));
+    match Script::parse(text) {
+        Err(all) if has_statement || all.errors.len() > 1 => {
+            format!(
+                "{}\n{}",
+                phrase!("open.wrong_lines", n = all.errors.len()),
+                script_link::describe_errors(&all)
+            )
+        }
+        Ok(_) | Err(_) => phrase!("open.unknown", why = first_error).to_string(),
     }
 }
 

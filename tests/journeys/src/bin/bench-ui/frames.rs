@@ -164,6 +164,11 @@ async fn messages_in_flight(page: &Page) -> u64 {
     page.eval("return Number(document.querySelector('[data-flights]')?.dataset.flights ?? 0)", vec![]).await
 }
 
+/// Returns the main thread's CPU time so far, in milliseconds.
+pub async fn read_task_time(page: &Page) -> f64 {
+    Metrics::read_from(page).await.task
+}
+
 impl Metrics {
     async fn read_from(page: &Page) -> Metrics {
         let counted = page.devtools("Performance.getMetrics", json!({})).await;

@@ -6,6 +6,7 @@
 
 mod frames;
 mod heap;
+mod pastes;
 
 use frames::Row;
 
@@ -69,6 +70,9 @@ fn main() {
     }
     if wanted("paused") {
         frames::measure_paused();
+    }
+    if wanted("pasted writes") {
+        pastes::measure();
     }
     if wanted("memory") {
         println!("\nWhat is kept of a run with one client, by minutes of playing.\n");

@@ -5,12 +5,12 @@ use std::rc::Rc;
 
 use crate::script::Line;
 use crate::script::parse::{parse_line, parse_lines_with_cause};
-use crate::script::paste::{MAX_PROBLEMS, Paste, PastedLine, Problem, greetings};
+use crate::script::paste::{MAX_PROBLEMS, Paste, PastedLine, Problem, context, greetings};
 use crate::sim::cluster::Cluster;
 use crate::sim::statement::Statement;
 use crate::store::{Bytes, Command};
 use crate::ui::state::model::Model;
-use crate::ui::state::model::stage::{Mistake, PlannedLine};
+use crate::ui::state::model::stage::{Mistake, PlannedLine, RunnableLines};
 use crate::ui::state::tools::console::command::{self, page_commands};
 use crate::ui::state::tools::console::mistakes;
 use crate::words::language::phrase;
@@ -30,9 +30,12 @@ impl Plan {
                 greetings::answer(&line.text).filter(|_| is_greeting(&line)).map(|answer| answer.to_string());
             match check_syntax(&model.frame.cluster, &line) {
                 Err(problem) if note.is_none() => plan.problems.push(problem),
-                Ok(()) | Err(_) => {
-                    plan.lines.push(PlannedLine { number: line.number, text: line.text, note })
-                }
+                Ok(()) | Err(_) => plan.lines.push(PlannedLine {
+                    number: line.number,
+                    part: line.part,
+                    text: line.text,
+                    note,
+                }),
             }
             if plan.problems.len() >= MAX_PROBLEMS {
                 break;
@@ -41,11 +44,16 @@ impl Plan {
         let is_complete = problems.len() < MAX_PROBLEMS;
         for mut problem in problems {
             let prefix = problem.deleted_prefix.as_ref().filter(|_| is_complete);
-            match prefix.and_then(|prefix| plan.list_keys(model, prefix, problem.number)) {
+            match prefix.and_then(|prefix| plan.list_keys(model, prefix, &problem)) {
                 Some(keys) if keys.is_empty() => {
                     let row = text.lines().nth(problem.number - 1).unwrap_or_default();
                     let note = Some(phrase!("paste.skipped.flush").to_string());
-                    plan.lines.push(PlannedLine { number: problem.number, text: row.trim().into(), note });
+                    plan.lines.push(PlannedLine {
+                        number: problem.number,
+                        part: problem.part,
+                        text: row.trim().into(),
+                        note,
+                    });
                     continue;
                 }
                 Some(keys) => problem.offers = vec![Command::Del { keys }.to_string()],
@@ -53,14 +61,14 @@ impl Plan {
             }
             plan.problems.push(problem);
         }
-        plan.lines.sort_by_key(|line| line.number);
-        plan.problems.sort_by_key(|problem| problem.number);
+        plan.lines.sort_by_key(|line| (line.number, line.part));
+        plan.problems.sort_by_key(|problem| (problem.number, problem.part));
         plan
     }
 
-    /// Returns the keys with this prefix that may exist when the line with this number runs. Returns `None` if no running
+    /// Returns the keys with this prefix that may exist when the command `deletion` runs. Returns `None` if no running
     /// server has the latest data.
-    fn list_keys(&self, model: &Model, prefix: &[u8], number: usize) -> Option<Vec<Bytes>> {
+    fn list_keys(&self, model: &Model, prefix: &[u8], deletion: &Problem) -> Option<Vec<Bytes>> {
         let cluster = &model.frame.cluster;
         let stores = cluster.machines.values().filter_map(|machine| Some(&machine.host.as_ref()?.store));
         let store =
@@ -74,8 +82,10 @@ impl Plan {
         };
         for client in cluster.clients.values() {
             client.open.iter().for_each(|call| add_written(&call.operation.command));
+            client.waiting.iter().for_each(|operation| add_written(&operation.command));
         }
-        let earlier = self.lines.iter().filter(|line| line.number <= number);
+        let earlier =
+            self.lines.iter().filter(|line| (line.number, line.part) < (deletion.number, deletion.part));
         let earlier = earlier.filter_map(|line| match parse_line(&line.text) {
             Ok(Some(Line::Act(statement))) => Some(statement),
             _ => None,
@@ -90,24 +100,34 @@ impl Plan {
 
     /// Returns the label and the lines of the button that runs what can be run; `None` if that is nothing, or if the text
     /// wasn't read to its end.
-    pub fn into_offer(self) -> Option<(String, Rc<[PlannedLine]>)> {
-        let Plan { mut lines, problems } = self;
+    pub fn into_offer(self, text: &str) -> Option<(String, Rc<RunnableLines>)> {
+        let Plan { mut lines, mut problems } = self;
         if problems.len() >= MAX_PROBLEMS || problems.iter().any(|problem| problem.has_no_end) {
             return None;
         }
+        let kept_from = context::find_first_dependent_line(text, &problems);
+        if let Some(first_kept) = kept_from {
+            lines.retain(|line| line.number < first_kept);
+            problems.retain(|problem| problem.number < first_kept);
+        }
         let replace = |problem: &Problem| {
             let text = problem.offers.first().filter(|_| problem.deleted_prefix.is_some())?.clone();
-            Some(PlannedLine { number: problem.number, text, note: None })
+            Some(PlannedLine { number: problem.number, part: problem.part, text, note: None })
         };
         let deletions: Vec<PlannedLine> = problems.iter().filter_map(replace).collect();
-        let label = match deletions.len() {
-            0 => phrase!("paste.run_rest"),
-            count if count == problems.len() => phrase!("paste.run_with_del"),
-            _ => phrase!("paste.run_rest_with_del"),
+        let label = match (kept_from, deletions.len()) {
+            (Some(number), 0) => phrase!("paste.run_before", n = number),
+            (Some(number), _) => phrase!("paste.run_before_with_del", n = number),
+            (None, 0) => phrase!("paste.run_rest"),
+            (None, count) if count == problems.len() => phrase!("paste.run_with_del"),
+            (None, _) => phrase!("paste.run_rest_with_del"),
         };
         lines.extend(deletions);
-        lines.sort_by_key(|line| line.number);
-        lines.iter().any(|line| line.note.is_none()).then(|| (label.to_string(), lines.into()))
+        lines.sort_by_key(|line| (line.number, line.part));
+        lines
+            .iter()
+            .any(|line| line.note.is_none())
+            .then(|| (label.to_string(), Rc::new(RunnableLines { lines, kept_from })))
     }
 }
 
@@ -115,12 +135,12 @@ pub(super) fn is_greeting(line: &PastedLine) -> bool {
     greetings::answer(&line.text).is_some() && page_commands::check(&line.text).is_none()
 }
 
-fn check_syntax(cluster: &Cluster, PastedLine { number, text }: &PastedLine) -> Result<(), Problem> {
+fn check_syntax(cluster: &Cluster, PastedLine { number, part, text }: &PastedLine) -> Result<(), Problem> {
     let text = command::without_slash(text);
     let mistake = match page_commands::check(text) {
         Some(checked) => checked.err().map(|usage| Mistake::new(None, usage.into())),
         None => parse_lines_with_cause(text).err().map(|it| mistakes::of_syntax(cluster, text, &it)),
     };
     let Some(Mistake { offer, reason, .. }) = mistake else { return Ok(()) };
-    Err(Problem { number: *number, reason, offers: Vec::from_iter(offer), ..Problem::default() })
+    Err(Problem { number: *number, part: *part, reason, offers: Vec::from_iter(offer), ..Problem::default() })
 }
