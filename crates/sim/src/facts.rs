@@ -13,6 +13,7 @@
 //! | What became of this change of members, or handover? | [`ChangeState`] |
 //! | Could the leader save this change? What holds it up? | [`can_save_change`], [`ChangeObstacle`] |
 //! | Is this server a member? | [`Standing`], [`has_left`] |
+//! | When does this key expire? Why hasn't it? | [`TimeLeft`] |
 //! | Did the log's time affect this answer? | [`LogTimeLag`] |
 //! | How did this election end? | [`Election`] |
 //! | Why does this message refuse? | [`find_refusal`] |

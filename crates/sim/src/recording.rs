@@ -7,6 +7,7 @@
 
 mod digest;
 mod digest_trail;
+mod expiry;
 mod feed;
 mod forward;
 mod frame;
@@ -64,7 +65,9 @@ impl Recording {
 
     /// Returns when the simulator takes over from real servers; `None` if it doesn't.
     pub fn simulated_from(&self) -> Option<Time> {
-        let last_real = self.acts.iter().rev().find(|act| matches!(act.statement, Statement::Real(_)))?;
+        let is_real =
+            |act: &&Timed| matches!(act.statement, Statement::Real(_)) && !act.statement.is_expiry();
+        let last_real = self.acts.iter().rev().find(is_real)?;
         (last_real.statement == RealEvent::Off.into()).then_some(last_real.at)
     }
 

@@ -2,6 +2,7 @@
 //!
 //! A managed command may have to wait in the stage's queue. Whatever lets time pass must therefore call [`release_due`].
 
+pub(crate) mod expiry;
 mod newcomers;
 mod order;
 pub(crate) mod queue;

@@ -50,6 +50,7 @@ pub(crate) mod stops;
 pub(crate) mod storage;
 pub mod stretch;
 pub(crate) mod time;
+pub(crate) mod time_left;
 pub(crate) mod transcript;
 pub(crate) mod visit;
 

@@ -12,6 +12,7 @@ mod demo;
 mod dialogs;
 pub(crate) mod editing;
 pub(crate) mod event_list;
+mod expiry;
 pub(crate) mod explain;
 mod far_stops;
 mod figure_2;

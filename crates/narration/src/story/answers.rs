@@ -3,7 +3,7 @@
 use super::sides::share_side;
 use crate::facts::{
     self, ChangeFailure, ChangeGoal, ChangeObstacle, ChangeRequest, ChangeState, Freshness, LogTimeLag,
-    Repeat, Reply, Trace, WriteState,
+    Repeat, Reply, TimeLeft, Trace, WriteState,
 };
 use crate::raft::Micros;
 use crate::raft::membership::Change;
@@ -176,7 +176,15 @@ pub fn describe_peculiarity(call: &Call) -> Option<Phrase> {
 /// Says that a read's answer is as of the log's time; `None` if that made no difference.
 pub fn describe_log_time(cluster: &Cluster, call: &Call) -> Option<Phrase> {
     Some(match LogTimeLag::of(cluster, call)? {
-        LogTimeLag::Overdue(key) => phrase!("result.overdue", key = text::name(&key)),
+        LogTimeLag::Overdue(key) => match TimeLeft::of_key(cluster, &key) {
+            Some(TimeLeft::AwaitsEntry) => phrase!("result.overdue", key = text::name(&key)),
+            Some(TimeLeft::Expiring) => phrase!("result.overdue.expiring", key = text::name(&key)),
+            Some(TimeLeft::AwaitsLeader | TimeLeft::AwaitsMajority) => {
+                phrase!("result.overdue.no_majority", key = text::name(&key))
+            }
+            // The server that answered has an old value, or another time than the leader.
+            Some(TimeLeft::Until(_)) | None => return None,
+        },
         LogTimeLag::SlowCountdown => phrase!("result.log_time"),
     })
 }

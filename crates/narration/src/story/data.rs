@@ -4,19 +4,24 @@
 //! read from the end of the log, and only the first few others from the stores. Only while no running server has applied
 //! all saved entries, a copy of a store applies them.
 
+mod countdown;
+mod difference;
+
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use super::sides::sides;
-use crate::facts::{SavedEntries, highest_index, log_of, lost_entries};
+use crate::facts::{SavedEntries, TimeLeft, highest_index, log_of, lost_entries};
 use crate::host::apply_to;
 use crate::raft::log::{Log, Payload};
-use crate::raft::{Index, Micros, ServerId};
+use crate::raft::{Index, ServerId, Time};
 use crate::sim::cluster::Cluster;
 use crate::sim::machine::Machine;
 use crate::store::{self, Bytes, Command, Contents, Store, StoredRecord, shown};
-use crate::words;
 use crate::words::language::{Phrase, Slot, phrase};
+#[doc(hidden)] // internal
+pub use countdown::describe_countdown;
+use difference::Excerpt;
 
 /// The number of entries at the end of the log that are read for recent keys and for writes that aren't applied.
 const MAX_READ_ENTRIES: usize = 64;
@@ -62,7 +67,7 @@ pub enum Agreement {
 #[doc(hidden)] // internal
 pub struct DataLine {
     pub key: Bytes,
-    /// The value as text; `None` if the key is deleted.
+    /// The value as text; `None` if the key is gone. Of several long values, only the parts that differ.
     pub value: Option<String>,
     /// Its type, its time to live, and whether it is old.
     pub remark: String,
@@ -70,6 +75,8 @@ pub struct DataLine {
     pub is_old: bool,
     /// Empty if the value is saved, but no running server has applied it.
     pub holders: Vec<ServerId>,
+    /// `None` if the value has no time to live.
+    pub countdown: Option<TimeLeft>,
 }
 
 /// Which lines to list.
@@ -87,6 +94,10 @@ pub struct Sight {
     /// Whether a lesson's question is open. If so, values that are committed but not yet applied aren't shown, because
     /// they could give the answer away.
     pub is_quiz: bool,
+    /// Whether the key that was just written comes first, then those whose time is up. Otherwise keys keep their places.
+    pub is_latest_first: bool,
+    /// The time for the countdowns, if it is later than the cluster's.
+    pub now: Time,
 }
 
 /// The members that are up, with their stores. The one that is furthest ahead comes first.
@@ -121,7 +132,7 @@ impl Data {
             Some((id, _)) if has_lost => (Agreement::Disagree, phrase!("data.lost", s = id)),
             Some((id, other)) => (Agreement::Disagree, phrase!("data.stray", s = id, other = other)),
             None if has_lost && !is_divided => (Agreement::Disagree, phrase!("data.lost.entry")),
-            None => stores.judge(cluster, &writes, &down),
+            None => stores.judge(cluster, &saved, &writes, &down),
         };
         let has_conflict = stray.is_some() || is_divided;
         let (lines, has_more) = stores.lines(cluster, &writes, sight);
@@ -193,6 +204,7 @@ impl Stores<'_> {
     fn judge(
         &self,
         cluster: &Cluster,
+        saved: &SavedEntries,
         writes: &[(Index, Command)],
         down: &[ServerId],
     ) -> (Agreement, Phrase) {
@@ -200,28 +212,40 @@ impl Stores<'_> {
             return (Agreement::Disagree, phrase!("data.disagree", servers = Slot::list([one, other])));
         }
         let Some((_, first)) = self.all.first() else { return (Agreement::Behind, phrase!("data.all_down")) };
-        // The revisions also count expired keys, and writes that are too far back to be read.
+        let compacted = saved.newest.map_or(0, |log| log.prefix.index.0);
+        let last_unread = saved.last_index().0.saturating_sub(MAX_READ_ENTRIES as u64).max(compacted);
+        let is_log_sound =
+            !self.is_suspect && !cluster.rules.are_modified() && !cluster.has_lost_committed_entry();
         let lag = |store: &Store| {
             let unapplied =
                 |store: &Store| writes.iter().filter(|(index, _)| index.0 > store.applied()).count() as u64;
+            if is_log_sound && store.applied() >= last_unread {
+                return unapplied(store);
+            }
+            // The revisions stand in for the writes that can't be read, although they also count expired keys.
             unapplied(store).max(first.revision().saturating_sub(store.revision()) + unapplied(first))
         };
         let behind: BTreeMap<ServerId, u64> =
             self.all.iter().map(|(id, store)| (*id, lag(store))).filter(|(_, lag)| *lag > 0).collect();
         if behind.is_empty() {
-            return (Agreement::Agree, self.agreement(cluster, down));
+            // Without a write, only an expiry makes a revision.
+            let late = self.all.iter().filter(|(_, store)| store.revision() < first.revision());
+            let late: Vec<ServerId> = late.map(|(id, _)| *id).collect();
+            return match late.len() {
+                0 => (Agreement::Agree, self.agreement(cluster, down)),
+                n => (Agreement::Behind, phrase!("data.holds_expired", who = name_or_count(&late), n = n)),
+            };
         }
         // Beside logs that have the writes, "behind" would seem to contradict the picture. But a server that lacks a write
         // has nothing to apply.
-        let saved = SavedEntries::of(cluster);
         let lacks_write = |id: &ServerId| {
             let own = log_of(&cluster.machines[id]);
             writes.first().is_none_or(|(latest, _)| !saved.is_saved_in(own, *latest))
         };
         let is_only_unapplied = !behind.keys().any(lacks_write);
         let most = behind.values().copied().max().unwrap_or_default();
-        let (n, who) = (behind.len(), Slot::list(behind.keys()));
-        let who = if n <= 2 { who } else { phrase!("count.servers", n = n).into() };
+        let n = behind.len();
+        let who = name_or_count(&Vec::from_iter(behind.keys().copied()));
         let verdict = match behind.values().all(|lag| *lag == most) {
             true if is_only_unapplied => {
                 phrase!("data.to_apply", who = who, n = n, count = spelled(most), writes = most)
@@ -287,7 +311,7 @@ impl Stores<'_> {
     }
 
     /// Returns the lines that fit, and whether there are more. Keys that differ are chosen first, then the most recently
-    /// written. New keys are listed on top, and then keep their place.
+    /// written. New keys are listed on top, and then keep their place, unless the latest is to come first.
     fn lines(&self, cluster: &Cluster, writes: &[(Index, Command)], sight: &Sight) -> (Vec<DataLine>, bool) {
         let (prefix, all) = (sight.prefix.as_bytes(), sight.lines + sight.further_lines);
         // The first and the last index at which each key was recently written; zero if it wasn't.
@@ -306,14 +330,23 @@ impl Stores<'_> {
         let mut keys: Vec<_> =
             keys.into_iter().map(|(key, written)| (key, written, self.versions(key))).collect();
         keys.retain(|(_, _, versions)| versions.iter().any(|version| version.record.is_some()));
-        keys.sort_by_key(|(_, (_, last), versions)| (versions.len() == 1, Reverse(*last)));
+        let applied = self.all.first().map_or(0, |(_, store)| store.applied());
+        let is_overdue = |version: &Version| {
+            let time_left =
+                version.record.and_then(|it| Some(TimeLeft::of(cluster, it.deadline?, cluster.now)));
+            time_left.is_some_and(|it| !matches!(it, TimeLeft::Until(_)))
+        };
+        keys.sort_by_key(|(_, (_, last), versions)| {
+            let is_changing = sight.is_latest_first && (*last >= applied || versions.iter().any(is_overdue));
+            (!is_changing, !is_changing && versions.len() == 1, Reverse(*last))
+        });
         let (mut chosen, mut count, mut has_more) = (Vec::new(), 0, false);
         for (key, (first, _), versions) in keys {
             has_more |= count >= sight.lines;
             if count >= all {
                 break;
             }
-            let mut lines = lines_of(cluster, key, versions, sight.opened.as_deref() == Some(key));
+            let mut lines = lines_of(cluster, key, versions, writes, sight);
             has_more |= count + lines.len() > sight.lines;
             lines.truncate(all - count);
             // Further lines keep the order in which they are chosen, so that scrolling only appends to them.
@@ -321,7 +354,9 @@ impl Stores<'_> {
             count += lines.len();
             chosen.push((place, key, lines));
         }
-        chosen.sort_by_key(|(place, key, _)| (*place, *key));
+        if !sight.is_latest_first {
+            chosen.sort_by_key(|(place, key, _)| (*place, *key));
+        }
         (chosen.into_iter().flat_map(|(_, _, lines)| lines).collect(), has_more)
     }
 
@@ -384,7 +419,18 @@ fn holds_lost_write(cluster: &Cluster, id: ServerId, key: &[u8]) -> bool {
 }
 
 /// Returns a line for each value. Servers that don't have the key yet need none.
-fn lines_of(cluster: &Cluster, key: &[u8], versions: Vec<Version>, is_opened: bool) -> Vec<DataLine> {
+fn lines_of(
+    cluster: &Cluster,
+    key: &[u8],
+    versions: Vec<Version>,
+    writes: &[(Index, Command)],
+    sight: &Sight,
+) -> Vec<DataLine> {
+    let is_opened = sight.opened.as_deref() == Some(key);
+    let now = sight.now.max(cluster.now);
+    let writes = if versions.len() > 1 { list_writes_of(key, writes) } else { Vec::new() };
+    let records: Vec<&StoredRecord> = versions.iter().filter_map(|version| version.record).collect();
+    let values: Vec<&Contents> = records.iter().map(|record| &record.value).collect();
     let newest = versions.first().map(|version| version.store.applied());
     let is_lost = |holders: &[ServerId]| {
         !lost_entries(cluster).is_empty()
@@ -397,16 +443,31 @@ fn lines_of(cluster: &Cluster, key: &[u8], versions: Vec<Version>, is_opened: bo
     let line = |(nth, Version { record, store, holders }): (usize, Version)| {
         let age = match nth {
             _ if is_lost(&holders) && record.is_some() => Some(phrase!("data.lost.value")),
+            0 if record.is_none() && has_expired(store, key, &records, &writes) => {
+                Some(phrase!("data.expired"))
+            }
             0 => record.is_none().then(|| phrase!("data.deleted")),
             _ if Some(store.applied()) == newest => Some(phrase!("data.other")),
             _ => Some(phrase!("data.old")),
         };
         let wait = holders.is_empty().then(|| phrase!("data.only_saved"));
         let kind = record.and_then(|record| kind(&record.value));
-        let time = record.and_then(|record| time_left(cluster, record, store));
-        let remark: Vec<String> = [age, wait, kind, time].iter().flatten().map(Phrase::to_string).collect();
-        let value = record.map(|record| print(&record.value, MAX_VALUE_LETTERS[usize::from(is_opened)]));
-        DataLine { key: key.to_vec(), value, remark: remark.join(", "), is_old: nth > 0, holders }
+        let countdown = record.and_then(|record| Some(TimeLeft::of(cluster, record.deadline?, now)));
+        let time = countdown.map(|countdown| match nth == 0 || matches!(countdown, TimeLeft::Until(_)) {
+            true => describe_countdown(countdown, now),
+            // An old value only waits for its servers to catch up.
+            false => phrase!("data.time_up"),
+        });
+        let mut value = record.map(|record| print(&record.value, MAX_VALUE_LETTERS[usize::from(is_opened)]));
+        let mut lack = None;
+        if let Some(record) = record.filter(|_| values.len() > 1 && !is_opened) {
+            let Excerpt { text, lacking } = Excerpt::of(&record.value, &values, &writes);
+            value = Some(text);
+            lack = (!lacking.is_empty()).then(|| phrase!("data.without", names = Slot::list(&lacking)));
+        }
+        let remark: Vec<String> =
+            [lack, age, wait, kind, time].iter().flatten().map(Phrase::to_string).collect();
+        DataLine { key: key.to_vec(), value, remark: remark.join(", "), is_old: nth > 0, holders, countdown }
     };
     versions
         .into_iter()
@@ -424,14 +485,21 @@ fn kind(value: &Contents) -> Option<Phrase> {
     }
 }
 
-/// Returns what `TTL` would answer, which moves only with the log.
-fn time_left(cluster: &Cluster, record: &StoredRecord, store: &Store) -> Option<Phrase> {
-    let deadline = record.deadline?;
-    let leader = cluster.leader().map(|id| &cluster.machines[&id]);
-    Some(match leader.is_some_and(|leader| leader.clock.local_time(cluster.now).0 >= deadline) {
-        true => phrase!("data.overdue"),
-        false => phrase!("data.left", time = words::span(Micros(deadline.saturating_sub(store.clock())))),
-    })
+/// Returns the writes of one key, newest first, including those within a `MULTI`.
+fn list_writes_of<'a>(key: &[u8], writes: &'a [(Index, Command)]) -> Vec<&'a Command> {
+    let parts = writes.iter().flat_map(|(_, command)| command.parts().iter().rev());
+    parts.filter(|part| !part.reads_only() && part.keys().into_iter().any(|it| it == key)).collect()
+}
+
+/// Returns whether a store lacks a key because its time was up. `older` are the key's records in other stores.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn has_expired(store: &Store, key: &[u8], older: &[&StoredRecord], writes: &[&Command]) -> bool {
+    let deadline = match store.history(key).into_iter().rev().find_map(|(_, record)| record) {
+        Some(last) => last.deadline,
+        None => older.first().and_then(|record| record.deadline),
+    };
+    let is_deleted = matches!(writes.first(), Some(Command::Del { .. } | Command::GetDel { .. }));
+    !is_deleted && deadline.is_some_and(|deadline| deadline <= store.clock())
 }
 
 /// Names the first values in a server's snapshot, or the size of a snapshot that is too large to decode for every picture.
@@ -473,6 +541,10 @@ fn print(value: &Contents, max_letters: usize) -> String {
         }
     }
     shown::cut(&printed, max_letters)
+}
+
+fn name_or_count(servers: &[ServerId]) -> Slot {
+    if servers.len() <= 2 { Slot::list(servers) } else { phrase!("count.servers", n = servers.len()).into() }
 }
 
 /// Writes a small number as a word.

@@ -2,7 +2,11 @@
 
 use super::news::late_arrival;
 use super::writes::recent_calls;
-use crate::facts::{ChangeRequest, Standing, has_failed_to_join, recent_changes, running_servers, standing};
+use crate::facts::{
+    ChangeGoal, ChangeRequest, ChangeState, Standing, has_failed_to_join, recent_changes, running_servers,
+    standing,
+};
+use crate::raft::membership::Change;
 use crate::raft::{ServerId, Time};
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
@@ -113,19 +117,33 @@ impl<'a> LastAction<'a> {
     }
 }
 
-/// Returns whether a statement is no action of the user: a note, a client's timeout, the `kill` that follows a
-/// removal, or what puts a new server on one side of a split.
-fn is_automatic(cluster: &Cluster, at: Time, statement: &Statement, before: History) -> bool {
+/// Returns whether a statement is no action of the user: a note, a client's timeout, a leader's proposal that lets keys
+/// expire, the `kill` that follows a removal, or what puts a new server on one side of a split.
+///
+/// A recording doesn't say who issued a statement, so this goes by the statement, its time `at`, and the statements
+/// `before` it, newest first. `cluster` is the cluster at any later moment.
+#[doc(hidden)] // internal
+pub fn is_automatic(
+    cluster: &Cluster,
+    at: Time,
+    statement: &Statement,
+    before: &[(Time, &Statement)],
+) -> bool {
     let Statement::Kill(id) = statement else {
         return matches!(
             statement,
             Statement::Note(_) | Statement::Real(_) | Statement::Timeout(Party::Client(_))
         ) || places_new_server(at, statement, before);
     };
-    let mut recent =
-        before.iter().take_while(|(then, _)| at - *then < cluster.settings.server.election_timeout.0);
-    standing(cluster, *id) == Standing::Removed
-        && recent.any(|(_, earlier)| matches!(earlier, Statement::Remove { server, .. } if server == id))
+    // The page switches a server off as soon as its removal is saved, however long that has taken.
+    let has_just_removed = |request: &ChangeRequest| {
+        request.goal == ChangeGoal::Members(Change::Remove(*id))
+            && request.state == ChangeState::Done
+            && request.updated_at <= at
+            && at - request.updated_at < cluster.settings.server.election_timeout.0
+    };
+    let is_restarted = before.first().is_some_and(|(_, previous)| **previous == Statement::Start(*id));
+    !is_restarted && recent_changes(cluster).any(has_just_removed)
 }
 
 /// Returns whether a statement changes the links of a server that was added in the same moment, during a split.

@@ -133,9 +133,78 @@ fn of_many_keys_those_that_differ_are_shown_and_any_can_be_found() {
 }
 
 #[test]
-fn a_time_to_live_is_shown_as_ttl_answers_it() {
-    let cluster = after(&format!("SET code 42 TTL 2s\n{HEARD}"));
-    assert_eq!(data(&cluster, &lines(1))[1], "code=42 (2 s left) S1 S2 S3");
+fn a_time_to_live_counts_down_and_then_says_what_the_key_waits_for() {
+    for (later, remark) in [
+        ("", "2 s left"),
+        ("run 1500ms", "500 ms left"),
+        ("run 1500ms\nkill S1", "500 ms left"),
+        ("run 2s", "expires with the next write"),
+        ("run 2s\nreal propose S1 ggI", "time is up, expiring now"),
+        ("run 2s\nkill S1", "can't expire without a leader"),
+        ("run 2s\nkill S2\nkill S3", "can't expire without a majority"),
+    ] {
+        let cluster = after(&format!("SET code 42 TTL 2s\n{HEARD}\n{later}"));
+        assert_eq!(Data::of(&cluster, false, &lines(1)).lines[0].remark, remark, "{later}");
+    }
+}
+
+#[test]
+fn an_expiry_is_neither_a_write_nor_a_deletion() {
+    let listed = |later: &str| data(&after(&format!("SET a 1 TTL 2s\n{HEARD}\n{later}\nsettle")), &lines(9));
+    let expected =
+        ["S2 and S3 still have an expired key", "a= (expired) S1", "a=1 (old value, time is up) S2 S3"];
+    assert_eq!(listed("run 2s\nreal propose S1 ggI"), expected);
+    assert_eq!(listed("run 2s\nSET b 1")[0], "S2 and S3 have one write to apply");
+    assert_eq!(listed("partition S1 S2 | S3\nDEL a\nrun 3s\nSET b 1")[2], "a= (deleted) S1 S2");
+}
+
+/// Returns the lines after three writes, of which S3 has applied the first, S2 two, and S1 all.
+fn list_versions([first, second, third]: [&str; 3]) -> Vec<String> {
+    let script = format!("{first}\n{HEARD}\npartition S1 S2 | S3\n{second}\n{HEARD}\n{third}\nsettle");
+    data(&after(&script), &lines(9)).split_off(1)
+}
+
+#[test]
+fn long_hashes_and_sets_show_the_items_that_differ() {
+    // After a snapshot, the log no longer says which items were written.
+    for last in ["", "snapshot S1\nsnapshot S2"] {
+        let hashes = list_versions(["HSET db host:pg-1.internal port:5432", "HSET db port:6432", last]);
+        assert_eq!(
+            hashes,
+            ["db=port:6432, … (hash of 2) S1 S2", "db=port:5432, … (old value, hash of 2) S3"]
+        );
+        let sets = list_versions(["SSET s ada barbara edsger grace", "SDEL s grace", last]);
+        let expected =
+            ["s=ada, barbara, edsger (without grace, set of 3) S1 S2", "s=grace, … (old value, set of 4) S3"];
+        assert_eq!(sets, expected);
+    }
+}
+
+#[test]
+fn three_long_texts_show_each_place_where_two_of_them_differ() {
+    let filler = "é".repeat(150);
+    let writes = [(1, 1), (2, 1), (2, 2)].map(|(a, b)| format!("SET t \"{filler}{a}{filler}{b}\""));
+    let expected = [
+        "t=…éééé2ééééé…éééé2 () S1",
+        "t=…éééé2ééééé…éééé1 (old value) S2",
+        "t=…éééé1ééééé…éééé1 (old value) S3",
+    ];
+    assert_eq!(list_versions(writes.each_ref().map(String::as_str)), expected);
+}
+
+#[test]
+fn the_key_that_was_just_changed_can_come_first_even_if_others_differ() {
+    let cluster = after(&format!(
+        "SET a 1\nSET b 1\n{HEARD}\npartition S1 S2 | S3\nSET a 2\nSET b 2\nSET a 1\n{HEARD}"
+    ));
+    assert_eq!(data(&cluster, &Sight { is_latest_first: true, ..lines(9) })[1], "a=1 () S1 S2 S3");
+}
+
+#[test]
+fn a_key_whose_time_is_up_comes_before_newer_keys() {
+    let cluster = after(&format!("SET a 1 TTL 1s\nSET b 1\nSET c 1\n{HEARD}\nrun 1s"));
+    let data = Data::of(&cluster, false, &Sight { is_latest_first: true, ..lines(9) });
+    assert_eq!(data.keys(), [b"c", b"a", b"b"]);
 }
 
 #[test]

@@ -45,6 +45,7 @@ pub(super) fn sentence(cluster: &Cluster, subject: Subject) -> Option<Phrase> {
 pub(super) fn describe_other_cause(cluster: &Cluster, event: &Event) -> Phrase {
     let lost = event.news.iter().any(|news| matches!(news, EventDetail::Lost(..)));
     match &event.trigger {
+        Trigger::Act(statement) if statement.is_expiry() => phrase!("unruled.expiry"),
         Trigger::Act(_) if cluster.is_replay() => phrase!("unruled.real"),
         Trigger::Act(_) => phrase!("unruled.hand"),
         _ if lost => phrase!("unruled.network"),

@@ -16,7 +16,7 @@ use super::faults::{Fault, Faults};
 use super::frame::{Contact, Contacts, Frame, FrameBody};
 use super::gateway::{Failure, Gateway, RequestKey, RequestName, Ticket};
 use super::journal::{ALIVE_INTERVAL, Admin, Checkpoint, JournalEvent, MessageKey, Record};
-use crate::host::{Action, Host};
+use crate::host::{Action, EXPIRY_INTERVAL, Host};
 use crate::raft::log::Payload;
 use crate::raft::message::Message;
 use crate::raft::note::Note;
@@ -35,8 +35,6 @@ use segments::SegmentSize;
 const MAX_LOG_BYTES: usize = 256 << 10;
 const DIGEST_INTERVAL: Micros = Micros::millis(2000);
 const GOSSIP_INTERVAL: Micros = Micros::millis(500);
-/// The shortest time between two entries that only let keys expire.
-const EXPIRY_INTERVAL: Micros = Micros::millis(50);
 
 /// What the caller must do. Nothing may be done before the journal is written.
 #[derive(Debug, Default)]
@@ -299,13 +297,8 @@ impl Node {
 
     /// Appends an entry if a key is overdue and no later entry is under way, so that the key is gone from every disk.
     fn expire_keys(&mut self, now: Time) {
-        let Host { server, store, .. } = self.host();
-        let Some(deadline) = store.next_deadline().map(Time).filter(|deadline| *deadline <= now) else {
-            return;
-        };
-        let is_under_way =
-            server.log.get(server.log.last_index()).is_some_and(|entry| entry.stamp >= deadline);
-        if server.is_leader() && store.disks().is_some() && !is_under_way && now >= self.expire_at {
+        let is_due = self.host().next_expiry().is_some_and(|deadline| deadline <= now);
+        if is_due && self.host().store.disks().is_some() && now >= self.expire_at {
             self.expire_at = now + EXPIRY_INTERVAL;
             self.handle(JournalEvent::Proposed(SystemCommand::Expire.encode()), now);
         }

@@ -1,13 +1,71 @@
-//! Finds the answers that would be different if the log's time moved without writes.
+//! Works out when keys expire, and finds the answers that would be different if the log's time moved without writes.
 
-use crate::raft::Micros;
+use super::{reaches_majority, running_servers};
+use crate::raft::{Micros, Time};
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
+use crate::sim::machine::Machine;
 use crate::sim::statement::Operation;
 use crate::store::{Bytes, Command, Store};
 
 /// How far the log's time must be behind before an answer of `TTL` looks wrong.
 const MIN_NOTICED_LAG: Micros = Micros::millis(1_000);
+
+/// How far a key with a time to live is from expiring.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TimeLeft {
+    /// The leader's clock reaches the deadline at this simulation time, which is still to come.
+    Until(Time),
+    /// The time is up, and the entry that removes the key is under way.
+    Expiring,
+    /// The time is up, and the leader's next entry will remove the key.
+    AwaitsEntry,
+    AwaitsLeader,
+    AwaitsMajority,
+}
+
+impl TimeLeft {
+    /// Returns the countdown of a deadline in log time, at the simulation time `now`. Without a leader, it goes by the
+    /// clock of the server that has applied the most.
+    #[inline(never)] // Keeps it out of the code that a first visit loads.
+    pub fn of(cluster: &Cluster, deadline: u64, now: Time) -> TimeLeft {
+        let deadline = Time(deadline);
+        let leader = cluster.leader();
+        let machine = leader.map(|id| &cluster.machines[&id]).or_else(|| find_furthest(cluster));
+        let is_proposed =
+            machine.and_then(|it| it.host.as_ref()).is_some_and(|host| host.has_entry_since(deadline));
+        let due_at = machine.map_or(deadline, |machine| machine.clock.simulation_time(deadline));
+        if due_at > now && !is_proposed {
+            TimeLeft::Until(due_at)
+        } else if leader.is_some_and(|id| reaches_majority(cluster, id)) {
+            if is_proposed { TimeLeft::Expiring } else { TimeLeft::AwaitsEntry }
+        } else if running_servers(cluster).any(|server| reaches_majority(cluster, server.id)) {
+            TimeLeft::AwaitsLeader
+        } else {
+            TimeLeft::AwaitsMajority
+        }
+    }
+
+    /// Returns the countdown of a key's newest value; `None` if the key is gone or has no deadline.
+    pub fn of_key(cluster: &Cluster, key: &[u8]) -> Option<TimeLeft> {
+        let deadline = find_furthest(cluster)?.host.as_ref()?.store.stored(key)?.deadline?;
+        Some(TimeLeft::of(cluster, deadline, cluster.now))
+    }
+}
+
+/// Returns the machine whose store has applied the most entries.
+fn find_furthest(cluster: &Cluster) -> Option<&Machine> {
+    cluster.machines.values().max_by_key(|machine| machine.host.as_ref().map(|host| host.store.applied()))
+}
+
+/// Returns whether any server holds a key with a time to live.
+pub fn has_deadlines(cluster: &Cluster) -> bool {
+    cluster
+        .machines
+        .values()
+        .flat_map(|machine| &machine.host)
+        .any(|host| host.store.next_deadline().is_some())
+}
 
 /// What it meant for a read that the log's time was behind the server's clock.
 #[derive(Clone, Debug, PartialEq, Eq)]

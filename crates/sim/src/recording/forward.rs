@@ -25,7 +25,8 @@ impl Player {
     pub fn next_at(&self) -> Option<Time> {
         let settling = self.settling.map(|_| self.now());
         let act = self.recording.acts.get(self.executed_statements).map(|act| act.at);
-        [settling, act, self.checked.cluster.next_at()].into_iter().flatten().min()
+        let expiry = self.next_expiry().map(|(at, _)| at);
+        [settling, act, expiry, self.checked.cluster.next_at()].into_iter().flatten().min()
     }
 
     /// Plays the next event or recorded statement. Returns false if there is none.
@@ -51,6 +52,7 @@ impl Player {
     }
 
     fn advance(&mut self) -> Option<StepResult> {
+        self.record_due_expiry();
         if self.settling.is_none() && self.is_statement_due() {
             return Some(self.execute_next_statement());
         }

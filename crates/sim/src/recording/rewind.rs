@@ -114,6 +114,7 @@ impl Player {
             edition: 0,
             last_unchanged_event: EventId(0),
             wait_conditions: WaitConditions::default(),
+            expires_keys_after: None,
         }
     }
 
@@ -258,6 +259,7 @@ impl Player {
         self.restore_keyframe(copy.clone());
         (self.edition, self.last_unchanged_event) = (self.edition + 1, self.last_event_id());
         self.recording = recording;
+        self.expires_keys_after = None;
         self.events.truncate(self.played_events);
         self.timeline.truncate_after(self.last_event_id(), self.now());
         self.trail.truncate_after(self.last_event_id());

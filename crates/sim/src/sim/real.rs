@@ -3,6 +3,8 @@
 //! A run that begins with `saved` servers is a replay. Nothing happens by itself in it: each event is a statement that
 //! was made from the servers' journals. The events look like simulated ones, so the judge, the page and *Why?* need not
 //! know the difference. After `real off` the simulator takes over.
+//!
+//! Only the proposal that lets keys expire also works in a simulated run.
 
 mod requests;
 
@@ -23,6 +25,7 @@ use crate::raft::message::Message;
 use crate::raft::server::Durable;
 use crate::raft::{Micros, ServerId, Time};
 use crate::store::fnv;
+use crate::store::system::SystemCommand;
 pub use requests::serve;
 
 /// The largest snapshot size at which a server's digest includes the store's contents. Hashing more would be slow.
@@ -101,6 +104,25 @@ impl From<RealEvent> for Statement {
     }
 }
 
+impl RealEvent {
+    fn is_expiry(&self) -> bool {
+        matches!(self, RealEvent::Propose(_, command, _) if *command == SystemCommand::Expire.encode())
+    }
+}
+
+impl Statement {
+    /// Returns the statement with which a leader appends the entry that lets overdue keys expire.
+    pub(crate) fn expiry(leader: ServerId) -> Statement {
+        RealEvent::Propose(leader, SystemCommand::Expire.encode(), Durations::default()).into()
+    }
+
+    /// Returns whether a leader appends the entry that lets overdue keys expire.
+    #[doc(hidden)] // internal
+    pub fn is_expiry(&self) -> bool {
+        matches!(self, Statement::Real(event) if event.is_expiry())
+    }
+}
+
 /// Returns the digest by which a real server and its replay are compared.
 pub fn digest(Host { server, store, .. }: &Host) -> u64 {
     let is_small = server.snapshot.as_ref().is_none_or(|snapshot| snapshot.data.len() <= MAX_DIGESTED_BYTES);
@@ -126,7 +148,7 @@ impl Cluster {
 
     #[inline(never)]
     pub(super) fn replay_event(&mut self, event: &RealEvent) -> Result<(), Refused> {
-        if !self.is_replay() {
+        if !self.is_replay() && !event.is_expiry() {
             return refuse("`real` only works in the run of real servers, which begins with `saved`");
         }
         match event {

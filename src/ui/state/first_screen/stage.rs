@@ -151,6 +151,8 @@ pub(crate) fn update(model: &mut Model, msg: StageMsg) {
             model.stage.asks_name = true;
         }
         StageMsg::Target(leader) => model.stage.target = Some(leader),
+        StageMsg::SkipToDeadline(deadline) => commands::expiry::start_skip(model, deadline),
+        StageMsg::StopSkipToDeadline => commands::expiry::stop_skip(model),
         StageMsg::ReopenAlarm => {
             model.guide.alarm_reopened_at = Some(model.player.executed_statement_count())
         }

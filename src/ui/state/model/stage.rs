@@ -53,6 +53,8 @@ pub(crate) struct Stage {
     pub target: Option<ServerId>,
     /// The state of the tool *Edit the logs*; `None` until it is opened.
     pub log_editor: Option<Rc<LogEditor>>,
+    /// The deadline to which time is skipping; `None` unless such a skip is under way.
+    pub skipped_deadline: Option<Time>,
 }
 
 impl Stage {
@@ -204,6 +206,11 @@ pub enum StageMsg {
     /// Switches between the ring and the logs, where a tool leaves room for only one.
     #[doc(hidden)] // internal
     SwapPicture,
+    /// Lets time pass quickly until a key's deadline, which is at this time.
+    #[doc(hidden)] // internal
+    SkipToDeadline(Time),
+    #[doc(hidden)] // internal
+    StopSkipToDeadline,
     /// Shows the logs that a phone has folded in a lesson, until the step ends.
     #[doc(hidden)] // internal
     UnfoldLogs,

@@ -2,7 +2,9 @@
 
 use std::rc::Rc;
 
+use crate::facts;
 use crate::figures;
+use crate::raft::Time;
 use crate::recording::Frame;
 use crate::sim::event::EventId;
 use crate::ui::base::clock;
@@ -161,6 +163,9 @@ struct RenderKey {
     playing: bool,
     script_progress: Option<(usize, bool)>,
     digits: usize,
+    /// The tenths of a second since the latest event, while a key counts down. Otherwise zero.
+    countdown: u64,
+    skipped_deadline: Option<Time>,
     shows_suggestion: bool,
     banner: Option<Banner>,
     lesson: Rc<LessonState>,
@@ -177,6 +182,11 @@ impl RenderKey {
             playing: model.playback.playing,
             script_progress: model.stepping.as_ref().map(|script| (script.said, script.goes)),
             digits: clock::digits(model.now).len(),
+            countdown: match facts::has_deadlines(&model.frame.cluster) {
+                true => (model.now - model.frame.cluster.now).0 / 100_000,
+                false => 0,
+            },
+            skipped_deadline: model.stage.skipped_deadline,
             shows_suggestion: guide::suggestion(model).is_some(),
             banner: Banner::of(model),
             lesson: model.learning.clone(),
@@ -191,6 +201,8 @@ impl PartialEq for RenderKey {
     fn eq(&self, other: &RenderKey) -> bool {
         Rc::ptr_eq(&self.frame, &other.frame)
             && self.shows_suggestion == other.shows_suggestion
+            && self.countdown == other.countdown
+            && self.skipped_deadline == other.skipped_deadline
             && self.banner == other.banner
             && self.decision == other.decision
             && self.comparison == other.comparison
@@ -235,6 +247,7 @@ fn apply_message(model: &mut Model, msg: Msg) {
         history::sync(model, None);
     }
     stage::before_message(&mut model.stage, &model.screen, &msg);
+    commands::expiry::sync(model);
 
     if !(model.live.is_some() && live::intercept(model, &msg)) {
         match wall {
@@ -252,6 +265,7 @@ fn apply_message(model: &mut Model, msg: Msg) {
         tracking::sync(model);
     }
     reload::finish(model);
+    commands::expiry::sync(model);
     sync_views(model, wall);
 }
 
@@ -510,6 +524,9 @@ fn tick(model: &mut Model, wall: f64) {
     }
     if model.guide.waiting_press.is_some() {
         return story::waiting_press::repeat(model);
+    }
+    if let Some(deadline) = model.stage.skipped_deadline {
+        return commands::expiry::continue_skip(model, deadline);
     }
     if let Some(goal) = model.goal {
         model.playback.pause(Pause::Waiting);

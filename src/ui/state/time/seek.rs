@@ -270,6 +270,8 @@ impl Playhead<'_> {
         let (here, last) =
             (player.moment(), player.frame().event.as_ref().map_or(EventId(0), |event| event.id));
         let end = here.at.max(*self.latest) + MAX_LOOKAHEAD;
+        // A search that finds nothing must not leave the expiries that it has passed in the recording.
+        let original = player.expires_keys().then(|| player.clone());
         let found = match direction {
             Direction::Back => player
                 .timeline()
@@ -298,7 +300,10 @@ impl Playhead<'_> {
                 player.seek_event(event);
             }
             None => {
-                player.go_to(here);
+                match original {
+                    Some(original) => *player = original,
+                    None => player.go_to(here),
+                }
                 return Err(no_turning_point_message(direction, wanted));
             }
         }

@@ -3,7 +3,8 @@
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
-use crate::raft::ServerId;
+use crate::facts::{self, TimeLeft};
+use crate::raft::{ServerId, Time};
 use crate::store::{Bytes, shown, text};
 use crate::story::data::{Agreement, Data, DataLine, Sight};
 use crate::story::log::key_name;
@@ -29,7 +30,7 @@ const MIN_COUNTED_SERVERS: usize = 10;
 const MAX_NAMED_HOLDERS: usize = 2;
 /// The number of characters that a key gets however little room there is, and in the brief form.
 const MIN_KEY_LETTERS: usize = 10;
-const MAX_BRIEF_KEY_LETTERS: usize = 14;
+const MAX_BRIEF_KEY_LETTERS: usize = 12;
 /// The width of a line's padding and equals sign, of a count of holders, and of the probe for text, in characters.
 const PADDING_LETTERS: usize = 8;
 const COUNT_LETTERS: usize = 9;
@@ -43,7 +44,21 @@ const MAX_BRIEF_LETTERS: usize = 38;
 const MIN_TABLE_HEIGHT: f64 = 60.0;
 
 pub(crate) fn view(model: &Model, send: &Callback<Msg>) -> Html {
-    html! { <DataSheet moment={Moment(model.frame.clone())} quiz={model.learning.is_asking()} has_example={guide::begins_with_idle_write(model)} send={send.clone()} /> }
+    let expiry = Expiry {
+        now: if facts::has_deadlines(&model.frame.cluster) { model.player.now() } else { Time(0) },
+        can_skip: model.player.expires_keys(),
+        skipped_deadline: model.stage.skipped_deadline,
+    };
+    html! { <DataSheet moment={Moment(model.frame.clone())} quiz={model.learning.is_asking()} has_example={guide::begins_with_idle_write(model)} {expiry} send={send.clone()} /> }
+}
+
+/// What the lines of keys with a time to live need.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) struct Expiry {
+    /// The time of the playhead. Zero while no key counts down, so that time alone draws nothing again.
+    now: Time,
+    can_skip: bool,
+    skipped_deadline: Option<Time>,
 }
 
 #[derive(Properties, PartialEq)]
@@ -53,12 +68,13 @@ pub(crate) struct Props {
     pub quiz: bool,
     /// Whether the page made the first write by itself.
     pub has_example: bool,
+    pub expiry: Expiry,
     pub send: Callback<Msg>,
 }
 
 /// Draws the data. The stylesheet sizes three probes: the room for the lines, one dot's cell, and some text.
 #[component]
-pub(crate) fn DataSheet(Props { moment, quiz, has_example, send }: &Props) -> Html {
+pub(crate) fn DataSheet(Props { moment, quiz, has_example, expiry, send }: &Props) -> Html {
     let (node, (_, height)) = use_measure();
     let is_brief = height > 0.0 && height < MIN_TABLE_HEIGHT;
     let ((room_probe, room), (dot_probe, dot)) = (use_measure(), use_measure());
@@ -72,11 +88,16 @@ pub(crate) fn DataSheet(Props { moment, quiz, has_example, send }: &Props) -> Ht
         prefix: (*prefix).clone(),
         opened: (*opened).clone(),
         is_quiz: *quiz,
+        // Under a load, the lines would change places too fast to be read.
+        is_latest_first: moment.cluster.loads.is_empty(),
+        now: expiry.now,
     };
     let mut data = Data::of(&moment.cluster, !moment.violations.is_empty(), &sight);
     if *has_example {
         data.mark_example();
     }
+    let latest = data.lines.first().filter(|_| sight.is_latest_first);
+    let sheet = use_scroll_to_top(latest.map(|line| (line.key.clone(), line.value.clone())));
     let servers = data.groups.concat().len();
     let has_dots =
         servers < MIN_COUNTED_SERVERS && servers + RESERVED_COLUMNS <= count_fitting(room.0, dot.0, 99);
@@ -88,7 +109,17 @@ pub(crate) fn DataSheet(Props { moment, quiz, has_example, send }: &Props) -> Ht
     let line = |(nth, (it, name)): (usize, (&DataLine, String))| {
         let is_open = sight.opened.as_ref() == Some(&it.key);
         let name = if is_open { shown::whole(&it.key) } else { name };
-        let head = line_head(it, name, is_open, tab_index(nth), &toggle);
+        let differs = it.is_old || data.lines.get(nth + 1).is_some_and(|next| next.is_old);
+        let wraps = differs || it.countdown.is_some() || it.holders.is_empty();
+        let class = classes!(is_open.then_some("open"), differs.then_some("rival"), wraps.then_some("wraps"));
+        let head = html! {
+            <th scope="row" {class}><div>
+                { value_button(it, name, is_open, tab_index(nth), &toggle) }
+                if let Some(TimeLeft::Until(deadline)) = it.countdown.filter(|_| expiry.can_skip && !it.is_old) {
+                    { skip_button(&it.key, deadline, expiry, send) }
+                }
+            </div></th>
+        };
         line(it, head, &data, has_dots)
     };
     let has_long_names = data.groups.iter().flatten().any(|id| id.0 >= 10);
@@ -107,7 +138,7 @@ pub(crate) fn DataSheet(Props { moment, quiz, has_example, send }: &Props) -> Ht
                         <span>{ phrase!("data.subtitle").to_string() }</span>
                     }
                 </header>
-                <div class="sheet" onscroll={extend_at_end(further, data.lines.len() > lines)}>
+                <div class="sheet" ref={sheet} onscroll={extend_at_end(further, data.lines.len() > lines)}>
                     <table aria-label={title}>
                         <thead><tr>{ verdict(&data, *quiz) }{ heads(&data, has_dots) }</tr></thead>
                         <tbody onkeydown={move_focus_with_arrows(".sheet tbody button")}>{ for data.lines.iter().zip(fit_keys(&data, letters)).enumerate().map(line) }</tbody>
@@ -119,6 +150,18 @@ pub(crate) fn DataSheet(Props { moment, quiz, has_example, send }: &Props) -> Ht
             }
         </section>
     }
+}
+
+/// Returns the reference for the sheet, which scrolls to its top whenever the key or the value there changes.
+#[hook]
+fn use_scroll_to_top(first_line: Option<(Bytes, Option<String>)>) -> NodeRef {
+    let sheet = use_node_ref();
+    use_effect_with((sheet.clone(), first_line), |(sheet, first_line)| {
+        if let Some(sheet) = sheet.cast::<Element>().filter(|_| first_line.is_some()) {
+            sheet.set_scroll_top(0);
+        }
+    });
+    sheet
 }
 
 /// Returns the handler that asks for more lines when the reader scrolls near the last one.
@@ -149,17 +192,25 @@ fn one_line(data: &Data, quiz: bool, send: &Callback<Msg>) -> Html {
 
 /// Returns the newest values that fit into one line, each with its words, and the verdict. Without a key there is nothing
 /// to agree on. A saved value that no running server has applied is listed too, and its remark replaces the verdict.
+/// So does the countdown of the newest value.
 fn summarize(data: &Data, quiz: bool) -> (Vec<(&DataLine, String)>, &str) {
     let newest = data.lines.iter().filter(|line| !line.is_old);
     let mut values = Vec::new();
     let mut letters = if quiz { 0 } else { count_letters(&data.verdict) };
-    for (line, value) in newest.filter_map(|line| Some((line, line.value.as_ref()?))).take(MAX_BRIEF_VALUES) {
-        let words = format!("{} = {value}", shown::key(&line.key, MAX_BRIEF_KEY_LETTERS, &data.keys()));
+    for line in newest.take(MAX_BRIEF_VALUES) {
+        let name = shown::key(&line.key, MAX_BRIEF_KEY_LETTERS, &data.keys());
+        let words = match &line.value {
+            Some(value) => format!("{name} = {value}"),
+            None => format!("{name} {}", line.remark),
+        };
         letters += count_letters(&words);
         if letters > MAX_BRIEF_LETTERS && !values.is_empty() {
             break;
         }
         values.push((line, words));
+        if values[0].0.countdown.is_some() {
+            break;
+        }
     }
     let has_unapplied = values.iter().any(|(line, _)| line.holders.is_empty());
     let verdict = match (values.is_empty(), quiz) {
@@ -167,6 +218,7 @@ fn summarize(data: &Data, quiz: bool) -> (Vec<(&DataLine, String)>, &str) {
         (true, _) => describe_emptiness(data, ""),
         (false, true) => "",
         (false, false) if has_unapplied => phrase!("data.only_saved").text(),
+        (false, false) if values[0].0.countdown.is_some() => &values[0].0.remark,
         (false, false) => &data.verdict,
     };
     (values, verdict)
@@ -252,7 +304,7 @@ fn fit_keys(data: &Data, letters: usize) -> Vec<String> {
 }
 
 /// Draws the key and its value, as a button that shows them whole.
-fn line_head(
+fn value_button(
     line: &DataLine,
     name: String,
     is_open: bool,
@@ -261,14 +313,25 @@ fn line_head(
 ) -> Html {
     let key = line.key.clone();
     html! {
-        <th scope="row" class={is_open.then_some("open")}>
-            <button {tabindex} aria-expanded={is_open.to_string()} onclick={toggle.reform(move |_| key.clone())}>
-                <span class="key">{ name }</span>
-                if let Some(value) = &line.value { <i>{ " = " }</i><b>{ value }</b> }
-                { " " }<small>{ &line.remark }</small>
-            </button>
-        </th>
+        <button class="key-value" {tabindex} aria-expanded={is_open.to_string()} onclick={toggle.reform(move |_| key.clone())}>
+            <span class="key">{ name }</span>
+            if let Some(value) = &line.value { <i>{ " = " }</i><b>{ value }</b> }
+            { " " }<small>{ &line.remark }</small>
+        </button>
     }
+}
+
+/// Draws the button that skips to a key's deadline, or stops that skip.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+fn skip_button(key: &[u8], deadline: Time, expiry: &Expiry, send: &Callback<Msg>) -> Html {
+    let (text, name, msg) = if expiry.skipped_deadline == Some(deadline) {
+        (phrase!("data.skip.stop"), None, StageMsg::StopSkipToDeadline)
+    } else {
+        let name = phrase!("data.skip.named", key = shown::whole(key)).to_string();
+        (phrase!("data.skip"), Some(name), StageMsg::SkipToDeadline(deadline))
+    };
+    let onclick = send_on_click(Msg::Stage(msg), send);
+    html! { <button class="btn to-deadline" aria-label={name.clone()} title={name} {onclick}>{ text.text() }</button> }
 }
 
 fn dot(line: &DataLine, data: &Data, id: ServerId, class: Option<&'static str>) -> Html {

@@ -16,6 +16,10 @@ pub(crate) fn cluster(lines: &str) -> Cluster {
                 let player = player.get_or_insert_with(|| Player::new(setup.clone()).unwrap());
                 player.act(statement).unwrap();
             }
+            script::Line::Run(span) => {
+                let player = player.as_mut().unwrap();
+                player.run_to(player.now() + span);
+            }
             other => panic!("{other:?}"),
         }
     }

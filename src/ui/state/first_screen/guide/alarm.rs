@@ -1,7 +1,7 @@
 //! Decides whether the page still reports the harm of a broken guarantee, or only marks that there was some.
 
 use crate::raft::Time;
-use crate::sim::statement::{Party, Statement};
+use crate::story::last_action::{MAX_STATEMENTS, is_automatic};
 use crate::story::{self, Narration, harm};
 use crate::ui::state::model::Model;
 use crate::ui::state::model::activity::Activity;
@@ -44,9 +44,11 @@ fn judge_harm(model: &Model) -> Alarm {
     let harmed_at = harm::find_latest(&frame.cluster, &frame.violations);
     let executed = model.player.executed_statement_count();
     let acts = &model.player.recording().acts;
-    let is_action = |it: &Statement| !matches!(it, Statement::Note(_) | Statement::Timeout(Party::Client(_)));
-    let actions = (0..executed).rev().filter_map(|nth| acts.get(nth)).filter(|act| is_action(&act.statement));
-    let mut times = actions.map(|act| act.at).peekable();
+    let is_action = |nth: &usize| {
+        let before = (0..*nth).rev().take(MAX_STATEMENTS).map(|it| (acts[it].at, &acts[it].statement));
+        !is_automatic(&frame.cluster, acts[*nth].at, &acts[*nth].statement, &Vec::from_iter(before))
+    };
+    let mut times = (0..executed).rev().filter(is_action).map(|nth| acts[nth].at).peekable();
     let has_gone_on = times.peek().is_some_and(|at| *at > harmed_at);
     if has_gone_on && model.guide.alarm_reopened_at != Some(executed) && !harm::is_ongoing(&frame.cluster) {
         return Alarm::Shrunk;

@@ -137,6 +137,7 @@ pub(super) fn expects_refusal(text: &str) -> bool {
 }
 
 fn execute(model: &mut Model, line: Line) {
+    commands::expiry::sync(model);
     lesson::consequence::finish_delivery(&mut model.playhead());
     if !matches!(line, Line::Expect(_) | Line::Help(_)) {
         model.heard = LastStatement { asker: model.heard.asker, ..LastStatement::since(&model.player) };
