@@ -3,8 +3,8 @@
 use super::news::late_arrival;
 use super::writes::recent_calls;
 use crate::facts::{
-    ChangeGoal, ChangeRequest, ChangeState, Standing, has_failed_to_join, recent_changes, running_servers,
-    standing,
+    ChangeGoal, ChangeRequest, ChangeState, Standing, has_failed_to_join, latest_removal, recent_changes,
+    running_servers, standing,
 };
 use crate::raft::membership::Change;
 use crate::raft::{ServerId, Time};
@@ -121,7 +121,7 @@ impl<'a> LastAction<'a> {
 /// expire, the `kill` that follows a removal, or what puts a new server on one side of a split.
 ///
 /// A recording doesn't say who issued a statement, so this goes by the statement, its time `at`, and the statements
-/// `before` it, newest first. `cluster` is the cluster at any later moment.
+/// `before` it, newest first.
 #[doc(hidden)] // internal
 pub fn is_automatic(
     cluster: &Cluster,
@@ -135,6 +135,15 @@ pub fn is_automatic(
             Statement::Note(_) | Statement::Real(_) | Statement::Timeout(Party::Client(_))
         ) || places_new_server(at, statement, before);
     };
+    let follows_removal = before.iter().find_map(|(_, earlier)| match earlier {
+        Statement::Remove { server, .. } if server == id => Some(true),
+        Statement::Start(server) | Statement::Kill(server) if server == id => Some(false),
+        _ => None,
+    });
+    // Before the statement, or on another branch, the cluster doesn't know how the removal ended.
+    if cluster.now < at || latest_removal(cluster, *id).is_none() {
+        return follows_removal == Some(true);
+    }
     // The page switches a server off as soon as its removal is saved, however long that has taken.
     let has_just_removed = |request: &ChangeRequest| {
         request.goal == ChangeGoal::Members(Change::Remove(*id))
@@ -142,8 +151,7 @@ pub fn is_automatic(
             && request.updated_at <= at
             && at - request.updated_at < cluster.settings.server.election_timeout.0
     };
-    let is_restarted = before.first().is_some_and(|(_, previous)| **previous == Statement::Start(*id));
-    !is_restarted && recent_changes(cluster).any(has_just_removed)
+    follows_removal != Some(false) && recent_changes(cluster).any(has_just_removed)
 }
 
 /// Returns whether a statement changes the links of a server that was added in the same moment, during a split.

@@ -7,6 +7,7 @@ use crate::facts::TimeLeft;
 use crate::raft::Micros;
 use crate::recording::timeline::Category;
 use crate::story::last_action::is_automatic;
+use crate::ui::state::first_screen::stage::answers;
 use crate::ui::state::model::press::Focus;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::state::model::time_left::describe_time_left;
@@ -107,6 +108,25 @@ fn without_a_majority_the_leader_proposes_once_and_nothing_expires() {
     assert_eq!(reason.unwrap(), "can't expire without a majority");
     enter_all(&mut model, &["start S2", "run 1s"]);
     assert_eq!((describe_time_left(&model.frame.cluster, "lock"), count_holders(&model)), (None, 0));
+}
+
+#[test]
+fn the_result_of_ttl_stays_while_the_time_beside_it_counts_down() {
+    let (mut model, _) = with_lock("30s");
+    enter_all(&mut model, &["run 2s", "TTL lock", "run 100ms"]);
+    for time_left in ["28 s left", "23 s left"] {
+        let answer = answers::latest(&model).remove(0);
+        assert_eq!([answer.result, answer.detail, answer.time_left], ["30s", "", time_left]);
+        assert!(answer.can_change && answer.offer.is_none());
+        enter(&mut model, "run 5s");
+    }
+}
+
+#[test]
+fn a_skip_to_an_answer_passes_no_deadline_unnoticed() {
+    let (mut model, deadline) = with_lock("160ms");
+    enter_all(&mut model, &["GET lock", ""]);
+    assert_eq!(list_proposals(&model), [deadline]);
 }
 
 #[test]

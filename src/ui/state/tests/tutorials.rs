@@ -161,6 +161,6 @@ fn an_answer_that_the_logs_time_has_affected_says_so_and_offers_a_write() {
     press_offer(&mut asked_again, "Write, then read again");
     enter(&mut asked_again, "run 200ms");
     assert_eq!(replies(&asked_again)[0], "EXISTS lock → 0");
-    paste(&mut model, &["TTL lease", "run 100ms"]);
+    paste(&mut model, &["MULTI TTL lease; GET name EXEC", "run 100ms"]);
     assert!(replies(&model)[0].contains("Less is really left"), "{:?}", replies(&model));
 }

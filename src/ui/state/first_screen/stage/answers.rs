@@ -1,12 +1,15 @@
 //! Puts what became of a command into words, as of the playhead.
 
-use crate::facts::{self, ChangeGoal, ChangeObstacle, ChangeState, LogTimeLag, Reply, Trace, WatchProgress};
+use crate::facts::{
+    self, ChangeGoal, ChangeObstacle, ChangeState, LogTimeLag, Reply, TimeLeft, Trace, WatchProgress,
+};
 use crate::sim::client::Call;
 use crate::sim::cluster::Cluster;
-use crate::sim::statement::{ClientId, Operation, Party, ReadMode, Statement};
+use crate::sim::statement::{ClientId, Operation, ReadMode, Statement};
 use crate::store::{Command, Kind, Response, shown};
 use crate::story::Scene;
 use crate::story::answers::{self, AnswerState};
+use crate::story::last_action::{MAX_STATEMENTS, is_automatic};
 use crate::story::sides::is_gone;
 use crate::ui::state::commands::waiting;
 use crate::ui::state::first_screen::stage::mistakes;
@@ -15,6 +18,7 @@ use crate::ui::state::model::console::answer::{describe_watch, list_changes};
 use crate::ui::state::model::console::issued::IssuedCommand;
 use crate::ui::state::model::console::line::{Line, LineContent};
 use crate::ui::state::model::stage::StageMsg;
+use crate::ui::state::model::time_left::describe_time_left;
 use crate::ui::state::time::notes;
 use crate::why;
 use crate::words;
@@ -24,7 +28,6 @@ pub(crate) use crate::ui::state::model::transcript::Answer;
 
 /// The number of answers under the field.
 const MAX_ANSWERS: usize = 2;
-const MAX_RECENT_COMMANDS: usize = 4;
 /// The number of a client's latest calls among which a request is looked for.
 const MAX_SEARCHED_CALLS: usize = 256;
 /// The write that moves the log's time. *Why?* suggests the same one where any write would do.
@@ -42,7 +45,7 @@ pub(crate) fn latest(model: &Model) -> Vec<Answer> {
         if answers.len() == MAX_ANSWERS || command.details.is_reopened && notes::are_told(model) {
             break;
         }
-        if !is_automatic(command, &commands[..nth]) {
+        if !is_by_page(&model.frame.cluster, command, &commands[..nth]) {
             answers.push(of_command(&model.frame.cluster, command));
         }
     }
@@ -60,21 +63,13 @@ pub(crate) fn under_field(model: &Model) -> Vec<(Answer, bool)> {
     [newest].into_iter().chain(older).collect()
 }
 
-/// Returns whether the page has issued a command by itself: a client's timeout, or the `kill` that the answer to `remove`
-/// covers. A reopened run doesn't say who issued its statements, so this goes by the statements alone.
-pub(super) fn is_automatic(command: &IssuedCommand, earlier: &[IssuedCommand]) -> bool {
-    if !matches!(command.line.words, LineContent::Clicked(_)) {
-        return false;
-    }
-    let Some(Statement::Kill(killed)) = command.statement else {
-        return matches!(command.statement, Some(Statement::Timeout(Party::Client(_))));
-    };
-    let was_removed = |command: &IssuedCommand| match command.statement? {
-        Statement::Remove { server, .. } if server == killed => Some(true),
-        Statement::Start(server) | Statement::Kill(server) if server == killed => Some(false),
-        _ => None,
-    };
-    earlier.iter().rev().take(MAX_RECENT_COMMANDS).find_map(was_removed) == Some(true)
+/// Returns whether the page has issued a command by itself, after the `earlier` ones.
+pub(super) fn is_by_page(cluster: &Cluster, command: &IssuedCommand, earlier: &[IssuedCommand]) -> bool {
+    let is_typed = command.details.typed.is_some() || find_typed_text(command.line).is_some();
+    let is_refused = command.replies.iter().any(|line| refusal(line).is_some());
+    let Some(statement) = command.statement.filter(|_| !is_typed && !is_refused) else { return false };
+    let before = earlier.iter().rev().take(MAX_STATEMENTS).filter_map(|it| Some((it.line.at, it.statement?)));
+    is_automatic(cluster, command.line.at, statement, &Vec::from_iter(before))
 }
 
 /// Describes a command that waits in the queue.
@@ -324,15 +319,33 @@ fn of_read_or_write(cluster: &Cluster, client: ClientId, call: &Call) -> Answer 
     };
     let is_answered = answer.took.is_some();
     let mut answer = render(answer, &|| (phrase!("result.again"), command_line(&call.operation)));
-    if is_answered && LogTimeLag::of(cluster, call).is_some() {
-        let lines = format!("{ANY_WRITE}\n{}", command_line(&call.operation));
-        answer.offer = Some((phrase!("result.write_and_read").to_string(), StageMsg::Run(lines)));
-        answer.is_explained = true;
+    if is_answered {
+        add_expiry(&mut answer, cluster, call);
     }
     if let Some(read) = written.map(|kind| mistakes::read_of(kind, command.key()).to_string()) {
         answer.offer = Some((read.clone(), StageMsg::Run(read)));
     }
     answer
+}
+
+/// Adds the countdown to an answer of `TTL`, and offers a write if a read has found a key that waits for nothing else.
+fn add_expiry(answer: &mut Answer, cluster: &Cluster, call: &Call) {
+    if let (Command::Ttl { key }, Reply::Answered(Response::Lasts(Some(_)), _)) =
+        (&call.operation.command, Reply::of(call))
+        && let Some(time_left) = describe_time_left(cluster, &String::from_utf8_lossy(key))
+    {
+        answer.time_left = time_left;
+        // The countdown replaces the remark about the log's time.
+        answer.detail = answers::describe_peculiarity(call).map(|it| it.to_string()).unwrap_or_default();
+        answer.can_change = true;
+    }
+    let Some(LogTimeLag::Overdue(key)) = LogTimeLag::of(cluster, call) else { return };
+    answer.is_explained = true;
+    answer.can_change = true;
+    if TimeLeft::of_key(cluster, &key) == Some(TimeLeft::AwaitsEntry) {
+        let lines = format!("{ANY_WRITE}\n{}", command_line(&call.operation));
+        answer.offer = Some((phrase!("result.write_and_read").to_string(), StageMsg::Run(lines)));
+    }
 }
 
 /// Describes a watch. The newest change comes first, because the end of a long answer is folded.

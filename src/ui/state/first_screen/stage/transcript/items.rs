@@ -61,7 +61,9 @@ fn list_hidden_lines(model: &Model) -> BTreeSet<usize> {
         (talk.gone..talk.total_lines()).filter_map(|line| talk.find_command(line)).collect();
     for (nth, command) in commands.iter().enumerate() {
         hidden.extend(answers::find_answer_line(command));
-        hidden.extend(answers::is_automatic(command, &commands[..nth]).then_some(command.number));
+        hidden.extend(
+            answers::is_by_page(&model.frame.cluster, command, &commands[..nth]).then_some(command.number),
+        );
     }
     hidden
 }
