@@ -1,5 +1,8 @@
 //! Finds the place of the piece of wall on a cut link. It never touches a link that works, which would then look cut too.
 
+use std::cell::RefCell;
+use std::rc::Rc;
+
 use crate::sim::statement::Party;
 use crate::ui::draw::geometry::wall::{THICKNESS, Wall};
 use crate::ui::draw::geometry::{Lane, Plan};
@@ -18,6 +21,8 @@ const PLACES_PER_SIDE: u8 = 14;
 const PLACE_STEP: f64 = 0.03;
 /// The number of segments that approximate a curved link.
 const CURVE_SEGMENTS: u8 = 8;
+/// The number of layouts whose barriers are remembered. A comparison shows two rings at once.
+const MAX_CACHED_LAYOUTS: usize = 4;
 
 /// A link's two ends, and whether it is cut: from the first to the second, and back.
 pub(crate) type LinkState = ((Party, Party), (bool, bool));
@@ -33,6 +38,33 @@ pub(crate) struct Barrier {
     pub wall: Option<Wall>,
     /// The factor for its lines.
     pub scale: f64,
+}
+
+/// The barriers of one layout.
+struct Placement {
+    plan: Plan,
+    links: Vec<LinkState>,
+    barriers: Rc<[Barrier]>,
+}
+
+thread_local! {
+    /// The latest placements, newest first.
+    static CACHE: RefCell<Vec<Placement>> = const { RefCell::new(Vec::new()) };
+}
+
+/// Like [`place_all`], but only once for each layout. The links, the resting messages and every lost message all need the
+/// barriers, and placing them compares each cut link with every other link.
+#[inline(never)] // Keeps it out of the code that a first visit loads.
+pub(crate) fn place_once(plan: &Plan, links: &[LinkState]) -> Rc<[Barrier]> {
+    CACHE.with_borrow_mut(|cache| {
+        if let Some(known) = cache.iter().find(|it| it.links == links && it.plan == *plan) {
+            return known.barriers.clone();
+        }
+        let barriers: Rc<[Barrier]> = place_all(plan, links).into();
+        cache.insert(0, Placement { plan: plan.clone(), links: links.to_vec(), barriers: barriers.clone() });
+        cache.truncate(MAX_CACHED_LAYOUTS);
+        barriers
+    })
 }
 
 /// Places the barriers of all cut links, each as near to its link's middle as it can be.
@@ -113,6 +145,14 @@ fn list_segments(plan: &Plan, (one, other): (Party, Party)) -> impl Iterator<Ite
 
 /// Returns whether two segments keep this distance everywhere.
 fn are_apart(one: Wall, other: Wall, distance: f64) -> bool {
+    // Most pairs are far apart in one direction, which is much cheaper to see.
+    let has_gap =
+        |a: f64, b: f64, c: f64, d: f64| a.max(b) + distance <= c.min(d) || c.max(d) + distance <= a.min(b);
+    if has_gap(one.from.x, one.to.x, other.from.x, other.to.x)
+        || has_gap(one.from.y, one.to.y, other.from.y, other.to.y)
+    {
+        return true;
+    }
     [one.distance(other.from), one.distance(other.to), other.distance(one.from), other.distance(one.to)]
         .into_iter()
         .all(|it| it >= distance)
@@ -153,6 +193,20 @@ mod tests {
                 }
             }
         }
+    }
+
+    #[test]
+    fn barriers_are_placed_once_for_each_layout() {
+        let place = |size, cut| {
+            let (plan, links) = ring(3, size, &[cut, (false, false), (false, false)]);
+            let barriers = place_once(&plan, &links);
+            assert_eq!(barriers[..], place_all(&plan, &links));
+            barriers
+        };
+        let first = place(SIZES[0], (true, true));
+        assert_ne!(place(SIZES[1], (true, true)), first);
+        assert_ne!(place(SIZES[0], (true, false)), first);
+        assert!(Rc::ptr_eq(&place(SIZES[0], (true, true)), &first));
     }
 
     #[test]

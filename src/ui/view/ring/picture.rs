@@ -207,7 +207,7 @@ fn seat_messages(
     labels: &[Rect],
 ) -> Vec<Rect> {
     let mut taken = labels.to_vec();
-    for barrier in place_barriers(&scenery.layout.plan, links, Some(scenery)) {
+    for barrier in place_barriers(&scenery.layout.plan, links, Some(scenery)).iter() {
         let side = BARRIER_SIZE * barrier.scale;
         taken.push(Rect { center: barrier.approach.end, size: Size { width: side, height: side } });
     }

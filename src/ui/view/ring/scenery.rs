@@ -58,13 +58,13 @@ impl Scenery {
 }
 
 /// Places the barriers of the cut links that no wall of a split crosses.
-pub(super) fn place_barriers(plan: &Plan, links: &[LinkMark], scenery: Option<&Scenery>) -> Vec<Barrier> {
+pub(super) fn place_barriers(plan: &Plan, links: &[LinkMark], scenery: Option<&Scenery>) -> Rc<[Barrier]> {
     let is_open = |link: &&LinkMark| scenery.is_none_or(|it| !it.separates(link.ends.0, link.ends.1));
     let states: Vec<LinkState> = links.iter().filter(is_open).map(|link| (link.ends, link.cut)).collect();
     if states.iter().all(|(_, cut)| *cut == (false, false)) {
-        Vec::new()
+        Rc::default()
     } else {
-        barrier::place_all(plan, &states)
+        barrier::place_once(plan, &states)
     }
 }
 

@@ -18,6 +18,8 @@ const REAL_TIME_SPEED: usize = 5;
 const MANY_MESSAGES_SETUP: &[&str] =
     &["cluster 25", "set latency=90..130ms heartbeat=10ms election-timeout=2..4s", LOAD];
 const LOAD: &str = "load c1 rate=50/s";
+const SPLIT: &str =
+    "partition S1 S2 S3 S4 S5 S6 S7 S8 S9 S10 S11 S12 | S13 S14 S15 S16 S17 S18 S19 S20 S21 S22 S23 S24 S25";
 
 const ROWS: &[Row] = &[
     Row { title: "5 servers", speed: DEFAULT_SPEED, setup: &[] },
@@ -31,6 +33,12 @@ const ROWS: &[Row] = &[
     Row { title: "25 servers, load", speed: DEFAULT_SPEED, setup: &["cluster 25", LOAD] },
     Row { title: "25 servers, load, real time", speed: REAL_TIME_SPEED, setup: &["cluster 25", LOAD] },
     Row { title: "25 servers, a crowd", speed: DEFAULT_SPEED, setup: MANY_MESSAGES_SETUP },
+    Row { title: "25 servers, whole split", speed: DEFAULT_SPEED, setup: &["cluster 25", SPLIT] },
+    Row {
+        title: "25 servers, partial split",
+        speed: DEFAULT_SPEED,
+        setup: &["cluster 25", SPLIT, "heal S2 - S25"],
+    },
 ];
 
 /// Returns a case in which five logs begin with this number of terms, each of this number of entries.
