@@ -89,7 +89,7 @@ async function openPlainPage(event) {
   const tooLate = new Promise((done) => setTimeout(done, MAX_PLAIN_PAGE_MILLIS));
   const response = await Promise.race([fetched, tooLate]).catch(() => undefined);
   if (response?.ok) return response;
-  const wanted = request.url === texts.href ? new URL('index.html', texts) : request.url;
+  const wanted = new URL(request.url).pathname === texts.pathname ? new URL('index.html', texts) : request.url;
   return (await readCopy(wanted, resultingClientId)) ?? fetched;
 }
 

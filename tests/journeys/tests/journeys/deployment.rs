@@ -219,7 +219,9 @@ fn a_reader_of_the_plain_pages_gets_the_new_version_whole_and_keeps_the_translat
         }
         wait_for_copies(2).await;
         site.go_offline();
-        assert_eq!(read_plain_page(&page, &site, "teaching.html?offline").await, [true, true]);
+        for file in ["#x", "?utm_source=a", "teaching.html?offline"] {
+            assert_eq!(read_plain_page(&page, &site, file).await, [true, true], "{file}");
+        }
     });
 }
 
