@@ -255,6 +255,19 @@ fn a_revised_lecture_replaces_the_old_one_until_that_is_undone() {
 }
 
 #[test]
+fn undoing_a_replacement_keeps_the_notes_that_were_typed_since() {
+    let mut tab = Tab::open("");
+    let own = Item::of_address("#puzzle=9");
+    edit_lecture(&mut tab, LectureMsg::Add(own.clone()));
+    edit_lecture(&mut tab, LectureMsg::CopyPlan(45));
+    edit_lecture(&mut tab, LectureMsg::Replace);
+    let annotated = Item { note: "Ask first".into(), ..tab.model.lecture.items[1].clone() };
+    edit_lecture(&mut tab, LectureMsg::Annotate(annotated.clone()));
+    edit_lecture(&mut tab, LectureMsg::UndoRemoval);
+    assert_eq!(tab.model.lecture.items, [own, annotated]);
+}
+
+#[test]
 fn the_replacement_by_a_plan_can_be_undone() {
     let mut tab = present_specimen();
     edit_lecture(&mut tab, LectureMsg::Finish);
