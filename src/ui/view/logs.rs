@@ -107,6 +107,13 @@ fn use_logs(props: &Props, purpose: Purpose, has_terms: bool) -> Html {
         Detail::of(&moment.cluster, moment.cluster.machines.get(&server)?.log(), index, !plain)
     };
     let (place, detail) = looked_up.or(selected).and_then(|it| Some((it, describe(it)?))).unzip();
+    // An entry that is gone, as after *Start over*, must not hold the table again once a later entry has its index.
+    let set = looked_up.setter();
+    use_effect_with(place.is_none(), move |is_gone| {
+        if *is_gone {
+            set.set(None);
+        }
+    });
     let cursor =
         Cursor { place, is_entry_selected: selected.is_some(), set: looked_up.setter(), send: send.clone() };
     let (letters, rows) =
