@@ -19,6 +19,7 @@ pub(crate) mod diagram;
 mod dialog_content;
 pub mod dialogs;
 pub mod dials;
+mod drop_down;
 pub mod embed;
 pub mod events;
 pub mod faults;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, HtmlInputElement, HtmlSelectElement};
+use web_sys::{HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
 use crate::raft::rules::Rule;
@@ -19,6 +19,7 @@ use crate::ui::state::model::msg::Msg;
 use crate::ui::state::tools::find::event_list::{
     EventList, EventListMsg, ListedRow, RowPosition, ScanStatus,
 };
+use crate::ui::view::drop_down::{DropDown, list_options};
 use crate::ui::view::typed_text::TypedText;
 use crate::words::Weight;
 use crate::words::language::phrase;
@@ -140,21 +141,13 @@ fn delete_note_button(row: &ListedRow, send: &Callback<Msg>) -> Html {
 }
 
 /// Returns a callback that writes a control's value into the filter.
-fn on_filter_change(
-    props: &Props,
-    value: impl Fn(&Event) -> String + 'static,
-    apply: fn(&mut Filter, &str),
-) -> Callback<Event> {
+fn on_filter_change(props: &Props, apply: fn(&mut Filter, &str)) -> Callback<String> {
     let filter = props.listing.filter.clone();
-    props.send.reform(move |event: Event| {
+    props.send.reform(move |value: String| {
         let mut filter = filter.clone();
-        apply(&mut filter, &value(&event));
+        apply(&mut filter, &value);
         Msg::List(EventListMsg::Filter(filter))
     })
-}
-
-fn selected_value(event: &Event) -> String {
-    event.target_unchecked_into::<HtmlSelectElement>().value()
 }
 
 fn filters(props: &Props) -> Html {
@@ -183,15 +176,15 @@ fn filters(props: &Props) -> Html {
     html! {
         <div class="filters" role="search" aria-label="Events">
             <input type="search" aria-label="Words in an event" placeholder="Search what happened" value={filter.text.clone()} oninput={search} autocomplete="off" spellcheck="false" />
-            { select("Kind", "all kinds", &kinds, kind, on_filter_change(props, selected_value, |filter, value| {
+            { select("Kind", "all kinds", &kinds, kind, on_filter_change(props, |filter, value| {
                 filter.kind = Kind::ALL.iter().find(|(_, name)| *name == value).map(|(kind, _)| *kind);
             })) }
-            { select("Server", "all servers", &servers, filter.server.map(|id| id.to_string()), on_filter_change(props, selected_value, |filter, value| {
+            { select("Server", "all servers", &servers, filter.server.map(|id| id.to_string()), on_filter_change(props, |filter, value| {
                 filter.server = value.strip_prefix('S').and_then(|id| id.parse().ok()).map(ServerId);
             })) }
             <input type="number" aria-label="Term" placeholder="all terms" min="0" class={classes!(filter.term.is_some().then_some("set"))}
                 value={filter.term.map(|term| term.to_string())} oninput={term} />
-            { select("Rule", "all rules", &rules, filter.rule.map(|rule| rule.id().to_string()), on_filter_change(props, selected_value, |filter, value| {
+            { select("Rule", "all rules", &rules, filter.rule.map(|rule| rule.id().to_string()), on_filter_change(props, |filter, value| {
                 filter.rule = Rule::named(value);
             })) }
         </div>
@@ -204,18 +197,12 @@ fn select(
     any_label: &'static str,
     choices: &[String],
     now: Option<String>,
-    onchange: Callback<Event>,
+    on_choose: Callback<String>,
 ) -> Html {
-    let choice = |choice: &String| {
-        let selected = now.as_ref() == Some(choice);
-        html! { <option key={choice.clone()} value={choice.clone()} {selected}>{ choice }</option> }
-    };
-    html! {
-        <select aria-label={name} class={classes!(now.is_some().then_some("set"))} {onchange}>
-            <option key="all" value="" selected={now.is_none()}>{ any_label }</option>
-            { for choices.iter().map(choice) }
-        </select>
-    }
+    let mut options = list_options(choices);
+    options.insert(0, (String::new(), any_label.into()));
+    let class = classes!(now.is_some().then_some("set"));
+    html! { <DropDown label={name} {class} {options} value={now.unwrap_or_default()} {on_choose} /> }
 }
 
 #[derive(Properties, PartialEq)]

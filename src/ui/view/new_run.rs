@@ -63,9 +63,10 @@ fn number_field(label: &'static str, now: u64, limit: u64, on_change: Callback<u
     let typed = Callback::from(move |event: Event| {
         let field: HtmlInputElement = event.target_unchecked_into();
         let number = field.value_as_number();
-        match number.is_finite() {
-            true => on_change.emit((number as u64).clamp(1, limit)),
-            false => field.set_value(&now.to_string()),
+        // The number in force stays if the typed one is no number, or is clamped to it.
+        field.set_value(&now.to_string());
+        if number.is_finite() {
+            on_change.emit((number as u64).clamp(1, limit));
         }
     });
     html! {

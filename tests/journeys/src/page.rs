@@ -281,6 +281,11 @@ impl Page {
         self.click(Locator::Css(".more-tools:not([open]) summary")).await;
     }
 
+    /// Clicks the first element that matches a selector, which may be an option of a drop-down list.
+    pub async fn click_element(&self, selector: &str) {
+        self.click(Locator::Css(selector)).await;
+    }
+
     /// Opens the list of stops.
     pub async fn open_stops(&self) {
         self.click(Locator::Css(".place > [aria-expanded=false]")).await;

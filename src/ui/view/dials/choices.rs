@@ -1,6 +1,5 @@
 //! Drop-down lists for settings with few values.
 
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::script::settings::{SettingInfo, name_and_value};
@@ -8,13 +7,14 @@ use crate::sim::settings::Setting;
 use crate::sim::statement::Statement;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::view::dials::help_text;
+use crate::ui::view::drop_down::{DropDown, list_options};
 
 /// The settings that have a drop-down list, with the values to offer for those that are numbers.
 pub const CHOICES: &[(&str, &[u64])] = &[
-    ("reads", &[]),
     ("prevote", &[]),
     ("stickiness", &[]),
     ("checkquorum", &[]),
+    ("reads", &[]),
     ("sessions", &[]),
     ("quick-retry", &[]),
     ("membership", &[]),
@@ -42,32 +42,22 @@ impl PartialEq for Props {
 /// Draws a drop-down list for one setting.
 #[component]
 pub fn SettingSelect(props: &Props) -> Html {
-    let (info, current) = (props.info, props.value);
+    let info = props.info;
     let id = format!("set-{}", info.name);
-    let mut options = options(info, props.counts);
-    if !options.contains(&current) {
-        options.insert(0, current);
-    }
-    let option = |setting: &Setting| {
-        let (_, text) = name_and_value(*setting);
-        html! { <option key={text.clone()} value={text.clone()} selected={*setting == current}>{ &text }</option> }
-    };
-    let list: Html = options.iter().map(option).collect();
+    let (_, value) = name_and_value(props.value);
+    let settings = options(info, props.counts);
+    let options = list_options(settings.iter().map(|setting| name_and_value(*setting).1));
     let send = props.send.clone();
-    let onchange = Callback::from(move |event: Event| {
-        let select: HtmlSelectElement = event.target_unchecked_into();
-        let chosen = usize::try_from(select.selected_index()).ok().and_then(|index| options.get(index));
-        // Show the old value until the change is accepted.
-        select.set_value(&name_and_value(current).1);
-        if let Some(chosen) = chosen {
+    let on_choose = Callback::from(move |value: String| {
+        if let Some(chosen) = settings.iter().find(|setting| name_and_value(**setting).1 == value) {
             send.emit(Msg::Say(Statement::Set(vec![*chosen])));
         }
     });
     html! {
         <div class="dial choice">
             <label for={id.clone()}>{ info.name }</label>
-            <select class="btn" {id} {onchange}>{ list }</select>
-            { help_text(info, &name_and_value(current).1) }
+            <DropDown class="btn" id={AttrValue::from(id.clone())} {options} value={value.clone()} {on_choose} />
+            { help_text(info, &value) }
         </div>
     }
 }

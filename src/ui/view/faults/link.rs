@@ -1,6 +1,6 @@
 //! The editor for one link: cut it, apply a preset, or type its settings.
 
-use web_sys::{HtmlInputElement, HtmlSelectElement};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use crate::script::{self, Line};
@@ -9,6 +9,7 @@ use crate::sim::settings::{LinkSettings, Setting};
 use crate::sim::statement::{Ends, Party, Statement};
 use crate::ui::base::moment::Moment;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::view::drop_down::{DropDown, list_options};
 
 /// The label, setting and tooltip of each preset button.
 const PRESETS: [(&str, &str, &str); 3] = [
@@ -42,14 +43,12 @@ pub fn LinkEditor(props: &Props) -> Html {
     let ends = Ends { from: *from, to: *to, both: link.both_directions };
     let choose = |label: &'static str, at: usize, put: fn(&mut SelectedLink, usize)| {
         let (link, names) = (link.clone(), parties.clone());
-        let chosen = Callback::from(move |event: Event| {
-            let select: HtmlSelectElement = event.target_unchecked_into();
+        let on_choose = Callback::from(move |name: String| {
             let mut next = *link;
-            put(&mut next, select.selected_index().max(0) as usize);
+            put(&mut next, names.iter().position(|party| party.to_string() == name).unwrap_or(at));
             link.set(next);
         });
-        let option = |(index, party): (usize, &Party)| html! { <option key={party.to_string()} selected={index == at}>{ party.to_string() }</option> };
-        html! { <select class="btn" aria-label={label} onchange={chosen}>{ for names.iter().enumerate().map(option) }</select> }
+        html! { <DropDown class="btn" {label} options={list_options(&parties)} value={parties[at].to_string()} {on_choose} /> }
     };
     let direction = {
         let link = link.clone();

@@ -1,6 +1,5 @@
 //! The controls for one machine's process, clock and disk.
 
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::raft::ServerId;
@@ -8,6 +7,7 @@ use crate::script::{self, Line};
 use crate::sim::machine::Machine;
 use crate::sim::statement::Statement;
 use crate::ui::state::model::msg::Msg;
+use crate::ui::view::drop_down::DropDown;
 
 const CLOCK_RATES: [&str; 5] = ["25%", "50%", "100%", "150%", "200%"];
 /// The arguments of the `disk` statement that are offered, with their labels.
@@ -75,20 +75,15 @@ fn arguments(statement: Statement) -> String {
 }
 
 fn dropdown(line: String, values: &[(&str, &str)], current: String, send: &Callback<Msg>) -> Html {
-    let custom =
-        (!values.iter().any(|(value, _)| *value == current)).then_some((current.as_str(), current.as_str()));
-    let option = |(value, label): (&str, &str)| {
-        html! { <option key={value.to_string()} value={value.to_string()} selected={value == current}>{ label }</option> }
-    };
-    let options: Vec<Html> = custom.into_iter().chain(values.iter().copied()).map(option).collect();
-    let chosen = send.filter_reform(move |event: Event| {
-        let select: HtmlSelectElement = event.target_unchecked_into();
-        parse_action(&format!("{line} {}", select.value()))
+    let options: Vec<_> =
+        values.iter().map(|(value, label)| (value.to_string(), label.to_string())).collect();
+    let send = send.clone();
+    let on_choose = Callback::from(move |value: String| {
+        if let Some(msg) = parse_action(&format!("{line} {value}")) {
+            send.emit(msg);
+        }
     });
-    let chosen = Callback::from(move |event: Event| {
-        chosen.emit(event);
-    });
-    html! { <select class="btn" onchange={chosen}>{ for options }</select> }
+    html! { <DropDown class="btn" {options} value={current} {on_choose} /> }
 }
 
 fn parse_action(line: &str) -> Option<Msg> {

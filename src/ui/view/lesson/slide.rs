@@ -8,7 +8,7 @@ use crate::ui::state::model::lesson::place::AnswerState;
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::button::send_on_click;
-use crate::ui::view::lesson::dial::{Slider, preset_position};
+use crate::ui::view::lesson::dial::Slider;
 use crate::ui::view::lesson::{Props, aside, ask, plan_summary, prose};
 use crate::words::language::{phrase, scenario_text};
 
@@ -66,7 +66,7 @@ fn question(asked: &Ask, Props { learning, send, .. }: &Props) -> Html {
 }
 
 /// Draws the goal, with the controls for an attempt.
-fn goal(task: &Task, Props { learning, talk, send, .. }: &Props, action_buttons: &Html) -> Html {
+fn goal(task: &Task, Props { learning, send, .. }: &Props, action_buttons: &Html) -> Html {
     let at = &learning.at;
     html! {
         <>
@@ -74,7 +74,7 @@ fn goal(task: &Task, Props { learning, talk, send, .. }: &Props, action_buttons:
             if at.reached.is_some() {
                 <p class="outcome">{ phrase!("slide.reached").text() }</p>
             } else if let Some(dial) = &task.dial {
-                <Slider dial={dial.clone()} preset={preset_position(dial, task, at, talk)} send={send.clone()} />
+                <Slider dial={dial.clone()} settings={at.outlook.settings.clone()} send={send.clone()} />
             } else {
                 { action_buttons.clone() }
             }

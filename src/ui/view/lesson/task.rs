@@ -18,7 +18,7 @@ use crate::ui::state::model::lesson::requests::{delivery_statements, task_write}
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::model::stage::StageMsg;
 use crate::ui::view::lesson::controls::{TaskControls, statement_button};
-use crate::ui::view::lesson::dial::{Slider, preset_position};
+use crate::ui::view::lesson::dial::Slider;
 use crate::ui::view::lesson::{Props, button, homework, prose};
 use crate::words::language::{phrase, translate};
 
@@ -39,7 +39,7 @@ pub(super) fn view(task: &Task, props: &Props, action_buttons: &Html) -> Html {
             if needs_write { { action_buttons.clone() } }
             <TaskControls controls={at.outlook.controls.clone()} send={send.clone()}>{ run_buttons(task, props) }</TaskControls>
             if let Some(dial) = &task.dial {
-                <Slider dial={dial.clone()} preset={preset_position(dial, task, at, &props.talk)} send={send.clone()} />
+                <Slider dial={dial.clone()} settings={at.outlook.settings.clone()} send={send.clone()} />
             } else if !needs_write {
                 { action_buttons.clone() }
             }

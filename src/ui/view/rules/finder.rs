@@ -1,12 +1,12 @@
 //! The search section of the Rules panel: its limits, progress and result.
 
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::ui::state::model::msg::Msg;
 use crate::ui::state::tools::find::search::{
     CLUSTER_SIZES, EVENT_LIMITS, RUN_LIMITS, SearchMsg, SearchState, SearchStatus, with_separators,
 };
+use crate::ui::view::drop_down::DropDown;
 use crate::words::language::name_rule;
 
 /// Renders the search's limits and status.
@@ -40,16 +40,14 @@ fn limit_select(
     is_running: bool,
     choose: Callback<u64>,
 ) -> Html {
-    let onchange = choose.reform(|event: Event| {
-        let field: HtmlSelectElement = event.target_unchecked_into();
-        field.value().parse().unwrap_or_default()
-    });
+    let on_choose = choose.reform(|value: String| value.parse().unwrap_or_default());
     let option = |number: &u64| {
         let label = if *number == 0 { "any".to_string() } else { with_separators(*number) };
-        html! { <option value={number.to_string()} selected={*number == chosen}>{ label }</option> }
+        (number.to_string(), label)
     };
+    let options: Vec<_> = all.iter().map(option).collect();
     html! {
-        <label>{ name }<select disabled={is_running} {onchange}>{ for all.iter().map(option) }</select></label>
+        <label>{ name }<DropDown disabled={is_running} {options} value={chosen.to_string()} {on_choose} /></label>
     }
 }
 

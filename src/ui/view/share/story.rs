@@ -6,7 +6,6 @@ use std::task::Poll;
 
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::ui::base::clock;
@@ -18,6 +17,7 @@ use crate::ui::state::tools::picture::animation::Animation;
 use crate::ui::state::tools::picture::palette::{self, Palette};
 use crate::ui::state::tools::picture::slide::{Room, SLIDE_HEIGHT, SLIDE_WIDTH};
 use crate::ui::state::tools::picture::{Title, stage, svg_document};
+use crate::ui::view::drop_down::{DropDown, list_options};
 use crate::ui::view::share::handout::{Handout, HandoutPage};
 use crate::ui::view::share::studio::{Studio, blank_ring};
 use crate::words::language::phrase;
@@ -123,12 +123,8 @@ fn StoryExport(Props { story }: &Props) -> Html {
     let is_busy = studio.is_some();
     let choose = |label: &'static str, stop: &UseStateHandle<usize>| {
         let setter = stop.setter();
-        let onchange = move |event: Event| {
-            setter.set(event.target_unchecked_into::<HtmlSelectElement>().selected_index() as usize + 1)
-        };
-        let options =
-            (1..=count).map(|number| html! { <option selected={number == **stop}>{ number }</option> });
-        html! { <label>{ label }{ " " }<select {onchange} disabled={is_busy}>{ for options }</select></label> }
+        let on_choose = Callback::from(move |number: String| setter.set(number.parse().unwrap_or(1)));
+        html! { <label>{ label }{ " " }<DropDown options={list_options(1..=count)} value={stop.to_string()} {on_choose} disabled={is_busy} /></label> }
     };
     html! {
         <div class="story-export">

@@ -4,6 +4,7 @@ mod axe;
 mod classroom;
 mod cluster;
 mod console;
+mod controls;
 mod decide;
 mod demos;
 mod deployment;

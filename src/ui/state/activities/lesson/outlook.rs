@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use crate::lesson::means::default_client;
 use crate::recording::Player;
+use crate::script::settings;
 use crate::ui::state::activities::lesson::controls;
 use crate::ui::state::model::lesson::LessonState;
 use crate::ui::state::model::lesson::place::{Outlook, SolutionState};
@@ -34,6 +35,7 @@ fn assess(player: &Player, learning: &LessonState) -> Option<Outlook> {
     Some(Outlook {
         dead_end: assignment.why_too_late(checked, at.actions).filter(|_| is_trying),
         controls: controls::list(assignment, &checked.cluster),
+        settings: settings::all(&checked.cluster.settings, checked.cluster.rules).to_vec(),
         has_slow_writes: controls::has_slow_writes(&checked.cluster),
         client: Some(default_client(assignment.solution, &checked.cluster)),
         ..Outlook::default()

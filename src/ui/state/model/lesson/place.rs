@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::lesson::Grade;
 use crate::raft::{ServerId, Time};
+use crate::sim::settings::Setting;
 use crate::sim::statement::{ClientId, Statement};
 
 /// The open step, and what the learner has done in it.
@@ -59,6 +60,8 @@ pub(crate) struct Outlook {
     /// Why the goal can no longer be reached, or `None` if it may still be reached.
     pub dead_end: Option<String>,
     pub controls: Vec<TaskControl>,
+    /// All settings in force, which the task's slider shows.
+    pub settings: Vec<Setting>,
     /// Whether disk writes take time, so that it matters when they finish.
     pub has_slow_writes: bool,
     /// The client that sends typed commands, or `None` outside a task.
